@@ -19,9 +19,11 @@ export const LOCAL_AIRDROP = airdropFile(
 );
 
 /** Funds both pools, the grants and the faucet, and opens an airdrop. The deployer does it before the hand-over, without a delay. */
-export async function fundEconomy({ token, nodeStaking, cosStaking, governors }: Deployment, faucet: string): Promise<void> {
-  if (!token || !nodeStaking || !cosStaking || !governors)
-    throw new Error("not the home chain");
+export async function fundEconomy(
+  { token, nodeStaking, cosStaking, governors }: Deployment,
+  faucet: string,
+): Promise<void> {
+  if (!token || !nodeStaking || !cosStaking || !governors) throw new Error("not the home chain");
   const { cos, ecosystemVault, airdropVault, airdrop } = token;
   const end = Number(await cos.clock()) + FUNDED_SECONDS;
   const sent = [

@@ -74,7 +74,8 @@ async function run(once: boolean, signal: AbortSignal): Promise<void> {
       for (const work of [seedTown(), stockShop(), giveDomain(), seedGovernance(), playAsPrograms(pages, signal)])
         work.catch(
           (error: unknown) =>
-            signal.aborted || say(`the town, the shop, the domain, the votes or the programs have failed: ${String(error)}`),
+            signal.aborted ||
+            say(`the town, the shop, the domain, the votes or the programs have failed: ${String(error)}`),
         );
       await runLive(network, pages, tokens, signal);
     }

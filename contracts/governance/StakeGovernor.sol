@@ -17,11 +17,15 @@ import {GovernorRules, IStakeGovernor} from "./IStakeGovernor.sol";
 contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
     using SafeERC20 for IERC20;
 
-    /// @dev `votes` by `support`; the first two share a slot. `scheduled` has the calls that wait in the manager.
+    /// @dev Each slot with votes has a deadline too, so the first voter pays no more than the others. `scheduled` has
+    /// the calls that wait in the manager.
     struct Tally {
-        uint96[3] votes;
-        uint48 extendedTo;
+        uint96 againstVotes;
+        uint96 forVotes;
+        uint48 deadline;
         bool passing;
+        uint96 abstainVotes;
+        uint48 lastDeadline;
         Operation[] scheduled;
         mapping(address account => Ballot) ballots;
     }
@@ -55,7 +59,14 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
     /// @notice Creates the wallets of grants that vest.
     VestingFactory public immutable VESTINGS;
 
-    GovernorRules private _rules;
+    uint96 private immutable THRESHOLD;
+    uint96 private immutable QUORUM;
+    uint32 private immutable WAIT_SECONDS;
+    uint32 private immutable VOTE_SECONDS;
+    uint32 private immutable ANSWER_SECONDS;
+    uint8 private immutable ODDS;
+    bool private immutable GUARDED;
+
     mapping(uint256 proposalId => Tally) private _tallies;
 
     constructor(
@@ -67,7 +78,9 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
         GovernorRules memory given
     ) Governor(title) GovernorTimelockAccess(manager, given.delaySeconds) {
         if (given.voteSeconds == 0 || given.delaySeconds == 0 || given.odds == 0) revert InvalidRules();
-        (COS, PLEDGES, BONDS, VESTINGS, _rules) = (bonds.COS(), pledges, bonds, vestings, given);
+        (COS, PLEDGES, BONDS, VESTINGS) = (bonds.COS(), pledges, bonds, vestings);
+        (THRESHOLD, QUORUM, ODDS, GUARDED) = (given.threshold, given.quorum, given.odds, given.guarded);
+        (WAIT_SECONDS, VOTE_SECONDS, ANSWER_SECONDS) = (given.waitSeconds, given.voteSeconds, given.answerSeconds);
     }
 
     /// @inheritdoc IStakeGovernor
@@ -85,15 +98,16 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
 
     /// @inheritdoc IStakeGovernor
     function rules() external view returns (GovernorRules memory) {
-        return _rules;
+        uint32 delay = baseDelaySeconds();
+        return GovernorRules(THRESHOLD, QUORUM, WAIT_SECONDS, VOTE_SECONDS, ANSWER_SECONDS, delay, ODDS, GUARDED);
     }
 
     /// @inheritdoc IStakeGovernor
     function proposalVotes(
         uint256 proposalId
     ) external view returns (uint256 againstVotes, uint256 forVotes, uint256 abstainVotes) {
-        uint96[3] storage votes = _tallies[proposalId].votes;
-        return (votes[AGAINST], votes[FOR], votes[ABSTAIN]);
+        Tally storage tally = _tallies[proposalId];
+        return (tally.againstVotes, tally.forVotes, tally.abstainVotes);
     }
 
     /// @inheritdoc IStakeGovernor
@@ -134,7 +148,7 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
 
     /// @inheritdoc Governor
     function proposalDeadline(uint256 proposalId) public view override returns (uint256) {
-        return Math.max(super.proposalDeadline(proposalId), _tallies[proposalId].extendedTo);
+        return _tallies[proposalId].deadline;
     }
 
     /// @notice `getVotes`, and the account's own bonds with the validators in `params`. Reverts with `InvalidValidator`.
@@ -152,22 +166,22 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
 
     /// @inheritdoc Governor
     function votingDelay() public view override returns (uint256) {
-        return _rules.waitSeconds;
+        return WAIT_SECONDS;
     }
 
     /// @inheritdoc Governor
     function votingPeriod() public view override returns (uint256) {
-        return _rules.voteSeconds;
+        return VOTE_SECONDS;
     }
 
     /// @inheritdoc Governor
     function proposalThreshold() public view override returns (uint256) {
-        return _rules.threshold;
+        return THRESHOLD;
     }
 
     /// @inheritdoc Governor
     function quorum(uint256) public view override returns (uint256) {
-        return _rules.quorum;
+        return QUORUM;
     }
 
     /// @inheritdoc Governor
@@ -184,6 +198,19 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
     /// @notice Reverts with `RulesFixed`.
     function setBaseDelaySeconds(uint32) public pure override {
         revert RulesFixed();
+    }
+
+    function _propose(
+        address[] memory targets,
+        uint256[] memory values,
+        bytes[] memory calldatas,
+        string memory description,
+        address proposer
+    ) internal override returns (uint256 proposalId) {
+        proposalId = super._propose(targets, values, calldatas, description, proposer);
+        Tally storage tally = _tallies[proposalId];
+        uint256 end = super.proposalDeadline(proposalId);
+        (tally.deadline, tally.lastDeadline) = (uint48(end), uint48(end + MAX_EXTENSIONS * ANSWER_SECONDS));
     }
 
     /// @param weight The voter's pledges and pool. Its bonds are added here, so that each is read once.
@@ -209,11 +236,11 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
             uint96 bond = uint96(BONDS.pastDelegationOf(validators[i], account, snapshot));
             Ballot storage pool = tally.ballots[validators[i]];
             pool.overridden += bond;
-            if (pool.voted) tally.votes[pool.support] -= bond;
+            if (pool.voted) _change(tally, pool.support, 0, bond);
             weight += bond;
         }
         if (weight == 0) revert NoVotes(account);
-        tally.votes[support] += uint96(weight);
+        _change(tally, support, uint96(weight), 0);
         return weight;
     }
 
@@ -222,10 +249,9 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
         bool passing = _quorumReached(proposalId) && _voteSucceeded(proposalId);
         if (passing == tally.passing) return;
         tally.passing = passing;
-        uint256 answer = _rules.answerSeconds;
-        uint256 end = Math.min(block.timestamp + answer, super.proposalDeadline(proposalId) + MAX_EXTENSIONS * answer);
-        if (end <= proposalDeadline(proposalId)) return;
-        tally.extendedTo = uint48(end);
+        uint256 end = Math.min(block.timestamp + ANSWER_SECONDS, tally.lastDeadline);
+        if (end <= tally.deadline) return;
+        tally.deadline = uint48(end);
         emit ProposalExtended(proposalId, uint64(end));
     }
 
@@ -251,18 +277,24 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
     }
 
     function _quorumReached(uint256 proposalId) internal view override returns (bool) {
-        uint96[3] storage votes = _tallies[proposalId].votes;
-        return votes[FOR] + votes[ABSTAIN] >= _rules.quorum;
+        Tally storage tally = _tallies[proposalId];
+        return tally.forVotes + tally.abstainVotes >= QUORUM;
     }
 
     function _voteSucceeded(uint256 proposalId) internal view override returns (bool) {
-        uint96[3] storage votes = _tallies[proposalId].votes;
-        return votes[FOR] > uint256(_rules.odds) * votes[AGAINST];
+        Tally storage tally = _tallies[proposalId];
+        return tally.forVotes > uint256(ODDS) * tally.againstVotes;
     }
 
     function _validateCancel(uint256 proposalId, address caller) internal view override returns (bool) {
         (bool isGuardian, ) = accessManager().hasRole(GUARDIAN_ROLE, caller);
-        return (isGuardian && _rules.guarded) || super._validateCancel(proposalId, caller);
+        return (isGuardian && GUARDED) || super._validateCancel(proposalId, caller);
+    }
+
+    function _change(Tally storage tally, uint8 support, uint96 added, uint96 taken) private {
+        if (support == AGAINST) tally.againstVotes = tally.againstVotes + added - taken;
+        else if (support == FOR) tally.forVotes = tally.forVotes + added - taken;
+        else tally.abstainVotes = tally.abstainVotes + added - taken;
     }
 
     function _validatorsOf(address account, bytes memory params) private pure returns (address[] memory validators) {

@@ -32,7 +32,12 @@ export async function seedGovernance(
   const send = async (encode: (data: string) => string) => {
     // Tasks use this account, too.
     multisig.reset();
-    return (await manager.multicall(calls.map(({ data }) => encode(data)), AMPLE_GAS)).wait();
+    return (
+      await manager.multicall(
+        calls.map(({ data }) => encode(data)),
+        AMPLE_GAS,
+      )
+    ).wait();
   };
   await send((data) => manager.interface.encodeFunctionData("schedule", [manager.target, data, 0]));
 
@@ -49,8 +54,16 @@ export async function seedGovernance(
   await pass(1n);
   const [first = governors.ordinary, second = first] = bonded;
   const receiver = await home.account(ACCOUNTS.alice).getAddress();
-  const data = first.interface.encodeFunctionData("grant", [receiver, GRANT.amount, GRANT.vestingSeconds, GRANT.purpose]);
-  const proposal = [...callArguments([{ to: `${first.target}`, value: "0", data }]), `Grant: ${GRANT.purpose}`] as const;
+  const data = first.interface.encodeFunctionData("grant", [
+    receiver,
+    GRANT.amount,
+    GRANT.vestingSeconds,
+    GRANT.purpose,
+  ]);
+  const proposal = [
+    ...callArguments([{ to: `${first.target}`, value: "0", data }]),
+    `Grant: ${GRANT.purpose}`,
+  ] as const;
   const id = await first.propose.staticCall(...proposal);
   await (await first.propose(...proposal, AMPLE_GAS)).wait();
 

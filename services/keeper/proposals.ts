@@ -46,15 +46,25 @@ export class ProposalKeeper {
   private async attempt(key: string, step: string, { governor, id }: IndexedProposal, signal: AbortSignal) {
     const { governors, ask, request, sender, log } = this.deps;
     const to = governors[governor];
-    const state = await request("eth_call", [{ to, data: STAKE_GOVERNOR.encodeFunctionData("state", [id]) }, "latest"], signal);
+    const state = await request(
+      "eth_call",
+      [{ to, data: STAKE_GOVERNOR.encodeFunctionData("state", [id]) }, "latest"],
+      signal,
+    );
     // The endpoint may be behind the index.
     if (PROPOSAL_STATES[Number(state)] === "active") return false;
     if (PROPOSAL_STATES[Number(state)] !== (step === "queue" ? "succeeded" : "queued")) return true;
     const { content } = await ask<WholeProposal>(`/proposals/${governor}-${id}`, signal);
     if (content === undefined) return true;
-    const data = STAKE_GOVERNOR.encodeFunctionData(step, [...callArguments(content.calls), hashOf(content.description)]);
+    const data = STAKE_GOVERNOR.encodeFunctionData(step, [
+      ...callArguments(content.calls),
+      hashOf(content.description),
+    ]);
     const simulated = { from: sender.address, to, data, gas: toQuantity(MOST_GAS) };
-    const gas = await request("eth_estimateGas", [simulated], signal).then((hex) => BigInt(`${hex}`), () => undefined);
+    const gas = await request("eth_estimateGas", [simulated], signal).then(
+      (hex) => BigInt(`${hex}`),
+      () => undefined,
+    );
     if (gas === undefined || gas > MOST_GAS) return false;
     const gasLimit = gasLimitFor(gas);
     await requireCoins(this.deps, gasLimit * (await sender.prices(signal)).gas, signal);

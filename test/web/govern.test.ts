@@ -45,7 +45,10 @@ async function start() {
   for (const { data } of calls) await manager.execute(manager, data);
   const own = await signerAs({ getAddress: async () => holder.address });
   await home.token.cos.connect(own).transfer(validator, cos(3_000));
-  for (const [signer, amount] of [[own, 9_000], [validator, 3_000]] as const) {
+  for (const [signer, amount] of [
+    [own, 9_000],
+    [validator, 3_000],
+  ] as const) {
     await home.token.cos.connect(signer).approve(home.delegation, cos(amount));
     await home.delegation.connect(signer).delegate(validator, cos(amount));
   }
@@ -56,7 +59,10 @@ async function start() {
   const endpoint = await startInProcessEndpoint();
   // The deployment's blocks and layer 2 would only take time.
   const followed = Object.entries(home.record.contracts).filter(([name]) => !name.startsWith("Rollup"));
-  const record = { ...home.record, contracts: Object.fromEntries(followed.map(([name, each]) => [name, { ...each, block }])) };
+  const record = {
+    ...home.record,
+    contracts: Object.fromEntries(followed.map(([name, each]) => [name, { ...each, block }])),
+  };
   const index = await runIndex([{ name: "home", record, endpoints: [endpoint.url], finality: "latest" }]);
   const settle = async (): Promise<unknown> => index.reached(await ethers.provider.getBlockNumber());
   const lies: { edit?: (text: string) => string } = {};
@@ -66,7 +72,9 @@ async function start() {
     const text = await (await settle().then(() => index.request(path))).text();
     return new Response(lies.edit?.(text) ?? text);
   };
-  const tokens = [{ symbol: "COS", decimals: 18, contracts: [{ chainId: record.chainId, address: plain.cos.address }] }];
+  const tokens = [
+    { symbol: "COS", decimals: 18, contracts: [{ chainId: record.chainId, address: plain.cos.address }] },
+  ];
   const site = new Site({ ...plain.server, fetcher }, plain.network, { ...plain, tokens });
   const governor = home.governors!.ordinary.connect(validator);
   return { home, site, holder: { ...holder, site }, reviews, validator, governor, index, endpoint, settle, lies };
@@ -84,13 +92,16 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
 
   const call = (name: string, ...values: unknown[]): ProposalCall => callOf(scene.site, actionNamed(name)!, values);
   const codeOf = (attempt: Promise<unknown>) => attempt.then(String, ({ code }: { code: string }) => code);
-  const due = async (account: string) => (await scene.settle().then(() => scene.index.get<DueVotes>(`/voters/${account}`))).due;
+  const due = async (account: string) =>
+    (await scene.settle().then(() => scene.index.get<DueVotes>(`/voters/${account}`))).due;
 
   it("have words and fields for each function of the roles that votes can hold, and the value of each parameter", async () => {
-    const roles = ROLES.filter(({ id }) => Object.values(HANDOVERS).some(({ roles }) => roles.some((role) => role === id)));
+    const roles = ROLES.filter(({ id }) =>
+      Object.values(HANDOVERS).some(({ roles }) => roles.some((role) => role === id)),
+    );
     const wanted = roles.flatMap(({ id, functions }) =>
-      Object.entries(id === ADMIN_ROLE ? { AccessManager: MANAGER_FUNCTIONS } : functions).flatMap(([contract, names]) =>
-        names.map((name) => `${contract}.${name}`),
+      Object.entries(id === ADMIN_ROLE ? { AccessManager: MANAGER_FUNCTIONS } : functions).flatMap(
+        ([contract, names]) => names.map((name) => `${contract}.${name}`),
       ),
     );
     expect(ACTIONS.map(({ name }) => name)).to.have.members([...wanted, "OrdinaryGovernor.grant"]);
@@ -99,68 +110,111 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
       const names = fragment.inputs.map((input) => input.name);
       expect(FIELDS).to.include.all.keys(names);
       // An amount is told with its token.
-      expect(names.filter((each) => !sentence.replace("{amount}", "{amount}{token}").includes(`{${each}}`)), name).to.deep.equal([]);
+      expect(
+        names.filter((each) => !sentence.replace("{amount}", "{amount}{token}").includes(`{${each}}`)),
+        name,
+      ).to.deep.equal([]);
     }
-    expect(ROLE_NAMES).to.deep.equal(Object.fromEntries([...ROLES.map(({ id, name }) => [id, name]), [PUBLIC_ROLE, "PUBLIC"]]));
+    expect(ROLE_NAMES).to.deep.equal(
+      Object.fromEntries([...ROLES.map(({ id, name }) => [id, name]), [PUBLIC_ROLE, "PUBLIC"]]),
+    );
     const values = await Promise.all(PARAMETERS.map((parameter) => parameter.read(scene.site)));
     expect(values.map(({ settings }) => settings[0]?.value).slice(0, 1)).to.deep.equal(["2.5 %"]);
-    expect(values.at(-1)?.settings.map(({ fields }) => fields?.phase)).to.deep.equal([undefined, "1", "2", "3", "4", "5", "6"]);
+    expect(values.at(-1)?.settings.map(({ fields }) => fields?.phase)).to.deep.equal([
+      undefined,
+      "1",
+      "2",
+      "3",
+      "4",
+      "5",
+      "6",
+    ]);
   });
 
   it("tell a call from its bytes alone, and nothing of one that is not exactly a known one", async () => {
     const { site } = scene;
     const typed = { to: STRANGER.toLowerCase(), cos: "12.5", vesting: "30", purpose: "a game\u202e" };
     const grant = call("OrdinaryGovernor.grant", ...(await parseFields(site, typed)));
-    expect(callText(site, grant)).to.equal(`Grant 12.5 COS from the budget to ${STRANGER}, vesting over 30 days, for: “a game ”`);
+    expect(callText(site, grant)).to.equal(
+      `Grant 12.5 COS from the budget to ${STRANGER}, vesting over 30 days, for: “a game ”`,
+    );
     const fee = call("Marketplace.setFee", 300);
-    const others = [{ to: STRANGER }, { value: "1" }, { data: `${fee.data}00` }, { data: fee.data.slice(0, 20) }, { data: "0x" }];
+    const others = [
+      { to: STRANGER },
+      { value: "1" },
+      { data: `${fee.data}00` },
+      { data: fee.data.slice(0, 20) },
+      { data: "0x" },
+    ];
     for (const other of others) expect(callText(site, { ...fee, ...other })).to.equal(undefined);
     expect(await codeOf(parseFields(site, { fee: "2.555" }))).to.equal("BAD_AMOUNT");
   });
 
   it("simulate a call with the governor's rights", async () => {
     const errorOf = async ({ to, data }: ProposalCall) => {
-      const { succeeds, error } = await scene.index.get<Simulation>(`/governors/ordinary/simulation?to=${to}&data=${data}`);
+      const { succeeds, error } = await scene.index.get<Simulation>(
+        `/governors/ordinary/simulation?to=${to}&data=${data}`,
+      );
       return succeeds || error;
     };
     expect(await errorOf(call("Marketplace.setFee", 300))).to.equal(true);
     expect(await errorOf(call("Marketplace.setFee", 1_001))).to.equal("FeeOutOfRange");
     expect(await errorOf(call("ReleaseSchedule.setPhase", 6, 0))).to.equal("AccessManagedUnauthorized");
     expect(await errorOf(call("OrdinaryGovernor.grant", STRANGER, 1, 1, ""))).to.equal(true);
-    expect(await errorOf(call("OrdinaryGovernor.grant", STRANGER, cos(2_000_000), 0, ""))).to.equal("ERC20InsufficientBalance");
+    expect(await errorOf(call("OrdinaryGovernor.grant", STRANGER, cos(2_000_000), 0, ""))).to.equal(
+      "ERC20InsufficientBalance",
+    );
   });
 
   it("let a delegator override its validator, and the keeper execute what has passed", async () => {
     const { site, holder, governor, validator, reviews, home } = scene;
     const key = await propose(holder, "ordinary", [call("Marketplace.setFee", 300)], "Lower the fee to 1 %");
     const read = () => readProposal(site, key);
-    expect([await due(holder.address), (await stepsOf(site, await read(), holder.address)).length]).to.deep.equal([0, 1]);
+    expect([await due(holder.address), (await stepsOf(site, await read(), holder.address)).length]).to.deep.equal([
+      0, 1,
+    ]);
     await time.increase(DELAY);
     await governor.castVote(key.id, 0);
     expect(await due(await validator.getAddress())).to.equal(0);
     expect(await due(STRANGER)).to.equal(0);
     await scene.index.until<DueVotes>(`/voters/${holder.address}`, (votes) => votes.due === 1);
     const bonds = [{ validator: await validator.getAddress(), amount: cos(9_000), choice: "against" }];
-    expect(await weightOf(site, holder.address, await read())).to.deep.include({ pledges: cos(2_000), total: cos(11_000), bonds });
+    expect(await weightOf(site, holder.address, await read())).to.deep.include({
+      pledges: cos(2_000),
+      total: cos(11_000),
+      bonds,
+    });
     expect(await codeOf(vote({ ...holder, address: STRANGER }, await read(), "for", ""))).to.equal("NoVotes");
     await vote(holder, await read(), "for", "");
     expect(reviews.at(-1)?.effect).to.equal("Set the market’s fee to 3 %");
     expect([(await read()).votes, await due(holder.address)]).to.deep.equal([[cos(3_000), cos(11_000), 0n], 0]);
 
     await setBalance(KEEPER.address, cos(1));
-    const contracts = Object.fromEntries(Object.entries(home.record.contracts).map(([name, { address }]) => [name, address]));
+    const contracts = Object.fromEntries(
+      Object.entries(home.record.contracts).map(([name, { address }]) => [name, address]),
+    );
     const { keeper: given } = siteOf({
       chains: [hardhatChain(recordFile(31_337, contracts), scene.endpoint.url)],
       ...{ sequencer: "http://127.0.0.1:1", sponsor: { sender: { privateKey: id("sponsor") } } },
       keeper: { sender: { privateKey: KEEPER.privateKey } },
     });
-    const config = { ...(given as KeeperConfig), index: scene.index.url, sqlite: join(temporaryFolder("keeper-"), "store.sqlite") };
+    const config = {
+      ...(given as KeeperConfig),
+      index: scene.index.url,
+      sqlite: join(temporaryFolder("keeper-"), "store.sqlite"),
+    };
     const deps = await openKeeper(config, createLog({ operator: "keeper", level: "error" }), systemClock, closables);
     const asked: string[] = [];
-    const keeper = new ProposalKeeper({ ...deps, request: (method, ...rest) => (asked.push(method), deps.request(method, ...rest)) });
+    const keeper = new ProposalKeeper({
+      ...deps,
+      request: (method, ...rest) => (asked.push(method), deps.request(method, ...rest)),
+    });
     await keeper.round(await deps.sender.recover(signal));
     expect(asked).to.deep.equal([]);
-    for (const [seconds, state] of [[VOTE, "queued"], [DELAY, "executed"]] as const) {
+    for (const [seconds, state] of [
+      [VOTE, "queued"],
+      [DELAY, "executed"],
+    ] as const) {
       await time.increase(seconds);
       const now = await time.latest();
       await scene.index.until<OpenProposals>("/open-proposals", (open) => open.now >= now);

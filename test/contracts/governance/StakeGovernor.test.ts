@@ -1,7 +1,7 @@
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { anyValue } from "@nomicfoundation/hardhat-chai-matchers/withArgs";
 import { expect } from "chai";
-import { AbiCoder, ZeroAddress } from "ethers";
+import { AbiCoder, ZeroAddress, formatUnits } from "ethers";
 import { ethers } from "hardhat";
 import { GOVERNANCE } from "../../../deploy/parameters/governance";
 import { PROPOSAL_STATES, voteParams, type ProposalCall } from "../../../protocol/governance/proposal";
@@ -39,7 +39,7 @@ describe("StakeGovernor", () => {
   const stateOf = async ({ id }: { id: string }, governor = f.ordinary) =>
     PROPOSAL_STATES[Number(await governor.state(id))];
   const tallyOf = async ({ id }: { id: string }) =>
-    (await f.ordinary.proposalVotes(id)).map((votes) => Number(votes) / Number(millions(1)));
+    (await f.ordinary.proposalVotes(id)).map((votes) => Number(formatUnits(votes, 24)));
   async function opened(calls = [setting()], text?: string, governor = f.ordinary) {
     const proposal = await propose(governor, f.a.signer, calls, text);
     await proposal.open();
@@ -144,6 +144,14 @@ describe("StakeGovernor", () => {
       await proposal.vote(f.b, FOR);
       expect(await tallyOf(proposal)).to.deep.equal([4, 10, 2]);
       expect([...(await f.ordinary.ballotOf(proposal.id, f.a.address))]).to.deep.equal([true, 1n, millions(5)]);
+    });
+
+    it("takes a bond out of any choice", async () => {
+      const proposal = await opened();
+      await proposal.vote(f.a, AGAINST);
+      await proposal.vote(f.b, ABSTAIN);
+      await proposal.vote(f.dan, FOR, f.a, f.b);
+      expect(await tallyOf(proposal)).to.deep.equal([7, 4, 5]);
     });
 
     it("is cast once, with one of three choices", async () => {

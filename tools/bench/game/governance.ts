@@ -2,9 +2,9 @@ import type { Account } from "../../../test/support/contracts/delegation";
 import { callTo, deployGovernors, millions, propose } from "../../../test/support/contracts/governance";
 import { gasOf, type EconomyGas } from "../economy/receipts";
 
-const DESCRIPTION = "x".repeat(500);
+const DESCRIPTION = "x".repeat(300);
 
-/** Measures whole transactions. Each vote is its proposal's first, and so pays for the tally's storage. */
+/** Measures whole transactions. Each vote reaches the quorum, and its validators have not voted: the dearest case. */
 export async function governanceGas(): Promise<EconomyGas> {
   const { ordinary, delegation, pledges, validators, delegators } = await deployGovernors();
   const [[validator], [voter], three] = [validators as [Account], delegators as [Account], validators.slice(1)];

@@ -41,7 +41,11 @@ export function RulingForm({ site, rules, complaint }: Arbitration & { readonly 
   const arbiters = home?.roles.find(({ name }) => name === "ARBITER")?.holders.map(({ account }) => account) ?? [];
   if (holder === undefined || !arbiters.some((account) => isSameAddress(account, holder.address))) {
     if (arbiters.some((account) => isSameAddress(account, site.contracts.OrdinaryGovernor)))
-      return <a href={`/govern/propose?action=Files.rule&complaint=${complaint.id}`}>{t("A vote rules on this. Propose a ruling")}</a>;
+      return (
+        <a href={`/govern/propose?action=Files.rule&complaint=${complaint.id}`}>
+          {t("A vote rules on this. Propose a ruling")}
+        </a>
+      );
     const names = arbiters.map(accountText).join(", ");
     return names === "" ? null : <p class="muted">{t("To rule, sign in as the arbiter: {names}.", { names })}</p>;
   }

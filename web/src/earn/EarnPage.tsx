@@ -30,7 +30,12 @@ const pageOf = (Offer: ComponentType<ViewProps>) => () => (
   <SiteFrame title={t("Earn")}>
     <Tabs
       label={t("Earn")}
-      of={{ "/earn": t("Pledge COS"), "/earn/nodes": t("Nodes"), "/earn/validators": t("Validators"), "/govern": t("Vote") }}
+      of={{
+        "/earn": t("Pledge COS"),
+        "/earn/nodes": t("Nodes"),
+        "/earn/validators": t("Validators"),
+        "/govern": t("Vote"),
+      }}
     />
     {currentSite.value && <Earn site={currentSite.value} Offer={Offer} />}
   </SiteFrame>

@@ -40,7 +40,12 @@ async function readLists(site: Site, query: string) {
 function Overview({ site }: SiteProps) {
   const [holder, query] = [currentHolder.value, usePageQuery()];
   const isRunning = ({ state }: { state: string }): boolean => ["pending", "active"].includes(state);
-  const lists = useGoverned(site, `proposals ${query}`, () => readLists(site, query), (value) => (value?.rows.some(isRunning) ? MINUTE_MS : undefined));
+  const lists = useGoverned(
+    site,
+    `proposals ${query}`,
+    () => readLists(site, query),
+    (value) => (value?.rows.some(isRunning) ? MINUTE_MS : undefined),
+  );
   const { rows, more = 0, next } = lists.value ?? {};
   return (
     <>
@@ -49,7 +54,11 @@ function Overview({ site }: SiteProps) {
         <Age of={lists} source={t("This site’s server")} />
         {rows === undefined && lists.failure === undefined && <Skeleton />}
         {rows?.length === 0 && <p class="muted">{t("None so far.")}</p>}
-        {more > 0 && <p class="problem">{t("{more} more proposals are open, on the next pages. A flood can hide a harmful one.", { more })}</p>}
+        {more > 0 && (
+          <p class="problem">
+            {t("{more} more proposals are open, on the next pages. A flood can hide a harmful one.", { more })}
+          </p>
+        )}
         <ul class="rows">
           {rows?.map((row) => (
             <Row
@@ -98,7 +107,9 @@ function OwnWeight({ holder }: { readonly holder: Holder }) {
       {BigInt(delegate) !== 0n && (
         <details>
           <summary>
-            {isSameAddress(delegate, address) ? t("You vote with your pledges yourself") : t("{delegate} votes with your pledges", { delegate: accountText(delegate) })}
+            {isSameAddress(delegate, address)
+              ? t("You vote with your pledges yourself")
+              : t("{delegate} votes with your pledges", { delegate: accountText(delegate) })}
           </summary>
           <ActionForm label={label} action={change}>
             <AccountField label={t("Who votes with them in later votes")} of={typed} placeholder={t("Yourself")} />
@@ -111,15 +122,21 @@ function OwnWeight({ holder }: { readonly holder: Holder }) {
 
 function Governor({ site, kind }: SiteProps & { readonly kind: GovernorKind }) {
   const rules = useReading(`rules ${kind}`, () => rulesOf(site, kind)).value;
-  const all = useReading("roles", () => ask<Roles[]>(site.server, "/api/roles"), { topics: [site.contracts.AccessManager] }).value;
+  const all = useReading("roles", () => ask<Roles[]>(site.server, "/api/roles"), {
+    topics: [site.contracts.AccessManager],
+  }).value;
   const roles = all
     ?.find(({ chainId }) => chainId === site.home.chainId)
-    ?.roles.filter(({ holders }) => holders.some(({ account }) => isSameAddress(account, site.contracts[GOVERNORS[kind]])));
+    ?.roles.filter(({ holders }) =>
+      holders.some(({ account }) => isSameAddress(account, site.contracts[GOVERNORS[kind]])),
+    );
   if (rules === undefined) return null;
   return (
     <Section title={KIND_NAMES[kind]}>
       {roles?.length === 0 && <p>{t("The multisig has not handed any role over to it yet.")}</p>}
-      {roles?.map(({ name }) => <p key={name}>{Object.hasOwn(ROLE_WORDS, name) ? ROLE_WORDS[name] : name}</p>)}
+      {roles?.map(({ name }) => (
+        <p key={name}>{Object.hasOwn(ROLE_WORDS, name) ? ROLE_WORDS[name] : name}</p>
+      ))}
       {kind === "ordinary" && <p>{t("Pays grants from its budget. The guardian can cancel its proposals.")}</p>}
       <Terms
         of={{

@@ -19,7 +19,10 @@ export const GrantsPage = () => <GovernFrame title={t("Governance")} Content={Gr
 /** Reads the budget, and a page of paid grants with what each one's wallet would release. */
 async function readGrants(site: Site, query: string) {
   const path = `/api/events${query || "?"}${query && "&"}name=GrantPaid&limit=${PAGE_ROWS}`;
-  const [budget, { rows, next }] = await Promise.all([balanceOf(site.cos, site.contracts.OrdinaryGovernor), ask<Page<IndexedEvent>>(site.server, path)]);
+  const [budget, { rows, next }] = await Promise.all([
+    balanceOf(site.cos, site.contracts.OrdinaryGovernor),
+    ask<Page<IndexedEvent>>(site.server, path),
+  ]);
   const grants = rows.map(async ({ key, time, args }) => {
     const grant = args as Record<"receiver" | "wallet" | "amount" | "vestingSeconds" | "purpose", string>;
     const wallet = new Contract(site.home, grant.wallet, VESTING);
@@ -39,7 +42,11 @@ function Grants({ site }: SiteProps) {
       <Age of={reading} source={t("This site’s server")} />
       <Section title={t("The budget")}>
         {budget === undefined ? <Skeleton /> : <p class="price">{cos(budget)}</p>}
-        <p>{t("An ordinary vote pays a grant from it, at once or over time. The treasurer refills it from the ecosystem’s vault.")}</p>
+        <p>
+          {t(
+            "An ordinary vote pays a grant from it, at once or over time. The treasurer refills it from the ecosystem’s vault.",
+          )}
+        </p>
         <a class="button primary" href="/govern/propose">
           {t("Propose a grant")}
         </a>
@@ -50,15 +57,25 @@ function Grants({ site }: SiteProps) {
           {grants?.map(({ key, time, receiver, amount, vestingSeconds, purpose, due, call }) => (
             <Row
               key={key}
-              title={<a href={`/explorer/addresses/${receiver}`}>{t("{amount} to {receiver}", { amount: cos(amount), receiver: accountText(receiver) })}</a>}
+              title={
+                <a href={`/explorer/addresses/${receiver}`}>
+                  {t("{amount} to {receiver}", { amount: cos(amount), receiver: accountText(receiver) })}
+                </a>
+              }
               detail={
                 <>
                   <bdi class="statement">{purpose.slice(0, 500)}</bdi> · {dayText(time)}
-                  {vestingSeconds !== "0" && ` · ${t("All is free from {day} on.", { day: dayText(time + Number(vestingSeconds)) })}`}
+                  {vestingSeconds !== "0" &&
+                    ` · ${t("All is free from {day} on.", { day: dayText(time + Number(vestingSeconds)) })}`}
                 </>
               }
             >
-              {due > 0n && <Send look="plain" action={{ label: t("Release {amount}", { amount: cos(due) }), call, terms: { to: receiver } }} />}
+              {due > 0n && (
+                <Send
+                  look="plain"
+                  action={{ label: t("Release {amount}", { amount: cos(due) }), call, terms: { to: receiver } }}
+                />
+              )}
             </Row>
           ))}
         </ul>

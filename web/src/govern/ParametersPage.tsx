@@ -12,13 +12,15 @@ import { GovernFrame, KIND_NAMES, useGoverned, type SiteProps } from "./parts";
 
 type Props = SiteProps & { readonly parameter: Parameter };
 
-const All = ({ site }: SiteProps) => PARAMETERS.map((parameter) => <Card key={parameter.action} {...{ site, parameter }} />);
+const All = ({ site }: SiteProps) =>
+  PARAMETERS.map((parameter) => <Card key={parameter.action} {...{ site, parameter }} />);
 
 export const ParametersPage = () => <GovernFrame title={t("Governance")} Content={All} />;
 
 function Card({ site, parameter }: Props) {
   const [{ contract, fragment, name: action }, isOpen] = [actionNamed(parameter.action) as Action, useSignal(false)];
-  const read = () => Promise.all([parameter.read(site), governorFor(site, { to: site.contracts[contract], data: fragment.selector })]);
+  const read = () =>
+    Promise.all([parameter.read(site), governorFor(site, { to: site.contracts[contract], data: fragment.selector })]);
   const reading = useGoverned(site, `parameter ${action}`, read);
   const [values, governor] = reading.value ?? [];
   return (
@@ -28,7 +30,8 @@ function Card({ site, parameter }: Props) {
         <Skeleton />
       ) : (
         <p class="muted">
-          {governor === undefined ? t("The multisig still decides this. No vote can.") : `${KIND_NAMES[governor]} ·`} {values.bounds}
+          {governor === undefined ? t("The multisig still decides this. No vote can.") : `${KIND_NAMES[governor]} ·`}{" "}
+          {values.bounds}
         </p>
       )}
       <ul class="rows">
@@ -52,7 +55,9 @@ function Card({ site, parameter }: Props) {
 
 function History({ site, parameter }: Props) {
   const [action, path] = [actionNamed(parameter.action) as Action, `/api/events?name=${parameter.event}&limit=100`];
-  const reading = useReading(path, () => ask<Page<IndexedEvent>>(site.server, path), { topics: [site.contracts[action.contract]] });
+  const reading = useReading(path, () => ask<Page<IndexedEvent>>(site.server, path), {
+    topics: [site.contracts[action.contract]],
+  });
   const rows = reading.value?.rows.filter(({ contract }) => contract === action.contract);
   return (
     <>
@@ -60,7 +65,11 @@ function History({ site, parameter }: Props) {
       {rows?.length === 0 && <p class="muted">{t("None so far.")}</p>}
       <ul class="rows">
         {rows?.map(({ key, time, transaction, args }) => (
-          <Row key={key} title={sentenceOf(site, action, Object.values(args))} detail={<a href={`/explorer/transactions/${transaction}`}>{momentText(time)}</a>} />
+          <Row
+            key={key}
+            title={sentenceOf(site, action, Object.values(args))}
+            detail={<a href={`/explorer/transactions/${transaction}`}>{momentText(time)}</a>}
+          />
         ))}
       </ul>
     </>

@@ -21,7 +21,16 @@ import { t } from "../ui/language";
 import { Age, Empty, Row, Section, Skeleton } from "../ui/parts";
 import { amountText, durationText, momentText } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
-import { CHOICE_NAMES, UNREADABLE, readProposal, stepsOf, vote, weightOf, type Proposal, type Weight } from "./governor";
+import {
+  CHOICE_NAMES,
+  UNREADABLE,
+  readProposal,
+  stepsOf,
+  vote,
+  weightOf,
+  type Proposal,
+  type Weight,
+} from "./governor";
 import { Calls, GovernFrame, KIND_NAMES, StateBadge, WeightRows, useGoverned, type SiteProps } from "./parts";
 
 type Props = SiteProps & { readonly proposal: Proposal };
@@ -33,19 +42,33 @@ export function ProposalPage({ id: name }: { readonly id: string }) {
   const [, kind, id] = /^(ordinary|constitutional)-(\d{1,78})$/.exec(name) ?? [];
   if (id === undefined) return <NoSuchPage />;
   const governor = kind as GovernorKind;
-  return <GovernFrame title={KIND_NAMES[governor]} back="/govern" Content={({ site }) => <Details {...{ site, governor, id }} />} />;
+  return (
+    <GovernFrame
+      title={KIND_NAMES[governor]}
+      back="/govern"
+      Content={({ site }) => <Details {...{ site, governor, id }} />}
+    />
+  );
 }
 
 async function readView(site: Site, governor: GovernorKind, id: string, account: string | undefined) {
   const proposal = await readProposal(site, { governor, id });
-  const [weight, steps] = await Promise.all([account === undefined ? undefined : weightOf(site, account, proposal), stepsOf(site, proposal, account)]);
+  const [weight, steps] = await Promise.all([
+    account === undefined ? undefined : weightOf(site, account, proposal),
+    stepsOf(site, proposal, account),
+  ]);
   return { proposal, weight, steps };
 }
 
 /** Returns the time from which a proposal's state is another one without any event. */
 function nextChange({ state, snapshot, deadline, eta, now }: Proposal): bigint | undefined {
   const expiry = (eta || deadline) + BigInt(EXPIRY_SECONDS);
-  const times: Partial<Record<ProposalState, bigint>> = { pending: snapshot, active: deadline, succeeded: expiry, queued: now < eta ? eta : expiry };
+  const times: Partial<Record<ProposalState, bigint>> = {
+    pending: snapshot,
+    active: deadline,
+    succeeded: expiry,
+    queued: now < eta ? eta : expiry,
+  };
   return times[state];
 }
 
@@ -53,9 +76,13 @@ function meaningOf(proposal: Proposal): string {
   const [{ state, now, eta, rules }, time] = [proposal, momentText(nextChange(proposal) ?? 0)];
   const meanings: Readonly<Record<ProposalState, string>> = {
     pending: t("The vote begins on {time}. What is pledged or bonded then counts.", { time }),
-    active: t("The vote ends on {time}. After a late change of the outcome there is {answer} to answer.", { time, answer: durationText(rules.answerSeconds) }),
+    active: t("The vote ends on {time}. After a late change of the outcome there is {answer} to answer.", {
+      time,
+      answer: durationText(rules.answerSeconds),
+    }),
     succeeded: t("Anybody can queue it until {time}.", { time }),
-    queued: now < eta ? t("It can be executed from {time}.", { time }) : t("Anybody can execute it until {time}.", { time }),
+    queued:
+      now < eta ? t("It can be executed from {time}.", { time }) : t("Anybody can execute it until {time}.", { time }),
     executed: t("Its calls were made."),
     defeated: t("It missed the quorum or the majority."),
     cancelled: t("Its proposer, the guardian or the admin has cancelled it."),
@@ -66,12 +93,20 @@ function meaningOf(proposal: Proposal): string {
 
 function Details({ site, governor, id }: SiteProps & Pick<Proposal, "governor" | "id">) {
   const account = currentHolder.value?.address;
-  const reading = useGoverned(site, `proposal ${governor} ${id} ${account}`, () => readView(site, governor, id, account), (view) => {
-    const change = view && nextChange(view.proposal);
-    return view && change ? Math.min(MINUTE_MS, SOON_MS + 1_000 * Math.max(0, Number(change - view.proposal.now))) : undefined;
-  });
+  const reading = useGoverned(
+    site,
+    `proposal ${governor} ${id} ${account}`,
+    () => readView(site, governor, id, account),
+    (view) => {
+      const change = view && nextChange(view.proposal);
+      return view && change
+        ? Math.min(MINUTE_MS, SOON_MS + 1_000 * Math.max(0, Number(change - view.proposal.now)))
+        : undefined;
+    },
+  );
   const age = <Age of={reading} source={t("This site’s server")} />;
-  if (reading.failure === "UNKNOWN") return <Empty text={t("There is no such proposal. A new one appears here by itself.")} />;
+  if (reading.failure === "UNKNOWN")
+    return <Empty text={t("There is no such proposal. A new one appears here by itself.")} />;
   if (reading.value === undefined) return reading.failure === undefined ? <Skeleton /> : age;
   const { proposal, weight, steps } = reading.value;
   const { state, content, proposer } = proposal;
@@ -85,7 +120,11 @@ function Details({ site, governor, id }: SiteProps & Pick<Proposal, "governor" |
         {content === undefined ? (
           <p class="problem">{UNREADABLE}</p>
         ) : (
-          <Calls site={site} calls={content.calls} governor={nextChange(proposal) === undefined ? undefined : governor} />
+          <Calls
+            site={site}
+            calls={content.calls}
+            governor={nextChange(proposal) === undefined ? undefined : governor}
+          />
         )}
         <div class="row">
           {steps.map((step) => (
@@ -95,7 +134,8 @@ function Details({ site, governor, id }: SiteProps & Pick<Proposal, "governor" |
       </Section>
       <Section title={t("What its proposer says")}>
         <small class="muted">
-          <a href={`/explorer/addresses/${proposer}`}>{accountText(proposer)}</a> · {t("Nobody has checked these words. Only the calls above count.")}
+          <a href={`/explorer/addresses/${proposer}`}>{accountText(proposer)}</a> ·{" "}
+          {t("Nobody has checked these words. Only the calls above count.")}
         </small>
         <p class="statement" dir="auto" translate={false}>
           {descriptionText(content?.description ?? "")}
@@ -118,7 +158,9 @@ function Ballot({ site, proposal, weight }: Props & { readonly weight: Weight | 
     <Section title={t("Your vote")}>
       {weight && <WeightRows site={site} weight={weight} />}
       {weight?.choice && <p class="note">{t("You have voted “{choice}”.", { choice: CHOICE_NAMES[weight.choice] })}</p>}
-      {weight?.total === 0n && proposal.state === "active" && <p>{t("You had no COS pledged or bonded when this vote began.")}</p>}
+      {weight?.total === 0n && proposal.state === "active" && (
+        <p>{t("You had no COS pledged or bonded when this vote began.")}</p>
+      )}
       {proposal.state === "pending" && <a href="/earn">{t("Pledge or delegate COS to vote")}</a>}
       {canVote && (
         <>
@@ -139,10 +181,15 @@ function Tally({ site, proposal: { governor, id, votes, rules } }: Props) {
   const events = useGoverned(site, path, () => ask<Page<IndexedEvent>>(site.server, path)).value;
   const cos = (amount: unknown): string => amountText(BigInt(`${amount}`), site.cos);
   const [, inFavour = 0n, abstain = 0n] = votes;
-  const quorum = t("{amount} of the quorum of {quorum} have voted for it or abstained.", { amount: cos(inFavour + abstain), quorum: cos(rules.quorum) });
+  const quorum = t("{amount} of the quorum of {quorum} have voted for it or abstained.", {
+    amount: cos(inFavour + abstain),
+    quorum: cos(rules.quorum),
+  });
   return (
     <Section title={t("The votes")}>
-      <Terms of={Object.fromEntries(CHOICES.map((choice) => [CHOICE_NAMES[choice], cos(votes[SUPPORTS.indexOf(choice)])]))} />
+      <Terms
+        of={Object.fromEntries(CHOICES.map((choice) => [CHOICE_NAMES[choice], cos(votes[SUPPORTS.indexOf(choice)])]))}
+      />
       <meter aria-label={t("Quorum")} max={Number(rules.quorum)} value={Number(inFavour + abstain)} />
       <p key={quorum} class="muted">
         {quorum}

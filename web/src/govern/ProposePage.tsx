@@ -29,14 +29,25 @@ interface Draft {
 export const ProposePage = () => <GovernFrame title={t("Make a proposal")} back="/govern" Content={Composer} />;
 
 /** Adds a call. Throws HolderError unless the draft's governor can make it. */
-async function withCall(site: Site, draft: Draft | undefined, action: Action, values: readonly unknown[]): Promise<Draft> {
+async function withCall(
+  site: Site,
+  draft: Draft | undefined,
+  action: Action,
+  values: readonly unknown[],
+): Promise<Draft> {
   if (action.fragment.name === "grant") parseReceiver(site, `${values[0]}`);
   const call = ifValid(() => callOf(site, action, values));
   if (call === undefined) throw new HolderError("BAD_VALUE", t("A value is too large, or has the wrong length."));
   const governor = await governorFor(site, call);
   if (governor === undefined) throw new HolderError("NOT_GOVERNED", t("The multisig still decides this. No vote can."));
-  if (draft !== undefined && (draft.governor !== governor || draft.calls.some(({ to, data }) => to + data === call.to + call.data)))
-    throw new HolderError("OTHER_VOTE", t("This call is there already, or needs the other kind of vote. Propose it by itself."));
+  if (
+    draft !== undefined &&
+    (draft.governor !== governor || draft.calls.some(({ to, data }) => to + data === call.to + call.data))
+  )
+    throw new HolderError(
+      "OTHER_VOTE",
+      t("This call is there already, or needs the other kind of vote. Propose it by itself."),
+    );
   return { governor, calls: [...(draft?.calls ?? []), call] };
 }
 
@@ -49,7 +60,9 @@ function Composer({ site }: SiteProps) {
     () =>
       action.fragment.inputs.map(({ name }) => {
         const [label, { options }] = FIELDS[name] as (typeof FIELDS)[string];
-        const given = (action.name === query.action ? query[name] : undefined) ?? (name === "token" ? site.cos.address : options?.()[0]?.[0]);
+        const given =
+          (action.name === query.action ? query[name] : undefined) ??
+          (name === "token" ? site.cos.address : options?.()[0]?.[0]);
         return { name, label, options: options?.(), value: signal(given ?? "") };
       }),
     [action],
@@ -61,7 +74,10 @@ function Composer({ site }: SiteProps) {
   const send = async ({ governor, calls }: Draft): Promise<void> => {
     const text = `${title.value.trim()}\n${reasons.value.trim()}`;
     if (title.value.trim() === "" || text.length > MOST_CHARACTERS)
-      throw new HolderError("BAD_TEXT", t("Give a title, and reasons of at most {most} characters.", { most: MOST_CHARACTERS }));
+      throw new HolderError(
+        "BAD_TEXT",
+        t("Give a title, and reasons of at most {most} characters.", { most: MOST_CHARACTERS }),
+      );
     // The day makes it another proposal than an equal one that was defeated.
     const day = new Date(1_000 * Number(await timeOf(site.home))).toISOString().slice(0, 10);
     route(pathOf(await propose(await requireHolder(), governor, calls, `${text.trim()}\n${day}`)));
@@ -69,8 +85,14 @@ function Composer({ site }: SiteProps) {
   const present = draft.value;
   const form = (
     <ActionForm look={present ? undefined : "primary"} label={t("Add this call")} action={add}>
-      <SelectField label={t("What shall be done")} value={chosen} options={ACTIONS.map((each) => [each.name, sentenceOf(site, each)])} />
-      {fields.map(({ name, options, ...field }) => (options ? <SelectField key={name} {...field} options={options} /> : <TextField key={name} {...field} />))}
+      <SelectField
+        label={t("What shall be done")}
+        value={chosen}
+        options={ACTIONS.map((each) => [each.name, sentenceOf(site, each)])}
+      />
+      {fields.map(({ name, options, ...field }) =>
+        options ? <SelectField key={name} {...field} options={options} /> : <TextField key={name} {...field} />,
+      )}
     </ActionForm>
   );
   if (present === undefined) return form;

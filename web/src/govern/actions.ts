@@ -32,8 +32,10 @@ const SENTENCES = untranslated({
   "NodeStaking.setTreasury(address to)": "Pay slashed deposits to {to}",
   "Delegation.setTreasury(address to)": "Pay slashed bonds to {to}",
   "Delegation.setCommunity(address to)": "Pay the community’s share of rewards to {to}",
-  "EcosystemVault.transfer(address token, address to, uint256 amount)": "Send {amount} from the ecosystem’s vault to {to}",
-  "EcosystemVault.approve(address token, address to, uint256 amount)": "Let {to} take {amount} from the ecosystem’s vault",
+  "EcosystemVault.transfer(address token, address to, uint256 amount)":
+    "Send {amount} from the ecosystem’s vault to {to}",
+  "EcosystemVault.approve(address token, address to, uint256 amount)":
+    "Let {to} take {amount} from the ecosystem’s vault",
   "EcosystemVault.fund(address token, address to, uint256 amount, uint64 until)":
     "Fund the rewards of {to} until {until} with {amount} from the ecosystem’s vault",
   "AirdropVault.transfer(address token, address to, uint256 amount)": "Send {amount} from the airdrop’s vault to {to}",
@@ -45,15 +47,18 @@ const SENTENCES = untranslated({
   "MerkleAirdrop.topUp(uint256 round, uint256 cos)": "Add {cos} to airdrop {round}",
   "Files.rule(uint256 complaint, bool upheld, uint64 until)":
     "Uphold complaint {complaint}: {upheld}. If so, block its subject until {until}",
-  "AccessManager.grantRole(uint64 role, address to, uint32 delay)": "Give the role {role} to {to}, with a notice of {delay}",
+  "AccessManager.grantRole(uint64 role, address to, uint32 delay)":
+    "Give the role {role} to {to}, with a notice of {delay}",
   "AccessManager.revokeRole(uint64 role, address to)": "Take the role {role} from {to}",
   "AccessManager.setRoleAdmin(uint64 role, uint64 other)": "Let the role {other} give and take the role {role}",
-  "AccessManager.setRoleGuardian(uint64 role, uint64 other)": "Let the role {other} cancel the calls of the role {role}",
+  "AccessManager.setRoleGuardian(uint64 role, uint64 other)":
+    "Let the role {other} cancel the calls of the role {role}",
   "AccessManager.setGrantDelay(uint64 role, uint32 delay)": "Let new holders of the role {role} wait {delay}",
   "AccessManager.setTargetFunctionRole(address target, bytes4[] selectors, uint64 role)":
     "Let the role {role} call the functions {selectors} of {target}",
   "AccessManager.setTargetClosed(address target, bool closed)": "Shut all roles out of {target}: {closed}",
-  "AccessManager.setTargetAdminDelay(address target, uint32 delay)": "Let changes of the roles for {target} wait {delay}",
+  "AccessManager.setTargetAdminDelay(address target, uint32 delay)":
+    "Let changes of the roles for {target} wait {delay}",
   "AccessManager.updateAuthority(address target, address to)": "Give all power over {target} to {to}",
 });
 

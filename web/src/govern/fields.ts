@@ -30,13 +30,22 @@ function matching(typed: string, pattern: RegExp, remedy: string): string {
 }
 
 /** Like `parseAmount`, and takes 0. */
-const units = (typed: string, decimals: number): bigint => (typed === "0" ? 0n : parseAmount(typed, { symbol: "", decimals }));
-const tokenOf = (site: Site, address: unknown) => site.tokensOn(site.home).find((each) => isSameAddress(address, each.address));
+const units = (typed: string, decimals: number): bigint =>
+  typed === "0" ? 0n : parseAmount(typed, { symbol: "", decimals });
+const tokenOf = (site: Site, address: unknown) =>
+  site.tokensOn(site.home).find((each) => isSameAddress(address, each.address));
 const whole: Kind = { text: String, parse: (typed) => matching(typed, /^\d{1,9}$/, t("Give a whole number.")) };
-const percent: Kind = { text: (value) => percentText(BigInt(value)), parse: (typed) => units(typed.replace(/ *%$/, ""), 2) };
+const percent: Kind = {
+  text: (value) => percentText(BigInt(value)),
+  parse: (typed) => units(typed.replace(/ *%$/, ""), 2),
+};
 const cos: Kind = { text: (value, site) => exactText(BigInt(value), site.cos), parse: (typed) => units(typed, 18) };
 const raw: Kind = { text: String, parse: (typed) => matching(typed, /^0x[0-9a-f]+$/i, t("Give 0x and hex digits.")) };
-const role: Kind = { text: (value) => ROLE_NAMES[value] ?? value, parse: String, options: () => Object.entries(ROLE_NAMES) };
+const role: Kind = {
+  text: (value) => ROLE_NAMES[value] ?? value,
+  parse: String,
+  options: () => Object.entries(ROLE_NAMES),
+};
 const flag: Kind = {
   text: (value) => (value === "true" ? t("yes") : t("no")),
   parse: (typed) => typed === "true",
@@ -48,7 +57,12 @@ const days: Kind = {
 };
 const time: Kind = {
   text: (value) => (value === "0" ? "–" : BigInt(value) >= NEVER ? t("for ever") : momentText(BigInt(value))),
-  parse: (typed) => typed === "" ? 0 : Date.parse(matching(typed, /^2\d{3}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/, t("Give a day such as 2030-01-31."))) / 1_000,
+  parse: (typed) =>
+    typed === ""
+      ? 0
+      : Date.parse(
+          matching(typed, /^2\d{3}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/, t("Give a day such as 2030-01-31.")),
+        ) / 1_000,
 };
 /** Always whole, because names and short forms can be imitated. */
 const account: Kind = {
@@ -56,13 +70,16 @@ const account: Kind = {
     const [name] = Object.entries(site.contracts).find(([, address]) => isSameAddress(value, address)) ?? [];
     return name === undefined ? getAddress(value) : `${name} (${getAddress(value)})`;
   },
-  parse: async (typed, site) => (typed.startsWith("0x") && isAddress(typed) ? typed : (await resolveAccount(site, typed)).address),
+  parse: async (typed, site) =>
+    typed.startsWith("0x") && isAddress(typed) ? typed : (await resolveAccount(site, typed)).address,
 };
 const token: Kind = { ...account, text: (value, site) => tokenOf(site, value)?.symbol ?? getAddress(value) };
 const amount: Kind = {
   text(value, site, others) {
     const unit = tokenOf(site, others.token);
-    return unit ? exactText(BigInt(value), unit) : t("{value} smallest units of {token}", { value, token: others.token });
+    return unit
+      ? exactText(BigInt(value), unit)
+      : t("{value} smallest units of {token}", { value, token: others.token });
   },
   parse: (typed, site, others) => units(typed, tokenOf(site, others.token)?.decimals ?? 0),
 };
@@ -76,7 +93,7 @@ export const FIELDS: Readonly<Record<string, readonly [label: string, kind: Kind
   to: [t("Account or name"), account],
   target: [t("Contract’s address"), account],
   token: [t("Token’s address"), token],
-  cos: [t("COS"), cos],
+  cos: [t("Amount of COS"), cos],
   amount: [t("Amount"), amount],
   vesting: [t("Days of vesting; 0 pays at once"), days],
   delay: [t("Days of notice"), days],

@@ -37,12 +37,15 @@ const MANAGER = new Interface([
 const GUARDIAN_ROLE = 2;
 
 /** `GovernorRules` of the contract. */
-export type Rules = Readonly<Record<"threshold" | "quorum" | "odds" | `${"wait" | "vote" | "answer" | "delay"}Seconds`, bigint>>;
+export type Rules = Readonly<
+  Record<"threshold" | "quorum" | "odds" | `${"wait" | "vote" | "answer" | "delay"}Seconds`, bigint>
+>;
 type Key = Pick<IndexedProposal, "governor" | "id">;
 
 export const governorOf = (site: Site, kind: GovernorKind): Contract =>
   site.contract(GOVERNORS[kind], STAKE_GOVERNOR, MANAGER, COS_TOKEN);
-export const rulesOf = (site: Site, kind: GovernorKind): Promise<Rules> => site.constant(governorOf(site, kind), "rules");
+export const rulesOf = (site: Site, kind: GovernorKind): Promise<Rules> =>
+  site.constant(governorOf(site, kind), "rules");
 export const pathOf = ({ governor, id }: Key): string => `/govern/${governor}-${id}`;
 
 export const stateOf = async (site: Site, { governor, id }: Key): Promise<ProposalState> =>
@@ -84,7 +87,11 @@ export interface Weight {
   readonly pledges: bigint;
   /** As a validator, without the delegators who have voted. */
   readonly pool: bigint;
-  readonly bonds: readonly { readonly validator: string; readonly amount: bigint; readonly choice: Support | undefined }[];
+  readonly bonds: readonly {
+    readonly validator: string;
+    readonly amount: bigint;
+    readonly choice: Support | undefined;
+  }[];
   /** Its own vote. */
   readonly choice: Support | undefined;
 }
@@ -96,7 +103,10 @@ export async function weightOf(site: Site, account: string, proposal?: Proposal)
   const ballotOf = async (voter: string) => {
     if (!isFixed) return { choice: undefined, overridden: 0n };
     const governor = governorOf(site, proposal.governor);
-    const [voted, support, overridden] = await governor.read<[boolean, bigint, bigint]>("ballotOf", [proposal.id, voter]);
+    const [voted, support, overridden] = await governor.read<[boolean, bigint, bigint]>("ballotOf", [
+      proposal.id,
+      voter,
+    ]);
     return { choice: voted ? SUPPORTS[Number(support)] : undefined, overridden };
   };
   const delegation = site.contract("Delegation", DELEGATION);
@@ -107,14 +117,18 @@ export async function weightOf(site: Site, account: string, proposal?: Proposal)
     site.contract("ValidatorRegistry", VALIDATOR_REGISTRY).read<readonly string[]>("operators"),
   ]);
   const bonds = await gather([...operators], async (validator) => {
-    const amount = isSameAddress(validator, account) ? 0n : await delegation.read("pastDelegationOf", [validator, account, moment]);
+    const amount = isSameAddress(validator, account)
+      ? 0n
+      : await delegation.read("pastDelegationOf", [validator, account, moment]);
     return amount === 0n ? [] : [{ validator, amount, choice: (await ballotOf(validator)).choice }];
   });
   const pool = whole - overridden;
   return { pledges, pool, bonds, choice, total: bonds.reduce((sum, { amount }) => sum + amount, pledges + pool) };
 }
 
-export const UNREADABLE = t("This page cannot tell what this does, whatever its proposer says. Do not vote for it unless you can.");
+export const UNREADABLE = t(
+  "This page cannot tell what this does, whatever its proposer says. Do not vote for it unless you can.",
+);
 
 /** The terms of a review, which has the calls and never the description. */
 function effectOf(site: Site, calls: readonly ProposalCall[] | undefined): Action["terms"] {
@@ -122,14 +136,23 @@ function effectOf(site: Site, calls: readonly ProposalCall[] | undefined): Actio
   return { effect: texts.filter(Boolean).join(" · "), ...(texts.includes(undefined) && { warning: UNREADABLE }) };
 }
 
-export const CHOICE_NAMES: Readonly<Record<Support, string>> = { for: t("For"), against: t("Against"), abstain: t("Abstain") };
+export const CHOICE_NAMES: Readonly<Record<Support, string>> = {
+  for: t("For"),
+  against: t("Against"),
+  abstain: t("Abstain"),
+};
 
 /** Votes with all of the holder's weight. Throws HolderError if that is none. */
 export async function vote(holder: Holder, proposal: Proposal, choice: Support, reason: string): Promise<void> {
   const { site, address } = holder;
   const { total, bonds } = await weightOf(site, address, proposal);
   if (total === 0n) throw new HolderError("NoVotes", t("You had no COS pledged or bonded when this vote began."));
-  const args = [proposal.id, SUPPORTS.indexOf(choice), reason.trim(), voteParams(bonds.map(({ validator }) => validator))];
+  const args = [
+    proposal.id,
+    SUPPORTS.indexOf(choice),
+    reason.trim(),
+    voteParams(bonds.map(({ validator }) => validator)),
+  ];
   await transact(holder, {
     label: t("Vote “{choice}” with {amount}", { choice: CHOICE_NAMES[choice], amount: amountText(total, site.cos) }),
     call: governorOf(site, proposal.governor).call("castVoteWithReasonAndParams", args),
@@ -143,7 +166,9 @@ export async function stepsOf(site: Site, proposal: Proposal, account?: string):
   if (content === undefined || !["pending", "active", "succeeded", "queued"].includes(state)) return [];
   const manager = site.contract("AccessManager", MANAGER);
   const isGuardian =
-    account !== undefined && governor === "ordinary" && (await manager.read<[boolean]>("hasRole", [GUARDIAN_ROLE, account]))[0];
+    account !== undefined &&
+    governor === "ordinary" &&
+    (await manager.read<[boolean]>("hasRole", [GUARDIAN_ROLE, account]))[0];
   const possible = [
     [state === "succeeded", "queue", t("Queue it")],
     [state === "queued" && eta <= now, "execute", t("Execute it")],
@@ -151,12 +176,17 @@ export async function stepsOf(site: Site, proposal: Proposal, account?: string):
   ] as const;
   const args = [...callArguments(content.calls), hashOf(content.description)];
   return possible.flatMap(([isPossible, method, label]) =>
-    isPossible ? [{ label, call: governorOf(site, governor).call(method, args), terms: { ...effectOf(site, content.calls) } }] : [],
+    isPossible
+      ? [{ label, call: governorOf(site, governor).call(method, args), terms: { ...effectOf(site, content.calls) } }]
+      : [],
   );
 }
 
 /** Finds the governor that can make a call; undefined while the multisig holds its role. */
-export async function governorFor(site: Site, { to, data }: Pick<ProposalCall, "to" | "data">): Promise<GovernorKind | undefined> {
+export async function governorFor(
+  site: Site,
+  { to, data }: Pick<ProposalCall, "to" | "data">,
+): Promise<GovernorKind | undefined> {
   if (isSameAddress(to, site.contracts.OrdinaryGovernor)) return "ordinary";
   for (const kind of GOVERNOR_KINDS) {
     const args = [site.contracts[GOVERNORS[kind]], to, data.slice(0, 10)];
@@ -167,7 +197,12 @@ export async function governorFor(site: Site, { to, data }: Pick<ProposalCall, "
 }
 
 /** Makes a proposal, and returns its key. Throws HolderError. */
-export async function propose(holder: Holder, kind: GovernorKind, calls: readonly ProposalCall[], text: string): Promise<Key> {
+export async function propose(
+  holder: Holder,
+  kind: GovernorKind,
+  calls: readonly ProposalCall[],
+  text: string,
+): Promise<Key> {
   const { site, address } = holder;
   const [{ threshold }, { pledges, pool }] = await Promise.all([rulesOf(site, kind), weightOf(site, address)]);
   if (pledges + pool < threshold) {

@@ -31,7 +31,8 @@ export interface Parameter {
   read(site: Site): Promise<{ readonly bounds: string; readonly settings: readonly Setting[] }>;
 }
 
-const between = (least: bigint, most: bigint): string => t("From {least} to {most}.", { least: percentText(least), most: percentText(most) });
+const between = (least: bigint, most: bigint): string =>
+  t("From {least} to {most}.", { least: percentText(least), most: percentText(most) });
 const one = (name: string, bps: bigint): readonly Setting[] => [{ name, value: percentText(bps), fields: {} }];
 
 /** Everything that a vote can set to a value. */
@@ -48,7 +49,11 @@ export const PARAMETERS: readonly Parameter[] = [
     ...{ title: t("Shares of a game’s revenue"), action: "GameRegistry.setShares", event: "SharesSet" },
     async read(site) {
       const shares = await site.contract("GameRegistry", GAME_REGISTRY).read<readonly bigint[]>("currentShares");
-      const setting = { name: t("Developer / stakers / treasury"), value: [...shares].map(percentText).join(" / "), fields: {} };
+      const setting = {
+        name: t("Developer / stakers / treasury"),
+        value: [...shares].map(percentText).join(" / "),
+        fields: {},
+      };
       return { bounds: t("Together 100 %. A game keeps the shares of its registration."), settings: [setting] };
     },
   },
@@ -64,7 +69,9 @@ export const PARAMETERS: readonly Parameter[] = [
     read: async (site) => ({
       bounds: t("Any token. What was credited stays."),
       settings: await gather(site.tokensOn(site.home), async ({ symbol: name, address: token }) => {
-        const isAllowed = await site.contract("RevenueSplitter", REVENUE_SPLITTER).read<boolean>("isTokenAllowed", [token]);
+        const isAllowed = await site
+          .contract("RevenueSplitter", REVENUE_SPLITTER)
+          .read<boolean>("isTokenAllowed", [token]);
         return [{ name, value: isAllowed ? t("yes") : t("no"), fields: { token, allowed: `${!isAllowed}` } }];
       }),
     }),
@@ -74,10 +81,17 @@ export const PARAMETERS: readonly Parameter[] = [
     async read(site) {
       const pool = site.contract("COSStaking", COS_STAKING);
       const constant = (name: string) => site.constant(pool, name);
-      const [count, least, most] = await Promise.all([constant("termCount"), constant("MIN_MULTIPLIER_BPS"), constant("MAX_MULTIPLIER_BPS")]);
+      const [count, least, most] = await Promise.all([
+        constant("termCount"),
+        constant("MIN_MULTIPLIER_BPS"),
+        constant("MAX_MULTIPLIER_BPS"),
+      ]);
       const settings = await gather(upTo(count), async (term) => {
         const [seconds, bps] = await pool.read<readonly [bigint, bigint]>("termOf", [term]);
-        const name = t("Term {term}: {length}", { term, length: seconds === 0n ? t("Until I leave") : durationText(seconds) });
+        const name = t("Term {term}: {length}", {
+          term,
+          length: seconds === 0n ? t("Until I leave") : durationText(seconds),
+        });
         return [{ name, value: percentText(bps), fields: { term: `${term}` } }];
       });
       return { bounds: between(least, most), settings };
@@ -93,7 +107,12 @@ export const PARAMETERS: readonly Parameter[] = [
         const name = t("Phase {phase}, from {day}", { phase, day: dayText(start) });
         return [{ name, value: amountText(total, site.cos), fields: now < start ? { phase: `${phase}` } : undefined }];
       });
-      return { bounds: t("Together at most {budget}. A phase that has begun is fixed.", { budget: amountText(budget, site.cos) }), settings };
+      return {
+        bounds: t("Together at most {budget}. A phase that has begun is fixed.", {
+          budget: amountText(budget, site.cos),
+        }),
+        settings,
+      };
     },
   },
 ];

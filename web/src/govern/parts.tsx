@@ -28,7 +28,12 @@ interface FrameProps {
 }
 
 export function GovernFrame({ Content, ...frame }: FrameProps) {
-  const tabs = { "/govern": t("Proposals"), "/govern/parameters": t("Parameters"), "/govern/grants": t("Grants"), "/polls": t("Polls") };
+  const tabs = {
+    "/govern": t("Proposals"),
+    "/govern/parameters": t("Parameters"),
+    "/govern/grants": t("Grants"),
+    "/polls": t("Polls"),
+  };
   return (
     <SiteFrame {...frame}>
       {frame.back === undefined && <Tabs label={t("Governance")} of={tabs} />}
@@ -43,9 +48,13 @@ export const useGoverned = <Value,>(
   key: string,
   read: () => Promise<Value>,
   everyMs: (value: Value | undefined) => number | undefined = () => undefined,
-): Reading<Value> => useReading(key, read, { topics: [contracts.OrdinaryGovernor, contracts.ConstitutionalGovernor], everyMs });
+): Reading<Value> =>
+  useReading(key, read, { topics: [contracts.OrdinaryGovernor, contracts.ConstitutionalGovernor], everyMs });
 
-export const KIND_NAMES: Readonly<Record<GovernorKind, string>> = { ordinary: t("Ordinary vote"), constitutional: t("Constitutional vote") };
+export const KIND_NAMES: Readonly<Record<GovernorKind, string>> = {
+  ordinary: t("Ordinary vote"),
+  constitutional: t("Constitutional vote"),
+};
 
 /** Each state's name, and the word that has its colour. */
 const STATES: Readonly<Record<ProposalState, readonly [name: string, colour: string]>> = {
@@ -59,7 +68,9 @@ const STATES: Readonly<Record<ProposalState, readonly [name: string, colour: str
   expired: [t("expired"), ""],
 };
 
-export const StateBadge = ({ state }: { readonly state: ProposalState }) => <Badge word={STATES[state][1]} text={STATES[state][0]} />;
+export const StateBadge = ({ state }: { readonly state: ProposalState }) => (
+  <Badge word={STATES[state][1]} text={STATES[state][0]} />
+);
 
 interface CallsProps extends SiteProps {
   readonly calls: readonly ProposalCall[];
@@ -80,7 +91,9 @@ export const Calls = ({ calls, ...props }: CallsProps) => (
 let lastSimulation: Promise<unknown> = Promise.resolve();
 
 async function simulationText(site: Site, governor: GovernorKind, { to, data }: ProposalCall) {
-  const asking = lastSimulation.then(() => ask<Simulation>(site.server, `/api/governors/${governor}/simulation?to=${to}&data=${data}`));
+  const asking = lastSimulation.then(() =>
+    ask<Simulation>(site.server, `/api/governors/${governor}/simulation?to=${to}&data=${data}`),
+  );
   lastSimulation = asking.catch(() => undefined);
   const { succeeds, error } = await asking;
   if (succeeds) return { succeeds, text: t("Simulated alone, today: it works.") };
@@ -115,8 +128,16 @@ export function WeightRows({ site, weight: { pledges, pool, bonds, total } }: Si
     <>
       <p class="price">{cos(total)}</p>
       <ul class="rows">
-        {pledges > 0n && <Row title={t("Pledges")} detail={t("Yours, and those that others have given you")}>{cos(pledges)}</Row>}
-        {pool > 0n && <Row title={t("Your pool")} detail={t("Without delegators who vote themselves")}>{cos(pool)}</Row>}
+        {pledges > 0n && (
+          <Row title={t("Pledges")} detail={t("Yours, and those that others have given you")}>
+            {cos(pledges)}
+          </Row>
+        )}
+        {pool > 0n && (
+          <Row title={t("Your pool")} detail={t("Without delegators who vote themselves")}>
+            {cos(pool)}
+          </Row>
+        )}
         {bonds.map(({ validator, amount, choice }) => (
           <Row
             key={validator}

@@ -56,7 +56,11 @@ describe("A holder who governs", () => {
     await button(page, "Add this call").click();
     await page.getByText("Add another call").click();
     await page.getByLabel("What shall be done").selectOption("OrdinaryGovernor.grant");
-    for (const [label, value] of Object.entries({ "Account or name": STUDIO, COS: "700", Purpose: "<b>A game</b>" }))
+    for (const [label, value] of Object.entries({
+      "Account or name": STUDIO,
+      "Amount of COS": "700",
+      Purpose: "<b>A game</b>",
+    }))
       await page.getByLabel(label, { exact: true }).fill(value);
     await button(page, "Add this call").click();
     await page.getByText("it works").nth(1).waitFor(SLOW);
@@ -74,14 +78,21 @@ describe("A holder who governs", () => {
     await look("ballot");
     await act(button(page, "For"));
     await see(page, "You have voted “For”.");
-    expect([...(await governors!.ordinary.proposalVotes(id))]).to.deep.equal([parseEther("8000"), parseEther("10000"), 0n]);
+    expect([...(await governors!.ordinary.proposalVotes(id))]).to.deep.equal([
+      parseEther("8000"),
+      parseEther("10000"),
+      0n,
+    ]);
 
     await pass(rules.voteSeconds + rules.answerSeconds);
     await until("the keeper's queueing", async () => (await governors!.ordinary.proposalEta(id)) !== 0n);
     await pass(rules.delaySeconds + 1n);
     await page.getByText("Its calls were made.").waitFor(SLOW);
     await look("executed");
-    expect([await games!.marketplace.feeBps(), await token!.cos.balanceOf(STUDIO)]).to.deep.equal([150n, parseEther("700")]);
+    expect([await games!.marketplace.feeBps(), await token!.cos.balanceOf(STUDIO)]).to.deep.equal([
+      150n,
+      parseEther("700"),
+    ]);
     await page.goto("/govern/grants");
     await region(page, "Paid grants").getByText("<b>A game</b>").waitFor(SLOW);
     await look("grants");
