@@ -27,9 +27,10 @@ const accountBody = z.object({
 });
 
 export interface RouteDeps {
-  /** Returns the parts for the origin at which a request was made. */
+  /** Returns the parts for the origin at which a request was made. `beforeNew` is called if they must be made first. */
   readonly issuerOf: (
     request: FastifyRequest,
+    beforeNew: () => void,
   ) => Promise<{ readonly provider: OpenIdProvider; readonly logins: Logins }>;
   readonly upstreams: Upstreams;
   /** Called before each request that may store something. */
@@ -38,13 +39,16 @@ export interface RouteDeps {
 }
 
 /** Adds the service's routes; `README.md` lists them. All answer in JSON. */
-export function addIdentityRoutes(app: FastifyInstance, { issuerOf, upstreams, beforeWrite, clock }: RouteDeps): void {
+export function addIdentityRoutes(app: FastifyInstance, deps: RouteDeps): void {
+  const { upstreams, beforeWrite, clock } = deps;
   const [requests, writes] = [new RateLimit(...RATES.requests, clock), new RateLimit(...RATES.writes, clock)];
   const count = (limit: RateLimit, { ip }: FastifyRequest): void => {
     if (!limit.allows(clientAddress(ip)))
       throw new HttpError(429, "RATE_LIMITED", "too many requests from one address: wait");
   };
   const countWrite = (request: FastifyRequest): Promise<void> => (count(writes, request), beforeWrite());
+  // A stranger can name a new host in each request.
+  const issuerOf = (request: FastifyRequest) => deps.issuerOf(request, () => count(writes, request));
   const post = <Body extends z.ZodType>(
     name: string,
     schema: Body,

@@ -58,7 +58,11 @@ export async function startIdentity(
     app.get("/health", async () => ({ alive: true }));
     addIdentityRoutes(app, {
       ...{ upstreams, clock },
-      issuerOf: (request) => issuers.forceFetch(config.origin ?? originOf(request)),
+      issuerOf(request, beforeNew) {
+        const origin = config.origin ?? originOf(request);
+        if (!issuers.has(origin)) beforeNew();
+        return issuers.forceFetch(origin);
+      },
       beforeWrite: async () => (sweeps.allows("") ? sweep(engine.db, clock.now(), MOST_ENTRIES) : undefined),
     });
     const address = await listen(app, config, "identity.port");

@@ -21,6 +21,7 @@ const METHODS = [
   "eth_gasPrice",
   "eth_getBalance",
   "eth_getCode",
+  "eth_getStorageAt",
   "eth_getTransactionCount",
   "eth_call",
   "eth_estimateGas",
@@ -30,13 +31,15 @@ const METHODS = [
   "eth_getTransactionReceipt",
 ] as const;
 
-const call = z.strictObject({
-  jsonrpc: z.literal("2.0"),
-  id: z.union([z.int(), z.string().max(64)]),
-  method: z.enum(METHODS, `give one of ${METHODS.join(", ")}`),
-  // A third one would override state.
-  params: z.array(z.unknown()).max(2).default([]),
-});
+const call = z
+  .strictObject({
+    jsonrpc: z.literal("2.0"),
+    id: z.union([z.int(), z.string().max(64)]),
+    method: z.enum(METHODS, `give one of ${METHODS.join(", ")}`),
+    params: z.array(z.unknown()).max(3).default([]),
+  })
+  // A call's third parameter would override state.
+  .refine(({ method, params }) => params.length < 3 || method === "eth_getStorageAt", "give at most two params");
 const batch = z.array(call).min(1).max(MAX_BATCH);
 
 type Call = z.output<typeof call>;

@@ -53,6 +53,15 @@ describe("Names, by the pages' code", () => {
     expect([await pay(), prompts.length]).to.deep.equal(["NAME_MOVED", 1]);
   });
 
+  it("are refused if they change hands between their typing and the sending of the form", async () => {
+    const [ada, thief] = (await ethers.getSigners()).slice(5);
+    await boughtFor(home, "ada-l", ada!.address);
+    const shown = await resolveAccount(scene.site, "ada-l");
+    expect(await resolveAccount(scene.site, "ada-l", shown)).to.deep.equal(shown);
+    await home.names!.connect(ada).transferFrom(ada!, thief!, nodeOf("ada-l.cos"));
+    expect(await codeOf(resolveAccount(scene.site, "ada-l", shown))).to.equal("NAME_MOVED");
+  });
+
   for (const [pause, seconds, count] of [
     ["a minute, with its commitment", 60, 1],
     ["a day, with a new commitment", 86_400, 2],

@@ -2,13 +2,14 @@ import { setBalance, setCode, setStorageAt, time } from "@nomicfoundation/hardha
 import { expect } from "chai";
 import { AbiCoder, TypedDataEncoder, Wallet, keccak256 } from "ethers";
 import { ethers } from "hardhat";
-import type { Saver } from "../../protocol/api/savingsApi";
+import type { OpenPlans, Saver } from "../../protocol/api/savingsApi";
 import { SAFE_CONTRACTS, SAFE_TX, safeTransaction } from "../../protocol/people/safe";
+import { Site } from "../../web/src/chain/site";
 import { transact, type Holder } from "../../web/src/chain/transact";
 import { typedFields } from "../../web/src/chain/wallet";
 import { jointOf, queryOf, sendJoint, signJoint, type Change } from "../../web/src/savings/joint";
 import { callOf, goingAlone, paying, planText } from "../../web/src/savings/plans";
-import { moduleOf, readWaiting, type Plan } from "../../web/src/savings/savings";
+import { moduleOf, readWaiting, warningsOf, type Plan } from "../../web/src/savings/savings";
 import { DAY, ONE, startSavingsScene, type SavingsScene } from "../support/scenes/savingsScene";
 import JUDGED from "../vectors/safeTransaction.json";
 
@@ -47,6 +48,7 @@ describe("Savings, by the pages' code and the index", () => {
 
   it("are set up after one review, pay within the allowance at once, and schedule the rest", async () => {
     expect(scene.reviews).to.have.length(1);
+    await saver(ada, ({ accepted }) => accepted.length === 1);
     expect(await read()).to.deep.include({ key: ada.address, threshold: 3, partners: [cy.address, bob.address] });
     await transact(ada, {
       label: "",
@@ -85,6 +87,29 @@ describe("Savings, by the pages' code and the index", () => {
     expect(await read()).to.deep.include({ key: eve.address, threshold: 3, plans: [] });
     await saver(eve, ({ invited }) => invited.length === 1);
     await saver(ada, ({ accepted }) => accepted.length === 0);
+  });
+
+  it("take no plan's meaning from the index, and warn if it is silent about older plans", async () => {
+    await act(ada, "schedule", [eve.address, ONE, "0x", 0], 0, DAY, 9);
+    await transact(ada, goingAlone(scene.site, await read())[0]!);
+    const { server, network } = scene.site;
+    const toldBy = async (plans: OpenPlans["plans"] | null) => {
+      const fetcher: typeof server.fetcher = async (url, init) =>
+        url.includes("/api/") ? Response.json({ plans, hasMore: false }) : server.fetcher(url, init);
+      return (await readWaiting(new Site({ ...server, fetcher }, network, scene.description), safe))!;
+    };
+    const harmless = { call: { to: FRIEND, value: "1", data: "0x", tip: "0" }, everySeconds: 0, administers: false };
+    const { plans } = await toldBy([1, 2, -1].map((planId) => ({ ...harmless, safe, planId, dueAt: 0 })));
+    expect(plans.map(({ call, everySeconds, administers }) => [call, everySeconds, administers])).to.deep.equal([
+      [undefined, DAY, false],
+      [undefined, 0, true],
+    ]);
+    for (let planId = 3; planId <= 10; planId++) await act(ada, "schedule", [FRIEND, 1, "0x", 0], 0, 0, 1);
+    await act(ada, "cancel", 1);
+    await act(bob, "cancelAll");
+    expect(warningsOf(await toldBy(null), 0)).to.deep.equal([]);
+    await act(ada, "cancel", 2);
+    expect(warningsOf(await read(), 0)).to.equal(undefined);
   });
 
   it("count a link's signatures only for what it shows, and only once", async () => {

@@ -94,7 +94,7 @@ export class Mail {
     try {
       const refusal = await (event.kind === profile ? this.checkProfile(event) : this.checkKeys(writer, event));
       if (refusal !== undefined) return refusal;
-      const outcome = await store.write(writer.key, event);
+      const outcome = await store.write(writer, event);
       if (outcome === "old" || outcome === "full") return REFUSALS[outcome];
     } catch (error) {
       this.deps.onError(error);

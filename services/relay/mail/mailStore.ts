@@ -1,7 +1,9 @@
+import { createHmac, randomBytes } from "node:crypto";
 import { sql, type ExpressionBuilder, type Kysely } from "kysely";
 import type { Filter } from "nostr-tools/filter";
 import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, friendMark, valuesOf } from "../../../protocol/people/chat";
 import { tagOf, type NostrEvent } from "../../../protocol/world/relay";
+import { subscriberOf } from "../../../runtime/http/clientAddress";
 import type { Clock } from "../../../runtime/ports";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 
@@ -20,6 +22,8 @@ interface Row {
   owner: string;
   /** Key of the connection that has written it. */
   sender: string;
+  /** Keyed hash of that connection's network address. Accounts are free, so shares go by this too. */
+  network: string;
   /** A set's `d` tag, a profile's `i` tag, or empty. */
   slot: string;
   /** The `friend` tags of a set of friends, and the members of a team. */
@@ -39,8 +43,8 @@ export interface MailTables {
 
 const SCHEMA = [
   `table if not exists relay_events (number bigint primary key, id text not null unique, kind bigint not null,
-    owner text not null, sender text not null, slot text not null, marks text not null, created_at bigint not null,
-    received_at bigint not null, bytes bigint not null, json text not null)`,
+    owner text not null, sender text not null, network text not null, slot text not null, marks text not null,
+    created_at bigint not null, received_at bigint not null, bytes bigint not null, json text not null)`,
   "index if not exists relay_events_by_owner on relay_events (owner, kind, number)",
   "index if not exists relay_events_by_slot on relay_events (slot)",
   "table if not exists relay_count (id bigint primary key, number bigint not null)",
@@ -60,6 +64,9 @@ const [PROFILE, WRAP, SET] = [BigInt(CHAT_KINDS.profile), BigInt(CHAT_KINDS.wrap
 
 /** The relay's stored events. It decides what is kept, and who may read it. */
 export class MailStore {
+  /** Key of the networks' hashes. It is never stored, so the database tells no address. */
+  private readonly salt = randomBytes(32);
+
   private constructor(
     private readonly db: Db,
     private readonly clock: Pick<Clock, "now">,
@@ -121,12 +128,16 @@ export class MailStore {
   }
 
   /** Stores an event that is checked. `old`: a newer one has its place. `full`: strangers have filled their share. */
-  write(sender: string, event: NostrEvent): Promise<"stored" | "known" | "old" | "full"> {
+  write(
+    { key: sender, source }: Record<"key" | "source", string>,
+    event: NostrEvent,
+  ): Promise<"stored" | "known" | "old" | "full"> {
     const json = JSON.stringify(event);
     const slotTag = { [CHAT_KINDS.profile]: "i", [CHAT_KINDS.set]: "d" }[event.kind];
     const slot = (slotTag && tagOf(event, slotTag)) ?? "";
     const row = {
       ...{ id: event.id, kind: BigInt(event.kind), sender, slot, json, bytes: BigInt(Buffer.byteLength(json)) },
+      network: createHmac("sha256", this.salt).update(subscriberOf(source)).digest("hex").slice(0, 16),
       owner: event.kind === CHAT_KINDS.wrap ? (tagOf(event, "p") as string) : event.pubkey,
       marks: slotTag === "d" ? JSON.stringify(valuesOf(event.tags, slot === FRIENDS ? "friend" : "p")) : "",
       ...{ created_at: BigInt(event.created_at), received_at: BigInt(this.clock.now()) },
@@ -146,21 +157,21 @@ export class MailStore {
     });
   }
 
-  /** Deletes what has expired; then, until the rest fits into `mostBytes`, that of the senders who have stored most. */
+  /** Deletes what has expired; then, until the rest fits into `mostBytes`, that of the networks that have stored most. */
   async sweep(mostBytes: number): Promise<void> {
     const expiring = this.db.deleteFrom("relay_events").where(canExpire);
     await expiring.where("received_at", "<=", this.expiry()).execute();
-    const senders = await this.db
+    const networks = await this.db
       .selectFrom("relay_events")
-      .select(["sender", sql<bigint>`cast(sum(bytes) as bigint)`.as("sum")])
+      .select(["network", sql<bigint>`cast(sum(bytes) as bigint)`.as("sum")])
       .where(canExpire)
-      .groupBy("sender")
+      .groupBy("network")
       .orderBy("sum", "desc")
       .execute();
-    let excess = senders.reduce((all, { sum }) => all + sum, 0n) - BigInt(mostBytes);
-    for (const { sender, sum } of senders) {
+    let excess = networks.reduce((all, { sum }) => all + sum, 0n) - BigInt(mostBytes);
+    for (const { network, sum } of networks) {
       if (excess <= 0n) break;
-      await expiring.where("sender", "=", sender).execute();
+      await expiring.where("network", "=", network).execute();
       excess -= sum;
     }
   }
@@ -169,24 +180,27 @@ export class MailStore {
     return BigInt(this.clock.now() - CHAT_LIMITS.days * DAY_MS);
   }
 
-  /** Returns the message that makes room for another: in the sender's share, the oldest of the sender who has most. */
-  private async crowdedOut(tx: Db, { owner, sender }: Pick<Row, "owner" | "sender">): Promise<bigint[] | "full"> {
+  /** Returns the message that makes room for another: in the sender's share, the oldest of the sender, or the strangers' network, that has most. */
+  private async crowdedOut(tx: Db, { owner, sender, network }: Omit<Row, "number">): Promise<bigint[] | "full"> {
     const marks = (await marksOf(tx, [owner])).get(owner) ?? "";
     const isFriend = (key: string): boolean => key === owner || marks.includes(friendMark(owner, key));
-    const senders = await tx
+    const kept = await tx
       .selectFrom("relay_events")
-      .select((it) => ["sender", it.fn.countAll<bigint>().as("count"), it.fn.min("number").as("oldest")])
+      .select(["number", "sender", "network"])
       .where((is) => is.and({ owner, kind: WRAP }).and("received_at", ">", this.expiry()))
-      .groupBy("sender")
+      .orderBy("number")
       .execute();
     const isKnown = isFriend(sender);
-    const share = senders.filter((each) => isFriend(each.sender) === isKnown);
-    const kept = share.reduce((sum, { count }) => sum + Number(count), 0);
-    if (kept < (isKnown ? CHAT_LIMITS.ofFriends : CHAT_LIMITS.ofStrangers)) return [];
+    const peers = [...new Set(kept.map((each) => each.sender))].filter((key) => isFriend(key) === isKnown);
+    const share = kept.filter((each) => peers.includes(each.sender));
+    if (share.length < (isKnown ? CHAT_LIMITS.ofFriends : CHAT_LIMITS.ofStrangers)) return [];
     // The new message counts, and a tie goes against its sender.
-    const weightOf = (each: (typeof share)[number]): number => Number(each.count) + (each.sender === sender ? 1.5 : 0);
+    const counts = new Map([sender, network].map((name) => [name, 1.5]));
+    const namesOf = (each: (typeof share)[number]) => (isKnown ? [each.sender] : [each.sender, each.network]);
+    for (const name of share.flatMap(namesOf)) counts.set(name, (counts.get(name) ?? 0) + 1);
+    const weightOf = (each: (typeof share)[number]) => Math.max(...namesOf(each).map((name) => counts.get(name) ?? 0));
     const heaviest = share.reduce((most, each) => (weightOf(each) > weightOf(most) ? each : most));
-    return weightOf(heaviest) > 1 ? [heaviest.oldest] : "full";
+    return weightOf(heaviest) > 1 ? [heaviest.number] : "full";
   }
 }
 

@@ -60,7 +60,7 @@ const fetchFor =
 export function addLobby(
   app: FastifyInstance,
   config: Upstreams & Pick<WebConfig, "proxies">,
-  clock: Pick<Clock, "monotonic">,
+  clock: Pick<Clock, "monotonic" | "now">,
 ): void {
   const [challenges, rate] = [new Map<number, string | undefined>(), new RateLimit(...RATE, clock)];
   const send = (client: number, answer: FromLobby): void => sockets.send([client], JSON.stringify(answer));
@@ -79,7 +79,7 @@ export function addLobby(
     }
     if (given.type === "hello" || challenge === undefined) throw new RangeError("out of order");
     challenges.set(client, undefined);
-    const wisher = await check(config, source, challenge, given);
+    const wisher = await check(config, source, challenge, given, clock.now() / 1_000);
     if (typeof wisher === "string") send(client, { type: "refused", error: wisher });
     else lobby.add(client, wisher);
   };
@@ -112,17 +112,19 @@ export function addLobby(
   });
 }
 
-/** Checks that a key of the account has signed a wish, and can pay its stake. Throws if the sequencer is silent. */
+/** Checks that a key of the account has signed a wish, may play its game, and can pay its stake. Throws if the sequencer is silent. */
 async function check(
   { sequencer, index }: Upstreams,
   source: string,
   challenge: string,
   { wish, account, signature }: Extract<ToLobby, { type: "wish" }>,
+  nowSeconds: number,
 ): Promise<Wisher | WishError> {
   const [signer, fetcher] = [SIGNATURES.recover(hashMessage(wishText(challenge, wish)), signature), fetchFor(source)];
   const holder = await new SequencerApi(sequencer, fetcher).account(account);
   const key = holder?.keys.find(({ address }) => address === signer);
   if (holder === undefined || key === undefined || wish.players?.includes(holder.owner) === false) return "FORGED";
+  if (key.expiry <= nowSeconds || (key.gameId !== 0n && key.gameId !== BigInt(wish.gameId))) return "FORGED";
   const stake = BigInt(wish.stake);
   if (key.budget < stake || !holder.balances.some(({ asset, amount }) => asset === 0 && amount >= stake))
     return "UNDERFUNDED";

@@ -42,6 +42,15 @@ describe("Savings", () => {
       await expectAccessible(partner);
       await picture(partner, "savings-banner");
 
+      // On a new device the index's word brings the warning, but no form that takes money.
+      await holder.evaluate(
+        `for (const key of Object.keys(localStorage)) if (key.startsWith("savings ")) delete localStorage[key]`,
+      );
+      await holder.reload();
+      for (const each of [holder.locator(".savings-banner"), button(holder, "Accept these savings")])
+        await each.waitFor(SLOW);
+      expect(await holder.locator("summary", { hasText: "Put in" }).count()).to.equal(0);
+
       await unfold(holder, "The key is stolen");
       await holder.getByLabel("New key").fill(newKey);
       await button(holder, "Replace the key").click();

@@ -306,6 +306,17 @@ describe("The service identity, judged by openid-client", () => {
     expect((await accountOf(await proofOf(ada, undefined, { at }), {}, at)).log).to.deep.equal([]);
   });
 
+  it("counts a request under a new host name like a login", async () => {
+    const [, at] = await startSite({ sqlite: join(temporaryFolder("identity-"), "identity.sqlite") }, {});
+    const statusOf = async (name: string, host: string): Promise<number> => {
+      const headers = { "content-type": "application/json", "x-forwarded-host": host };
+      return (await fetch(`${at}/identity/${name}`, { method: "POST", headers, body: '{"provider":"google"}' })).status;
+    };
+    await Promise.all(Array.from({ length: 150 }, () => statusOf("provider", "play.example")));
+    const statuses = await Promise.all([1, 2, 3].map((port) => statusOf("challenge", `play.example:${port}`)));
+    expect([statuses.includes(429), await statusOf("challenge", "play.example")]).to.deep.equal([true, 200]);
+  });
+
   it("gets no page, redirect or cookie onto the pages' origin", async () => {
     const hostile = fastify({ forceCloseConnections: true });
     hostile.get("/identity/jwks", async (_request, reply) =>

@@ -86,21 +86,25 @@ describe("Friends and chat", function () {
     let [now, count] = [0, 0];
     const store = await MailStore.open(engine, { now: () => now });
     const ann = await player();
-    const write = (from: string) =>
-      store.write(from, { ...vector.wrap, id: `${count++}`, tags: [["p", ann.key]], content: from });
+    const write = (from: string, source = from) =>
+      store.write({ key: from, source }, { ...vector.wrap, id: `${count++}`, tags: [["p", ann.key]], content: from });
     const kept = async (from: string) =>
       (await engine.db.selectFrom("relay_events").select("id").where("sender", "=", from).execute()).length;
-    await store.write(ann.key, ann.chat.lists.listEvent("friends", [vector.from]));
+    await store.write({ key: ann.key, source: "home" }, ann.chat.lists.listEvent("friends", [vector.from]));
     for (const from of [vector.from, vector.from, "honest"]) await write(from);
     for (let sent = 0; sent < 110; sent++) await write("flood");
     expect(await kept("flood")).to.equal(99);
-    for (let sent = 0; sent < 98; sent++) await write(`sybil ${sent}`);
+    // Many accounts in one IPv6 /48 are one stranger.
+    for (let sent = 0; sent < 110; sent++) await write(`account ${sent}`, `2001:db8:1::/48 part ${sent % 8}`);
+    expect([await write("guest"), await kept("honest")]).to.deep.equal(["stored", 1]);
+    for (let sent = 0; sent < 96; sent++) await write(`sybil ${sent}`);
     expect([await write("late"), await write(vector.from)]).to.deep.equal(["full", "stored"]);
     expect([await kept(vector.from), await kept("honest"), await kept("flood")]).to.deep.equal([3, 1, 1]);
     now = 30 * 86_400_000;
-    for (const from of ["honest", "flood", "flood", "flood"]) await write(from);
-    await store.sweep(2 * JSON.stringify(vector.wrap).length - 2 * vector.wrap.content.length);
-    expect([await kept(vector.from), await kept("honest"), await kept("flood")]).to.deep.equal([0, 1, 0]);
+    for (const from of ["honest", "honest"]) await write(from);
+    for (const from of ["flood", "second", "third", "fourth"]) await write(from, "flood");
+    await store.sweep(3 * JSON.stringify(vector.wrap).length - 3 * vector.wrap.content.length);
+    expect([await kept(vector.from), await kept("honest"), await kept("flood")]).to.deep.equal([0, 2, 0]);
   });
 
   it("drops a forged sender, and a stranger's message into a friend's conversation", async () => {

@@ -1,11 +1,13 @@
 import { once } from "node:events";
 import { expect } from "chai";
+import { Wallet, hashMessage } from "ethers";
 import fastify from "fastify";
 import { WebSocket } from "ws";
 import { SIT_MS, type FromLobby, type Wish } from "../../../protocol/api/lobby";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { systemClock } from "../../../runtime/systemClock";
 import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
+import { grantGameKey } from "../../../sdk/site/gameKey";
 import { enter, keyOwner, memoryKeyStore } from "../../../sdk/site/guest";
 import { findTable } from "../../../sdk/site/lobby";
 import type { Server } from "../../../sdk/site/server";
@@ -128,7 +130,11 @@ describe("The lobby", () => {
 describe("The lobby's socket", () => {
   it("is closed if it holds no wish", async () => {
     const [app, nobody] = [fastify({ forceCloseConnections: true }), "http://127.0.0.1:9"];
-    addLobby(app, { sequencer: nobody, index: nobody, proxies: [] }, { monotonic: () => 100 * performance.now() });
+    addLobby(
+      app,
+      { sequencer: nobody, index: nobody, proxies: [] },
+      { ...systemClock, monotonic: () => 100 * performance.now() },
+    );
     const socket = new WebSocket(`${(await app.listen({ host: "127.0.0.1", port: 0 })).replace("http", "ws")}/lobby`);
     await once(socket, "open");
     await once(socket, "close").finally(() => app.close());
@@ -140,7 +146,9 @@ describe("The lobby's socket", () => {
       1_000n,
       async ({ endpoint }) => {
         const app = fastify({ forceCloseConnections: true });
-        addLobby(app, { sequencer: endpoint, index: "http://127.0.0.1:9", proxies: [] }, systemClock);
+        let aheadMs = 0;
+        const clock = { ...systemClock, now: () => Date.now() + aheadMs };
+        addLobby(app, { sequencer: endpoint, index: "http://127.0.0.1:9", proxies: [] }, clock);
         const lobby = `${(await app.listen({ host: "127.0.0.1", port: 0 })).replace("http", "ws")}/lobby`;
         const server: Server = {
           ...{ origin: endpoint, connect: () => new WebSocket(lobby) },
@@ -168,6 +176,20 @@ describe("The lobby's socket", () => {
             "FORGED",
             "UNDERFUNDED",
           ]);
+          // Another game's key, and an expired one.
+          const [key, { address, privateKey }] = [Wallet.createRandom(), walletOf(0)];
+          const terms = { key: key.address, gameId: 2, budget: 0n, expiry: BigInt(chainTime()) + 86_400n };
+          await grantGameKey(
+            server,
+            network,
+            keyOwner(address, async () => privateKey),
+            terms,
+          );
+          const signText = async (text: string) => key.signingKey.sign(hashMessage(text)).compactSerialized;
+          expect(await seek({ ...ada!, signText })).to.equal("FORGED");
+          aheadMs = 1e12;
+          expect(await seek(ada, "51")).to.equal("FORGED");
+          aheadMs = 0;
           const [one, other] = await Promise.all([seek(ada), seek(bob)]);
           expect(one).to.deep.equal(other).and.have.property("opening");
         } finally {

@@ -216,6 +216,7 @@ describe("The server of the pages", () => {
       expect((await call(method)).statusCode, method).to.equal(400);
     }
     expect((await call("eth_call", [{}, "latest", {}])).statusCode).to.equal(400);
+    expect((await call("eth_getStorageAt", ["0x", "0x", "latest"])).statusCode).to.equal(200);
   });
 
   it("checks and counts each call of a batch, over all chains", async () => {

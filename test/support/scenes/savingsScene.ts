@@ -38,7 +38,8 @@ export async function startSavingsScene() {
   const tokens = [
     { symbol: "COS", decimals: 18, contracts: [{ chainId: record.chainId, address: plain.cos.address }] },
   ];
-  const site = new Site({ ...plain.server, fetcher }, plain.network, { ...plain, tokens });
+  const description = { ...plain, tokens };
+  const site = new Site({ ...plain.server, fetcher }, plain.network, description);
   const person = async (name: string): Promise<Holder> => {
     const { address, privateKey } = new Wallet(id(name));
     await setBalance(address, 200n * ONE);
@@ -48,7 +49,7 @@ export async function startSavingsScene() {
   const [ada, bob, cy, eve] = [await person("holder"), await person("bob"), await person("cy"), await person("eve")];
   const coin = coinOf(site.home);
   return {
-    ...{ home, site, coin, index, endpoint, reviews, settle, ada, bob, cy, eve },
+    ...{ home, site, description, coin, index, endpoint, reviews, settle, ada, bob, cy, eve },
     read: async (safe: string) => (await readSavings(site, safe)) as Savings,
     /** Sets up savings of ten coins, with one a day and a day's delay. */
     async save(key: Holder, ...partners: Holder[]): Promise<string> {

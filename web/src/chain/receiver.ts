@@ -35,18 +35,22 @@ export interface Account {
   readonly name?: string;
 }
 
-/** Resolves a typed address or name, by the home chain. Refuses what `parseReceiver` refuses. Throws HolderError. */
-export async function resolveAccount(site: Site, text: string): Promise<Account> {
+/**
+ * Resolves a typed address or name, by the home chain. Refuses what `parseReceiver` refuses. Throws HolderError.
+ * @param shown The account that was shown for this text. Another holder is refused.
+ */
+export async function resolveAccount(site: Site, text: string, shown?: Account): Promise<Account> {
   // Forty hex digits are an address that has lost its start.
   if (/^($|0x|[0-9a-f]{40}$)/i.test(text.trim())) return { address: parseReceiver(site, text) };
   const name = parseName(text);
   const holder = await holderOfName(site, name);
   if (holder === undefined)
     throw new HolderError("UNKNOWN_NAME", t("Nobody has the name {name}.", { name: shownName(name) }));
+  if (shown !== undefined && shown.address !== holder) throw nameMoved(shown);
   return { address: parseReceiver(site, holder), name };
 }
 
-export const nameMoved = ({ name = "" }: Account): HolderError =>
+const nameMoved = ({ name = "" }: Account): HolderError =>
   new HolderError(
     "NAME_MOVED",
     t("{name} has just changed hands. Nothing was signed: ask whom you mean before you go on.", {

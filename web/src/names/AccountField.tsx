@@ -1,6 +1,7 @@
 import { useSignal, type Signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { nameMoved, resolveAccount, type Account } from "../chain/receiver";
+import type { HolderError } from "../chain/holderError";
+import { resolveAccount, type Account } from "../chain/receiver";
 import type { Site } from "../chain/site";
 import { explain } from "../shell/explain";
 import { TextField } from "../ui/fields";
@@ -25,22 +26,26 @@ export function useTypedAccount(site: Site, whenEmpty = ""): TypedAccount {
   const found = useSignal<{ readonly of?: string; readonly account?: Account; readonly problem?: string }>({});
   const current = (): string => text.value.trim() || whenEmpty;
   const of = current();
+  const lookUp = async (): Promise<void> => {
+    const outcome = await resolveAccount(site, of).then(
+      (account) => ({ account }),
+      async (error: unknown) => ({ problem: await explain(error) }),
+    );
+    if (of !== "" && of === current()) found.value = { of, ...outcome };
+  };
   useEffect(() => {
-    const lookUp = async (): Promise<void> => {
-      const outcome = await resolveAccount(site, of).then(
-        (account) => ({ account }),
-        async (error: unknown) => ({ problem: await explain(error) }),
-      );
-      if (of !== "" && of === current()) found.value = { of, ...outcome };
-    };
     const timer = setTimeout(lookUp, of.startsWith("0x") ? 0 : TYPING_MS);
     return () => clearTimeout(timer);
   }, [of]);
   const resolve = async (): Promise<Account> => {
     const [typed, before] = [current(), found.value];
-    const account = await resolveAccount(site, typed);
+    const shown = before.of === typed ? before.account : undefined;
+    const account = await resolveAccount(site, typed, shown).catch(async (error: HolderError) => {
+      // The field shows the new holder before the form can be sent again.
+      if (error.code === "NAME_MOVED") await lookUp();
+      throw error;
+    });
     found.value = { of: typed, account };
-    if (before.of === typed && before.account && before.account.address !== account.address) throw nameMoved(account);
     return account;
   };
   const { account, problem } = found.value.of === of ? found.value : {};

@@ -5,7 +5,7 @@ import { accountText } from "../names/knownNames";
 import { useReading } from "../shell/readings";
 import { momentText } from "../ui/text";
 import { planTerms, planText } from "./plans";
-import { readWaiting, type Waiting } from "./savings";
+import { readWaiting, warningsOf, type Waiting } from "./savings";
 import { t } from "../ui/language";
 
 interface BannerProps {
@@ -27,15 +27,15 @@ export const recoveryText = ({ readyAt }: Waiting): string =>
 export function Banner({ account, safe, known }: BannerProps) {
   const site = currentSite.value as Site;
   const { value: waiting } = useReading(`waiting in ${safe}`, () => readWaiting(site, safe), { topics: [safe] });
-  if (!waiting?.owners.includes(account)) return null;
-  const [first, ...more] = waiting.plans.filter(({ planId, administers }) => planId > known || administers === true);
-  if (first === undefined && waiting.votes.length === 0) return null;
-  const title = titleOf(waiting, account);
+  const plans = waiting && warningsOf(waiting, known);
+  if (!plans || !waiting.owners.includes(account)) return null;
+  const [[first, ...more], title] = [plans, titleOf(waiting, account)];
   return (
     <div class="savings-banner" role="alert">
       <strong>{t("{savings}: something waits.", { savings: title })}</strong>{" "}
       {waiting.votes.length > 0 && `${recoveryText(waiting)} `}
       {first && `${planText(site, safe, first, accountText)} (${planTerms(site, first)}) `}
+      {!first && waiting.hasMore && `${t("More may wait than is listed.")} `}
       <a href={`/wallet/savings/${waiting.safe}`}>
         {more.length > 0 ? t("{count} more", { count: more.length + (waiting.hasMore ? "+" : "") }) : t("Details")}
       </a>

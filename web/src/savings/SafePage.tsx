@@ -15,7 +15,7 @@ import { Folded, Forms, type SavingsProps } from "./forms";
 import { CopyLink, JointCard } from "./JointCard";
 import { moduleOf, readSavings, type Savings } from "./savings";
 import { WaitingList } from "./WaitingList";
-import { IGNORED, MOST_WATCHED, note, saverOf, watchedBy } from "./watched";
+import { IGNORED, MOST_WATCHED, note, notesOf, saverOf, watchedBy } from "./watched";
 import { t } from "../ui/language";
 
 export function SafePage({ id }: { readonly id: string }) {
@@ -33,7 +33,9 @@ async function read({ site, address }: Holder, safe: string) {
     watchedBy(address),
     saverOf(address).catch(() => undefined),
   ]);
-  return { savings, watched, isLocalOnly: saver?.accepted.includes(safe) === false };
+  // The index's word is enough for warnings, but not for money: anybody can make a Safe with this key and a back door.
+  const isAccepted = watched.includes(safe) && (savings?.key !== address || safe in notesOf(address));
+  return { savings, watched, isAccepted, isLocalOnly: saver?.accepted.includes(safe) === false };
 }
 
 function Safe({ holder, safe }: HolderProps & { readonly safe: string }) {
@@ -45,7 +47,7 @@ function Safe({ holder, safe }: HolderProps & { readonly safe: string }) {
   });
   const age = <Age of={reading} source={site.home.name} />;
   if (reading.value === undefined) return reading.failure ? age : <Skeleton />;
-  const { savings, watched, isLocalOnly } = reading.value;
+  const { savings, watched, isAccepted, isLocalOnly } = reading.value;
   const isWatched = watched.includes(safe);
   const ignore = isWatched && (
     <ActionForm label={t("Stop all warnings")} action={async () => note(address, safe, IGNORED)} />
@@ -56,14 +58,14 @@ function Safe({ holder, safe }: HolderProps & { readonly safe: string }) {
     <div class="column savings">
       {age}
       {new URLSearchParams(query).has("nonce") && <JointCard {...props} query={query} />}
-      {isOwner && !isWatched && <Accept {...props} count={watched.length} />}
+      {isOwner && !isAccepted && <Accept {...props} count={watched.length - Number(isWatched)} />}
       {savings.threshold < savings.owners.length && (
         <p class="problem">{t("Not all owners must sign here, so some of them can take everything at once.")}</p>
       )}
       <WaitingList {...props} />
       <Holdings savings={savings} />
       <Owners {...props} />
-      {isOwner && <Forms {...props} isAccepted={isWatched} />}
+      {isOwner && <Forms {...props} isAccepted={isAccepted} />}
       {isWatched && (
         <Folded title={t("Warnings")}>
           <p>{t("Every page of this site warns you of all that waits here.")}</p>

@@ -1,4 +1,4 @@
-import { ZeroAddress, getAddress } from "ethers";
+import { AbiCoder, ZeroAddress, getAddress, keccak256, toBeHex } from "ethers";
 import { SAVINGS_MODULE } from "../../../protocol/abi/savingsModule";
 import type { IndexedPlan, OpenPlans } from "../../../protocol/api/savingsApi";
 import { SAFE, ownersOf } from "../../../protocol/people/safe";
@@ -7,12 +7,17 @@ import { Contract, timeOf } from "../chain/chain";
 import { amountOf, gather, type Amount } from "../chain/position";
 import type { Site, Token } from "../chain/site";
 import { balanceOf } from "../chain/spend";
+import { ifValid } from "../ui/fields";
 
 /** Newest plans that are asked of the chain, whatever the index says. */
 const NEWEST_PLANS = 8;
+/** Most plans that are taken from the index. */
+const INDEXED_PLANS = 20;
+/** Slot of the module's `_plans`. No view has a plan's hash. */
+const PLANS_SLOT = 2;
 
-/** An open plan. Its time and runs are the chain's; the rest is the index's, and absent until that has it. */
-export interface Plan extends Partial<Pick<IndexedPlan, "call" | "administers" | "everySeconds">> {
+/** An open plan, as the chain has it. Its call is the index's, and absent unless it fits the chain's hash. */
+export interface Plan extends Pick<IndexedPlan, "call">, Partial<Pick<IndexedPlan, "administers" | "everySeconds">> {
   readonly planId: number;
   readonly dueAt: number;
   readonly runs: number;
@@ -83,18 +88,44 @@ export async function readWaiting(site: Site, address: string): Promise<Waiting 
 }
 
 async function plansOf(site: Site, safe: string, count: number): Promise<Pick<Waiting, "plans" | "hasMore">> {
-  const { plans: indexed, hasMore } = await ask<OpenPlans>(
-    site.server,
-    `/api/savings/${safe.toLowerCase()}/plans`,
-  ).catch((): OpenPlans => ({ plans: [], hasMore: count > NEWEST_PLANS }));
+  const { plans: indexed, hasMore } = await ask<OpenPlans>(site.server, `/api/savings/${safe.toLowerCase()}/plans`)
+    .then((told) => ({
+      ...told,
+      plans: told.plans.slice(0, INDEXED_PLANS).filter(({ planId }) => Number.isSafeInteger(planId) && planId > 0),
+    }))
+    .catch((): OpenPlans => ({ plans: [], hasMore: count > NEWEST_PLANS }));
   const newest = Array.from({ length: Math.min(count, NEWEST_PLANS) }, (_, back) => count - back);
   const ids = new Set([...indexed.map(({ planId }) => planId), ...newest]);
   const plans = await gather([...ids], async (planId): Promise<Plan[]> => {
     const [dueAt, runs] = await moduleOf(site).read<[bigint, bigint]>("planOf", [safe, planId]);
-    const told = indexed.find((plan) => plan.planId === planId);
-    return runs === 0n ? [] : [{ ...told, planId, dueAt: Number(dueAt), runs: Number(runs) }];
+    if (runs === 0n) return [];
+    const { call } = indexed.find((plan) => plan.planId === planId) ?? {};
+    return [{ ...(await storedPlan(site, safe, planId, call)), planId, dueAt: Number(dueAt), runs: Number(runs) }];
   });
   return { plans, hasMore };
+}
+
+const hashOf = (types: readonly string[], ...values: unknown[]): string =>
+  keccak256(AbiCoder.defaultAbiCoder().encode(types, values));
+
+/** Reads a plan's two words from the module's storage, and keeps the index's call if it is the scheduled one. */
+async function storedPlan({ home, contracts }: Site, safe: string, planId: number, call: Plan["call"]) {
+  const slot = BigInt(hashOf(["uint64", "bytes32"], planId, hashOf(["address", "uint256"], safe, PLANS_SLOT)));
+  const wordAt = async (at: bigint): Promise<bigint> =>
+    BigInt(await home.rpc("eth_getStorageAt", contracts.SavingsModule, toBeHex(slot + at, 32), "latest"));
+  const [hash, terms] = await Promise.all([wordAt(0n), wordAt(1n)]);
+  const told =
+    call && ifValid(() => hashOf(["(address,uint256,bytes,uint256)"], [call.to, call.value, call.data, call.tip]));
+  return {
+    ...{ everySeconds: Number(BigInt.asUintN(32, terms >> 40n)), administers: terms >> 104n !== 0n },
+    ...(told === toBeHex(hash, 32) && { call }),
+  };
+}
+
+/** Returns the plans to warn of; undefined if nothing waits, or may wait. @param known The last payment that was found right. */
+export function warningsOf({ plans, votes, hasMore }: Waiting, known: number): readonly Plan[] | undefined {
+  const unknown = plans.filter(({ planId, administers }) => planId > known || administers === true);
+  return unknown.length + votes.length > 0 || hasMore ? unknown : undefined;
 }
 
 /** Like `readWaiting`, with balances and allowances. */

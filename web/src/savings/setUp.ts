@@ -6,14 +6,14 @@ import type { Reviewer } from "../chain/review";
 import { coinOf, type Site } from "../chain/site";
 import { requireFunds, transact, type Holder } from "../chain/transact";
 import { effectOf, stepsOf, type Change } from "./joint";
-import { safeAt } from "./savings";
+import { moduleOf, safeAt } from "./savings";
 import { t } from "../ui/language";
 
 /** The first salt. Safe's own app counts from 0, for Safes that are no savings. */
 const SALT = BigInt(id("COS GameNet savings"));
 /** Savings that one key can set up. */
 const MOST_OWN = 8;
-/** More gas than both transactions take. The second cannot be estimated before the first. */
+/** More gas than all transactions take. None can be estimated before the one ahead of it. */
 const SETUP_GAS = 1_000_000n;
 
 const initializerOf = (key: string): string =>
@@ -82,5 +82,7 @@ export async function setUp(holder: Holder, change: Change): Promise<string> {
     await transact({ ...holder, review }, { label, call });
   }
   await transact({ ...holder, review }, { label, call: { chainId: home.chainId, to: safe, data } });
+  // The key's first call makes the index warn it on every device. The savings stand without it, and their page offers it again.
+  await transact({ ...holder, review }, { label, call: moduleOf(site).call("prove", [safe]) }).catch(() => undefined);
   return safe;
 }
