@@ -53,7 +53,12 @@ describe("The keeper", () => {
   /** Starts the keeper anew, on the same store. */
   async function start(): Promise<Keeper> {
     await close();
-    const deps = await openKeeper(config, createLog({ operator: "keeper", level: "error" }), systemClock, closables);
+    const deps = await openKeeper(
+      config,
+      createLog({ operator: "keeper", level: "error" }, process.stdout),
+      systemClock,
+      closables,
+    );
     const submit = deps.sender.submit.bind(deps.sender);
     return new Keeper({
       ...deps,

@@ -9,10 +9,19 @@ import { HolderError } from "../chain/holderError";
 import { coinOf, type Site } from "../chain/site";
 import { spend } from "../chain/spend";
 import { useApi, useReading } from "../shell/readings";
-import { AmountField, SelectField, Terms, ifValid } from "../ui/fields";
+import { AmountField, SelectField, Terms } from "../ui/fields";
 import { Identity } from "../ui/Identity";
 import { Age, Section, Skeleton, Tabs } from "../ui/parts";
-import { amountText, dayText, durationText, figure, isSameAddress, parseAmount, percentText } from "../ui/text";
+import {
+  amountText,
+  dayText,
+  durationText,
+  figure,
+  ifValid,
+  isSameAddress,
+  parseAmount,
+  percentText,
+} from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { delegation, type Validator } from "./delegations";
 import { readPledges, type PledgeView } from "./pledgeView";

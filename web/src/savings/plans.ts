@@ -4,8 +4,7 @@ import { SAFE, SENTINEL, type SafeCall } from "../../../protocol/people/safe";
 import { HolderError } from "../chain/holderError";
 import { coinOf, type Site, type Token } from "../chain/site";
 import type { Action } from "../chain/transact";
-import { ifValid } from "../ui/fields";
-import { amountText, durationText, exactText, isSameAddress, momentText, shortHex } from "../ui/text";
+import { amountText, durationText, exactText, ifValid, isSameAddress, momentText, shortHex } from "../ui/text";
 import { moduleOf, type Holding, type Plan, type Savings, type Waiting } from "./savings";
 import { t } from "../ui/language";
 

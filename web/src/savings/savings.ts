@@ -7,7 +7,7 @@ import { Contract, timeOf } from "../chain/chain";
 import { amountOf, gather, type Amount } from "../chain/position";
 import type { Site, Token } from "../chain/site";
 import { balanceOf } from "../chain/spend";
-import { ifValid } from "../ui/fields";
+import { ifValid } from "../ui/text";
 
 /** Newest plans that are asked of the chain, whatever the index says. */
 const NEWEST_PLANS = 8;

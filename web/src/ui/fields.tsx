@@ -86,12 +86,3 @@ export function Terms({ of }: { readonly of: Readonly<Record<string, string>> })
     </dl>
   );
 }
-
-/** Returns what a half-filled form gives; undefined while it is invalid. */
-export function ifValid<Value>(parse: () => Value): Value | undefined {
-  try {
-    return parse();
-  } catch {
-    return undefined;
-  }
-}

@@ -80,3 +80,12 @@ export const percentText = (bps: bigint | number): string => `${(Number(bps) / 1
 export const shortHex = (hex: string): string => (hex.length > 20 ? `${hex.slice(0, 8)}…${hex.slice(-6)}` : hex);
 
 export const isSameAddress = (one: unknown, other: string): boolean => `${one}`.toLowerCase() === other.toLowerCase();
+
+/** Returns what a parser gives, as for a half-filled form; undefined if it throws. */
+export function ifValid<Value>(parse: () => Value): Value | undefined {
+  try {
+    return parse();
+  } catch {
+    return undefined;
+  }
+}
