@@ -1,4 +1,5 @@
 import { getAddress, isAddress } from "ethers";
+import { meansAddress } from "../../../protocol/people/names";
 import { shownName } from "../../../protocol/people/shownName";
 import { HolderError } from "./holderError";
 import { holderOfName, likenessOf, parseName } from "./names";
@@ -40,8 +41,7 @@ export interface Account {
  * @param shown The account that was shown for this text. Another holder is refused.
  */
 export async function resolveAccount(site: Site, text: string, shown?: Account): Promise<Account> {
-  // Forty hex digits are an address that has lost its start.
-  if (/^($|0x|[0-9a-f]{40}$)/i.test(text.trim())) return { address: parseReceiver(site, text) };
+  if (text.trim() === "" || meansAddress(text.trim())) return { address: parseReceiver(site, text) };
   const name = parseName(text);
   const holder = await holderOfName(site, name);
   if (holder === undefined)
