@@ -23,6 +23,7 @@ import type {
   MerkleAirdrop,
   Names,
   NodeStaking,
+  Polls,
   QSC,
   QSCFactory,
   ReleaseSchedule,
@@ -86,6 +87,7 @@ export interface ContractTypes {
   Files: Files;
   Names: Names;
   SavingsModule: SavingsModule;
+  Polls: Polls;
   QSCFactory: QSCFactory;
   QSC: QSC;
   Lockbox: Lockbox;
@@ -132,6 +134,7 @@ const SOURCES: Readonly<Record<ContractName, string>> = {
   Files: "contracts/world/Files.sol",
   Names: "contracts/people/Names.sol",
   SavingsModule: "contracts/people/SavingsModule.sol",
+  Polls: "contracts/polls/Polls.sol",
   QSCFactory: "contracts/qsc/QSCFactory.sol",
   QSC: "contracts/qsc/QSC.sol",
   Lockbox: "contracts/qsc/Lockbox.sol",

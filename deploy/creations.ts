@@ -106,10 +106,11 @@ function worldCreations({ landPrice, complaintFee }: WorldParameters): readonly 
   ];
 }
 
-function peopleCreations({ namePrices }: PeopleParameters): readonly Creation[] {
+function peopleCreations({ namePrices, pollSeconds }: PeopleParameters): readonly Creation[] {
   return [
     { name: "Names", args: ({ COSToken, EcosystemVault }) => Promise.resolve([COSToken, EcosystemVault, namePrices]) },
     { name: "SavingsModule", args: () => Promise.resolve([]) },
+    { name: "Polls", args: () => Promise.resolve([...pollSeconds]) },
   ];
 }
 

@@ -34,6 +34,7 @@ import { Slashing__factory } from "../typechain-types/factories/contracts/valida
 import { ValidatorRegistry__factory } from "../typechain-types/factories/contracts/validators/ValidatorRegistry__factory";
 import { Names__factory } from "../typechain-types/factories/contracts/people/Names__factory";
 import { SavingsModule__factory } from "../typechain-types/factories/contracts/people/SavingsModule__factory";
+import { Polls__factory } from "../typechain-types/factories/contracts/polls/Polls__factory";
 import { Files__factory } from "../typechain-types/factories/contracts/world/Files__factory";
 import { World__factory } from "../typechain-types/factories/contracts/world/World__factory";
 import { DeploymentError } from "./deploymentError";
@@ -79,6 +80,7 @@ export const abis = {
   Files: Files__factory.abi,
   Names: Names__factory.abi,
   SavingsModule: SavingsModule__factory.abi,
+  Polls: Polls__factory.abi,
   QSCFactory: QSCFactory__factory.abi,
   QSC: QSC__factory.abi,
   Lockbox: Lockbox__factory.abi,

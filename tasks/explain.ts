@@ -32,6 +32,7 @@ const CONTRACTS: readonly ContractName[] = [
   "Files",
   "Names",
   "SavingsModule",
+  "Polls",
   "AccessManager",
 ];
 

@@ -81,6 +81,8 @@ COMPLAINT_FEE: 100
 # --- People ---
 # Whole COS for a name of three characters, of four, and of more; for good.
 NAME_PRICES: "5000:1000:50"
+# Seconds of a secret poll's registration, and of its voting; for good.
+POLL_SECONDS: "86400:518400"
 
 # --- Layer 2 ---
 # May post batches at any time, once it has paid its bond. Empty: any bonded account, a day after the last batch.

@@ -36,6 +36,7 @@ export const NETWORK_KEYS: readonly string[] = [
   "LAND_PRICE",
   "COMPLAINT_FEE",
   "NAME_PRICES",
+  "POLL_SECONDS",
   "REVENUE_TOKENS",
   "SEQUENCER",
   "SEQUENCER_BOND",

@@ -33,6 +33,7 @@ export interface DeployedContracts {
   readonly names: ContractTypes["Names"] | undefined;
   /** On the home chain. */
   readonly savings: ContractTypes["SavingsModule"] | undefined;
+  readonly polls: ContractTypes["Polls"] | undefined;
   /** On the home chain. */
   readonly games: GameContracts | undefined;
   /** On the home chain. */
@@ -103,6 +104,7 @@ export async function connectContracts(
     files: await ifDeployed("Files"),
     names: await ifDeployed("Names"),
     savings: await ifDeployed("SavingsModule"),
+    polls: await ifDeployed("Polls"),
     games:
       record.contracts.GameRegistry === undefined
         ? undefined

@@ -16,6 +16,7 @@ import { ADMIN_ROLE, ROLES, roleName } from "../roles/roles";
 import { verifyCode } from "./verifyCode";
 import { verifyGames } from "./verifyGames";
 import { verifyNames } from "./verifyNames";
+import { verifyPolls } from "./verifyPolls";
 import { verifyWorld } from "./verifyWorld";
 import { verifyLockboxes } from "./verifyLockboxes";
 import { verifyLayer2 } from "./verifyLayer2";
@@ -51,6 +52,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     verifyGames(deployment),
     verifyWorld(deployment),
     verifyNames(deployment),
+    verifyPolls(deployment),
     verifyLayer2(deployment, provider),
     verifyDelegation(deployment),
     verifyPledges(deployment),

@@ -21,6 +21,7 @@ export const HOLDER_CONTRACT_NAMES = [
   "Files",
   "Names",
   "SavingsModule",
+  "Polls",
 ] as const;
 export type HolderContractName = (typeof HOLDER_CONTRACT_NAMES)[number];
 

@@ -4,6 +4,7 @@ import { GAME_ERRORS } from "./games";
 import { LAYER2_ERRORS } from "./layer2";
 import { MESSAGE_ERRORS } from "./messages";
 import { PEOPLE_ERRORS } from "./people";
+import { POLL_ERRORS } from "./polls";
 import { ROLE_ERRORS } from "./roles";
 import { STAKING_ERRORS } from "./staking";
 import { TOKEN_ERRORS } from "./tokens";
@@ -24,4 +25,5 @@ export const CONTRACT_ERRORS: ErrorCatalogue = {
   ...VALIDATOR_ERRORS,
   ...WORLD_ERRORS,
   ...PEOPLE_ERRORS,
+  ...POLL_ERRORS,
 };

@@ -135,6 +135,7 @@ describe("deployment", () => {
       "Files",
       "Names",
       "SavingsModule",
+      "Polls",
       "QSCFactory",
     ]);
     expect(record.handedOver).to.equal(true);

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { channelGas } from "./game/channels";
 import { marketGas } from "./game/market";
 import { nameGas, savingsGas } from "./game/people";
+import { pollGas } from "./game/polls";
 import { purityGas } from "./game/purity";
 import { sessionGas } from "./game/session";
 import { worldGas } from "./game/world";
@@ -17,6 +18,7 @@ const SUBJECTS: readonly (() => Promise<EconomyGas>)[] = [
   worldGas,
   nameGas,
   savingsGas,
+  pollGas,
 ];
 
 async function main(): Promise<void> {

@@ -9,6 +9,24 @@ export interface EquivalentMutant {
 
 export const EQUIVALENT: readonly EquivalentMutant[] = [
   {
+    source: "polls/RingSignature.sol",
+    before: "return point.x < FIELD && point.y < FIELD && mulmod(point.y, point.y, FIELD) == _squareAt(point.x);",
+    after: "return point.x <= FIELD && point.y < FIELD && mulmod(point.y, point.y, FIELD) == _squareAt(point.x);",
+    reason: "no point has an x of 0: it would have the order 3, and the group's order is prime",
+  },
+  {
+    source: "polls/RingSignature.sol",
+    before: "return point.x < FIELD && point.y < FIELD && mulmod(point.y, point.y, FIELD) == _squareAt(point.x);",
+    after: "return point.x < FIELD && point.y <= FIELD && mulmod(point.y, point.y, FIELD) == _squareAt(point.x);",
+    reason: "no point has a y of 0: it would have the order 2, and the group's order is prime",
+  },
+  {
+    source: "polls/RingSignature.sol",
+    before: "return response < ORDER && challenge == _scalarOf(abi.encodePacked(context, key.x, key.y, commitment));",
+    after: "return response <= ORDER && challenge == _scalarOf(abi.encodePacked(context, key.x, key.y, commitment));",
+    reason: "a proof with the response 0 needs a challenge that is a fixed point of the hash",
+  },
+  {
     source: "people/SavingsModule.sol",
     before: "block.timestamp < lapsesAt ? 0 : 1 + (block.timestamp - lapsesAt) / Math.max(plan.everySeconds, 1);",
     after: "block.timestamp < lapsesAt ? 0 : 1 + (block.timestamp - lapsesAt) / Math.max(plan.everySeconds, 2);",

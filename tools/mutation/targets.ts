@@ -224,4 +224,10 @@ export const TARGETS: readonly Target[] = [
     contracts: { [name]: `people/${name}.sol` },
     tests: [`test/contracts/people/${name}.test.ts`],
   })),
+  {
+    module: "polls",
+    sources: ["polls/Polls.sol", "polls/RingSignature.sol"],
+    contracts: { Polls: "polls/Polls.sol" },
+    tests: ["test/contracts/polls/Polls.test.ts"],
+  },
 ];

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: MIT
+pragma solidity 0.8.30;
+
+import {Address} from "@openzeppelin/contracts/utils/Address.sol";
+import {ECDSA} from "@openzeppelin/contracts/utils/cryptography/ECDSA.sol";
+import {EIP712} from "@openzeppelin/contracts/utils/cryptography/EIP712.sol";
+import {BoundedPayment} from "../token/libraries/BoundedPayment.sol";
+import {IPolls} from "./IPolls.sol";
+import {Point, RingSignature} from "./RingSignature.sol";
+
+/// @title Polls
+/// @notice See `IPolls` and `DESIGN.md`.
+contract Polls is IPolls, EIP712("COS polls", "1") {
+    using RingSignature for Point;
+
+    uint256 private constant LEAST_KEYS = 5;
+    uint256 private constant MOST_MEMBERS = 128;
+    bytes32 private constant KEY_LABEL = keccak256("cos-gamenet/polls/key/1");
+    bytes32 private constant SCOPE_LABEL = keccak256("cos-gamenet/polls/scope/1");
+    bytes32 private constant REGISTRATION_TYPEHASH = keccak256(
+        "Registration(bytes32 poll,uint256 x,uint256 y,address payee)"
+    );
+
+    /// @inheritdoc IPolls
+    uint32 public immutable REGISTRATION_SECONDS;
+    /// @inheritdoc IPolls
+    uint32 public immutable VOTING_SECONDS;
+
+    mapping(bytes32 pollId => Poll) private _polls;
+    /// @dev By x alone, so that a point and its negative count as one.
+    mapping(bytes32 pollId => mapping(uint256 x => bool)) private _hasKey;
+    mapping(bytes32 pollId => mapping(uint256 x => bool)) private _hasTag;
+
+    constructor(uint32 registrationSeconds, uint32 votingSeconds) {
+        (REGISTRATION_SECONDS, VOTING_SECONDS) = (registrationSeconds, votingSeconds);
+    }
+
+    /// @inheritdoc IPolls
+    function create(Terms calldata terms) external payable returns (bytes32 pollId) {
+        pollId = keccak256(abi.encode(msg.sender, terms));
+        Poll storage poll = _polls[pollId];
+        if (poll.creator != address(0)) revert PollExists(pollId);
+        _requireLength(bytes(terms.question).length, 1, 400);
+        _requireLength(terms.choices.length, 2, poll.counts.length);
+        _requireLength(terms.members.length, LEAST_KEYS, MOST_MEMBERS);
+        uint256 required = terms.members.length * (uint256(terms.registrationPay) + terms.votePay);
+        if (msg.value != required) revert WrongPrepayment(msg.value, required);
+
+        for (uint256 i; i < terms.choices.length; ++i) {
+            _requireLength(bytes(terms.choices[i]).length, 1, 100);
+            poll.choices.push(terms.choices[i]);
+        }
+        address last;
+        for (uint256 i; i < terms.members.length; ++i) {
+            if (terms.members[i] <= last) revert MembersNotAscending(terms.members[i]);
+            last = terms.members[i];
+        }
+        (poll.creator, poll.funds) = (msg.sender, msg.value);
+        poll.registersUntil = uint40(block.timestamp) + REGISTRATION_SECONDS;
+        poll.endsAt = poll.registersUntil + VOTING_SECONDS;
+        (poll.registrationPay, poll.votePay) = (terms.registrationPay, terms.votePay);
+        poll.question = terms.question;
+        poll.members = terms.members;
+        emit PollCreated(pollId, msg.sender, terms, poll.registersUntil, poll.endsAt);
+    }
+
+    /// @inheritdoc IPolls
+    function register(bytes32 pollId, Registration calldata registration) external returns (uint256 paid) {
+        // Check
+        Poll storage poll = _inStage(pollId, Stage.Registration);
+        uint256 seat = registration.seat;
+        if (seat >= poll.members.length || poll.registered & (1 << seat) != 0) revert SeatNotOpen(seat);
+        address member = poll.members[seat];
+        if (msg.sender != member && _signerOf(pollId, registration) != member) revert NoMemberConsent(member);
+        Point memory key = _valid(registration.key);
+        // Without the proof, a member could register another's key first, and so lock it out.
+        bytes32 context = keccak256(abi.encode(KEY_LABEL, block.chainid, this, pollId, member));
+        if (!key.isPossessed(context, registration.challenge, registration.response)) revert RingKeyNotProven();
+        if (_hasKey[pollId][key.x]) revert RingKeyRepeated();
+
+        // Effect
+        _hasKey[pollId][key.x] = true;
+        poll.registered |= 1 << seat;
+        poll.ring.push(key);
+        emit RingKeyRegistered(pollId, member, key);
+
+        // Interaction
+        return _pay(poll, registration.payee, poll.registrationPay);
+    }
+
+    /// @inheritdoc IPolls
+    function vote(bytes32 pollId, Ballot calldata ballot) external returns (uint256 paid) {
+        // Check
+        Poll storage poll = _inStage(pollId, Stage.Voting);
+        if (ballot.choice >= poll.choices.length) revert UnknownChoice(ballot.choice, poll.choices.length);
+        Point memory tag = _valid(ballot.tag);
+        // Before the signature, so that a sender who comes second loses little.
+        if (_hasTag[pollId][tag.x]) revert TagUsed();
+        Point[] memory ring = poll.ring;
+        bytes32 scope = keccak256(abi.encode(SCOPE_LABEL, block.chainid, this, pollId, ring));
+        bytes32 message = keccak256(abi.encode(scope, ballot.choice, ballot.payee, tag));
+        if (!RingSignature.isSigned(ring, scope, message, tag, ballot.challenge, ballot.responses))
+            revert InvalidRingSignature();
+
+        // Effect
+        _hasTag[pollId][tag.x] = true;
+        ++poll.votes;
+        ++poll.counts[ballot.choice];
+        emit BallotCast(pollId, ballot.choice, tag);
+
+        // Interaction
+        return _pay(poll, ballot.payee, poll.votePay);
+    }
+
+    /// @inheritdoc IPolls
+    function reclaim(bytes32 pollId, address payable to) external {
+        // Check
+        Poll storage poll = _inStage(pollId, Stage.Ended);
+        if (msg.sender != poll.creator) revert NotPollCreator(msg.sender);
+
+        // Effect
+        uint256 amount = poll.funds;
+        poll.funds = 0;
+        emit PrepaymentReclaimed(pollId, to, amount);
+
+        // Interaction
+        Address.sendValue(to, amount);
+    }
+
+    /// @inheritdoc IPolls
+    function pollOf(bytes32 pollId) external view returns (Poll memory) {
+        return _polls[pollId];
+    }
+
+    /// @inheritdoc IPolls
+    function stageOf(bytes32 pollId) public view returns (Stage) {
+        Poll storage poll = _polls[pollId];
+        uint256 keys = poll.ring.length;
+        if (block.timestamp < poll.registersUntil && keys < poll.members.length) return Stage.Registration;
+        return block.timestamp < poll.endsAt && keys >= LEAST_KEYS && poll.votes < keys ? Stage.Voting : Stage.Ended;
+    }
+
+    /// @dev A pay that is refused stays in the poll, for its creator.
+    function _pay(Poll storage poll, address payee, uint256 amount) private returns (uint256 paid) {
+        poll.funds -= amount;
+        if (BoundedPayment.push(BoundedPayment.BNB, payee, amount)) return amount;
+        poll.funds += amount;
+    }
+
+    function _inStage(bytes32 pollId, Stage required) private view returns (Poll storage) {
+        Stage stage = stageOf(pollId);
+        if (stage != required) revert WrongPollStage(stage, required);
+        return _polls[pollId];
+    }
+
+    /// @dev Keys only: a contract could agree in a simulation, and then burn its sender's gas. Zero for no signature.
+    function _signerOf(bytes32 pollId, Registration calldata registration) private view returns (address signer) {
+        bytes32 data = keccak256(abi.encode(REGISTRATION_TYPEHASH, pollId, registration.key, registration.payee));
+        (signer, , ) = ECDSA.tryRecoverCalldata(_hashTypedDataV4(data), registration.consent);
+    }
+
+    function _valid(Point memory point) private pure returns (Point memory) {
+        if (!point.isValid()) revert InvalidCurvePoint(point.x, point.y);
+        return point;
+    }
+
+    function _requireLength(uint256 length, uint256 least, uint256 most) private pure {
+        if (length < least || length > most) revert LengthOutOfRange(length, least, most);
+    }
+}

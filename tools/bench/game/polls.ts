@@ -1,0 +1,14 @@
+import { createPoll, deployPolls } from "../../../test/support/contracts/polls";
+import { gasOf, type EconomyGas } from "../economy/receipts";
+
+/** Measures whole transactions of polls of several sizes: the creation, the last registration, and the first vote. */
+export async function pollGas(): Promise<EconomyGas> {
+  const [polls, gas] = [await deployPolls(), {} as Record<string, number>];
+  for (const size of [5, 64, 128]) {
+    const { creation, pollId, registrationOf, ballotOf } = await createPoll(polls, size, size - 1);
+    gas[`pollCreate${size}`] = await gasOf(Promise.resolve(creation));
+    gas.pollRegister = await gasOf(polls.register(pollId, await registrationOf(size - 1)));
+    gas[`pollVote${size}`] = await gasOf(polls.vote(pollId, ballotOf(0, 1)));
+  }
+  return gas;
+}
