@@ -23,6 +23,7 @@ import type {
   MerkleAirdrop,
   Names,
   NodeStaking,
+  Polls,
   QSC,
   QSCFactory,
   ReleaseSchedule,
@@ -91,6 +92,7 @@ export interface ContractTypes {
   VestingFactory: VestingFactory;
   OrdinaryGovernor: StakeGovernor;
   ConstitutionalGovernor: StakeGovernor;
+  Polls: Polls;
   QSCFactory: QSCFactory;
   QSC: QSC;
   Lockbox: Lockbox;
@@ -140,6 +142,7 @@ const SOURCES: Readonly<Record<ContractName, string>> = {
   VestingFactory: "contracts/token/VestingFactory.sol",
   OrdinaryGovernor: "contracts/governance/StakeGovernor.sol",
   ConstitutionalGovernor: "contracts/governance/StakeGovernor.sol",
+  Polls: "contracts/polls/Polls.sol",
   QSCFactory: "contracts/qsc/QSCFactory.sol",
   QSC: "contracts/qsc/QSC.sol",
   Lockbox: "contracts/qsc/Lockbox.sol",

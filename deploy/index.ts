@@ -36,6 +36,7 @@ import { Names__factory } from "../typechain-types/factories/contracts/people/Na
 import { SavingsModule__factory } from "../typechain-types/factories/contracts/people/SavingsModule__factory";
 import { StakeGovernor__factory } from "../typechain-types/factories/contracts/governance/StakeGovernor__factory";
 import { VestingFactory__factory } from "../typechain-types/factories/contracts/token/VestingFactory__factory";
+import { Polls__factory } from "../typechain-types/factories/contracts/polls/Polls__factory";
 import { Files__factory } from "../typechain-types/factories/contracts/world/Files__factory";
 import { World__factory } from "../typechain-types/factories/contracts/world/World__factory";
 import { DeploymentError } from "./deploymentError";
@@ -84,6 +85,7 @@ export const abis = {
   VestingFactory: VestingFactory__factory.abi,
   OrdinaryGovernor: StakeGovernor__factory.abi,
   ConstitutionalGovernor: StakeGovernor__factory.abi,
+  Polls: Polls__factory.abi,
   QSCFactory: QSCFactory__factory.abi,
   QSC: QSC__factory.abi,
   Lockbox: Lockbox__factory.abi,

@@ -33,6 +33,7 @@ const CONTRACTS: readonly ContractName[] = [
   "Names",
   "SavingsModule",
   "OrdinaryGovernor",
+  "Polls",
   "AccessManager",
 ];
 

@@ -81,6 +81,8 @@ COMPLAINT_FEE: 100
 # --- People ---
 # Whole COS for a name of three characters, of four, and of more; for good.
 NAME_PRICES: "5000:1000:50"
+# Seconds of a secret poll's registration, and of its voting; for good.
+POLL_SECONDS: "86400:518400"
 
 # --- Governance ---
 # Rules of a governor, for good: whole COS to propose and for a quorum, then the days of wait, vote and delay.

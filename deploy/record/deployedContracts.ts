@@ -35,6 +35,8 @@ export interface DeployedContracts {
   /** On the home chain. */
   readonly governors: Readonly<Record<GovernorKind, ContractTypes["OrdinaryGovernor"]>> | undefined;
   /** On the home chain. */
+  readonly polls: ContractTypes["Polls"] | undefined;
+  /** On the home chain. */
   readonly games: GameContracts | undefined;
   /** On the home chain. */
   readonly rollup: RollupContracts | undefined;
@@ -117,6 +119,7 @@ export async function connectContracts(
     names: await ifDeployed("Names"),
     governors: ordinary && constitutional && { ordinary, constitutional },
     games: record.contracts.GameRegistry === undefined ? undefined : await gamesOf(contract),
+    polls: await ifDeployed("Polls"),
     rollup:
       record.contracts.Rollup === undefined
         ? undefined

@@ -17,6 +17,7 @@ import { verifyCode } from "./verifyCode";
 import { verifyGames } from "./verifyGames";
 import { verifyGovernors } from "./verifyGovernors";
 import { verifyNames } from "./verifyNames";
+import { verifyPolls } from "./verifyPolls";
 import { verifyWorld } from "./verifyWorld";
 import { verifyLockboxes } from "./verifyLockboxes";
 import { verifyLayer2 } from "./verifyLayer2";
@@ -53,6 +54,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     verifyWorld(deployment),
     verifyNames(deployment),
     verifyGovernors(deployment),
+    verifyPolls(deployment),
     verifyLayer2(deployment, provider),
     verifyDelegation(deployment),
     verifyPledges(deployment),

@@ -27,6 +27,7 @@ export const HOLDER_CONTRACT_NAMES = [
   "GameRegistry",
   "EcosystemVault",
   "AirdropVault",
+  "Polls",
 ] as const;
 export type HolderContractName = (typeof HOLDER_CONTRACT_NAMES)[number];
 

@@ -135,6 +135,7 @@ describe("deployment", () => {
       "Files",
       "Names",
       "SavingsModule",
+      "Polls",
       "VestingFactory",
       "OrdinaryGovernor",
       "ConstitutionalGovernor",

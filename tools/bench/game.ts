@@ -4,6 +4,7 @@ import { channelGas } from "./game/channels";
 import { governanceGas } from "./game/governance";
 import { marketGas } from "./game/market";
 import { nameGas, savingsGas } from "./game/people";
+import { pollGas } from "./game/polls";
 import { purityGas } from "./game/purity";
 import { sessionGas } from "./game/session";
 import { worldGas } from "./game/world";
@@ -19,6 +20,7 @@ const SUBJECTS: readonly (() => Promise<EconomyGas>)[] = [
   nameGas,
   savingsGas,
   governanceGas,
+  pollGas,
 ];
 
 async function main(): Promise<void> {

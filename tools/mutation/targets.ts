@@ -230,4 +230,10 @@ export const TARGETS: readonly Target[] = [
     contracts: { StakeGovernor: "governance/StakeGovernor.sol" },
     tests: ["test/contracts/governance/StakeGovernor.test.ts"],
   },
+  {
+    module: "polls",
+    sources: ["polls/Polls.sol", "polls/RingSignature.sol"],
+    contracts: { Polls: "polls/Polls.sol" },
+    tests: ["test/contracts/polls/Polls.test.ts"],
+  },
 ];
