@@ -15,6 +15,13 @@ const DRAFT = `${DIST}.${process.pid}`;
 const SAMPLES = join(__dirname, "samples");
 const TEXTS = /\.(js|json|css|html|svg)$/;
 
+/** What is always loaded together compresses better as one file. A group takes what its modules import, in this order. */
+const CHUNKS = [
+  { name: "settings", tags: ["$initial" as const] },
+  { name: "shell", test: /src.shell.start\.tsx/ },
+  { name: "three", test: /node_modules.three./ },
+];
+
 /** Builds the pages into `web/dist`. */
 async function buildPages(): Promise<void> {
   // Vite is an ES module. This file is none.
@@ -33,8 +40,7 @@ async function buildPages(): Promise<void> {
       assetsInlineLimit: 0,
       reportCompressedSize: false,
       chunkSizeWarningLimit: 700,
-      // In one file it compresses better.
-      rolldownOptions: { output: { codeSplitting: { groups: [{ name: "three", test: /node_modules.three./ }] } } },
+      rolldownOptions: { output: { codeSplitting: { groups: CHUNKS } } },
     },
   });
   writeFileSync(join(DRAFT, PAGE_PATHS_FILE), JSON.stringify(["/", ...Object.keys(ROUTES)]));
