@@ -38,6 +38,8 @@ interface IStakeGovernor {
     error InvalidValidator(address validator);
     /// @dev Nothing was counted, so the account can still vote, with its validators.
     error NoVotes(address account);
+    /// @dev A proposal has at most 32 calls, and 16,384 bytes of their data and its description together.
+    error ProposalTooLarge(uint256 calls, uint256 size);
     error RulesFixed();
     /// @dev A vote or a delay of no length, or odds of 0.
     error InvalidRules();

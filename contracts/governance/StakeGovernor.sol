@@ -47,6 +47,9 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
     uint8 private constant ABSTAIN = 2;
     uint64 private constant GUARDIAN_ROLE = 2;
     uint256 private constant MAX_EXTENSIONS = 3;
+    /// @dev Cancelling repeats the calls, so they must fit any transaction, also if a contract has made them up.
+    uint256 private constant MAX_CALLS = 32;
+    uint256 private constant MAX_BYTES = 16_384;
     /// @dev The access manager's `expiration`.
     uint256 private constant EXPIRY_SECONDS = 1 weeks;
 
@@ -207,6 +210,11 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
         string memory description,
         address proposer
     ) internal override returns (uint256 proposalId) {
+        uint256 size = bytes(description).length;
+        for (uint256 i = 0; i < calldatas.length; ++i) {
+            size += calldatas[i].length;
+        }
+        if (calldatas.length > MAX_CALLS || size > MAX_BYTES) revert ProposalTooLarge(calldatas.length, size);
         proposalId = super._propose(targets, values, calldatas, description, proposer);
         Tally storage tally = _tallies[proposalId];
         uint256 end = super.proposalDeadline(proposalId);

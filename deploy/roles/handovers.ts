@@ -1,7 +1,8 @@
 import type { GovernorKind } from "../../protocol/governance/proposal";
 import { DeploymentError } from "../deploymentError";
+import { finding, type Finding } from "../finding";
 import type { DeployedContracts } from "../record/deployedContracts";
-import { ADMIN_ROLE, ARBITER_ROLE, PARAMETERS_ROLE, TREASURER_ROLE, roleName } from "./roles";
+import { ADMIN_ROLE, ARBITER_ROLE, MANAGER_FUNCTIONS, PARAMETERS_ROLE, TREASURER_ROLE, roleName } from "./roles";
 
 /** The roles that the multisig can give to a governor. ADMIN is last, because each of the calls needs it. */
 export const HANDOVERS = {
@@ -42,6 +43,15 @@ export async function handoverCalls(
     isDone: !(await manager.hasRole(role, from)).isMember,
   }));
   return Promise.all([...grants, ...revocations]);
+}
+
+/** Reads the manager's settings for itself. With other ones the guardian could cancel ADMIN's calls, or a governor make none. */
+export async function managerFindings({ accessManager: manager }: DeployedContracts): Promise<readonly Finding[]> {
+  const roles = MANAGER_FUNCTIONS.map(async (name) => {
+    const role = await manager.getTargetFunctionRole(manager, manager.interface.getFunction(name).selector);
+    return finding(`AccessManager.${name} role`, "ADMIN", roleName(role));
+  });
+  return Promise.all([...roles, finding("AccessManager closed", false, await manager.isTargetClosed(manager))]);
 }
 
 /** Returns the wei of COS that could vote now: pledges that earn, and the bonds of all operators. */

@@ -6,6 +6,7 @@ import type { Deployment } from "../deployment";
 import { DecisionReader, RELEASE_APPROVAL, decidedMembers } from "../roles/decisions";
 import { finding, withoutLogs, type Finding } from "../finding";
 import { grantsOf } from "../roles/grants";
+import { managerFindings } from "../roles/handovers";
 import { expectedHolders } from "../roles/holders";
 import type { DeploymentParameters } from "../parameters";
 import { NO_FEES, feesInWords, limitsInWords } from "../parameters/lanes";
@@ -59,6 +60,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     verifyDelegation(deployment),
     verifyPledges(deployment),
     verifyFunctions(deployment, artifacts),
+    managerFindings(deployment),
     verifyMembers(deployment, provider),
     verifyLanes(deployment, decided),
     verifyLockboxes(record, provider, artifacts),

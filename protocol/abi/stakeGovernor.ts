@@ -28,6 +28,7 @@ export const STAKE_GOVERNOR = new Interface([
   "error InvalidShortString()",
   "error InvalidValidator(address validator)",
   "error NoVotes(address account)",
+  "error ProposalTooLarge(uint256 calls, uint256 size)",
   "error RulesFixed()",
   "error SafeCastOverflowedUintDowncast(uint8 bits, uint256 value)",
   "error SafeERC20FailedOperation(address token)",

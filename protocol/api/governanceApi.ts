@@ -18,16 +18,17 @@ export const proposalSchema = z
 export type IndexedProposal = z.infer<typeof proposalSchema>;
 
 export const wholeProposalSchema = proposalSchema.extend({
-  content: z
-    .object({ description: z.string(), calls: z.array(z.object({ to: address, value: amount, data: z.string() })) })
-    .optional()
-    .describe("Absent if it is longer than 32,768 characters, or its description is not UTF-8."),
+  calls: z.array(z.object({ to: address, value: amount, data: z.string() })),
+  description: z.string().describe("Bytes that are no UTF-8 are replaced."),
+  descriptionHash: z.string(),
 });
 export type WholeProposal = z.infer<typeof wholeProposalSchema>;
 
 export const openProposalsSchema = z.object({
   rows: z.array(proposalSchema),
-  more: count.describe("Open proposals that are left out. None of them has got more votes for it."),
+  more: count.describe(
+    "Open proposals that are left out. None of them has had more votes cast for it, overridden ones included.",
+  ),
   now: time.describe("Time of the last block that was read."),
 });
 export type OpenProposals = z.infer<typeof openProposalsSchema>;

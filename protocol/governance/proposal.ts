@@ -1,4 +1,4 @@
-import { AbiCoder, keccak256 } from "ethers";
+import { AbiCoder, Utf8ErrorFuncs, keccak256, toUtf8String } from "ethers";
 
 /** The governors' names in a deployment's record. */
 export const GOVERNORS = { ordinary: "OrdinaryGovernor", constitutional: "ConstitutionalGovernor" } as const;
@@ -45,6 +45,27 @@ export function proposalIdOf(calls: readonly ProposalCall[], descriptionHash: st
   return `${BigInt(keccak256(AbiCoder.defaultAbiCoder().encode(types, [...callArguments(calls), descriptionHash])))}`;
 }
 
+/** All that `queue`, `execute` and `cancel` need, and the description. */
+export interface ProposalContent {
+  readonly calls: readonly ProposalCall[];
+  /** Bytes that are no UTF-8 are replaced, and then it has another hash. */
+  readonly description: string;
+  readonly descriptionHash: string;
+}
+
+const CREATED = ["uint256", "address", "address[]", "uint256[]", "bytes[]", "bytes[]", "uint256", "uint256", "bytes"];
+
+/** Reads the data of a log `ProposalCreated`. */
+export function contentOf(data: string): ProposalContent {
+  const [, , targets, values, , datas, , , text] = AbiCoder.defaultAbiCoder().decode(CREATED, data);
+  const calls = Array.from(targets as string[], (to, at) => ({
+    to: to.toLowerCase(),
+    value: `${values[at]}`,
+    data: `${datas[at]}`,
+  }));
+  return { calls, description: toUtf8String(text, Utf8ErrorFuncs.replace), descriptionHash: keccak256(text) };
+}
+
 /** Encodes the `params` with which a delegator votes with its bonds. */
 export function voteParams(validators: readonly string[]): string {
   const ascending = validators.map((address) => address.toLowerCase()).sort();
@@ -56,4 +77,5 @@ export const signedDescription = (text: string, proposer: string): string =>
   `${text.trim()}\n#proposer=${proposer.toLowerCase()}`;
 
 /** Returns the text of a description for readers. Its first line is the title. */
-export const descriptionText = (description: string): string => description.replace(/\s*#proposer=0x\w{40}$/, "");
+export const descriptionText = (description: string): string =>
+  description.replace(/#proposer=0x\w{40}$/, "").trimEnd();

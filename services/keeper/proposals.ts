@@ -1,4 +1,4 @@
-import { id as hashOf, toQuantity } from "ethers";
+import { toQuantity } from "ethers";
 import { STAKE_GOVERNOR } from "../../protocol/abi/stakeGovernor";
 import type { IndexedProposal, OpenProposals, WholeProposal } from "../../protocol/api/governanceApi";
 import { PROPOSAL_STATES, callArguments, type GovernorKind } from "../../protocol/governance/proposal";
@@ -54,12 +54,8 @@ export class ProposalKeeper {
     // The endpoint may be behind the index.
     if (PROPOSAL_STATES[Number(state)] === "active") return false;
     if (PROPOSAL_STATES[Number(state)] !== (step === "queue" ? "succeeded" : "queued")) return true;
-    const { content } = await ask<WholeProposal>(`/proposals/${governor}-${id}`, signal);
-    if (content === undefined) return true;
-    const data = STAKE_GOVERNOR.encodeFunctionData(step, [
-      ...callArguments(content.calls),
-      hashOf(content.description),
-    ]);
+    const { calls, descriptionHash } = await ask<WholeProposal>(`/proposals/${governor}-${id}`, signal);
+    const data = STAKE_GOVERNOR.encodeFunctionData(step, [...callArguments(calls), descriptionHash]);
     const simulated = { from: sender.address, to, data, gas: toQuantity(MOST_GAS) };
     const gas = await request("eth_estimateGas", [simulated], signal).then(
       (hex) => BigInt(`${hex}`),

@@ -2,10 +2,10 @@ import { task } from "hardhat/config";
 import { eventsSince } from "../../deploy/eventLogs";
 import { callArguments, type ProposalState } from "../../protocol/governance/proposal";
 import { enterTransaction } from "../role/enterDecision";
+import { printStep, withSafeParam, type SafeArgs } from "../role/print";
 import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
-import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../transactions/submit";
+import { rehearse, submit } from "../transactions/submit";
 import { callsInWords, findProposal, openGovernors, stateOf, type Proposal } from "./proposals";
 
 const STEPS = {
@@ -15,9 +15,9 @@ const STEPS = {
 } as const;
 
 for (const [step, description] of Object.entries(STEPS) as [keyof typeof STEPS, string][]) {
-  withCommonParams(task(`govern:${step}`, description))
+  withSafeParam(task(`govern:${step}`, description))
     .addParam("proposal", "Its name, as govern:show prints it")
-    .setAction(async (args: CommonArgs & { readonly proposal: string }, hre): Promise<ProposalState> => {
+    .setAction(async (args: SafeArgs & { readonly proposal: string }, hre): Promise<ProposalState> => {
       const session = await openSession(hre, args);
       const governed = await openGovernors(session);
       const proposal = await findProposal(session, governed, args.proposal);
@@ -28,7 +28,14 @@ for (const [step, description] of Object.entries(STEPS) as [keyof typeof STEPS, 
         throw new TaskError(`this proposal is ${state}: one that has succeeded is queued, and then executed`);
       const data = governor.interface.encodeFunctionData(step as "queue", [...callArguments(calls), descriptionHash]);
       const what = `${step} this proposal:\n${await callsInWords(session, governed.record, calls)}`;
-      const { hash } = await submit(session, what, { to: `${governor.target}`, data });
+      const call = { to: `${governor.target}`, data };
+      if (args.safe !== undefined) {
+        const account = session.from ?? governed.record.holders?.guardian ?? "";
+        await rehearse(session, account, call);
+        await printStep(session, args, { what, who: account, account, when: "calls now", call });
+        return state;
+      }
+      const { hash } = await submit(session, what, call);
       return step === "execute" ? enter(session, hash) : stateOf(session, proposal);
     });
 }

@@ -1,9 +1,18 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { HANDOVERS, LOCKED_QUORUMS, handoverCalls, lockedVotes, type Handover } from "../../deploy/roles/handovers";
+import {
+  HANDOVERS,
+  LOCKED_QUORUMS,
+  handoverCalls,
+  lockedVotes,
+  managerFindings,
+  type Handover,
+} from "../../deploy/roles/handovers";
 import { enteredExecution } from "../../deploy/roles/decisions";
+import { timeInWords } from "../explain";
 import { actForRole, type RoleOutcome } from "../role/act";
 import { enterTransaction, findExecution } from "../role/enterDecision";
+import { knownAccounts } from "../role/holder";
 import { withSafeParam, type SafeArgs } from "../role/print";
 import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
@@ -17,7 +26,7 @@ withSafeParam(task("govern:hand-over", "Gives roles of the multisig to a governo
     const [session, handover] = [await openSession(hre, args), args.roles as Handover];
     const governed = await openGovernors(session);
     const { accessManager: manager, record } = governed;
-    const [to, multisig] = [`${manager.target}`, session.from ?? record.holders?.multisig ?? record.deployer];
+    const [to, multisig] = [`${manager.target}`, await presentHolder(session, governed, handover)];
     const open = [];
     for (const call of await handoverCalls(governed, handover, multisig)) {
       const operation = await manager.hashOperation(multisig, to, call.data);
@@ -25,22 +34,36 @@ withSafeParam(task("govern:hand-over", "Gives roles of the multisig to a governo
       else open.push({ ...call, readyAt: await manager.getSchedule(operation) });
     }
     if (open.length === 0) session.say(`${handover}: is the ${HANDOVERS[handover].governor} governor's`);
-    else await requireVoters(governed, handover);
+    else await requireReady(governed, handover);
     // A revocation without its grant would leave the role to nobody: none is executed until all can be, in their order.
-    const now = await session.time();
-    const [unscheduled, waiting] = [
-      open.filter(({ readyAt }) => readyAt === 0n),
-      open.filter(({ readyAt }) => readyAt > now),
-    ];
+    const unscheduled = open.filter(({ readyAt }) => readyAt === 0n);
+    const last = open.reduce((latest, { readyAt }) => (readyAt > latest ? readyAt : latest), 0n);
+    if (unscheduled.length === 0 && last > (await session.time())) {
+      session.say(`${handover}: is scheduled; run this again from ${timeInWords(last)} on`);
+      return open.map(() => "scheduled");
+    }
     const outcomes: RoleOutcome["outcome"][] = [];
-    for (const { what, data } of [unscheduled, waiting].find(({ length }) => length > 0) ?? open) {
+    for (const { what, data } of unscheduled.length > 0 ? unscheduled : open) {
       const { outcome } = await actForRole({ session, args: { ...args, again: true }, record }, what, { to, data });
       outcomes.push(outcome);
     }
     return outcomes;
   });
 
-async function requireVoters(governed: Governed, handover: Handover): Promise<void> {
+/** Finds the account that still holds one of the roles beside the governors; the first multisig if none does. */
+async function presentHolder(session: Session, { accessManager, governors, record }: Governed, handover: Handover) {
+  const own = Object.values(governors).map(({ target }) => target);
+  for (const account of knownAccounts(session, record).filter((each) => !own.includes(each))) {
+    for (const role of HANDOVERS[handover].roles)
+      if ((await accessManager.hasRole(role, account)).isMember) return account;
+  }
+  return record.holders?.multisig ?? record.deployer;
+}
+
+async function requireReady(governed: Governed, handover: Handover): Promise<void> {
+  const odd = (await managerFindings(governed)).find(({ verdict }) => verdict !== "same");
+  if (odd !== undefined)
+    throw new TaskError(`${odd.subject} is ${odd.found}, and votes need ${odd.expected}: restore that first`);
   const { governor: kind } = HANDOVERS[handover];
   const [locked, least] = [await lockedVotes(governed), LOCKED_QUORUMS * (await governed.governors[kind].quorum(0))];
   if (locked >= least) return;

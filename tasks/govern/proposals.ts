@@ -1,4 +1,4 @@
-import { AbiCoder, keccak256, toUtf8String, Utf8ErrorFuncs, type FunctionFragment } from "ethers";
+import type { FunctionFragment } from "ethers";
 import { interfaceOf, type ContractName, type ContractTypes } from "../../deploy/contracts";
 import { eventsSince } from "../../deploy/eventLogs";
 import type { DeployedContracts } from "../../deploy/record/deployedContracts";
@@ -7,6 +7,7 @@ import {
   GOVERNORS,
   GOVERNOR_KINDS,
   PROPOSAL_STATES,
+  contentOf,
   descriptionText,
   type GovernorKind,
   type ProposalCall,
@@ -31,9 +32,6 @@ export interface Proposal {
   readonly descriptionHash: string;
 }
 
-/** The arguments of `ProposalCreated`, with the description as bytes: it need not be UTF-8. */
-const CREATED = ["uint256", "address", "address[]", "uint256[]", "bytes[]", "bytes[]", "uint256", "uint256", "bytes"];
-
 export async function openGovernors(session: Session): Promise<Governed> {
   const { governors, ...others } = await openDeployment(session);
   if (governors === undefined) throw new TaskError(`the governors are on the home chain, not on ${session.network}`);
@@ -57,10 +55,9 @@ export async function proposalsOf(session: Session, { governors, record }: Gover
       );
     }
     for (const { data, blockNumber: block } of logs) {
-      const [id, , targets, values, , datas, , , description] = AbiCoder.defaultAbiCoder().decode(CREATED, data);
-      const calls = (targets as string[]).map((to, at) => ({ to, value: `${values[at]}`, data: `${datas[at]}` }));
-      const text = descriptionText(toUtf8String(description, Utf8ErrorFuncs.replace)).replace(/[^\P{C}\n]/gu, " ");
-      found.push({ kind, governor, id, block, calls, text, descriptionHash: keccak256(description) });
+      const { calls, description, descriptionHash } = contentOf(data);
+      const text = descriptionText(description).replace(/[^\P{C}\n]/gu, " ");
+      found.push({ kind, governor, id: BigInt(data.slice(0, 66)), block, calls, text, descriptionHash });
     }
   }
   return found.sort((one, other) => one.block - other.block);
@@ -95,7 +92,8 @@ export async function functionOf(session: Session, record: DeploymentRecord, con
 /** Tells what a proposal's calls do, a line for each. */
 export function callsInWords(session: Session, record: DeploymentRecord, calls: readonly ProposalCall[]) {
   const lines = calls.map(async (call) => {
-    const [contract = ""] = Object.entries(record.contracts).find(([, { address }]) => address === call.to) ?? [];
+    const [contract = ""] =
+      Object.entries(record.contracts).find(([, { address }]) => address.toLowerCase() === call.to.toLowerCase()) ?? [];
     const known = await functionOf(session, record, contract, call.data.slice(0, 10));
     const paying = call.value === "0" ? "" : `, paying ${call.value} wei`;
     try {

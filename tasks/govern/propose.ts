@@ -44,8 +44,8 @@ withCommonParams(task("govern:propose", "Proposes calls to the governor that hol
     const kind = await governorFor(governed, calls);
     const { waitSeconds, voteSeconds, delaySeconds } = await governed.governors[kind].rules();
     const [manager, time] = [`${governed.accessManager.target}`, await session.time()];
-    for (const call of calls.filter(({ to }) => to !== manager))
-      await requireFuture(session, manager, call, time + waitSeconds + voteSeconds + delaySeconds);
+    for (const { to, data } of calls.filter((call) => call.to !== manager))
+      await requireFuture(session, manager, { to, data }, time + waitSeconds + voteSeconds + delaySeconds);
     return propose(session, governed, kind, calls, args.description);
   });
 

@@ -1,3 +1,5 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { Wallet, parseEther } from "ethers";
@@ -7,6 +9,7 @@ import { callArguments } from "../../protocol/governance/proposal";
 import { callTo } from "../support/contracts/governance";
 import { parts } from "../support/scenes/deployment";
 import { signerAs } from "../support/scenes/holderScene";
+import { temporaryFolder } from "../support/temporaryFolder";
 import { afresh, differences, recordingSay, refusal, run, running, type TasksFixture } from "./support";
 
 /** Accounts by their numbers: the first validator, and a holder who has bonded with it. */
@@ -78,8 +81,22 @@ describe("The tasks of governance", () => {
     const { data } = callTo(accessManager, "grantRole", PARAMETERS_ROLE, governors!.ordinary.target, DELAY);
     await accessManager.connect(multisig).cancel(multisig, accessManager, data);
     await time.increase(DELAY);
-    expect([await handOver("parameters"), await handOver("parameters")]).to.deep.equal([["scheduled"], ["scheduled"]]);
+    expect(await handOver("parameters")).to.deep.equal(["scheduled"]);
+    const safe = join(temporaryFolder("batch-"), "batch.json");
+    await ask("govern:hand-over", MULTISIG, { roles: "parameters", safe });
+    expect(existsSync(safe)).to.equal(false);
     expect((await accessManager.hasRole(PARAMETERS_ROLE, multisig)).isMember).to.equal(true);
+  });
+
+  it("hand nothing over while the guardian could cancel ADMIN's calls, which verify:state shows", async () => {
+    const manager = fixture.deployment.accessManager.connect((await parts()).multisig);
+    const { selector } = manager.interface.getFunction("revokeRole");
+    const { data } = callTo(manager, "setTargetFunctionRole", manager.target, [selector], PARAMETERS_ROLE);
+    await manager.schedule(manager, data, 0);
+    await time.increase(DELAY);
+    await manager.execute(manager, data);
+    expect(await refusal(handOver("parameters"))).to.contain("AccessManager.revokeRole role");
+    expect((await differences(fixture)).map(({ subject }) => subject)).to.deep.equal(["AccessManager.revokeRole role"]);
   });
 
   it("pay a grant, and rule on a complaint", async () => {

@@ -203,7 +203,12 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
       index: scene.index.url,
       sqlite: join(temporaryFolder("keeper-"), "store.sqlite"),
     };
-    const deps = await openKeeper(config, createLog({ operator: "keeper", level: "error" }), systemClock, closables);
+    const deps = await openKeeper(
+      config,
+      createLog({ operator: "keeper", level: "error" }, process.stdout),
+      systemClock,
+      closables,
+    );
     const asked: string[] = [];
     const keeper = new ProposalKeeper({
       ...deps,
@@ -235,7 +240,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     expect(reviews.at(-1)?.warning).to.be.a("string");
   });
 
-  it("keep a proposal with votes at the head of a flood, and do without the content of one that is no text", async () => {
+  it("keep a proposal with votes at the head of a flood, and can cancel one whose description is no text", async () => {
     const { site, holder, governor, validator, index } = scene;
     const calls = [call("Marketplace.setFee", 1)];
     const key = await propose(holder, "ordinary", calls, "why");
@@ -248,7 +253,9 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     const now = await time.latest();
     const { rows, more } = await index.until<OpenProposals>("/open-proposals", (open) => open.now >= now);
     expect([rows[0]?.id, more]).to.deep.equal([key.id, 2]);
-    expect(await index.get(`/proposals/ordinary-${rows[1]?.id}`)).not.to.have.property("content");
-    expect((await readProposal(site, key)).content?.calls).to.have.length(1);
+    const odd = await readProposal(site, { governor: "ordinary", id: `${rows[1]?.id}` });
+    const [cancel] = await stepsOf(site, odd, scene.home.parameters.guardian);
+    await (await parts()).guardian.sendTransaction({ to: governor, data: `${cancel?.call.data}` });
+    expect([odd.content?.description, (await readProposal(site, odd)).state]).to.deep.equal(["", "cancelled"]);
   });
 });

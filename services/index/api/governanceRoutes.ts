@@ -99,7 +99,7 @@ export const GOVERNANCE_ROUTES: readonly Route[] = [
         (await store.query<Row>("select * from index_proposals where id = ?", [id]))[0],
         "such proposal",
       );
-      return { ...proposalOf(row), ...(row.content !== "" && { content: JSON.parse(row.content) }) };
+      return { ...proposalOf(row), ...JSON.parse(row.content) };
     },
   }),
   route({

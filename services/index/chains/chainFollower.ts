@@ -153,7 +153,7 @@ export class ChainFollower {
     };
     const subjects = subjectsOf(contract, decoded);
     const [text, number] = [(arg: string) => args[arg] as string, (arg: string) => Number(args[arg])];
-    known?.handlers?.[name]?.({ place, subjects, text, number, ...event, ...shared });
+    known?.handlers?.[name]?.({ place, data: log.data, subjects, text, number, ...event, ...shared });
     shared.changes.add(event, subjects);
   }
 

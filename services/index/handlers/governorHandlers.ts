@@ -1,16 +1,13 @@
-import { id as hashOf } from "ethers";
 import {
   EXPIRY_SECONDS,
   SUPPORTS,
   descriptionText,
-  proposalIdOf,
+  contentOf,
   type GovernorKind,
 } from "../../../protocol/governance/proposal";
 import { plus } from "../facts";
 import type { Handlers, Occurrence } from "./handler";
 
-/** Longest description and calls that are kept, in characters of JSON. */
-const MOST_CHARACTERS = 32_768;
 const TITLE_CHARACTERS = 120;
 const COS = 10n ** 18n;
 
@@ -20,14 +17,6 @@ export function countVotes({ changes, time }: Occurrence, account: string, by: b
     const units = plus(known?.units, by);
     return units === "0" ? undefined : { units, since: known?.since ?? time };
   });
-}
-
-function contentOf({ args, text }: Occurrence): string {
-  const { targets, values, calldatas } = args as Record<"targets" | "values" | "calldatas", string[]>;
-  const calls = targets.map((to, at) => ({ to, value: `${values[at]}`, data: `${calldatas[at]}` }));
-  const content = JSON.stringify({ description: text("description"), calls });
-  if (content.length > MOST_CHARACTERS) return "";
-  return proposalIdOf(calls, hashOf(text("description"))) === text("proposalId") ? content : "";
 }
 
 /** Handlers of a `StakeGovernor`. A proposal's `lapse` is the time from which nothing can come of it. */
@@ -40,7 +29,7 @@ export function governorHandlers(governor: GovernorKind): Handlers {
   const voted = (event: Occurrence): void => {
     const { changes, text, number } = event;
     changes.set("voted", `${idOf(event)}:${text("voter")}`, true);
-    // Overrides are not taken off: it only orders the list.
+    // Overrides are not taken off, so it is at most twice the tally. It only orders the list.
     if (SUPPORTS[number("support")] === "for")
       set(event, "support = support + ?", Number(BigInt(text("weight")) / COS));
   };
@@ -52,7 +41,14 @@ export function governorHandlers(governor: GovernorKind): Handlers {
       const body = { governor, id: text("proposalId"), proposer: text("proposer"), title, created, snapshot };
       changes.run(
         "insert into index_proposals values (?, ?, 0, ?, 0, ?, ?, ?)",
-        ...[idOf(event), key, deadline, deadline + EXPIRY_SECONDS, JSON.stringify(body), contentOf(event)],
+        ...[
+          idOf(event),
+          key,
+          deadline,
+          deadline + EXPIRY_SECONDS,
+          JSON.stringify(body),
+          JSON.stringify(contentOf(event.data)),
+        ],
       );
     },
     VoteCast: voted,

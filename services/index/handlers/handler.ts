@@ -5,6 +5,8 @@ import type { Changes } from "../changes";
 /** An event of a final block, with all that its handler may change. */
 export interface Occurrence extends IndexedEvent {
   readonly place: Place;
+  /** The log's data, for a text that may be no UTF-8. */
+  readonly data: string;
   readonly changes: Changes;
   /** Subjects by which the event is found; a handler may add some. */
   readonly subjects: string[];

@@ -1,7 +1,7 @@
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { anyValue } from "@nomicfoundation/hardhat-chai-matchers/withArgs";
 import { expect } from "chai";
-import { AbiCoder, ZeroAddress, formatUnits } from "ethers";
+import { AbiCoder, ZeroAddress, formatUnits, type Result } from "ethers";
 import { ethers } from "hardhat";
 import { GOVERNANCE } from "../../../deploy/parameters/governance";
 import { PROPOSAL_STATES, voteParams, type ProposalCall } from "../../../protocol/governance/proposal";
@@ -65,7 +65,7 @@ describe("StakeGovernor", () => {
   describe("rules", () => {
     it("are those of its deployment, by OpenZeppelin's names", async () => {
       const { ordinary: governor } = f;
-      expect((await governor.rules()).toObject()).to.deep.equal(GOVERNANCE.ordinary);
+      expect(((await governor.rules()) as unknown as Result).toObject()).to.deep.equal(GOVERNANCE.ordinary);
       const views = [governor.proposalThreshold(), governor.quorum(0), governor.votingDelay(), governor.votingPeriod()];
       expect(await Promise.all(views)).to.deep.equal([millions(1), millions(10), DAY, 5n * DAY]);
       expect([await governor.clock(), await governor.CLOCK_MODE()]).to.deep.equal([await now(), "mode=timestamp"]);
@@ -86,6 +86,25 @@ describe("StakeGovernor", () => {
     it("cannot be changed by a vote", async () => {
       const call = callTo(f.ordinary, "setBaseDelaySeconds", 1);
       await expect(executing([call])).to.be.revertedWithCustomError(f.ordinary, "RulesFixed");
+    });
+
+    it("keep a proposal so small that any transaction can cancel it", async () => {
+      const proposing = (calls: number, text: number) =>
+        propose(
+          f.ordinary,
+          f.a.signer,
+          Array(calls).fill({ ...setting(), data: `0x${"00".repeat(500)}` }),
+          "x".repeat(text),
+        );
+      await proposing(32, 384);
+      await expect(proposing(32, 385))
+        .to.be.revertedWithCustomError(f.ordinary, "ProposalTooLarge")
+        .withArgs(32, 16_385);
+      const empty = Array(33).fill({ ...setting(), data: "0x" });
+      await expect(propose(f.ordinary, f.a.signer, empty, "")).to.be.revertedWithCustomError(
+        f.ordinary,
+        "ProposalTooLarge",
+      );
     });
 
     it("let nobody propose below the threshold", async () => {

@@ -33,6 +33,10 @@ describe("The pages' texts", () => {
     expect(bare.filter(([file]) => !file.endsWith("ComponentsPage.tsx"))).to.deep.equal([]);
   });
 
+  it("show an escape in a stranger's value as it was written", () => {
+    expect(t("For {purpose}", { purpose: "\\u202e \\x41" })).to.equal("For \\u202e \\x41");
+  });
+
   it("follow the language in words, their order and dates, and never read a value as a placeholder", () => {
     expect(t("Send {what} to {chain}", { what: "{chain} $&", chain: "Away" })).to.equal("Send {chain} $& to Away");
     setLanguage("zh-Hans", Object.fromEntries(chinese));

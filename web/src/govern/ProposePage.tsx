@@ -18,8 +18,8 @@ import { FIELDS, parseFields } from "./fields";
 import { governorFor, pathOf, propose } from "./governor";
 import { Calls, GovernFrame, KIND_NAMES, type SiteProps } from "./parts";
 
-/** Longest title and reasons, well within what an index keeps. */
-const MOST_CHARACTERS = 8_000;
+/** Longest title and reasons: in any script they leave room for the calls. */
+const MOST_CHARACTERS = 4_000;
 
 interface Draft {
   readonly governor: GovernorKind;

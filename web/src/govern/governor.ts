@@ -1,4 +1,4 @@
-import { Interface, id as hashOf } from "ethers";
+import { Interface, id as hashOf, keccak256 } from "ethers";
 import { COS_STAKING } from "../../../protocol/abi/cosStaking";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { DELEGATION } from "../../../protocol/abi/delegation";
@@ -16,6 +16,7 @@ import {
   voteParams,
   type GovernorKind,
   type ProposalCall,
+  type ProposalContent,
   type ProposalState,
   type Support,
 } from "../../../protocol/governance/proposal";
@@ -58,14 +59,14 @@ export interface Proposal extends Key, Readonly<Record<"snapshot" | "deadline" |
   /** Wei of COS, by `SUPPORTS`. */
   readonly votes: readonly bigint[];
   readonly rules: Rules;
-  /** Undefined unless the index has description and calls, and their hash is the id. */
-  readonly content: WholeProposal["content"];
+  /** Undefined unless its hash is the id. A description that is not the proposer's very text is empty. */
+  readonly content: ProposalContent | undefined;
 }
 
 /** Reads a proposal. Only its content is the index's, so that a wrong index can hide a call but not forge one. */
 export async function readProposal(site: Site, key: Key): Promise<Proposal> {
   const read = <Value = bigint>(method: string) => governorOf(site, key.governor).read<Value>(method, [key.id]);
-  const { content: given } = await ask<WholeProposal>(site.server, `/api/proposals/${key.governor}-${key.id}`);
+  const given = await ask<WholeProposal>(site.server, `/api/proposals/${key.governor}-${key.id}`);
   const [state, proposer, votes, snapshot, deadline, eta, rules, now] = await Promise.all([
     stateOf(site, key),
     read<string>("proposalProposer"),
@@ -76,7 +77,10 @@ export async function readProposal(site: Site, key: Key): Promise<Proposal> {
     rulesOf(site, key.governor),
     timeOf(site.home),
   ]);
-  const content = given && proposalIdOf(given.calls, hashOf(given.description)) === key.id ? given : undefined;
+  const { calls, descriptionHash } = given;
+  const description =
+    keccak256(new TextEncoder().encode(given.description)) === descriptionHash ? given.description : "";
+  const content = proposalIdOf(calls, descriptionHash) === key.id ? { calls, description, descriptionHash } : undefined;
   return { ...key, state, proposer, votes: [...votes], snapshot, deadline, eta, rules, now, content };
 }
 
@@ -174,7 +178,7 @@ export async function stepsOf(site: Site, proposal: Proposal, account?: string):
     [state === "queued" && eta <= now, "execute", t("Execute it")],
     [isGuardian || (state === "pending" && isSameAddress(account, proposer)), "cancel", t("Cancel it")],
   ] as const;
-  const args = [...callArguments(content.calls), hashOf(content.description)];
+  const args = [...callArguments(content.calls), content.descriptionHash];
   return possible.flatMap(([isPossible, method, label]) =>
     isPossible
       ? [{ label, call: governorOf(site, governor).call(method, args), terms: { ...effectOf(site, content.calls) } }]

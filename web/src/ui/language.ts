@@ -13,11 +13,11 @@ export const setLanguage = (locale: string, messages: Messages): void => i18n.lo
 /** Chinese has spaces around a Latin name, and none around a Chinese word in its place. */
 export const withoutGaps = (text: string): string => text.replace(/(\p{sc=Han}) (?=\p{sc=Han})/gu, "$1");
 
-/** Translates a text, and fills in its placeholders. */
-export const t = (text: string, values: Readonly<Record<string, unknown>> = {}): string =>
-  withoutGaps(
-    i18n._(text, Object.fromEntries(Object.entries(values).map(([name, value]) => [name, `${value ?? ""}`]))),
-  );
+/** Translates a text, and fills in its placeholders. Lingui would decode an escape in a value, so it sees no backslash. */
+export function t(text: string, values: Readonly<Record<string, unknown>> = {}): string {
+  const hidden = Object.entries(values).map(([name, value]) => [name, `${value ?? ""}`.replaceAll("\\", "\uffff")]);
+  return withoutGaps(i18n._(text, Object.fromEntries(hidden))).replaceAll("\uffff", "\\");
+}
 
 /** Like `t`, for a sentence with elements in it. */
 export function rich<Part>(text: string, parts: Readonly<Record<string, Part>>): (string | Part | undefined)[] {
