@@ -1,7 +1,7 @@
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { anyValue } from "@nomicfoundation/hardhat-chai-matchers/withArgs";
 import { expect } from "chai";
-import { AbiCoder, ZeroAddress, formatUnits, type Result } from "ethers";
+import { AbiCoder, ZeroAddress, type Result } from "ethers";
 import { ethers } from "hardhat";
 import { GOVERNANCE } from "../../../deploy/parameters/governance";
 import { PROPOSAL_STATES, voteParams, type ProposalCall } from "../../../protocol/governance/proposal";
@@ -39,7 +39,9 @@ describe("StakeGovernor", () => {
   const stateOf = async ({ id }: { id: string }, governor = f.ordinary) =>
     PROPOSAL_STATES[Number(await governor.state(id))];
   const tallyOf = async ({ id }: { id: string }) =>
-    (await f.ordinary.proposalVotes(id)).map((votes) => Number(formatUnits(votes, 24)));
+    (await f.ordinary.proposalVotes(id)).map((votes) =>
+      votes % millions(1) === 0n ? Number(votes / millions(1)) : votes,
+    );
   async function opened(calls = [setting()], text?: string, governor = f.ordinary) {
     const proposal = await propose(governor, f.a.signer, calls, text);
     await proposal.open();
@@ -322,6 +324,8 @@ describe("StakeGovernor", () => {
       expect(await stateOf(first)).to.equal("cancelled");
       await f.ordinary.queue(...second.args);
       expect([await stateOf(first), await stateOf(second)]).to.deep.equal(["cancelled", "queued"]);
+      await f.manager.connect(f.guardian.signer).cancel(f.ordinary, f.pledges, setting().data);
+      expect(await stateOf(second)).to.equal("cancelled");
     });
   });
 
