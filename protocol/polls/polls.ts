@@ -8,6 +8,9 @@ export const POLL_LIMITS = {
   ...{ questionBytes: 400, choiceBytes: 100 },
 } as const;
 
+/** `GET` gives the keeper's `payee`. `POST` to `/polls` below it takes the `data` of a call of `register` or `vote`. */
+export const KEEPER_PATH = "/keeper";
+
 /** Names of `IPolls.Stage`, by their numbers. */
 export const STAGES = ["registration", "voting", "ended"] as const;
 export type Stage = (typeof STAGES)[number];

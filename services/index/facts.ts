@@ -166,6 +166,8 @@ export interface Facts {
   primary: string;
   /** The oldest of the names that look alike, by their outline. */
   outline: string;
+  /** A secret poll's question, by its id. */
+  question: string;
   /** By {@link parcelId}. */
   parcel: Omit<IndexedParcel, "isBlocked" | "isForSale">;
   /** Place of a parcel, by its id in `GameAssets`. */

@@ -7,7 +7,7 @@ import type { SqlEngine, StoreLocation } from "../../runtime/sql/sqlEngine";
 import { LAYER2, LAYER2_POSITION, sortable, type Facts } from "./facts";
 
 /** Version of tables and facts. An index is rebuilt, never migrated. */
-const VERSION = 7;
+const VERSION = 8;
 /** Arbitrary constant of this program; PostgreSQL only. */
 const ADVISORY_LOCK = 7_117_004;
 const ROWS_AT_ONCE = 500;
@@ -31,6 +31,9 @@ const TABLES = `
   create table index_deliveries (lane text, leg text, seq bigint, acc_before text, body text, primary key (lane, leg, seq));
   create table index_leaves (leaf bigint primary key, owner text, body text);
   create index index_leaves_owner on index_leaves (owner, leaf);
+  create table index_voters (member text, poll text, creator text, own bigint, due bigint, key text, primary key (member, poll));
+  create index index_voters_due on index_voters (member, own, due, key);
+  create index index_voters_creator on index_voters (member, own, creator);
   create table index_safes (safe text primary key, holder text, unread text, genuine bigint);
   create index index_safes_unread on index_safes (unread);
   create table index_savers (owner text, safe text, owns bigint, acted bigint, since text, primary key (owner, safe));

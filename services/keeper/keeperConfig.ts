@@ -7,6 +7,8 @@ export interface KeeperConfig extends Listening {
   readonly chain: ChainConfig;
   /** Address of `SavingsModule`. */
   readonly module: string;
+  /** Address of `Polls`. */
+  readonly polls: string;
   readonly sender: KeySource;
   /** Path of its store. */
   readonly sqlite: string;

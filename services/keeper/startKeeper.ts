@@ -4,6 +4,7 @@ import type { IndexedPlan } from "../../protocol/api/savingsApi";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { Store } from "../../relayer/store/store";
 import { lockStore } from "../../relayer/store/storeLock";
+import { FairLine } from "../../runtime/async/fairLine";
 import { repeat } from "../../runtime/async/loop";
 import { loadPrivateKey } from "../../runtime/config/keystore";
 import { createHttpApi } from "../../runtime/http/httpApi";
@@ -11,25 +12,30 @@ import { answerText, httpRequest } from "../../runtime/http/httpRequest";
 import { listen } from "../../runtime/http/listen";
 import type { Closable, Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
-import type { Clock } from "../../runtime/ports";
+import type { Clock, TransactionCall } from "../../runtime/ports";
 import { NonceSender } from "../../runtime/sender/sender";
 import { systemClock as clock } from "../../runtime/systemClock";
+import { addBallotRoutes } from "./ballots";
 import { openBarredSafes } from "./barredSafes";
 import { Keeper, type KeeperDeps } from "./keeper";
 import type { KeeperConfig } from "./keeperConfig";
 
 /** Pause between two rounds. */
 const ROUND_MS = 15_000;
+/** The site's web process, which names its visitors' addresses. */
+const LOOPBACK = "127.0.0.1";
 const INDEX = { timeoutMs: 10_000, mostBytes: 1_000_000, pageMs: 200 } as const;
 
-/** Starts the keeper, and serves `/health`. */
+/** Starts the keeper, and serves `/health` and the routes of polls. */
 export async function startKeeper(config: KeeperConfig, log: Log): Promise<Started> {
   const closables: Closable[] = [];
   try {
     const deps = await openKeeper(config, log, clock, closables);
     const keeper = new Keeper(deps);
-    const api = createHttpApi([], log).get("/health", async () => ({ alive: true }));
-    closables.unshift({ name: "api", close: () => api.close() });
+    const api = createHttpApi([LOOPBACK], log).get("/health", async () => ({ alive: true }));
+    const closing = new AbortController();
+    addBallotRoutes(api, { ...deps, polls: config.polls }, closing.signal);
+    closables.unshift({ name: "api", close: () => (closing.abort(), api.close()) });
     const onError = (error: unknown): void => log.warn({ error }, "due plans not run");
     const step = async (signal: AbortSignal): Promise<void> => {
       await clock.sleep(ROUND_MS, signal);
@@ -52,12 +58,18 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
   closables.unshift({ name: "store lock", close: async () => lock?.release() });
   const store = await Store.open({ sqlite });
   closables.unshift({ name: "store", close: () => store.close() });
-  const sender = new NonceSender({
+  const nonces = new NonceSender({
     ...{ chainId: chain.chainId, endpoints: chain.endpoints, timeoutMs: chain.requestTimeoutMs, pollMs: chain.pollMs },
     ...{ signer, store: store.transactions, clock },
     fees: { minGasPrice: chain.minGasPrice, maxGasPrice: chain.maxGasPrice },
     observe: (event) => "alert" in event && log.error(event, "transaction needs the operator"),
   });
+  // One transaction at a time, so that each change of the balance has one cause.
+  const line = new FairLine();
+  const sender = {
+    ...{ address: nonces.address, recover: nonces.recover.bind(nonces), prices: nonces.prices.bind(nonces) },
+    submit: (call: TransactionCall, signal: AbortSignal) => line.run("", () => nonces.submit(call, signal)),
+  };
   const duePlans: KeeperDeps["duePlans"] = async (before, signal) => {
     // The index limits the requests of one address.
     if (before !== undefined) await clock.sleep(INDEX.pageMs, signal);

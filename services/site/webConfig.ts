@@ -37,6 +37,8 @@ export interface WebConfig extends Readonly<z.output<typeof webSettings>>, Liste
   readonly relay?: string;
   /** Absent: no login is served. */
   readonly identity?: string;
+  /** Absent: no votes of secret polls are sent. */
+  readonly keeper?: string;
   /** URL of an RPC endpoint of layer 1. */
   readonly endpoint: string;
   /** URLs of the other chains' endpoints, by chain id. */

@@ -5,6 +5,7 @@ import fastify, { type FastifyInstance, type FastifyReply } from "fastify";
 import { PAGE_PATHS_FILE, WORLD_FILE } from "../../protocol/api/siteNetwork";
 import { uploadMs } from "../../protocol/api/hostApi";
 import { MOST_FILE_BYTES } from "../../protocol/files/cid";
+import { KEEPER_PATH } from "../../protocol/polls/polls";
 import { RELAY_PATH } from "../../protocol/world/relay";
 import { keepAllHeaders } from "../../runtime/http/clientAddress";
 import { answerErrors, answerHttpError, notFound } from "../../runtime/http/httpError";
@@ -117,6 +118,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   const upstreams = { "/rollup": sequencer, "/sponsor": sponsor, "/api": index, "/openapi.json": index };
   for (const [prefix, url] of Object.entries(upstreams)) await forward(app, prefix, url, { clock, log });
   if (config.identity !== undefined) await addIdentityProxy(app, config.identity);
+  if (config.keeper !== undefined) await forward(app, KEEPER_PATH, config.keeper, { clock, log });
   if (config.relay !== undefined) {
     addRelayTunnel(app, config.relay, proxies);
     await forward(app, RELAY_PATH, config.relay, { clock, log });

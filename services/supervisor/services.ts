@@ -42,7 +42,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     },
   },
   keeper: {
-    description: "run the scheduled payments of savings that are due, for their tips",
+    description: "run the scheduled payments of savings that are due, and send the votes of secret polls",
     server: ({ keeper }) => keeper,
     ...{ ready: "/health", hasMetrics: false },
     async start({ keeper }, log) {

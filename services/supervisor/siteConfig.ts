@@ -184,6 +184,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
   };
   const web = {
     ...{ relay: urlOf(relay), identity: urlOf(identity) },
+    ...(file.keeper && { keeper: urlOf(place(7, file.keeper)) }),
     fallback: { peers: files.peers, denylist: files.denylist },
     ...{ ...file.web, endpoint: endpoint?.[1] as string, otherChains: Object.fromEntries(others) },
     ...{ sequencer: sequencerUrl, index: urlOf(index), sponsor: urlOf(sponsor.relayer.api), files: urlOf(files) },
@@ -202,6 +203,7 @@ function keeperOf({ sender, store, api }: RelayerConfig, chain: SiteChain, index
     ...{ host: api.host, port: api.port, chain, sender: sender as KeySource, index: urlOf(index) },
     ...(store as { readonly sqlite: string }),
     module: chain.record.contracts.SavingsModule?.address as string,
+    polls: chain.record.contracts.Polls?.address as string,
   };
 }
 

@@ -10,6 +10,12 @@ export interface EquivalentMutant {
 export const EQUIVALENT: readonly EquivalentMutant[] = [
   {
     source: "polls/RingSignature.sol",
+    before: "uint256 private constant ROOT = (FIELD + 1) / 4;",
+    after: "uint256 private constant ROOT = (FIELD + 2) / 4;",
+    reason: "the division rounds down to the same number",
+  },
+  {
+    source: "polls/RingSignature.sol",
     before: "return point.x < FIELD && point.y < FIELD && mulmod(point.y, point.y, FIELD) == _squareAt(point.x);",
     after: "return point.x <= FIELD && point.y < FIELD && mulmod(point.y, point.y, FIELD) == _squareAt(point.x);",
     reason: "no point has an x of 0: it would have the order 3, and the group's order is prime",

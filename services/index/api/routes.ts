@@ -16,6 +16,7 @@ import { certifiersOf, rotationOf } from "./queries/signatures";
 import { findSlashing, slashingOf, statementsOf } from "./queries/slashings";
 import { suppliesOf } from "./queries/supplies";
 import { NAME_ROUTES } from "./nameRoutes";
+import { POLL_ROUTES } from "./pollRoutes";
 import { SAVINGS_ROUTES } from "./savingsRoutes";
 import { WORLD_ROUTES } from "./worldRoutes";
 
@@ -360,6 +361,7 @@ export const ROUTES: readonly Route[] = [
   }),
   ...PLAY_ROUTES,
   ...SAVINGS_ROUTES,
+  ...POLL_ROUTES,
   ...WORLD_ROUTES,
   ...NAME_ROUTES,
 ];

@@ -15,6 +15,7 @@ import { MARKETPLACE } from "../../../protocol/abi/marketplace";
 import { MERKLE_AIRDROP } from "../../../protocol/abi/merkleAirdrop";
 import { NAMES } from "../../../protocol/abi/names";
 import { NODE_STAKING } from "../../../protocol/abi/nodeStaking";
+import { POLLS } from "../../../protocol/abi/polls";
 import { QSC } from "../../../protocol/abi/qsc";
 import { QSC_FACTORY } from "../../../protocol/abi/qscFactory";
 import { RELEASE_SCHEDULE } from "../../../protocol/abi/releaseSchedule";
@@ -32,6 +33,7 @@ import type { Handlers } from "../handlers/handler";
 import { LANE_HANDLERS } from "../handlers/laneHandlers";
 import { MARKET_HANDLERS } from "../handlers/marketHandlers";
 import { NAME_HANDLERS } from "../handlers/nameHandlers";
+import { POLL_HANDLERS } from "../handlers/pollHandlers";
 import { QUEST_HANDLERS } from "../handlers/questHandlers";
 import { ACCESS_MANAGER, ROLE_HANDLERS } from "../handlers/roleHandlers";
 import { ROLLUP_HANDLERS } from "../handlers/rollupHandlers";
@@ -72,6 +74,7 @@ export const CONTRACTS: Readonly<Record<string, { readonly abi: Interface; reado
   SavingsModule: { abi: SAVINGS_MODULE, handlers: SAVINGS_HANDLERS },
   StateChannels: { abi: STATE_CHANNELS },
   Names: { abi: NAMES, handlers: NAME_HANDLERS },
+  Polls: { abi: POLLS, handlers: POLL_HANDLERS },
   World: { abi: WORLD, handlers: WORLD_HANDLERS },
   Files: { abi: FILES, handlers: FILES_HANDLERS },
 };

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
 import { expectAccessible, picture } from "./audit";
-import { SLOW, accountOf, button, link, see } from "./holder";
+import { SLOW, accountOf, act, button, link, pay, see } from "./holder";
 import { newPerson, pressAsPlayer, startBrowser } from "./person";
 import { playground } from "./playground";
 import { bySeats } from "./table";
@@ -15,12 +15,59 @@ const scriptsOf = async (page: Page): Promise<readonly string[]> =>
     .map((url) => new URL(url).pathname)
     .filter((path) => path.endsWith(".js"));
 
+/** Uploads a private file, and shares it with the only friend, who saves it. */
+async function sharePrivately(owner: Page, friend: Page): Promise<void> {
+  const [name, buffer] = ["plan.html", Buffer.from(MARKUP)];
+  await owner.goto("/wallet/add");
+  await act(button(owner, "Get test coins"));
+  await owner.goto("/earn");
+  await owner.getByLabel("COS to lock").fill("100");
+  await act(button(owner, /^(Lock|Pledge) \d/));
+  await owner.goto("/files");
+  await owner.getByLabel("File, up to").setInputFiles({ name, mimeType: "text/html", buffer });
+  await owner.getByRole("switch", { name: "Private" }).check();
+  await act(button(owner, "Upload"));
+  await button(owner, "Share with a friend").waitFor(SLOW);
+  await expectAccessible(owner);
+  await picture(owner, "files-private");
+  const stored = await fetch(new URL(`${await link(owner, "Download").getAttribute("href")}`, owner.url()));
+  expect(await stored.text())
+    .to.match(/^COSPRIV1/)
+    .and.not.to.match(/hello|plan\.html/);
+  await button(owner, "Share with a friend").click();
+  await button(owner.getByRole("dialog"), "Send").click();
+  await friend.goto(`/friends/${await accountOf(owner)}`);
+  const [saved] = await Promise.all([friend.waitForEvent("download"), button(friend, "Save the private file").click()]);
+  expect([saved.suggestedFilename(), readFileSync(await saved.path())]).to.deep.equal([name, buffer]);
+  await picture(friend, "conversation-file");
+}
+
+/** Founds a team with the only friend, and asks it and three others in a poll. */
+async function askTeam(founder: Page, friend: Page): Promise<void> {
+  await founder.goto("/friends");
+  await button(founder, "Found a team").click();
+  await founder.getByLabel("Name of the team").fill("Crew");
+  await founder.getByRole("checkbox").check();
+  await button(founder, "Save the team").click();
+  await link(founder, /Crew/).click();
+  const team = founder.url();
+  await link(founder, "Ask the team").click();
+  await founder.getByLabel("Your question").fill("Friday?");
+  await founder.getByLabel("Choices").fill("Yes\nNo");
+  const others = ["1", "2", "3"].map((digit) => `0x${digit.repeat(40)}`).join();
+  await founder.getByLabel("Members").fill((await founder.getByLabel("Members").inputValue()) + others);
+  await pay(button(founder, "Start the poll"));
+  await friend.goto(team);
+  await link(friend, "Take part in my secret poll").click(SLOW);
+  await button(friend, "Take part").waitFor();
+}
+
 describe("Two guests", () => {
   let browser: Browser;
   before(async () => ([browser] = await Promise.all([startBrowser(), playground()])));
   after(() => browser.close());
 
-  it("befriend each other by name, chat, and sit down at the table to which one invites", async () => {
+  it("befriend each other by name, chat, sit down at a table, share a private file, and ask their team", async () => {
     const {
       pages: { url },
       giveDomain,
@@ -67,6 +114,8 @@ describe("Two guests", () => {
     await button(bob, "Good luck!").click();
     await button(ada, "Chat").click();
     await see(ada.getByRole("log"), "Good luck!");
+    await sharePrivately(ada, bob);
+    await askTeam(ada, bob);
     await bob.evaluate('localStorage.language = "zh-Hans"');
     await bob.goto("/friends");
     await see(bob, "在线");

@@ -24,9 +24,9 @@ export async function startSavingsScene() {
   const { site: plain, holder, reviews } = holderScene(home);
   const endpoint = await startInProcessEndpoint();
   // The deployment's blocks and layer 2 would only take time.
-  const { Gateway, ValidatorRegistry, SavingsModule } = home.record.contracts;
+  const { Gateway, ValidatorRegistry, SavingsModule, Polls } = home.record.contracts;
   const block = await ethers.provider.getBlockNumber();
-  const from = Object.entries({ Gateway, ValidatorRegistry, SavingsModule });
+  const from = Object.entries({ Gateway, ValidatorRegistry, SavingsModule, Polls });
   const contracts = Object.fromEntries(from.map(([name, each]) => [name, { ...each, block }]));
   const record = { ...home.record, contracts };
   const index = await runIndex([{ name: "home", record, endpoints: [endpoint.url], finality: "latest" }]);

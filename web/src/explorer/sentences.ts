@@ -244,6 +244,11 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   PlansCancelled: "{by} cancelled the waiting payments of the savings {safe}",
   HeirNamed: "{partner} named {heir} as the new key of the savings {safe}",
 
+  PollCreated: "{creator} started a secret poll",
+  RingKeyRegistered: "{member} takes part in a secret poll",
+  BallotCast: "A vote was cast in the secret poll {pollId}",
+  PrepaymentReclaimed: "{to} got {amount_coin} back from a secret poll",
+
   RoleGranted: "{account} got a role",
   RoleRevoked: "{account} lost a role",
   RoleLabel: "A role was named",

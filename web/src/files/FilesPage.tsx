@@ -1,6 +1,8 @@
 import { useSignal } from "@preact/signals";
 import type { FileHosts } from "../../../protocol/api/hostApi";
-import { ask } from "../../../sdk/site/server";
+import type { FileId } from "../../../protocol/files/cid";
+import { PRIVATE_MARK, isPrivate } from "../../../sdk/files/privateFile";
+import { ServerError, ask } from "../../../sdk/site/server";
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import { HolderError } from "../chain/holderError";
 import { server } from "../shell/networkState";
@@ -13,6 +15,8 @@ import "./files.css";
 
 /** Newest files whose hosts are asked for at once. */
 const OPEN = 3;
+
+const privateFiles = () => import("./privateFiles");
 
 export const FilesPage = () => <HolderFrame title={t("Files")} Content={Files} />;
 
@@ -48,10 +52,11 @@ function Files({ holder }: HolderProps) {
 }
 
 function Upload({ holder, storage }: HolderProps & { readonly storage: Storage }) {
-  const chosen = useSignal<File | undefined>(undefined);
+  const [chosen, isSecret] = [useSignal<File | undefined>(undefined), useSignal(false)];
   const action = async (): Promise<string> => {
     if (chosen.value === undefined) throw new HolderError("BAD_FILE", t("Choose a file of 1 byte to 64 MiB."));
-    await keepFile(holder, chosen.value, storage);
+    const file = isSecret.value ? await (await privateFiles()).encrypted(holder, chosen.value) : chosen.value;
+    await keepFile(holder, file, storage);
     return t("Upload");
   };
   const [used, space] = [sizeText(storage.used), sizeText(storage.space)];
@@ -62,7 +67,19 @@ function Upload({ holder, storage }: HolderProps & { readonly storage: Storage }
         {t("File, up to 64 MiB")}
         <input type="file" onChange={({ currentTarget }) => (chosen.value = currentTarget.files?.[0])} />
       </label>
-      <p class="muted">{t("Anybody can download it. Hosts may lose it, so keep a copy.")}</p>
+      <label class="switch">
+        <input
+          type="checkbox"
+          role="switch"
+          onChange={({ currentTarget }) => (isSecret.value = currentTarget.checked)}
+        />
+        {t("Private")}
+      </label>
+      <p key={isSecret.value} class="muted">
+        {isSecret.value
+          ? t("This browser encrypts it and its name. Everybody sees its size. Hosts may lose it, so keep a copy.")
+          : t("Anybody can download it. Hosts may lose it, so keep a copy.")}
+      </p>
     </ActionForm>
   );
 }
@@ -76,7 +93,7 @@ function Listed(props: HolderProps & { readonly file: Storage["files"][number]; 
       <p class="muted">{sizeText(size)}</p>
       {isBeyond && <p class="problem">{t("Your pledge does not cover it. Hosts delete it within seven days.")}</p>}
       {props.isOpen || isAsked.value ? (
-        <Hosts cid={cid} />
+        <Hosts holder={props.holder} file={{ cid, size }} />
       ) : (
         <button onClick={() => (isAsked.value = true)}>{t("Show its hosts")}</button>
       )}
@@ -88,7 +105,28 @@ function Listed(props: HolderProps & { readonly file: Storage["files"][number]; 
   );
 }
 
-function Hosts({ cid }: { readonly cid: string }) {
+interface FileProps extends HolderProps {
+  readonly file: FileId;
+}
+
+/** The buttons of a file that begins as a private one does. */
+function Private({ holder, file }: FileProps) {
+  const { value } = useReading(`start ${file.cid}`, async () => {
+    const answer = await fetch(`/files/${file.cid}`, { headers: { range: `bytes=0-${PRIVATE_MARK.length - 1}` } });
+    if (!answer.ok) throw new ServerError("FILES_SILENT");
+    return isPrivate(new Uint8Array(await answer.arrayBuffer()));
+  });
+  const [open, share] = [t("Open the private file"), t("Share with a friend")];
+  return value !== true ? null : (
+    <div class="row">
+      <ActionForm label={open} action={async () => (await privateFiles()).saveOwn(holder, file)} />
+      <ActionForm label={share} action={async () => (await privateFiles()).share(holder, file).then(() => share)} />
+    </div>
+  );
+}
+
+function Hosts({ holder, file }: FileProps) {
+  const { cid } = file;
   const reading = useReading(`hosts ${cid}`, () => ask<FileHosts>(server, `/files/${cid}/hosts`));
   if (reading.failure === "BLOCKED") return <p class="problem">{t("This file is blocked here.")}</p>;
   if (reading.value === undefined) return reading.failure ? <Age of={reading} source={t("This site")} /> : <Skeleton />;
@@ -98,6 +136,7 @@ function Hosts({ cid }: { readonly cid: string }) {
   return (
     <>
       <p>{t("Served now by {hosts}", { hosts })}</p>
+      {isHere && <Private holder={holder} file={file} />}
       {isHere && (
         <p class="links">
           <a href={`/files/${cid}`} download>

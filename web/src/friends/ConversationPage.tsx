@@ -4,6 +4,7 @@ import { useLocation } from "preact-iso/router";
 import { CHAT_LIMITS } from "../../../protocol/people/chat";
 import type { Team } from "../../../sdk/chat/lists";
 import type { Message } from "../../../sdk/chat/messages";
+import { sharedIn } from "../files/sharedFile";
 import { accountText } from "../names/knownNames";
 import { NoSuchPage } from "../shell/NoSuchPage";
 import { t } from "../ui/language";
@@ -14,8 +15,9 @@ import { Act, Person, WithChat, Write, stateText, type ChatProps } from "./parts
 import { currentChat, markRead } from "./session";
 import { editTeam } from "./teamSheet";
 
-/** The only text that becomes a link: an invitation to a table of this site, whose page shows the stake. */
+/** The only texts that become links: an invitation to a table of this site, whose page shows the stake, and a poll. */
 const INVITATION = /^\/play\/[\w-]+\?room=[\w-]{1,64}&table=\d+-\d+-\d+$/;
+const POLL = /^\/polls\/0x[0-9a-f]{64}$/;
 
 /** The messages with a friend or a team. @param id An address, a team's id, or the key of a friend without a profile. */
 export function ConversationPage({ id }: { readonly id: string }) {
@@ -85,6 +87,11 @@ function Conversation(props: ConversationProps) {
       />
       <div class="row">
         <Act label={t("Invite to a table")} action={invite} />
+        {team && (
+          <a class="button" href={askingPath(chat, team)}>
+            {t("Ask the team")}
+          </a>
+        )}
         <Membership {...props} leave={() => route("/friends")} />
       </div>
       {team && (
@@ -103,6 +110,11 @@ function Conversation(props: ConversationProps) {
       )}
     </>
   );
+}
+
+function askingPath(chat: ChatProps["chat"], { id, members }: Team): string {
+  const accounts = members.flatMap((key) => chat.accounts.get(key) ?? []);
+  return `/polls/new?team=${id}&members=${accounts.join()}`;
 }
 
 function Membership({ chat, conversation, team, leave }: ConversationProps & { leave(): void }) {
@@ -129,8 +141,9 @@ interface BubbleProps {
 
 function Bubble({ message: { from, text, time, purpose }, isOwn, hasName }: BubbleProps) {
   const path = text.startsWith(location.origin) ? text.slice(location.origin.length) : "";
+  const file = sharedIn(text);
   return (
-    <p class={isOwn ? "bubble own" : "bubble"}>
+    <div class={isOwn ? "bubble own" : "bubble"}>
       {hasName && !isOwn ? (
         <Person of={from} />
       ) : (
@@ -142,10 +155,17 @@ function Bubble({ message: { from, text, time, purpose }, isOwn, hasName }: Bubb
         <em>{t("Let us be friends.")}</em>
       ) : INVITATION.test(path) ? (
         <a href={path}>{t("Come to my table")}</a>
+      ) : POLL.test(path) ? (
+        <a href={path}>{t("Take part in my secret poll")}</a>
+      ) : file ? (
+        <Act
+          label={t("Save the private file")}
+          action={async () => (await import("../files/saveFile")).saveShared(file)}
+        />
       ) : (
         <bdi>{text}</bdi>
       )}
       <small>{momentText(time)}</small>
-    </p>
+    </div>
   );
 }

@@ -1,0 +1,115 @@
+import { ZeroAddress, formatEther, toQuantity, type Result } from "ethers";
+import type { FastifyInstance } from "fastify";
+import { z } from "zod";
+import { POLLS } from "../../protocol/abi/polls";
+import { KEEPER_PATH, POLL_LIMITS, REGISTRATION_GAS, voteGas } from "../../protocol/polls/polls";
+import { revertData } from "../../protocol/revertData";
+import { FairLine } from "../../runtime/async/fairLine";
+import { clientAddress } from "../../runtime/http/clientAddress";
+import { HttpError, parseRequest } from "../../runtime/http/httpError";
+import { RateLimit } from "../../runtime/http/rateLimit";
+import type { TransactionCall } from "../../runtime/ports";
+import type { KeeperDeps } from "./keeper";
+
+/** Limits of one network address: calls a second, at once, and waiting; and the seconds that it pauses after a loss. */
+const CLIENT = { perSecond: 1, burst: 30, waiting: 8, lossSeconds: 600 } as const;
+/** Enough for a ballot of the largest ring. */
+const BODY_BYTES = 10_000;
+/** A signature of 65 bytes, as hex. */
+const CONSENT_CHARACTERS = 132;
+
+const body = z.strictObject({ data: z.string() });
+
+export interface BallotDeps extends Pick<KeeperDeps, "request" | "sender" | "clock" | "log"> {
+  /** Address of `Polls`. */
+  readonly polls: string;
+}
+
+/**
+ * Serves the keeper's address, and sends the registrations and ballots that pay it. It keeps network addresses only in
+ * memory, and logs nothing of a request.
+ * @param signal Ends what is being sent. A client that leaves does not.
+ */
+export function addBallotRoutes(api: FastifyInstance, deps: BallotDeps, signal: AbortSignal): void {
+  const rates = new RateLimit(CLIENT.perSecond, CLIENT.burst, deps.clock);
+  // Two lines, so that no false ballot waits among those that are sent.
+  const [checking, sending, waiting] = [new FairLine(), new FairLine(), new Map<string, number>()];
+  api.get(KEEPER_PATH, async () => ({ payee: deps.sender.address }));
+  api.post(`${KEEPER_PATH}/polls`, { bodyLimit: BODY_BYTES }, async (request) => {
+    const client = clientAddress(request.ip);
+    const count = waiting.get(client) ?? 0;
+    if (count === CLIENT.waiting || !rates.allows(client))
+      throw new HttpError(429, "RATE_LIMITED", "too many requests from this address: wait a moment");
+    const call = callOf(deps, parseRequest(body, request.body).data);
+    waiting.set(client, count + 1);
+    try {
+      await checking.run(client, () => payOf(deps, call, signal));
+      const { hash, succeeded } = await sending.run(client, () => send(deps, call, signal));
+      if (succeeded) return { hash };
+      rates.charge(client, CLIENT.burst + CLIENT.lossSeconds * CLIENT.perSecond);
+      deps.log.warn({ hash }, "transaction of a poll failed: another sender was faster, or the poll has ended");
+      throw new HttpError(409, "OVERTAKEN", "the transaction has failed: look at the poll");
+    } finally {
+      const left = (waiting.get(client) as number) - 1;
+      if (left === 0) waiting.delete(client);
+      else waiting.set(client, left);
+    }
+  });
+}
+
+/** Makes the transaction of a registration or a ballot. It is encoded anew, so nothing else is carried along. */
+function callOf({ polls: to, sender }: BallotDeps, given: string): TransactionCall {
+  const refuse = (remedy: string) => new HttpError(400, "BAD_REQUEST", `data: ${remedy}`);
+  const [name, pollId, signed, data] = decoded(given) ?? [];
+  if (signed === undefined || data === undefined) throw refuse("give a call of register or vote");
+  if (signed.payee !== sender.address) throw refuse(`sign for the payee ${sender.address}`);
+  if (name === "register") {
+    if (signed.consent.length !== CONSENT_CHARACTERS) throw refuse("give a consent of 65 bytes");
+    return { key: `register ${pollId} ${signed.seat}`, to, data, gasLimit: REGISTRATION_GAS };
+  }
+  if (signed.responses.length > POLL_LIMITS.mostMembers) throw refuse("give one response for each key");
+  return { key: `vote ${pollId} ${signed.tag.x}`, to, data, gasLimit: voteGas(signed.responses.length) };
+}
+
+function decoded(data: string): readonly [name: string, pollId: string, signed: Result, data: string] | undefined {
+  try {
+    const name = ["register", "vote"].find((each) => data.startsWith(`${POLLS.getFunction(each)?.selector}`));
+    if (name === undefined) return undefined;
+    const args = POLLS.decodeFunctionData(name, data);
+    return [name, args[0] as string, args[1] as Result, POLLS.encodeFunctionData(name, args)];
+  } catch {
+    return undefined;
+  }
+}
+
+/** Simulates a call within its gas limit, and returns its pay. Throws HttpError, with the name of the contract's error. */
+async function payOf({ request }: BallotDeps, { to, data, gasLimit }: TransactionCall, signal: AbortSignal) {
+  // Not from the keeper: in a poll that lists it as a member, a registration would need no consent.
+  const simulated = { from: ZeroAddress, to, data, gas: toQuantity(gasLimit) };
+  const paid = await request("eth_call", [simulated, "latest"], signal).catch((error: unknown) => {
+    const name = POLLS.getError(revertData(error)?.slice(0, 10) ?? "0x")?.name;
+    throw name === undefined
+      ? new HttpError(503, "CHAIN_SILENT", "the call could not be simulated: check it, and try again")
+      : new HttpError(422, name, "the contract refuses this call");
+  });
+  return BigInt(`${paid}`);
+}
+
+async function send(deps: BallotDeps, call: TransactionCall, signal: AbortSignal) {
+  const { request, sender, log } = deps;
+  await sender.recover(signal);
+  // Again: the transaction before it may have used its tag, or ended its poll.
+  const [paid, prices, balance] = await Promise.all([
+    payOf(deps, call, signal),
+    sender.prices(signal),
+    request("eth_getBalance", [sender.address, "latest"], signal),
+  ]);
+  const cost = call.gasLimit * prices.gas;
+  if (paid < cost) throw new HttpError(422, "PAY_TOO_LOW", "the poll's pay does not cover the gas now: try later");
+  // A transaction that cannot be paid would block all later nonces.
+  if (BigInt(`${balance}`) < 2n * cost) {
+    log.warn({ remedy: `send ${sender.address} ${formatEther(10n * cost)} BNB` }, "keeper is empty");
+    throw new HttpError(503, "KEEPER_EMPTY", "the keeper has no coins for gas: tell the site's operator");
+  }
+  return sender.submit(call, signal);
+}

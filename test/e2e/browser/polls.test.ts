@@ -1,0 +1,90 @@
+import { expect } from "chai";
+import { Wallet } from "ethers";
+import { memoryTextStore } from "../../../devnet/traffic/newcomer";
+import type { HolderNetwork } from "../../../protocol/api/holderNetwork";
+import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
+import { ask } from "../../../sdk/site/server";
+import { keySecret } from "../../../web/src/account/ownerSecret";
+import { keyWallet } from "../../../web/src/chain/keyWallet";
+import { NO_REVIEW } from "../../../web/src/chain/review";
+import { Site } from "../../../web/src/chain/site";
+import { holderOf } from "../../../web/src/chain/transact";
+import { readPoll, type Poll } from "../../../web/src/polls/polls";
+import { RING_WORK } from "../../../web/src/polls/ringWork";
+import { takePart, vote, type Voter } from "../../../web/src/polls/voting";
+import { expectAccessible, picture } from "./audit";
+import { SLOW, accountOf, act, button, link, pay, region, useWallet } from "./holder";
+import { newPerson, pressAsPlayer, startBrowser } from "./person";
+import { playground } from "./playground";
+
+/** Returns a member without coins and without a browser. */
+function voterOn(site: Site): Voter {
+  const { address, privateKey } = Wallet.createRandom();
+  const unlock = async (): Promise<string> => privateKey;
+  const holder = holderOf(
+    site,
+    { address, wallet: keyWallet(site, { address, unlock }) },
+    memoryTextStore(),
+    NO_REVIEW,
+  );
+  return { holder, secret: keySecret(holder, unlock), work: RING_WORK };
+}
+
+describe("Five people", () => {
+  it("vote in secret, and no member but the creator needs coins", async () => {
+    const [browser, { pages }] = [await startBrowser(), await playground()];
+    try {
+      const server = { origin: pages.url, fetcher: fetch };
+      const network = await ask<ReadyNetwork>(server, "/network");
+      const site = new Site(server, network, network.holders as HolderNetwork);
+      const others = [voterOn(site), voterOn(site), voterOn(site)];
+      const people = [
+        await newPerson(browser, pages.url, "phone"),
+        await newPerson(browser, pages.url, "phone"),
+      ] as const;
+      const [{ page: creator }, { page: guest }] = people;
+      await guest.goto("/polls");
+      await pressAsPlayer(guest, "Sign in, or begin", false);
+      const members = [await useWallet(creator), await accountOf(guest), ...others.map(({ holder }) => holder.address)];
+
+      await creator.goto("/polls/new");
+      await creator.getByLabel("Your question").fill("Who leads the next heist?");
+      await creator.getByLabel("Choices").fill("Ada\nBob\nNobody");
+      await creator.getByLabel("Members").fill(members.join("\n"));
+      await expectAccessible(creator);
+      await picture(creator, "polls-new");
+      await pay(button(creator, "Start the poll"));
+      await creator.waitForURL(/polls\/0x/, SLOW);
+      const poll = (await readPoll(site, creator.url().slice(-66))) as Poll;
+      await link(guest, /^A poll by/).waitFor(SLOW);
+      await expectAccessible(guest);
+      await picture(guest, "polls");
+      await link(guest, /^A poll by/).click();
+      await Promise.all([
+        ...[creator, guest].map((page) => act(button(page, "Take part"))),
+        ...others.map((voter) => takePart(voter, poll)),
+      ]);
+
+      for (const page of [creator, guest]) await page.getByRole("radio", { name: "Bob" }).check(SLOW);
+      await expectAccessible(guest);
+      await picture(guest, "poll");
+      await Promise.all([
+        ...[creator, guest].map(async (page) => {
+          await button(page, "Vote in secret").click();
+          await region(page, "Result of the poll").waitFor(SLOW);
+        }),
+        ...others.map((voter, choice) => vote(voter, poll, choice)),
+      ]);
+      await guest.getByText("5 of 5 have voted.", { exact: true }).waitFor(SLOW);
+      expect(await guest.locator(".counts strong").allInnerTexts()).to.deep.equal(["1", "3", "1"]);
+      expect(await site.home.rpc("eth_getTransactionCount", members[1], "latest")).to.equal("0x0");
+      await guest.evaluate('localStorage.language = "zh-Hans"');
+      await guest.reload();
+      await region(guest, "投票结果").waitFor();
+      await picture(guest, "poll-zh");
+      for (const person of people) await person.leave();
+    } finally {
+      await browser.close();
+    }
+  });
+});

@@ -1,0 +1,19 @@
+import { expect } from "chai";
+import { FairLine } from "../../../runtime/async/fairLine";
+
+describe("A fair line", () => {
+  it("runs one job at a time, one of each client in turn, and goes on after a failure", async () => {
+    const [line, steps] = [new FairLine(), [] as string[]];
+    const job = (name: string) => async (): Promise<void> => {
+      steps.push(name);
+      await new Promise(setImmediate);
+      steps.push("-");
+      if (name === "a1") throw new Error(name);
+    };
+    const results = await Promise.allSettled(
+      ["a1", "a2", "a3", "b1"].map((name) => line.run(name.charAt(0), job(name))),
+    );
+    expect(steps.join("")).to.equal("a1-b1-a2-a3-");
+    expect(results.map(({ status }) => status)).to.deep.equal(["rejected", "fulfilled", "fulfilled", "fulfilled"]);
+  });
+});

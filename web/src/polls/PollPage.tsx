@@ -1,0 +1,169 @@
+import { useSignal } from "@preact/signals";
+import { POLL_LIMITS } from "../../../protocol/polls/polls";
+import { currentSecret } from "../account/currentSecret";
+import { currentHolder, requireHolder } from "../account/holder";
+import { SiteFrame, type HolderProps } from "../account/HolderFrame";
+import { currentSite } from "../chain/currentSite";
+import { HolderError } from "../chain/holderError";
+import type { Site } from "../chain/site";
+import type { Holder } from "../chain/transact";
+import { AccountName } from "../names/AccountName";
+import { accountText } from "../names/knownNames";
+import { NoSuchPage } from "../shell/NoSuchPage";
+import { MINUTE_MS, useReading } from "../shell/readings";
+import { t } from "../ui/language";
+import { Age, Section, Skeleton } from "../ui/parts";
+import { isSameAddress, momentText } from "../ui/text";
+import { ActionForm } from "../ui/useAction";
+import { IN_WORKER } from "./inWorker";
+import { Secrecy, StageBadge } from "./parts";
+import { readPoll, reclaim, seatOf, type Poll } from "./polls";
+import { NO_KEEPER, hasVoted, takePart, vote, type Voter } from "./voting";
+
+interface PollProps {
+  readonly poll: Poll;
+}
+
+const voterOf = (holder: Holder): Voter => ({ holder, secret: currentSecret(holder), work: IN_WORKER });
+
+export function PollPage({ id }: { readonly id: string }) {
+  if (!/^0x[0-9a-f]{64}$/.test(id)) return <NoSuchPage />;
+  return (
+    <SiteFrame title={t("Secret poll")} back="/polls">
+      {currentSite.value && <Shown site={currentSite.value} pollId={id} />}
+    </SiteFrame>
+  );
+}
+
+function Shown({ site, pollId }: { readonly site: Site; readonly pollId: string }) {
+  // No event tells that a stage's time is over.
+  const everyMs = (poll?: Poll | null) => (poll?.stage === "ended" ? undefined : MINUTE_MS);
+  const reading = useReading(`poll ${pollId}`, () => readPoll(site, pollId), { topics: [pollId], everyMs });
+  const [poll, holder, age] = [reading.value, currentHolder.value, <Age of={reading} source={t("This site")} />];
+  if (poll === undefined) return reading.failure === undefined ? <Skeleton /> : age;
+  if (poll === null) return <p>{t("There is no such poll on this network.")}</p>;
+  return (
+    <div class="column polls">
+      {age}
+      <div class="panel">
+        <h2>
+          <bdi>{poll.question}</bdi>
+        </h2>
+        <p class="row">
+          <StageBadge stage={poll.stage} />
+          <small>{t("A poll by {creator}", { creator: accountText(poll.creator) })}</small>
+        </p>
+        {holder === undefined ? (
+          poll.stage !== "ended" && (
+            <ActionForm
+              look="primary"
+              label={t("Sign in, or begin")}
+              action={async () => void (await requireHolder())}
+            />
+          )
+        ) : (
+          <Acts key={holder.address} holder={holder} poll={poll} />
+        )}
+        <p class="muted">{progressOf(poll)}</p>
+      </div>
+      <Counts poll={poll} />
+      <details>
+        <summary>{t("The {count} members", { count: poll.members.length })}</summary>
+        <ul class="rows">
+          {poll.members.map(({ address, hasKey }) => (
+            <li key={address}>
+              <a href={`/players/${address}`}>
+                <AccountName address={address} />
+              </a>
+              {hasKey && <small>{t("Takes part")}</small>}
+            </li>
+          ))}
+        </ul>
+      </details>
+      <Secrecy />
+    </div>
+  );
+}
+
+function progressOf({ stage, ring: { length: keys }, members, votes, registersUntil, endsAt }: Poll): string {
+  if (stage === "registration")
+    return t("{keys} of {members} take part. The voting begins when all do, or on {time} with at least five.", {
+      ...{ keys, members: members.length, time: momentText(registersUntil) },
+    });
+  if (stage === "voting")
+    return t("{votes} of {keys} have voted. It ends when all have, or on {time}.", {
+      votes,
+      keys,
+      time: momentText(endsAt),
+    });
+  if (keys < POLL_LIMITS.leastMembers) return t("Fewer than five took part, so nobody could vote.");
+  return t("{votes} of {keys} have voted.", { votes, keys });
+}
+
+function Acts({ holder, poll }: HolderProps & PollProps) {
+  const member = poll.members[seatOf(poll, holder.address)];
+  if (poll.stage === "ended") {
+    if (poll.funds === 0n || !isSameAddress(poll.creator, holder.address)) return null;
+    const label = t("Take back the rest");
+    return <ActionForm label={label} action={() => reclaim(holder, poll).then(() => label)} />;
+  }
+  if (member === undefined) return <p>{t("This poll does not ask you.")}</p>;
+  if (poll.stage === "voting")
+    return member.hasKey ? <Ballot holder={holder} poll={poll} /> : <p>{t("You did not take part in time.")}</p>;
+  if (member.hasKey) return <p>{t("You take part. Come back to vote.")}</p>;
+  const label = t("Take part");
+  return <ActionForm look="primary" label={label} action={() => takePart(voterOf(holder), poll).then(() => label)} />;
+}
+
+function Ballot({ holder, poll }: HolderProps & PollProps) {
+  const [choice, failure, isDone] = [useSignal(-1), useSignal(""), useSignal(false)];
+  if (isDone.value || hasVoted(holder, poll.pollId))
+    return (
+      <p>
+        {failure.value === "TagUsed"
+          ? t("You have voted already. A vote cannot be changed.")
+          : t("Your vote is counted.")}
+      </p>
+    );
+  const voting = (label: string, inPublic: boolean) => async (): Promise<string> => {
+    if (choice.value < 0) throw new HolderError("NO_CHOICE", t("Choose an answer first."));
+    await vote(voterOf(holder), poll, choice.value, inPublic).catch((error: HolderError) => {
+      if (!inPublic || error.code === "TagUsed") failure.value = error.code;
+      throw error;
+    });
+    isDone.value = true;
+    return label;
+  };
+  const [secretly, publicly] = [t("Vote in secret"), t("Vote in public")];
+  return (
+    <>
+      <ActionForm look="primary" label={secretly} action={voting(secretly, false)}>
+        <div class="choices" role="radiogroup" aria-label={t("Your answer")}>
+          {poll.choices.map(({ text }, at) => (
+            <label key={at}>
+              <input type="radio" name="choice" onChange={() => (choice.value = at)} />
+              <bdi>{text}</bdi>
+            </label>
+          ))}
+        </div>
+      </ActionForm>
+      {failure.value === NO_KEEPER && <ActionForm label={publicly} action={voting(publicly, true)} />}
+    </>
+  );
+}
+
+function Counts({ poll: { stage, choices, votes } }: PollProps) {
+  return (
+    <Section title={stage === "ended" ? t("Result of the poll") : t("Votes so far")}>
+      <ul class="counts">
+        {choices.map(({ text, count }, at) => (
+          <li key={at} class="time-axis">
+            <bdi>{text}</bdi>
+            <strong key={count}>{count}</strong>
+            <progress aria-hidden value={count} max={votes || 1} />
+          </li>
+        ))}
+      </ul>
+    </Section>
+  );
+}

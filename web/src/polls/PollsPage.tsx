@@ -1,0 +1,78 @@
+import { useSignal } from "@preact/signals";
+import type { Page } from "../../../protocol/api/indexApi";
+import type { ListedPoll, PollList } from "../../../protocol/api/pollsApi";
+import { ask } from "../../../sdk/site/server";
+import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import { accountText } from "../names/knownNames";
+import { useReading } from "../shell/readings";
+import { t } from "../ui/language";
+import { Age, Badge, Row, Section, Skeleton } from "../ui/parts";
+import { Secrecy, StageBadge } from "./parts";
+import { readStage } from "./polls";
+import { hasVoted } from "./voting";
+
+const TITLES: Readonly<Record<PollList, string>> = {
+  known: t("New polls that ask you"),
+  own: t("Your polls"),
+  strangers: t("From people who are new to you"),
+};
+
+export const PollsPage = () => <HolderFrame title={t("Secret polls")} Content={Polls} />;
+
+const Polls = ({ holder }: HolderProps) => (
+  <div class="column polls">
+    <p>
+      <a class="button primary" href="/polls/new">
+        {t("Ask a question")}
+      </a>
+    </p>
+    {(Object.keys(TITLES) as PollList[]).map((list) => (
+      <List key={list} holder={holder} list={list} />
+    ))}
+    <Secrecy />
+  </div>
+);
+
+function List({ holder, list }: HolderProps & { readonly list: PollList }) {
+  const [{ site, address }, before] = [holder, useSignal<string | undefined>(undefined)];
+  const path = `/api/polls?account=${address}&list=${list}&limit=10${before.value ? `&before=${before.value}` : ""}`;
+  const read = async () => {
+    const { rows, next } = await ask<Page<ListedPoll>>(site.server, path);
+    const staged = rows.map(async (row) => ({ ...row, stage: await readStage(site, row.pollId) }));
+    return { rows: await Promise.all(staged), next };
+  };
+  const reading = useReading(path, read, { topics: [address] });
+  const [page, isOwn] = [reading.value, list === "own"];
+  if (!isOwn && !page?.rows.length && !before.value && !reading.failure) return null;
+  return (
+    <Section title={TITLES[list]}>
+      <Age of={reading} source={t("This site")} />
+      {page === undefined && reading.failure === undefined && <Skeleton />}
+      {page?.rows.length === 0 && <p class="muted">{t("None so far.")}</p>}
+      <ul class="rows">
+        {page?.rows.map(({ pollId, creator, question, stage }) => {
+          const by = t("A poll by {creator}", { creator: accountText(creator) });
+          // A stranger's text is shown only to a reader who asks for it.
+          const [title, detail] = list === "strangers" ? [by] : [question, by];
+          const link = (
+            <a href={`/polls/${pollId}`}>
+              <bdi>{title}</bdi>
+            </a>
+          );
+          return (
+            <Row key={pollId} title={link} detail={detail}>
+              {stage === "voting" && hasVoted(holder, pollId) ? (
+                <Badge word="voted" text={t("You have voted in it")} />
+              ) : (
+                <StageBadge stage={stage} />
+              )}
+            </Row>
+          );
+        })}
+      </ul>
+      {(page?.next ?? before.value) && (
+        <button onClick={() => (before.value = page?.next)}>{page?.next ? t("Older polls") : t("Newest polls")}</button>
+      )}
+    </Section>
+  );
+}

@@ -1,0 +1,93 @@
+import { KEEPER_PATH, consentData, pollSecretData } from "../../../protocol/polls/polls";
+import { ServerError, ask } from "../../../sdk/site/server";
+import type { Fetch } from "../../../sdk/transport/fetch";
+import type { OwnerSecret } from "../account/ownerSecret";
+import type { Call } from "../chain/chain";
+import { HolderError } from "../chain/holderError";
+import type { Site } from "../chain/site";
+import { transact, type Holder } from "../chain/transact";
+import { t } from "../ui/language";
+import { pollsOf, readPoll, seatOf, type Poll } from "./polls";
+import type { RingWork } from "./ringWork";
+
+/** A member, with the ways to its secret and to the curve. */
+export interface Voter {
+  readonly holder: Holder;
+  readonly secret: OwnerSecret;
+  readonly work: RingWork;
+}
+
+/** Code of each failure after which only the member's own transaction helps, or waiting. */
+export const NO_KEEPER = "NO_KEEPER";
+
+const REFUSALS: Readonly<Record<string, string>> = {
+  TagUsed: t("You have voted already. A vote cannot be changed."),
+  SeatNotOpen: t("You take part already."),
+  WrongPollStage: t("It is too late for that in this poll."),
+  OVERTAKEN: t("It is too late for that in this poll."),
+  RATE_LIMITED: t("That was a lot at once. Wait a few seconds and try again."),
+};
+const KEEPER_FAILURES: Readonly<Record<string, string>> = {
+  NOT_FOUND: t("This site has no keeper to send votes. Vote at another site, or ask its operator for one."),
+  PAY_TOO_LOW: t("Gas costs more now than this poll has prepaid. Try again later."),
+  KEEPER_EMPTY: t("This site’s keeper has no coins for gas. Tell the site’s operator."),
+};
+
+async function askKeeper<Value>({ server }: Site, path: string, body?: object): Promise<Value> {
+  // A login's cookie would name the voter.
+  const fetcher: Fetch = (url, init) => server.fetcher(url, { ...init, ...{ credentials: "omit" } });
+  return ask<Value>({ ...server, fetcher }, KEEPER_PATH + path, body).catch((cause: ServerError): never => {
+    const [refusal, failure] = [REFUSALS[cause.code], KEEPER_FAILURES[cause.code]];
+    if (refusal !== undefined) throw new HolderError(cause.code, refusal, { cause });
+    throw new HolderError(NO_KEEPER, failure ?? t("This site’s keeper does not answer. Try again later."), { cause });
+  });
+}
+
+const payeeOf = async (site: Site): Promise<string> => (await askKeeper<{ payee: string }>(site, "")).payee;
+const handOver = (site: Site, { data }: Call): Promise<unknown> => askKeeper(site, "/polls", { data });
+
+/** Registers the voter's key, through the keeper; if that fails, by a transaction of its own. Throws HolderError. */
+export async function takePart({ holder, secret, work }: Voter, poll: Poll): Promise<void> {
+  const { site, address } = holder;
+  const proven = await work.key(await secret.material(pollSecretData(poll)), poll, address);
+  const callOf = (payee: string, consent: string): Call =>
+    pollsOf(site).call("register", [poll.pollId, { seat: seatOf(poll, address), ...proven, payee, consent }]);
+  try {
+    const payee = await payeeOf(site);
+    await handOver(site, callOf(payee, await secret.sign(consentData(poll, proven.key, payee))));
+  } catch (error) {
+    if ((error as HolderError).code !== NO_KEEPER) throw error;
+    const warning = t("No keeper sends this for you. The poll repays your gas, but your vote may have to be public.");
+    await transact(holder, { label: t("Take part"), call: callOf(address, "0x"), terms: { warning } });
+  }
+}
+
+const noteName = ({ address }: Holder, pollId: string): string => `voted:${pollId}:${address}`;
+
+/** True if this browser knows that the holder has voted. It keeps no choice, and asks nobody for the tag. */
+export const hasVoted = (holder: Holder, pollId: string): boolean =>
+  holder.store.getItem(noteName(holder, pollId)) !== null;
+
+/** Votes through the keeper; or, `inPublic`, by a transaction of the voter's. Throws HolderError. */
+export async function vote(voter: Voter, { pollId }: Poll, choice: number, inPublic = false): Promise<void> {
+  const { holder, secret, work } = voter;
+  const { site, address, store } = holder;
+  // Read anew: the ring and the stage that the page shows may be of two blocks.
+  const [poll, payee] = await Promise.all([readPoll(site, pollId), inPublic ? address : payeeOf(site)]);
+  if (poll === null) throw new ServerError("CHAIN_SILENT");
+  const ballot = await work.ballot(await secret.material(pollSecretData(poll)), poll, { choice, payee });
+  if (ballot === undefined)
+    throw new HolderError(
+      "OTHER_RING_KEY",
+      t("Your account gives another key now. Vote with the wallet or passkey that you took part with."),
+    );
+  const call = pollsOf(site).call("vote", [pollId, ballot]);
+  const effect = t("Your choice: {choice}", { choice: poll.choices[choice]?.text });
+  const terms = { effect, warning: t("Everybody will see your choice, for ever.") };
+  const note = (): void => store.setItem(noteName(holder, pollId), "1");
+  const sent = inPublic ? transact(holder, { label: t("Vote in public"), call, terms }) : handOver(site, call);
+  await sent.then(note, (error: HolderError) => {
+    if (error.code === "TagUsed") note();
+    throw error;
+  });
+}
