@@ -35,11 +35,13 @@ import type {
   SavingsModule,
   SessionExecutor,
   Slashing,
+  StakeGovernor,
   StateChannels,
   TicTacToe,
   ValidatorRegistry,
   Vault,
   Vesting,
+  VestingFactory,
   World,
 } from "../typechain-types";
 import { DeploymentError } from "./deploymentError";
@@ -87,6 +89,9 @@ export interface ContractTypes {
   Files: Files;
   Names: Names;
   SavingsModule: SavingsModule;
+  VestingFactory: VestingFactory;
+  OrdinaryGovernor: StakeGovernor;
+  ConstitutionalGovernor: StakeGovernor;
   Polls: Polls;
   QSCFactory: QSCFactory;
   QSC: QSC;
@@ -134,6 +139,9 @@ const SOURCES: Readonly<Record<ContractName, string>> = {
   Files: "contracts/world/Files.sol",
   Names: "contracts/people/Names.sol",
   SavingsModule: "contracts/people/SavingsModule.sol",
+  VestingFactory: "contracts/token/VestingFactory.sol",
+  OrdinaryGovernor: "contracts/governance/StakeGovernor.sol",
+  ConstitutionalGovernor: "contracts/governance/StakeGovernor.sol",
   Polls: "contracts/polls/Polls.sol",
   QSCFactory: "contracts/qsc/QSCFactory.sol",
   QSC: "contracts/qsc/QSC.sol",

@@ -23,7 +23,7 @@ chains:
 # Folder of the services' data. Only the sequencer's and the relay's cannot be filled again from the chain.
 # directory: data/site
 
-# Database of index, sponsor and chat, which several sites can share; also by DATABASE_URL. Default: SQLite files.
+# Database of index, sponsor, chat and logins, which several sites can share; also by DATABASE_URL. Default: SQLite files.
 # e.g. postgres: postgres://user:password@host:5432/database
 
 # Highest stake at a table. Players choose between no stake, a fast table (at most the sequencer's fastStakes), and this.
@@ -112,7 +112,7 @@ sponsor:
   # Time that the sequencer gets to post a transaction before that is forced.
   # forceAfterSeconds: 60
 
-# Runs the scheduled payments of savings, whose tips pay its gas. Give it a key that nothing else uses, also no other site's keeper, and
+# Runs the scheduled payments of savings, and sends the votes of secret polls; both repay its gas. Give it a key that nothing else uses, also no other site's keeper, and
 # 0.01 BNB; its port is 7487. Without it, holders run their payments from the page.
 # e.g. keeper: { sender: { keystore: keys/keeper.json, passwordFile: keys/keeper.password } }
 

@@ -1,4 +1,5 @@
 import type { Provider, Signer } from "ethers";
+import type { GovernorKind } from "../../protocol/governance/proposal";
 import { buildArtifacts, connect, type ArtifactSource, type ContractName, type ContractTypes } from "../contracts";
 import { DeploymentError } from "../deploymentError";
 import type { VestingGroup } from "../parameters/token";
@@ -32,7 +33,8 @@ export interface DeployedContracts {
   /** On the home chain. */
   readonly names: ContractTypes["Names"] | undefined;
   /** On the home chain. */
-  readonly savings: ContractTypes["SavingsModule"] | undefined;
+  readonly governors: Readonly<Record<GovernorKind, ContractTypes["OrdinaryGovernor"]>> | undefined;
+  /** On the home chain. */
   readonly polls: ContractTypes["Polls"] | undefined;
   /** On the home chain. */
   readonly games: GameContracts | undefined;
@@ -71,6 +73,18 @@ export interface TokenContracts {
   readonly releaseSchedule: ContractTypes["ReleaseSchedule"];
 }
 
+type Connect = <Name extends ContractName>(name: Name) => Promise<ContractTypes[Name]>;
+
+const gamesOf = async (contract: Connect): Promise<GameContracts> => ({
+  registry: await contract("GameRegistry"),
+  revenue: await contract("GameRevenue"),
+  engine: await contract("GameEngine"),
+  assets: await contract("GameAssets"),
+  quests: await contract("GameQuests"),
+  marketplace: await contract("Marketplace"),
+  channels: await contract("StateChannels"),
+});
+
 /** Connects to what a record names. */
 export async function connectContracts(
   record: DeploymentRecord,
@@ -84,10 +98,10 @@ export async function connectContracts(
     }
     return found;
   };
-  const contract = <Name extends ContractName>(name: Name): Promise<ContractTypes[Name]> =>
-    connect(name, address(name), runner, artifacts);
+  const contract: Connect = (name) => connect(name, address(name), runner, artifacts);
   const ifDeployed = async <Name extends ContractName>(name: Name): Promise<ContractTypes[Name] | undefined> =>
     record.contracts[name] === undefined ? undefined : contract(name);
+  const [ordinary, constitutional] = [await ifDeployed("OrdinaryGovernor"), await ifDeployed("ConstitutionalGovernor")];
   return {
     record,
     accessManager: await contract("AccessManager"),
@@ -103,20 +117,9 @@ export async function connectContracts(
     world: await ifDeployed("World"),
     files: await ifDeployed("Files"),
     names: await ifDeployed("Names"),
-    savings: await ifDeployed("SavingsModule"),
+    governors: ordinary && constitutional && { ordinary, constitutional },
+    games: record.contracts.GameRegistry === undefined ? undefined : await gamesOf(contract),
     polls: await ifDeployed("Polls"),
-    games:
-      record.contracts.GameRegistry === undefined
-        ? undefined
-        : {
-            registry: await contract("GameRegistry"),
-            revenue: await contract("GameRevenue"),
-            engine: await contract("GameEngine"),
-            assets: await contract("GameAssets"),
-            quests: await contract("GameQuests"),
-            marketplace: await contract("Marketplace"),
-            channels: await contract("StateChannels"),
-          },
     rollup:
       record.contracts.Rollup === undefined
         ? undefined

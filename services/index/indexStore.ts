@@ -1,8 +1,8 @@
 import { CompiledQuery, type Kysely } from "kysely";
 import { RelayerError } from "../../runtime/errors";
 import { unusableFile } from "../../runtime/files/unusableFile";
-import { openPostgres } from "../../runtime/sql/postgres";
-import { openSqlite, sqliteFiles } from "../../runtime/sql/sqlite";
+import { openEngine } from "../../runtime/sql/openEngine";
+import { sqliteFiles } from "../../runtime/sql/sqlite";
 import type { SqlEngine, StoreLocation } from "../../runtime/sql/sqlEngine";
 import { LAYER2, LAYER2_POSITION, sortable, type Facts } from "./facts";
 
@@ -41,7 +41,10 @@ const TABLES = `
   create index index_savers_safe on index_savers (safe);
   create table index_plans (safe text, id bigint, administers bigint, tipped bigint, due bigint, lapse bigint, body text, primary key (safe, id));
   create index index_plans_safe on index_plans (safe, administers, id);
-  create index index_plans_lapse on index_plans (lapse)`;
+  create index index_plans_lapse on index_plans (lapse);
+  create table index_proposals (id text primary key, key text, support bigint, deadline bigint, eta bigint, lapse bigint, body text, content text);
+  create index index_proposals_key on index_proposals (key);
+  create index index_proposals_lapse on index_proposals (lapse)`;
 
 export interface Rows {
   facts: [kind: string, id: string, body: string];
@@ -80,9 +83,7 @@ export class IndexStore {
   ): Promise<IndexStore> {
     let store: IndexStore | undefined;
     try {
-      store = new IndexStore(
-        "sqlite" in location ? openSqlite(location.sqlite) : openPostgres(location.postgres, onIdleError),
-      );
+      store = new IndexStore(openEngine(location, onIdleError));
       await store.write((inner) => inner.prepare(`${VERSION} ${identity}`));
       return store;
     } catch (error) {

@@ -2,11 +2,11 @@ import { formatEther, toQuantity } from "ethers";
 import { SAVINGS_MODULE } from "../../protocol/abi/savingsModule";
 import type { Page } from "../../protocol/api/indexApi";
 import type { IndexedPlan } from "../../protocol/api/savingsApi";
-import { ownersOf, type SafeReader } from "../../protocol/people/safe";
 import { RelayerError } from "../../runtime/errors";
 import type { Log } from "../../runtime/log/log";
 import type { Clock, GasMarket, TransactionOutcome, TransactionSender } from "../../runtime/ports";
 import { gasLimitFor } from "../../runtime/sender/fees/gasLimit";
+import { ownersOf, type SafeReader } from "../../sdk/chain/safeOwners";
 import type { BarredSafes } from "./barredSafes";
 
 /** Highest estimate of a run. With its margin that is less gas than a new Safe with a plan costs. */
@@ -37,6 +37,13 @@ export interface KeeperDeps {
 interface Pause {
   readonly ms: number;
   readonly until: number;
+}
+
+/** Throws unless the keeper can pay a cost twice: a transaction that cannot be paid would block all later nonces. */
+export async function requireCoins(deps: Pick<KeeperDeps, "request" | "sender">, cost: bigint, signal: AbortSignal) {
+  const { address } = deps.sender;
+  if (BigInt(`${await deps.request("eth_getBalance", [address, "latest"], signal)}`) >= 2n * cost) return;
+  throw new RelayerError("CONFIG_INVALID", `the keeper is empty: send ${address} ${formatEther(10n * cost)} BNB`);
 }
 
 /** Runs the due plans of all savings, one at a time, for their tips. */
@@ -90,12 +97,7 @@ export class Keeper {
     if (BigInt(call.tip) < cost) return "the tip does not cover the gas";
     const dueAt = await this.dueAt(plan, signal);
     if (dueAt === 0n) return "it is no open plan of a Safe";
-    // A transaction that cannot be paid would block all later nonces.
-    if ((await this.balance("latest", signal)) < 2n * cost)
-      throw new RelayerError(
-        "CONFIG_INVALID",
-        `the keeper is empty: send ${sender.address} ${formatEther(10n * cost)} BNB`,
-      );
+    await requireCoins(this.deps, cost, signal);
     const outcome = await sender.submit({ key: `run ${safe} ${planId} ${dueAt}`, to, data, gasLimit }, signal);
     log.info({ safe, planId, hash: outcome.hash, succeeded: outcome.succeeded }, "plan sent");
     if (await this.hasCheated(plan, dueAt, outcome, signal)) {

@@ -136,6 +136,9 @@ describe("deployment", () => {
       "Names",
       "SavingsModule",
       "Polls",
+      "VestingFactory",
+      "OrdinaryGovernor",
+      "ConstitutionalGovernor",
       "QSCFactory",
     ]);
     expect(record.handedOver).to.equal(true);

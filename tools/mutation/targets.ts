@@ -225,6 +225,12 @@ export const TARGETS: readonly Target[] = [
     tests: [`test/contracts/people/${name}.test.ts`],
   })),
   {
+    module: "governance",
+    sources: ["governance/StakeGovernor.sol"],
+    contracts: { StakeGovernor: "governance/StakeGovernor.sol" },
+    tests: ["test/contracts/governance/StakeGovernor.test.ts"],
+  },
+  {
     module: "polls",
     sources: ["polls/Polls.sol", "polls/RingSignature.sol"],
     contracts: { Polls: "polls/Polls.sol" },

@@ -59,7 +59,7 @@ describe("The keeper of polls", () => {
       keeper: { sender: { privateKey: KEY.privateKey } },
     });
     const config = { ...(site.keeper as KeeperConfig), sqlite: join(temporaryFolder("keeper-"), "store.sqlite") };
-    const log = createLog({ operator: "keeper", level: "error" });
+    const log = createLog({ operator: "keeper", level: "error" }, process.stdout);
     const deps = await openKeeper(config, log, systemClock, closables);
     const submit: typeof deps.sender.submit = async (...args) => (await meanwhile?.(), deps.sender.submit(...args));
     const clock = { ...systemClock, monotonic: () => 0 };

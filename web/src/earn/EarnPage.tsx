@@ -9,16 +9,24 @@ import { HolderError } from "../chain/holderError";
 import { coinOf, type Site } from "../chain/site";
 import { spend } from "../chain/spend";
 import { useApi, useReading } from "../shell/readings";
-import { AmountField, SelectField, Terms, ifValid } from "../ui/fields";
-import { Identity } from "../ui/Identity";
+import { AmountField, SelectField, Terms } from "../ui/fields";
 import { Age, Section, Skeleton, Tabs } from "../ui/parts";
-import { amountText, dayText, durationText, figure, isSameAddress, parseAmount, percentText } from "../ui/text";
+import {
+  amountText,
+  dayText,
+  durationText,
+  figure,
+  ifValid,
+  isSameAddress,
+  parseAmount,
+  percentText,
+} from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { delegation, type Validator } from "./delegations";
 import { readPledges, type PledgeView } from "./pledgeView";
 import { BPS, YEAR_SECONDS, cosPledge, dailyPaid, dailyReward, type Pool, type Stake, type Term } from "./pools";
 import { t } from "../ui/language";
-import { accountText } from "../names/knownNames";
+import { AccountName } from "../names/AccountName";
 
 const YEAR_DAYS = 365n;
 
@@ -31,7 +39,12 @@ const pageOf = (Offer: ComponentType<ViewProps>) => () => (
   <SiteFrame title={t("Earn")}>
     <Tabs
       label={t("Earn")}
-      of={{ "/earn": t("Pledge COS"), "/earn/nodes": t("Nodes"), "/earn/validators": t("Validators") }}
+      of={{
+        "/earn": t("Pledge COS"),
+        "/earn/nodes": t("Nodes"),
+        "/earn/validators": t("Validators"),
+        "/govern": t("Vote"),
+      }}
     />
     {currentSite.value && <Earn site={currentSite.value} Offer={Offer} />}
   </SiteFrame>
@@ -278,7 +291,7 @@ function Candidate({ site, validator, indexed }: CandidateProps) {
   ];
   return (
     <>
-      <Identity address={address} name={accountText(address)} />
+      <AccountName address={address} />
       <strong>{hasSeat ? t("{rate} a year", { rate }) : t("No seat")}</strong>
       <small>{facts.filter(Boolean).join(" · ")}</small>
     </>

@@ -138,7 +138,7 @@ function Ballot({ holder, poll }: HolderProps & PollProps) {
   return (
     <>
       <ActionForm look="primary" label={secretly} action={voting(secretly, false)}>
-        <div class="choices" role="radiogroup" aria-label={t("Your answer")}>
+        <div class="choices" role="radiogroup" aria-label={t("Your vote in this poll")}>
           {poll.choices.map(({ text }, at) => (
             <label key={at}>
               <input type="radio" name="choice" onChange={() => (choice.value = at)} />

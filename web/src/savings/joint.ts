@@ -5,13 +5,12 @@ import { HolderError } from "../chain/holderError";
 import type { Site, Token } from "../chain/site";
 import { transact, type Holder } from "../chain/transact";
 import { signTyped, typedFields } from "../chain/wallet";
-import { ifValid } from "../ui/fields";
-import { durationText, exactText, isSameAddress } from "../ui/text";
+import { durationText, exactText, ifValid, isSameAddress } from "../ui/text";
 import { callOf, type Payment } from "./plans";
 import type { Savings } from "./savings";
 import { t } from "../ui/language";
 
-export const MOST_PARTNERS = 3;
+const MOST_PARTNERS = 3;
 const MOST_ALLOWANCE = 2n ** 112n - 1n;
 const TYPES = { SafeTx: typedFields(SAFE_TX) };
 

@@ -1,0 +1,308 @@
+// SPDX-License-Identifier: MIT
+pragma solidity 0.8.30;
+
+import {IAccessManager} from "@openzeppelin/contracts/access/manager/IAccessManager.sol";
+import {GovernorTimelockAccess} from "@openzeppelin/contracts/governance/extensions/GovernorTimelockAccess.sol";
+import {Governor, IGovernor} from "@openzeppelin/contracts/governance/Governor.sol";
+import {IVotes} from "@openzeppelin/contracts/governance/utils/IVotes.sol";
+import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
+import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
+import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
+import {VestingFactory} from "../token/VestingFactory.sol";
+import {IDelegation} from "../validators/IDelegation.sol";
+import {GovernorRules, IStakeGovernor} from "./IStakeGovernor.sol";
+
+/// @title StakeGovernor
+/// @notice See `IStakeGovernor` and `DESIGN.md`. Votes are parts of the supply of COS, which fits 96 bits.
+contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
+    using SafeERC20 for IERC20;
+
+    /// @dev Each slot with votes has a deadline too, so the first voter pays no more than the others. `scheduled` has
+    /// the calls that wait in the manager.
+    struct Tally {
+        uint96 againstVotes;
+        uint96 forVotes;
+        uint48 deadline;
+        bool passing;
+        uint96 abstainVotes;
+        uint48 lastDeadline;
+        Operation[] scheduled;
+        mapping(address account => Ballot) ballots;
+    }
+
+    struct Ballot {
+        bool voted;
+        uint8 support;
+        uint96 overridden;
+    }
+
+    /// @dev The manager numbers equal calls, so the nonce tells this one from a later one.
+    struct Operation {
+        bytes32 id;
+        uint32 nonce;
+    }
+
+    uint8 private constant AGAINST = 0;
+    uint8 private constant FOR = 1;
+    uint8 private constant ABSTAIN = 2;
+    uint64 private constant GUARDIAN_ROLE = 2;
+    uint256 private constant MAX_EXTENSIONS = 3;
+    /// @dev The access manager's `expiration`.
+    uint256 private constant EXPIRY_SECONDS = 1 weeks;
+
+    /// @notice The token of grants.
+    IERC20 public immutable COS;
+    /// @notice `COSStaking`.
+    IVotes public immutable PLEDGES;
+    /// @notice `Delegation`.
+    IDelegation public immutable BONDS;
+    /// @notice Creates the wallets of grants that vest.
+    VestingFactory public immutable VESTINGS;
+
+    uint96 private immutable THRESHOLD;
+    uint96 private immutable QUORUM;
+    uint32 private immutable WAIT_SECONDS;
+    uint32 private immutable VOTE_SECONDS;
+    uint32 private immutable ANSWER_SECONDS;
+    uint8 private immutable ODDS;
+    bool private immutable GUARDED;
+
+    mapping(uint256 proposalId => Tally) private _tallies;
+
+    constructor(
+        string memory title,
+        address manager,
+        IVotes pledges,
+        IDelegation bonds,
+        VestingFactory vestings,
+        GovernorRules memory given
+    ) Governor(title) GovernorTimelockAccess(manager, given.delaySeconds) {
+        if (given.voteSeconds == 0 || given.delaySeconds == 0 || given.odds == 0) revert InvalidRules();
+        (COS, PLEDGES, BONDS, VESTINGS) = (bonds.COS(), pledges, bonds, vestings);
+        (THRESHOLD, QUORUM, ODDS, GUARDED) = (given.threshold, given.quorum, given.odds, given.guarded);
+        (WAIT_SECONDS, VOTE_SECONDS, ANSWER_SECONDS) = (given.waitSeconds, given.voteSeconds, given.answerSeconds);
+    }
+
+    /// @inheritdoc IStakeGovernor
+    function grant(
+        address receiver,
+        uint256 amount,
+        uint64 vestingSeconds,
+        string calldata purpose
+    ) external onlyGovernance {
+        address wallet = receiver;
+        if (vestingSeconds != 0) wallet = VESTINGS.create(receiver, clock(), vestingSeconds, 0);
+        emit GrantPaid(receiver, wallet, amount, vestingSeconds, purpose);
+        COS.safeTransfer(wallet, amount);
+    }
+
+    /// @inheritdoc IStakeGovernor
+    function rules() external view returns (GovernorRules memory) {
+        uint32 delay = baseDelaySeconds();
+        return GovernorRules(THRESHOLD, QUORUM, WAIT_SECONDS, VOTE_SECONDS, ANSWER_SECONDS, delay, ODDS, GUARDED);
+    }
+
+    /// @inheritdoc IStakeGovernor
+    function proposalVotes(
+        uint256 proposalId
+    ) external view returns (uint256 againstVotes, uint256 forVotes, uint256 abstainVotes) {
+        Tally storage tally = _tallies[proposalId];
+        return (tally.againstVotes, tally.forVotes, tally.abstainVotes);
+    }
+
+    /// @inheritdoc IStakeGovernor
+    function ballotOf(
+        uint256 proposalId,
+        address account
+    ) external view returns (bool voted, uint8 support, uint256 overridden) {
+        Ballot storage ballot = _tallies[proposalId].ballots[account];
+        return (ballot.voted, ballot.support, ballot.overridden);
+    }
+
+    /// @inheritdoc IGovernor
+    function hasVoted(uint256 proposalId, address account) external view returns (bool) {
+        return _tallies[proposalId].ballots[account].voted;
+    }
+
+    /// @inheritdoc IGovernor
+    // solhint-disable-next-line func-name-mixedcase
+    function COUNTING_MODE() external pure returns (string memory) {
+        return "support=bravo&quorum=for,abstain&params=validators";
+    }
+
+    /// @inheritdoc Governor
+    function state(uint256 proposalId) public view override returns (ProposalState current) {
+        current = super.state(proposalId);
+        if (current != ProposalState.Succeeded && current != ProposalState.Queued) return current;
+        uint256 since = Math.max(proposalDeadline(proposalId), proposalEta(proposalId));
+        if (block.timestamp >= since + EXPIRY_SECONDS) return ProposalState.Expired;
+        IAccessManager manager = accessManager();
+        Operation[] storage scheduled = _tallies[proposalId].scheduled;
+        for (uint256 i = 0; i < scheduled.length; ++i) {
+            bytes32 id = scheduled[i].id;
+            if (manager.getSchedule(id) == 0 || manager.getNonce(id) != scheduled[i].nonce) {
+                return ProposalState.Canceled;
+            }
+        }
+    }
+
+    /// @inheritdoc Governor
+    function proposalDeadline(uint256 proposalId) public view override returns (uint256) {
+        return _tallies[proposalId].deadline;
+    }
+
+    /// @notice `getVotes`, and the account's own bonds with the validators in `params`. Reverts with `InvalidValidator`.
+    function getVotesWithParams(
+        address account,
+        uint256 timepoint,
+        bytes memory params
+    ) public view override returns (uint256 votes) {
+        votes = getVotes(account, timepoint);
+        address[] memory validators = _validatorsOf(account, params);
+        for (uint256 i = 0; i < validators.length; ++i) {
+            votes += BONDS.pastDelegationOf(validators[i], account, timepoint);
+        }
+    }
+
+    /// @inheritdoc Governor
+    function votingDelay() public view override returns (uint256) {
+        return WAIT_SECONDS;
+    }
+
+    /// @inheritdoc Governor
+    function votingPeriod() public view override returns (uint256) {
+        return VOTE_SECONDS;
+    }
+
+    /// @inheritdoc Governor
+    function proposalThreshold() public view override returns (uint256) {
+        return THRESHOLD;
+    }
+
+    /// @inheritdoc Governor
+    function quorum(uint256) public view override returns (uint256) {
+        return QUORUM;
+    }
+
+    /// @inheritdoc Governor
+    function clock() public view override returns (uint48) {
+        return uint48(block.timestamp);
+    }
+
+    /// @inheritdoc Governor
+    // solhint-disable-next-line func-name-mixedcase
+    function CLOCK_MODE() public pure override returns (string memory) {
+        return "mode=timestamp";
+    }
+
+    /// @notice Reverts with `RulesFixed`.
+    function setBaseDelaySeconds(uint32) public pure override {
+        revert RulesFixed();
+    }
+
+    function _propose(
+        address[] memory targets,
+        uint256[] memory values,
+        bytes[] memory calldatas,
+        string memory description,
+        address proposer
+    ) internal override returns (uint256 proposalId) {
+        proposalId = super._propose(targets, values, calldatas, description, proposer);
+        Tally storage tally = _tallies[proposalId];
+        uint256 end = super.proposalDeadline(proposalId);
+        (tally.deadline, tally.lastDeadline) = (uint48(end), uint48(end + MAX_EXTENSIONS * ANSWER_SECONDS));
+    }
+
+    /// @param weight The voter's pledges and pool. Its bonds are added here, so that each is read once.
+    function _countVote(
+        uint256 proposalId,
+        address account,
+        uint8 support,
+        uint256 weight,
+        bytes memory params
+    ) internal override returns (uint256) {
+        // Check
+        Tally storage tally = _tallies[proposalId];
+        Ballot storage ballot = tally.ballots[account];
+        if (support > ABSTAIN) revert GovernorInvalidVoteType();
+        if (ballot.voted) revert GovernorAlreadyCastVote(account);
+
+        // Effect: no subtraction underflows, since bonds are rounded down and so add up to no more than their pool.
+        (ballot.voted, ballot.support) = (true, support);
+        weight -= ballot.overridden;
+        uint256 snapshot = proposalSnapshot(proposalId);
+        address[] memory validators = _validatorsOf(account, params);
+        for (uint256 i = 0; i < validators.length; ++i) {
+            uint96 bond = uint96(BONDS.pastDelegationOf(validators[i], account, snapshot));
+            Ballot storage pool = tally.ballots[validators[i]];
+            pool.overridden += bond;
+            if (pool.voted) _change(tally, pool.support, 0, bond);
+            weight += bond;
+        }
+        if (weight == 0) revert NoVotes(account);
+        _change(tally, support, uint96(weight), 0);
+        return weight;
+    }
+
+    function _tallyUpdated(uint256 proposalId) internal override {
+        Tally storage tally = _tallies[proposalId];
+        bool passing = _quorumReached(proposalId) && _voteSucceeded(proposalId);
+        if (passing == tally.passing) return;
+        tally.passing = passing;
+        uint256 end = Math.min(block.timestamp + ANSWER_SECONDS, tally.lastDeadline);
+        if (end <= tally.deadline) return;
+        tally.deadline = uint48(end);
+        emit ProposalExtended(proposalId, uint64(end));
+    }
+
+    function _queueOperations(
+        uint256 proposalId,
+        address[] memory targets,
+        uint256[] memory values,
+        bytes[] memory calldatas,
+        bytes32 descriptionHash
+    ) internal override returns (uint48 eta) {
+        eta = super._queueOperations(proposalId, targets, values, calldatas, descriptionHash);
+        IAccessManager manager = accessManager();
+        (, , bool[] memory withDelay) = proposalExecutionPlan(proposalId);
+        for (uint256 i = 0; i < targets.length; ++i) {
+            if (!withDelay[i]) continue;
+            bytes32 id = manager.hashOperation(address(this), targets[i], calldatas[i]);
+            _tallies[proposalId].scheduled.push(Operation(id, manager.getNonce(id)));
+        }
+    }
+
+    function _getVotes(address account, uint256 timepoint, bytes memory) internal view override returns (uint256) {
+        return PLEDGES.getPastVotes(account, timepoint) + BONDS.pastBondOf(account, timepoint);
+    }
+
+    function _quorumReached(uint256 proposalId) internal view override returns (bool) {
+        Tally storage tally = _tallies[proposalId];
+        return tally.forVotes + tally.abstainVotes >= QUORUM;
+    }
+
+    function _voteSucceeded(uint256 proposalId) internal view override returns (bool) {
+        Tally storage tally = _tallies[proposalId];
+        return tally.forVotes > uint256(ODDS) * tally.againstVotes;
+    }
+
+    function _validateCancel(uint256 proposalId, address caller) internal view override returns (bool) {
+        (bool isGuardian, ) = accessManager().hasRole(GUARDIAN_ROLE, caller);
+        return (isGuardian && GUARDED) || super._validateCancel(proposalId, caller);
+    }
+
+    function _change(Tally storage tally, uint8 support, uint96 added, uint96 taken) private {
+        if (support == AGAINST) tally.againstVotes = tally.againstVotes + added - taken;
+        else if (support == FOR) tally.forVotes = tally.forVotes + added - taken;
+        else tally.abstainVotes = tally.abstainVotes + added - taken;
+    }
+
+    function _validatorsOf(address account, bytes memory params) private pure returns (address[] memory validators) {
+        if (params.length != 0) validators = abi.decode(params, (address[]));
+        address previous = address(0);
+        for (uint256 i = 0; i < validators.length; ++i) {
+            if (validators[i] <= previous || validators[i] == account) revert InvalidValidator(validators[i]);
+            previous = validators[i];
+        }
+    }
+}

@@ -1,0 +1,100 @@
+import { expect } from "chai";
+import { Wallet, parseEther } from "ethers";
+import type { Browser, Page } from "playwright-core";
+import { AMPLE_GAS } from "../../../../devnet/economy";
+import { ACCOUNTS } from "../../../../devnet/network";
+import { until } from "../../../../devnet/site/passTime";
+import type { Playground } from "../../../../devnet/site/playground";
+import { expectAccessible, picture } from "../audit";
+import { SLOW, act, button, delegate, link, open, pay, region, see, useWallet } from "../holder";
+import { newPerson, startBrowser, type Person } from "../person";
+import { playground } from "../playground";
+
+const STUDIO = Wallet.createRandom().address;
+
+/** It moves the shared network's clocks, so it runs after all others. */
+describe("A holder who governs", () => {
+  let browser: Browser;
+  let local: Playground;
+  let person: Person;
+  let page: Page;
+
+  async function pass(seconds: bigint): Promise<void> {
+    for (const { node } of [local.network.away, local.network.home]) {
+      await node.rpc("evm_increaseTime", [Number(seconds)]);
+      await node.rpc("evm_mine");
+    }
+    local.pages.moved(Number(seconds));
+  }
+  const look = (name: string) => expectAccessible(page).then(() => picture(page, `govern-${name}`));
+
+  before(async () => {
+    [browser, local] = await Promise.all([startBrowser(), playground()]);
+    ({ page } = person = await newPerson(browser, local.pages.url, "phone"));
+    await Promise.all([local.seedGovernance(pass), useWallet(page)]);
+  });
+  after(() => person.leave().finally(() => browser.close()));
+
+  it("changes the market's fee against its validator's vote, and pays a grant", async () => {
+    const { home } = local.network;
+    const { governors, games, token, parameters } = home.deployment;
+    const [validator, rules] = [home.account(ACCOUNTS.operators + 3), parameters.governance!.ordinary];
+    await delegate(page, "9000", await validator.getAddress());
+    await link(page.getByRole("main"), "Pledge COS").click();
+    await page.getByLabel("COS to lock").fill("1000");
+    await act(button(page, /^Lock/));
+    await pass(2n);
+
+    await open(page, "Earn", "Vote");
+    await see(region(page, "Your weight"), "10,000 COS");
+    await look("overview");
+    await link(page, "Parameters").click();
+    await see(region(page, "The market’s fee"), "2.5 %");
+    await look("parameters");
+    await link(region(page, "The market’s fee"), "Propose").click();
+    await page.getByLabel("Fee in %").fill("1.5");
+    await button(page, "Add this call").click();
+    await page.getByText("Add another call").click();
+    await page.getByLabel("What shall be done").selectOption("OrdinaryGovernor.grant");
+    for (const [label, value] of Object.entries({
+      "Account or name": STUDIO,
+      "Amount of COS": "700",
+      Purpose: "<b>A game</b>",
+    }))
+      await page.getByLabel(label, { exact: true }).fill(value);
+    await button(page, "Add this call").click();
+    await page.getByText("it works").nth(1).waitFor(SLOW);
+    await page.getByLabel("Title").fill("A lower fee, and a grant");
+    await look("propose");
+    await pay(button(page, "Propose"));
+    await region(page, "What it does").getByText("Set the market’s fee to 1.5 %").waitFor(SLOW);
+
+    const id = page.url().split("-").at(-1) ?? "";
+    await pass(rules.waitSeconds + 1n);
+    validator.reset();
+    await (await governors!.ordinary.connect(validator).castVote(id, 0, AMPLE_GAS)).wait();
+    await region(page, "Your vote").getByText("It has voted “Against”").waitFor(SLOW);
+    await page.locator("header .count").waitFor(SLOW);
+    await look("ballot");
+    await act(button(page, "For"));
+    await see(page, "You have voted “For”.");
+    expect([...(await governors!.ordinary.proposalVotes(id))]).to.deep.equal([
+      parseEther("8000"),
+      parseEther("10000"),
+      0n,
+    ]);
+
+    await pass(rules.voteSeconds + rules.answerSeconds);
+    await until("the keeper's queueing", async () => (await governors!.ordinary.proposalEta(id)) !== 0n);
+    await pass(rules.delaySeconds + 1n);
+    await page.getByText("Its calls were made.").waitFor(SLOW);
+    await look("executed");
+    expect([await games!.marketplace.feeBps(), await token!.cos.balanceOf(STUDIO)]).to.deep.equal([
+      150n,
+      parseEther("700"),
+    ]);
+    await page.goto("/govern/grants");
+    await region(page, "Paid grants").getByText("<b>A game</b>").waitFor(SLOW);
+    await look("grants");
+  });
+});

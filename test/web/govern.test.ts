@@ -1,0 +1,254 @@
+import { join } from "node:path";
+import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { Wallet, id, parseEther } from "ethers";
+import { ethers } from "hardhat";
+import { interfaceOf } from "../../deploy/contracts";
+import { HANDOVERS, handoverCalls } from "../../deploy/roles/handovers";
+import { ADMIN_ROLE, MANAGER_FUNCTIONS, PUBLIC_ROLE, ROLES } from "../../deploy/roles/roles";
+import type { DueVotes, OpenProposals, Simulation } from "../../protocol/api/governanceApi";
+import { callArguments, type ProposalCall } from "../../protocol/governance/proposal";
+import type { Closable } from "../../runtime/lifecycle";
+import { createLog } from "../../runtime/log/log";
+import { systemClock } from "../../runtime/systemClock";
+import type { KeeperConfig } from "../../services/keeper/keeperConfig";
+import { ProposalKeeper } from "../../services/keeper/proposals";
+import { openKeeper } from "../../services/keeper/startKeeper";
+import { Site } from "../../web/src/chain/site";
+import { ACTIONS, actionNamed, callOf, callText } from "../../web/src/govern/actions";
+import { FIELDS, ROLE_NAMES, parseFields } from "../../web/src/govern/fields";
+import { propose, readProposal, stepsOf, vote, weightOf } from "../../web/src/govern/governor";
+import { PARAMETERS } from "../../web/src/govern/parameters";
+import { startInProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
+import { recordFile } from "../support/recordFile";
+import { parts, testArtifacts } from "../support/scenes/deployment";
+import { deployForHolder, holderScene, signerAs } from "../support/scenes/holderScene";
+import { runIndex } from "../support/scenes/runningIndex";
+import { hardhatChain, siteOf } from "../support/scenes/siteFile";
+import { temporaryFolder } from "../support/temporaryFolder";
+
+const [KEEPER, STRANGER] = [new Wallet(id("keeper")), Wallet.createRandom().address];
+const cos = (amount: number): bigint => parseEther(`${amount}`);
+/** Longer than the local wait and delay, and than a vote. */
+const [DELAY, VOTE] = [61, 300];
+const { signal } = new AbortController();
+
+/** The parameters are handed over. The holder pledges 2,000 COS and bonds 9,000 with a validator, which has 3,000. */
+async function start() {
+  const home = await loadFixture(deployForHolder);
+  const [{ multisig, operators }, block] = [await parts(), (await ethers.provider.getBlockNumber()) + 1];
+  const { site: plain, holder, reviews } = holderScene(home);
+  const [manager, validator] = [home.accessManager.connect(multisig), operators[0]!];
+  const calls = await handoverCalls(home, "parameters", home.parameters.multisig);
+  for (const { data } of calls) await manager.schedule(manager, data, 0);
+  await time.increase(DELAY);
+  for (const { data } of calls) await manager.execute(manager, data);
+  const own = await signerAs({ getAddress: async () => holder.address });
+  await home.token.cos.connect(own).transfer(validator, cos(3_000));
+  for (const [signer, amount] of [
+    [own, 9_000],
+    [validator, 3_000],
+  ] as const) {
+    await home.token.cos.connect(signer).approve(home.delegation, cos(amount));
+    await home.delegation.connect(signer).delegate(validator, cos(amount));
+  }
+  await home.token.cos.connect(own).approve(home.cosStaking!, cos(2_000));
+  await home.cosStaking!.connect(own).pledge(0, cos(2_000), 0);
+  await time.increase(2);
+
+  const endpoint = await startInProcessEndpoint();
+  // The deployment's blocks and layer 2 would only take time.
+  const followed = Object.entries(home.record.contracts).filter(([name]) => !name.startsWith("Rollup"));
+  const record = {
+    ...home.record,
+    contracts: Object.fromEntries(followed.map(([name, each]) => [name, { ...each, block }])),
+  };
+  const index = await runIndex([{ name: "home", record, endpoints: [endpoint.url], finality: "latest" }]);
+  const settle = async (): Promise<unknown> => index.reached(await ethers.provider.getBlockNumber());
+  const lies: { edit?: (text: string) => string } = {};
+  const fetcher: Site["server"]["fetcher"] = async (url, init) => {
+    const [, path] = url.split("/api");
+    if (path === undefined) return plain.server.fetcher(url, init);
+    const text = await (await settle().then(() => index.request(path))).text();
+    return new Response(lies.edit?.(text) ?? text);
+  };
+  const tokens = [
+    { symbol: "COS", decimals: 18, contracts: [{ chainId: record.chainId, address: plain.cos.address }] },
+  ];
+  const site = new Site({ ...plain.server, fetcher }, plain.network, { ...plain, tokens });
+  const governor = home.governors!.ordinary.connect(validator);
+  return { home, site, holder: { ...holder, site }, reviews, validator, governor, index, endpoint, settle, lies };
+}
+
+describe("Governance, by the pages' code, the index and the keeper", () => {
+  let scene: Awaited<ReturnType<typeof start>>;
+  const closables: Closable[] = [];
+  beforeEach(async () => void (scene = await start()));
+  afterEach(async () => {
+    for (const each of closables.splice(0)) await each.close();
+    await scene.index.stop();
+    await scene.endpoint.stop();
+  });
+
+  const call = (name: string, ...values: unknown[]): ProposalCall => callOf(scene.site, actionNamed(name)!, values);
+  const codeOf = (attempt: Promise<unknown>) => attempt.then(String, ({ code }: { code: string }) => code);
+  const due = async (account: string) =>
+    (await scene.settle().then(() => scene.index.get<DueVotes>(`/voters/${account}`))).due;
+
+  it("have words and fields for each function of the roles that votes can hold, and the value of each parameter", async () => {
+    const roles = ROLES.filter(({ id }) =>
+      Object.values(HANDOVERS).some(({ roles }) => roles.some((role) => role === id)),
+    );
+    const wanted = roles.flatMap(({ id, functions }) =>
+      Object.entries(id === ADMIN_ROLE ? { AccessManager: MANAGER_FUNCTIONS } : functions).flatMap(
+        ([contract, names]) => names.map((name) => `${contract}.${name}`),
+      ),
+    );
+    expect(ACTIONS.map(({ name }) => name)).to.have.members([...wanted, "OrdinaryGovernor.grant"]);
+    for (const { name, contract, fragment, sentence } of ACTIONS) {
+      expect(interfaceOf((await testArtifacts(contract)).abi).getFunction(fragment.selector), name).not.to.equal(null);
+      const names = fragment.inputs.map((input) => input.name);
+      expect(FIELDS).to.include.all.keys(names);
+      // An amount is told with its token.
+      expect(
+        names.filter((each) => !sentence.replace("{amount}", "{amount}{token}").includes(`{${each}}`)),
+        name,
+      ).to.deep.equal([]);
+    }
+    expect(ROLE_NAMES).to.deep.equal(
+      Object.fromEntries([...ROLES.map(({ id, name }) => [id, name]), [PUBLIC_ROLE, "PUBLIC"]]),
+    );
+    const values = await Promise.all(PARAMETERS.map((parameter) => parameter.read(scene.site)));
+    expect(values.map(({ settings }) => settings[0]?.value).slice(0, 1)).to.deep.equal(["2.5 %"]);
+    expect(values.at(-1)?.settings.map(({ fields }) => fields?.phase)).to.deep.equal([
+      undefined,
+      "1",
+      "2",
+      "3",
+      "4",
+      "5",
+      "6",
+    ]);
+  });
+
+  it("tell a call from its bytes alone, and nothing of one that is not exactly a known one", async () => {
+    const { site } = scene;
+    const typed = { to: STRANGER.toLowerCase(), cos: "12.5", vesting: "30", purpose: "a game\u202e" };
+    const grant = call("OrdinaryGovernor.grant", ...(await parseFields(site, typed)));
+    expect(callText(site, grant)).to.equal(
+      `Grant 12.5 COS from the budget to ${STRANGER}, vesting over 30 days, for: “a game ”`,
+    );
+    const fee = call("Marketplace.setFee", 300);
+    const others = [
+      { to: STRANGER },
+      { value: "1" },
+      { data: `${fee.data}00` },
+      { data: fee.data.slice(0, 20) },
+      { data: "0x" },
+    ];
+    for (const other of others) expect(callText(site, { ...fee, ...other })).to.equal(undefined);
+    expect(await codeOf(parseFields(site, { fee: "2.555" }))).to.equal("BAD_AMOUNT");
+  });
+
+  it("simulate a call with the governor's rights", async () => {
+    const errorOf = async ({ to, data }: ProposalCall) => {
+      const { succeeds, error } = await scene.index.get<Simulation>(
+        `/governors/ordinary/simulation?to=${to}&data=${data}`,
+      );
+      return succeeds || error;
+    };
+    expect(await errorOf(call("Marketplace.setFee", 300))).to.equal(true);
+    expect(await errorOf(call("Marketplace.setFee", 1_001))).to.equal("FeeOutOfRange");
+    expect(await errorOf(call("ReleaseSchedule.setPhase", 6, 0))).to.equal("AccessManagedUnauthorized");
+    expect(await errorOf(call("OrdinaryGovernor.grant", STRANGER, 1, 1, ""))).to.equal(true);
+    expect(await errorOf(call("OrdinaryGovernor.grant", STRANGER, cos(2_000_000), 0, ""))).to.equal(
+      "ERC20InsufficientBalance",
+    );
+  });
+
+  it("let a delegator override its validator, and the keeper execute what has passed", async () => {
+    const { site, holder, governor, validator, reviews, home } = scene;
+    const key = await propose(holder, "ordinary", [call("Marketplace.setFee", 300)], "Lower the fee to 1 %");
+    const read = () => readProposal(site, key);
+    expect([await due(holder.address), (await stepsOf(site, await read(), holder.address)).length]).to.deep.equal([
+      0, 1,
+    ]);
+    await time.increase(DELAY);
+    await governor.castVote(key.id, 0);
+    expect(await due(await validator.getAddress())).to.equal(0);
+    expect(await due(STRANGER)).to.equal(0);
+    await scene.index.until<DueVotes>(`/voters/${holder.address}`, (votes) => votes.due === 1);
+    const bonds = [{ validator: await validator.getAddress(), amount: cos(9_000), choice: "against" }];
+    expect(await weightOf(site, holder.address, await read())).to.deep.include({
+      pledges: cos(2_000),
+      total: cos(11_000),
+      bonds,
+    });
+    expect(await codeOf(vote({ ...holder, address: STRANGER }, await read(), "for", ""))).to.equal("NoVotes");
+    await vote(holder, await read(), "for", "");
+    expect(reviews.at(-1)?.effect).to.equal("Set the market’s fee to 3 %");
+    expect([(await read()).votes, await due(holder.address)]).to.deep.equal([[cos(3_000), cos(11_000), 0n], 0]);
+
+    await setBalance(KEEPER.address, cos(1));
+    const contracts = Object.fromEntries(
+      Object.entries(home.record.contracts).map(([name, { address }]) => [name, address]),
+    );
+    const { keeper: given } = siteOf({
+      chains: [hardhatChain(recordFile(31_337, contracts), scene.endpoint.url)],
+      ...{ sequencer: "http://127.0.0.1:1", sponsor: { sender: { privateKey: id("sponsor") } } },
+      keeper: { sender: { privateKey: KEEPER.privateKey } },
+    });
+    const config = {
+      ...(given as KeeperConfig),
+      index: scene.index.url,
+      sqlite: join(temporaryFolder("keeper-"), "store.sqlite"),
+    };
+    const deps = await openKeeper(config, createLog({ operator: "keeper", level: "error" }), systemClock, closables);
+    const asked: string[] = [];
+    const keeper = new ProposalKeeper({
+      ...deps,
+      request: (method, ...rest) => (asked.push(method), deps.request(method, ...rest)),
+    });
+    await keeper.round(await deps.sender.recover(signal));
+    expect(asked).to.deep.equal([]);
+    for (const [seconds, state] of [
+      [VOTE, "queued"],
+      [DELAY, "executed"],
+    ] as const) {
+      await time.increase(seconds);
+      const now = await time.latest();
+      await scene.index.until<OpenProposals>("/open-proposals", (open) => open.now >= now);
+      await keeper.round(signal);
+      expect((await read()).state).to.equal(state);
+    }
+    expect(await home.games.marketplace.feeBps()).to.equal(300);
+  });
+
+  it("show no calls that an index has changed, and warn in the review", async () => {
+    const { site, holder, lies, reviews } = scene;
+    const key = await propose(holder, "ordinary", [call("Marketplace.setFee", 0x3e8)], "why");
+    await time.increase(DELAY);
+    lies.edit = (text) => text.replace("0003e8", "000001");
+    const proposal = await readProposal(site, key);
+    await vote(holder, proposal, "against", "");
+    expect(proposal.content).to.equal(undefined);
+    expect(reviews.at(-1)?.warning).to.be.a("string");
+  });
+
+  it("keep a proposal with votes at the head of a flood, and do without the content of one that is no text", async () => {
+    const { site, holder, governor, validator, index } = scene;
+    const calls = [call("Marketplace.setFee", 1)];
+    const key = await propose(holder, "ordinary", calls, "why");
+    for (let count = 0; count < 21; count++) {
+      const data = governor.interface.encodeFunctionData("propose", [...callArguments(calls), `~~~${count}`]);
+      await validator.sendTransaction({ to: governor, data: data.replace("7e7e7e", "ff00fe") });
+    }
+    await time.increase(DELAY);
+    await governor.castVote(key.id, 1);
+    const now = await time.latest();
+    const { rows, more } = await index.until<OpenProposals>("/open-proposals", (open) => open.now >= now);
+    expect([rows[0]?.id, more]).to.deep.equal([key.id, 2]);
+    expect(await index.get(`/proposals/ordinary-${rows[1]?.id}`)).not.to.have.property("content");
+    expect((await readProposal(site, key)).content?.calls).to.have.length(1);
+  });
+});
