@@ -9,17 +9,17 @@ import { parseReceiver } from "../chain/receiver";
 import type { Site } from "../chain/site";
 import { StatementField } from "../complaints/parts";
 import { SelectField, TextField } from "../ui/fields";
-import { ifValid } from "../ui/text";
 import { t } from "../ui/language";
 import { Section } from "../ui/parts";
+import { ifValid } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { ACTIONS, actionNamed, callOf, sentenceOf, type Action } from "./actions";
 import { FIELDS, parseFields } from "./fields";
 import { governorFor, pathOf, propose } from "./governor";
 import { Calls, GovernFrame, KIND_NAMES, type SiteProps } from "./parts";
 
-/** Longest title and reasons, well within what an index keeps. */
-const MOST_CHARACTERS = 8_000;
+/** Longest title and reasons: in any script they leave room for the calls. */
+const MOST_CHARACTERS = 4_000;
 
 interface Draft {
   readonly governor: GovernorKind;
