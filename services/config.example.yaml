@@ -112,7 +112,7 @@ sponsor:
   # Time that the sequencer gets to post a transaction before that is forced.
   # forceAfterSeconds: 60
 
-# Runs the scheduled payments of savings, whose tips pay its gas. Give it a key that nothing else uses, also no other site's keeper, and
+# Runs the scheduled payments of savings, and sends the votes of secret polls; both repay its gas. Give it a key that nothing else uses, also no other site's keeper, and
 # 0.01 BNB; its port is 7487. Without it, holders run their payments from the page.
 # e.g. keeper: { sender: { keystore: keys/keeper.json, passwordFile: keys/keeper.password } }
 

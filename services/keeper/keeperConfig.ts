@@ -8,6 +8,8 @@ export interface KeeperConfig extends Listening {
   readonly chain: ChainConfig;
   /** Address of `SavingsModule`. */
   readonly module: string;
+  /** Address of `Polls`. */
+  readonly polls: string;
   /** Their addresses. */
   readonly governors: Readonly<Record<GovernorKind, string>>;
   readonly sender: KeySource;

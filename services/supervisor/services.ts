@@ -42,7 +42,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     },
   },
   keeper: {
-    description: "run what is due: scheduled payments of savings, and proposals that have passed",
+    description: "run due payments of savings and proposals that have passed, and send the votes of secret polls",
     server: ({ keeper }) => keeper,
     ...{ ready: "/health", hasMetrics: false },
     async start({ keeper }, log) {

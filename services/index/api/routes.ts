@@ -17,6 +17,7 @@ import { findSlashing, slashingOf, statementsOf } from "./queries/slashings";
 import { suppliesOf } from "./queries/supplies";
 import { GOVERNANCE_ROUTES } from "./governanceRoutes";
 import { NAME_ROUTES } from "./nameRoutes";
+import { POLL_ROUTES } from "./pollRoutes";
 import { SAVINGS_ROUTES } from "./savingsRoutes";
 import { WORLD_ROUTES } from "./worldRoutes";
 
@@ -361,6 +362,7 @@ export const ROUTES: readonly Route[] = [
   }),
   ...PLAY_ROUTES,
   ...SAVINGS_ROUTES,
+  ...POLL_ROUTES,
   ...GOVERNANCE_ROUTES,
   ...WORLD_ROUTES,
   ...NAME_ROUTES,
