@@ -12,7 +12,7 @@ import { t } from "../ui/language";
 /** Parses a typed receiver. Refuses the zero address, tokens and this network's contracts, which would keep what they get. */
 export function parseReceiver({ tokens, contracts, chains, network }: Site, text: string): string {
   const typed = text.trim();
-  if (typed === "") throw new HolderError("NOT_AN_ADDRESS", t("Give the receiver’s address."));
+  if (typed === "") throw new HolderError("NOT_AN_ADDRESS", t("Give a name or an address."));
   if (!typed.startsWith("0x") || !isAddress(typed)) {
     throw new HolderError("NOT_AN_ADDRESS", t("That is not an address, or it has a typing error. Copy it again."));
   }

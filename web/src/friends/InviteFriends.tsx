@@ -18,17 +18,19 @@ export function InviteFriends({ link }: { readonly link: string }) {
     );
   };
   return (
-    <ul class="rows friends" aria-label={t("Friends")}>
-      {chat.lists.entries.friends.map((key) => (
-        <Row key={key} title={<Person of={key} />} detail={stateText(key)}>
-          {invite(key)}
-        </Row>
-      ))}
-      {chat.lists.teams.map(({ id, name }) => (
-        <Row key={id} title={<bdi>{name}</bdi>}>
-          {invite(id)}
-        </Row>
-      ))}
-    </ul>
+    <div class="friends">
+      <ul class="rows" aria-label={t("Friends")}>
+        {chat.lists.entries.friends.map((key) => (
+          <Row key={key} title={<Person of={key} />} detail={stateText(key)}>
+            {invite(key)}
+          </Row>
+        ))}
+        {chat.lists.teams.map(({ id, name }) => (
+          <Row key={id} title={<bdi>{name}</bdi>}>
+            {invite(id)}
+          </Row>
+        ))}
+      </ul>
+    </div>
   );
 }
