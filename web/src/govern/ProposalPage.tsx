@@ -192,7 +192,7 @@ function Tally({ site, proposal: { governor, id, votes, rules } }: Props) {
       />
       <meter aria-label={t("Quorum")} max={Number(rules.quorum)} value={Number(inFavour + abstain)} />
       <p key={quorum} class="muted">
-        {quorum}
+        {quorum} {t("Below, each vote has the weight with which it was cast.")}
       </p>
       <ul class="rows">
         {events?.rows
@@ -203,7 +203,7 @@ function Tally({ site, proposal: { governor, id, votes, rules } }: Props) {
               title={`${accountText(`${args.voter}`)}: ${CHOICE_NAMES[SUPPORTS[Number(args.support)] as Support]}`}
               detail={<bdi class="statement">{`${args.reason}`.slice(0, 500)}</bdi>}
             >
-              {cos(args.weight)}
+              <span class="votes">{cos(args.weight)}</span>
             </Row>
           ))}
       </ul>

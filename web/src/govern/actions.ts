@@ -19,7 +19,7 @@ export interface Action {
 /** All functions of the roles that can be handed over, and grants. */
 const SENTENCES = untranslated({
   "OrdinaryGovernor.grant(address to, uint256 cos, uint64 vesting, string purpose)":
-    "Grant {cos} from the budget to {to}, vesting over {vesting}, for: {purpose}",
+    "Grant {cos} from the budget to {to}, {vesting}, for: {purpose}",
   "Marketplace.setFee(uint16 fee)": "Set the market’s fee to {fee}",
   "GameRegistry.setShares(uint16 developers, uint16 stakers, uint16 treasury)":
     "Divide new games’ revenue: {developers} to the developer, {stakers} to nodes and pledges, {treasury} to the treasury",

@@ -55,6 +55,11 @@ const days: Kind = {
   text: (value) => durationText(BigInt(value)),
   parse: (typed, ...rest) => BigInt(`${whole.parse(typed || "0", ...rest)}`) * DAY_SECONDS,
 };
+const vesting: Kind = {
+  ...days,
+  text: (value) =>
+    value === "0" ? t("paid at once") : t("vesting over {time}", { time: durationText(BigInt(value)) }),
+};
 const time: Kind = {
   text: (value) => (value === "0" ? "–" : BigInt(value) >= NEVER ? t("for ever") : momentText(BigInt(value))),
   parse: (typed) =>
@@ -95,7 +100,7 @@ export const FIELDS: Readonly<Record<string, readonly [label: string, kind: Kind
   token: [t("Token’s address"), token],
   cos: [t("Amount of COS"), cos],
   amount: [t("Amount"), amount],
-  vesting: [t("Days of vesting; 0 pays at once"), days],
+  vesting: [t("Days of vesting; 0 pays at once"), vesting],
   delay: [t("Days of notice"), days],
   purpose: [t("Purpose"), text],
   fee: [t("Fee in %"), percent],

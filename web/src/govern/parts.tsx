@@ -123,7 +123,7 @@ function Call({ site, governor, call }: Omit<CallsProps, "calls"> & { readonly c
 
 /** Lists the sources of a weight. */
 export function WeightRows({ site, weight: { pledges, pool, bonds, total } }: SiteProps & { readonly weight: Weight }) {
-  const cos = (amount: bigint): string => amountText(amount, site.cos);
+  const cos = (amount: bigint) => <span class="votes">{amountText(amount, site.cos)}</span>;
   return (
     <>
       <p class="price">{cos(total)}</p>
