@@ -20,6 +20,9 @@ export interface Voter {
 /** Code of each failure after which only the member's own transaction helps, or waiting. */
 export const NO_KEEPER = "NO_KEEPER";
 
+/** The keeper answers when the transaction is mined, after those that came before it. */
+const KEEPER_MS = 120_000;
+
 const REFUSALS: Readonly<Record<string, string>> = {
   TagUsed: t("You have voted already. A vote cannot be changed."),
   SeatNotOpen: t("You take part already."),
@@ -35,7 +38,8 @@ const KEEPER_FAILURES: Readonly<Record<string, string>> = {
 
 async function askKeeper<Value>({ server }: Site, path: string, body?: object): Promise<Value> {
   // A login's cookie would name the voter.
-  const fetcher: Fetch = (url, init) => server.fetcher(url, { ...init, ...{ credentials: "omit" } });
+  const own = { credentials: "omit", signal: AbortSignal.timeout(KEEPER_MS) };
+  const fetcher: Fetch = (url, init) => server.fetcher(url, { ...init, ...own });
   return ask<Value>({ ...server, fetcher }, KEEPER_PATH + path, body).catch((cause: ServerError): never => {
     const [refusal, failure] = [REFUSALS[cause.code], KEEPER_FAILURES[cause.code]];
     if (refusal !== undefined) throw new HolderError(cause.code, refusal, { cause });
