@@ -87,7 +87,7 @@ interface IPolls {
     event PrepaymentReclaimed(bytes32 indexed pollId, address indexed to, uint256 amount);
 
     error PollExists(bytes32 pollId);
-    /// @dev Of the question's bytes, the choices, a choice's bytes, or the members.
+    /// @dev The length counts the question's bytes, the choices, a choice's bytes, or the members.
     error LengthOutOfRange(uint256 length, uint256 least, uint256 most);
     error MembersNotAscending(address member);
     error WrongPrepayment(uint256 value, uint256 required);

@@ -122,7 +122,7 @@ function Ballot({ holder, poll }: HolderProps & PollProps) {
       <p>
         {failure.value === "TagUsed"
           ? t("You have voted already. A vote cannot be changed.")
-          : t("Your vote is counted.")}
+          : t("The poll has counted your vote.")}
       </p>
     );
   const voting = (label: string, inPublic: boolean) => async (): Promise<string> => {
