@@ -15,7 +15,7 @@ const DRAFT = `${DIST}.${process.pid}`;
 const SAMPLES = join(__dirname, "samples");
 const TEXTS = /\.(js|json|css|html|svg)$/;
 
-/** What is always loaded together compresses better as one file. A group takes what its modules import, in this order. */
+/** Modules that always load together compress better as one file. A group takes what its modules import, in this order. */
 const CHUNKS = [
   { name: "settings", tags: ["$initial" as const] },
   { name: "shell", test: /src.shell.start\.tsx/ },

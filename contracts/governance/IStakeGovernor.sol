@@ -22,7 +22,7 @@ struct GovernorRules {
 }
 
 /// @title Governance by locked COS
-/// @notice What `StakeGovernor` adds to OpenZeppelin's `IGovernor`. Times are Unix seconds, and `support` is 0 against,
+/// @notice The additions of `StakeGovernor` to OpenZeppelin's `IGovernor`. Times are Unix seconds, and `support` is 0 against,
 /// 1 for, 2 abstain. An account votes once, with the pledges that are delegated to it and, as a validator, with its
 /// pool, as of the snapshot. A delegator passes its validators as `params`, `abi.encode(address[])` in ascending order,
 /// and so takes its own bonds out of their votes, whoever voted first. A proposal expires a week after it could first

@@ -87,6 +87,7 @@ POLL_SECONDS: "86400:518400"
 # --- Governance ---
 # Rules of a governor, for good: whole COS to propose and for a quorum, then the days of wait, vote and delay.
 ORDINARY_GOVERNOR: "1000000:10000000:1:5:2"
+# The same for the governor of ADMIN and TREASURER.
 CONSTITUTIONAL_GOVERNOR: "5000000:50000000:2:14:7"
 
 # --- Layer 2 ---

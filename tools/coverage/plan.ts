@@ -5,7 +5,11 @@ import { join } from "node:path";
 const UNMEASURED: readonly string[] = ["mocks", "access"];
 
 /** Sources that only contracts of other modules run: a measurement of one module leaves them out. */
-export const SHARED: readonly string[] = ["token/Payouts.sol", "token/libraries/BoundedPayment.sol"];
+export const SHARED: readonly string[] = [
+  "token/Payouts.sol",
+  "token/libraries/BoundedPayment.sol",
+  "token/libraries/YearlyRate.sol",
+];
 
 /** Lists the modules: the folders of production contracts. */
 export function modulesOf(root: string): readonly string[] {

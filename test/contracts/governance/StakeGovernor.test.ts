@@ -1,7 +1,7 @@
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { anyValue } from "@nomicfoundation/hardhat-chai-matchers/withArgs";
 import { expect } from "chai";
-import { AbiCoder, ZeroAddress, type Result } from "ethers";
+import { AbiCoder, ZeroAddress, toBeHex, type Result } from "ethers";
 import { ethers } from "hardhat";
 import { GOVERNANCE } from "../../../deploy/parameters/governance";
 import { PROPOSAL_STATES, voteParams, type ProposalCall } from "../../../protocol/governance/proposal";
@@ -121,7 +121,7 @@ describe("StakeGovernor", () => {
     it("adds delegated pledges, a validator's pool, and the bonds that a voter names", async () => {
       await f.pledges.connect(f.pia.signer).delegate(f.a.address);
       await f.delegation.connect(f.a.signer).delegate(f.b.address, millions(1));
-      const [moment, both] = [await now(), voteParams([f.a.address, f.b.address])];
+      const [moment, both] = [await now(), voteParams([f.a.address, f.b.address, toBeHex(1, 20)])];
       await time.increase(1);
       expect(await f.ordinary.getVotesWithParams(f.a.address, moment, voteParams([f.b.address]))).to.equal(
         millions(15),
