@@ -161,11 +161,8 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
   };
   const s3 = file.files.s3 && { ...file.files.s3, secretFile: resolve(folder, file.files.s3.secretFile) };
   const files = {
-    ...file.files,
-    ...place(5, file.files),
-    s3,
-    proxies: [LOOPBACK],
-    directory: join(directory, "files"),
+    ...{ ...file.files, ...place(5, file.files), s3 },
+    ...{ proxies: [LOOPBACK], directory: join(directory, "files") },
   };
   const [endpoint, ...others] = chains.map(({ chainId, endpoints }, at) => {
     return [`${chainId}`, file.chains[at]?.visitorEndpoint ?? (endpoints[0]?.url as string)] as const;

@@ -16,7 +16,7 @@ export const millions = (count: number): bigint => cos(count * 1_000_000);
  */
 export async function deployGovernors() {
   const fixture = await deployDelegation();
-  const { manager, token, delegation, vault, timelock: guardian } = fixture;
+  const { manager, token, delegation, timelock: guardian } = fixture;
   const terms = { minimum: cos(1), cooldownSeconds: 7n * DAY, termSeconds: [0, 90n * DAY], maxYearlyBps: UNCAPPED_BPS };
   const pledges = await ethers.deployContract("COSStaking", [manager, token, manager, terms]);
   const parts = [manager, pledges, delegation, await ethers.deployContract("VestingFactory")] as const;
