@@ -17,15 +17,14 @@ import {GovernorRules, IStakeGovernor} from "./IStakeGovernor.sol";
 contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
     using SafeERC20 for IERC20;
 
-    /// @dev Each slot with votes has a deadline too, so the first voter pays no more than the others. `scheduled` has
-    /// the calls that wait in the manager.
+    /// @dev The proposal writes the first slot, so the first vote for or against costs no more than the others.
+    /// `scheduled` has the calls that wait in the manager.
     struct Tally {
         uint96 againstVotes;
         uint96 forVotes;
         uint48 deadline;
         bool passing;
         uint96 abstainVotes;
-        uint48 lastDeadline;
         Operation[] scheduled;
         mapping(address account => Ballot) ballots;
     }
@@ -216,9 +215,7 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
         }
         if (calldatas.length > MAX_CALLS || size > MAX_BYTES) revert ProposalTooLarge(calldatas.length, size);
         proposalId = super._propose(targets, values, calldatas, description, proposer);
-        Tally storage tally = _tallies[proposalId];
-        uint256 end = super.proposalDeadline(proposalId);
-        (tally.deadline, tally.lastDeadline) = (uint48(end), uint48(end + MAX_EXTENSIONS * ANSWER_SECONDS));
+        _tallies[proposalId].deadline = uint48(super.proposalDeadline(proposalId));
     }
 
     /// @param weight The voter's pledges and pool. Its bonds are added here, so that each is read once.
@@ -257,7 +254,8 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
         bool passing = _quorumReached(proposalId) && _voteSucceeded(proposalId);
         if (passing == tally.passing) return;
         tally.passing = passing;
-        uint256 end = Math.min(block.timestamp + ANSWER_SECONDS, tally.lastDeadline);
+        uint256 last = super.proposalDeadline(proposalId) + MAX_EXTENSIONS * ANSWER_SECONDS;
+        uint256 end = Math.min(block.timestamp + ANSWER_SECONDS, last);
         if (end <= tally.deadline) return;
         tally.deadline = uint48(end);
         emit ProposalExtended(proposalId, uint64(end));

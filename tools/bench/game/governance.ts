@@ -1,10 +1,11 @@
+import { signedDescription } from "../../../protocol/governance/proposal";
 import type { Account } from "../../../test/support/contracts/delegation";
 import { callTo, deployGovernors, millions, propose } from "../../../test/support/contracts/governance";
 import { gasOf, type EconomyGas } from "../economy/receipts";
 
 const DESCRIPTION = "x".repeat(300);
 
-/** Measures whole transactions. Each vote reaches the quorum, and its validators have not voted: the dearest case. */
+/** Measures whole transactions. Each vote is its proposal's first, and reaches the quorum: the dearest case. */
 export async function governanceGas(): Promise<EconomyGas> {
   const { ordinary, delegation, pledges, validators, delegators } = await deployGovernors();
   const [[validator], [voter], three] = [validators as [Account], delegators as [Account], validators.slice(1)];
@@ -12,12 +13,18 @@ export async function governanceGas(): Promise<EconomyGas> {
   await delegation.connect(validator.signer).delegate(validator.address, millions(6));
   for (const { signer } of [validator, voter]) await pledges.connect(signer).pledge(0, millions(4), 0);
   const make = (bps: number) =>
-    propose(ordinary, validator.signer, [callTo(pledges, "setMultiplier", 0, bps)], DESCRIPTION);
-  const [first, second] = [await make(20_000), await make(30_000)];
-  await second.open();
+    propose(
+      ordinary,
+      validator.signer,
+      [callTo(pledges, "setMultiplier", 0, bps)],
+      signedDescription(DESCRIPTION, validator.address),
+    );
+  const [first, second, third] = [await make(20_000), await make(30_000), await make(40_000)];
+  await third.open();
   return {
     governPropose: await gasOf(Promise.resolve(first.sent)),
     governVote: await gasOf(first.vote(validator, 1)),
     governOverrideThree: await gasOf(second.vote(voter, 1, ...three)),
+    governFirstAbstentionOverThree: await gasOf(third.vote(voter, 2, ...three)),
   };
 }
