@@ -15,10 +15,13 @@ const DRAFT = `${DIST}.${process.pid}`;
 const SAMPLES = join(__dirname, "samples");
 const TEXTS = /\.(js|json|css|html|svg)$/;
 
+const STAKING_ABIS =
+  /abi.(cosStaking|delegation|merkleAirdrop|nodeStaking|releaseSchedule|revenueSplitter|validatorRegistry|vesting)\.ts/;
 /** Modules that always load together compress better as one file. A group takes what its modules import, in this order. */
 const CHUNKS = [
   { name: "settings", tags: ["$initial" as const] },
   { name: "shell", test: /src.shell.start\.tsx/ },
+  { name: "stakingAbis", test: STAKING_ABIS, includeDependenciesRecursively: false },
   { name: "three", test: /node_modules.three./ },
 ];
 

@@ -27,6 +27,8 @@ const IMPORT = /(from "|import\(")(\.[^"]+)"/g;
 const DOC_COMMENT = /^ *\/\*\*[\s\S]*?\*\/\n?/gm;
 /** The bundler's note of a source file, which the package does not have. */
 const SOURCE_NOTE = /^\/\/ \S+\.ts\n/gm;
+/** The indentation of a declaration, which editors lay out by themselves. */
+const INDENTATION = /^ +(?![ *])/gm;
 
 interface Manifest {
   readonly version: string;
@@ -71,6 +73,8 @@ async function compile(entries: readonly string[]): Promise<ReadonlySet<string>>
     platform: "neutral",
     packages: "external",
     external: ["node:*"],
+    // Names and lines stay, for stack traces.
+    minifySyntax: true,
     metafile: true,
     logLevel: "warning",
   });
@@ -115,7 +119,7 @@ function declare(entries: readonly string[]): void {
       return `${before}${module}.js"`;
     });
     mkdirSync(resolve(path, ".."), { recursive: true });
-    writeFileSync(path, text);
+    writeFileSync(path, text.replace(INDENTATION, ""));
   }
 }
 
