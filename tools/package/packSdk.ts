@@ -28,7 +28,7 @@ const DOC_COMMENT = /^ *\/\*\*[\s\S]*?\*\/\n?/gm;
 /** The bundler's note of a source file, which the package does not have. */
 const SOURCE_NOTE = /^\/\/ \S+\.ts\n/gm;
 /** The indentation of a declaration, which editors lay out by themselves. */
-const INDENTATION = /^ +(?![ *])/gm;
+const INDENTATION = /^ +/gm;
 
 interface Manifest {
   readonly version: string;
