@@ -254,9 +254,10 @@ describe("Liveness", () => {
       const first = await fresh();
       await call(first, [0, 1, 2, 3]);
       await nextSlot(liveness);
+      const latest = await ethers.provider.getBlockNumber();
       await expect(call(first, [0, 1, 2, 3]))
         .to.be.revertedWithCustomError(liveness, "SourceBlockOutOfRange")
-        .withArgs(first.sourceBlock, first.sourceBlock + 1n, await ethers.provider.getBlockNumber());
+        .withArgs(first.sourceBlock, first.sourceBlock + 1n, latest);
       await call({ ...first, sourceBlock: first.sourceBlock + 1n }, [0, 1, 2, 3]);
     });
 
