@@ -4,6 +4,7 @@ import { sortSigners } from "../protocol/crosschain/quorum";
 import { DeploymentError } from "./deploymentError";
 import { EnvironmentReader, type Environment } from "./parameters/environment";
 import { AccountRules, readAccount } from "./parameters/accounts";
+import { COMMERCE_PARTS, readCommerce, type CommerceParameters } from "./parameters/commerce";
 import { LOCAL_GAMES, readGames, validateGames, type GameParameters } from "./parameters/games";
 import { LOCAL_GOVERNANCE, readGovernance, type GovernanceParameters } from "./parameters/governance";
 import { LANE_FEES, LANE_LIMITS, LOCAL_LANE_LIMITS, NO_FEES, readLanes, type LaneParameters } from "./parameters/lanes";
@@ -77,6 +78,7 @@ export interface DeploymentParameters {
   readonly people: PeopleParameters | undefined;
   /** On the home chain only, where COS is locked. */
   readonly governance: GovernanceParameters | undefined;
+  readonly commerce: CommerceParameters;
   /** First signer set; epoch 0 on the home chain, where the registry installs it. */
   readonly genesis: Rotation;
   readonly multisig: string;
@@ -167,6 +169,7 @@ export function localParameters(choice: LocalChoice): DeploymentParameters {
     world: home ? WORLD : undefined,
     people: home ? PEOPLE : undefined,
     governance: home ? LOCAL_GOVERNANCE : undefined,
+    commerce: { parts: COMMERCE_PARTS },
     genesis: home ? NO_GENESIS : genesis,
     multisig,
     guardian: choice.guardian,
@@ -198,6 +201,7 @@ export function liveParameters(network: string, chainId: bigint, environment: En
     world: home ? readWorld(read) : undefined,
     people: home ? readPeople(read) : undefined,
     governance: home ? readGovernance(read) : undefined,
+    commerce: readCommerce(read, home),
     genesis: home ? NO_GENESIS : readGenesis(read),
     multisig,
     plainMultisig: read.flag("PLAIN_MULTISIG", false),
@@ -245,7 +249,7 @@ export function parametersOf(
     lanes: readLanes(read, LOCAL_LANE_LIMITS, NO_FEES),
   };
   read.requireAll();
-  return localParameters(choice);
+  return { ...localParameters(choice), commerce: { ...readCommerce(read, home), parts: COMMERCE_PARTS } };
 }
 
 /** Refuses what would make a deployment worthless or, on a live network, anybody's. */

@@ -22,6 +22,7 @@ import { LOCAL_LANE_LIMITS } from "../deploy/parameters/lanes";
 import { fileRecorder } from "../deploy/record/record";
 import { writeKeystore } from "../runtime/config/keystore";
 import { BSC_TESTNET_RULES, BscEndpoint, type EndpointRules } from "./bsc/endpoint";
+import { createEas, createSwapRouter } from "./commerce/external";
 import { LOCAL } from "./differences";
 import { fundEconomy } from "./economy";
 import { writeEnvironment } from "./environmentFile";
@@ -114,7 +115,7 @@ export interface LocalNetworkOptions {
    * certify and challenge.
    */
   readonly sitePort?: number;
-  /** Set to fund pools, airdrop and faucet (`fundEconomy`). Default false. */
+  /** Set to fund pools, airdrop and faucet (`fundEconomy`), and to create an exchange and EAS. Default false. */
   readonly isFunded?: boolean;
   readonly onProgress: (line: string) => void;
 }
@@ -381,9 +382,12 @@ async function deployBoth(
     genesis: { operators: await Promise.all(operators.map(({ index }) => address(index))) },
   });
   const window = challengeSeconds === undefined ? {} : { challengeSeconds: BigInt(challengeSeconds) };
+  const faucet = home.account(ACCOUNTS.faucet);
+  const external = isFunded && { SwapRouter: await createSwapRouter(faucet), EAS: await createEas(faucet) };
   const homeOptions = optionsOf(home, {
     ...{ ...atHome, ...(sitePort !== undefined && { games: LIVE_GAMES }) },
     rollup: atHome.rollup && { ...atHome.rollup, ...window },
+    commerce: { ...atHome.commerce, ...external },
   });
   const homeDeployment = await deployChain(homeOptions);
   const registry = homeDeployment.validatorRegistry;

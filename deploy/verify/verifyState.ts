@@ -12,6 +12,7 @@ import type { DeploymentParameters } from "../parameters";
 import { NO_FEES, feesInWords, limitsInWords } from "../parameters/lanes";
 import { COS_SUPPLY, VESTING_GROUPS } from "../parameters/token";
 import { corePriceOf, floorWeightOf, type RegistryParameters } from "../parameters/validators";
+import { verifyExternal } from "../record/external";
 import type { DeploymentRecord } from "../record/record";
 import { ADMIN_ROLE, ROLES, roleName } from "../roles/roles";
 import { verifyCode } from "./verifyCode";
@@ -64,6 +65,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     verifyMembers(deployment, provider),
     verifyLanes(deployment, decided),
     verifyLockboxes(record, provider, artifacts),
+    verifyExternal(record, parameters.commerce),
   ]);
   const findings = groups.flat().map((each) => {
     const expected = decided.get(each.subject);

@@ -31,6 +31,10 @@ export const HOLDER_CONTRACT_NAMES = [
 ] as const;
 export type HolderContractName = (typeof HOLDER_CONTRACT_NAMES)[number];
 
+/** Contracts that a deployment may lack, by their names in its record. Their pages are absent without them. */
+export const OPTIONAL_CONTRACT_NAMES = ["SwapRouter", "EAS"] as const;
+export type OptionalContracts = Readonly<Partial<Record<(typeof OPTIONAL_CONTRACT_NAMES)[number], string>>>;
+
 export interface ListedChain {
   readonly chainId: number;
   readonly name: string;
@@ -39,6 +43,7 @@ export interface ListedChain {
   /** Public endpoint, for wallets that do not know the chain. */
   readonly walletRpc: string;
   readonly gateway: string;
+  readonly optional?: OptionalContracts;
 }
 
 /** A token on one chain. */

@@ -1,0 +1,10 @@
+import type { LocalNetwork } from "../network";
+import type { LocalTokens } from "../tokens";
+
+/** A running local network, for a function that fills it with examples. These run at once, so each uses keys of its own. */
+export interface Seeding {
+  readonly network: LocalNetwork;
+  readonly tokens: LocalTokens;
+  /** Gives an address the faucet's coins and tokens. */
+  fund(address: string): Promise<void>;
+}

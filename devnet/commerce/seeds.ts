@@ -1,0 +1,7 @@
+import { seedPools } from "./seedPools";
+
+/** The examples that `npm start` makes once players can play. */
+export const COMMERCE_SEEDS = {
+  pools: seedPools,
+} as const;
+export type CommerceSeed = keyof typeof COMMERCE_SEEDS;
