@@ -231,6 +231,12 @@ export const TARGETS: readonly Target[] = [
     tests: ["test/contracts/governance/StakeGovernor.test.ts"],
   },
   {
+    module: "cover",
+    sources: ["cover/Mutual.sol"],
+    contracts: { Mutual: "cover/Mutual.sol" },
+    tests: ["test/contracts/cover/Mutual.test.ts"],
+  },
+  {
     module: "polls",
     sources: ["polls/Polls.sol", "polls/RingSignature.sol"],
     contracts: { Polls: "polls/Polls.sol" },
