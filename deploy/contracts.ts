@@ -21,6 +21,7 @@ import type {
   Lockbox,
   Marketplace,
   MerkleAirdrop,
+  Mutual,
   Names,
   NodeStaking,
   Polls,
@@ -87,6 +88,7 @@ export interface ContractTypes {
   CertificateSlashing: CertificateSlashing;
   World: World;
   Files: Files;
+  Mutual: Mutual;
   Names: Names;
   SavingsModule: SavingsModule;
   VestingFactory: VestingFactory;
@@ -137,6 +139,7 @@ const SOURCES: Readonly<Record<ContractName, string>> = {
   CertificateSlashing: "contracts/layer2/CertificateSlashing.sol",
   World: "contracts/world/World.sol",
   Files: "contracts/world/Files.sol",
+  Mutual: "contracts/cover/Mutual.sol",
   Names: "contracts/people/Names.sol",
   SavingsModule: "contracts/people/SavingsModule.sol",
   VestingFactory: "contracts/token/VestingFactory.sol",
