@@ -90,6 +90,8 @@ import "./layer2/closeGame";
 import "./layer2/retireGame";
 import "./layer2/advance";
 import "./layer2/force";
+import "./swap/swap";
+import "./swap/pool";
 import "./layer2/lend";
 import "./layer2/contract/status";
 import "./layer2/contract/bond";

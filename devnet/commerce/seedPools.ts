@@ -1,23 +1,23 @@
 import { MaxUint256, Wallet, parseEther } from "ethers";
-import { COS_TOKEN } from "../../protocol/abi/cosToken";
 import { SWAP_ROUTER } from "../../protocol/swap/router";
-import { ContractClient } from "../../sdk/chain/contractClient";
 import type { Seeding } from "./seeding";
 
 /** Gifts of the faucet that fill the pools. */
 const GIFTS = 5;
+const NEW_POOL_GAS = 4_000_000n;
 const [COS, BNB, GOLD] = [parseEther("25000"), parseEther("250"), parseEther("500")];
 
 /** Fills the pools of BNB and of GOLD. FROST has none. */
 export async function seedPools({ network: { home }, tokens, fund }: Seeding): Promise<void> {
   const wallet = Wallet.createRandom(home.provider);
   for (let gift = 0; gift < GIFTS; gift++) await fund(wallet.address);
-  const address = home.deployment.parameters.commerce.SwapRouter as string;
-  const [cos, gold] = [await tokens.cos.home.getAddress(), await tokens.gold.home.getAddress()];
-  for (const token of [cos, gold])
-    await new ContractClient(token, COS_TOKEN, home.provider).write(wallet, "approve", [address, MaxUint256]);
-  const router = new ContractClient(address, SWAP_ROUTER, home.provider);
-  const rest = [0, 0, wallet.address, MaxUint256];
-  await router.write(wallet, "addLiquidityETH", [cos, COS, ...rest], BNB);
-  await router.write(wallet, "addLiquidity", [cos, gold, COS, GOLD, ...rest]);
+  const to = home.deployment.parameters.commerce.SwapRouter as string;
+  const [cos, gold] = [tokens.cos.home.connect(wallet), tokens.gold.home.connect(wallet)];
+  for (const token of [cos, gold]) await (await token.approve(to, MaxUint256)).wait();
+  const add = async (method: string, args: readonly unknown[], value = 0n): Promise<void> => {
+    const data = SWAP_ROUTER.encodeFunctionData(method, [...args, 0, 0, wallet.address, MaxUint256]);
+    await (await wallet.sendTransaction({ to, data, value, gasLimit: NEW_POOL_GAS })).wait();
+  };
+  await add("addLiquidityETH", [cos.target, COS], BNB);
+  await add("addLiquidity", [cos.target, gold.target, COS, GOLD]);
 }

@@ -14,10 +14,7 @@ export const SWAP_ROUTER = new Interface([
   "function addLiquidityETH(address token, uint256 most, uint256 least, uint256 leastCoins, address to, uint256 deadline) payable",
 ]);
 
-export const SWAP_FACTORY = new Interface([
-  "function getPair(address a, address b) view returns (address)",
-  "event PairCreated(address indexed token0, address indexed token1, address pair, uint256 count)",
-]);
+export const SWAP_FACTORY = new Interface(["function getPair(address a, address b) view returns (address)"]);
 
 export const SWAP_PAIR = new Interface([
   "function getReserves() view returns (uint112 reserve0, uint112 reserve1, uint32 time)",

@@ -30,6 +30,7 @@ import { VAULT } from "../../../protocol/abi/vault";
 import { VESTING } from "../../../protocol/abi/vesting";
 import { WORLD } from "../../../protocol/abi/world";
 import type { DecodedLog } from "./decodeLog";
+import { SWAPPED } from "./swaps";
 import { governorHandlers } from "../handlers/governorHandlers";
 import type { Handlers } from "../handlers/handler";
 import { LANE_HANDLERS } from "../handlers/laneHandlers";
@@ -58,6 +59,7 @@ export const CONTRACTS: Readonly<Record<string, { readonly abi: Interface; reado
   Rollup: { abi: ROLLUP, handlers: ROLLUP_HANDLERS },
   RollupVault: { abi: ROLLUP_VAULT, handlers: ROLLUP_HANDLERS },
   QSCFactory: { abi: QSC_FACTORY },
+  SwapRouter: { abi: SWAPPED },
   EcosystemVault: { abi: VAULT },
   AirdropVault: { abi: VAULT },
   ContributorsVesting: { abi: VESTING },

@@ -48,6 +48,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   Reclaimed: "{amount_token} came back to {to}",
   InboundLimitSet: "The limit for arrivals from {chainId_chain} was set to {capacity_token}",
   LinkRegistered: "The token was linked to another chain",
+  Swapped: "{amountIn_tokenIn} were swapped for {amountOut_tokenOut}, which went to {to}",
   IssuerCertified: "{issuer} was certified as an issuer",
   IssuerRevoked: "The certificate of {issuer} was revoked",
   QSCCreated: "{issuer} created the token {symbol}",

@@ -23,7 +23,7 @@ const TABS = [
   { href: "/world", name: t("World"), icon: "world", paths: /^\/(world|files|complaints)/ },
   { href: "/market", name: t("Market"), icon: "market", paths: /^\/market/ },
   { href: "/earn", name: t("Earn"), icon: "earn", paths: /^\/(earn|govern|polls)/ },
-  { href: "/wallet", name: t("Wallet"), icon: "wallet", paths: /^\/wallet/ },
+  { href: "/wallet", name: t("Wallet"), icon: "wallet", paths: /^\/(wallet|swap|pay)/ },
   { href: "/explorer", name: t("Explorer"), icon: "explorer", paths: /^\/explorer/ },
 ] as const;
 

@@ -42,6 +42,7 @@ export const ROUTES: Readonly<Record<string, Load>> = {
   "/wallet/add": async () => (await import("../wallet/AddPage")).AddPage,
   "/wallet/send": async () => (await import("../wallet/SendPage")).SendPage,
   "/wallet/bridge": async () => (await import("../wallet/bridge/BridgePage")).BridgePage,
+  "/swap": async () => (await import("../swap/SwapPage")).SwapPage,
   "/wallet/cash-out": async () => (await import("../wallet/CashOutPage")).CashOutPage,
   "/wallet/savings": async () => (await import("../savings/SavingsPage")).SavingsPage,
   "/wallet/savings/:id": async () => (await import("../savings/SafePage")).SafePage,

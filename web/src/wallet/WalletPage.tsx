@@ -94,20 +94,7 @@ function Wallet({ holder }: HolderProps) {
         <strong translate={false}>{isShown ? total : <Skeleton />}</strong>
         <span translate={false}>{isShown && others && `+ ${others}`}</span>
       </section>
-      <div class="main-actions">
-        <a class="button primary" href="/wallet/add">
-          {t("Add")}
-        </a>
-        <a class="button" href="/wallet/send">
-          {t("Send")}
-        </a>
-        <a class="button" href="/wallet/bridge">
-          {t("Bridge")}
-        </a>
-        <a class="button" href="/wallet/cash-out">
-          {t("Cash out")}
-        </a>
-      </div>
+      <Actions holder={holder} />
       {isShown && (
         <>
           {[...failed].map(([name, reading]) => (
@@ -133,6 +120,26 @@ function Wallet({ holder }: HolderProps) {
           <Lazy load={activity} props={{ holder }} />
         </>
       )}
+    </div>
+  );
+}
+
+function Actions({ holder }: HolderProps) {
+  const { optional } = holder.site.home;
+  const actions = Object.entries({
+    "/wallet/add": t("Add"),
+    "/wallet/send": t("Send"),
+    "/wallet/bridge": t("Bridge"),
+    "/wallet/cash-out": t("Cash out"),
+    ...(optional?.SwapRouter && { "/swap": t("Swap") }),
+  });
+  return (
+    <div class="main-actions">
+      {actions.map(([href, name], at) => (
+        <a key={href} class={at === 0 ? "button primary" : "button"} href={href}>
+          {name}
+        </a>
+      ))}
     </div>
   );
 }

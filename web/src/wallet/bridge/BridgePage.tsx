@@ -57,7 +57,9 @@ const optionsOf = (names: readonly string[]) => [...new Set(names)].map((name) =
 
 function Bridge({ holder }: HolderProps) {
   const ways = waysOf(holder.site);
-  const [from, to, symbol] = [useSignal(""), useSignal(""), useSignal("")];
+  // A link may fill in all but the receiver.
+  const { query } = useLocation();
+  const [from, to, symbol] = [useSignal(query.from ?? ""), useSignal(query.to ?? ""), useSignal(query.token ?? "")];
   // Each choice narrows the next one, and one that has become impossible gives way to the first that is left.
   const narrow = (some: readonly Way[], choice: typeof from, nameOf: (way: Way) => string): readonly Way[] => {
     if (!some.map(nameOf).includes(choice.value)) choice.value = nameOf(some[0] as Way);
@@ -88,8 +90,11 @@ function Bridge({ holder }: HolderProps) {
 
 function CrossingForm({ holder, route, name }: HolderProps & { readonly route: Route; readonly name: string }) {
   const [{ from, to }, { site, address }] = [route, holder];
-  const go = useLocation().route;
-  const [typed, receiver] = [useSignal(""), useTypedAccount(site, address)];
+  const { route: go, query } = useLocation();
+  const [typed, receiver] = [
+    useSignal((query.token === from.symbol && query.amount) || ""),
+    useTypedAccount(site, address),
+  ];
   const read = () => Promise.all([quote(route), balanceOf(from, address)]);
   const reading = useReading(`quote ${name} ${address}`, read, { topics: [address] });
   const [quoted, held] = reading.value ?? [];
