@@ -225,6 +225,12 @@ export const TARGETS: readonly Target[] = [
     tests: [`test/contracts/people/${name}.test.ts`],
   })),
   {
+    module: "mining",
+    sources: ["mining/ConsumptionMining.sol"],
+    contracts: { ConsumptionMining: "mining/ConsumptionMining.sol" },
+    tests: ["test/contracts/mining/ConsumptionMining.test.ts"],
+  },
+  {
     module: "governance",
     sources: ["governance/StakeGovernor.sol"],
     contracts: { StakeGovernor: "governance/StakeGovernor.sol" },
