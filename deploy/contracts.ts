@@ -8,6 +8,7 @@ import type {
   COSToken,
   CalldataSegments,
   CertificateSlashing,
+  ConsumptionMining,
   Delegation,
   Files,
   GameAssets,
@@ -89,6 +90,7 @@ export interface ContractTypes {
   World: World;
   Files: Files;
   Mutual: Mutual;
+  ConsumptionMining: ConsumptionMining;
   Names: Names;
   SavingsModule: SavingsModule;
   VestingFactory: VestingFactory;
@@ -140,6 +142,7 @@ const SOURCES: Readonly<Record<ContractName, string>> = {
   World: "contracts/world/World.sol",
   Files: "contracts/world/Files.sol",
   Mutual: "contracts/cover/Mutual.sol",
+  ConsumptionMining: "contracts/mining/ConsumptionMining.sol",
   Names: "contracts/people/Names.sol",
   SavingsModule: "contracts/people/SavingsModule.sol",
   VestingFactory: "contracts/token/VestingFactory.sol",

@@ -53,6 +53,7 @@ export function creationsOf(
     ...(parameters.world === undefined ? [] : worldCreations(parameters.world)),
     ...(parameters.people === undefined ? [] : peopleCreations(parameters.people)),
     ...(parameters.governance === undefined ? [] : governanceCreations(parameters.governance)),
+    ...(token !== undefined && parameters.commerce.parts.includes("mining") ? [miningCreation(parameters)] : []),
     {
       name: "QSCFactory",
       args: async ({ AccessManager, Gateway }) => [
@@ -62,6 +63,10 @@ export function creationsOf(
       ],
     },
   ];
+}
+
+function miningCreation({ miningCommissionBps }: DeploymentParameters): Creation {
+  return { name: "ConsumptionMining", args: ({ COSToken }) => Promise.resolve([COSToken, miningCommissionBps]) };
 }
 
 /** The games, after what divides their revenue. */

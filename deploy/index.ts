@@ -32,6 +32,7 @@ import { Delegation__factory } from "../typechain-types/factories/contracts/vali
 import { Liveness__factory } from "../typechain-types/factories/contracts/validators/Liveness__factory";
 import { Slashing__factory } from "../typechain-types/factories/contracts/validators/Slashing__factory";
 import { ValidatorRegistry__factory } from "../typechain-types/factories/contracts/validators/ValidatorRegistry__factory";
+import { ConsumptionMining__factory } from "../typechain-types/factories/contracts/mining/ConsumptionMining__factory";
 import { Names__factory } from "../typechain-types/factories/contracts/people/Names__factory";
 import { SavingsModule__factory } from "../typechain-types/factories/contracts/people/SavingsModule__factory";
 import { StakeGovernor__factory } from "../typechain-types/factories/contracts/governance/StakeGovernor__factory";
@@ -80,6 +81,7 @@ export const abis = {
   CertificateSlashing: CertificateSlashing__factory.abi,
   World: World__factory.abi,
   Files: Files__factory.abi,
+  ConsumptionMining: ConsumptionMining__factory.abi,
   Names: Names__factory.abi,
   SavingsModule: SavingsModule__factory.abi,
   VestingFactory: VestingFactory__factory.abi,

@@ -8,6 +8,7 @@ import { COMMERCE_PARTS, readCommerce, type CommerceParameters } from "./paramet
 import { LOCAL_GAMES, readGames, validateGames, type GameParameters } from "./parameters/games";
 import { LOCAL_GOVERNANCE, readGovernance, type GovernanceParameters } from "./parameters/governance";
 import { LANE_FEES, LANE_LIMITS, LOCAL_LANE_LIMITS, NO_FEES, readLanes, type LaneParameters } from "./parameters/lanes";
+import { MINING_COMMISSION_BPS, readMiningCommission } from "./parameters/mining";
 import { localRollup, readRollup, validateRollup, type RollupParameters } from "./parameters/layer2";
 import {
   LOCAL_PLEDGES,
@@ -79,6 +80,8 @@ export interface DeploymentParameters {
   /** On the home chain only, where COS is locked. */
   readonly governance: GovernanceParameters | undefined;
   readonly commerce: CommerceParameters;
+  /** Commission of a payment that mines. It never changes. */
+  readonly miningCommissionBps: bigint;
   /** First signer set; epoch 0 on the home chain, where the registry installs it. */
   readonly genesis: Rotation;
   readonly multisig: string;
@@ -170,6 +173,7 @@ export function localParameters(choice: LocalChoice): DeploymentParameters {
     people: home ? PEOPLE : undefined,
     governance: home ? LOCAL_GOVERNANCE : undefined,
     commerce: { parts: COMMERCE_PARTS },
+    miningCommissionBps: MINING_COMMISSION_BPS,
     genesis: home ? NO_GENESIS : genesis,
     multisig,
     guardian: choice.guardian,
@@ -202,6 +206,7 @@ export function liveParameters(network: string, chainId: bigint, environment: En
     people: home ? readPeople(read) : undefined,
     governance: home ? readGovernance(read) : undefined,
     commerce: readCommerce(read, home),
+    miningCommissionBps: readMiningCommission(read),
     genesis: home ? NO_GENESIS : readGenesis(read),
     multisig,
     plainMultisig: read.flag("PLAIN_MULTISIG", false),

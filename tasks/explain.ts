@@ -31,6 +31,7 @@ const CONTRACTS: readonly ContractName[] = [
   "World",
   "Files",
   "Names",
+  "ConsumptionMining",
   "SavingsModule",
   "OrdinaryGovernor",
   "Polls",

@@ -93,6 +93,8 @@ CONSTITUTIONAL_GOVERNOR: "5000000:50000000:2:14:7"
 # --- Commerce (docs/commerce.md) ---
 # Optional contracts. Remove those that you do not want.
 COMMERCE: [mining, cover, items, tokens]
+# Commission of a payment that mines, in basis points; for good.
+MINING_COMMISSION_BPS: 100
 # Router of PancakeSwap v2, here 0x10ED43C718714eb63d5aA57B78B54704E256024E: compare it with PancakeSwap's documents. Empty: no /swap.
 SWAP_ROUTER: ""
 # Attestation service. Empty: no /records.

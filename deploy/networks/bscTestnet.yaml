@@ -93,6 +93,8 @@ CONSTITUTIONAL_GOVERNOR: "5000000:50000000:2:14:7"
 # --- Commerce (docs/commerce.md) ---
 # Optional contracts. Remove those that you do not want.
 COMMERCE: [mining, cover, items, tokens]
+# Commission of a payment that mines, in basis points; for good.
+MINING_COMMISSION_BPS: 100
 # Router of PancakeSwap v2, here 0xD99D1c33F9fC3444f8101754aBC46c52416550D1: compare it with PancakeSwap's documents. Empty: no /swap.
 SWAP_ROUTER: ""
 # Attestation service. Empty: no /records.

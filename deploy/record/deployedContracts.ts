@@ -32,6 +32,8 @@ export interface DeployedContracts {
   readonly files: ContractTypes["Files"] | undefined;
   /** On the home chain. */
   readonly names: ContractTypes["Names"] | undefined;
+  /** On the home chain, if the deployment has this part. */
+  readonly mining: ContractTypes["ConsumptionMining"] | undefined;
   /** On the home chain. */
   readonly governors: Readonly<Record<GovernorKind, ContractTypes["OrdinaryGovernor"]>> | undefined;
   /** On the home chain. */
@@ -117,6 +119,7 @@ export async function connectContracts(
     world: await ifDeployed("World"),
     files: await ifDeployed("Files"),
     names: await ifDeployed("Names"),
+    mining: await ifDeployed("ConsumptionMining"),
     governors: ordinary && constitutional && { ordinary, constitutional },
     games: record.contracts.GameRegistry === undefined ? undefined : await gamesOf(contract),
     polls: await ifDeployed("Polls"),

@@ -18,6 +18,7 @@ import { ADMIN_ROLE, ROLES, roleName } from "../roles/roles";
 import { verifyCode } from "./verifyCode";
 import { verifyGames } from "./verifyGames";
 import { verifyGovernors } from "./verifyGovernors";
+import { verifyMining } from "./verifyMining";
 import { verifyNames } from "./verifyNames";
 import { verifyPolls } from "./verifyPolls";
 import { verifyWorld } from "./verifyWorld";
@@ -55,6 +56,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     verifyGames(deployment),
     verifyWorld(deployment),
     verifyNames(deployment),
+    verifyMining(deployment),
     verifyGovernors(deployment),
     verifyPolls(deployment),
     verifyLayer2(deployment, provider),

@@ -4,6 +4,7 @@ import { GAME_ERRORS } from "./games";
 import { GOVERNANCE_ERRORS } from "./governance";
 import { LAYER2_ERRORS } from "./layer2";
 import { MESSAGE_ERRORS } from "./messages";
+import { MINING_ERRORS } from "./mining";
 import { PEOPLE_ERRORS } from "./people";
 import { POLL_ERRORS } from "./polls";
 import { ROLE_ERRORS } from "./roles";
@@ -21,6 +22,7 @@ export const CONTRACT_ERRORS: ErrorCatalogue = {
   ...GOVERNANCE_ERRORS,
   ...LAYER2_ERRORS,
   ...MESSAGE_ERRORS,
+  ...MINING_ERRORS,
   ...ROLE_ERRORS,
   ...STAKING_ERRORS,
   ...TOKEN_ERRORS,

@@ -139,6 +139,7 @@ describe("deployment", () => {
       "VestingFactory",
       "OrdinaryGovernor",
       "ConstitutionalGovernor",
+      "ConsumptionMining",
       "QSCFactory",
     ]);
     expect(record.handedOver).to.equal(true);
