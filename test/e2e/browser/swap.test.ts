@@ -16,7 +16,7 @@ describe("A holder of BNB", () => {
       const choose = (name: string, label: string) =>
         page.getByRole("combobox", { name, exact: true }).selectOption({ label });
       await open(page, "Wallet", "Swap");
-      await choose("To", "GOLD");
+      await choose("You buy", "GOLD");
       await page.getByLabel("Amount").fill("50");
       await see(page, "The pools are small for this amount");
       await expectAccessible(page);

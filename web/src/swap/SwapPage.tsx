@@ -35,14 +35,14 @@ function Swap({ holder }: HolderProps) {
   return (
     <div class="column">
       <div class="pair way of-two">
-        <SelectField label={t("From")} value={sold} options={optionsOf(tokens)} />
+        <SelectField label={t("You sell")} value={sold} options={optionsOf(tokens)} />
         <button
           aria-label={t("The other way")}
           onClick={() => ([sold.value, bought.value] = [to.address, from.address])}
         >
           <Icon name="swap" />
         </button>
-        <SelectField label={t("To")} value={bought} options={optionsOf(others)} />
+        <SelectField label={t("You buy")} value={bought} options={optionsOf(others)} />
       </div>
       <SwapForm key={`${from.address} ${to.address}`} holder={holder} from={from} to={to} />
       <p class="muted">
@@ -118,7 +118,7 @@ function SwapForm({ holder, from, to }: HolderProps & Pick<Offer, "from" | "to">
         />
       </ActionForm>
       <Age of={reading.failure ? reading : balance} source={site.home.name} />
-      <div role="status">
+      <div class="verdict" role="status">
         {problem && (
           <p key={problem} class="problem">
             {problem}
