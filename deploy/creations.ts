@@ -27,6 +27,8 @@ const QUESTS: Creation = {
     Promise.resolve([GameRegistry, GameEngine, GameAssets, Rollup ?? ZeroAddress]),
 };
 
+const MUTUAL: Creation = { name: "Mutual", args: () => Promise.resolve([]) };
+
 /** The contracts in the order of their creation. */
 export function creationsOf(
   parameters: DeploymentParameters,
@@ -51,6 +53,7 @@ export function creationsOf(
     ...(rollup === undefined ? [] : rollupCreations(rollup)),
     ...(games === undefined ? [] : [QUESTS]),
     ...(parameters.world === undefined ? [] : worldCreations(parameters.world)),
+    ...(token !== undefined && parameters.commerce.parts.includes("cover") ? [MUTUAL] : []),
     ...(parameters.people === undefined ? [] : peopleCreations(parameters.people)),
     ...(parameters.governance === undefined ? [] : governanceCreations(parameters.governance)),
     ...(token !== undefined && parameters.commerce.parts.includes("mining") ? [miningCreation(parameters)] : []),

@@ -33,6 +33,7 @@ import { Liveness__factory } from "../typechain-types/factories/contracts/valida
 import { Slashing__factory } from "../typechain-types/factories/contracts/validators/Slashing__factory";
 import { ValidatorRegistry__factory } from "../typechain-types/factories/contracts/validators/ValidatorRegistry__factory";
 import { ConsumptionMining__factory } from "../typechain-types/factories/contracts/mining/ConsumptionMining__factory";
+import { Mutual__factory } from "../typechain-types/factories/contracts/cover/Mutual__factory";
 import { Names__factory } from "../typechain-types/factories/contracts/people/Names__factory";
 import { SavingsModule__factory } from "../typechain-types/factories/contracts/people/SavingsModule__factory";
 import { StakeGovernor__factory } from "../typechain-types/factories/contracts/governance/StakeGovernor__factory";
@@ -82,6 +83,7 @@ export const abis = {
   World: World__factory.abi,
   Files: Files__factory.abi,
   ConsumptionMining: ConsumptionMining__factory.abi,
+  Mutual: Mutual__factory.abi,
   Names: Names__factory.abi,
   SavingsModule: SavingsModule__factory.abi,
   VestingFactory: VestingFactory__factory.abi,

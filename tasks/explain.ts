@@ -30,6 +30,7 @@ const CONTRACTS: readonly ContractName[] = [
   "RollupVault",
   "World",
   "Files",
+  "Mutual",
   "Names",
   "ConsumptionMining",
   "SavingsModule",

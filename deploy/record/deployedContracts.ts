@@ -37,6 +37,7 @@ export interface DeployedContracts {
   /** On the home chain. */
   readonly governors: Readonly<Record<GovernorKind, ContractTypes["OrdinaryGovernor"]>> | undefined;
   /** On the home chain. */
+  readonly mutual: ContractTypes["Mutual"] | undefined;
   readonly polls: ContractTypes["Polls"] | undefined;
   /** On the home chain. */
   readonly games: GameContracts | undefined;
@@ -122,6 +123,7 @@ export async function connectContracts(
     mining: await ifDeployed("ConsumptionMining"),
     governors: ordinary && constitutional && { ordinary, constitutional },
     games: record.contracts.GameRegistry === undefined ? undefined : await gamesOf(contract),
+    mutual: await ifDeployed("Mutual"),
     polls: await ifDeployed("Polls"),
     rollup:
       record.contracts.Rollup === undefined

@@ -1,5 +1,6 @@
 import { ASSET_ERRORS } from "./assets";
 import { CHANNEL_ERRORS } from "./channels";
+import { COVER_ERRORS } from "./cover";
 import { GAME_ERRORS } from "./games";
 import { GOVERNANCE_ERRORS } from "./governance";
 import { LAYER2_ERRORS } from "./layer2";
@@ -18,6 +19,7 @@ import type { ErrorCatalogue } from "./words";
 export const CONTRACT_ERRORS: ErrorCatalogue = {
   ...ASSET_ERRORS,
   ...CHANNEL_ERRORS,
+  ...COVER_ERRORS,
   ...GAME_ERRORS,
   ...GOVERNANCE_ERRORS,
   ...LAYER2_ERRORS,

@@ -133,6 +133,7 @@ describe("deployment", () => {
       "GameQuests",
       "World",
       "Files",
+      "Mutual",
       "Names",
       "SavingsModule",
       "Polls",

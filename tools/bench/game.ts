@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { channelGas } from "./game/channels";
+import { coverGas } from "./game/cover";
 import { governanceGas } from "./game/governance";
 import { marketGas } from "./game/market";
 import { nameGas, savingsGas } from "./game/people";
@@ -21,6 +22,7 @@ const SUBJECTS: readonly (() => Promise<EconomyGas>)[] = [
   savingsGas,
   governanceGas,
   pollGas,
+  coverGas,
 ];
 
 async function main(): Promise<void> {

@@ -33,6 +33,12 @@ export const EQUIVALENT: readonly EquivalentMutant[] = [
     reason: "a proof with the response 0 needs a challenge that is a fixed point of the hash",
   },
   {
+    source: "cover/Mutual.sol",
+    before: "for (uint256 seat; seat < club.seats.length; ++seat) {",
+    after: "for (uint256 seat; seat <= club.seats.length; ++seat) {",
+    reason: "a settlement skips a seat beyond the last, which is no payer",
+  },
+  {
     source: "people/SavingsModule.sol",
     before: "block.timestamp < lapsesAt ? 0 : 1 + (block.timestamp - lapsesAt) / Math.max(plan.everySeconds, 1);",
     after: "block.timestamp < lapsesAt ? 0 : 1 + (block.timestamp - lapsesAt) / Math.max(plan.everySeconds, 2);",

@@ -119,7 +119,7 @@ export const ROUTES: readonly Route[] = [
       subject: z
         .string()
         .regex(
-          /^(batch|constitutional|exit|game|item|leaf|ordinary|session|table):(0x)?[0-9a-f]{1,78}$/,
+          /^(batch|club|clubmoney|constitutional|exit|game|item|leaf|ordinary|session|table):(0x)?[0-9a-f]{1,78}$/,
           "give a kind and an id, such as leaf:7",
         )
         .optional(),

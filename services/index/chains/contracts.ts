@@ -13,6 +13,7 @@ import { LIVENESS } from "../../../protocol/abi/liveness";
 import { LOCKBOX } from "../../../protocol/abi/lockbox";
 import { MARKETPLACE } from "../../../protocol/abi/marketplace";
 import { MERKLE_AIRDROP } from "../../../protocol/abi/merkleAirdrop";
+import { MUTUAL } from "../../../protocol/abi/mutual";
 import { NAMES } from "../../../protocol/abi/names";
 import { NODE_STAKING } from "../../../protocol/abi/nodeStaking";
 import { POLLS } from "../../../protocol/abi/polls";
@@ -31,6 +32,7 @@ import { VESTING } from "../../../protocol/abi/vesting";
 import { WORLD } from "../../../protocol/abi/world";
 import type { DecodedLog } from "./decodeLog";
 import { SWAPPED } from "./swaps";
+import { COVER_HANDLERS } from "../handlers/coverHandlers";
 import { governorHandlers } from "../handlers/governorHandlers";
 import type { Handlers } from "../handlers/handler";
 import { LANE_HANDLERS } from "../handlers/laneHandlers";
@@ -77,6 +79,7 @@ export const CONTRACTS: Readonly<Record<string, { readonly abi: Interface; reado
   Marketplace: { abi: MARKETPLACE, handlers: MARKET_HANDLERS },
   SavingsModule: { abi: SAVINGS_MODULE, handlers: SAVINGS_HANDLERS },
   StateChannels: { abi: STATE_CHANNELS },
+  Mutual: { abi: MUTUAL, handlers: COVER_HANDLERS },
   Names: { abi: NAMES, handlers: NAME_HANDLERS },
   Polls: { abi: POLLS, handlers: POLL_HANDLERS },
   OrdinaryGovernor: { abi: STAKE_GOVERNOR, handlers: governorHandlers("ordinary") },
@@ -91,6 +94,7 @@ const NAMING: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   GameEngine: { sessionId: "session" },
   GameRegistry: { gameId: "game" },
   Marketplace: { id: "item" },
+  Mutual: { clubId: "club" },
   OrdinaryGovernor: { proposalId: "ordinary" },
   ConstitutionalGovernor: { proposalId: "constitutional" },
   Rollup: { batchHash: "batch" },
