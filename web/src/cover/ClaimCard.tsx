@@ -7,7 +7,7 @@ import { amountText, isSameAddress, momentText } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { settle, shortRoomText, vote } from "./acts";
 import type { OpenClaim } from "./clubs";
-import { DocumentField, type ClubProps } from "./parts";
+import { DocumentField, Reminder, type ClubProps } from "./parts";
 
 type ClaimProps = ClubProps & { readonly claim: OpenClaim };
 
@@ -47,6 +47,9 @@ export function ClaimCard(props: ClaimProps) {
       )}
       {me && !isVoting && (!isCut || me.claimId === id) && (
         <ActionForm look="primary" label={t("Settle the claim")} action={() => settle(me.holder, club, claim)} />
+      )}
+      {isVoting && (own || me?.claimId === id) && (
+        <Reminder club={club} at={claim.endsAt} text={t("Settle the claim")} />
       )}
       <Evidence {...props} />
     </section>

@@ -2,8 +2,10 @@ import "./cover.css";
 import type { Signal } from "@preact/signals";
 import { sha256 } from "ethers";
 import type { Standing } from "../../../protocol/cover/club";
+import { download } from "../account/wallets/Positions";
 import type { Site } from "../chain/site";
 import type { Holder } from "../chain/transact";
+import { calendarFile } from "../ui/calendar";
 import { t } from "../ui/language";
 import { Badge } from "../ui/parts";
 import type { Club, Person } from "./clubs";
@@ -43,6 +45,17 @@ export function DocumentField({ label, hash }: { readonly label: string; readonl
       {label}
       <input type="file" onChange={({ currentTarget }) => void choose(currentTarget)} />
     </label>
+  );
+}
+
+/** The button that saves a calendar's entry for the time `at`. */
+export function Reminder({ club, at, text }: { readonly club: Club; readonly at: bigint; readonly text: string }) {
+  const file = () =>
+    calendarFile(text, { from: club.now, until: at }, `club-${club.id}-${at}@${location.host}`, location.href);
+  return (
+    <button class="plain" onClick={() => download(file(), "club.ics")}>
+      {t("Remind me: {text}", { text })}
+    </button>
   );
 }
 
