@@ -52,6 +52,12 @@ export const TARGETS: readonly Target[] = [
     tests: ["test/contracts/token/Emission.test.ts", "test/e2e/models/token/Emission.test.ts"],
   },
   {
+    module: "distribution",
+    sources: ["distribution/Distributions.sol"],
+    contracts: { Distributions: "distribution/Distributions.sol" },
+    tests: ["test/contracts/distribution/Distributions.test.ts"],
+  },
+  {
     module: "staking",
     sources: [...POOL, "staking/NodeStaking.sol"],
     contracts: { NodeStaking: "staking/NodeStaking.sol" },
