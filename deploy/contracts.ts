@@ -10,6 +10,7 @@ import type {
   CertificateSlashing,
   ConsumptionMining,
   Delegation,
+  Distributions,
   Files,
   GameAssets,
   GameEngine,
@@ -98,6 +99,7 @@ export interface ContractTypes {
   ConstitutionalGovernor: StakeGovernor;
   Polls: Polls;
   QSCFactory: QSCFactory;
+  Distributions: Distributions;
   QSC: QSC;
   Lockbox: Lockbox;
 }
@@ -150,6 +152,7 @@ const SOURCES: Readonly<Record<ContractName, string>> = {
   ConstitutionalGovernor: "contracts/governance/StakeGovernor.sol",
   Polls: "contracts/polls/Polls.sol",
   QSCFactory: "contracts/qsc/QSCFactory.sol",
+  Distributions: "contracts/distribution/Distributions.sol",
   QSC: "contracts/qsc/QSC.sol",
   Lockbox: "contracts/qsc/Lockbox.sol",
 };

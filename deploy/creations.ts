@@ -20,6 +20,8 @@ export interface Creation {
   readonly args: (addresses: Addresses) => Promise<readonly unknown[]>;
 }
 
+const DISTRIBUTIONS: Creation = { name: "Distributions", args: ({ QSCFactory }) => Promise.resolve([QSCFactory]) };
+
 /** Quests count sessions of the engine and of layer 2, so they come after both. */
 const QUESTS: Creation = {
   name: "GameQuests",
@@ -62,6 +64,7 @@ export function creationsOf(
         keccak256((await artifacts("QSC")).bytecode),
       ],
     },
+    ...(parameters.commerce.parts.includes("tokens") ? [DISTRIBUTIONS] : []),
   ];
 }
 

@@ -16,6 +16,7 @@ import { TicTacToe__factory } from "../typechain-types/factories/contracts/game/
 import { LiarsDice__factory } from "../typechain-types/factories/contracts/game/samples/LiarsDice__factory";
 import { RockPaperScissors__factory } from "../typechain-types/factories/contracts/game/samples/RockPaperScissors__factory";
 import { QSCFactory__factory } from "../typechain-types/factories/contracts/qsc/QSCFactory__factory";
+import { Distributions__factory } from "../typechain-types/factories/contracts/distribution/Distributions__factory";
 import { QSC__factory } from "../typechain-types/factories/contracts/qsc/QSC__factory";
 import { Lockbox__factory } from "../typechain-types/factories/contracts/qsc/Lockbox__factory";
 import { BlobSegments__factory } from "../typechain-types/factories/contracts/layer2/BlobSegments__factory";
@@ -89,6 +90,7 @@ export const abis = {
   ConstitutionalGovernor: StakeGovernor__factory.abi,
   Polls: Polls__factory.abi,
   QSCFactory: QSCFactory__factory.abi,
+  Distributions: Distributions__factory.abi,
   QSC: QSC__factory.abi,
   Lockbox: Lockbox__factory.abi,
 } as const;

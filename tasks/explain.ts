@@ -12,6 +12,7 @@ const CONTRACTS: readonly ContractName[] = [
   "NodeStaking",
   "COSToken",
   "QSCFactory",
+  "Distributions",
   "QSC",
   "Lockbox",
   "EcosystemVault",

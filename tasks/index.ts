@@ -32,6 +32,7 @@ import "./qsc/issue";
 import "./qsc/freeze";
 import "./qsc/unfreeze";
 import "./qsc/pause";
+import "./qsc/release";
 import "./qsc/exchange";
 import "./airdrop/build";
 import "./airdrop/open";

@@ -11,6 +11,8 @@ export interface DeployedContracts {
   readonly accessManager: ContractTypes["AccessManager"];
   readonly gateway: ContractTypes["Gateway"];
   readonly qscFactory: ContractTypes["QSCFactory"];
+  /** With the optional part `tokens`. */
+  readonly distributions: ContractTypes["Distributions"] | undefined;
   /** On the home chain. */
   readonly validatorRegistry: ContractTypes["ValidatorRegistry"] | undefined;
   /** On the home chain. */
@@ -109,6 +111,7 @@ export async function connectContracts(
     accessManager: await contract("AccessManager"),
     gateway: await contract("Gateway"),
     qscFactory: await contract("QSCFactory"),
+    distributions: await ifDeployed("Distributions"),
     validatorRegistry: await ifDeployed("ValidatorRegistry"),
     slashing: await ifDeployed("Slashing"),
     liveness: await ifDeployed("Liveness"),

@@ -77,7 +77,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
 }
 
 async function verifyValues(deployment: Deployment): Promise<readonly Finding[]> {
-  const { gateway, qscFactory, validatorRegistry, slashing, parameters, record } = deployment;
+  const { gateway, qscFactory, distributions, validatorRegistry, slashing, parameters, record } = deployment;
   const manager = await deployment.accessManager.getAddress();
   const gatewayAddress = await gateway.getAddress();
   const findings = [
@@ -87,6 +87,7 @@ async function verifyValues(deployment: Deployment): Promise<readonly Finding[]>
     finding("Gateway OVERLAP", parameters.overlap, await gateway.OVERLAP()),
     finding("QSCFactory authority", manager, await qscFactory.authority()),
     finding("QSCFactory GATEWAY", gatewayAddress, await qscFactory.GATEWAY()),
+    ...(distributions ? [finding("Distributions FACTORY", qscFactory.target, await distributions.FACTORY())] : []),
     finding("handed over", true, record.handedOver),
   ];
   if (validatorRegistry === undefined || parameters.registry === undefined) return findings;

@@ -1,3 +1,4 @@
+import type { IndexedDistribution } from "../../protocol/api/distributionApi";
 import type {
   Execution,
   GameResult,
@@ -99,6 +100,8 @@ export interface Facts {
   message: { readonly fee?: string; readonly retried?: Place; readonly reclaimed?: Place };
   /** By chain id and address. */
   token: Token;
+  /** By chain id and token; `none` until the token exists. @property matched Allocations that its constructor has issued. */
+  distribution: IndexedDistribution & { readonly matched: number };
   /** By holder, chain id and token. */
   balance: IndexedBalance;
   /** Exchanges of which one end is known, by message id. */

@@ -141,6 +141,7 @@ describe("deployment", () => {
       "ConstitutionalGovernor",
       "ConsumptionMining",
       "QSCFactory",
+      "Distributions",
     ]);
     expect(record.handedOver).to.equal(true);
     expect(record.lanes).to.deep.equal([{ chainId: "56", gateway: REMOTE_GATEWAY }]);
@@ -276,7 +277,7 @@ describe("deployment", () => {
     expect(await gateway.currentEpoch()).to.equal(1n);
     expect(validatorRegistry).to.equal(undefined);
     expect(token).to.equal(undefined);
-    expect(Object.keys(record.contracts)).to.have.members(["AccessManager", "Gateway", "QSCFactory"]);
+    expect(Object.keys(record.contracts)).to.have.members(["AccessManager", "Gateway", "QSCFactory", "Distributions"]);
   });
 
   describe("hand-over", () => {

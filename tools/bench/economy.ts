@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { delegationGas } from "./economy/delegation";
 import { miningGas } from "./economy/mining";
+import { distributionGas } from "./economy/distribution";
 import type { EconomyGas } from "./economy/receipts";
 import { registryGas } from "./economy/registry";
 import { revenueGas } from "./economy/revenue";
@@ -16,6 +17,7 @@ const MODULES: readonly (() => Promise<EconomyGas>)[] = [
   delegationGas,
   registryGas,
   miningGas,
+  distributionGas,
 ];
 
 async function main(): Promise<void> {

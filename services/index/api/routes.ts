@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { distributionSchema } from "../../../protocol/api/distributionApi";
 import * as api from "../../../protocol/api/indexApi";
 import { HttpError } from "../../../runtime/http/httpError";
 import { LAYER2, ONLY, replayId } from "../facts";
@@ -300,6 +301,17 @@ export const ROUTES: readonly Route[] = [
     input: {},
     output: z.array(api.supplySchema),
     answer: ({ store }) => suppliesOf(store),
+  }),
+  route({
+    path: "/tokens/:chainId/:address/distribution",
+    summary: "Allocations with which a token was created on its home chain, and their locks",
+    cost: "stored",
+    input: { chainId: PARAMETER.whole, address },
+    output: distributionSchema,
+    async answer({ store }, query) {
+      const known = await store.fact("distribution", `${query.chainId}:${query.address}`);
+      return { state: known?.state ?? "none", allocations: known?.state === "filled" ? known.allocations : [] };
+    },
   }),
   route({
     path: "/revenue",

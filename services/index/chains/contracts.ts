@@ -2,6 +2,7 @@ import type { Interface } from "ethers";
 import { COS_STAKING } from "../../../protocol/abi/cosStaking";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { DELEGATION } from "../../../protocol/abi/delegation";
+import { DISTRIBUTIONS } from "../../../protocol/abi/distributions";
 import { FILES } from "../../../protocol/abi/files";
 import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
 import { GAME_ENGINE } from "../../../protocol/abi/gameEngine";
@@ -31,6 +32,7 @@ import { VESTING } from "../../../protocol/abi/vesting";
 import { WORLD } from "../../../protocol/abi/world";
 import type { DecodedLog } from "./decodeLog";
 import { SWAPPED } from "./swaps";
+import { DISTRIBUTION_HANDLERS } from "../handlers/distributionHandlers";
 import { governorHandlers } from "../handlers/governorHandlers";
 import type { Handlers } from "../handlers/handler";
 import { LANE_HANDLERS } from "../handlers/laneHandlers";
@@ -58,8 +60,9 @@ export const CONTRACTS: Readonly<Record<string, { readonly abi: Interface; reado
   ValidatorRegistry: { abi: VALIDATOR_REGISTRY, handlers: STAKE_HANDLERS },
   Rollup: { abi: ROLLUP, handlers: ROLLUP_HANDLERS },
   RollupVault: { abi: ROLLUP_VAULT, handlers: ROLLUP_HANDLERS },
-  QSCFactory: { abi: QSC_FACTORY },
   SwapRouter: { abi: SWAPPED },
+  QSCFactory: { abi: QSC_FACTORY, handlers: DISTRIBUTION_HANDLERS },
+  Distributions: { abi: DISTRIBUTIONS, handlers: DISTRIBUTION_HANDLERS },
   EcosystemVault: { abi: VAULT },
   AirdropVault: { abi: VAULT },
   ContributorsVesting: { abi: VESTING },

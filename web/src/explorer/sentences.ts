@@ -52,6 +52,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   IssuerCertified: "{issuer} was certified as an issuer",
   IssuerRevoked: "The certificate of {issuer} was revoked",
   QSCCreated: "{issuer} created the token {symbol}",
+  DistributionDeclared: "{issuer} declared a distribution for the future token {token}",
   AirdropClaimed: "{account} claimed an airdrop of {amount_cos}",
   RoundOpened: "Airdrop {round} opened with {amount_cos}",
   RoundSwept: "{amount_cos} of airdrop {round} went back unclaimed",

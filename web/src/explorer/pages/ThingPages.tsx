@@ -11,6 +11,7 @@ import type {
   Page,
 } from "../../../../protocol/api/indexApi";
 import { BATCH_MEANINGS } from "./BatchPages";
+import { Distribution } from "./Distribution";
 import { Events, Values } from "../Events";
 import { COS, amountOf, chainName, coinOn, wordsOf } from "../format";
 import { useKnown } from "../known";
@@ -72,6 +73,7 @@ export function AddressPage({ id }: WithId) {
       />
       <Coins id={id} />
       {token && <Equation {...token} />}
+      {token && <Distribution token={token} />}
       <List<IndexedBalance>
         title={t("Tokens")}
         path={`/addresses/${id}/balances`}
