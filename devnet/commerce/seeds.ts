@@ -1,8 +1,10 @@
+import { seedDistribution } from "./seedDistribution";
 import { seedClub } from "./seedClub";
 import { seedPools } from "./seedPools";
 
 /** The examples that `npm start` makes once players can play. */
 export const COMMERCE_SEEDS = {
+  distribution: seedDistribution,
   club: seedClub,
   pools: seedPools,
 } as const;
