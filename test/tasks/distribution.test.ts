@@ -43,6 +43,12 @@ async function certified() {
   };
 }
 
+async function refusal(task: Promise<unknown>): Promise<string> {
+  const error = await task.catch((reason: unknown) => reason);
+  expect(error).to.be.instanceOf(TaskError);
+  return (error as TaskError).message;
+}
+
 describe("A token with its distribution", () => {
   it("runs CHAOS's table: a fixed supply, and a reserve that is locked for two years and then gives a fifth a year", async () => {
     const { account, create, release } = await loadFixture(certified);
@@ -55,17 +61,14 @@ describe("A token with its distribution", () => {
       .to.be.revertedWithCustomError(token, "CapExceeded")
       .withArgs(1, 0);
     await time.setNextBlockTimestamp(start + 2 * YEAR - 1);
-    await expect(release({ from: "3" })).to.be.rejectedWith(
-      TaskError,
-      new Date((start + 2 * YEAR) * 1_000).toISOString(),
-    );
+    expect(await refusal(release({ from: "3" }))).to.contain(new Date((start + 2 * YEAR) * 1_000).toISOString());
     for (let year = 3; year <= 7; year++) {
       await time.setNextBlockTimestamp(start + year * YEAR);
       expect(await release({ from: "3" })).to.deep.equal({ amount: million / 5n });
     }
     await release({ beneficiary: account(1) });
     expect(await balances()).to.deep.equal([million, 6n * million, million, 2n * million]);
-    await expect(release({ from: "3" })).to.be.rejectedWith(TaskError, "no wallet");
+    expect(await refusal(release({ from: "3" }))).to.contain("no wallet");
   });
 
   it("runs QOS's table: 49 % at once, and 51 % as the emission's seven phases give them", async () => {
@@ -90,7 +93,7 @@ describe("A token with its distribution", () => {
     const now = (await time.latest()) + 1_000;
     await time.setNextBlockTimestamp(now);
     await certifier.certify(account(0), now + 1_001, ZeroHash);
-    await expect(create(CHAOS)).to.be.rejectedWith(TaskError, "certif");
+    expect(await refusal(create(CHAOS))).to.contain("certif");
     const abandoned = await distributions!.walletsOf(await qscFactory.addressOf(account(0), "APP", 31_337));
     expect([abandoned.length, await qscFactory.tokenOf("APP")]).to.deep.equal([2, ZeroAddress]);
     await certifier.certify(account(0), now + YEAR, ZeroHash);
@@ -112,10 +115,10 @@ describe("A token with its distribution", () => {
     await token.frozen(first, 1);
     await time.increase(YEAR);
     expect(await release({ beneficiary: "miner" })).to.deep.equal({ amount: parseEther("50") });
-    await expect(release({ from: "5" })).to.be.rejectedWith(TaskError, first);
+    expect(await refusal(release({ from: "5" }))).to.contain(first);
     await token.unfrozen(first, 1);
     await token.pause();
-    await expect(release({ from: "5" })).to.be.rejectedWith(TaskError, "paused");
+    expect(await refusal(release({ from: "5" }))).to.contain("paused");
     await token.unpause();
     expect(await release({ from: "5" })).to.deep.equal({ amount: parseEther("50") });
   });
@@ -124,24 +127,21 @@ describe("A token with its distribution", () => {
     const { deployment, account, create, write } = await loadFixture(certified);
     const changed = (from: string, to: string) => write(readFileSync(CHAOS, "utf8").replace(from, to));
     const block = await ethers.provider.getBlockNumber();
-    await expect(create("missing.yaml")).to.be.rejectedWith(TaskError, "missing.yaml");
-    await expect(create(write("supply: ["))).to.be.rejectedWith(TaskError, "--allocations");
-    await expect(create(changed("60%", "50%"))).to.be.rejectedWith(TaskError, "9000000");
+    expect(await refusal(create("missing.yaml"))).to.contain("missing.yaml");
+    expect(await refusal(create(write("supply: [")))).to.contain("--allocations");
+    expect(await refusal(create(changed("60%", "50%")))).to.contain("9000000");
     for (const to of [ZeroAddress, "nobody", "0x12"])
-      await expect(create(changed(account(1), to))).to.be.rejectedWith(TaskError, "Foundation");
+      expect(await refusal(create(changed(account(1), to)))).to.contain("Foundation");
     for (const args of [{ cap: "1" }, { home: "56" }])
-      await expect(create(CHAOS, args)).to.be.rejectedWith(TaskError, "--allocations");
-    await expect(create(CHAOS, { admin: ZeroAddress })).to.be.rejectedWith(TaskError);
+      expect(await refusal(create(CHAOS, args))).to.contain("--allocations");
+    await refusal(create(CHAOS, { admin: ZeroAddress }));
     const without = { ...deployment.record, contracts: { ...deployment.record.contracts, Distributions: undefined } };
-    await expect(create(CHAOS, { deployment: write(JSON.stringify(without)) })).to.be.rejectedWith(
-      TaskError,
-      "COMMERCE",
-    );
+    expect(await refusal(create(CHAOS, { deployment: write(JSON.stringify(without)) }))).to.contain("COMMERCE");
     expect(await ethers.provider.getBlockNumber()).to.equal(block);
   });
 
   it("refuses the examples' accounts on a live network, since everybody has their keys", async () => {
     const session = { ...(await openSession(hre, { quiet: true })), live: true };
-    await expect(readDistribution(session, CHAOS, 18n)).to.be.rejectedWith(TaskError, "Angels");
+    expect(await refusal(readDistribution(session, CHAOS, 18n))).to.contain("Angels");
   });
 });
