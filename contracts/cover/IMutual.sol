@@ -101,7 +101,7 @@ interface IMutual {
     error NotClubMember(address account);
     /// @dev The account is invited, is a member, or its notice still runs.
     error AlreadyInClub(address account);
-    error NotInvited(address account);
+    error NoClubInvitation(address account);
     error ClubFull();
     /// @dev The token takes a fee on transfer.
     error DepositNotExact(uint256 received, uint256 amount);

@@ -83,7 +83,7 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
     /// @inheritdoc IMutual
     function join(uint64 clubId) external {
         Member storage member = _members[clubId][msg.sender];
-        if (_now() >= member.invitedUntil) revert NotInvited(msg.sender);
+        if (_now() >= member.invitedUntil) revert NoClubInvitation(msg.sender);
         delete member.invitedUntil;
         _takeSeat(clubId);
     }

@@ -8,7 +8,7 @@ export const COVER_ERRORS: ErrorCatalogue = {
   ],
   NotClubMember: ["the account is no member of this club, or is leaving it", "see cover:show"],
   AlreadyInClub: ["the account is invited, a member, or still leaving", "name each account once, and not yourself"],
-  NotInvited: ["the account has no invitation, or it has lapsed", "ask the members to vote with cover:admit"],
+  NoClubInvitation: ["the account has no invitation, or it has lapsed", "ask the members to vote with cover:admit"],
   ClubFull: ["all 64 seats of the club are taken", "wait until a member has left"],
   DepositNotExact: ["the token takes a fee on transfer", "found a club in another token"],
   TokenShortfall: ["the token has taken from the clubs' balances", "deposit nothing, and ask its issuer"],

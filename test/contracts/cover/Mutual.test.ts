@@ -223,9 +223,9 @@ describe("Mutual", () => {
       await refused(f.by(5).admit(2, accountAt(1)), "AlreadyInClub", accountAt(1));
       await at(until - 1);
       await emits(f.by(0).join(2), "MemberJoined", 2, accountAt(0), 1);
-      await refused(f.by(0).join.staticCall(2), "NotInvited", accountAt(0));
+      await refused(f.by(0).join.staticCall(2), "NoClubInvitation", accountAt(0));
       await time.increaseTo(until);
-      await refused(f.by(1).join.staticCall(2), "NotInvited", accountAt(1));
+      await refused(f.by(1).join.staticCall(2), "NoClubInvitation", accountAt(1));
       await f.by(5).admit.staticCall(2, accountAt(1));
     });
 
@@ -257,7 +257,7 @@ describe("Mutual", () => {
 
     it("is given and taken by more than half, and no vote counts twice", async () => {
       await emits(back("admit", 5, 0, 1, 1), "AdmissionBacked", 1, accountAt(1), accountAt(5));
-      await refused(f.by(5).join(1), "NotInvited", accountAt(5));
+      await refused(f.by(5).join(1), "NoClubInvitation", accountAt(5));
       await back("admit", 5, 2);
       await f.by(5).join(1);
       await emits(back("expel", 5, 4, 3, 2), "ExpulsionBacked", 1, accountAt(2), accountAt(5));

@@ -1,11 +1,9 @@
 import { expect } from "chai";
 import { Wallet, parseEther } from "ethers";
 import type { Browser, Page } from "playwright-core";
+import { AMPLE_GAS } from "../../../../devnet/economy";
 import { giveTestCoins } from "../../../../devnet/site/faucet";
 import type { Playground } from "../../../../devnet/site/playground";
-import { COS_TOKEN } from "../../../../protocol/abi/cosToken";
-import { MUTUAL } from "../../../../protocol/abi/mutual";
-import { ContractClient } from "../../../../sdk/chain/contractClient";
 import { expectAccessible, picture } from "../audit";
 import { SLOW, act, button, link, open, pay, region, useWallet, whileWatching } from "../holder";
 import { newPerson, startBrowser, type Person } from "../person";
@@ -32,15 +30,14 @@ describe("Five friends with mutual cover", () => {
 
   async function friendWithKey() {
     const { provider, deployment } = local.network.home;
-    const [wallet, address] = [Wallet.createRandom(provider), `${deployment.mutual?.target}`];
+    const wallet = Wallet.createRandom(provider);
+    const mutual = deployment.mutual!.connect(wallet);
     await giveTestCoins(local.network, local.tokens, wallet.address);
-    const send = (method: string, ...args: unknown[]) =>
-      new ContractClient(address, MUTUAL, provider).write(wallet, method, args);
+    // A bare estimate is too low behind a friend's transaction.
+    const send = async (method: string, ...args: unknown[]) =>
+      (await mutual.getFunction(method).send(...args, AMPLE_GAS)).wait();
     const enter = async (clubId: string) => {
-      await new ContractClient(`${local.tokens.cos.home.target}`, COS_TOKEN, provider).write(wallet, "approve", [
-        address,
-        parseEther("40"),
-      ]);
+      await (await local.tokens.cos.home.connect(wallet).approve(mutual, parseEther("40"))).wait();
       await send("join", clubId);
       await send("deposit", clubId, parseEther("40"));
     };
