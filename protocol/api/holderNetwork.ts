@@ -25,6 +25,7 @@ export const HOLDER_CONTRACT_NAMES = [
   "ConstitutionalGovernor",
   "AccessManager",
   "GameRegistry",
+  "QSCFactory",
   "EcosystemVault",
   "AirdropVault",
   "Polls",

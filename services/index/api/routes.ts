@@ -19,6 +19,7 @@ import { suppliesOf } from "./queries/supplies";
 import { GOVERNANCE_ROUTES } from "./governanceRoutes";
 import { NAME_ROUTES } from "./nameRoutes";
 import { POLL_ROUTES } from "./pollRoutes";
+import { RECORD_ROUTES } from "./recordRoutes";
 import { SAVINGS_ROUTES } from "./savingsRoutes";
 import { WORLD_ROUTES } from "./worldRoutes";
 
@@ -120,7 +121,7 @@ export const ROUTES: readonly Route[] = [
       subject: z
         .string()
         .regex(
-          /^(batch|club|clubmoney|constitutional|exit|game|item|leaf|ordinary|session|table):(0x)?[0-9a-f]{1,78}$/,
+          /^(batch|club|clubmoney|constitutional|exit|game|item|leaf|ordinary|record|session|table):(0x)?[0-9a-f]{1,78}$/,
           "give a kind and an id, such as leaf:7",
         )
         .optional(),
@@ -374,6 +375,7 @@ export const ROUTES: readonly Route[] = [
   }),
   ...PLAY_ROUTES,
   ...SAVINGS_ROUTES,
+  ...RECORD_ROUTES,
   ...POLL_ROUTES,
   ...GOVERNANCE_ROUTES,
   ...WORLD_ROUTES,

@@ -15,6 +15,7 @@ import { eventKey } from "../facts";
 import type { Occurrence } from "../handlers/handler";
 import { chunksOf, type IndexStore } from "../indexStore";
 import { messageOf } from "../handlers/laneHandlers";
+import { RECORD_TOPICS } from "../handlers/recordHandlers";
 
 /** Contracts in one request for logs; nodes refuse more than 1,000. */
 const ADDRESSES_AT_ONCE = 500;
@@ -101,13 +102,17 @@ export class ChainFollower {
       ...lockboxes.map((address) => [address, "Lockbox"] as const),
       ...[...tokens].map(([address, { contract }]) => [address, contract] as const),
     ]);
-    const known = await this.addLogs({ logs: [], to: final.number }, [...names.keys()], from, signal);
+    const eas = this.chain.config.external.EAS?.address;
+    const attested = eas ? await this.chain.logs([eas], from, final.number, signal, RECORD_TOPICS) : undefined;
+    const known = await this.addLogs(attested ?? { logs: [], to: final.number }, [...names.keys()], from, signal);
     const created = known.logs
       .flatMap((log) => (names.get(log.address) === "QSCFactory" ? (decodeLog(QSC_FACTORY, log) ?? []) : []))
       .flatMap(({ name, args }) => (name === "QSCCreated" ? [args.token as string] : []));
     const ours = await this.addLogs(known, created, from, signal);
     for (const address of created) names.set(address, "QSC");
     this.chain.watched = [...names.keys()];
+    // Not watched: other applications' attestations would be news in most blocks.
+    if (eas) names.set(eas, "EAS");
     const { logs, to } = await this.addSwaps(ours, names, from, final, signal);
     for (const address of new Set(logs.map((log) => log.address))) {
       const contract = names.get(address) as string;

@@ -31,6 +31,7 @@ import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
 import { VAULT } from "../../../protocol/abi/vault";
 import { VESTING } from "../../../protocol/abi/vesting";
 import { WORLD } from "../../../protocol/abi/world";
+import { EAS } from "../../../protocol/records/eas";
 import type { DecodedLog } from "./decodeLog";
 import { SWAPPED } from "./swaps";
 import { DISTRIBUTION_HANDLERS } from "../handlers/distributionHandlers";
@@ -42,6 +43,7 @@ import { MARKET_HANDLERS } from "../handlers/marketHandlers";
 import { NAME_HANDLERS } from "../handlers/nameHandlers";
 import { POLL_HANDLERS } from "../handlers/pollHandlers";
 import { QUEST_HANDLERS } from "../handlers/questHandlers";
+import { CERTIFICATE_HANDLERS, RECORD_HANDLERS } from "../handlers/recordHandlers";
 import { ACCESS_MANAGER, ROLE_HANDLERS } from "../handlers/roleHandlers";
 import { ROLLUP_HANDLERS } from "../handlers/rollupHandlers";
 import { SAVINGS_HANDLERS } from "../handlers/savingsHandlers";
@@ -62,8 +64,9 @@ export const CONTRACTS: Readonly<Record<string, { readonly abi: Interface; reado
   ValidatorRegistry: { abi: VALIDATOR_REGISTRY, handlers: STAKE_HANDLERS },
   Rollup: { abi: ROLLUP, handlers: ROLLUP_HANDLERS },
   RollupVault: { abi: ROLLUP_VAULT, handlers: ROLLUP_HANDLERS },
+  EAS: { abi: EAS, handlers: RECORD_HANDLERS },
   SwapRouter: { abi: SWAPPED },
-  QSCFactory: { abi: QSC_FACTORY, handlers: DISTRIBUTION_HANDLERS },
+  QSCFactory: { abi: QSC_FACTORY, handlers: { ...DISTRIBUTION_HANDLERS, ...CERTIFICATE_HANDLERS } },
   Distributions: { abi: DISTRIBUTIONS, handlers: DISTRIBUTION_HANDLERS },
   EcosystemVault: { abi: VAULT },
   AirdropVault: { abi: VAULT },

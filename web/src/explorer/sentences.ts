@@ -260,6 +260,8 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   ClaimShared: "{member} paid {amount_token} for claim {claimId}",
   ClaimSettled: "{member} got {amount_token} for claim {claimId}",
 
+  "EAS.Attested": "{attester} wrote a record",
+  "EAS.Revoked": "{attester} revoked a record",
   PollCreated: "{creator} started a secret poll",
   RingKeyRegistered: "{member} takes part in a secret poll",
   BallotCast: "A vote was cast in the secret poll {pollId}",
