@@ -3,6 +3,7 @@ import { AccountName } from "../names/AccountName";
 import { accountText } from "../names/knownNames";
 import { AmountField, Terms } from "../ui/fields";
 import { t } from "../ui/language";
+import { Row } from "../ui/parts";
 import { amountText, isSameAddress, momentText } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { settle, shortRoomText, vote } from "./acts";
@@ -70,10 +71,9 @@ function Evidence({ club, claim }: ClaimProps) {
       )}
       <ul class="rows">
         {claim.payers.map(({ address, vote: named }) => (
-          <li key={`${address} ${named}`}>
-            <AccountName address={address} />
+          <Row key={`${address} ${named}`} title={<AccountName address={address} />}>
             {named === undefined ? <small>{t("Silent: counts as 0")}</small> : amountText(named, club.token)}
-          </li>
+          </Row>
         ))}
       </ul>
     </details>

@@ -93,7 +93,10 @@ function History({ site, club, me }: ClubProps) {
   const [kind, pages] = [useSignal("clubmoney"), { money: useSignal(""), all: useSignal("") }];
   const before = kind.value === "club" ? pages.all : pages.money;
   const query = `subject=${kind.value}:${club.id}${before.value}`;
-  const reading = useReading(query, () => readEvents(site, query), { topics: ["index", me?.address] });
+  const reading = useReading(query, () => readEvents(site, query), {
+    topics: ["index", me?.address],
+    everyMs: () => MINUTE_MS,
+  });
   const who = (address: string): string => (isSameAddress(me?.address, address) ? t("you") : accountText(address));
   return (
     <Section title={t("The club’s books")}>

@@ -3,7 +3,7 @@ import { currentHolder } from "../account/holder";
 import { SiteFrame } from "../account/HolderFrame";
 import { currentSite } from "../chain/currentSite";
 import type { Site } from "../chain/site";
-import { useReading } from "../shell/readings";
+import { MINUTE_MS, useReading } from "../shell/readings";
 import { t } from "../ui/language";
 import { Age, Row, Section, Skeleton } from "../ui/parts";
 import { amountText } from "../ui/text";
@@ -66,7 +66,10 @@ function List(props: ListProps) {
     const bare = (id: bigint) => [{ id, me: undefined, name: "", detail: "" }];
     return { next, rows: (await Promise.all(ids.map((id) => readRow(props, id).catch(() => bare(id))))).flat() };
   };
-  const reading = useReading(query, read, { topics: [account ?? "index"] });
+  const reading = useReading(query, read, {
+    topics: [account ?? "index"],
+    everyMs: () => (account ? MINUTE_MS : undefined),
+  });
   const page = reading.value;
   return (
     <Section title={title}>

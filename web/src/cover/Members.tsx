@@ -58,10 +58,9 @@ export function Members({ site, club, me }: ClubProps) {
             {club.members
               .filter((member) => isStaying(member) && member.address !== me?.address)
               .map(({ address }) => (
-                <li key={address}>
-                  <AccountName address={address} />
+                <Row key={address} title={<AccountName address={address} />}>
                   <ActionForm label={t("Vote to expel")} action={() => expel(voter, club, address)} />
-                </li>
+                </Row>
               ))}
           </ul>
         </details>

@@ -146,7 +146,7 @@ export async function openClaim(
 }
 
 export async function vote(holder: Holder, { token }: Club, claim: OpenClaim, text: string): Promise<string> {
-  const amount = /^0+([.,]0*)?$/.test(text.normalize("NFKC").trim()) ? 0n : upTo(claim.asked, text, token);
+  const amount = /^0*([.,]0*)?$/.test(text.normalize("NFKC").trim()) ? 0n : upTo(claim.asked, text, token);
   return send(holder, t("Vote"), "vote", [claim.id, amount], {
     effect: t("You vote that each pays {amount} to {claimant}. You pay what the majority reaches: at most {asked}.", {
       amount: exactText(amount, token),

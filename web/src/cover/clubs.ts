@@ -98,13 +98,17 @@ export async function readClaims(site: Site, { members, now }: Club): Promise<re
       votes,
     } = await mutual.read<Result>("claimOf", [id]);
     const times = claimTimes({ openedAt, isSettled }, now);
+    // An endpoint that is behind does not know the claim yet.
+    if (!times.isOpen && openedAt !== 0n) site.finished.add(`claim ${id}`);
     if (!times.isOpen) return [];
     const payers = members
       .filter(({ seat }) => hasSeat(seats, seat))
       .map(({ address, seat }) => ({ address, vote: hasSeat(voters, seat) ? votes[Number(seat)] : undefined }));
     return [{ id, claimant, document, asked, payers, award: await mutual.read("awardOf", [id]), ...times }];
   };
-  const claims = await Promise.all(members.filter(({ claimId }) => claimId !== 0n).map(read));
+  const claims = await Promise.all(
+    members.filter(({ claimId }) => claimId !== 0n && !site.finished.has(`claim ${claimId}`)).map(read),
+  );
   return claims.flat().sort((one, other) => Number(one.id - other.id));
 }
 

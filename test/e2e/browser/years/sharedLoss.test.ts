@@ -1,8 +1,9 @@
 import { expect } from "chai";
 import { Wallet, parseEther } from "ethers";
-import type { Browser, Page } from "playwright-core";
+import type { Browser, Locator, Page } from "playwright-core";
 import { AMPLE_GAS } from "../../../../devnet/economy";
 import { giveTestCoins } from "../../../../devnet/site/faucet";
+import { until } from "../../../../devnet/site/passTime";
 import type { Playground } from "../../../../devnet/site/playground";
 import { expectAccessible, picture } from "../audit";
 import { SLOW, act, button, link, open, pay, region, useWallet, whileWatching } from "../holder";
@@ -13,19 +14,34 @@ const fileOf = (text: string) => ({ name: "bill.txt", mimeType: "text/plain", bu
 const look = (page: Page, name: string) => expectAccessible(page).then(() => picture(page, `cover-${name}`));
 const watch = (page: Page, text: string | RegExp) => whileWatching(page, page.getByText(text).first().waitFor(SLOW));
 
-/** It moves the shared network's clocks by 44 days. Ada and Bob have browsers, and the other three only keys. */
+/** Loads a page again until it shows something: the site keeps the chain's answers for a moment. */
+async function reloadFor(wanted: Locator): Promise<Locator> {
+  await until(`${wanted}`, async () => {
+    await wanted.page().reload();
+    await wanted.page().locator(".cover .rows li").first().waitFor(SLOW);
+    return wanted.waitFor({ timeout: 1_000 }).then(
+      () => true,
+      () => false,
+    );
+  });
+  return wanted;
+}
+
+/**
+ * Ada and Bob have browsers, and the other three only keys. It moves the shared network's clocks by weeks, which ends its
+ * signer sets, so it runs after all journeys that need messages or layer 2.
+ */
 describe("Five friends with mutual cover", () => {
   let browser: Browser;
   let local: Playground;
   let people: readonly [Person, Person];
 
-  async function passDays(days: number, ...pages: readonly Page[]): Promise<void> {
+  async function passDays(days: number): Promise<void> {
     for (const { node } of [local.network.away, local.network.home]) {
       await node.rpc("evm_increaseTime", [days * 86_400]);
       await node.rpc("evm_mine");
     }
     local.pages.moved(days * 86_400);
-    await Promise.all(pages.map((page) => page.reload()));
   }
 
   async function friendWithKey() {
@@ -55,7 +71,7 @@ describe("Five friends with mutual cover", () => {
     const [{ page: ada }, { page: bob }] = people;
     const [adas, bobs] = await Promise.all([useWallet(ada), useWallet(bob), local.seedCommerce("club")]);
     const [cy, di, eve] = [await friendWithKey(), await friendWithKey(), await friendWithKey()];
-    await open(ada, "Earn", "Cover");
+    await Promise.all([ada, bob].map((page) => open(page, "Earn", "Cover")));
     await link(ada, "Found a club").click();
     await ada.getByLabel("The club’s name").fill("Stolen bikes");
     await ada.getByLabel("Cap:").fill("20");
@@ -65,7 +81,6 @@ describe("Five friends with mutual cover", () => {
     await ada.waitForURL(/cover\/\d+$/, SLOW);
     const clubId = ada.url().split("/").at(-1) as string;
 
-    await bob.goto("/cover");
     await link(region(bob, "Invitations to clubs"), `Club ${clubId}`).waitFor(SLOW);
     await look(bob, "list");
     await link(region(bob, "Invitations to clubs"), `Club ${clubId}`).click();
@@ -84,15 +99,15 @@ describe("Five friends with mutual cover", () => {
     await act(button(ada, "Vote to admit"));
     await eve.enter(clubId);
 
-    await passDays(30, ada);
-    await ada.getByText("Claim for a loss").click();
+    await passDays(31);
+    await (await reloadFor(ada.getByText("Claim for a loss"))).click();
     await ada.getByLabel("File that shows the loss").setInputFiles(fileOf("A bike: 40 COS"));
     await ada.getByLabel("Amount to ask of each").fill("10");
     await look(ada, "claim");
     await act(button(ada, "Open the claim"));
     const { claimId } = await local.network.home.deployment.mutual!.memberOf(clubId, adas);
     await Promise.all([
-      bob.reload(),
+      reloadFor(button(bob, "Vote")),
       ...[cy, di, eve].map(({ send }, at) => send("vote", claimId, parseEther(`${[5, 8, 10][at]}`))),
     ]);
     await bob.getByText("The document and the votes").click();
@@ -106,9 +121,10 @@ describe("Five friends with mutual cover", () => {
     await look(bob, "vote");
     await act(button(bob, "Leave the club"));
 
-    await passDays(7, ada);
-    await act(button(ada, "Settle the claim"));
-    await passDays(7, bob);
+    await passDays(8);
+    await act(await reloadFor(button(ada, "Settle the claim")));
+    await passDays(7);
+    await reloadFor(bob.getByText("You are not a member."));
     await button(bob, "Max").click();
     await act(button(bob, "Take it out"));
     expect(await local.tokens.cos.home.balanceOf(bobs)).to.equal(parseEther("9995"));
