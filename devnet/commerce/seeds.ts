@@ -1,5 +1,6 @@
 import { seedDistribution } from "./seedDistribution";
 import { seedClub } from "./seedClub";
+import { seedMining } from "./seedMining";
 import { seedPools } from "./seedPools";
 import { seedRecords } from "./seedRecords";
 
@@ -9,5 +10,6 @@ export const COMMERCE_SEEDS = {
   club: seedClub,
   pools: seedPools,
   records: seedRecords,
+  mining: seedMining,
 } as const;
 export type CommerceSeed = keyof typeof COMMERCE_SEEDS;

@@ -10,6 +10,7 @@ import { eventsOf } from "./queries/events";
 import { anchorOf, evidenceOf } from "./queries/evidence";
 import { findMessage, lanesOf, messagesOf } from "./queries/messages";
 import { rolesOf } from "./queries/roles";
+import { PAYMENT_ROUTES } from "./paymentRoutes";
 import { PLAY_ROUTES } from "./playRoutes";
 import { PAGING, PARAMETER, known, paged, route, type Index, type Paging, type Route } from "./route";
 import { search } from "./queries/search";
@@ -376,6 +377,7 @@ export const ROUTES: readonly Route[] = [
   ...PLAY_ROUTES,
   ...SAVINGS_ROUTES,
   ...RECORD_ROUTES,
+  ...PAYMENT_ROUTES,
   ...POLL_ROUTES,
   ...GOVERNANCE_ROUTES,
   ...WORLD_ROUTES,

@@ -1,4 +1,5 @@
 import type { Interface } from "ethers";
+import { CONSUMPTION_MINING } from "../../../protocol/abi/consumptionMining";
 import { COS_STAKING } from "../../../protocol/abi/cosStaking";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { DELEGATION } from "../../../protocol/abi/delegation";
@@ -41,6 +42,7 @@ import type { Handlers } from "../handlers/handler";
 import { LANE_HANDLERS } from "../handlers/laneHandlers";
 import { MARKET_HANDLERS } from "../handlers/marketHandlers";
 import { NAME_HANDLERS } from "../handlers/nameHandlers";
+import { PAYMENT_HANDLERS } from "../handlers/paymentHandlers";
 import { POLL_HANDLERS } from "../handlers/pollHandlers";
 import { QUEST_HANDLERS } from "../handlers/questHandlers";
 import { CERTIFICATE_HANDLERS, RECORD_HANDLERS } from "../handlers/recordHandlers";
@@ -84,6 +86,7 @@ export const CONTRACTS: Readonly<Record<string, { readonly abi: Interface; reado
   GameQuests: { abi: GAME_QUESTS, handlers: QUEST_HANDLERS },
   Marketplace: { abi: MARKETPLACE, handlers: MARKET_HANDLERS },
   SavingsModule: { abi: SAVINGS_MODULE, handlers: SAVINGS_HANDLERS },
+  ConsumptionMining: { abi: CONSUMPTION_MINING, handlers: PAYMENT_HANDLERS },
   StateChannels: { abi: STATE_CHANNELS },
   Mutual: { abi: MUTUAL, handlers: COVER_HANDLERS },
   Names: { abi: NAMES, handlers: NAME_HANDLERS },

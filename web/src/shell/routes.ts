@@ -15,6 +15,7 @@ const explorer =
   };
 const market = async () => (await import("../market/MarketPage")).MarketPage;
 const earn = () => import("../earn/EarnPage");
+const shop = () => import("../pay/ShopPage");
 const batches = () => import("../explorer/pages/BatchPages");
 const records = explorer(async () => (await import("../records/RecordsPage")).RecordsPage);
 const things = () => import("../explorer/pages/ThingPages");
@@ -47,6 +48,10 @@ export const ROUTES: Readonly<Record<string, Load>> = {
   "/wallet/send": async () => (await import("../wallet/SendPage")).SendPage,
   "/wallet/bridge": async () => (await import("../wallet/bridge/BridgePage")).BridgePage,
   "/swap": async () => (await import("../swap/SwapPage")).SwapPage,
+  "/pay": async () => (await shop()).ShopPage,
+  "/pay/bill": async () => (await shop()).BillPage,
+  "/pay/mining": async () => (await import("../pay/MiningPage")).MiningPage,
+  "/pay/:id": async () => (await import("../pay/PayPage")).PayPage,
   "/wallet/cash-out": async () => (await import("../wallet/CashOutPage")).CashOutPage,
   "/wallet/savings": async () => (await import("../savings/SavingsPage")).SavingsPage,
   "/wallet/savings/:id": async () => (await import("../savings/SafePage")).SafePage,

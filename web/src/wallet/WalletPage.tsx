@@ -132,6 +132,7 @@ function Actions({ holder }: HolderProps) {
     "/wallet/bridge": t("Bridge"),
     "/wallet/cash-out": t("Cash out"),
     ...(optional?.SwapRouter && { "/swap": t("Swap") }),
+    ...(optional?.ConsumptionMining && { "/pay": t("Pay") }),
   });
   return (
     <div class="main-actions">
