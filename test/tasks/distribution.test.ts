@@ -50,6 +50,9 @@ async function refusal(task: Promise<unknown>): Promise<string> {
 }
 
 describe("A token with its distribution", () => {
+  // Turns the clock back for later files.
+  after(() => loadFixture(certified));
+
   it("runs CHAOS's table: a fixed supply, and a reserve that is locked for two years and then gives a fifth a year", async () => {
     const { account, create, release } = await loadFixture(certified);
     const { token, start } = await create(CHAOS);
