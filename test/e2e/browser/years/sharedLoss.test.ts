@@ -18,7 +18,7 @@ const watch = (page: Page, text: string | RegExp) => whileWatching(page, page.ge
 async function reloadFor(wanted: Locator): Promise<Locator> {
   await until(`${wanted}`, async () => {
     await wanted.page().reload();
-    await wanted.page().locator(".cover .rows li").first().waitFor(SLOW);
+    await region(wanted.page(), "The most that you can lose").waitFor(SLOW);
     return wanted.waitFor({ timeout: 1_000 }).then(
       () => true,
       () => false,
