@@ -1,5 +1,6 @@
-import { ZeroAddress, isHexString, toBeHex } from "ethers";
+import { ZeroAddress, isHexString } from "ethers";
 import { task } from "hardhat/config";
+import { BILL_BYTES, MOST_PAYMENT, STANDING_BILL } from "../../protocol/bills";
 import { openToken } from "../openDeployment";
 import { parseAmount } from "../qsc/amount";
 import { openSession } from "../session";
@@ -21,17 +22,17 @@ withCommonParams(task("mining:pay", "Pays a shop in COS; with a token, both mine
   .addParam("to", "The shop: address or name")
   .addParam("amount", "COS that the shop gets, such as 12.5")
   .addOptionalParam("token", "The token to mine: a QSC's symbol, or an address; default: none, and no commission")
-  .addOptionalParam("bill", "The `bill` of the shop's link")
+  .addOptionalParam("bill", "The `bill` of the shop's link; default: that of its standing code")
   .setAction(async (args: PayArgs, hre): Promise<void> => {
     const session = await openSession(hre, args);
     const mining = await openMining(session);
     const [payee, amount] = [await session.account("to", args.to), parseAmount("amount", args.amount, 18)];
-    const { bill = toBeHex(0, 16) } = args;
-    if (!isHexString(bill, 16)) throw new TaskError(`--bill ${args.bill}: give 0x and 32 hex digits`);
-    if (amount >= 2n ** 95n) throw new TaskError(`--amount ${args.amount}: give COS, not wei`);
+    const { bill = STANDING_BILL } = args;
+    if (!isHexString(bill, BILL_BYTES)) throw new TaskError(`--bill ${args.bill}: give 0x and 32 hex digits`);
+    if (amount > MOST_PAYMENT) throw new TaskError(`--amount ${args.amount}: give COS, not wei`);
     const token = args.token === undefined ? ZeroAddress : await (await openToken(session, args.token)).getAddress();
     const [commission, paid] = [await mining.commissionOf(token, amount), await mining.paidOf(payee, bill)];
-    if (paid > 0n) session.say(`${showCOS(paid)} have been paid for this bill already`);
+    if (paid > 0n && bill !== STANDING_BILL) session.say(`${showCOS(paid)} have been paid for this bill already`);
 
     const to = await mining.getAddress();
     const payment = {

@@ -22,7 +22,7 @@ function Programmes({ holder }: HolderProps) {
     everyMs: () => MINUTE_MS,
   });
   return (
-    <div class="column">
+    <div class="column payments">
       <PayTabs />
       <Age of={reading} source={site.home.name} />
       {reading.value?.map((mining) => <Programme key={mining.token.address} holder={holder} mining={mining} />) ?? (

@@ -31,7 +31,7 @@ function Shop({ site, bill }: { readonly site: Site; readonly bill: Bill }) {
   const [checkout, age] = [reading.value, <Age of={reading} source={site.home.name} />];
   if (checkout === undefined) return reading.failure ? age : <Skeleton />;
   return (
-    <div class="column">
+    <div class="column payments">
       <div class="payee">
         <Identity address={payee} name={checkout.name ? shownName(checkout.name) : t("An account without a name")} />
         <code translate={false}>{payee}</code>

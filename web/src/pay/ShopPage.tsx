@@ -55,7 +55,7 @@ function Shop({ holder }: HolderProps) {
     );
   });
   return (
-    <div class="column">
+    <div class="column payments">
       <PayTabs />
       <p class="muted">{t("To pay a shop, scan its code with your camera. To be paid, make a code here.")}</p>
       <ActionForm look="primary" label={t("Show the code")} action={make}>
@@ -85,7 +85,7 @@ function Till({ holder }: HolderProps) {
   const [bill, link] = [parseBill(site, address, query), `${location.origin}/pay/${address}${query}`];
   if (bill === undefined) return <DamagedLink />;
   return (
-    <div class="column">
+    <div class="column payments">
       <div class="till">
         <strong translate={false}>{priceOf(site, bill)}</strong>
         <AccountName address={address} />

@@ -1,4 +1,5 @@
-import { Interface, ZeroAddress, hexlify, isHexString, randomBytes, toBeHex } from "ethers";
+import { Interface, ZeroAddress, hexlify, isHexString, randomBytes } from "ethers";
+import { BILL_BYTES, MOST_PAYMENT, STANDING_BILL } from "../../../protocol/bills";
 import { HolderError, Reverted } from "../chain/holderError";
 import { likenessOf } from "../chain/names";
 import { parseReceiver, payingTo } from "../chain/receiver";
@@ -11,10 +12,6 @@ import { amountText, exactAmount, exactText, ifValid, isSameAddress, parseAmount
 import { miningOn, mostMined, readMinings, type Mining } from "./mining";
 
 const NAMES = new Interface(["function primaryOf(address account) view returns (string)"]);
-const ID_BYTES = 16;
-/** The bill of a shop's standing code, which has no amount. */
-const STANDING = toBeHex(1, ID_BYTES);
-const MOST_AMOUNT = 2n ** 95n;
 
 /** All that a payment link says. It has no name and no text, since anybody can write a link. */
 export interface Bill {
@@ -28,14 +25,14 @@ export interface Bill {
 
 export function parsePayment(site: Site, text: string): bigint {
   const amount = parseAmount(text, site.cos);
-  if (amount > MOST_AMOUNT) throw new HolderError("BAD_AMOUNT", t("That is more COS than there is."));
+  if (amount > MOST_PAYMENT) throw new HolderError("BAD_AMOUNT", t("That is more COS than there is."));
   return amount;
 }
 
 /** Returns the query of a new bill's link; without an amount, that of the standing code. */
 export function newBill(site: Site, typed: string, token: string): string {
   const amount = typed.trim() && exactAmount(parsePayment(site, typed), site.cos);
-  return `${new URLSearchParams({ ...(amount && { amount, bill: hexlify(randomBytes(ID_BYTES)) }), ...(token && { token }) })}`;
+  return `${new URLSearchParams({ ...(amount && { amount, bill: hexlify(randomBytes(BILL_BYTES)) }), ...(token && { token }) })}`;
 }
 
 /** Parses a link's address and query; undefined if it is damaged, or if its payee would keep the payment. */
@@ -43,8 +40,8 @@ export function parseBill(site: Site, address: string, query: string): Bill | un
   const { amount, bill, token = "" } = Object.fromEntries(new URLSearchParams(query));
   return ifValid(() => {
     const payee = parseReceiver(site, address);
-    if ((amount ?? bill) === undefined) return { payee, id: STANDING, amount: undefined, token };
-    if (!isHexString(bill, ID_BYTES) || BigInt(bill) <= BigInt(STANDING)) return undefined;
+    if ((amount ?? bill) === undefined) return { payee, id: STANDING_BILL, amount: undefined, token };
+    if (!isHexString(bill, BILL_BYTES) || BigInt(bill) <= BigInt(STANDING_BILL)) return undefined;
     return { payee, id: bill, amount: parsePayment(site, amount ?? ""), token };
   });
 }

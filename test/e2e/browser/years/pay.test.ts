@@ -10,6 +10,7 @@ import { playground } from "../playground";
 const DAY_SECONDS = 86_400;
 const look = (page: Page, name: string) => expectAccessible(page).then(() => picture(page, `pay-${name}`));
 
+/** It moves the shared network's clocks by a day without a batch, which freezes layer 2 for the tests after it. */
 describe("A customer", () => {
   it("pays a shop by its link, and claims the next day; the shop sees a changed amount", async () => {
     const [browser, { pages, network, tokens, seedCommerce }] = [await startBrowser(), await playground()];
