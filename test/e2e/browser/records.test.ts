@@ -7,6 +7,7 @@ import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 
 const REPORT = "No residue was found.";
+const REGISTERS = "This registers its format";
 const fileOf = (name: string, content: string | Buffer) => ({
   name,
   mimeType: "text/plain",
@@ -26,6 +27,10 @@ async function write(page: Page, label: string, warning?: string): Promise<strin
   const before = page.url();
   await button(page, label).click();
   if (warning) await shows(page, warning);
+  if (warning === REGISTERS) {
+    await confirm(page);
+    await shows(page, "Publishes");
+  }
   await confirm(page);
   await page.waitForURL(({ href }) => href !== before, SLOW);
   return page.url();
@@ -42,16 +47,11 @@ describe("Three firms", () => {
   let [millAddress, shopAddress] = ["", ""];
 
   before(async () => {
-    const { pages, seedCommerce } = await playground();
+    const { pages } = await playground();
     browser = await startBrowser();
     people = await Promise.all([0, 1, 2, 3].map(() => newPerson(browser, pages.url, "phone")));
     [farm, mill, shop, buyer] = people.map(({ page }) => page) as [Page, Page, Page, Page];
-    [millAddress, shopAddress] = await Promise.all([
-      useWallet(mill),
-      useWallet(shop),
-      useWallet(farm),
-      seedCommerce("records"),
-    ]);
+    [millAddress, shopAddress] = await Promise.all([useWallet(mill), useWallet(shop), useWallet(farm)]);
   });
   after(async () => {
     await Promise.all(people.map((person) => person.leave())).finally(() => browser.close());
@@ -67,13 +67,15 @@ describe("Three firms", () => {
     await farm.getByLabel("Name of the lot").fill("RICE-12");
     await farm.getByLabel("Document").setInputFiles(fileOf("report.txt", REPORT));
     await audit(farm, "records-new");
-    await mill.goto(await step(farm, "Harvested", millAddress));
+    await mill.goto(await step(farm, "Harvested", millAddress, REGISTERS));
+    const seeded = (await playground()).seedCommerce("records");
     await shop.goto(await step(mill, "Milled", shopAddress));
     await step(shop, "On the shelf", "");
 
     await buyer.goto("/records");
     await drop(buyer, "report.txt", REPORT);
     await shows(buyer, "RICE-12: Harvested");
+    await seeded;
     await audit(buyer, "records");
     await link(buyer, "RICE-12: Harvested").click();
     await shows(buyer, "The trace ends here.");
@@ -110,5 +112,20 @@ describe("Three firms", () => {
     await shows(shop, "None found");
     await mill.reload();
     await shows(mill, "found no consent");
+  });
+
+  it("publish a notice, and find a certified writer's lot by its name", async () => {
+    await farm.goto("/records/new");
+    await farm.getByLabel("Kind of record").selectOption("notice");
+    await farm.getByLabel("Title of the notice").fill("New prices");
+    await farm.getByLabel("Its document").setInputFiles(fileOf("prices.txt", "Rice: 2"));
+    await farm.getByLabel("First day").fill("2999-01-31");
+    await write(farm, "Publish the notice");
+    await shows(farm, "31 January 2999");
+
+    await mill.goto("/records?lot=TEA-7");
+    await shows(mill, "TEA-7: Picked");
+    await link(mill, /^TEA-7/).click();
+    await mill.locator(".trace").getByText("certified writer").waitFor(SLOW);
   });
 });

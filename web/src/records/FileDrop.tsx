@@ -35,9 +35,12 @@ export const FileField = ({ label, value }: { readonly label: string; readonly v
 /** Takes a file that is chosen, or dropped anywhere on the page but on a form's field. */
 export function FileDrop() {
   const [problem, latest] = [useSignal<string | undefined>(undefined), useRef<File | undefined>(undefined)];
+  const field = useRef<HTMLLabelElement>(null);
   const take = (file: File | undefined): void => {
     if (file === undefined) return;
     [latest.current, dropped.value, problem.value] = [file, undefined, undefined];
+    // The verdict appears below the field, which may be far from the drop.
+    field.current?.scrollIntoView({ block: "center" });
     hashFile(file).then(
       (hashed) => latest.current === file && (dropped.value = hashed),
       (error: Error) => (problem.value = error.message),
@@ -55,7 +58,7 @@ export function FileDrop() {
   }, []);
   return (
     <>
-      <label class="drop">
+      <label ref={field} class="drop">
         <strong>{t("Check a file")}</strong>
         {t("Drop it on this page, or choose it here. It stays on your device.")}
         <input

@@ -36,7 +36,7 @@ export const RecordLink = ({ record: { uid, kind, lot, text } }: { readonly reco
 export const Byline = ({ record, marks }: { readonly record: WrittenRecord; readonly marks: Marks }) => (
   <div class="byline">
     <Writer writer={record.writer} isCertified={marks.certified.includes(record.writer)} />{" "}
-    <span class="muted">{momentText(record.time)}</span> <Ended record={record} now={marks.now} />
+    <span class="muted ago">{momentText(record.time)}</span> <Ended record={record} now={marks.now} />
   </div>
 );
 
