@@ -19,7 +19,6 @@ export async function seedRecords({ network: { home }, fund }: Seeding): Promise
   };
   // The issuer of the local tokens has a certificate.
   const [farm, mill, shop] = [home.account(ACCOUNTS.issuer), await firm(), await firm()];
-  farm.reset();
   const call = (to: string, data: string) => provider.call({ to, data });
   const reader = new RecordReader({ eas, factory: await deployment.qscFactory.getAddress(), now: 0, call });
   for (const kind of RECORD_KINDS) await reader.register(kind, async (it) => (await mill.sendTransaction(it)).wait());
