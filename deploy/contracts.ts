@@ -4,6 +4,7 @@ import { Contract, Interface, type ContractRunner, type InterfaceAbi } from "eth
 import type {
   AccessManager,
   BlobSegments,
+  BridgedItems,
   COSStaking,
   COSToken,
   CalldataSegments,
@@ -18,6 +19,7 @@ import type {
   GameRegistry,
   GameRevenue,
   Gateway,
+  ItemLockbox,
   LiarsDice,
   Liveness,
   Lockbox,
@@ -76,6 +78,8 @@ export interface ContractTypes {
   GameEngine: GameEngine;
   GameAssets: GameAssets;
   GameQuests: GameQuests;
+  ItemLockbox: ItemLockbox;
+  BridgedItems: BridgedItems;
   Marketplace: Marketplace;
   StateChannels: StateChannels;
   TicTacToe: TicTacToe;
@@ -129,6 +133,8 @@ const SOURCES: Readonly<Record<ContractName, string>> = {
   GameEngine: "contracts/game/GameEngine.sol",
   GameAssets: "contracts/game/GameAssets.sol",
   GameQuests: "contracts/game/GameQuests.sol",
+  ItemLockbox: "contracts/items/ItemLockbox.sol",
+  BridgedItems: "contracts/items/BridgedItems.sol",
   Marketplace: "contracts/game/Marketplace.sol",
   StateChannels: "contracts/game/StateChannels.sol",
   TicTacToe: "contracts/game/samples/TicTacToe.sol",

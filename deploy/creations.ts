@@ -54,6 +54,7 @@ export function creationsOf(
     ...(games === undefined ? [] : gameCreations(games)),
     ...(rollup === undefined ? [] : rollupCreations(rollup)),
     ...(games === undefined ? [] : [QUESTS]),
+    ...(parameters.commerce.parts.includes("items") ? itemBridgeCreations(parameters) : []),
     ...(parameters.world === undefined ? [] : worldCreations(parameters.world)),
     ...(token !== undefined && parameters.commerce.parts.includes("cover") ? [MUTUAL] : []),
     ...(parameters.people === undefined ? [] : peopleCreations(parameters.people)),
@@ -103,6 +104,16 @@ function gameCreations({
     { name: "StateChannels", args: ({ GameRegistry }) => Promise.resolve([GameRegistry]) },
     ...samples.map((name) => ({ name, args: () => Promise.resolve([]) })),
   ];
+}
+
+/** This chain's end of the bridge for items. */
+function itemBridgeCreations({ games, commerce: { itemLockbox: home } }: DeploymentParameters): readonly Creation[] {
+  const end = (name: ContractName, rest: (addresses: Addresses) => readonly unknown[]): Creation => ({
+    name,
+    args: (addresses) => Promise.resolve([addresses.AccessManager, addresses.Gateway, ...rest(addresses)]),
+  });
+  if (games !== undefined) return [end("ItemLockbox", ({ GameAssets }) => [GameAssets])];
+  return home === undefined ? [] : [end("BridgedItems", () => [home.chainId, home.address])];
 }
 
 /** Land and files. The constructor of `World` registers a game, under whichever number is next. */

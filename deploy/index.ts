@@ -10,6 +10,8 @@ import { GameRegistry__factory } from "../typechain-types/factories/contracts/ga
 import { GameRevenue__factory } from "../typechain-types/factories/contracts/game/GameRevenue__factory";
 import { GameAssets__factory } from "../typechain-types/factories/contracts/game/GameAssets__factory";
 import { GameQuests__factory } from "../typechain-types/factories/contracts/game/GameQuests__factory";
+import { BridgedItems__factory } from "../typechain-types/factories/contracts/items/BridgedItems__factory";
+import { ItemLockbox__factory } from "../typechain-types/factories/contracts/items/ItemLockbox__factory";
 import { Marketplace__factory } from "../typechain-types/factories/contracts/game/Marketplace__factory";
 import { StateChannels__factory } from "../typechain-types/factories/contracts/game/StateChannels__factory";
 import { TicTacToe__factory } from "../typechain-types/factories/contracts/game/samples/TicTacToe__factory";
@@ -69,6 +71,8 @@ export const abis = {
   GameEngine: GameEngine__factory.abi,
   GameAssets: GameAssets__factory.abi,
   GameQuests: GameQuests__factory.abi,
+  BridgedItems: BridgedItems__factory.abi,
+  ItemLockbox: ItemLockbox__factory.abi,
   Marketplace: Marketplace__factory.abi,
   StateChannels: StateChannels__factory.abi,
   TicTacToe: TicTacToe__factory.abi,

@@ -38,6 +38,9 @@ import { PEOPLE, readPeople, type PeopleParameters } from "./parameters/people";
 import { WORLD, readWorld, type WorldParameters } from "./parameters/world";
 import { requireFollowable } from "./parameters/followerShare";
 
+/** Default of `DEPLOYMENT_SALT`. */
+export const DEFAULT_SALT = "gamenet";
+
 /** Seconds between scheduling and executing, by what is decided. */
 export interface Delays {
   readonly admin: bigint;
@@ -100,7 +103,7 @@ export interface DeploymentParameters {
 export const NO_GENESIS: Rotation = { epoch: 0n, validUntil: 0n, signers: [] };
 
 const LOCAL = {
-  salt: id("gamenet"),
+  salt: id(DEFAULT_SALT),
   // Four tolerate one faulty signer: a quorum is three.
   minSigners: 4n,
   // Short enough to watch, long enough that two rotations never overlap.
@@ -114,7 +117,7 @@ const LOCAL = {
 } as const;
 
 const LIVE = {
-  salt: id("gamenet"),
+  salt: id(DEFAULT_SALT),
   minSigners: 4n,
   // Half of what the registry keeps between two sets, so that no honest rotation ever waits.
   rotationDelay: 6n * HOUR,
@@ -302,6 +305,8 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
   if (revenue !== undefined) validateRevenue(revenue);
   if (rollup !== undefined) validateRollup(rollup, accounts);
   if (rollup !== undefined && !isLocalChain(parameters.chainId)) requireFollowable(rollup.rates);
+  if (parameters.commerce.itemLockbox !== undefined && !parameters.commerce.parts.includes("items"))
+    refuse("ITEM_LOCKBOX", "is set, but COMMERCE lacks items: add that part, or remove this value");
   const reached = new Set<bigint>();
   for (const { chainId } of parameters.lanes) {
     if (chainId === parameters.chainId) refuse("LANES", `leads from chain ${chainId} to itself`);

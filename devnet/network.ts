@@ -23,6 +23,7 @@ import { fileRecorder } from "../deploy/record/record";
 import { writeKeystore } from "../runtime/config/keystore";
 import { BSC_TESTNET_RULES, BscEndpoint, type EndpointRules } from "./bsc/endpoint";
 import { createEas, createSwapRouter } from "./commerce/external";
+import { linkItems, withItemLockbox } from "./commerce/linkItems";
 import { LOCAL } from "./differences";
 import { fundEconomy } from "./economy";
 import { writeEnvironment } from "./environmentFile";
@@ -402,7 +403,8 @@ async function deployBoth(
   const genesis = await genesisOf(epoch, away.provider);
   onProgress(`home: contracts deployed, ${operators.length} operators registered, epoch ${genesis.epoch} published`);
 
-  const awayOptions = optionsOf(away, localParameters({ ...common, chainId: BigInt(away.node.chainId), genesis }));
+  const atAway = localParameters({ ...common, chainId: BigInt(away.node.chainId), genesis });
+  const awayOptions = optionsOf(away, withItemLockbox(atAway, homeDeployment.record));
   const awayDeployment = await deployChain(awayOptions);
   const laneTo = async (deployment: Deployment, chainId: number): Promise<Parameters<typeof openLane>[1]> => ({
     chainId: BigInt(chainId),
@@ -411,6 +413,7 @@ async function deployBoth(
   });
   await Promise.all([
     openLane(homeOptions, await laneTo(awayDeployment, away.node.chainId))
+      .then(({ record }) => linkItems(homeOptions, record, awayDeployment.record))
       .then(async () => isFunded && fundEconomy(homeDeployment, await address(ACCOUNTS.faucet)))
       .then(() => handOver(homeOptions))
       .then(() => (layer2 ? payBond(homeDeployment, home.account(ACCOUNTS.sequencer)) : undefined)),

@@ -15,6 +15,7 @@ const CONTRACTS: readonly ContractName[] = [
   "Distributions",
   "QSC",
   "Lockbox",
+  "ItemLockbox",
   "EcosystemVault",
   "MerkleAirdrop",
   "ContributorsVesting",

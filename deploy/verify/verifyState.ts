@@ -18,6 +18,7 @@ import { ADMIN_ROLE, ROLES, roleName } from "../roles/roles";
 import { verifyCode } from "./verifyCode";
 import { verifyGames } from "./verifyGames";
 import { verifyGovernors } from "./verifyGovernors";
+import { verifyItemBridge } from "./verifyItemBridge";
 import { verifyMining } from "./verifyMining";
 import { verifyNames } from "./verifyNames";
 import { verifyPolls } from "./verifyPolls";
@@ -54,6 +55,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     verifyToken(deployment, decided),
     verifyRevenue(deployment),
     verifyGames(deployment),
+    verifyItemBridge(deployment, provider, artifacts),
     verifyWorld(deployment),
     verifyNames(deployment),
     verifyMining(deployment),

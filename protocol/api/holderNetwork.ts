@@ -33,7 +33,14 @@ export const HOLDER_CONTRACT_NAMES = [
 export type HolderContractName = (typeof HOLDER_CONTRACT_NAMES)[number];
 
 /** Contracts that a deployment may lack, by their names in its record. Their pages are absent without them. */
-export const OPTIONAL_CONTRACT_NAMES = ["SwapRouter", "EAS", "Mutual", "ConsumptionMining"] as const;
+export const OPTIONAL_CONTRACT_NAMES = [
+  "SwapRouter",
+  "ItemLockbox",
+  "BridgedItems",
+  "EAS",
+  "Mutual",
+  "ConsumptionMining",
+] as const;
 export type OptionalContracts = Readonly<Partial<Record<(typeof OPTIONAL_CONTRACT_NAMES)[number], string>>>;
 
 export interface ListedChain {

@@ -3,6 +3,7 @@ import { CHANNEL_ERRORS } from "./channels";
 import { COVER_ERRORS } from "./cover";
 import { GAME_ERRORS } from "./games";
 import { GOVERNANCE_ERRORS } from "./governance";
+import { ITEM_BRIDGE_ERRORS } from "./itemBridge";
 import { LAYER2_ERRORS } from "./layer2";
 import { MESSAGE_ERRORS } from "./messages";
 import { MINING_ERRORS } from "./mining";
@@ -22,6 +23,7 @@ export const CONTRACT_ERRORS: ErrorCatalogue = {
   ...COVER_ERRORS,
   ...GAME_ERRORS,
   ...GOVERNANCE_ERRORS,
+  ...ITEM_BRIDGE_ERRORS,
   ...LAYER2_ERRORS,
   ...MESSAGE_ERRORS,
   ...MINING_ERRORS,

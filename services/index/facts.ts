@@ -12,6 +12,7 @@ import type {
   ReplayData,
   Validators,
 } from "../../protocol/api/indexApi";
+import type { BridgedItems, SentItem } from "../../protocol/api/itemBridgeApi";
 import type {
   ComplaintAnswer,
   IndexedComplaint,
@@ -107,6 +108,10 @@ export interface Facts {
   /** Exchanges of which one end is known, by message id. */
   departure: Movement;
   arrival: Movement;
+  /** Pieces on another chain than home, by holder, id and chain id. */
+  bridged: BridgedItems["held"][number];
+  /** By sender and the key of its event. */
+  sentItem: SentItem;
   /** By owner, contract and id. */
   position: IndexedPosition;
   /** By contract and position. */

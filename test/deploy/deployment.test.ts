@@ -131,6 +131,7 @@ describe("deployment", () => {
       "RollupVault",
       "CertificateSlashing",
       "GameQuests",
+      "ItemLockbox",
       "World",
       "Files",
       "Mutual",

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { channelGas } from "./game/channels";
 import { coverGas } from "./game/cover";
 import { governanceGas } from "./game/governance";
+import { itemBridgeGas } from "./game/itemBridge";
 import { marketGas } from "./game/market";
 import { nameGas, savingsGas } from "./game/people";
 import { pollGas } from "./game/polls";
@@ -21,6 +22,7 @@ const SUBJECTS: readonly (() => Promise<EconomyGas>)[] = [
   nameGas,
   savingsGas,
   governanceGas,
+  itemBridgeGas,
   pollGas,
   coverGas,
 ];

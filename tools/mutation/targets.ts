@@ -218,6 +218,12 @@ export const TARGETS: readonly Target[] = [
       "test/e2e/models/game/channels.test.ts",
     ],
   },
+  {
+    module: "items",
+    sources: ["items/ItemBridge.sol", "items/ItemLockbox.sol", "items/ItemCustody.sol", "items/BridgedItems.sol"],
+    contracts: { ItemLockbox: "items/ItemLockbox.sol", BridgedItems: "items/BridgedItems.sol" },
+    tests: ["test/contracts/items/ItemBridge.test.ts"],
+  },
   ...["World", "Files"].map((name) => ({
     module: "world",
     sources: [`world/${name}.sol`],

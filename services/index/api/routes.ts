@@ -18,6 +18,7 @@ import { certifiersOf, rotationOf } from "./queries/signatures";
 import { findSlashing, slashingOf, statementsOf } from "./queries/slashings";
 import { suppliesOf } from "./queries/supplies";
 import { GOVERNANCE_ROUTES } from "./governanceRoutes";
+import { ITEM_BRIDGE_ROUTES } from "./itemBridgeRoutes";
 import { NAME_ROUTES } from "./nameRoutes";
 import { POLL_ROUTES } from "./pollRoutes";
 import { RECORD_ROUTES } from "./recordRoutes";
@@ -381,5 +382,6 @@ export const ROUTES: readonly Route[] = [
   ...POLL_ROUTES,
   ...GOVERNANCE_ROUTES,
   ...WORLD_ROUTES,
+  ...ITEM_BRIDGE_ROUTES,
   ...NAME_ROUTES,
 ];

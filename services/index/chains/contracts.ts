@@ -1,5 +1,6 @@
 import type { Interface } from "ethers";
 import { CONSUMPTION_MINING } from "../../../protocol/abi/consumptionMining";
+import { BRIDGED_ITEMS } from "../../../protocol/abi/bridgedItems";
 import { COS_STAKING } from "../../../protocol/abi/cosStaking";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { DELEGATION } from "../../../protocol/abi/delegation";
@@ -11,6 +12,7 @@ import { GAME_QUESTS } from "../../../protocol/abi/gameQuests";
 import { GAME_REGISTRY } from "../../../protocol/abi/gameRegistry";
 import { GAME_REVENUE } from "../../../protocol/abi/gameRevenue";
 import { GATEWAY } from "../../../protocol/abi/gateway";
+import { ITEM_LOCKBOX } from "../../../protocol/abi/itemLockbox";
 import { LIVENESS } from "../../../protocol/abi/liveness";
 import { LOCKBOX } from "../../../protocol/abi/lockbox";
 import { MARKETPLACE } from "../../../protocol/abi/marketplace";
@@ -39,6 +41,7 @@ import { DISTRIBUTION_HANDLERS } from "../handlers/distributionHandlers";
 import { COVER_HANDLERS } from "../handlers/coverHandlers";
 import { governorHandlers } from "../handlers/governorHandlers";
 import type { Handlers } from "../handlers/handler";
+import { ITEM_BRIDGE_HANDLERS } from "../handlers/itemBridgeHandlers";
 import { LANE_HANDLERS } from "../handlers/laneHandlers";
 import { MARKET_HANDLERS } from "../handlers/marketHandlers";
 import { NAME_HANDLERS } from "../handlers/nameHandlers";
@@ -60,6 +63,8 @@ export const CONTRACTS: Readonly<Record<string, { readonly abi: Interface; reado
   COSToken: { abi: COS_TOKEN, handlers: TOKEN_HANDLERS },
   QSC: { abi: QSC, handlers: TOKEN_HANDLERS },
   Lockbox: { abi: LOCKBOX, handlers: TOKEN_HANDLERS },
+  ItemLockbox: { abi: ITEM_LOCKBOX, handlers: ITEM_BRIDGE_HANDLERS },
+  BridgedItems: { abi: BRIDGED_ITEMS, handlers: ITEM_BRIDGE_HANDLERS },
   COSStaking: { abi: COS_STAKING, handlers: STAKE_HANDLERS },
   NodeStaking: { abi: NODE_STAKING, handlers: STAKE_HANDLERS },
   Delegation: { abi: DELEGATION, handlers: STAKE_HANDLERS },
@@ -102,6 +107,8 @@ const NAMING: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   GameAssets: { id: "item", ids: "item", itemId: "item", character: "item", piece: "item" },
   GameEngine: { sessionId: "session" },
   GameRegistry: { gameId: "game" },
+  ItemLockbox: { id: "item", itemId: "item" },
+  BridgedItems: { id: "item", ids: "item", itemId: "item" },
   Marketplace: { id: "item" },
   Mutual: { clubId: "club" },
   OrdinaryGovernor: { proposalId: "ordinary" },

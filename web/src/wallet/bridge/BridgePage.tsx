@@ -17,6 +17,7 @@ import { Age } from "../../ui/parts";
 import { amountText, durationText, ifValid, parseAmount } from "../../ui/text";
 import { ActionForm } from "../../ui/useAction";
 import { checkCrossing, cross, quote, routesOf, type Crossing, type Price, type Route } from "./crossing";
+import type { ItemRoute } from "./itemCrossing";
 import { t } from "../../ui/language";
 
 const LAYER2 = t("Layer 2");
@@ -28,12 +29,26 @@ interface Way {
   readonly token: Token;
   /** Absent for the ways into and out of layer 2. */
   readonly route?: Route;
+  /** Set for items; `token` then only names them. */
+  readonly items?: ItemRoute;
 }
 
 const depositForm = async () => (await import("../DepositForm")).DepositForm;
 const cashOutForm = async () => (await import("../CashOutPage")).CashOutForm;
+const itemForm = async () => (await import("./ItemForm")).ItemForm;
 
 export const BridgePage = () => <HolderFrame title={t("Bridge")} back="/wallet" Content={Bridge} />;
+
+function itemWaysOf({ home, chains }: Site): readonly Way[] {
+  const way = (from: typeof home, to: typeof home): Way => ({
+    from: from.name,
+    to: to.name,
+    token: { ...coinOf(from), symbol: t("Items") },
+    items: { from, to },
+  });
+  const others = chains.filter(({ optional }) => home.optional?.ItemLockbox && optional?.BridgedItems);
+  return others.flatMap((other) => [way(home, other), way(other, home)]);
+}
 
 function waysOf(site: Site): readonly Way[] {
   const crossings = routesOf(site).map((route) => ({
@@ -46,6 +61,7 @@ function waysOf(site: Site): readonly Way[] {
   const home = site.home.name;
   return [
     ...crossings,
+    ...itemWaysOf(site),
     ...listed.flatMap((token) => [
       { from: home, to: LAYER2, token },
       { from: LAYER2, to: home, token },
@@ -67,7 +83,7 @@ function Bridge({ holder }: HolderProps) {
   };
   const leaving = narrow(ways, from, (way) => way.from);
   const arriving = narrow(leaving, to, (way) => way.to);
-  const { token, route } = narrow(arriving, symbol, (way) => way.token.symbol)[0] as Way;
+  const { token, route, items } = narrow(arriving, symbol, (way) => way.token.symbol)[0] as Way;
   const key = `${from.value} ${to.value} ${symbol.value}`;
   return (
     <div class="column">
@@ -79,7 +95,9 @@ function Bridge({ holder }: HolderProps) {
         <SelectField label={t("To")} value={to} options={optionsOf(leaving.map((way) => way.to))} />
         <SelectField label={t("Token")} value={symbol} options={optionsOf(arriving.map((way) => way.token.symbol))} />
       </div>
-      {route === undefined ? (
+      {items ? (
+        <Lazy key={key} load={itemForm} props={{ holder, route: items }} />
+      ) : route === undefined ? (
         <Lazy key={key} load={to.value === LAYER2 ? depositForm : cashOutForm} props={{ holder, token }} />
       ) : (
         <CrossingForm key={key} name={key} holder={holder} route={route} />

@@ -90,24 +90,29 @@ function spendingOf({ from, to, receiver, amount, gasLimit, fee }: Crossing): Sp
 export async function checkCrossing(sender: string, crossing: Crossing): Promise<Price> {
   const { from, to, receiver, fee } = crossing;
   await checkSpending(sender, spendingOf(crossing));
-  const target = gatewayOf(to.chain);
+  const gasLimit = await deliveryGas(sender, crossing, await requireOpenLane(from.chain, to.chain, receiver));
+  if (gasLimit === crossing.gasLimit) return { gasLimit, fee };
+  return { gasLimit, fee: await exchangeOf(from).read("qcpFeeWith", [to.chain.chainId, gasLimit]) };
+}
+
+/** Returns the most gas of a message. Throws HolderError if none would arrive now, or the receiver is not there. */
+export async function requireOpenLane(from: Chain, to: Chain, receiver: string): Promise<bigint> {
+  const target = gatewayOf(to);
   const [outbox, inbox, validUntil, now] = await Promise.all([
-    gatewayOf(from.chain).read<{ readonly paused: boolean; readonly maxGas: bigint }>("laneState", [to.chain.chainId]),
-    target.read<{ readonly paused: boolean }>("laneState", [from.chain.chainId]),
+    gatewayOf(from).read<{ readonly paused: boolean; readonly maxGas: bigint }>("laneState", [to.chainId]),
+    target.read<{ readonly paused: boolean }>("laneState", [from.chainId]),
     target.read("currentEpoch").then((epoch) => target.read("epochValidUntil", [epoch])),
-    timeOf(to.chain),
-    requireOnBoth(from.chain, to.chain, receiver),
+    timeOf(to),
+    requireOnBoth(from, to, receiver),
   ]);
   if (outbox.paused || inbox.paused) throw new Reverted("LanePaused");
   if (now > validUntil) {
     throw new HolderError(
       "EPOCH_OVER",
-      t("{name} accepts no messages until its signers are renewed.", { name: to.chain.name }),
+      t("{name} accepts no messages until its signers are renewed.", { name: to.name }),
     );
   }
-  const gasLimit = await deliveryGas(sender, crossing, outbox.maxGas);
-  if (gasLimit === crossing.gasLimit) return { gasLimit, fee };
-  return { gasLimit, fee: await exchangeOf(from).read("qcpFeeWith", [to.chain.chainId, gasLimit]) };
+  return outbox.maxGas;
 }
 
 /** Returns the first gas limit, from the crossing's own to `most`, with which the target accepts it. Throws HolderError. */
@@ -213,20 +218,18 @@ export async function crossingsOf({ site, address, journal }: Holder): Promise<F
   return { rows, isComplete: indexed.isComplete };
 }
 
-/** Reads an exchange's state from the chains. */
-export async function progressOf(
-  { from, to }: Route,
-  id: string,
-): Promise<
-  Pick<Position, "state" | "action" | "isMoving"> & { readonly isFinished?: true; readonly isDelivered?: true }
-> {
-  const status = await gatewayOf(from.chain).read("statusOf", [id]);
+type Progress = Pick<Position, "state" | "action" | "isMoving"> & {
+  readonly isFinished?: true;
+  readonly isDelivered?: true;
+};
+
+/** Reads a message's state from the chains; undefined if it has failed. */
+export async function messageProgress(from: Chain, to: Chain, id: string): Promise<Progress | undefined> {
+  const status = await gatewayOf(from).read("statusOf", [id]);
   if (status === SUCCEEDED) return { state: t("Arrived."), isFinished: true };
-  if (status === UNKNOWN) return { state: t("{name} does not show it now.", { name: from.chain.name }) };
+  if (status === UNKNOWN) return { state: t("{name} does not show it now.", { name: from.name }) };
   if (status === PENDING) {
-    const { inSeq, paused } = await gatewayOf(to.chain).read<{ inSeq: bigint; paused: boolean }>("laneState", [
-      from.chain.chainId,
-    ]);
+    const { inSeq, paused } = await gatewayOf(to).read<{ inSeq: bigint; paused: boolean }>("laneState", [from.chainId]);
     if (inSeq >= messageIdSeq(id))
       return { state: t("Delivered. The result is on its way back."), isDelivered: true, isMoving: true };
     return {
@@ -234,6 +237,13 @@ export async function progressOf(
       isMoving: !paused,
     };
   }
+  return undefined;
+}
+
+/** Reads an exchange's state from the chains. */
+export async function progressOf({ from, to }: Route, id: string): Promise<Progress> {
+  const progress = await messageProgress(from.chain, to.chain, id);
+  if (progress !== undefined) return progress;
   const { amount } = await exchangeOf(from).read<{ readonly amount: bigint }>("exchangeOf", [id]);
   if (amount === 0n) return { state: t("It failed, and you have it back."), isFinished: true };
   const action = {
