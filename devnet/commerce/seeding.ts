@@ -7,4 +7,6 @@ export interface Seeding {
   readonly tokens: LocalTokens;
   /** Gives an address the faucet's coins and tokens. */
   fund(address: string): Promise<void>;
+  /** Builds the town, once. */
+  seedTown(): Promise<void>;
 }

@@ -1,6 +1,7 @@
 import { seedDistribution } from "./seedDistribution";
 import { seedClub } from "./seedClub";
 import { seedMining } from "./seedMining";
+import { seedItems } from "./seedItems";
 import { seedPools } from "./seedPools";
 import { seedRecords } from "./seedRecords";
 
@@ -8,6 +9,7 @@ import { seedRecords } from "./seedRecords";
 export const COMMERCE_SEEDS = {
   distribution: seedDistribution,
   club: seedClub,
+  items: seedItems,
   pools: seedPools,
   records: seedRecords,
   mining: seedMining,

@@ -95,6 +95,7 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
     const sponsor = await network.home.account(ACCOUNTS.sponsor).getAddress();
     let [stocked, seeded, bought]: (Promise<void> | undefined)[] = [];
     const seeds: Partial<Record<CommerceSeed, Promise<void>>> = {};
+    const town = (): Promise<void> => (seeded ??= seedTown(pages.url));
     return {
       network,
       pages,
@@ -102,9 +103,9 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
       tokens,
       stop,
       stockShop: () => (stocked ??= stockHeist(pages.url, shopkeeper.privateKey)),
-      seedTown: () => (seeded ??= seedTown(pages.url)),
+      seedTown: town,
       seedGovernance: (pass) => seedGovernance(network, resolve(given.directory, "home.json"), fund, pass),
-      seedCommerce: (name) => (seeds[name] ??= COMMERCE_SEEDS[name]({ network, tokens, fund })),
+      seedCommerce: (name) => (seeds[name] ??= COMMERCE_SEEDS[name]({ network, tokens, fund, seedTown: town })),
       giveDomain: () => (bought ??= giveDomain(pages.url, sponsor)),
     };
   } catch (error) {

@@ -1,4 +1,4 @@
-import { ZeroAddress, formatEther } from "ethers";
+import { ZeroAddress, formatEther, type Provider } from "ethers";
 import { task } from "hardhat/config";
 import { connect } from "../../../deploy/contracts";
 import { ITEM_GAS, itemDelivery } from "../../../protocol/crosschain/itemTransfer";
@@ -17,6 +17,10 @@ interface SendArgs extends CommonArgs, Readonly<Record<"item" | "chain" | "amoun
   readonly target?: string;
   readonly unchecked?: boolean;
 }
+
+/** An account that delegates its code (EIP-7702) has a key, on every chain. */
+const isContract = async (provider: Provider, account: string): Promise<boolean> =>
+  !/^0x($|ef0100)/.test(await provider.getCode(account));
 
 withCommonParams(task("asset:bridge", "Moves pieces of an item from the home chain to another one, or back"))
   .addParam("item", "Id of the item, or of a unique piece")
@@ -44,6 +48,9 @@ withCommonParams(task("asset:bridge", "Moves pieces of an item from the home cha
     if (amount > free) throw new TaskError(`--amount: ${from} can send ${free} pieces: bound and worn ones stay`);
     if (args.unchecked !== true) {
       await onTarget(session, chainId, args.target, async (provider) => {
+        if ((await isContract(session.provider, to)) && !(await isContract(provider, to))) {
+          throw new TaskError(`--to ${to} is a contract that chain ${chainId} does not have: the pieces would be lost`);
+        }
         const there = await connect("ItemLockbox", counterpart, provider, session.artifacts);
         const delivery = itemDelivery(session.chainId, address, { from, to, id, amount });
         await inWords(session, async () =>
