@@ -84,6 +84,12 @@ export const EQUIVALENT: readonly EquivalentMutant[] = [
     reason: "where a seat is free the first on standby is taken whatever `greatest` is, and its bond replaces that",
   },
   {
+    source: "items/ItemBridge.sol",
+    before: "if (present.level == 0) return 0;",
+    after: "if (false) return 0;",
+    reason: "stores an empty bucket, which only costs gas",
+  },
+  {
     source: "game/GameQuests.sol",
     before:
       "if (bits & 1 != 0 && earnedAt[gameId][account][bit] < timestamp) earnedAt[gameId][account][bit] = timestamp;",

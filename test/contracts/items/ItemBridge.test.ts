@@ -274,6 +274,12 @@ describe("ItemBridge", () => {
       expect(await roomAtHome(f.hero)).to.equal(19n);
     });
 
+    it("refills a limit by no more than the pieces that leave", async () => {
+      for (const move of [leave, comeBack]) for (const serial of [1n, 2n]) await move(f.hero + serial, 1n);
+      await leave(f.hero + 1n, 1n);
+      expect(await roomAtHome(f.hero)).to.equal(19n);
+    });
+
     it("lets a failed send neither lift nor use the limit, and refuses no reclaim", async () => {
       const { lockbox, alice, hero } = f;
       const fail = (serial: bigint) => leave(hero + serial, 1n, f.manager);
