@@ -23,7 +23,7 @@ import { fileRecorder } from "../deploy/record/record";
 import { writeKeystore } from "../runtime/config/keystore";
 import { BSC_TESTNET_RULES, BscEndpoint, type EndpointRules } from "./bsc/endpoint";
 import { createEas, createSwapRouter } from "./commerce/external";
-import { linkItems, withItemLockbox } from "./commerce/linkItems";
+import { linkItems, withItemLockbox } from "./linkItems";
 import { LOCAL } from "./differences";
 import { fundEconomy } from "./economy";
 import { writeEnvironment } from "./environmentFile";

@@ -1,11 +1,13 @@
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
+import { id as hashOf } from "ethers";
 import { deployChain, type Deployment } from "../../deploy/deployment";
+import { DEFAULT_SALT } from "../../deploy/parameters";
 import { readCommerce } from "../../deploy/parameters/commerce";
 import { EnvironmentReader } from "../../deploy/parameters/environment";
 import { fileRecorder } from "../../deploy/record/record";
 import { verifyItemBridge } from "../../deploy/verify/verifyItemBridge";
-import { withItemLockbox } from "../../devnet/commerce/linkItems";
+import { withItemLockbox } from "../../devnet/linkItems";
 import { LocalProvider } from "../../devnet/nodes/localProvider";
 import { startAnvil, type LocalNode } from "../../devnet/nodes/nodes";
 import { encodeDelivery } from "../../protocol/crosschain/delivery";
@@ -42,7 +44,10 @@ describe("tasks for items on other chains", () => {
     node = await startAnvil({ chainId: Number(AWAY) });
     provider = new LocalProvider(node);
     await node.rpc("evm_setTime", [await time.latest()]);
-    const parameters = withItemLockbox(await businessParameters({ chainId: AWAY }), home.deployment.record);
+    const parameters = withItemLockbox(
+      await businessParameters({ chainId: AWAY, salt: hashOf(DEFAULT_SALT) }),
+      home.deployment.record,
+    );
     const [signer, recorder] = [await provider.getSigner(0), fileRecorder(otherRecord)];
     away = await deployChain({ signer, parameters, recorder, artifacts: testArtifacts });
     const { assets } = home.deployment.games!;

@@ -60,7 +60,10 @@ async function checkItemCrossing(sender: string, { from, to, receiver, id, amoun
   await simulate(to, { ...target.call("receiveMessage", delivery), gas: ITEM_GAS }, to.gateway).catch(
     (error: unknown) => {
       const { code, message } = asReverted(error);
-      const reason = code === "ERC1155InvalidReceiver" ? t("The receiver does not accept items.") : message;
+      // Only the receiver's hook fails without a known error.
+      const reason = ["ERC1155InvalidReceiver", "REVERTED"].includes(code)
+        ? t("The receiver does not accept items.")
+        : message;
       throw new HolderError(code, t("It would fail on {name}. {reason}", { name, reason }));
     },
   );

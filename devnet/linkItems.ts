@@ -1,8 +1,8 @@
-import { buildArtifacts, connect } from "../../deploy/contracts";
-import type { DeploymentOptions } from "../../deploy/deployment";
-import type { DeploymentParameters } from "../../deploy/parameters";
-import type { DeploymentRecord } from "../../deploy/record/record";
-import { DecisionReader, withDecision } from "../../deploy/roles/decisions";
+import { buildArtifacts, connect } from "../deploy/contracts";
+import type { DeploymentOptions } from "../deploy/deployment";
+import type { DeploymentParameters } from "../deploy/parameters";
+import type { DeploymentRecord } from "../deploy/record/record";
+import { DecisionReader, withDecision } from "../deploy/roles/decisions";
 
 /** Returns another chain's parameters with `ITEM_LOCKBOX` of the home chain's record. */
 export function withItemLockbox(parameters: DeploymentParameters, home: DeploymentRecord): DeploymentParameters {
