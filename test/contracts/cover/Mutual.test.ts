@@ -152,12 +152,12 @@ describe("Mutual", () => {
   describe("a dishonest majority", () => {
     it("takes at most the cap in any 30 days", async () => {
       const [first, second] = [await pay(60), await pay(40)];
-      const rooms = [];
+      const left = [];
       for (const moment of [first - 1, first, second - 1, second]) {
         await time.increaseTo(moment + 30 * DAY);
-        rooms.push(await f.mutual.roomOf(1));
+        left.push(await f.mutual.roomOf(1));
       }
-      expect(rooms).to.deep.equal([0, 60, 60, 100]);
+      expect(left).to.deep.equal([0, 60, 60, 100]);
     });
 
     it("takes one cap from a member who gives notice, however it times its claims, and delays no exit", async () => {
