@@ -14,7 +14,7 @@ import { t } from "../ui/language";
 import { Age } from "../ui/parts";
 import { amountText, exactAmount, ifValid, parseAmount, percentText } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
-import { routesOf } from "../wallet/bridge/crossing";
+import { routesOf } from "../wallet/bridge/progress";
 import { offerFor, swap, warningOf, type Offer } from "./swap";
 
 const SLIPPAGES = [50, 100, 300, 1_000].map((bps) => [`${bps}`, percentText(bps)] as const);

@@ -14,7 +14,7 @@ import { requireNetwork } from "../shell/networkState";
 import { Age, Row, Skeleton } from "../ui/parts";
 import { amountText } from "../ui/text";
 import { useArmed } from "../ui/useArmed";
-import { crossingsOf } from "./bridge/crossing";
+import { crossingsOf } from "./bridge/progress";
 import { itemsAbroad } from "./bridge/itemsAbroad";
 import { owedOn } from "./owed";
 import { useBelongings } from "./useBelongings";

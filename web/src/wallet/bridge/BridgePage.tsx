@@ -16,7 +16,8 @@ import { Icon } from "../../ui/Icon";
 import { Age } from "../../ui/parts";
 import { amountText, durationText, ifValid, parseAmount } from "../../ui/text";
 import { ActionForm } from "../../ui/useAction";
-import { checkCrossing, cross, quote, routesOf, type Crossing, type Price, type Route } from "./crossing";
+import { checkCrossing, cross, quote, type Crossing, type Price } from "./crossing";
+import { routesOf, type Route } from "./progress";
 import type { ItemRoute } from "./itemCrossing";
 import { t } from "../../ui/language";
 

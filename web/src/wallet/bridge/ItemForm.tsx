@@ -37,7 +37,7 @@ export function ItemForm({ holder, route }: ItemProps) {
         <p class="note">{t("The index does not answer in full, so you may have more than is listed here.")}</p>
       )}
       <Age of={reading} source={from.name} />
-      <p class="muted">
+      <p class="verdict muted">
         {from === site.home && `${t("Bound and worn items stay. Games do not see an item until it is back.")} `}
         {t("If the other chain refuses it, you reclaim the item in your wallet. The fee is spent.")}
       </p>

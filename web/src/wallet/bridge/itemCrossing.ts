@@ -12,7 +12,8 @@ import { transact, type Holder } from "../../chain/transact";
 import { t } from "../../ui/language";
 import { amountText, exactText, isSameAddress } from "../../ui/text";
 import { itemName } from "../itemName";
-import { messageProgress, requireOpenLane } from "./crossing";
+import { requireOpenLane } from "./crossing";
+import { messageProgress } from "./progress";
 
 /** The home chain and another one, in either order. */
 export interface ItemRoute {
