@@ -102,7 +102,7 @@ describe("An item", () => {
       await picture(page, "items-wallet");
       await link(page.locator(".positions"), /^1 item/).click();
       await link(page, "1 pieces of an item").waitFor(SLOW);
-      await whileWatching(page, button(page, "Reclaim").waitFor(SLOW));
+      await whileWatching(page, button(page, "Reclaim the tokens").waitFor(SLOW));
       await picture(page, "items-message");
       await page.goto("/wallet");
       await act(button(page, /^Reclaim 1 item/));
