@@ -11,12 +11,13 @@ export async function seedItems({ network: { home, away, artifacts }, fund, seed
   await Promise.all([fund(wallet.address), seedTown()]);
   const id = (await world.queryFilter(world.filters.WorkPriced())).at(-1)?.args.itemId ?? 0n;
   const lockbox = await connect("ItemLockbox", record.contracts.ItemLockbox?.address ?? "", wallet, artifacts);
+  const { chainId } = away.node;
   for (const step of [
     () => token.cos.connect(wallet).approve(world, MaxUint256),
     () => world.connect(wallet).buy(id, MaxUint256, AMPLE_GAS),
     () => games.assets.connect(wallet).setApprovalForAll(lockbox, true),
-    () => lockbox.describe(away.node.chainId, id, AMPLE_GAS),
-    () => lockbox.send(away.node.chainId, wallet, id, 1, 0, 0, AMPLE_GAS),
+    async () => lockbox.describe(chainId, id, { ...AMPLE_GAS, value: await lockbox.describeFee(chainId, id) }),
+    async () => lockbox.send(chainId, wallet, id, 1, 0, 0, { ...AMPLE_GAS, value: await lockbox.fee(chainId, 0) }),
   ])
     await (await step()).wait();
 }
