@@ -24,6 +24,8 @@ const codeOf = (action: Promise<unknown>) =>
 /** A site that lists one of two alike tokens. Each has one token to mine. */
 async function shopScene() {
   const home = await loadFixture(deployForHolder);
+  // No day may end by itself in a test.
+  await time.increaseTo((BigInt(await time.latest()) / DAY + 1n) * DAY);
   const [scene, { admin }] = [holderScene(home), await actors()];
   const mining = home.mining!.connect(admin);
   const [listed, imitation] = [
