@@ -6,7 +6,7 @@ import { expectAccessible, picture } from "./audit";
 import { SLOW, accountOf, act, button, link, pay, see } from "./holder";
 import { newPerson, pressAsPlayer, startBrowser } from "./person";
 import { playground } from "./playground";
-import { bySeats } from "./table";
+import { bySeats, mark } from "./table";
 
 const MARKUP = '<img src="x" onerror="alert(1)"><b>hello</b>';
 
@@ -67,7 +67,7 @@ describe("Two guests", () => {
   before(async () => ([browser] = await Promise.all([startBrowser(), playground()])));
   after(() => browser.close());
 
-  it("befriend each other by name, chat, sit down at a table, share a private file, and ask their team", async () => {
+  it("befriend each other by name, chat, play, share a private file, and ask their team", async () => {
     const {
       pages: { url },
       giveDomain,
@@ -107,7 +107,7 @@ describe("Two guests", () => {
     await picture(bob, "conversation");
     await link(bob, "Come to my table").click();
     for (const page of [ada, bob]) await pressAsPlayer(page, "Take the seat", false);
-    await bySeats(ada, bob);
+    for (const [cell, page] of (await bySeats(ada, bob)).entries()) await mark(page, cell);
     await button(bob, "Chat").click();
     await bob.getByLabel("Your message").waitFor();
     await picture(bob, "table-chat");

@@ -12,7 +12,7 @@ interface BannerProps {
   readonly account: string;
   readonly safe: string;
   /** Number of the last payment that the account has found right. */
-  readonly known: number;
+  readonly known: readonly number[];
 }
 
 export const titleOf = ({ key }: Waiting, account: string): string =>
