@@ -259,7 +259,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     expect([odd.content?.description, (await readProposal(site, odd)).state]).to.deep.equal(["", "cancelled"]);
 
     for (const { id } of (await index.get<OpenProposals>("/proposals?limit=30")).rows)
-      if (id !== odd.id) await governor.connect(validator).castVote(id, 1);
+      if (id !== odd.id && id !== key.id) await governor.castVote(id, 1);
     await time.increase(2 * VOTE);
     await propose(holder, "ordinary", calls, "after the flood");
     await time.increase(DELAY);

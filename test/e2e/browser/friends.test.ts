@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
 import { expectAccessible, picture } from "./audit";
-import { SLOW, accountOf, act, button, link, pay, see } from "./holder";
+import { SLOW, accountOf, act, button, link, pay, see, useWallet } from "./holder";
 import { newPerson, pressAsPlayer, startBrowser } from "./person";
 import { playground } from "./playground";
 import { bySeats, mark } from "./table";
@@ -18,8 +18,6 @@ const scriptsOf = async (page: Page): Promise<readonly string[]> =>
 /** Uploads a private file, and shares it with the only friend, who saves it. */
 async function sharePrivately(owner: Page, friend: Page): Promise<void> {
   const [name, buffer] = ["plan.html", Buffer.from(MARKUP)];
-  await owner.goto("/wallet/add");
-  await act(button(owner, "Get test coins"));
   await owner.goto("/earn");
   await owner.getByLabel("COS to lock").fill("100");
   await act(button(owner, /^(Lock|Pledge) \d/));
@@ -62,7 +60,7 @@ async function askTeam(founder: Page, friend: Page): Promise<void> {
   await button(friend, "Take part").waitFor();
 }
 
-describe("Two guests", () => {
+describe("A guest and the owner of a wallet", () => {
   let browser: Browser;
   before(async () => ([browser] = await Promise.all([startBrowser(), playground()])));
   after(() => browser.close());
@@ -74,7 +72,7 @@ describe("Two guests", () => {
     } = await playground();
     const people = [await newPerson(browser, url), await newPerson(browser, url, "phone")] as const;
     const [{ page: ada }, { page: bob }] = people;
-    await giveDomain();
+    await Promise.all([giveDomain(), useWallet(ada)]);
     await bob.goto("/market/names");
     await bob.getByLabel("The name that you want").fill("bobby");
     await pressAsPlayer(bob, "Take it for free", false);
@@ -120,6 +118,9 @@ describe("Two guests", () => {
     await bob.goto("/friends");
     await see(bob, "在线");
     await picture(bob, "friends-zh");
+    await ada.goto(`/friends/${await accountOf(bob)}`);
+    await button(ada, "Block player").click();
+    await see(ada, "Blocked and left");
     for (const person of people) await person.leave();
   });
 

@@ -11,7 +11,7 @@ import { t } from "../ui/language";
 interface BannerProps {
   readonly account: string;
   readonly safe: string;
-  /** Number of the last payment that the account has found right. */
+  /** Numbers of the payments that the account has found right. */
   readonly known: readonly number[];
 }
 
