@@ -22,7 +22,7 @@ import { LOCAL_LANE_LIMITS } from "../deploy/parameters/lanes";
 import { fileRecorder } from "../deploy/record/record";
 import { writeKeystore } from "../runtime/config/keystore";
 import { BSC_TESTNET_RULES, BscEndpoint, type EndpointRules } from "./bsc/endpoint";
-import { createEas, createSwapRouter } from "./commerce/external";
+import { createEas, createSwapRouter } from "./externalContracts";
 import { linkItems, withItemLockbox } from "./linkItems";
 import { LOCAL } from "./differences";
 import { fundEconomy } from "./economy";

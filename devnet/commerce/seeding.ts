@@ -1,7 +1,7 @@
 import type { LocalNetwork } from "../network";
 import type { LocalTokens } from "../tokens";
 
-/** A running local network, for a function that fills it with examples. These run at once, so each uses keys of its own. */
+/** A running local network, for a function that fills it with examples. These run one after the other. */
 export interface Seeding {
   readonly network: LocalNetwork;
   readonly tokens: LocalTokens;

@@ -85,7 +85,7 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
     const [network, site] = await Promise.all([deployed.start(), starting]);
     onProgress("site: bond paid, games registered; sequencer, sponsor, index, files, relay, identity and web start");
     await site.ready();
-    const gifts = new Turns();
+    const [gifts, seeding] = [new Turns(), new Turns()];
     const fund = (address: string): Promise<void> => gifts.next(() => giveTestCoins(network, tokens, address));
     await pages.open(site.url, {
       giveTestCoins: fund,
@@ -105,7 +105,8 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
       stockShop: () => (stocked ??= stockHeist(pages.url, shopkeeper.privateKey)),
       seedTown: town,
       seedGovernance: (pass) => seedGovernance(network, resolve(given.directory, "home.json"), fund, pass),
-      seedCommerce: (name) => (seeds[name] ??= COMMERCE_SEEDS[name]({ network, tokens, fund, seedTown: town })),
+      seedCommerce: (name) =>
+        (seeds[name] ??= seeding.next(() => COMMERCE_SEEDS[name]({ network, tokens, fund, seedTown: town }))),
       giveDomain: () => (bought ??= giveDomain(pages.url, sponsor)),
     };
   } catch (error) {

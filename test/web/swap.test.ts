@@ -5,7 +5,7 @@ import { artifacts, ethers } from "hardhat";
 import { deploy } from "../../deploy/deployment";
 import { preflight } from "../../deploy/preflight";
 import { fileRecorder } from "../../deploy/record/record";
-import { createSwapRouter } from "../../devnet/commerce/external";
+import { createSwapRouter } from "../../devnet/externalContracts";
 import { SWAP_SECONDS, SwapRouter } from "../../sdk/chain/swapRouter";
 import { decodeLog } from "../../services/index/chains/decodeLog";
 import { SWAPPED, Swaps } from "../../services/index/chains/swaps";

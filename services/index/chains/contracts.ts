@@ -37,7 +37,7 @@ import { WORLD } from "../../../protocol/abi/world";
 import { EAS } from "../../../protocol/records/eas";
 import type { DecodedLog } from "./decodeLog";
 import { SWAPPED } from "./swaps";
-import { DISTRIBUTION_HANDLERS } from "../handlers/distributionHandlers";
+import { CREATION_HANDLERS, DISTRIBUTION_HANDLERS } from "../handlers/distributionHandlers";
 import { COVER_HANDLERS } from "../handlers/coverHandlers";
 import { governorHandlers } from "../handlers/governorHandlers";
 import type { Handlers } from "../handlers/handler";
@@ -73,7 +73,7 @@ export const CONTRACTS: Readonly<Record<string, { readonly abi: Interface; reado
   RollupVault: { abi: ROLLUP_VAULT, handlers: ROLLUP_HANDLERS },
   EAS: { abi: EAS, handlers: RECORD_HANDLERS },
   SwapRouter: { abi: SWAPPED },
-  QSCFactory: { abi: QSC_FACTORY, handlers: { ...DISTRIBUTION_HANDLERS, ...CERTIFICATE_HANDLERS } },
+  QSCFactory: { abi: QSC_FACTORY, handlers: { ...CREATION_HANDLERS, ...CERTIFICATE_HANDLERS } },
   Distributions: { abi: DISTRIBUTIONS, handlers: DISTRIBUTION_HANDLERS },
   EcosystemVault: { abi: VAULT },
   AirdropVault: { abi: VAULT },

@@ -2,7 +2,7 @@ import type { IndexedAllocation } from "../../../protocol/api/distributionApi";
 import type { Handlers, Occurrence } from "./handler";
 
 /**
- * Handlers of `Distributions` and `QSCFactory`. A declaration is the issuer's word. It counts as filled only if the token's
+ * Handlers of `Distributions`. A declaration is the issuer's word. It counts as filled only if the token's
  * constructor, whose events come before `QSCCreated`, has issued its allocations in their order and nothing else.
  */
 export const DISTRIBUTION_HANDLERS: Handlers = {
@@ -16,6 +16,10 @@ export const DISTRIBUTION_HANDLERS: Handlers = {
     }));
     changes.set("distribution", `${chainId}:${text("token")}`, { state: "none", allocations, matched: 0 });
   },
+};
+
+/** Handlers of `QSCFactory`, which end that comparison. */
+export const CREATION_HANDLERS: Handlers = {
   QSCCreated: ({ changes, chainId, text }) =>
     changes.update("distribution", `${chainId}:${text("token")}`, (known) => {
       if (known?.state !== "none") return known;

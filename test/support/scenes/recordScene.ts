@@ -1,7 +1,7 @@
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { ethers } from "hardhat";
 import type { Deployment } from "../../../deploy/deployment";
-import { createEas } from "../../../devnet/commerce/external";
+import { createEas } from "../../../devnet/externalContracts";
 import { attestedIn } from "../../../protocol/records/eas";
 import {
   RECORD_KINDS,

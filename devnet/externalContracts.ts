@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { ContractFactory, ZeroAddress, type Signer } from "ethers";
-import type { ContractArtifact } from "../../deploy/contracts";
+import type { ContractArtifact } from "../deploy/contracts";
 
 const EAS = "@ethereum-attestation-service/eas-contracts/artifacts/contracts";
 
