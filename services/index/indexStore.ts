@@ -33,7 +33,7 @@ const TABLES = `
   create index index_leaves_owner on index_leaves (owner, leaf);
   create table index_records (uid text primary key, key text, revoked bigint, tries bigint, due bigint, kind text, writer text,
     subject text, refers_to text, lot text, origin text, depth bigint, document text, lapse bigint, body text);
-  create index index_records_unread on index_records (tries, key) where body is null;
+  create index index_records_unread on index_records (due, key) where body is null;
   create index index_records_key on index_records (key);
   create index index_records_kind on index_records (kind, key);
   create index index_records_writer on index_records (writer, key);

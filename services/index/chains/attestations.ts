@@ -20,7 +20,7 @@ export async function readAttestations(
 ): Promise<boolean> {
   const eas = home.config.external.EAS?.address;
   const waiting = await store.query<{ readonly uid: string; readonly tries: unknown }>(
-    `select uid, tries from index_records where body is null and due <= ? order by tries, key limit ${AT_ONCE}`,
+    `select uid, tries from index_records where body is null and due <= ? order by due, key limit ${AT_ONCE}`,
     [clock.now()],
   );
   if (eas === undefined || waiting.length === 0) return false;

@@ -21,8 +21,8 @@ function underWriter({ args, subjects, text }: Occurrence): void {
 export const RECORD_HANDLERS: Handlers = {
   Attested(event) {
     underWriter(event);
-    const text = "insert into index_records (uid, key, revoked, tries, due) values (?, ?, 0, 0, 0)";
-    event.changes.run(text, event.text("uid"), event.key);
+    const text = "insert into index_records (uid, key, revoked, tries, due) values (?, ?, 0, 0, ?)";
+    event.changes.run(text, event.text("uid"), event.key, 1_000 * event.now);
   },
   Revoked(event) {
     underWriter(event);

@@ -1,4 +1,5 @@
 import { MUTUAL } from "../../../protocol/abi/mutual";
+import { emittedIn } from "../chain/emitted";
 import { HolderError } from "../chain/holderError";
 import { resolveAccount } from "../chain/receiver";
 import type { Site, Token } from "../chain/site";
@@ -77,11 +78,8 @@ export async function found(
   );
   const call = mutualOf(site).call("found", [token.address, cap, typed.name.trim(), friends]);
   const effect = `${t("Invites {count} friends for 14 days.", { count: friends.length })} ${riskOf({ cap, token })}`;
-  const { hash } = await transact(holder, { label: t("Found the club"), call, terms: { effect } }).catch(inWords);
-  type Receipt = { readonly logs: readonly { address: string; topics: string[]; data: string }[] } | null;
-  const receipt = await site.home.rpc<Receipt>("eth_getTransactionReceipt", hash).catch(() => null);
-  const log = receipt?.logs.find(({ address }) => isSameAddress(address, call.to));
-  return log && MUTUAL.parseLog(log)?.args.clubId;
+  const entry = await transact(holder, { label: t("Found the club"), call, terms: { effect } }).catch(inWords);
+  return emittedIn(entry, [call.to], MUTUAL, "ClubFounded")[0]?.args.clubId;
 }
 
 export const join = (holder: Holder, club: Club) =>

@@ -12,7 +12,7 @@ import { t } from "../ui/language";
 import { Age, Row, Section, Skeleton } from "../ui/parts";
 import { QrCode } from "../ui/QrCode";
 import { exactText, momentText } from "../ui/text";
-import { ActionForm } from "../ui/useAction";
+import { ActionForm, Failure } from "../ui/useAction";
 import { newBill, paidOf, parseBill, type Bill } from "./bill";
 import { readMinings } from "./mining";
 import { CosField, DamagedLink, PayTabs, useQueryText } from "./parts";
@@ -84,6 +84,11 @@ function Till({ holder }: HolderProps) {
   const [{ site, address }, query] = [holder, useQueryText()];
   const [bill, link] = [parseBill(site, address, query), `${location.origin}/pay/${address}${query}`];
   if (bill === undefined) return <DamagedLink />;
+  // Bills are public, so a thief could pass off an old one as its receipt.
+  if (bill.amount !== undefined && !keptBills(holder).includes(query.slice(1)))
+    return (
+      <Failure problem={t("This is none of the last bills of this browser. A link from a payer proves no payment.")} />
+    );
   return (
     <div class="column payments">
       <div class="till">
@@ -100,7 +105,7 @@ function Till({ holder }: HolderProps) {
           action={() => navigator.clipboard.writeText(link).then(() => t("Copied"))}
         />
         <small class="muted">
-          {t("Trust only this page: a payer can change the link, and what its own screen shows.")}
+          {t("Trust only a bill that you open from your own list: a payer can change a link, or send you an old one.")}
         </small>
       </div>
       {bill.amount === undefined && <Received holder={holder} />}

@@ -80,7 +80,11 @@ function Shown({ found }: Props) {
   );
 }
 
-function Fields({ found: { record, marks, consents, isWithheld } }: Props) {
+function Fields({ found: { record, marks, consents, isWithheld, listing } }: Props) {
+  const none =
+    listing === "whole"
+      ? t("None found: this site shows it only to its writer and its subject.")
+      : t("Not known: the index does not answer in full.");
   const { kind, text, subject, expires, document } = record;
   const until = Math.max(...consents.map((consent) => consent.expires ?? Infinity));
   const given = Number.isFinite(until)
@@ -100,9 +104,7 @@ function Fields({ found: { record, marks, consents, isWithheld } }: Props) {
           [t("About whom")]: subject && <code>{subject}</code>,
           [t("Applies from")]: kind === "notice" && momentText(appliesFrom(record)),
           [t("Valid until")]: expires && momentText(expires),
-          [KINDS.consent]:
-            needsConsent(kind) &&
-            (isWithheld ? t("None found: this site shows it only to its writer and its subject.") : given),
+          [KINDS.consent]: needsConsent(kind) && (isWithheld ? none : given),
           "SHA-256": <code>{document}</code>,
         }}
       />

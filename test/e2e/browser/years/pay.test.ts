@@ -52,6 +52,8 @@ describe("A customer", () => {
       await link(shop, "Back").click();
       await link(region(shop, "Payments to you"), "400 COS").waitFor(SLOW);
       await look(shop, "shop");
+      await shop.goto(`/pay/bill${new URL(url).search.replace("amount=500", "amount=499")}`);
+      await see(shop, "A link from a payer proves no payment.");
 
       await link(payer, "See what you have mined").click();
       const before = await tokens.gold.home.balanceOf(customer);

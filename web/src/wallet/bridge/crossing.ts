@@ -128,7 +128,7 @@ export async function cross(holder: Holder, crossing: Crossing): Promise<string>
       }),
     );
   }
-  const [sent] = sentBy(await spend(holder, spendingOf(crossing)));
+  const [sent] = sentBy(holder.site, await spend(holder, spendingOf(crossing)));
   if (sent === undefined) throw new HolderError("FAILED", t("Your wallet’s transaction has sent no tokens."));
   return sent.id;
 }

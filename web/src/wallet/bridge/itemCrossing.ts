@@ -4,6 +4,7 @@ import { GATEWAY } from "../../../../protocol/abi/gateway";
 import { ITEM_LOCKBOX } from "../../../../protocol/abi/itemLockbox";
 import type { SentItem } from "../../../../protocol/api/itemBridgeApi";
 import { ITEM_GAS, itemDelivery } from "../../../../protocol/crosschain/itemTransfer";
+import { emittedIn } from "../../chain/emitted";
 import { Contract, simulate, type Chain } from "../../chain/chain";
 import { HolderError, asReverted } from "../../chain/holderError";
 import { gather, type Position } from "../../chain/position";
@@ -96,10 +97,11 @@ export async function crossItem(holder: Holder, crossing: ItemCrossing): Promise
 /** Returns the holder's unfinished transfers and the newest one, from this browser's journal and the index's list. */
 export function itemCrossingsOf(holder: Holder, indexed: readonly SentItem[]): Promise<readonly Position[]> {
   const { site, address, journal } = holder;
+  const bridges = site.chains.map(({ optional }) => optional?.ItemLockbox ?? optional?.BridgedItems);
   const own = journal
     .entries()
-    .flatMap(({ logs = [] }) => logs.map((log) => ITEM_LOCKBOX.parseLog(log)))
-    .flatMap((event) => (event?.name === "ItemSent" ? [event.args.toObject() as SentItem] : []));
+    .flatMap((entry) => emittedIn(entry, bridges, ITEM_LOCKBOX, "ItemSent"))
+    .map(({ args }) => args.toObject() as SentItem);
   const all = [...new Map([...own, ...indexed].map((sent) => [sent.sendId, sent])).values()];
   return gather([...all.entries()], async ([age, { sendId, id, amount }]): Promise<readonly Position[]> => {
     const [from, to] = [0, 8].map((at) =>

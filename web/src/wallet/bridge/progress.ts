@@ -3,6 +3,7 @@ import { GATEWAY } from "../../../../protocol/abi/gateway";
 import { LOCKBOX } from "../../../../protocol/abi/lockbox";
 import { QSC } from "../../../../protocol/abi/qsc";
 import { messageIdSeq } from "../../../../protocol/crosschain/message";
+import { emittedIn } from "../../chain/emitted";
 import { Contract, type Chain } from "../../chain/chain";
 import { eventsOf, type Found } from "../../chain/events";
 import type { Entry } from "../../chain/journal";
@@ -46,12 +47,11 @@ interface Sent {
   readonly to: string;
 }
 
-export function sentBy({ chainId, logs = [] }: Entry): readonly Sent[] {
-  return logs.flatMap((log) => {
-    const event = LOCKBOX.parseLog(log);
-    if (event?.name !== "Exchanged") return [];
-    const [id, , to, amount] = event.args.toArray() as [string, string, string, bigint];
-    return [{ chainId, emitter: log.address, id, amount, to }];
+export function sentBy({ tokens }: Site, entry: Entry): readonly Sent[] {
+  const exchanges = tokens.map(({ exchange }) => exchange);
+  return emittedIn(entry, exchanges, LOCKBOX, "Exchanged").map(({ emitter, args }) => {
+    const [id, , to, amount] = args.toArray() as [string, string, string, bigint];
+    return { chainId: entry.chainId, emitter, id, amount, to };
   });
 }
 
@@ -67,7 +67,11 @@ export async function crossingsOf({ site, address, journal }: Holder): Promise<F
       amount: BigInt(`${args.amount}`),
       to: `${args.to}`,
     }));
-  const all = [...new Map([...journal.entries().flatMap(sentBy), ...known].map((sent) => [sent.id, sent])).values()];
+  const all = [
+    ...new Map(
+      [...journal.entries().flatMap((entry) => sentBy(site, entry)), ...known].map((sent) => [sent.id, sent]),
+    ).values(),
+  ];
   const rows = await gather(
     [...all.entries()],
     async ([age, { chainId, emitter, id, amount, to: receiver }]): Promise<readonly Position[]> => {
