@@ -338,17 +338,7 @@ export const conditionSchema = z.object({
 export type Condition = z.infer<typeof conditionSchema>;
 
 export const matchSchema = z.object({
-  kind: z.enum([
-    "messages",
-    "transactions",
-    "batches",
-    "addresses",
-    "leaves",
-    "sessions",
-    "tables",
-    "items",
-    "records",
-  ]),
+  kind: z.enum(["messages", "transactions", "batches", "addresses", "leaves", "sessions", "tables", "items"]),
   id: z.string(),
   label: z.string(),
 });

@@ -18,13 +18,14 @@ export interface Unit {
   show(amount: bigint): string;
 }
 
-/** Reads a token's symbol: a string, or a word of 32 bytes, as early tokens have it. Signs that could forge a line of output become `?`. */
+/** Reads a token's symbol: a string, or a word of 32 bytes, as early tokens have it. */
 export async function symbolOf(token: ContractTypes["QSC"]): Promise<string> {
-  const symbol = await token.symbol().catch((error: unknown) => {
+  try {
+    return await token.symbol();
+  } catch (error) {
     if (!isError(error, "BAD_DATA")) throw error;
     return decodeBytes32String(error.value as string);
-  });
-  return symbol.replace(/[^\p{L}\p{N}$+._-]/gu, "?").slice(0, 32);
+  }
 }
 
 export async function unitOf(token: ContractTypes["QSC"]): Promise<Unit> {
