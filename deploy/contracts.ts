@@ -4,11 +4,14 @@ import { Contract, Interface, type ContractRunner, type InterfaceAbi } from "eth
 import type {
   AccessManager,
   BlobSegments,
+  BridgedItems,
   COSStaking,
   COSToken,
   CalldataSegments,
   CertificateSlashing,
+  ConsumptionMining,
   Delegation,
+  Distributions,
   Files,
   GameAssets,
   GameEngine,
@@ -16,11 +19,13 @@ import type {
   GameRegistry,
   GameRevenue,
   Gateway,
+  ItemLockbox,
   LiarsDice,
   Liveness,
   Lockbox,
   Marketplace,
   MerkleAirdrop,
+  Mutual,
   Names,
   NodeStaking,
   Polls,
@@ -73,6 +78,8 @@ export interface ContractTypes {
   GameEngine: GameEngine;
   GameAssets: GameAssets;
   GameQuests: GameQuests;
+  ItemLockbox: ItemLockbox;
+  BridgedItems: BridgedItems;
   Marketplace: Marketplace;
   StateChannels: StateChannels;
   TicTacToe: TicTacToe;
@@ -87,6 +94,8 @@ export interface ContractTypes {
   CertificateSlashing: CertificateSlashing;
   World: World;
   Files: Files;
+  Mutual: Mutual;
+  ConsumptionMining: ConsumptionMining;
   Names: Names;
   SavingsModule: SavingsModule;
   VestingFactory: VestingFactory;
@@ -94,6 +103,7 @@ export interface ContractTypes {
   ConstitutionalGovernor: StakeGovernor;
   Polls: Polls;
   QSCFactory: QSCFactory;
+  Distributions: Distributions;
   QSC: QSC;
   Lockbox: Lockbox;
 }
@@ -123,6 +133,8 @@ const SOURCES: Readonly<Record<ContractName, string>> = {
   GameEngine: "contracts/game/GameEngine.sol",
   GameAssets: "contracts/game/GameAssets.sol",
   GameQuests: "contracts/game/GameQuests.sol",
+  ItemLockbox: "contracts/items/ItemLockbox.sol",
+  BridgedItems: "contracts/items/BridgedItems.sol",
   Marketplace: "contracts/game/Marketplace.sol",
   StateChannels: "contracts/game/StateChannels.sol",
   TicTacToe: "contracts/game/samples/TicTacToe.sol",
@@ -137,6 +149,8 @@ const SOURCES: Readonly<Record<ContractName, string>> = {
   CertificateSlashing: "contracts/layer2/CertificateSlashing.sol",
   World: "contracts/world/World.sol",
   Files: "contracts/world/Files.sol",
+  Mutual: "contracts/cover/Mutual.sol",
+  ConsumptionMining: "contracts/mining/ConsumptionMining.sol",
   Names: "contracts/people/Names.sol",
   SavingsModule: "contracts/people/SavingsModule.sol",
   VestingFactory: "contracts/token/VestingFactory.sol",
@@ -144,6 +158,7 @@ const SOURCES: Readonly<Record<ContractName, string>> = {
   ConstitutionalGovernor: "contracts/governance/StakeGovernor.sol",
   Polls: "contracts/polls/Polls.sol",
   QSCFactory: "contracts/qsc/QSCFactory.sol",
+  Distributions: "contracts/distribution/Distributions.sol",
   QSC: "contracts/qsc/QSC.sol",
   Lockbox: "contracts/qsc/Lockbox.sol",
 };

@@ -20,12 +20,16 @@ export interface Creation {
   readonly args: (addresses: Addresses) => Promise<readonly unknown[]>;
 }
 
+const DISTRIBUTIONS: Creation = { name: "Distributions", args: ({ QSCFactory }) => Promise.resolve([QSCFactory]) };
+
 /** Quests count sessions of the engine and of layer 2, so they come after both. */
 const QUESTS: Creation = {
   name: "GameQuests",
   args: ({ GameRegistry, GameEngine, GameAssets, Rollup }) =>
     Promise.resolve([GameRegistry, GameEngine, GameAssets, Rollup ?? ZeroAddress]),
 };
+
+const MUTUAL: Creation = { name: "Mutual", args: () => Promise.resolve([]) };
 
 /** The contracts in the order of their creation. */
 export function creationsOf(
@@ -50,9 +54,12 @@ export function creationsOf(
     ...(games === undefined ? [] : gameCreations(games)),
     ...(rollup === undefined ? [] : rollupCreations(rollup)),
     ...(games === undefined ? [] : [QUESTS]),
+    ...(parameters.commerce.parts.includes("items") ? itemBridgeCreations(parameters) : []),
     ...(parameters.world === undefined ? [] : worldCreations(parameters.world)),
+    ...(token !== undefined && parameters.commerce.parts.includes("cover") ? [MUTUAL] : []),
     ...(parameters.people === undefined ? [] : peopleCreations(parameters.people)),
     ...(parameters.governance === undefined ? [] : governanceCreations(parameters.governance)),
+    ...(token !== undefined && parameters.commerce.parts.includes("mining") ? [miningCreation(parameters)] : []),
     {
       name: "QSCFactory",
       args: async ({ AccessManager, Gateway }) => [
@@ -61,7 +68,12 @@ export function creationsOf(
         keccak256((await artifacts("QSC")).bytecode),
       ],
     },
+    ...(parameters.commerce.parts.includes("tokens") ? [DISTRIBUTIONS] : []),
   ];
+}
+
+function miningCreation({ miningCommissionBps }: DeploymentParameters): Creation {
+  return { name: "ConsumptionMining", args: ({ COSToken }) => Promise.resolve([COSToken, miningCommissionBps]) };
 }
 
 /** The games, after what divides their revenue. */
@@ -92,6 +104,16 @@ function gameCreations({
     { name: "StateChannels", args: ({ GameRegistry }) => Promise.resolve([GameRegistry]) },
     ...samples.map((name) => ({ name, args: () => Promise.resolve([]) })),
   ];
+}
+
+/** This chain's end of the bridge for items. */
+function itemBridgeCreations({ games, commerce: { itemLockbox: home } }: DeploymentParameters): readonly Creation[] {
+  const end = (name: ContractName, rest: (addresses: Addresses) => readonly unknown[]): Creation => ({
+    name,
+    args: (addresses) => Promise.resolve([addresses.AccessManager, addresses.Gateway, ...rest(addresses)]),
+  });
+  if (games !== undefined) return [end("ItemLockbox", ({ GameAssets }) => [GameAssets])];
+  return home === undefined ? [] : [end("BridgedItems", () => [home.chainId, home.address])];
 }
 
 /** Land and files. The constructor of `World` registers a game, under whichever number is next. */

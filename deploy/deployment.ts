@@ -12,6 +12,7 @@ import { create2Address, create2Call, ensureCreate2Proxy, saltOf, joinHex } from
 import { creationsOf, type Creation } from "./creations";
 import { DeploymentError } from "./deploymentError";
 import { connectContracts, type DeployedContracts } from "./record/deployedContracts";
+import { checkExternal } from "./record/external";
 import type { Fees } from "./transactions/gasPrice";
 import { expectedHolders } from "./roles/holders";
 import { validateParameters, type DeploymentParameters } from "./parameters";
@@ -70,6 +71,7 @@ export interface Deployment extends DeployedContracts {
 export async function deployChain(options: DeploymentOptions): Promise<Deployment> {
   const run = await Run.start(options);
   await run.createContracts();
+  await run.recordExternal();
   await run.approveBudget();
   await run.grantContractRoles();
   return run.deployment();
@@ -140,6 +142,12 @@ class Run {
   async deployment(): Promise<Deployment> {
     const { parameters, signer } = this.options;
     return { parameters, ...(await connectContracts(this.record, signer, this.artifacts)) };
+  }
+
+  async recordExternal(): Promise<void> {
+    const { external: before = {} } = this.record;
+    const external = await checkExternal(this.provider, this.options.parameters.commerce, before);
+    if (JSON.stringify(external) !== JSON.stringify(before)) await this.save({ ...this.record, external });
   }
 
   async createContracts(): Promise<void> {

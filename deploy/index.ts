@@ -10,12 +10,15 @@ import { GameRegistry__factory } from "../typechain-types/factories/contracts/ga
 import { GameRevenue__factory } from "../typechain-types/factories/contracts/game/GameRevenue__factory";
 import { GameAssets__factory } from "../typechain-types/factories/contracts/game/GameAssets__factory";
 import { GameQuests__factory } from "../typechain-types/factories/contracts/game/GameQuests__factory";
+import { BridgedItems__factory } from "../typechain-types/factories/contracts/items/BridgedItems__factory";
+import { ItemLockbox__factory } from "../typechain-types/factories/contracts/items/ItemLockbox__factory";
 import { Marketplace__factory } from "../typechain-types/factories/contracts/game/Marketplace__factory";
 import { StateChannels__factory } from "../typechain-types/factories/contracts/game/StateChannels__factory";
 import { TicTacToe__factory } from "../typechain-types/factories/contracts/game/samples/TicTacToe__factory";
 import { LiarsDice__factory } from "../typechain-types/factories/contracts/game/samples/LiarsDice__factory";
 import { RockPaperScissors__factory } from "../typechain-types/factories/contracts/game/samples/RockPaperScissors__factory";
 import { QSCFactory__factory } from "../typechain-types/factories/contracts/qsc/QSCFactory__factory";
+import { Distributions__factory } from "../typechain-types/factories/contracts/distribution/Distributions__factory";
 import { QSC__factory } from "../typechain-types/factories/contracts/qsc/QSC__factory";
 import { Lockbox__factory } from "../typechain-types/factories/contracts/qsc/Lockbox__factory";
 import { BlobSegments__factory } from "../typechain-types/factories/contracts/layer2/BlobSegments__factory";
@@ -32,6 +35,8 @@ import { Delegation__factory } from "../typechain-types/factories/contracts/vali
 import { Liveness__factory } from "../typechain-types/factories/contracts/validators/Liveness__factory";
 import { Slashing__factory } from "../typechain-types/factories/contracts/validators/Slashing__factory";
 import { ValidatorRegistry__factory } from "../typechain-types/factories/contracts/validators/ValidatorRegistry__factory";
+import { ConsumptionMining__factory } from "../typechain-types/factories/contracts/mining/ConsumptionMining__factory";
+import { Mutual__factory } from "../typechain-types/factories/contracts/cover/Mutual__factory";
 import { Names__factory } from "../typechain-types/factories/contracts/people/Names__factory";
 import { SavingsModule__factory } from "../typechain-types/factories/contracts/people/SavingsModule__factory";
 import { StakeGovernor__factory } from "../typechain-types/factories/contracts/governance/StakeGovernor__factory";
@@ -66,6 +71,8 @@ export const abis = {
   GameEngine: GameEngine__factory.abi,
   GameAssets: GameAssets__factory.abi,
   GameQuests: GameQuests__factory.abi,
+  BridgedItems: BridgedItems__factory.abi,
+  ItemLockbox: ItemLockbox__factory.abi,
   Marketplace: Marketplace__factory.abi,
   StateChannels: StateChannels__factory.abi,
   TicTacToe: TicTacToe__factory.abi,
@@ -80,6 +87,8 @@ export const abis = {
   CertificateSlashing: CertificateSlashing__factory.abi,
   World: World__factory.abi,
   Files: Files__factory.abi,
+  ConsumptionMining: ConsumptionMining__factory.abi,
+  Mutual: Mutual__factory.abi,
   Names: Names__factory.abi,
   SavingsModule: SavingsModule__factory.abi,
   VestingFactory: VestingFactory__factory.abi,
@@ -87,6 +96,7 @@ export const abis = {
   ConstitutionalGovernor: StakeGovernor__factory.abi,
   Polls: Polls__factory.abi,
   QSCFactory: QSCFactory__factory.abi,
+  Distributions: Distributions__factory.abi,
   QSC: QSC__factory.abi,
   Lockbox: Lockbox__factory.abi,
 } as const;

@@ -4,9 +4,11 @@ import { sortSigners } from "../protocol/crosschain/quorum";
 import { DeploymentError } from "./deploymentError";
 import { EnvironmentReader, type Environment } from "./parameters/environment";
 import { AccountRules, readAccount } from "./parameters/accounts";
+import { COMMERCE_PARTS, readCommerce, type CommerceParameters } from "./parameters/commerce";
 import { LOCAL_GAMES, readGames, validateGames, type GameParameters } from "./parameters/games";
 import { LOCAL_GOVERNANCE, readGovernance, type GovernanceParameters } from "./parameters/governance";
 import { LANE_FEES, LANE_LIMITS, LOCAL_LANE_LIMITS, NO_FEES, readLanes, type LaneParameters } from "./parameters/lanes";
+import { MINING_COMMISSION_BPS, readMiningCommission } from "./parameters/mining";
 import { localRollup, readRollup, validateRollup, type RollupParameters } from "./parameters/layer2";
 import {
   LOCAL_PLEDGES,
@@ -35,6 +37,9 @@ import {
 import { PEOPLE, readPeople, type PeopleParameters } from "./parameters/people";
 import { WORLD, readWorld, type WorldParameters } from "./parameters/world";
 import { requireFollowable } from "./parameters/followerShare";
+
+/** Default of `DEPLOYMENT_SALT`. */
+export const DEFAULT_SALT = "gamenet";
 
 /** Seconds between scheduling and executing, by what is decided. */
 export interface Delays {
@@ -77,6 +82,9 @@ export interface DeploymentParameters {
   readonly people: PeopleParameters | undefined;
   /** On the home chain only, where COS is locked. */
   readonly governance: GovernanceParameters | undefined;
+  readonly commerce: CommerceParameters;
+  /** Commission of a payment that mines. It never changes. */
+  readonly miningCommissionBps: bigint;
   /** First signer set; epoch 0 on the home chain, where the registry installs it. */
   readonly genesis: Rotation;
   readonly multisig: string;
@@ -95,7 +103,7 @@ export interface DeploymentParameters {
 export const NO_GENESIS: Rotation = { epoch: 0n, validUntil: 0n, signers: [] };
 
 const LOCAL = {
-  salt: id("gamenet"),
+  salt: id(DEFAULT_SALT),
   // Four tolerate one faulty signer: a quorum is three.
   minSigners: 4n,
   // Short enough to watch, long enough that two rotations never overlap.
@@ -109,7 +117,7 @@ const LOCAL = {
 } as const;
 
 const LIVE = {
-  salt: id("gamenet"),
+  salt: id(DEFAULT_SALT),
   minSigners: 4n,
   // Half of what the registry keeps between two sets, so that no honest rotation ever waits.
   rotationDelay: 6n * HOUR,
@@ -167,6 +175,8 @@ export function localParameters(choice: LocalChoice): DeploymentParameters {
     world: home ? WORLD : undefined,
     people: home ? PEOPLE : undefined,
     governance: home ? LOCAL_GOVERNANCE : undefined,
+    commerce: { parts: COMMERCE_PARTS },
+    miningCommissionBps: MINING_COMMISSION_BPS,
     genesis: home ? NO_GENESIS : genesis,
     multisig,
     guardian: choice.guardian,
@@ -198,6 +208,8 @@ export function liveParameters(network: string, chainId: bigint, environment: En
     world: home ? readWorld(read) : undefined,
     people: home ? readPeople(read) : undefined,
     governance: home ? readGovernance(read) : undefined,
+    commerce: readCommerce(read, home),
+    miningCommissionBps: readMiningCommission(read),
     genesis: home ? NO_GENESIS : readGenesis(read),
     multisig,
     plainMultisig: read.flag("PLAIN_MULTISIG", false),
@@ -245,7 +257,7 @@ export function parametersOf(
     lanes: readLanes(read, LOCAL_LANE_LIMITS, NO_FEES),
   };
   read.requireAll();
-  return localParameters(choice);
+  return { ...localParameters(choice), commerce: { ...readCommerce(read, home), parts: COMMERCE_PARTS } };
 }
 
 /** Refuses what would make a deployment worthless or, on a live network, anybody's. */
@@ -293,6 +305,8 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
   if (revenue !== undefined) validateRevenue(revenue);
   if (rollup !== undefined) validateRollup(rollup, accounts);
   if (rollup !== undefined && !isLocalChain(parameters.chainId)) requireFollowable(rollup.rates);
+  if (parameters.commerce.itemLockbox !== undefined && !parameters.commerce.parts.includes("items"))
+    refuse("ITEM_LOCKBOX", "is set, but COMMERCE lacks items: add that part, or remove this value");
   const reached = new Set<bigint>();
   for (const { chainId } of parameters.lanes) {
     if (chainId === parameters.chainId) refuse("LANES", `leads from chain ${chainId} to itself`);

@@ -15,6 +15,7 @@ import { DeploymentError } from "./deploymentError";
 import { feesOf, priceOf, type Fees } from "./transactions/gasPrice";
 import { validateParameters, type DeploymentParameters } from "./parameters";
 import { DAY } from "./parameters/time";
+import { checkExternal } from "./record/external";
 import { ADMIN_ROLE } from "./roles/roles";
 
 export interface PreflightOptions {
@@ -68,6 +69,7 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
     throw new DeploymentError(`the endpoint serves chain ${chainId}, not ${parameters.chainId}: check its URL`);
   }
   await requireMultisig(provider, parameters);
+  await checkExternal(provider, parameters.commerce);
   const addresses: Partial<Record<ContractName, string>> = {};
   const [missing, present]: [ContractName[], ContractName[]] = [[], []];
   let [gas, expectedGas] = [0n, 0n];

@@ -22,6 +22,8 @@ import { LOCAL_LANE_LIMITS } from "../deploy/parameters/lanes";
 import { fileRecorder } from "../deploy/record/record";
 import { writeKeystore } from "../runtime/config/keystore";
 import { BSC_TESTNET_RULES, BscEndpoint, type EndpointRules } from "./bsc/endpoint";
+import { createEas, createSwapRouter } from "./externalContracts";
+import { linkItems, withItemLockbox } from "./linkItems";
 import { LOCAL } from "./differences";
 import { fundEconomy } from "./economy";
 import { writeEnvironment } from "./environmentFile";
@@ -114,7 +116,7 @@ export interface LocalNetworkOptions {
    * certify and challenge.
    */
   readonly sitePort?: number;
-  /** Set to fund pools, airdrop and faucet (`fundEconomy`). Default false. */
+  /** Set to fund pools, airdrop and faucet (`fundEconomy`), and to create an exchange and EAS. Default false. */
   readonly isFunded?: boolean;
   readonly onProgress: (line: string) => void;
 }
@@ -381,9 +383,12 @@ async function deployBoth(
     genesis: { operators: await Promise.all(operators.map(({ index }) => address(index))) },
   });
   const window = challengeSeconds === undefined ? {} : { challengeSeconds: BigInt(challengeSeconds) };
+  const faucet = home.account(ACCOUNTS.faucet);
+  const external = isFunded && { SwapRouter: await createSwapRouter(faucet), EAS: await createEas(faucet) };
   const homeOptions = optionsOf(home, {
     ...{ ...atHome, ...(sitePort !== undefined && { games: LIVE_GAMES }) },
     rollup: atHome.rollup && { ...atHome.rollup, ...window },
+    commerce: { ...atHome.commerce, ...external },
   });
   const homeDeployment = await deployChain(homeOptions);
   const registry = homeDeployment.validatorRegistry;
@@ -398,7 +403,8 @@ async function deployBoth(
   const genesis = await genesisOf(epoch, away.provider);
   onProgress(`home: contracts deployed, ${operators.length} operators registered, epoch ${genesis.epoch} published`);
 
-  const awayOptions = optionsOf(away, localParameters({ ...common, chainId: BigInt(away.node.chainId), genesis }));
+  const atAway = localParameters({ ...common, chainId: BigInt(away.node.chainId), genesis });
+  const awayOptions = optionsOf(away, withItemLockbox(atAway, homeDeployment.record));
   const awayDeployment = await deployChain(awayOptions);
   const laneTo = async (deployment: Deployment, chainId: number): Promise<Parameters<typeof openLane>[1]> => ({
     chainId: BigInt(chainId),
@@ -407,6 +413,7 @@ async function deployBoth(
   });
   await Promise.all([
     openLane(homeOptions, await laneTo(awayDeployment, away.node.chainId))
+      .then(({ record }) => linkItems(homeOptions, record, awayDeployment.record))
       .then(async () => isFunded && fundEconomy(homeDeployment, await address(ACCOUNTS.faucet)))
       .then(() => handOver(homeOptions))
       .then(() => (layer2 ? payBond(homeDeployment, home.account(ACCOUNTS.sequencer)) : undefined)),

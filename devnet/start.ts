@@ -4,6 +4,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { buildArtifacts, type ArtifactSource } from "../deploy/contracts";
 import { presentArtifacts } from "../deploy/build/packedArtifacts";
 import { useFastKeccak } from "../runtime/fastKeccak";
+import { COMMERCE_SEEDS, type CommerceSeed } from "./commerce/seeds";
 import { compileContracts } from "./compileContracts";
 import { playOnLayer2, standOf } from "./traffic/layer2";
 import type { LocalNetwork } from "./network";
@@ -62,20 +63,27 @@ async function run(once: boolean, signal: AbortSignal): Promise<void> {
       say(`${reason}: compiling the contracts`);
       await compileContracts();
     });
-  const { network, pages, tokens, stockShop, seedTown, giveDomain, seedGovernance, stop } = await startPlayground({
-    directory: resolve(DATA, "local"),
-    artifacts,
-    onProgress: say,
-  });
+  const { network, pages, tokens, stockShop, seedTown, giveDomain, seedGovernance, seedCommerce, stop } =
+    await startPlayground({
+      directory: resolve(DATA, "local"),
+      artifacts,
+      onProgress: say,
+    });
   try {
     signal.removeEventListener("abort", quit);
     if (once) await runOnce(network, pages, tokens, signal);
     else {
-      for (const work of [seedTown(), stockShop(), giveDomain(), seedGovernance(), playAsPrograms(pages, signal)])
+      const commerce = (Object.keys(COMMERCE_SEEDS) as CommerceSeed[]).map(seedCommerce);
+      for (const work of [
+        seedTown(),
+        stockShop(),
+        giveDomain(),
+        seedGovernance(),
+        ...commerce,
+        playAsPrograms(pages, signal),
+      ])
         work.catch(
-          (error: unknown) =>
-            signal.aborted ||
-            say(`the town, the shop, the domain, the votes or the programs have failed: ${String(error)}`),
+          (error: unknown) => signal.aborted || say(`some examples or the programs have failed: ${String(error)}`),
         );
       await runLive(network, pages, tokens, signal);
     }

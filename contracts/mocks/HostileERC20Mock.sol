@@ -44,7 +44,7 @@ contract HostileERC20Mock is ERC20 {
         return answersFalse ? false : super.transferFrom(from, to, amount);
     }
 
-    function _update(address from, address to, uint256 amount) internal override {
+    function _update(address from, address to, uint256 amount) internal virtual override {
         uint256 fee = from == address(0) || to == address(0) ? 0 : (amount * feeBps) / 10_000;
         super._update(from, to, amount - fee);
         if (fee != 0) super._update(from, address(0xfee), fee);

@@ -90,6 +90,16 @@ ORDINARY_GOVERNOR: "1000000:10000000:1:5:2"
 # The same for the governor of ADMIN and TREASURER.
 CONSTITUTIONAL_GOVERNOR: "5000000:50000000:2:14:7"
 
+# --- Commerce (docs/commerce.md) ---
+# Optional contracts. Remove those that you do not want.
+COMMERCE: [mining, cover, items, tokens]
+# Commission of a payment that mines, in basis points; for good.
+MINING_COMMISSION_BPS: 100
+# Router of PancakeSwap v2, here 0x10ED43C718714eb63d5aA57B78B54704E256024E: compare it with PancakeSwap's documents. Empty: no /swap.
+SWAP_ROUTER: ""
+# Attestation service, here BAS at 0x247Fe62d887bc9410c3848DF2f322e52DA9a51bC: compare it with BAS's documents. Empty: no /records.
+EAS: ""
+
 # --- Layer 2 ---
 # May post batches at any time, once it has paid its bond. Empty: any bonded account, a day after the last batch.
 SEQUENCER: ""

@@ -11,6 +11,8 @@ export interface DeployedContracts {
   readonly accessManager: ContractTypes["AccessManager"];
   readonly gateway: ContractTypes["Gateway"];
   readonly qscFactory: ContractTypes["QSCFactory"];
+  /** With the optional part `tokens`. */
+  readonly distributions: ContractTypes["Distributions"] | undefined;
   /** On the home chain. */
   readonly validatorRegistry: ContractTypes["ValidatorRegistry"] | undefined;
   /** On the home chain. */
@@ -32,9 +34,12 @@ export interface DeployedContracts {
   readonly files: ContractTypes["Files"] | undefined;
   /** On the home chain. */
   readonly names: ContractTypes["Names"] | undefined;
+  /** On the home chain, if the deployment has this part. */
+  readonly mining: ContractTypes["ConsumptionMining"] | undefined;
   /** On the home chain. */
   readonly governors: Readonly<Record<GovernorKind, ContractTypes["OrdinaryGovernor"]>> | undefined;
   /** On the home chain. */
+  readonly mutual: ContractTypes["Mutual"] | undefined;
   readonly polls: ContractTypes["Polls"] | undefined;
   /** On the home chain. */
   readonly games: GameContracts | undefined;
@@ -107,6 +112,7 @@ export async function connectContracts(
     accessManager: await contract("AccessManager"),
     gateway: await contract("Gateway"),
     qscFactory: await contract("QSCFactory"),
+    distributions: await ifDeployed("Distributions"),
     validatorRegistry: await ifDeployed("ValidatorRegistry"),
     slashing: await ifDeployed("Slashing"),
     liveness: await ifDeployed("Liveness"),
@@ -117,8 +123,10 @@ export async function connectContracts(
     world: await ifDeployed("World"),
     files: await ifDeployed("Files"),
     names: await ifDeployed("Names"),
+    mining: await ifDeployed("ConsumptionMining"),
     governors: ordinary && constitutional && { ordinary, constitutional },
     games: record.contracts.GameRegistry === undefined ? undefined : await gamesOf(contract),
+    mutual: await ifDeployed("Mutual"),
     polls: await ifDeployed("Polls"),
     rollup:
       record.contracts.Rollup === undefined

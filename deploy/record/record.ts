@@ -2,6 +2,7 @@ import { mkdir, open, readFile, rename } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import type { ContractName } from "../contracts";
 import { DeploymentError } from "../deploymentError";
+import type { ExternalName } from "../parameters/commerce";
 
 /** One created contract. */
 export interface ContractRecord {
@@ -72,6 +73,8 @@ export interface DeploymentRecord {
   /** A block before the first creation: what was created and not recorded is no older. */
   readonly begun?: number;
   readonly contracts: Readonly<Partial<Record<ContractName, ContractRecord>>>;
+  /** Standard contracts of others, each with the block in which the deployment began to use it. */
+  readonly external?: Readonly<Partial<Record<ExternalName, Pick<ContractRecord, "address" | "block">>>>;
   readonly lanes: readonly LaneRecord[];
   readonly lockboxes?: readonly LockboxRecord[];
   /** True once the deployer has given everything away. */

@@ -54,6 +54,10 @@ const DECIDES: Readonly<Partial<Record<ContractName, Readonly<Record<string, Dec
     }),
   },
   Marketplace: { FeeSet: ({ bps }) => ({ "Marketplace fee": bps }) },
+  // `verify:state` does not compare the limits of items.
+  ItemLockbox: {
+    ItemChainLinked: ({ chainId, counterpart }) => ({ [`ItemLockbox counterpart on chain ${chainId}`]: counterpart }),
+  },
   Rollup: {
     SequencerSet: ({ sequencer, admitted }) => ({ [`sequencer ${sequencer}`]: admitted }),
     EntryPriceSet: ({ weiPerGas }) => ({ "Rollup entry price": weiPerGas }),

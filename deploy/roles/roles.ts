@@ -53,8 +53,12 @@ export const ROLES: readonly RoleDefinition[] = [
   {
     id: LANE_ADMIN_ROLE,
     name: "LANE_ADMIN",
-    purpose: "opens lanes and sets their limits and fees",
-    functions: { Gateway: ["addLane", "setLimits", "setFees"] },
+    purpose: "opens lanes and sets their limits and fees; links a chain for items and raises their limits",
+    functions: {
+      Gateway: ["addLane", "setLimits", "setFees"],
+      ItemLockbox: ["link", "raiseLimit"],
+      BridgedItems: ["raiseLimit"],
+    },
     holders: [{ holder: "multisig", delay: "lanes" }],
     cancelledBy: GUARDIAN_ROLE,
   },

@@ -12,11 +12,14 @@ import type { DeploymentParameters } from "../parameters";
 import { NO_FEES, feesInWords, limitsInWords } from "../parameters/lanes";
 import { COS_SUPPLY, VESTING_GROUPS } from "../parameters/token";
 import { corePriceOf, floorWeightOf, type RegistryParameters } from "../parameters/validators";
+import { verifyExternal } from "../record/external";
 import type { DeploymentRecord } from "../record/record";
 import { ADMIN_ROLE, ROLES, roleName } from "../roles/roles";
 import { verifyCode } from "./verifyCode";
 import { verifyGames } from "./verifyGames";
 import { verifyGovernors } from "./verifyGovernors";
+import { verifyItemBridge } from "./verifyItemBridge";
+import { verifyMining } from "./verifyMining";
 import { verifyNames } from "./verifyNames";
 import { verifyPolls } from "./verifyPolls";
 import { verifyWorld } from "./verifyWorld";
@@ -52,8 +55,10 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     verifyToken(deployment, decided),
     verifyRevenue(deployment),
     verifyGames(deployment),
+    verifyItemBridge(deployment, provider, artifacts),
     verifyWorld(deployment),
     verifyNames(deployment),
+    verifyMining(deployment),
     verifyGovernors(deployment),
     verifyPolls(deployment),
     verifyLayer2(deployment, provider),
@@ -64,6 +69,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     verifyMembers(deployment, provider),
     verifyLanes(deployment, decided),
     verifyLockboxes(record, provider, artifacts),
+    verifyExternal(record, parameters.commerce),
   ]);
   const findings = groups.flat().map((each) => {
     const expected = decided.get(each.subject);
@@ -73,7 +79,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
 }
 
 async function verifyValues(deployment: Deployment): Promise<readonly Finding[]> {
-  const { gateway, qscFactory, validatorRegistry, slashing, parameters, record } = deployment;
+  const { gateway, qscFactory, distributions, validatorRegistry, slashing, parameters, record } = deployment;
   const manager = await deployment.accessManager.getAddress();
   const gatewayAddress = await gateway.getAddress();
   const findings = [
@@ -83,6 +89,7 @@ async function verifyValues(deployment: Deployment): Promise<readonly Finding[]>
     finding("Gateway OVERLAP", parameters.overlap, await gateway.OVERLAP()),
     finding("QSCFactory authority", manager, await qscFactory.authority()),
     finding("QSCFactory GATEWAY", gatewayAddress, await qscFactory.GATEWAY()),
+    ...(distributions ? [finding("Distributions FACTORY", qscFactory.target, await distributions.FACTORY())] : []),
     finding("handed over", true, record.handedOver),
   ];
   if (validatorRegistry === undefined || parameters.registry === undefined) return findings;

@@ -1,7 +1,8 @@
 import { spawn, spawnSync, type ChildProcess } from "node:child_process";
+import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
-import { createServer, type AddressInfo } from "node:net";
+import { createServer } from "node:net";
 import { dirname, join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { endWithParent } from "../endWithParent";
@@ -34,20 +35,28 @@ export interface AnvilOptions extends NodeOptions {
 const START_TIMEOUT_MS = 120_000;
 const REPOSITORY = resolve(__dirname, "../..");
 
+/** Ports below those that a system gives to outgoing connections, any of which could take one before its server listens. */
+const PORTS = { first: 11_000, count: 21_000 } as const;
+/** Counts on, so that this process gives no port twice. */
+let nextPort = randomInt(PORTS.count);
+
 /** Returns a port that is free at both addresses of `localhost`: the wanted one if possible. */
 export async function freePort(wanted = 0): Promise<number> {
-  const port = await probe(wanted, "127.0.0.1").catch(() => probe(0, "127.0.0.1"));
-  // Any other error means that this machine has no IPv6.
-  return probe(port, "::1").catch(({ code }: NodeJS.ErrnoException) => (code === "EADDRINUSE" ? freePort() : port));
+  for (let tried = 0; tried < PORTS.count; tried++) {
+    const port = (tried === 0 && wanted) || PORTS.first + (nextPort++ % PORTS.count);
+    // Any other error at ::1 means that this machine has no IPv6.
+    if ((await probe(port, "127.0.0.1")) === undefined && (await probe(port, "::1")) !== "EADDRINUSE") return port;
+  }
+  throw new Error("no port of localhost is free");
 }
 
-/** Listens for a moment, and returns the port. */
-async function probe(wanted: number, host: string): Promise<number> {
-  const server = createServer().listen(wanted, host);
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), "close");
-  return port;
+/** Listens for a moment, and returns the code of a failure. */
+async function probe(port: number, host: string): Promise<string | undefined> {
+  const server = createServer().listen(port, host);
+  return once(server, "listening").then(
+    async () => void (await once(server.close(), "close")),
+    ({ code }: NodeJS.ErrnoException) => code,
+  );
 }
 
 /** Returns the path of the packaged anvil, else of one on the PATH. */

@@ -6,6 +6,7 @@ import { readGameFile } from "../../sdk/command/packGame";
 import { stockShop } from "../../sdk/command/stockShop";
 import { withStudio } from "../../sdk/command/studio";
 import { Turns } from "../../sdk/turns";
+import { COMMERCE_SEEDS, type CommerceSeed } from "../commerce/seeds";
 import { LOCAL } from "../differences";
 import { ACCOUNTS, deployLocalNetwork, type LocalNetwork, type LocalNetworkOptions } from "../network";
 import { freePort } from "../nodes/nodes";
@@ -46,6 +47,8 @@ export interface Playground {
   giveDomain(): Promise<void>;
   /** Hands the parameters over to the votes, and passes a grant. @param pass Moves the clock; default: it waits. */
   seedGovernance(pass?: (seconds: bigint) => Promise<void>): Promise<void>;
+  /** Fills one place of commerce with examples, once. */
+  seedCommerce(name: CommerceSeed): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -82,7 +85,7 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
     const [network, site] = await Promise.all([deployed.start(), starting]);
     onProgress("site: bond paid, games registered; sequencer, sponsor, index, files, relay, identity and web start");
     await site.ready();
-    const gifts = new Turns();
+    const [gifts, seeding] = [new Turns(), new Turns()];
     const fund = (address: string): Promise<void> => gifts.next(() => giveTestCoins(network, tokens, address));
     await pages.open(site.url, {
       giveTestCoins: fund,
@@ -91,6 +94,8 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
     onProgress(`${pages.url}: ready for players`);
     const sponsor = await network.home.account(ACCOUNTS.sponsor).getAddress();
     let [stocked, seeded, bought]: (Promise<void> | undefined)[] = [];
+    const seeds: Partial<Record<CommerceSeed, Promise<void>>> = {};
+    const town = (): Promise<void> => (seeded ??= seedTown(pages.url));
     return {
       network,
       pages,
@@ -98,8 +103,10 @@ export async function startPlayground({ artifacts, port, ...given }: PlaygroundO
       tokens,
       stop,
       stockShop: () => (stocked ??= stockHeist(pages.url, shopkeeper.privateKey)),
-      seedTown: () => (seeded ??= seedTown(pages.url)),
+      seedTown: town,
       seedGovernance: (pass) => seedGovernance(network, resolve(given.directory, "home.json"), fund, pass),
+      seedCommerce: (name) =>
+        (seeds[name] ??= seeding.next(() => COMMERCE_SEEDS[name]({ network, tokens, fund, seedTown: town }))),
       giveDomain: () => (bought ??= giveDomain(pages.url, sponsor)),
     };
   } catch (error) {

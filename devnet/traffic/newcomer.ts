@@ -1,6 +1,7 @@
 import { Wallet, parseEther } from "ethers";
 import { coinBalance, type Chain } from "../../web/src/chain/chain";
-import { cross, progressOf, quote, routesOf } from "../../web/src/wallet/bridge/crossing";
+import { cross, quote } from "../../web/src/wallet/bridge/crossing";
+import { progressOf, routesOf } from "../../web/src/wallet/bridge/progress";
 import { delegation } from "../../web/src/earn/delegations";
 import type { TextStore } from "../../web/src/chain/journal";
 import { keyWallet } from "../../web/src/chain/keyWallet";

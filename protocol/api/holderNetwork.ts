@@ -25,11 +25,23 @@ export const HOLDER_CONTRACT_NAMES = [
   "ConstitutionalGovernor",
   "AccessManager",
   "GameRegistry",
+  "QSCFactory",
   "EcosystemVault",
   "AirdropVault",
   "Polls",
 ] as const;
 export type HolderContractName = (typeof HOLDER_CONTRACT_NAMES)[number];
+
+/** Contracts that a deployment may lack, by their names in its record. Their pages are absent without them. */
+export const OPTIONAL_CONTRACT_NAMES = [
+  "SwapRouter",
+  "ItemLockbox",
+  "BridgedItems",
+  "EAS",
+  "Mutual",
+  "ConsumptionMining",
+] as const;
+export type OptionalContracts = Readonly<Partial<Record<(typeof OPTIONAL_CONTRACT_NAMES)[number], string>>>;
 
 export interface ListedChain {
   readonly chainId: number;
@@ -39,6 +51,7 @@ export interface ListedChain {
   /** Public endpoint, for wallets that do not know the chain. */
   readonly walletRpc: string;
   readonly gateway: string;
+  readonly optional?: OptionalContracts;
 }
 
 /** A token on one chain. */

@@ -338,7 +338,17 @@ export const conditionSchema = z.object({
 export type Condition = z.infer<typeof conditionSchema>;
 
 export const matchSchema = z.object({
-  kind: z.enum(["messages", "transactions", "batches", "addresses", "leaves", "sessions", "tables", "items"]),
+  kind: z.enum([
+    "messages",
+    "transactions",
+    "batches",
+    "addresses",
+    "leaves",
+    "sessions",
+    "tables",
+    "items",
+    "records",
+  ]),
   id: z.string(),
   label: z.string(),
 });

@@ -1,9 +1,12 @@
 import { ASSET_ERRORS } from "./assets";
 import { CHANNEL_ERRORS } from "./channels";
+import { COVER_ERRORS } from "./cover";
 import { GAME_ERRORS } from "./games";
 import { GOVERNANCE_ERRORS } from "./governance";
+import { ITEM_BRIDGE_ERRORS } from "./itemBridge";
 import { LAYER2_ERRORS } from "./layer2";
 import { MESSAGE_ERRORS } from "./messages";
+import { MINING_ERRORS } from "./mining";
 import { PEOPLE_ERRORS } from "./people";
 import { POLL_ERRORS } from "./polls";
 import { ROLE_ERRORS } from "./roles";
@@ -17,10 +20,13 @@ import type { ErrorCatalogue } from "./words";
 export const CONTRACT_ERRORS: ErrorCatalogue = {
   ...ASSET_ERRORS,
   ...CHANNEL_ERRORS,
+  ...COVER_ERRORS,
   ...GAME_ERRORS,
   ...GOVERNANCE_ERRORS,
+  ...ITEM_BRIDGE_ERRORS,
   ...LAYER2_ERRORS,
   ...MESSAGE_ERRORS,
+  ...MINING_ERRORS,
   ...ROLE_ERRORS,
   ...STAKING_ERRORS,
   ...TOKEN_ERRORS,

@@ -33,6 +33,8 @@ export const TOKEN_ERRORS: ErrorCatalogue = {
   LockedNotCovered: ["the token has taken tokens away from the lockbox", "it locks no more until they are back"],
   InvalidSymbol: ["the symbol has other characters, or too many", "use 1 to 11 of A-Z and 0-9"],
   SymbolTaken: ["another token has this symbol", "choose another symbol"],
+  AllocationCountOutOfRange: ["the distribution is empty or too long", "give 1 to 16 allocations"],
+  InvalidAllocation: ["an allocation is not valid", "give a beneficiary, an amount, and a label of up to 40 bytes"],
   NotCertified: ["the issuer has no certificate", "the multisig can certify the issuer: qsc:certify"],
   CreationCodeMismatch: [
     "the code is not the one of the factory",

@@ -23,9 +23,12 @@ export const meansAddress = (text: string): boolean => /^(0x|[0-9a-f]{40}$)/i.te
 /** Trims a typed name, and lowers its capitals. Only those of ASCII: the Kelvin sign must not become a k. */
 const asTyped = (text: string): string => text.trim().replace(/[A-Z]/g, (letter) => letter.toLowerCase());
 
-/** Splits `ada`, `@ada` or `ada.cos` into one label, and `ada@dice` or `ada.dice.cos` into two, without checking them. */
+/** Splits `ada`, `@ada`, `ada@cos` or `ada.cos` into one label, and `ada@dice` or `ada.dice.cos` into two, without checking them. */
 export function labelsOf(text: string): readonly string[] {
-  const typed = asTyped(text).replace(/^@/, "");
+  // Otherwise the holder of `cos` would get what is meant for any other name.
+  const typed = asTyped(text)
+    .replace(/^@/, "")
+    .replace(/^([^.@]*)@cos$/, "$1");
   const [, ...labels] = /^([^.]*)(?:\.([^.]*))?\.cos$/.exec(typed) ?? /^([^@]*)(?:@(.*))?$/s.exec(typed) ?? [];
   return labels.filter((label) => label !== undefined);
 }

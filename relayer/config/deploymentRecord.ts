@@ -11,6 +11,7 @@ const lockbox = deployed.extend({ symbol: z.string(), args: z.tuple([address, ad
 const recordSchema = z.object({
   chainId: z.int().positive(),
   contracts: z.object({ Gateway: deployed }).catchall(deployed),
+  external: z.record(z.string(), deployed).default({}),
   lockboxes: z.array(lockbox).default([]),
   handedOver: z.boolean().default(true),
 });

@@ -1,3 +1,4 @@
+import type { IndexedDistribution } from "../../protocol/api/distributionApi";
 import type {
   Execution,
   GameResult,
@@ -11,6 +12,7 @@ import type {
   ReplayData,
   Validators,
 } from "../../protocol/api/indexApi";
+import type { BridgedItems, SentItem } from "../../protocol/api/itemBridgeApi";
 import type {
   ComplaintAnswer,
   IndexedComplaint,
@@ -99,11 +101,17 @@ export interface Facts {
   message: { readonly fee?: string; readonly retried?: Place; readonly reclaimed?: Place };
   /** By chain id and address. */
   token: Token;
+  /** By chain id and token; `none` until the token exists. @property matched Allocations that its constructor has issued. */
+  distribution: IndexedDistribution & { readonly matched: number };
   /** By holder, chain id and token. */
   balance: IndexedBalance;
   /** Exchanges of which one end is known, by message id. */
   departure: Movement;
   arrival: Movement;
+  /** Pieces on another chain than home, by holder, id and chain id. */
+  bridged: BridgedItems["held"][number];
+  /** By sender and the key of its event. */
+  sentItem: SentItem;
   /** By owner, contract and id. */
   position: IndexedPosition;
   /** By contract and position. */

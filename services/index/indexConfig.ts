@@ -22,11 +22,12 @@ export function indexChainOf(
   more: readonly string[] = [],
 ) {
   const { name, endpoints, quorum, finality, logRange, requestTimeoutMs, finalWithinSeconds, votes } = chain;
-  const { chainId, contracts, lockboxes } = chain.record;
+  const { chainId, contracts, external, lockboxes } = chain.record;
   const isVoted = votes !== undefined || isBsc(chain.chainId);
   return {
     ...{ name, position, chainId, contracts, endpoints, quorum, finality, logRange, requestTimeoutMs },
     finalWithinSeconds,
+    external,
     lockboxes: [...new Set([...lockboxes.map(({ address }) => address), ...more.map((each) => each.toLowerCase())])],
     /** Blocks between two validator sets; undefined on a chain without votes. */
     epochLength: isVoted ? (votes?.epochLength ?? BSC_RULES.epochLength) : undefined,

@@ -9,6 +9,7 @@ import type { Clock } from "../../runtime/ports";
 import { systemClock } from "../../runtime/systemClock";
 import { createLedgerCrypto } from "../../relayer/layer2/signatures/ledgerCrypto";
 import { buildIndexApi } from "./api/indexServer";
+import { readAttestations } from "./chains/attestations";
 import { ChainFollower } from "./chains/chainFollower";
 import { ChainSource } from "./chains/chainSource";
 import { followLayer2 } from "./layer2/followLayer2";
@@ -25,7 +26,9 @@ const POLLS_PER_STATE = 10;
 export async function startIndex(config: IndexConfig, log: Log, clock: Clock = systemClock): Promise<Started> {
   const { pollMs } = config;
   const identity = id(
-    JSON.stringify(config.chains.map(({ chainId, contracts, lockboxes }) => [chainId, contracts, lockboxes])),
+    JSON.stringify(
+      config.chains.map(({ chainId, contracts, external, lockboxes }) => [chainId, contracts, external, lockboxes]),
+    ),
   );
   const chains = config.chains.map((chain) => new ChainSource(chain, { pollMs, clock }));
   const home = chains.find(({ config: { contracts } }) => contracts.ValidatorRegistry ?? contracts.Rollup);
@@ -57,6 +60,7 @@ export async function startIndex(config: IndexConfig, log: Log, clock: Clock = s
       const state = new HomeState(home, store);
       parts.push(loop("validators not read", POLLS_PER_STATE * pollMs, (signal) => state.read(signal)));
       parts.push(loop("owners of Safes not read", pollMs, (signal) => readSafeOwners(home, store, signal)));
+      parts.push(loop("records not read", pollMs, (signal) => readAttestations(home, { store, clock, log }, signal)));
       parts.push(...(await followLayer2(home, { config, store, clock, log }, closables)));
     }
     const seen = () => followers.flatMap((follower) => follower.seen);

@@ -1,6 +1,12 @@
 import { getAddress } from "ethers";
 import { COS_TOKEN } from "../../protocol/abi/cosToken";
-import { HOLDER_CONTRACT_NAMES, type HolderNetwork, type ListedToken } from "../../protocol/api/holderNetwork";
+import {
+  HOLDER_CONTRACT_NAMES,
+  OPTIONAL_CONTRACT_NAMES,
+  type HolderNetwork,
+  type ListedToken,
+  type OptionalContracts,
+} from "../../protocol/api/holderNetwork";
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { isTestChain } from "../../protocol/chains";
 import { ChainAccess } from "../../relayer/app/chainAccess";
@@ -24,14 +30,26 @@ export function listedChains({ chains }: SiteConfig): HolderNetwork["chains"] {
     if (title === undefined || coin === undefined || walletRpc === undefined) {
       throw refuse([`chains.${at}: give title, coin and walletRpc, which wallets get`]);
     }
-    return { chainId: Number(chain.chainId), name: title, coin, walletRpc, gateway: getAddress(chain.gateway) };
+    const [gateway, optional] = [getAddress(chain.gateway), optionalContracts(chain.record)];
+    return { chainId: Number(chain.chainId), name: title, coin, walletRpc, gateway, optional };
   });
 }
 
+type Addresses = Readonly<Record<string, { readonly address: string } | undefined>>;
+
+/** Picks the optional contracts that a chain's record has. */
+export function optionalContracts(record: {
+  readonly contracts: Addresses;
+  readonly external?: Addresses;
+}): OptionalContracts {
+  const all = { ...record.external, ...record.contracts };
+  return Object.fromEntries(
+    OPTIONAL_CONTRACT_NAMES.flatMap((name) => (all[name] ? [[name, getAddress(all[name].address)]] : [])),
+  );
+}
+
 /** Picks the contracts that holders' pages call from the home chain's record. */
-export function holderContracts(record: {
-  readonly contracts: Readonly<Record<string, { readonly address: string } | undefined>>;
-}): HolderNetwork["contracts"] {
+export function holderContracts(record: { readonly contracts: Addresses }): HolderNetwork["contracts"] {
   const entries = HOLDER_CONTRACT_NAMES.map((name) => [name, getAddress(record.contracts[name]?.address ?? "")]);
   return Object.fromEntries(entries) as HolderNetwork["contracts"];
 }

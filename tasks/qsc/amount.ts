@@ -18,14 +18,13 @@ export interface Unit {
   show(amount: bigint): string;
 }
 
-/** Reads a token's symbol: a string, or a word of 32 bytes, as early tokens have it. */
+/** Reads a token's symbol: a string, or a word of 32 bytes, as early tokens have it. Signs that could forge a line of output become `?`. */
 export async function symbolOf(token: ContractTypes["QSC"]): Promise<string> {
-  try {
-    return await token.symbol();
-  } catch (error) {
+  const symbol = await token.symbol().catch((error: unknown) => {
     if (!isError(error, "BAD_DATA")) throw error;
     return decodeBytes32String(error.value as string);
-  }
+  });
+  return symbol.replace(/[^\p{L}\p{N}$+._-]/gu, "?").slice(0, 32);
 }
 
 export async function unitOf(token: ContractTypes["QSC"]): Promise<Unit> {

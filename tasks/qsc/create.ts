@@ -1,13 +1,15 @@
 import { task } from "hardhat/config";
 import { ZeroAddress } from "ethers";
+import type { Holding } from "../../protocol/token/declaredHoldings";
 import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { openSession, type Session } from "../session";
 import { parseChainId, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../transactions/submit";
+import { rehearse, submit } from "../transactions/submit";
 import { parseAmount } from "./amount";
+import { declareDistribution, readDistribution } from "./distribution";
 
 interface CreateArgs extends CommonArgs {
   readonly name: string;
@@ -16,6 +18,7 @@ interface CreateArgs extends CommonArgs {
   readonly home?: string;
   readonly cap?: string;
   readonly holders?: string;
+  readonly allocations?: string;
   readonly admin?: string;
   readonly adminDelay: string;
   readonly freezer?: string;
@@ -34,6 +37,7 @@ withCommonParams(task("qsc:create", "Creates a token, or the counterpart of one 
   .addOptionalParam("home", "Chain id of its home; default: this chain")
   .addOptionalParam("cap", "Most that is ever issued; default: as much as votes can count")
   .addOptionalParam("holders", "Initial holders, as address:amount, separated by commas")
+  .addOptionalParam("allocations", "File with a fixed supply and its distribution, such as examples/tokens/chaos.yaml")
   .addOptionalParam("admin", "Grants and revokes the other roles; default: the sender")
   .addOptionalParam("adminDelay", "Seconds that a change of the admin waits", "172800")
   .addOptionalParam("freezer", "Freezes and unfreezes; default: the admin")
@@ -59,6 +63,13 @@ withCommonParams(task("qsc:create", "Creates a token, or the counterpart of one 
     if (!atHome && (args.cap !== undefined || args.holders !== undefined || args.banker !== undefined)) {
       throw new TaskError(`--cap, --holders and --banker belong to the token's home, chain ${homeChainId}`);
     }
+    if (args.allocations !== undefined && (!atHome || (args.cap ?? args.holders ?? args.banker) !== undefined)) {
+      throw new TaskError(
+        "--allocations fixes the whole supply, here: leave out --home, --cap, --holders and --banker",
+      );
+    }
+    const distribution =
+      args.allocations === undefined ? undefined : await readDistribution(session, args.allocations, decimals);
     const { validUntil } = await qscFactory.certificateOf(sender);
     const now = await session.time();
     if (validUntil <= now) {
@@ -76,31 +87,33 @@ withCommonParams(task("qsc:create", "Creates a token, or the counterpart of one 
       symbol: args.symbol,
       decimals,
       homeChainId,
-      cap: args.cap === undefined ? 0n : parseAmount("cap", args.cap, decimals),
+      cap: args.cap === undefined ? (distribution?.supply ?? 0n) : parseAmount("cap", args.cap, decimals),
       roles: {
         admin,
         adminDelay: parseWhole("admin-delay", args.adminDelay),
         freezer: await role("freezer", args.freezer, admin),
         pauser: await role("pauser", args.pauser, admin),
-        banker: atHome ? await role("banker", args.banker, admin) : ZeroAddress,
+        banker: atHome && distribution === undefined ? await role("banker", args.banker, admin) : ZeroAddress,
         linker: await role("linker", args.linker, admin),
       },
       holdings: await holdingsOf(session, args.holders, decimals),
     };
     const { bytecode } = await session.artifacts("QSC");
-    const data = qscFactory.interface.encodeFunctionData("createQSC", [params, bytecode]);
+    const to = await qscFactory.getAddress();
+    const creation = () => ({ to, data: qscFactory.interface.encodeFunctionData("createQSC", [params, bytecode]) });
+    if (distribution !== undefined) {
+      // No wallets are paid for if the factory would refuse the token.
+      await rehearse(session, sender, creation());
+      params.holdings = await declareDistribution(session, params, distribution);
+    }
     const what = `Create ${args.symbol} ("${args.name}"), home chain ${homeChainId}, admin ${admin}`;
-    await submit(session, what, { to: await qscFactory.getAddress(), data });
+    await submit(session, what, creation());
     const token = await qscFactory.tokenOf(args.symbol);
     session.say(`  ${args.symbol} is ${token}`);
     return { token };
   });
 
-async function holdingsOf(
-  session: Session,
-  list: string | undefined,
-  decimals: bigint,
-): Promise<{ readonly account: string; readonly amount: bigint }[]> {
+async function holdingsOf(session: Session, list: string | undefined, decimals: bigint): Promise<Holding[]> {
   if (list === undefined) return [];
   const holdings = list.split(",").map(async (entry) => {
     const [account, amount, rest] = entry.trim().split(":");

@@ -92,7 +92,8 @@ withCommonParams(task("qsc:exchange", "Moves tokens to another chain: burned or 
     const id = sent.args["sendId"] as string;
     session.say(`  message ${id}, sequence ${messageIdSeq(id)}`);
     session.say(`  follow it: npx hardhat qcp:status --network ${session.network} --id ${id}`);
-    if (wait > 0n) await requireArrived(session, args.token, id, Number(wait));
+    const reclaim = `npx hardhat qcp:reclaim --network ${session.network} --token ${args.token} --id ${id}`;
+    if (wait > 0n) await requireArrived(session, reclaim, id, Number(wait));
     return { id, seq: messageIdSeq(id), fee: value, transaction: receipt.hash };
   });
 
@@ -101,21 +102,20 @@ function spendableOf({ token, exchange }: ExchangedToken, account: string): Prom
   return token === exchange ? token.spendable(account) : token.balanceOf(account);
 }
 
-async function parseDeadline(session: Session, deadline: string | undefined): Promise<bigint> {
+export async function parseDeadline(session: Session, deadline: string | undefined): Promise<bigint> {
   if (deadline === undefined) return 0n;
   if (!deadline.startsWith("+")) return parseWhole("deadline", deadline);
   return (await session.time()) + parseWhole("deadline", deadline.slice(1));
 }
 
-/** Waits for the result of an exchange; refuses where it failed or takes longer. */
-async function requireArrived(session: Session, token: string, id: string, seconds: number): Promise<void> {
+/** Waits for the result of an exchange; refuses where it failed, with the command `reclaim`, or takes longer. */
+export async function requireArrived(session: Session, reclaim: string, id: string, seconds: number): Promise<void> {
   const { gateway } = await openDeployment(session);
   session.say("  waiting until they have arrived");
   for (const end = performance.now() + 1_000 * seconds; ;) {
     const status = await gateway.statusOf(id);
     if (status === SUCCEEDED) return session.say("  arrived");
     if (status !== PENDING) {
-      const reclaim = `npx hardhat qcp:reclaim --network ${session.network} --token ${token} --id ${id}`;
       throw new TaskError(`the other chain did not release them: take them back: ${reclaim}`);
     }
     if (performance.now() >= end) {

@@ -131,15 +131,19 @@ describe("deployment", () => {
       "RollupVault",
       "CertificateSlashing",
       "GameQuests",
+      "ItemLockbox",
       "World",
       "Files",
+      "Mutual",
       "Names",
       "SavingsModule",
       "Polls",
       "VestingFactory",
       "OrdinaryGovernor",
       "ConstitutionalGovernor",
+      "ConsumptionMining",
       "QSCFactory",
+      "Distributions",
     ]);
     expect(record.handedOver).to.equal(true);
     expect(record.lanes).to.deep.equal([{ chainId: "56", gateway: REMOTE_GATEWAY }]);
@@ -275,7 +279,7 @@ describe("deployment", () => {
     expect(await gateway.currentEpoch()).to.equal(1n);
     expect(validatorRegistry).to.equal(undefined);
     expect(token).to.equal(undefined);
-    expect(Object.keys(record.contracts)).to.have.members(["AccessManager", "Gateway", "QSCFactory"]);
+    expect(Object.keys(record.contracts)).to.have.members(["AccessManager", "Gateway", "QSCFactory", "Distributions"]);
   });
 
   describe("hand-over", () => {

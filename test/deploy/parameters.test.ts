@@ -295,6 +295,7 @@ describe("deployment parameters of a live network", () => {
     ],
     ["two prices of names", "NAME_PRICES", { NAME_PRICES: "9:8" }],
     ["a poll without time to register", "POLL_SECONDS", { POLL_SECONDS: "3599:3600" }],
+    ["a commission above 10 %", "MINING_COMMISSION_BPS", { MINING_COMMISSION_BPS: "1001" }],
     ["land for nothing", "LAND_PRICE", { LAND_PRICE: "0" }],
     ["a market's fee above the bound", "MARKET_FEE_BPS", { MARKET_FEE_BPS: "1001" }],
     ["no bond of a sequencer", "SEQUENCER_BOND", { SEQUENCER_BOND: "0" }],

@@ -257,5 +257,12 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     const [cancel] = await stepsOf(site, odd, scene.home.parameters.guardian);
     await (await parts()).guardian.sendTransaction({ to: governor, data: `${cancel?.call.data}` });
     expect([odd.content?.description, (await readProposal(site, odd)).state]).to.deep.equal(["", "cancelled"]);
+
+    for (const { id } of (await index.get<OpenProposals>("/proposals?limit=30")).rows)
+      if (id !== odd.id && id !== key.id) await governor.castVote(id, 1);
+    await time.increase(2 * VOTE);
+    await propose(holder, "ordinary", calls, "after the flood");
+    await time.increase(DELAY);
+    expect(await due(holder.address), "ended votes hide no running one").to.equal(1);
   });
 });

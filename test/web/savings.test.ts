@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { AbiCoder, TypedDataEncoder, Wallet, keccak256 } from "ethers";
 import { ethers } from "hardhat";
 import type { OpenPlans, Saver } from "../../protocol/api/savingsApi";
-import { SAFE_CONTRACTS, SAFE_TX, safeTransaction } from "../../protocol/people/safe";
+import { SAFE, SAFE_CONTRACTS, SAFE_TX, safeTransaction } from "../../protocol/people/safe";
 import { Site } from "../../web/src/chain/site";
 import { transact, type Holder } from "../../web/src/chain/transact";
 import { typedFields } from "../../web/src/chain/wallet";
@@ -107,9 +107,18 @@ describe("Savings, by the pages' code and the index", () => {
     for (let planId = 3; planId <= 10; planId++) await act(ada, "schedule", [FRIEND, 1, "0x", 0], 0, 0, 1);
     await act(ada, "cancel", 1);
     await act(bob, "cancelAll");
-    expect(warningsOf(await toldBy(null), 0)).to.deep.equal([]);
+    expect(warningsOf(await toldBy(null), [])).to.deep.equal([]);
     await act(ada, "cancel", 2);
-    expect(warningsOf(await read(), 0)).to.equal(undefined);
+    expect(warningsOf(await read(), [])).to.equal(undefined);
+  });
+
+  it("warn of an older payment than those that were found right, and name the signatures that a removal leaves", async () => {
+    for (const to of [eve.address, FRIEND]) await act(ada, "schedule", [to, 1, "0x", 0], 0, 0, 1);
+    const takeover = SAFE.encodeFunctionData("removeOwner", [cy.address, bob.address, 1]);
+    await act(ada, "schedule", [safe, 0, takeover, 0], 0, 0, 1);
+    const warned = warningsOf(await read(), [2]) ?? [];
+    expect(warned.map(({ planId }) => planId)).to.deep.equal([3, 1]);
+    expect(planText(scene.site, safe, warned[0]!)).to.contain("the key alone can take everything");
   });
 
   it("count a link's signatures only for what it shows, and only once", async () => {

@@ -1,6 +1,8 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { delegationGas } from "./economy/delegation";
+import { miningGas } from "./economy/mining";
+import { distributionGas } from "./economy/distribution";
 import type { EconomyGas } from "./economy/receipts";
 import { registryGas } from "./economy/registry";
 import { revenueGas } from "./economy/revenue";
@@ -8,7 +10,15 @@ import { stakingGas } from "./economy/staking";
 import { tokenGas } from "./economy/token";
 
 /** Measures gas of the economy from receipts, on Hardhat's prague rules, with one function per module. */
-const MODULES: readonly (() => Promise<EconomyGas>)[] = [tokenGas, stakingGas, revenueGas, delegationGas, registryGas];
+const MODULES: readonly (() => Promise<EconomyGas>)[] = [
+  tokenGas,
+  stakingGas,
+  revenueGas,
+  delegationGas,
+  registryGas,
+  miningGas,
+  distributionGas,
+];
 
 async function main(): Promise<void> {
   const results: Record<string, EconomyGas[string]> = {};

@@ -1,7 +1,9 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { channelGas } from "./game/channels";
+import { coverGas } from "./game/cover";
 import { governanceGas } from "./game/governance";
+import { itemBridgeGas } from "./game/itemBridge";
 import { marketGas } from "./game/market";
 import { nameGas, savingsGas } from "./game/people";
 import { pollGas } from "./game/polls";
@@ -20,7 +22,9 @@ const SUBJECTS: readonly (() => Promise<EconomyGas>)[] = [
   nameGas,
   savingsGas,
   governanceGas,
+  itemBridgeGas,
   pollGas,
+  coverGas,
 ];
 
 async function main(): Promise<void> {

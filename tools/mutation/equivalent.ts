@@ -33,6 +33,12 @@ export const EQUIVALENT: readonly EquivalentMutant[] = [
     reason: "a proof with the response 0 needs a challenge that is a fixed point of the hash",
   },
   {
+    source: "cover/Mutual.sol",
+    before: "for (uint256 seat; seat < club.seats.length; ++seat) {",
+    after: "for (uint256 seat; seat <= club.seats.length; ++seat) {",
+    reason: "a settlement skips a seat beyond the last, which is no payer",
+  },
+  {
     source: "people/SavingsModule.sol",
     before: "block.timestamp < lapsesAt ? 0 : 1 + (block.timestamp - lapsesAt) / Math.max(plan.everySeconds, 1);",
     after: "block.timestamp < lapsesAt ? 0 : 1 + (block.timestamp - lapsesAt) / Math.max(plan.everySeconds, 2);",
@@ -76,6 +82,12 @@ export const EQUIVALENT: readonly EquivalentMutant[] = [
     before: "if (!free) (, greatest) = _weakestSeated();",
     after: "if (true) (, greatest) = _weakestSeated();",
     reason: "where a seat is free the first on standby is taken whatever `greatest` is, and its bond replaces that",
+  },
+  {
+    source: "items/ItemBridge.sol",
+    before: "if (present.level == 0) return 0;",
+    after: "if (false) return 0;",
+    reason: "stores an empty bucket, which only costs gas",
   },
   {
     source: "game/GameQuests.sol",

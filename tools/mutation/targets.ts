@@ -52,6 +52,12 @@ export const TARGETS: readonly Target[] = [
     tests: ["test/contracts/token/Emission.test.ts", "test/e2e/models/token/Emission.test.ts"],
   },
   {
+    module: "distribution",
+    sources: ["distribution/Distributions.sol"],
+    contracts: { Distributions: "distribution/Distributions.sol" },
+    tests: ["test/contracts/distribution/Distributions.test.ts"],
+  },
+  {
     module: "staking",
     sources: [...POOL, "staking/NodeStaking.sol"],
     contracts: { NodeStaking: "staking/NodeStaking.sol" },
@@ -212,6 +218,12 @@ export const TARGETS: readonly Target[] = [
       "test/e2e/models/game/channels.test.ts",
     ],
   },
+  {
+    module: "items",
+    sources: ["items/ItemBridge.sol", "items/ItemLockbox.sol", "items/ItemCustody.sol", "items/BridgedItems.sol"],
+    contracts: { ItemLockbox: "items/ItemLockbox.sol", BridgedItems: "items/BridgedItems.sol" },
+    tests: ["test/contracts/items/ItemBridge.test.ts"],
+  },
   ...["World", "Files"].map((name) => ({
     module: "world",
     sources: [`world/${name}.sol`],
@@ -225,10 +237,22 @@ export const TARGETS: readonly Target[] = [
     tests: [`test/contracts/people/${name}.test.ts`],
   })),
   {
+    module: "mining",
+    sources: ["mining/ConsumptionMining.sol"],
+    contracts: { ConsumptionMining: "mining/ConsumptionMining.sol" },
+    tests: ["test/contracts/mining/ConsumptionMining.test.ts"],
+  },
+  {
     module: "governance",
     sources: ["governance/StakeGovernor.sol"],
     contracts: { StakeGovernor: "governance/StakeGovernor.sol" },
     tests: ["test/contracts/governance/StakeGovernor.test.ts"],
+  },
+  {
+    module: "cover",
+    sources: ["cover/Mutual.sol"],
+    contracts: { Mutual: "cover/Mutual.sol" },
+    tests: ["test/contracts/cover/Mutual.test.ts"],
   },
   {
     module: "polls",

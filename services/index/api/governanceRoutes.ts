@@ -35,10 +35,13 @@ async function openProposals(index: Index): Promise<api.OpenProposals> {
 async function dueVotes(index: Index, account: string): Promise<api.DueVotes> {
   const voter = await index.store.fact("voter", account);
   if (voter === undefined) return { due: 0 };
-  const { rows, now } = await openProposals(index);
+  const now = await chainTime(index);
+  // Neither ended proposals nor newer ones that still wait push out a running one.
+  const running = `lapse > 0 and deadline >= ? order by support desc, key limit ${MOST_OPEN}`;
+  const rows = (await rowsOf(index, running, now)).map(proposalOf);
   const idOf = ({ governor, id }: api.IndexedProposal): string => `${governor}-${id}:${account}`;
   const voted = await index.store.facts("voted", rows.map(idOf));
-  const own = rows.filter((row) => now <= row.deadline && voter.since <= row.snapshot && !voted.has(idOf(row)));
+  const own = rows.filter((row) => voter.since <= row.snapshot && !voted.has(idOf(row)));
   const waits = own.map(({ snapshot, deadline }) => (now <= snapshot ? snapshot : deadline) + 1 - now);
   const due = own.filter(({ snapshot }) => snapshot < now).length;
   return { due, ...(own.length > 0 && { nextSeconds: Math.min(...waits) }) };

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { distributionSchema } from "../../../protocol/api/distributionApi";
 import * as api from "../../../protocol/api/indexApi";
 import { HttpError } from "../../../runtime/http/httpError";
 import { LAYER2, ONLY, replayId } from "../facts";
@@ -9,6 +10,7 @@ import { eventsOf } from "./queries/events";
 import { anchorOf, evidenceOf } from "./queries/evidence";
 import { findMessage, lanesOf, messagesOf } from "./queries/messages";
 import { rolesOf } from "./queries/roles";
+import { PAYMENT_ROUTES } from "./paymentRoutes";
 import { PLAY_ROUTES } from "./playRoutes";
 import { PAGING, PARAMETER, known, paged, route, type Index, type Paging, type Route } from "./route";
 import { search } from "./queries/search";
@@ -16,8 +18,10 @@ import { certifiersOf, rotationOf } from "./queries/signatures";
 import { findSlashing, slashingOf, statementsOf } from "./queries/slashings";
 import { suppliesOf } from "./queries/supplies";
 import { GOVERNANCE_ROUTES } from "./governanceRoutes";
+import { ITEM_BRIDGE_ROUTES } from "./itemBridgeRoutes";
 import { NAME_ROUTES } from "./nameRoutes";
 import { POLL_ROUTES } from "./pollRoutes";
+import { RECORD_ROUTES } from "./recordRoutes";
 import { SAVINGS_ROUTES } from "./savingsRoutes";
 import { WORLD_ROUTES } from "./worldRoutes";
 
@@ -119,7 +123,7 @@ export const ROUTES: readonly Route[] = [
       subject: z
         .string()
         .regex(
-          /^(batch|constitutional|exit|game|item|leaf|ordinary|session|table):(0x)?[0-9a-f]{1,78}$/,
+          /^(batch|club|clubmoney|constitutional|exit|game|item|leaf|ordinary|record|session|table):(0x)?[0-9a-f]{1,78}$/,
           "give a kind and an id, such as leaf:7",
         )
         .optional(),
@@ -302,6 +306,17 @@ export const ROUTES: readonly Route[] = [
     answer: ({ store }) => suppliesOf(store),
   }),
   route({
+    path: "/tokens/:chainId/:address/distribution",
+    summary: "Allocations with which a token was created on its home chain, and their locks",
+    cost: "stored",
+    input: { chainId: PARAMETER.whole, address },
+    output: distributionSchema,
+    async answer({ store }, query) {
+      const known = await store.fact("distribution", `${query.chainId}:${query.address}`);
+      return { state: known?.state ?? "none", allocations: known?.state === "filled" ? known.allocations : [] };
+    },
+  }),
+  route({
     path: "/revenue",
     summary: "Revenue that nodes and pledges have got",
     cost: "shared",
@@ -362,8 +377,11 @@ export const ROUTES: readonly Route[] = [
   }),
   ...PLAY_ROUTES,
   ...SAVINGS_ROUTES,
+  ...RECORD_ROUTES,
+  ...PAYMENT_ROUTES,
   ...POLL_ROUTES,
   ...GOVERNANCE_ROUTES,
   ...WORLD_ROUTES,
+  ...ITEM_BRIDGE_ROUTES,
   ...NAME_ROUTES,
 ];

@@ -5,14 +5,17 @@ import type { WholeMessage } from "../../../protocol/api/indexApi";
 import type { ChainLog, Clock, LogPage, VerifiedBlock } from "../../../runtime/ports";
 import { parseLogs, sortLogs } from "../../../runtime/chain/logs/logQuery";
 import { toQuantity } from "../../../runtime/chain/endpoints/quantity";
+import { SwapRouter } from "../../../sdk/chain/swapRouter";
 import { logsUpTo, type ChainSource } from "./chainSource";
 import { Changes } from "../changes";
 import { CONTRACTS, subjectsOf } from "./contracts";
 import { decodeLog } from "./decodeLog";
+import { Swaps } from "./swaps";
 import { eventKey } from "../facts";
 import type { Occurrence } from "../handlers/handler";
 import { chunksOf, type IndexStore } from "../indexStore";
 import { messageOf } from "../handlers/laneHandlers";
+import { RECORD_TOPICS } from "../handlers/recordHandlers";
 
 /** Contracts in one request for logs; nodes refuse more than 1,000. */
 const ADDRESSES_AT_ONCE = 500;
@@ -27,6 +30,7 @@ export class ChainFollower {
   /** Messages of blocks that are not final, by one endpoint's word, newest first. They are never stored. */
   seen: readonly WholeMessage[] = [];
   private isCurrent = false;
+  private swaps: Swaps | undefined;
 
   constructor(
     private readonly chain: ChainSource,
@@ -98,13 +102,18 @@ export class ChainFollower {
       ...lockboxes.map((address) => [address, "Lockbox"] as const),
       ...[...tokens].map(([address, { contract }]) => [address, contract] as const),
     ]);
-    const known = await this.addLogs({ logs: [], to: final.number }, [...names.keys()], from, signal);
+    const eas = this.chain.config.external.EAS?.address;
+    const attested = eas ? await this.chain.logs([eas], from, final.number, signal, RECORD_TOPICS) : undefined;
+    const known = await this.addLogs(attested ?? { logs: [], to: final.number }, [...names.keys()], from, signal);
     const created = known.logs
       .flatMap((log) => (names.get(log.address) === "QSCFactory" ? (decodeLog(QSC_FACTORY, log) ?? []) : []))
       .flatMap(({ name, args }) => (name === "QSCCreated" ? [args.token as string] : []));
-    const { logs, to } = await this.addLogs(known, created, from, signal);
+    const ours = await this.addLogs(known, created, from, signal);
     for (const address of created) names.set(address, "QSC");
     this.chain.watched = [...names.keys()];
+    // Not watched: other applications' attestations would be news in most blocks.
+    if (eas) names.set(eas, "EAS");
+    const { logs, to } = await this.addSwaps(ours, names, from, final, signal);
     for (const address of new Set(logs.map((log) => log.address))) {
       const contract = names.get(address) as string;
       if (!TOKENS.includes(contract) || tokens.has(address)) continue;
@@ -169,6 +178,26 @@ export class ChainFollower {
       page = { logs: sortLogs([...logsUpTo(page.logs, to), ...logs]), to };
     }
     return page;
+  }
+
+  /** Adds the swaps to a page, and their router to `names`. */
+  private async addSwaps(
+    page: LogPage,
+    names: Map<string, string>,
+    from: bigint,
+    final: VerifiedBlock,
+    signal: AbortSignal,
+  ): Promise<LogPage> {
+    const { contracts, external } = this.chain.config;
+    if (external.SwapRouter === undefined || contracts.COSToken === undefined) return page;
+    const swaps = (this.swaps ??= new Swaps(external.SwapRouter.address, contracts.COSToken.address));
+    names.set(swaps.router, "SwapRouter");
+    const router = new SwapRouter(swaps.router, swaps.cos, (to, data) =>
+      this.chain.reader.callAt(to, data, final, signal),
+    );
+    const pools = await swaps.poolsIn(page.logs, (address) => names.get(address) === "QSC", router);
+    const { logs, to } = await this.addLogs(page, pools, from, signal);
+    return { logs: swaps.join(logs), to };
   }
 
   private async timesOf(blocks: readonly bigint[], signal: AbortSignal): Promise<ReadonlyMap<bigint, number>> {

@@ -1,7 +1,7 @@
 import type { Interface } from "ethers";
 import { linkAbort } from "../../../runtime/async/abort";
 import { RelayerError } from "../../../runtime/errors";
-import type { ChainLog, LogPage, VerifiedBlock } from "../../../runtime/ports";
+import type { ChainLog, LogFilter, LogPage, VerifiedBlock } from "../../../runtime/ports";
 import { contractAnswer } from "../../../runtime/chain/contractAnswer";
 import { EndpointPool } from "../../../runtime/chain/endpoints/endpointPool";
 import { EndpointQuorum } from "../../../runtime/chain/endpointQuorum";
@@ -48,7 +48,13 @@ export class ChainSource {
   }
 
   /** Reads the logs of contracts in final blocks from `from` on, as far as a quorum of operators answers alike. */
-  async logs(address: readonly string[], from: bigint, to: bigint, signal: AbortSignal): Promise<LogPage> {
+  async logs(
+    address: readonly string[],
+    from: bigint,
+    to: bigint,
+    signal: AbortSignal,
+    topics: LogFilter["topics"] = [],
+  ): Promise<LogPage> {
     const { endpoints, quorum, name } = this.config;
     const { controller, unlink } = linkAbort(signal);
     const answers: { readonly operator: string; readonly page: LogPage }[] = [];
@@ -57,7 +63,7 @@ export class ChainSource {
       return new Set(alike.map(({ operator }) => operator)).size >= quorum;
     };
     const asked = endpoints.map(async ({ operator }, index) => {
-      const query = { address, topics: [], from, to, attempt: endpoints.length + index };
+      const query = { address, topics, from, to, attempt: endpoints.length + index };
       answers.push({ operator, page: await this.reader.logs(query, controller.signal) });
       const agreed = answers.find(({ page }) => isAgreed(page));
       if (agreed === undefined) throw new Error(`too few others confirm endpoint ${index + 1}`);

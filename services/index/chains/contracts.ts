@@ -1,7 +1,10 @@
 import type { Interface } from "ethers";
+import { CONSUMPTION_MINING } from "../../../protocol/abi/consumptionMining";
+import { BRIDGED_ITEMS } from "../../../protocol/abi/bridgedItems";
 import { COS_STAKING } from "../../../protocol/abi/cosStaking";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { DELEGATION } from "../../../protocol/abi/delegation";
+import { DISTRIBUTIONS } from "../../../protocol/abi/distributions";
 import { FILES } from "../../../protocol/abi/files";
 import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
 import { GAME_ENGINE } from "../../../protocol/abi/gameEngine";
@@ -9,10 +12,12 @@ import { GAME_QUESTS } from "../../../protocol/abi/gameQuests";
 import { GAME_REGISTRY } from "../../../protocol/abi/gameRegistry";
 import { GAME_REVENUE } from "../../../protocol/abi/gameRevenue";
 import { GATEWAY } from "../../../protocol/abi/gateway";
+import { ITEM_LOCKBOX } from "../../../protocol/abi/itemLockbox";
 import { LIVENESS } from "../../../protocol/abi/liveness";
 import { LOCKBOX } from "../../../protocol/abi/lockbox";
 import { MARKETPLACE } from "../../../protocol/abi/marketplace";
 import { MERKLE_AIRDROP } from "../../../protocol/abi/merkleAirdrop";
+import { MUTUAL } from "../../../protocol/abi/mutual";
 import { NAMES } from "../../../protocol/abi/names";
 import { NODE_STAKING } from "../../../protocol/abi/nodeStaking";
 import { POLLS } from "../../../protocol/abi/polls";
@@ -29,14 +34,21 @@ import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
 import { VAULT } from "../../../protocol/abi/vault";
 import { VESTING } from "../../../protocol/abi/vesting";
 import { WORLD } from "../../../protocol/abi/world";
+import { EAS } from "../../../protocol/records/eas";
 import type { DecodedLog } from "./decodeLog";
+import { SWAPPED } from "./swaps";
+import { CREATION_HANDLERS, DISTRIBUTION_HANDLERS } from "../handlers/distributionHandlers";
+import { COVER_HANDLERS } from "../handlers/coverHandlers";
 import { governorHandlers } from "../handlers/governorHandlers";
 import type { Handlers } from "../handlers/handler";
+import { ITEM_BRIDGE_HANDLERS } from "../handlers/itemBridgeHandlers";
 import { LANE_HANDLERS } from "../handlers/laneHandlers";
 import { MARKET_HANDLERS } from "../handlers/marketHandlers";
 import { NAME_HANDLERS } from "../handlers/nameHandlers";
+import { PAYMENT_HANDLERS } from "../handlers/paymentHandlers";
 import { POLL_HANDLERS } from "../handlers/pollHandlers";
 import { QUEST_HANDLERS } from "../handlers/questHandlers";
+import { CERTIFICATE_HANDLERS, RECORD_HANDLERS } from "../handlers/recordHandlers";
 import { ACCESS_MANAGER, ROLE_HANDLERS } from "../handlers/roleHandlers";
 import { ROLLUP_HANDLERS } from "../handlers/rollupHandlers";
 import { SAVINGS_HANDLERS } from "../handlers/savingsHandlers";
@@ -51,13 +63,18 @@ export const CONTRACTS: Readonly<Record<string, { readonly abi: Interface; reado
   COSToken: { abi: COS_TOKEN, handlers: TOKEN_HANDLERS },
   QSC: { abi: QSC, handlers: TOKEN_HANDLERS },
   Lockbox: { abi: LOCKBOX, handlers: TOKEN_HANDLERS },
+  ItemLockbox: { abi: ITEM_LOCKBOX, handlers: ITEM_BRIDGE_HANDLERS },
+  BridgedItems: { abi: BRIDGED_ITEMS, handlers: ITEM_BRIDGE_HANDLERS },
   COSStaking: { abi: COS_STAKING, handlers: STAKE_HANDLERS },
   NodeStaking: { abi: NODE_STAKING, handlers: STAKE_HANDLERS },
   Delegation: { abi: DELEGATION, handlers: STAKE_HANDLERS },
   ValidatorRegistry: { abi: VALIDATOR_REGISTRY, handlers: STAKE_HANDLERS },
   Rollup: { abi: ROLLUP, handlers: ROLLUP_HANDLERS },
   RollupVault: { abi: ROLLUP_VAULT, handlers: ROLLUP_HANDLERS },
-  QSCFactory: { abi: QSC_FACTORY },
+  EAS: { abi: EAS, handlers: RECORD_HANDLERS },
+  SwapRouter: { abi: SWAPPED },
+  QSCFactory: { abi: QSC_FACTORY, handlers: { ...CREATION_HANDLERS, ...CERTIFICATE_HANDLERS } },
+  Distributions: { abi: DISTRIBUTIONS, handlers: DISTRIBUTION_HANDLERS },
   EcosystemVault: { abi: VAULT },
   AirdropVault: { abi: VAULT },
   ContributorsVesting: { abi: VESTING },
@@ -74,7 +91,9 @@ export const CONTRACTS: Readonly<Record<string, { readonly abi: Interface; reado
   GameQuests: { abi: GAME_QUESTS, handlers: QUEST_HANDLERS },
   Marketplace: { abi: MARKETPLACE, handlers: MARKET_HANDLERS },
   SavingsModule: { abi: SAVINGS_MODULE, handlers: SAVINGS_HANDLERS },
+  ConsumptionMining: { abi: CONSUMPTION_MINING, handlers: PAYMENT_HANDLERS },
   StateChannels: { abi: STATE_CHANNELS },
+  Mutual: { abi: MUTUAL, handlers: COVER_HANDLERS },
   Names: { abi: NAMES, handlers: NAME_HANDLERS },
   Polls: { abi: POLLS, handlers: POLL_HANDLERS },
   OrdinaryGovernor: { abi: STAKE_GOVERNOR, handlers: governorHandlers("ordinary") },
@@ -88,7 +107,10 @@ const NAMING: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   GameAssets: { id: "item", ids: "item", itemId: "item", character: "item", piece: "item" },
   GameEngine: { sessionId: "session" },
   GameRegistry: { gameId: "game" },
+  ItemLockbox: { id: "item", itemId: "item" },
+  BridgedItems: { id: "item", ids: "item", itemId: "item" },
   Marketplace: { id: "item" },
+  Mutual: { clubId: "club" },
   OrdinaryGovernor: { proposalId: "ordinary" },
   ConstitutionalGovernor: { proposalId: "constitutional" },
   Rollup: { batchHash: "batch" },

@@ -2,6 +2,7 @@ import { ZeroAddress } from "ethers";
 import { parseInteroperableAddress } from "../../../protocol/crosschain/message";
 import type { Changes } from "../changes";
 import { plus, type Movement, type Token } from "../facts";
+import { matchAllocation } from "./distributionHandlers";
 import type { Handlers, Occurrence } from "./handler";
 
 const idOf = ({ chainId, emitter }: Occurrence): string => `${chainId}:${emitter}`;
@@ -57,7 +58,10 @@ export const TOKEN_HANDLERS: Handlers = {
       });
     }
   },
-  Issued: (event) => add(event.changes, idOf(event), "backing", BigInt(event.text("amount"))),
+  Issued(event) {
+    add(event.changes, idOf(event), "backing", BigInt(event.text("amount")));
+    matchAllocation(event);
+  },
   Paused: (event) => change(event, () => ({ pausedSince: event.time })),
   Unpaused: (event) => change(event, () => ({ pausedSince: undefined })),
   LinkRegistered(event) {

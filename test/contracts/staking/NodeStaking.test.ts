@@ -494,9 +494,11 @@ describe("NodeStaking", () => {
       expect(await pool.totalPrincipal()).to.equal(3n * PRICE[0]);
       await pool.connect(alice).claim(position, NOBODY);
       expect(await cos.balanceOf(NOBODY)).to.be.greaterThan(((end - from) * RATE) / 3n);
+      const next = (await now()) + 1n;
+      await time.setNextBlockTimestamp(next);
       await expect(pool.connect(alice).claim(renewal, NOBODY))
         .to.be.revertedWithCustomError(pool, "NotEnded")
-        .withArgs(await now().then((t) => t + 1n), end + LOCK);
+        .withArgs(next, end + LOCK);
     });
   });
 

@@ -152,6 +152,7 @@ describe("sources for an explorer", () => {
       ["AccessManager", "failed", "still pending: run this again later"],
       ["Gateway", "failed", "Fail - Unable to verify"],
       ["QSCFactory", "verified", undefined],
+      ["Distributions", "verified", undefined],
     ]);
     // Bounded: three rounds.
     expect(stub.calls.filter(({ guid }) => guid === `receipt-${AccessManager?.address}`)).to.have.lengthOf(3);
@@ -165,7 +166,7 @@ describe("sources for an explorer", () => {
     await start();
     const swapped = { ...contracts, Gateway: { ...gateway, address: factory.address, commit: "abc" } };
     const published = await publish({ ...deployment, record: { ...deployment.record, contracts: swapped } });
-    expect(published.map(({ outcome }) => outcome)).to.deep.equal(["verified", "failed", "verified"]);
+    expect(published.map(({ outcome }) => outcome)).to.deep.equal(["verified", "failed", "verified", "verified"]);
     expect(published[1]?.reason).to.contain("commit abc");
     expect(stub.calls.filter(({ contractname }) => contractname?.endsWith(":Gateway"))).to.deep.equal([]);
   });

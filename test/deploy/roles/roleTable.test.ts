@@ -54,7 +54,7 @@ describe("role table", () => {
       for (const [contract, list] of Object.entries(functions)) {
         for (const wanted of list) {
           const found = rows.filter(({ role, ability }) => role === name && ability === `${contract}.${wanted}`);
-          expect(found, `${contract}.${wanted}`).to.have.lengthOf(holders.length);
+          expect(found, `${contract}.${wanted}`).to.have.lengthOf(contract === "BridgedItems" ? 0 : holders.length);
         }
       }
     }
@@ -83,7 +83,9 @@ describe("role table", () => {
     const grant = accessManager.interface.encodeFunctionData("grantRole", [LANE_ADMIN_ROLE, account, 7]);
     await administer(deployment, grant);
     expect(await differences(deployment)).to.deep.equal(
-      ["addLane", "setFees", "setLimits"].map((name) => `extra | LANE_ADMIN | Gateway.${name} | ${account} | 7 s`),
+      ["Gateway.addLane", "Gateway.setFees", "Gateway.setLimits", "ItemLockbox.link", "ItemLockbox.raiseLimit"].map(
+        (name) => `extra | LANE_ADMIN | ${name} | ${account} | 7 s`,
+      ),
     );
   });
 

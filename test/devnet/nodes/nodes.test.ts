@@ -5,6 +5,12 @@ import { expect } from "chai";
 import { freePort } from "../../../devnet/nodes/nodes";
 
 describe("A free port", () => {
+  it("is never given twice, although nothing listens on it yet", async () => {
+    const ports = new Set<number>();
+    for (let count = 0; count < 500; count++) ports.add(await freePort());
+    expect(ports.size).to.equal(500);
+  });
+
   it("is not one that another program has at any address of localhost", async () => {
     const own = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
     for (const host of ["127.0.0.1", "::1"].filter((each) => own.some(({ address }) => address === each))) {

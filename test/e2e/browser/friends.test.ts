@@ -3,10 +3,10 @@ import { join } from "node:path";
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
 import { expectAccessible, picture } from "./audit";
-import { SLOW, accountOf, act, button, link, pay, see } from "./holder";
+import { SLOW, accountOf, act, button, link, pay, see, useWallet } from "./holder";
 import { newPerson, pressAsPlayer, startBrowser } from "./person";
 import { playground } from "./playground";
-import { bySeats } from "./table";
+import { bySeats, mark } from "./table";
 
 const MARKUP = '<img src="x" onerror="alert(1)"><b>hello</b>';
 
@@ -18,8 +18,6 @@ const scriptsOf = async (page: Page): Promise<readonly string[]> =>
 /** Uploads a private file, and shares it with the only friend, who saves it. */
 async function sharePrivately(owner: Page, friend: Page): Promise<void> {
   const [name, buffer] = ["plan.html", Buffer.from(MARKUP)];
-  await owner.goto("/wallet/add");
-  await act(button(owner, "Get test coins"));
   await owner.goto("/earn");
   await owner.getByLabel("COS to lock").fill("100");
   await act(button(owner, /^(Lock|Pledge) \d/));
@@ -62,19 +60,19 @@ async function askTeam(founder: Page, friend: Page): Promise<void> {
   await button(friend, "Take part").waitFor();
 }
 
-describe("Two guests", () => {
+describe("A guest and the owner of a wallet", () => {
   let browser: Browser;
   before(async () => ([browser] = await Promise.all([startBrowser(), playground()])));
   after(() => browser.close());
 
-  it("befriend each other by name, chat, sit down at a table, share a private file, and ask their team", async () => {
+  it("befriend each other by name, chat, play, share a private file, and ask their team", async () => {
     const {
       pages: { url },
       giveDomain,
     } = await playground();
     const people = [await newPerson(browser, url), await newPerson(browser, url, "phone")] as const;
     const [{ page: ada }, { page: bob }] = people;
-    await giveDomain();
+    await Promise.all([giveDomain(), useWallet(ada)]);
     await bob.goto("/market/names");
     await bob.getByLabel("The name that you want").fill("bobby");
     await pressAsPlayer(bob, "Take it for free", false);
@@ -107,7 +105,7 @@ describe("Two guests", () => {
     await picture(bob, "conversation");
     await link(bob, "Come to my table").click();
     for (const page of [ada, bob]) await pressAsPlayer(page, "Take the seat", false);
-    await bySeats(ada, bob);
+    for (const [cell, page] of (await bySeats(ada, bob)).entries()) await mark(page, cell);
     await button(bob, "Chat").click();
     await bob.getByLabel("Your message").waitFor();
     await picture(bob, "table-chat");
@@ -120,6 +118,9 @@ describe("Two guests", () => {
     await bob.goto("/friends");
     await see(bob, "在线");
     await picture(bob, "friends-zh");
+    await ada.goto(`/friends/${await accountOf(bob)}`);
+    await button(ada, "Block player").click();
+    await see(ada, "Blocked and left");
     for (const person of people) await person.leave();
   });
 

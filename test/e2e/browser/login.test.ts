@@ -3,7 +3,7 @@ import { Wallet } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import { serveExample } from "../../../examples/login/serve";
 import { expectAccessible, picture } from "./audit";
-import { SLOW, accountOf, button, confirm, link, region, see } from "./holder";
+import { SLOW, accountOf, button, confirm, link, region, see, useWallet } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
 
@@ -31,6 +31,7 @@ describe("One login", () => {
   it("lets the same passkey play a game at a second origin, within a budget", async () => {
     ada = await newPerson(browser, `${site}`, "phone");
     const [{ page }, other] = [ada, await newPerson(browser, `${site}`)];
+    await useWallet(other.page);
     await page.goto("/account/logins");
     await signUp(page);
     const address = await accountOf(page);
@@ -38,7 +39,6 @@ describe("One login", () => {
       page.goto(example.url, { waitUntil: "commit" }),
       other.page.goto(example.url, { waitUntil: "commit" }),
     ]);
-    await signUp(other.page);
     await see(page, new URL(example.url).origin);
     await expectAccessible(page);
     await picture(page, "portal");

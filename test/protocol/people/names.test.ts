@@ -8,6 +8,8 @@ describe("A name", () => {
     for (const [name, shown, ...forms] of [
       ["ada.cos", "@ada", "ada", " Ada\n"],
       ["cos.cos", "@cos", "cos"],
+      ["ada.cos", "@ada", "ada@cos"],
+      ["ada.cos.cos", "ada.cos.cos"],
       ["ada.dice.cos", "ada@dice", "@ada@dice", "ADA.Dice.COS"],
     ] as const) {
       for (const form of [name, shown, ...forms]) expect(ensName(form), form).to.equal(name);

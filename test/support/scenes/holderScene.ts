@@ -2,7 +2,7 @@ import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { Wallet, id, parseEther, type Addressable, type Signer } from "ethers";
 import { ethers, network } from "hardhat";
 import { deployChain, handOver } from "../../../deploy/deployment";
-import { holderContracts } from "../../../services/supervisor/describeNetwork";
+import { holderContracts, optionalContracts } from "../../../services/supervisor/describeNetwork";
 import { LOCAL_AIRDROP, fundEconomy } from "../../../devnet/economy";
 import { memoryTextStore } from "../../../devnet/traffic/newcomer";
 import type { Fetch } from "../../../sdk/transport/fetch";
@@ -74,7 +74,16 @@ export function holderScene({ record, gateway }: Awaited<ReturnType<typeof deplo
       exitFee: "0",
     },
     {
-      chains: [{ chainId, name: "Home", coin: "BNB", walletRpc: "", gateway: `${gateway.target}` }],
+      chains: [
+        {
+          chainId,
+          name: "Home",
+          coin: "BNB",
+          walletRpc: "",
+          gateway: `${gateway.target}`,
+          optional: optionalContracts(record),
+        },
+      ],
       contracts,
       tokens: [{ symbol: "COS", decimals: 18, contracts: [{ chainId, address: contracts.COSToken }] }],
     },

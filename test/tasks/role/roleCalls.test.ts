@@ -33,6 +33,8 @@ const OUT_OF_REACH = [
   "AirdropVault.fund",
   // It needs a complaint of a week's age: see world.test.ts.
   "Files.rule",
+  // It needs a link: see itemBridge.test.ts.
+  "ItemLockbox.raiseLimit",
   // It would take the contract from the manager that the next call goes through.
   "AccessManager.updateAuthority",
 ];
@@ -55,6 +57,7 @@ async function argumentsOf({ deployment }: TasksFixture): Promise<Readonly<Recor
     "Gateway.addLane": `97,${REMOTE_GATEWAY},[4,1000000,1000]`,
     "Gateway.setLimits": "56,[2,2000000,2000]",
     "Gateway.setFees": "56,[1,2,3]",
+    "ItemLockbox.link": `56,${somebody}`,
     "Gateway.unpauseLane": "56",
     "Gateway.raiseFloor": "1",
     "NodeStaking.setTreasury": somebody,

@@ -1,7 +1,9 @@
 import type { ComponentChildren, ComponentType } from "preact";
+import type { OptionalContracts } from "../../../protocol/api/holderNetwork";
 import { currentSite } from "../chain/currentSite";
 import type { Holder } from "../chain/transact";
 import { readyNetwork } from "../shell/networkState";
+import { NoSuchPage } from "../shell/NoSuchPage";
 import { Starting } from "../shell/Starting";
 import { Empty, Title } from "../ui/parts";
 import { ActionForm } from "../ui/useAction";
@@ -16,12 +18,15 @@ export interface HolderProps {
 interface FrameProps {
   readonly title: string;
   readonly back?: string;
+  /** An optional contract of the home chain, without which there is no such page. */
+  readonly needs?: keyof OptionalContracts;
   readonly children?: ComponentChildren;
 }
 
 /** The frame of a page that sends transactions. It shows those that are unfinished. */
-export function SiteFrame({ children, title, ...link }: FrameProps) {
+export function SiteFrame({ children, title, needs, ...link }: FrameProps) {
   const [site, holder] = [currentSite.value, currentHolder.value];
+  if (site && needs && !site.home.optional?.[needs]) return <NoSuchPage />;
   return (
     <>
       <Title text={title} {...link} />

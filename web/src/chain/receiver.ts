@@ -18,7 +18,7 @@ export function parseReceiver({ tokens, contracts, chains, network }: Site, text
   }
   const known = [
     ...tokens.flatMap(({ address, exchange }) => [address, exchange]),
-    ...chains.map(({ gateway }) => gateway),
+    ...chains.flatMap(({ gateway, optional = {} }) => [gateway, ...Object.values(optional)]),
     ...Object.values(contracts),
     network.rollup,
   ];

@@ -28,7 +28,7 @@ export class Site {
   readonly tokens: readonly Token[];
   /** True if no chain can hold anything of value. */
   readonly isLocal: boolean;
-  /** Ids of messages and exits that were seen finished, and need no more polls. */
+  /** Ids of messages, exits and claims that were seen finished, and need no more polls. */
   readonly finished = new Set<string | number>();
   /** Leaves of the exits that this page has made or seen waiting. They stay listed when they are paid. */
   readonly awaited = new Set<number>();

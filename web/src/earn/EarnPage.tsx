@@ -44,6 +44,7 @@ const pageOf = (Offer: ComponentType<ViewProps>) => () => (
         "/earn/nodes": t("Nodes"),
         "/earn/validators": t("Validators"),
         "/govern": t("Vote"),
+        ...(currentSite.value?.home.optional?.Mutual && { "/cover": t("Cover") }),
       }}
     />
     {currentSite.value && <Earn site={currentSite.value} Offer={Offer} />}

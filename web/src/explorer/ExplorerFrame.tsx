@@ -7,7 +7,7 @@ import { NoSuchPage } from "../shell/NoSuchPage";
 import { useApi } from "../shell/readings";
 import { Tabs } from "../ui/parts";
 import { Search } from "./Search";
-import { Known, useKnown } from "./known";
+import { Known, hasRecords, useKnown } from "./known";
 import { Ago, Staleness, type WithId } from "./parts";
 import { durationText } from "../ui/text";
 import { rich, t } from "../ui/language";
@@ -15,15 +15,16 @@ import { rich, t } from "../ui/language";
 /** Age from which the last block that was read is pointed out. */
 const OLD_SECONDS = 120;
 
-const TABS = {
+const tabs = () => ({
   "/explorer": t("Messages"),
   "/explorer/batches": t("Layer 2"),
   "/explorer/tokens": t("Tokens"),
+  ...(hasRecords() && { "/records": t("Records") }),
   "/explorer/validators": t("Validators"),
   "/explorer/roles": t("Roles"),
   "/explorer/operations": t("Operations"),
   "/explorer/api": "API",
-};
+});
 
 /** Puts a page into the explorer's frame: the search, the tabs, and the chains and tokens by which it names things. */
 export const inExplorer =
@@ -44,7 +45,7 @@ function Explorer({ children }: { readonly children: ComponentChildren }) {
   return (
     <div class="explorer">
       <Search />
-      <Tabs label={t("Explorer")} of={TABS} />
+      <Tabs label={t("Explorer")} of={tabs()} />
       <Staleness of={chains.failure === undefined ? tokens : chains} />
       {chains.value && tokens.value && (
         <Known.Provider value={{ chains: chains.value, tokens: tokens.value }}>

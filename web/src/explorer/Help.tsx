@@ -1,6 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { parseUnits } from "ethers";
 import { GATEWAY } from "../../../protocol/abi/gateway";
+import { ITEM_LOCKBOX } from "../../../protocol/abi/itemLockbox";
 import { LOCKBOX } from "../../../protocol/abi/lockbox";
 import { decodeDelivery, encodeDelivery } from "../../../protocol/crosschain/delivery";
 import type { DeliveryCall, WholeMessage } from "../../../protocol/api/indexApi";
@@ -11,6 +12,7 @@ import { ServerError, ask } from "../../../sdk/site/server";
 import { currentSite } from "../chain/currentSite";
 import { WalletAction } from "../account/wallets/WalletAction";
 import { t } from "../ui/language";
+import { carriedItem } from "./carriedItem";
 
 export type Remedy = "deliver" | "acknowledge" | "topUp" | "retry" | "reclaim";
 
@@ -46,6 +48,11 @@ export function Help({ remedy, message }: { readonly remedy: Remedy; readonly me
     errors: [GATEWAY],
   });
   const call = async (account: string): Promise<Call> => {
+    const item = carriedItem(message);
+    if (remedy === "reclaim" && item !== undefined) {
+      const data = ITEM_LOCKBOX.encodeFunctionData("reclaim", [id, item.from, target, item.id, item.amount, item.from]);
+      return { chainId: source, to: sender, data, errors: [ITEM_LOCKBOX] };
+    }
     // A token and a lockbox have the same function.
     if (remedy === "reclaim")
       return { chainId: source, to: sender, data: LOCKBOX.encodeFunctionData("qcpReclaim", [id]), errors: [LOCKBOX] };

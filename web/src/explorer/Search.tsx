@@ -6,6 +6,7 @@ import type { HostedGame } from "../../../protocol/api/hostedGames";
 import { useGames, wordsOf } from "../play/games";
 import { useApi } from "../shell/readings";
 import { t } from "../ui/language";
+import { pathOf } from "./known";
 
 const TYPING_MS = 250;
 const SUGGESTED = 6;
@@ -22,7 +23,7 @@ export function pagesOf(text: string, matches: readonly Match[], games: readonly
   const pages = games.map(({ path, manifest }) => ({ href: `/play/${path}`, label: wordsOf(manifest).name }));
   return [
     ...pages.filter(({ label }) => label.toLowerCase().includes(text.toLowerCase())),
-    ...matches.map(({ kind, id, label }) => ({ href: `/explorer/${kind}/${id}`, label })),
+    ...matches.map(({ kind, id, label }) => ({ href: pathOf(kind, id), label })),
   ];
 }
 

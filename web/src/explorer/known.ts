@@ -1,6 +1,7 @@
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
-import type { IndexedChain, Supply } from "../../../protocol/api/indexApi";
+import type { IndexedChain, Match, Supply } from "../../../protocol/api/indexApi";
+import { readyNetwork } from "../shell/networkState";
 import type { Unit } from "../ui/text";
 import { chainName, listedToken } from "./format";
 
@@ -9,6 +10,11 @@ export const Known = createContext<{ readonly chains: readonly IndexedChain[]; r
   chains: [],
   tokens: [],
 });
+
+export const hasRecords = (): boolean => readyNetwork()?.holders?.chains.some(({ optional }) => optional?.EAS) === true;
+
+export const pathOf = (kind: Match["kind"], id: unknown): string =>
+  `${kind === "records" ? "" : "/explorer"}/${kind}/${id}`;
 
 export function useKnown() {
   const { chains, tokens } = useContext(Known);

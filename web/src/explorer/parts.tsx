@@ -4,7 +4,7 @@ import { knownName } from "../names/knownNames";
 import { useApi, type Reading } from "../shell/readings";
 import { rich, t, untranslated } from "../ui/language";
 import { Badge, Title } from "../ui/parts";
-import { useKnown } from "./known";
+import { pathOf, useKnown } from "./known";
 import { durationText, momentText, shortHex } from "../ui/text";
 
 export interface WithId {
@@ -20,7 +20,7 @@ export function Link({
   readonly id: unknown;
   readonly children?: ComponentChildren;
 }) {
-  return <a href={`/explorer/${to}/${id}`}>{children ?? <code>{shortHex(String(id))}</code>}</a>;
+  return <a href={pathOf(to, id)}>{children ?? <code>{shortHex(String(id))}</code>}</a>;
 }
 
 /** A link to an address, by the contract's name if the chain's deployment has it, or by the account's. */

@@ -45,11 +45,14 @@ export function sentenceOf<Part>(
   const gains = gainsIn(event);
   const receiver = gains.find(({ amount }) => !amount.startsWith("-"))?.owner ?? event.args.signer;
   const args: Readonly<Record<string, unknown>> = { asset: gains[0]?.asset, receiver, ...event.args };
-  const token = `${args.token ?? emitter}`;
+  const inToken = (token: unknown) => (value: string) =>
+    amountOf(value, token === NOBODY ? coinOn(chainId) : tokenOf(chainId, `${token}`));
   const units: Readonly<Record<string, (value: string) => string>> = {
     cos: (value) => amountOf(value, COS),
     coin: (value) => amountOf(value, coinOn(chainId)),
-    token: (value) => amountOf(value, token === NOBODY ? coinOn(chainId) : tokenOf(chainId, token)),
+    token: inToken(args.token ?? emitter),
+    tokenIn: inToken(args.tokenIn),
+    tokenOut: inToken(args.tokenOut),
     asset: (value) => assetOf(value, Number(args.asset)),
     time: (value) => momentText(Number(value)),
     chain: (value) => chainName(Number(value)),

@@ -109,26 +109,34 @@ function Acts({ holder, poll }: HolderProps & PollProps) {
   }
   if (member === undefined) return <p>{t("This poll does not ask you.")}</p>;
   if (poll.stage === "voting")
-    return member.hasKey ? <Ballot holder={holder} poll={poll} /> : <p>{t("You did not take part in time.")}</p>;
+    return member.hasKey ? (
+      <Ballot key={poll.pollId} holder={holder} poll={poll} />
+    ) : (
+      <p>{t("You did not take part in time.")}</p>
+    );
   if (member.hasKey) return <p>{t("You take part. Come back to vote.")}</p>;
   const label = t("Take part");
   return <ActionForm look="primary" label={label} action={() => takePart(voterOf(holder), poll).then(() => label)} />;
 }
 
 function Ballot({ holder, poll }: HolderProps & PollProps) {
-  const [choice, failure, isDone] = [useSignal(-1), useSignal(""), useSignal(false)];
-  if (isDone.value || hasVoted(holder, poll.pollId))
+  const [choice, failure, isDone] = [useSignal(-1), useSignal(""), useSignal(hasVoted(holder, poll.pollId))];
+  if (isDone.value)
     return (
-      <p>
-        {failure.value === "TagUsed"
-          ? t("You have voted already. A vote cannot be changed.")
-          : t("The poll has counted your vote.")}
-      </p>
+      <>
+        <p>
+          {failure.value === "TagUsed"
+            ? t("You have voted already. A vote cannot be changed.")
+            : t("The poll has counted your vote.")}
+        </p>
+        <button onClick={() => (isDone.value = false)}>{t("In doubt? Send it again")}</button>
+      </>
     );
   const voting = (label: string, inPublic: boolean) => async (): Promise<string> => {
     if (choice.value < 0) throw new HolderError("NO_CHOICE", t("Choose an answer first."));
     await vote(voterOf(holder), poll, choice.value, inPublic).catch((error: HolderError) => {
       if (!inPublic || error.code === "TagUsed") failure.value = error.code;
+      isDone.value = error.code === "TagUsed";
       throw error;
     });
     isDone.value = true;

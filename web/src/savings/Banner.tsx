@@ -11,8 +11,8 @@ import { t } from "../ui/language";
 interface BannerProps {
   readonly account: string;
   readonly safe: string;
-  /** Number of the last payment that the account has found right. */
-  readonly known: number;
+  /** Numbers of the payments that the account has found right. */
+  readonly known: readonly number[];
 }
 
 export const titleOf = ({ key }: Waiting, account: string): string =>

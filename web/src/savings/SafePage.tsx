@@ -81,7 +81,7 @@ function Accept({ holder: { address }, savings, count }: SavingsProps & { readon
   const accept = async (): Promise<void> => {
     if (count >= MOST_WATCHED)
       throw new HolderError("TOO_MANY", t("You watch eight savings already. Stop the warnings of one first."));
-    note(address, savings.safe, 0);
+    note(address, savings.safe, []);
   };
   return (
     <div class="panel">

@@ -25,7 +25,7 @@ async function find({ site, address }: Holder) {
       return waiting?.owners.includes(address) ? [waiting] : [];
     });
   const own = (await ownSafes(site, address)).filter(({ isUsed }) => isUsed).map(({ safe }) => safe.toLowerCase());
-  for (const { safe } of await ownedOf(own.filter((each) => !(each in notesOf(address))))) note(address, safe, 0);
+  for (const { safe } of await ownedOf(own.filter((each) => !(each in notesOf(address))))) note(address, safe, []);
   const [watched, saver] = await Promise.all([watchedBy(address), saverOf(address).catch(() => undefined)]);
   const others = [...new Set([...own, ...(saver?.accepted ?? []), ...(saver?.invited ?? [])])];
   return {
@@ -47,7 +47,7 @@ function List({ holder }: HolderProps) {
   if (value === undefined) return reading.failure ? <Age of={reading} source={site.home.name} /> : <Skeleton />;
   const submit = async (change: Change): Promise<void> => {
     const safe = await setUp(holder, change);
-    note(address, safe, 0);
+    note(address, safe, []);
     route(`/wallet/savings/${safe}`);
   };
   const form = <RulesForm site={site} label={t("Set up savings")} submit={submit} />;

@@ -10,7 +10,7 @@ export function SavingsWatch() {
     const safes = account ? await watchedBy(account) : [];
     if (!account || safes.length === 0) return null;
     const [{ Banner }, notes] = [await import("./Banner"), notesOf(account)];
-    return safes.map((safe) => <Banner key={safe} {...{ account, safe }} known={notes[safe] ?? 0} />);
+    return safes.map((safe) => <Banner key={safe} {...{ account, safe }} known={notes[safe] ?? []} />);
   });
   return <>{value}</>;
 }

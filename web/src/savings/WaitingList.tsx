@@ -14,7 +14,7 @@ export function WaitingList(props: SavingsProps) {
   const { safe, key, owners, plans, hasMore, votes } = props.savings;
   if (plans.length + votes.length === 0 && !hasMore) return null;
   const isOwner = owners.includes(address);
-  const newest = Math.max(...plans.map(({ planId }) => planId));
+  const shown = plans.map(({ planId }) => planId);
   const isKnown = !hasMore && plans.every(({ call, administers }) => call !== undefined && !administers);
   const cancelAll = {
     label: key === address ? t("Cancel all") : t("Cancel all payments"),
@@ -33,8 +33,8 @@ export function WaitingList(props: SavingsProps) {
         <>
           <p>{t("If the holder has not planned this, the key is stolen: cancel all, and replace the key together.")}</p>
           <Send action={cancelAll} />
-          {isKnown && newest > (notesOf(address)[safe.toLowerCase()] ?? 0) && (
-            <ActionForm label={t("These payments are right")} action={async () => note(address, safe, newest)} />
+          {isKnown && shown.some((planId) => !notesOf(address)[safe.toLowerCase()]?.includes(planId)) && (
+            <ActionForm label={t("These payments are right")} action={async () => note(address, safe, shown)} />
           )}
         </>
       )}

@@ -90,9 +90,14 @@ export function goingAlone(site: Site, { safe, key, owners }: Waiting): readonly
 /** Tells what a plan does, by its call alone. @param who Shows an address. */
 export function planText(site: Site, safe: string, { call, administers }: Plan, who = getAddress): string {
   if (call === undefined && administers !== true) return t("A call whose details the index does not have");
-  const removed = ifValid(() => SAFE.decodeFunctionData("removeOwner", call?.data ?? "")[1] as string);
+  const [, removed, threshold] = ifValid(() => [...SAFE.decodeFunctionData("removeOwner", call?.data ?? "")]) ?? [];
   if (removed !== undefined && isSameAddress(call?.to, safe))
-    return t("Remove the partner {partner}", { partner: who(removed) });
+    return threshold === 1n
+      ? t("Remove the partner {partner}, after which the key alone can take everything", { partner: who(removed) })
+      : t("Remove the partner {partner}, after which any {threshold} owners can take everything", {
+          partner: who(removed),
+          threshold: `${threshold}`,
+        });
   if (call === undefined || administers === true) return t("A change of the Safe itself, which can take everything");
   const [coin, value] = [coinOf(site.home), BigInt(call.value)];
   if (call.data === "0x") return t("Pay {amount} to {to}", { amount: exactText(value, coin), to: who(call.to) });

@@ -123,9 +123,9 @@ async function storedPlan({ home, contracts }: Site, safe: string, planId: numbe
   };
 }
 
-/** Returns the plans to warn of; undefined if nothing waits, or may wait. @param known The last payment that was found right. */
-export function warningsOf({ plans, votes, hasMore }: Waiting, known: number): readonly Plan[] | undefined {
-  const unknown = plans.filter(({ planId, administers }) => planId > known || administers === true);
+/** Returns the plans to warn of; undefined if nothing waits, or may wait. @param known Payments that were found right. */
+export function warningsOf({ plans, votes, hasMore }: Waiting, known: readonly number[]): readonly Plan[] | undefined {
+  const unknown = plans.filter(({ planId, administers }) => !known.includes(planId) || administers === true);
   return unknown.length + votes.length > 0 || hasMore ? unknown : undefined;
 }
 

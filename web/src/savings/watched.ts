@@ -5,16 +5,18 @@ import { readyNetwork, server } from "../shell/networkState";
 /** Each one takes a topic of the page's socket. */
 export const MOST_WATCHED = 8;
 /** Note of a Safe that the account wants no warnings of. */
-export const IGNORED = -1;
+export const IGNORED = null;
+
+type Note = readonly number[] | typeof IGNORED;
 
 const keyOf = (account: string): string => `savings ${readyNetwork()?.id} ${account.toLowerCase()}`;
 
-/** Returns the Safes that an account has accepted in this browser, in lowercase, each with the last plan that it knows. */
-export const notesOf = (account: string): Readonly<Record<string, number>> =>
-  JSON.parse(localStorage.getItem(keyOf(account)) ?? "{}") as Record<string, number>;
+/** Returns the Safes that an account has accepted in this browser, in lowercase, each with the plans that it has found right. */
+export const notesOf = (account: string): Readonly<Record<string, Note>> =>
+  JSON.parse(localStorage.getItem(keyOf(account)) ?? "{}") as Record<string, Note>;
 
-export const note = (account: string, safe: string, planId: number): void =>
-  localStorage.setItem(keyOf(account), JSON.stringify({ ...notesOf(account), [safe.toLowerCase()]: planId }));
+export const note = (account: string, safe: string, known: Note): void =>
+  localStorage.setItem(keyOf(account), JSON.stringify({ ...notesOf(account), [safe.toLowerCase()]: known }));
 
 export const saverOf = (account: string): Promise<Saver> => ask(server, `/api/savers/${account.toLowerCase()}`);
 

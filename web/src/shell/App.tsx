@@ -22,9 +22,9 @@ const TABS = [
   { href: "/", name: t("Play"), icon: "play", paths: /^\/($|play|table)/ },
   { href: "/world", name: t("World"), icon: "world", paths: /^\/(world|files|complaints)/ },
   { href: "/market", name: t("Market"), icon: "market", paths: /^\/market/ },
-  { href: "/earn", name: t("Earn"), icon: "earn", paths: /^\/(earn|govern|polls)/ },
-  { href: "/wallet", name: t("Wallet"), icon: "wallet", paths: /^\/wallet/ },
-  { href: "/explorer", name: t("Explorer"), icon: "explorer", paths: /^\/explorer/ },
+  { href: "/earn", name: t("Earn"), icon: "earn", paths: /^\/(earn|govern|polls|cover)/ },
+  { href: "/wallet", name: t("Wallet"), icon: "wallet", paths: /^\/(wallet|swap|pay)/ },
+  { href: "/explorer", name: t("Explorer"), icon: "explorer", paths: /^\/(explorer|records)/ },
 ] as const;
 
 const PAGES = Object.entries(ROUTES).map(([pattern, load]) => {

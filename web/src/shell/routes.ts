@@ -15,7 +15,9 @@ const explorer =
   };
 const market = async () => (await import("../market/MarketPage")).MarketPage;
 const earn = () => import("../earn/EarnPage");
+const shop = () => import("../pay/ShopPage");
 const batches = () => import("../explorer/pages/BatchPages");
+const records = explorer(async () => (await import("../records/RecordsPage")).RecordsPage);
 const things = () => import("../explorer/pages/ThingPages");
 
 /** All pages but the first one, by their paths. The build lists the paths for the server, which serves no others. */
@@ -33,6 +35,9 @@ export const ROUTES: Readonly<Record<string, Load>> = {
   "/earn": async () => (await earn()).PledgePage,
   "/earn/nodes": async () => (await earn()).NodesPage,
   "/earn/validators": async () => (await earn()).DelegatePage,
+  "/cover": async () => (await import("../cover/ClubsPage")).ClubsPage,
+  "/cover/new": async () => (await import("../cover/NewClubPage")).NewClubPage,
+  "/cover/:id": async () => (await import("../cover/ClubPage")).ClubPage,
   "/govern": async () => (await import("../govern/GovernPage")).GovernPage,
   "/govern/parameters": async () => (await import("../govern/ParametersPage")).ParametersPage,
   "/govern/grants": async () => (await import("../govern/GrantsPage")).GrantsPage,
@@ -42,6 +47,11 @@ export const ROUTES: Readonly<Record<string, Load>> = {
   "/wallet/add": async () => (await import("../wallet/AddPage")).AddPage,
   "/wallet/send": async () => (await import("../wallet/SendPage")).SendPage,
   "/wallet/bridge": async () => (await import("../wallet/bridge/BridgePage")).BridgePage,
+  "/swap": async () => (await import("../swap/SwapPage")).SwapPage,
+  "/pay": async () => (await shop()).ShopPage,
+  "/pay/bill": async () => (await shop()).BillPage,
+  "/pay/mining": async () => (await import("../pay/MiningPage")).MiningPage,
+  "/pay/:id": async () => (await import("../pay/PayPage")).PayPage,
   "/wallet/cash-out": async () => (await import("../wallet/CashOutPage")).CashOutPage,
   "/wallet/savings": async () => (await import("../savings/SavingsPage")).SavingsPage,
   "/wallet/savings/:id": async () => (await import("../savings/SafePage")).SafePage,
@@ -59,6 +69,8 @@ export const ROUTES: Readonly<Record<string, Load>> = {
   "/complaints": async () => (await import("../complaints/ComplaintsPage")).ComplaintsPage,
   "/complaints/:id": async () => (await import("../complaints/ComplaintPage")).ComplaintPage,
   "/components": async () => (await import("../ui/ComponentsPage")).ComponentsPage,
+  "/records": records,
+  "/records/:id": records,
   "/explorer": explorer(async () => (await import("../explorer/pages/MessagesPage")).MessagesPage),
   "/explorer/messages/:id": explorer(async () => (await import("../explorer/pages/MessagePage")).MessagePage),
   "/explorer/batches": explorer(async () => (await batches()).BatchesPage),

@@ -12,6 +12,8 @@ const [READ, SHOWN] = [100, 12];
 const LEFT_OUT = /^(SessionMove|MoveMade|Approval|DelegateVotesChanged|MessageSent|OpenBalance|ExitAdvanced)$/;
 /** Events that stand for their transaction only if it has no other. */
 const LESSER = /^(Transfer|DelegateChanged)$/;
+/** Events that say more than the transfer which follows them. */
+const GREATER = /^ItemRe(ceived|claimed)$/;
 
 /** Tells what a table meant for the holder, where the explorer's sentence names nobody. */
 function ownSentence(event: IndexedEvent, address: string): string | undefined {
@@ -32,7 +34,8 @@ export function Activity({ holder: { site, address } }: HolderProps) {
   const events = new Map<string, IndexedEvent>();
   for (const event of value?.rows ?? []) {
     const known = events.get(event.transaction);
-    if (LEFT_OUT.test(event.name) || (known !== undefined && !LESSER.test(known.name))) continue;
+    if (LEFT_OUT.test(event.name) || (known !== undefined && !LESSER.test(known.name) && !GREATER.test(event.name)))
+      continue;
     events.set(event.transaction, event);
   }
   // Other parties have no address here: thieves send dust from look-alike ones, to be copied from a history.

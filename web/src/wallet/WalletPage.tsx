@@ -14,7 +14,8 @@ import { requireNetwork } from "../shell/networkState";
 import { Age, Row, Skeleton } from "../ui/parts";
 import { amountText } from "../ui/text";
 import { useArmed } from "../ui/useArmed";
-import { crossingsOf } from "./bridge/crossing";
+import { crossingsOf } from "./bridge/progress";
+import { itemsAbroad } from "./bridge/itemsAbroad";
 import { owedOn } from "./owed";
 import { useBelongings } from "./useBelongings";
 import { t } from "../ui/language";
@@ -47,6 +48,15 @@ function nextChange(found: Found<Position> | undefined): number | undefined {
   return ms > MOST_MS ? undefined : Math.max(ms, SOON_MS);
 }
 
+/** Reads the holder's transfers of items. Their code is loaded only for somebody who has made some. */
+async function itemsInTransit(holder: Holder): Promise<readonly Position[]> {
+  const { site, address, journal } = holder;
+  const { sent } = await itemsAbroad(site, address);
+  const ends = site.chains.map(({ optional }) => optional?.ItemLockbox ?? optional?.BridgedItems);
+  if (sent.length === 0 && !journal.entries().some(({ to }) => ends.includes(to))) return [];
+  return (await import("./bridge/itemCrossing")).itemCrossingsOf(holder, sent);
+}
+
 /** Reads what is on its way or owed, each source by itself: a silent one hides nothing of the others. */
 function useWaiting(holder: Holder) {
   const { site, address } = holder;
@@ -54,6 +64,7 @@ function useWaiting(holder: Holder) {
   const sources: readonly (readonly [string, () => Promise<Found<Position>>])[] = [
     [t("Layer 2"), () => whole(import("./exits").then(({ inTransit }) => inTransit(holder)))],
     [t("The bridge"), () => crossingsOf(holder)],
+    [t("The bridge for items"), () => whole(itemsInTransit(holder))],
     ...site.chains.map((chain) => [chain.name, () => whole(owedOn(site, chain, address))] as const),
   ];
   return sources.map(([name, read]) => ({
@@ -94,20 +105,7 @@ function Wallet({ holder }: HolderProps) {
         <strong translate={false}>{isShown ? total : <Skeleton />}</strong>
         <span translate={false}>{isShown && others && `+ ${others}`}</span>
       </section>
-      <div class="main-actions">
-        <a class="button primary" href="/wallet/add">
-          {t("Add")}
-        </a>
-        <a class="button" href="/wallet/send">
-          {t("Send")}
-        </a>
-        <a class="button" href="/wallet/bridge">
-          {t("Bridge")}
-        </a>
-        <a class="button" href="/wallet/cash-out">
-          {t("Cash out")}
-        </a>
-      </div>
+      <Actions holder={holder} />
       {isShown && (
         <>
           {[...failed].map(([name, reading]) => (
@@ -133,6 +131,27 @@ function Wallet({ holder }: HolderProps) {
           <Lazy load={activity} props={{ holder }} />
         </>
       )}
+    </div>
+  );
+}
+
+function Actions({ holder }: HolderProps) {
+  const { optional } = holder.site.home;
+  const actions = Object.entries({
+    "/wallet/add": t("Add"),
+    "/wallet/send": t("Send"),
+    "/wallet/bridge": t("Bridge"),
+    "/wallet/cash-out": t("Cash out"),
+    ...(optional?.SwapRouter && { "/swap": t("Swap") }),
+    ...(optional?.ConsumptionMining && { "/pay": t("Pay") }),
+  });
+  return (
+    <div class="main-actions">
+      {actions.map(([href, name], at) => (
+        <a key={href} class={at === 0 ? "button primary" : "button"} href={href}>
+          {name}
+        </a>
+      ))}
     </div>
   );
 }

@@ -4,6 +4,7 @@ import { QSC } from "../../../protocol/abi/qsc";
 import { Contract, requireOnBoth, type Chain } from "../chain/chain";
 import { eventsOf, type Found } from "../chain/events";
 import { HolderError } from "../chain/holderError";
+import { itemsAbroad } from "./bridge/itemsAbroad";
 import { itemName } from "./itemName";
 import { gather } from "../chain/position";
 import type { Site } from "../chain/site";
@@ -36,6 +37,15 @@ const paymentOf = (amount: bigint, unit: Unit, to: string, { name }: Chain): Omi
   terms: { leaves: exactText(amount, unit), to, when: t("At once, on {name}.", { name }) },
 });
 
+async function requireReceiver(site: Site, chain: Chain, to: string): Promise<void> {
+  for (const origin of site.chains) {
+    // A silent chain must not stop payments on another one.
+    await requireOnBoth(origin, chain, to).catch((error: unknown) => {
+      if (error instanceof HolderError) throw error;
+    });
+  }
+}
+
 /** Returns an account's coins, listed tokens and items on a chain. */
 export async function belongingsOn(site: Site, chain: Chain, account: string): Promise<Found<Belonging>> {
   const tokens = site.tokensOn(chain).map(async (token): Promise<Belonging> => {
@@ -47,12 +57,7 @@ export async function belongingsOn(site: Site, chain: Chain, account: string): P
     ]);
     const paysGas = address === ZeroAddress;
     const send: Belonging["send"] = async (holder, to, wanted) => {
-      for (const origin of site.chains) {
-        // A silent chain must not stop payments on another one.
-        await requireOnBoth(origin, chain, to).catch((error: unknown) => {
-          if (error instanceof HolderError) throw error;
-        });
-      }
+      await requireReceiver(site, chain, to);
       const payment = { chainId: chain.chainId, to, data: "0x" };
       let value = wanted === "all" ? free : wanted;
       if (paysGas && wanted === "all") {
@@ -68,11 +73,8 @@ export async function belongingsOn(site: Site, chain: Chain, account: string): P
     };
     return { key: `${chain.chainId}-${address}`, place: chain.name, symbol, decimals, amount, free, paysGas, send };
   });
-  const [held, items] = await Promise.all([
-    Promise.all(tokens),
-    chain === site.home ? itemsOf(site, account) : undefined,
-  ]);
-  return { rows: [...held, ...(items?.rows ?? [])], isComplete: items?.isComplete ?? true };
+  const [held, items] = await Promise.all([Promise.all(tokens), itemsOf(site, chain, account)]);
+  return { rows: [...held, ...items.rows], isComplete: items.isComplete };
 }
 
 const isNumber = (text: string): boolean => /^\d+$/.test(text);
@@ -91,22 +93,35 @@ export async function itemIdsOf(site: Site, account: string): Promise<Found<stri
   };
 }
 
-async function itemsOf(site: Site, account: string): Promise<Found<Belonging>> {
-  const [assets, { rows: ids, isComplete }] = [
-    site.contract("GameAssets", GAME_ASSETS),
-    await itemIdsOf(site, account),
-  ];
-  const rows = await gather(ids, async (id): Promise<readonly Belonging[]> => {
+/** Lists ids that an account may have on another chain. Strangers' gifts cannot push out those that it has sent itself. */
+async function idsAbroad(site: Site, account: string): Promise<Found<string>> {
+  const { sent, held, isComplete } = await itemsAbroad(site, account);
+  return { rows: [...new Set([...sent, ...held].map(({ id }) => id))], isComplete };
+}
+
+export interface HeldPieces extends Belonging {
+  readonly id: string;
+}
+
+/** Returns an account's items on a chain. */
+export async function itemsOf(site: Site, chain: Chain, account: string): Promise<Found<HeldPieces>> {
+  const isHome = chain === site.home;
+  const address = isHome ? site.contracts.GameAssets : chain.optional?.BridgedItems;
+  if (address === undefined) return { rows: [], isComplete: true };
+  const assets = new Contract(chain, address, GAME_ASSETS);
+  const { rows: ids, isComplete } = await (isHome ? itemIdsOf : idsAbroad)(site, account);
+  const rows = await gather(ids, async (id): Promise<readonly HeldPieces[]> => {
     const amount = await assets.read("balanceOf", [account, id]);
     if (amount === 0n) return [];
-    const free = await assets.read("transferableOf", [account, id]);
+    const free = isHome ? await assets.read("transferableOf", [account, id]) : amount;
     const unit = { symbol: await itemName(site, BigInt(id)), decimals: 0 };
-    const send: Belonging["send"] = (holder, to, wanted) => {
+    const send: Belonging["send"] = async (holder, to, wanted) => {
+      await requireReceiver(site, chain, to);
       const pieces = wanted === "all" ? free : wanted;
       const call = assets.call("safeTransferFrom", [account, to, id, pieces, "0x"]);
-      return transact(holder, { ...paymentOf(pieces, unit, to, site.home), call });
+      return transact(holder, { ...paymentOf(pieces, unit, to, chain), call });
     };
-    return [{ ...unit, key: `item-${id}`, place: site.home.name, amount, free, send }];
+    return [{ ...unit, id, key: `item-${chain.chainId}-${id}`, place: chain.name, amount, free, send }];
   });
   return { rows, isComplete };
 }

@@ -6,6 +6,7 @@ import { SdkError } from "../../../sdk/errors";
 import { exitBytes } from "../../../sdk/layer2/exit";
 import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
 import type { LeafNamed } from "../../../sdk/layer2/sequencerApi";
+import { emittedIn } from "../chain/emitted";
 import { HolderError } from "../chain/holderError";
 import { amountOf, gather, type Position } from "../chain/position";
 import type { Site, Token } from "../chain/site";
@@ -149,7 +150,7 @@ export async function inTransit(holder: Holder): Promise<readonly Position[]> {
   const api = sequencerOf(site);
   const [{ pending }, leaves] = await Promise.all([api.info(), api.exitsOf(address.toLowerCase())]);
   const deposits = journal.entries().flatMap(({ id, logs = [] }): Position[] => {
-    const { args } = logs.map((log) => ROLLUP_VAULT.parseLog(log)).find((event) => event?.name === "Deposited") ?? {};
+    const { args } = emittedIn({ logs }, [site.contracts.RollupVault], ROLLUP_VAULT, "Deposited")[0] ?? {};
     if (args === undefined || (args.entry as bigint) < pending.queue || !isSameAddress(args.to, address)) return [];
     const holds = amountOf(args.amount as bigint, unitOf(site, Number(args.asset)));
     const amount = amountText(holds.amount, holds);

@@ -1,4 +1,5 @@
 import { ZeroHash } from "ethers";
+import { BRIDGED_ITEMS } from "../../../../protocol/abi/bridgedItems";
 import { GATEWAY } from "../../../../protocol/abi/gateway";
 import { LOCKBOX } from "../../../../protocol/abi/lockbox";
 import { QSC } from "../../../../protocol/abi/qsc";
@@ -111,7 +112,7 @@ async function simulate(
 
 function reasonOf(data: string): string {
   try {
-    const error = QSC.parseError(data) ?? LOCKBOX.parseError(data);
+    const error = QSC.parseError(data) ?? LOCKBOX.parseError(data) ?? BRIDGED_ITEMS.parseError(data);
     if (error === null) return `it reverts with ${data.slice(0, 10)}`;
     return (
       CONTRACT_ERRORS[error.name]?.[0] ??

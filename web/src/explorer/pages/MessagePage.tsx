@@ -3,6 +3,7 @@ import type { Diagnosis, WholeMessage } from "../../../../protocol/api/indexApi"
 import { Lazy } from "../../shell/Lazy";
 import { MINUTE_MS, SOON_MS, useApi } from "../../shell/readings";
 import { amountOf, coinOn } from "../format";
+import { carriedItem } from "../carriedItem";
 import type { Remedy } from "../Help";
 import { useKnown } from "../known";
 import { STATUS_WORDS } from "./MessagesPage";
@@ -77,7 +78,7 @@ function Message({ message }: Pick<MessageProps, "message">) {
         id={id}
       />
       <p class="lead">
-        <Status word={status} text={STATUS_WORDS[status]} />{" "}
+        <Status word={status} text={STATUS_WORDS[status]} /> <Pieces message={message} />
         {transfer && (
           <>
             {rich("{strong} from {address} to {address2}", {
@@ -195,7 +196,22 @@ function Progress({
   );
 }
 
-function remediesOf({ message: { status, reclaimable, transfer, acknowledged }, diagnosis }: MessageProps): Remedy[] {
+function Pieces({ message }: Pick<MessageProps, "message">) {
+  const item = carriedItem(message);
+  if (item === undefined) return null;
+  return (
+    <>
+      {rich("{strong} from {address} to {address2}", {
+        strong: <a href={`/explorer/items/${item.id}`}>{t("{amount} pieces of an item", { amount: item.amount })}</a>,
+        address: <Address id={item.from} />,
+        address2: <Address id={item.to} />,
+      })}
+    </>
+  );
+}
+
+function remediesOf({ message, diagnosis }: MessageProps): Remedy[] {
+  const { status, reclaimable, transfer = carriedItem(message), acknowledged } = message;
   const { leg, reason } = diagnosis?.waiting ?? {};
   const possible: Record<Remedy, boolean> = {
     reclaim: status === "failed" && transfer !== undefined && acknowledged !== undefined,
@@ -241,7 +257,7 @@ function Waiting({ message, diagnosis }: MessageProps) {
           {diagnosis && hasFailed && !isExpired && revert === undefined && (
             <p>{t("Its recipient refused it then. A trial now shows no refusal.")}</p>
           )}
-          {message.transfer && (hasFailed || isExpired || revert !== undefined) && (
+          {(message.transfer ?? carriedItem(message)) && (hasFailed || isExpired || revert !== undefined) && (
             <p>{t("Nothing is lost: with the result at home, a reclaim returns the tokens to their holder.")}</p>
           )}
         </div>

@@ -11,9 +11,10 @@ import type {
   Page,
 } from "../../../../protocol/api/indexApi";
 import { BATCH_MEANINGS } from "./BatchPages";
+import { Distribution } from "./Distribution";
 import { Events, Values } from "../Events";
 import { COS, amountOf, chainName, coinOn, wordsOf } from "../format";
-import { useKnown } from "../known";
+import { hasRecords, useKnown } from "../known";
 import { List } from "../List";
 import { NotPosted } from "../NotPosted";
 import { Matches, pagesOf, searchPath } from "../Search";
@@ -72,6 +73,7 @@ export function AddressPage({ id }: WithId) {
       />
       <Coins id={id} />
       {token && <Equation {...token} />}
+      {token && <Distribution token={token} />}
       <List<IndexedBalance>
         title={t("Tokens")}
         path={`/addresses/${id}/balances`}
@@ -82,6 +84,11 @@ export function AddressPage({ id }: WithId) {
           [t("Token")]: ({ token }) => <Address id={token} />,
         }}
       />
+      {hasRecords() && (
+        <p>
+          <a href={`/records?account=${id}`}>{t("Records by and for this account")}</a>
+        </p>
+      )}
       <Events title={t("History")} filter={`address=${id}`} />
       <List<IndexedLeaf>
         title={t("On layer 2")}

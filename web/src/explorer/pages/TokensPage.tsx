@@ -36,7 +36,10 @@ export function Equation({ symbol, name, decimals, contracts, backing, onTheWay,
   return (
     <div class="card">
       <h2>
-        <bdi>{symbol}</bdi> <bdi class="muted">{name}</bdi> <Status word={verdict} />
+        <Link to="addresses" id={contracts[0]?.address}>
+          <bdi>{symbol}</bdi>
+        </Link>{" "}
+        <bdi class="muted">{name}</bdi> <Status word={verdict} />
       </h2>
       <ul class="equation">
         {term(

@@ -16,7 +16,9 @@ import { Icon } from "../../ui/Icon";
 import { Age } from "../../ui/parts";
 import { amountText, durationText, ifValid, parseAmount } from "../../ui/text";
 import { ActionForm } from "../../ui/useAction";
-import { checkCrossing, cross, quote, routesOf, type Crossing, type Price, type Route } from "./crossing";
+import { checkCrossing, cross, quote, type Crossing, type Price } from "./crossing";
+import { routesOf, type Route } from "./progress";
+import type { ItemRoute } from "./itemCrossing";
 import { t } from "../../ui/language";
 
 const LAYER2 = t("Layer 2");
@@ -28,12 +30,26 @@ interface Way {
   readonly token: Token;
   /** Absent for the ways into and out of layer 2. */
   readonly route?: Route;
+  /** Set for items; `token` then only names them. */
+  readonly items?: ItemRoute;
 }
 
 const depositForm = async () => (await import("../DepositForm")).DepositForm;
 const cashOutForm = async () => (await import("../CashOutPage")).CashOutForm;
+const itemForm = async () => (await import("./ItemForm")).ItemForm;
 
 export const BridgePage = () => <HolderFrame title={t("Bridge")} back="/wallet" Content={Bridge} />;
+
+function itemWaysOf({ home, chains }: Site): readonly Way[] {
+  const way = (from: typeof home, to: typeof home): Way => ({
+    from: from.name,
+    to: to.name,
+    token: { ...coinOf(from), symbol: t("Items") },
+    items: { from, to },
+  });
+  const others = chains.filter(({ optional }) => home.optional?.ItemLockbox && optional?.BridgedItems);
+  return others.flatMap((other) => [way(home, other), way(other, home)]);
+}
 
 function waysOf(site: Site): readonly Way[] {
   const crossings = routesOf(site).map((route) => ({
@@ -46,6 +62,7 @@ function waysOf(site: Site): readonly Way[] {
   const home = site.home.name;
   return [
     ...crossings,
+    ...itemWaysOf(site),
     ...listed.flatMap((token) => [
       { from: home, to: LAYER2, token },
       { from: LAYER2, to: home, token },
@@ -57,7 +74,9 @@ const optionsOf = (names: readonly string[]) => [...new Set(names)].map((name) =
 
 function Bridge({ holder }: HolderProps) {
   const ways = waysOf(holder.site);
-  const [from, to, symbol] = [useSignal(""), useSignal(""), useSignal("")];
+  // A link may fill in all but the receiver.
+  const { query } = useLocation();
+  const [from, to, symbol] = [useSignal(query.from ?? ""), useSignal(query.to ?? ""), useSignal(query.token ?? "")];
   // Each choice narrows the next one, and one that has become impossible gives way to the first that is left.
   const narrow = (some: readonly Way[], choice: typeof from, nameOf: (way: Way) => string): readonly Way[] => {
     if (!some.map(nameOf).includes(choice.value)) choice.value = nameOf(some[0] as Way);
@@ -65,7 +84,7 @@ function Bridge({ holder }: HolderProps) {
   };
   const leaving = narrow(ways, from, (way) => way.from);
   const arriving = narrow(leaving, to, (way) => way.to);
-  const { token, route } = narrow(arriving, symbol, (way) => way.token.symbol)[0] as Way;
+  const { token, route, items } = narrow(arriving, symbol, (way) => way.token.symbol)[0] as Way;
   const key = `${from.value} ${to.value} ${symbol.value}`;
   return (
     <div class="column">
@@ -77,7 +96,9 @@ function Bridge({ holder }: HolderProps) {
         <SelectField label={t("To")} value={to} options={optionsOf(leaving.map((way) => way.to))} />
         <SelectField label={t("Token")} value={symbol} options={optionsOf(arriving.map((way) => way.token.symbol))} />
       </div>
-      {route === undefined ? (
+      {items ? (
+        <Lazy key={key} load={itemForm} props={{ holder, route: items }} />
+      ) : route === undefined ? (
         <Lazy key={key} load={to.value === LAYER2 ? depositForm : cashOutForm} props={{ holder, token }} />
       ) : (
         <CrossingForm key={key} name={key} holder={holder} route={route} />
@@ -88,8 +109,11 @@ function Bridge({ holder }: HolderProps) {
 
 function CrossingForm({ holder, route, name }: HolderProps & { readonly route: Route; readonly name: string }) {
   const [{ from, to }, { site, address }] = [route, holder];
-  const go = useLocation().route;
-  const [typed, receiver] = [useSignal(""), useTypedAccount(site, address)];
+  const { route: go, query } = useLocation();
+  const [typed, receiver] = [
+    useSignal((query.token === from.symbol && query.amount) || ""),
+    useTypedAccount(site, address),
+  ];
   const read = () => Promise.all([quote(route), balanceOf(from, address)]);
   const reading = useReading(`quote ${name} ${address}`, read, { topics: [address] });
   const [quoted, held] = reading.value ?? [];

@@ -1,32 +1,13 @@
-import { dataSlice } from "ethers";
-import { GATEWAY } from "../../../../protocol/abi/gateway";
-import { LOCKBOX } from "../../../../protocol/abi/lockbox";
-import { QSC } from "../../../../protocol/abi/qsc";
 import { EXCHANGE_GAS, gasSteps, receiveArguments } from "../../../../protocol/crosschain/exchange";
-import { interoperableAddress, messageIdSeq } from "../../../../protocol/crosschain/message";
-import { Contract, simulate, timeOf, requireOnBoth, type Chain } from "../../chain/chain";
-import { eventsOf, type Found } from "../../chain/events";
+import { interoperableAddress } from "../../../../protocol/crosschain/message";
+import { simulate, timeOf, requireOnBoth, type Chain } from "../../chain/chain";
 import { HolderError, Reverted, asReverted } from "../../chain/holderError";
-import type { Entry } from "../../chain/journal";
-import { amountOf, gather, type Position } from "../../chain/position";
-import { coinOf, type Site, type Token } from "../../chain/site";
+import { coinOf } from "../../chain/site";
 import { checkSpending, spend, type Spending } from "../../chain/spend";
-import { amountText, exactText, isSameAddress, momentText } from "../../ui/text";
+import { amountText, exactText, momentText } from "../../ui/text";
 import type { Holder } from "../../chain/transact";
 import { t } from "../../ui/language";
-
-/** Values of `IOutbox.statusOf`. */
-const [UNKNOWN, PENDING, SUCCEEDED] = [0n, 1n, 2n];
-/** Pages of the index that are searched for exchanges. */
-const PAGES = 2;
-/** Newest exchanges that are listed even when they are finished. */
-const SHOWN = 1;
-
-/** A token, and its counterpart on another chain. */
-export interface Route {
-  readonly from: Token;
-  readonly to: Token;
-}
+import { exchangeOf, gatewayOf, sentBy, type Route } from "./progress";
 
 export interface Price {
   /** Gas that the message names for its delivery. */
@@ -44,18 +25,6 @@ export interface Quote extends Price {
 export interface Crossing extends Route, Price {
   readonly receiver: string;
   readonly amount: bigint;
-}
-
-const gatewayOf = (chain: Chain): Contract => new Contract(chain, chain.gateway, GATEWAY);
-/** A QSC has the same functions for exchanges as a lockbox, except the one with a permit. */
-const exchangeOf = ({ chain, exchange = "" }: Token): Contract =>
-  new Contract(chain, exchange, LOCKBOX, [QSC, GATEWAY]);
-
-export function routesOf({ tokens }: Site): readonly Route[] {
-  const linked = tokens.filter(({ exchange }) => exchange !== undefined);
-  return linked.flatMap((from) =>
-    linked.filter((to) => to !== from && to.symbol === from.symbol).map((to) => ({ from, to })),
-  );
 }
 
 export async function quote({ from, to }: Route): Promise<Quote> {
@@ -90,24 +59,29 @@ function spendingOf({ from, to, receiver, amount, gasLimit, fee }: Crossing): Sp
 export async function checkCrossing(sender: string, crossing: Crossing): Promise<Price> {
   const { from, to, receiver, fee } = crossing;
   await checkSpending(sender, spendingOf(crossing));
-  const target = gatewayOf(to.chain);
+  const gasLimit = await deliveryGas(sender, crossing, await requireOpenLane(from.chain, to.chain, receiver));
+  if (gasLimit === crossing.gasLimit) return { gasLimit, fee };
+  return { gasLimit, fee: await exchangeOf(from).read("qcpFeeWith", [to.chain.chainId, gasLimit]) };
+}
+
+/** Returns the most gas of a message. Throws HolderError if none would arrive now, or the receiver is not there. */
+export async function requireOpenLane(from: Chain, to: Chain, receiver: string): Promise<bigint> {
+  const target = gatewayOf(to);
   const [outbox, inbox, validUntil, now] = await Promise.all([
-    gatewayOf(from.chain).read<{ readonly paused: boolean; readonly maxGas: bigint }>("laneState", [to.chain.chainId]),
-    target.read<{ readonly paused: boolean }>("laneState", [from.chain.chainId]),
+    gatewayOf(from).read<{ readonly paused: boolean; readonly maxGas: bigint }>("laneState", [to.chainId]),
+    target.read<{ readonly paused: boolean }>("laneState", [from.chainId]),
     target.read("currentEpoch").then((epoch) => target.read("epochValidUntil", [epoch])),
-    timeOf(to.chain),
-    requireOnBoth(from.chain, to.chain, receiver),
+    timeOf(to),
+    requireOnBoth(from, to, receiver),
   ]);
   if (outbox.paused || inbox.paused) throw new Reverted("LanePaused");
   if (now > validUntil) {
     throw new HolderError(
       "EPOCH_OVER",
-      t("{name} accepts no messages until its signers are renewed.", { name: to.chain.name }),
+      t("{name} accepts no messages until its signers are renewed.", { name: to.name }),
     );
   }
-  const gasLimit = await deliveryGas(sender, crossing, outbox.maxGas);
-  if (gasLimit === crossing.gasLimit) return { gasLimit, fee };
-  return { gasLimit, fee: await exchangeOf(from).read("qcpFeeWith", [to.chain.chainId, gasLimit]) };
+  return outbox.maxGas;
 }
 
 /** Returns the first gas limit, from the crossing's own to `most`, with which the target accepts it. Throws HolderError. */
@@ -154,94 +128,7 @@ export async function cross(holder: Holder, crossing: Crossing): Promise<string>
       }),
     );
   }
-  const [sent] = sentBy(await spend(holder, spendingOf(crossing)));
+  const [sent] = sentBy(holder.site, await spend(holder, spendingOf(crossing)));
   if (sent === undefined) throw new HolderError("FAILED", t("Your wallet’s transaction has sent no tokens."));
   return sent.id;
-}
-
-interface Sent {
-  readonly chainId: number;
-  readonly emitter: string;
-  readonly id: string;
-  readonly amount: bigint;
-  /** The receiver's interoperable address. */
-  readonly to: string;
-}
-
-function sentBy({ chainId, logs = [] }: Entry): readonly Sent[] {
-  return logs.flatMap((log) => {
-    const event = LOCKBOX.parseLog(log);
-    if (event?.name !== "Exchanged") return [];
-    const [id, , to, amount] = event.args.toArray() as [string, string, string, bigint];
-    return [{ chainId, emitter: log.address, id, amount, to }];
-  });
-}
-
-/** Returns the holder's unfinished exchanges and the newest ones, also those from other browsers. */
-export async function crossingsOf({ site, address, journal }: Holder): Promise<Found<Position>> {
-  const indexed = await eventsOf(site, address, "Exchanged", PAGES);
-  const known = indexed.rows
-    .filter(({ args }) => isSameAddress(args.from, address))
-    .map(({ chainId, emitter, args }) => ({
-      chainId,
-      emitter,
-      id: `${args.sendId}`,
-      amount: BigInt(`${args.amount}`),
-      to: `${args.to}`,
-    }));
-  const all = [...new Map([...journal.entries().flatMap(sentBy), ...known].map((sent) => [sent.id, sent])).values()];
-  const rows = await gather(
-    [...all.entries()],
-    async ([age, { chainId, emitter, id, amount, to: receiver }]): Promise<readonly Position[]> => {
-      const route = routesOf(site).find(
-        ({ from, to }) =>
-          from.chain.chainId === chainId &&
-          isSameAddress(from.exchange, emitter) &&
-          to.chain.chainId === Number(dataSlice(id, 8, 16)),
-      );
-      if (route === undefined || (age >= SHOWN && site.finished.has(id))) return [];
-      const { isFinished, isDelivered, ...progress } = await progressOf(route, id);
-      if (isFinished) site.finished.add(id);
-      const isOwn = receiver.endsWith(address.slice(2).toLowerCase());
-      const title = t("{amount} to {name}", { amount: amountText(amount, route.from), name: route.to.chain.name });
-      const holds = isFinished || isDelivered || !(isOwn || progress.action) ? undefined : amountOf(amount, route.from);
-      return isFinished && age >= SHOWN
-        ? []
-        : [{ key: id, title, link: `/explorer/messages/${id}`, holds, ...progress }];
-    },
-  );
-  return { rows, isComplete: indexed.isComplete };
-}
-
-/** Reads an exchange's state from the chains. */
-export async function progressOf(
-  { from, to }: Route,
-  id: string,
-): Promise<
-  Pick<Position, "state" | "action" | "isMoving"> & { readonly isFinished?: true; readonly isDelivered?: true }
-> {
-  const status = await gatewayOf(from.chain).read("statusOf", [id]);
-  if (status === SUCCEEDED) return { state: t("Arrived."), isFinished: true };
-  if (status === UNKNOWN) return { state: t("{name} does not show it now.", { name: from.chain.name }) };
-  if (status === PENDING) {
-    const { inSeq, paused } = await gatewayOf(to.chain).read<{ inSeq: bigint; paused: boolean }>("laneState", [
-      from.chain.chainId,
-    ]);
-    if (inSeq >= messageIdSeq(id))
-      return { state: t("Delivered. The result is on its way back."), isDelivered: true, isMoving: true };
-    return {
-      state: paused ? t("It waits: messages are paused.") : t("On its way: the validators sign and deliver it."),
-      isMoving: !paused,
-    };
-  }
-  const { amount } = await exchangeOf(from).read<{ readonly amount: bigint }>("exchangeOf", [id]);
-  if (amount === 0n) return { state: t("It failed, and you have it back."), isFinished: true };
-  const action = {
-    label: t("Reclaim {amount}", { amount: amountText(amount, from) }),
-    call: exchangeOf(from).call("qcpReclaim", [id]),
-  };
-  return {
-    state: t("It failed on {name}. Reclaim your tokens: only the fee is spent.", { name: to.chain.name }),
-    action,
-  };
 }

@@ -1,0 +1,31 @@
+import { readFile } from "node:fs/promises";
+import { resolve } from "node:path";
+import { ZeroAddress } from "ethers";
+import { parse } from "yaml";
+import { declaredHoldings } from "../../protocol/token/declaredHoldings";
+import { parseDistribution } from "../../protocol/token/distributionFile";
+import { ACCOUNTS } from "../network";
+import type { Seeding } from "./seeding";
+
+const TABLE = resolve(__dirname, "../../examples/tokens/chaos.yaml");
+const TOKEN = { name: "Chaos", symbol: "CHAOS", decimals: 18 } as const;
+
+/** Creates CHAOS by its paper's table, as `qsc:create --allocations` does. The issuer has its certificate since GOLD. */
+export async function seedDistribution({ network: { home, artifacts } }: Seeding): Promise<void> {
+  const { distributions, qscFactory } = home.deployment;
+  if (distributions === undefined) throw new Error("the home chain has no Distributions");
+  const issuer = home.account(ACCOUNTS.issuer);
+  const now = (await home.provider.getBlock("latest"))?.timestamp ?? 0;
+  const table: unknown = parse(await readFile(TABLE, "utf8"), { schema: "failsafe" });
+  const { supply, allocations } = parseDistribution(table, TOKEN.decimals, now);
+  const declared = await (await distributions.connect(issuer).declare(TOKEN.symbol, [...allocations])).wait();
+  const roles = { admin: issuer, adminDelay: 0, freezer: issuer, pauser: issuer, banker: ZeroAddress, linker: issuer };
+  const params = {
+    ...TOKEN,
+    homeChainId: home.node.chainId,
+    cap: supply,
+    roles,
+    holdings: declaredHoldings(declared?.logs ?? []),
+  };
+  await (await qscFactory.connect(issuer).createQSC(params, (await artifacts("QSC")).bytecode)).wait();
+}

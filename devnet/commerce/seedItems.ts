@@ -1,0 +1,23 @@
+import { MaxUint256, Wallet } from "ethers";
+import { connect } from "../../deploy/contracts";
+import { AMPLE_GAS } from "../economy";
+import type { Seeding } from "./seeding";
+
+/** Buys the town's newest work, and takes it to the other chain with its description. */
+export async function seedItems({ network: { home, away, artifacts }, fund, seedTown }: Seeding): Promise<void> {
+  const { world, games, token, record } = home.deployment;
+  if (!world || !games || !token) throw new Error("not the home chain");
+  const wallet = Wallet.createRandom(home.provider);
+  await Promise.all([fund(wallet.address), seedTown()]);
+  const id = (await world.queryFilter(world.filters.WorkPriced())).at(-1)?.args.itemId ?? 0n;
+  const lockbox = await connect("ItemLockbox", record.contracts.ItemLockbox?.address ?? "", wallet, artifacts);
+  const { chainId } = away.node;
+  for (const step of [
+    () => token.cos.connect(wallet).approve(world, MaxUint256),
+    () => world.connect(wallet).buy(id, MaxUint256, AMPLE_GAS),
+    () => games.assets.connect(wallet).setApprovalForAll(lockbox, true),
+    async () => lockbox.describe(chainId, id, { ...AMPLE_GAS, value: await lockbox.describeFee(chainId, id) }),
+    async () => lockbox.send(chainId, wallet, id, 1, 0, 0, { ...AMPLE_GAS, value: await lockbox.fee(chainId, 0) }),
+  ])
+    await (await step()).wait();
+}

@@ -1,0 +1,25 @@
+import { MaxUint256, Wallet, parseEther, toBeHex } from "ethers";
+import { AMPLE_GAS } from "../economy";
+import { ACCOUNTS } from "../network";
+import type { Seeding } from "./seeding";
+
+/** The ceiling is the price of GOLD in its pool. */
+const [DAILY_ISSUE, CEILING] = [parseEther("2"), parseEther("0.02")];
+
+/** Gives GOLD a funded programme, with locked tokens and one payment. FROST has none. */
+export async function seedMining({ network: { home }, tokens, fund }: Seeding): Promise<void> {
+  const operator = Wallet.createRandom(home.provider);
+  const mining = home.deployment.mining?.connect(operator);
+  if (mining === undefined) throw new Error("the home chain has no consumption mining");
+  const [cos, gold] = [tokens.cos.home.connect(operator), tokens.gold.home.connect(operator)];
+  await fund(operator.address);
+  for (const send of [
+    () => mining.connect(home.account(ACCOUNTS.issuer)).create(gold, operator, DAILY_ISSUE, CEILING, AMPLE_GAS),
+    () => cos.approve(mining, MaxUint256, AMPLE_GAS),
+    () => gold.approve(mining, MaxUint256, AMPLE_GAS),
+    () => mining.fund(gold, parseEther("80"), parseEther("10"), AMPLE_GAS),
+    () => mining.lock(gold, parseEther("10"), AMPLE_GAS),
+    () => mining.pay(gold, Wallet.createRandom(), parseEther("1200"), toBeHex(0, 16), AMPLE_GAS),
+  ])
+    await (await send()).wait();
+}

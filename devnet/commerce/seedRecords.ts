@@ -1,0 +1,44 @@
+import { NonceManager, Wallet, hexlify, randomBytes, sha256, toUtf8Bytes, type Signer } from "ethers";
+import { attestedIn } from "../../protocol/records/eas";
+import { RECORD_KINDS, encodeAttest, type RecordContent } from "../../protocol/records/records";
+import { RecordReader } from "../../sdk/records/recordReader";
+import { ACCOUNTS } from "../network";
+import type { Seeding } from "./seeding";
+
+/** The hash of the file that `echo "Organic tea"` writes. */
+const CERTIFICATE = sha256(toUtf8Bytes("Organic tea\n"));
+
+/** Registers the schemas, and writes a trace, a forked one, a notice, and a credit record with its consent. */
+export async function seedRecords({ network: { home }, fund }: Seeding): Promise<void> {
+  const { provider, deployment } = home;
+  const eas = deployment.parameters.commerce.EAS as string;
+  const firm = async (): Promise<Signer> => {
+    const wallet = Wallet.createRandom(provider);
+    await fund(wallet.address);
+    return new NonceManager(wallet);
+  };
+  // The issuer of the local tokens has a certificate.
+  const [farm, mill, shop] = [home.account(ACCOUNTS.issuer), await firm(), await firm()];
+  const call = (to: string, data: string) => provider.call({ to, data });
+  const reader = new RecordReader({ eas, factory: await deployment.qscFactory.getAddress(), now: 0, call });
+  for (const kind of RECORD_KINDS) await reader.register(kind, async (it) => (await mill.sendTransaction(it)).wait());
+  const write = async (writer: Signer, content: RecordContent, subject?: Signer) => {
+    const data = encodeAttest({ ...content, subject: await subject?.getAddress() });
+    const receipt = await (await writer.sendTransaction({ to: eas, data })).wait();
+    return attestedIn(receipt?.logs ?? [], eas, await writer.getAddress());
+  };
+
+  const [tea, honey] = [
+    { kind: "trace", lot: "TEA-7" },
+    { kind: "trace", lot: "HONEY-3" },
+  ] as const;
+  const picked = await write(farm, { ...tea, text: "Picked, 400 kg", document: CERTIFICATE }, mill);
+  const packed = await write(mill, { ...tea, text: "Dried and packed", refersTo: picked }, shop);
+  await write(shop, { ...tea, text: "On the shelf", refersTo: packed });
+  const refersTo = await write(farm, { ...honey, text: "Harvested, 50 kg" }, mill);
+  await write(mill, { ...honey, text: "50 kg sold to the shop", refersTo }, shop);
+  await write(mill, { ...honey, text: "50 kg sold abroad", refersTo });
+  await write(farm, { kind: "notice", text: "Our tea is organic from this year on", document: CERTIFICATE });
+  const document = hexlify(randomBytes(32));
+  await write(shop, { kind: "consent", document, refersTo: await write(farm, { kind: "credit", document }, shop) });
+}

@@ -1,0 +1,36 @@
+import * as z from "zod";
+import { RECORD_KINDS } from "../records/records";
+import { address, hash, pageOf, time } from "./indexApi";
+
+/* The index's answers about records. Pages import their types only. */
+
+export const recordSchema = z.object({
+  uid: hash.describe("The attestation's id in EAS."),
+  kind: z.enum(RECORD_KINDS),
+  writer: address,
+  isCertified: z.boolean().describe("True while the writer has a certificate of QSCFactory."),
+  time,
+  subject: address.optional().describe("The next writer of a trace, or the account that a record is about."),
+  refersTo: hash
+    .optional()
+    .describe("The previous step, or the record of a consent. Two steps with the same, or with none, are a fork."),
+  origin: address
+    .optional()
+    .describe("The first writer of a trace. Anybody can use a lot's name, so both name a trace."),
+  lot: z.string().optional(),
+  text: z.string().optional(),
+  document: hash.optional().describe("SHA-256 of a file."),
+  validFrom: time.optional().describe("The writer's word. A notice never applies before its `time`."),
+  expires: time.optional(),
+  revoked: time.optional(),
+});
+export type IndexedRecord = z.infer<typeof recordSchema>;
+
+export const recordPageSchema = pageOf(recordSchema).extend({
+  isReading: z.boolean().describe("True while new attestations wait to be read, so that rows may be missing."),
+  withheld: z
+    .array(hash)
+    .optional()
+    .describe("In a search by `document`: the first records that lack their subject's consent."),
+});
+export type RecordPage = z.infer<typeof recordPageSchema>;

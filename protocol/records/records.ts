@@ -1,0 +1,169 @@
+import { AbiCoder, ZeroAddress, ZeroHash, solidityPackedKeccak256, toUtf8Bytes } from "ethers";
+import { EAS, SCHEMA_REGISTRY, type Attestation } from "./eas";
+
+export const RECORD_KINDS = ["trace", "notice", "credit", "identity", "consent"] as const;
+export type RecordKind = (typeof RECORD_KINDS)[number];
+
+/** `lastTime` is the end of the year 9999. */
+export const RECORD_LIMITS = { lotBytes: 64, textBytes: 200, stepsInLine: 64, lastTime: 253_402_300_799 } as const;
+
+/** The part of a record that its writer chooses. Times are Unix seconds. */
+export interface RecordContent {
+  readonly kind: RecordKind;
+  /** The next writer of a trace, or the account that a credit or identity record is about. */
+  readonly subject?: string | undefined;
+  /** The previous step of a trace, or the record that a consent is for. */
+  readonly refersTo?: string | undefined;
+  readonly lot?: string | undefined;
+  /** The words of a step, or a notice's title. */
+  readonly text?: string | undefined;
+  /** SHA-256 of a file. */
+  readonly document?: string | undefined;
+  readonly validFrom?: number | undefined;
+  readonly expires?: number | undefined;
+}
+
+/** A well-formed attestation of one of the schemas, with lowercase addresses. */
+export interface WrittenRecord extends RecordContent {
+  readonly uid: string;
+  readonly writer: string;
+  readonly time: number;
+  readonly revoked?: number | undefined;
+}
+
+const FIELDS = ["subject", "refersTo", "lot", "text", "document", "validFrom", "expires"] as const;
+type Field = (typeof FIELDS)[number];
+
+/** @param columns The schema's declarations in order, by the fields that they hold. */
+function schemaOf(columns: Partial<Record<Field, string>>, needs: readonly Field[], allows: readonly Field[]) {
+  const [text, isRevocable] = [Object.values(columns).join(), allows.includes("expires")];
+  const uid = solidityPackedKeccak256(["string", "address", "bool"], [text, ZeroAddress, isRevocable]);
+  return { uid, text, isRevocable, encoded: Object.keys(columns) as Field[], needs, allows };
+}
+
+/** Schemas without a resolver. A kind that may expire is revocable. The ids are the same whoever registers them. */
+export const SCHEMAS: Readonly<Record<RecordKind, ReturnType<typeof schemaOf>>> = {
+  trace: schemaOf(
+    { lot: "string lot", text: "string step", document: "bytes32 document" },
+    ["lot", "text"],
+    ["subject", "refersTo", "document"],
+  ),
+  notice: schemaOf(
+    { text: "string title", document: "bytes32 document", validFrom: "uint64 validFrom" },
+    ["text", "document"],
+    ["validFrom"],
+  ),
+  credit: schemaOf({ document: "bytes32 creditRecord" }, ["subject", "document"], ["expires"]),
+  identity: schemaOf({ document: "bytes32 identityCheck" }, ["subject", "document"], ["expires"]),
+  consent: schemaOf({ document: "bytes32 consentToShow" }, ["refersTo", "document"], ["expires"]),
+};
+
+export const kindOf = (schema: string): RecordKind | undefined =>
+  RECORD_KINDS.find((kind) => SCHEMAS[kind].uid === schema);
+
+export const needsConsent = (kind: RecordKind | undefined): boolean => kind === "credit" || kind === "identity";
+
+/** Returns a typed text as records have it: composed, with single spaces between its words. */
+export const tidyText = (text: string): string => text.normalize("NFC").replace(/\s+/g, " ").trim();
+
+const isText = (text: string, mostBytes: number): boolean =>
+  /^[^\p{Cc}\p{Cs}\p{Default_Ignorable_Code_Point}]+$/u.test(text) &&
+  text === tidyText(text) &&
+  toUtf8Bytes(text).length <= mostBytes;
+
+/** Returns the first field that is missing, out of place or out of bounds. Readers ignore a record that has one. */
+export function faultOf(content: RecordContent): Field | undefined {
+  const { needs, allows } = SCHEMAS[content.kind];
+  return FIELDS.find((field) => {
+    const value = content[field];
+    if (value === undefined) return needs.includes(field);
+    if (!needs.includes(field) && !allows.includes(field)) return true;
+    if (typeof value === "number") return !(value > 0 && value <= RECORD_LIMITS.lastTime);
+    return (field === "lot" || field === "text") && !isText(value, RECORD_LIMITS[`${field}Bytes`]);
+  });
+}
+
+function dataOf(content: RecordContent): string {
+  const { text, encoded } = SCHEMAS[content.kind];
+  return AbiCoder.defaultAbiCoder().encode(
+    text.split(","),
+    encoded.map((field) => content[field] ?? ZeroHash),
+  );
+}
+
+/** Returns the calldata for the registry of schemas. */
+export const encodeRegister = (kind: RecordKind): string =>
+  SCHEMA_REGISTRY.encodeFunctionData("register", [SCHEMAS[kind].text, ZeroAddress, SCHEMAS[kind].isRevocable]);
+
+export function encodeAttest(content: RecordContent): string {
+  const { kind, subject = ZeroAddress, expires = 0, refersTo = ZeroHash } = content;
+  const { uid, isRevocable } = SCHEMAS[kind];
+  return EAS.encodeFunctionData("attest", [[uid, [subject, expires, isRevocable, refersTo, dataOf(content), 0]]]);
+}
+
+export const encodeRevoke = (records: readonly Pick<WrittenRecord, "kind" | "uid">[]): string =>
+  EAS.encodeFunctionData("multiRevoke", [records.map(({ kind, uid }) => [SCHEMAS[kind].uid, [[uid, 0]]])]);
+
+/** Decodes an attestation; undefined if it has another schema or is malformed. EAS does not check data against a schema. */
+export function recordOf(attestation: Attestation): WrittenRecord | undefined {
+  const { uid, attester, recipient, refUID, time, expirationTime, revocationTime, data } = attestation;
+  const kind = kindOf(attestation.schema);
+  if (kind === undefined || attestation.revocable !== SCHEMAS[kind].isRevocable) return undefined;
+  const given = Object.entries({
+    ...{ subject: recipient.toLowerCase(), refersTo: refUID, expires: expirationTime, revoked: revocationTime },
+    ...decodeData(kind, data),
+  })
+    .filter(([, value]) => value !== 0n && value !== ZeroHash && value !== ZeroAddress)
+    .map(([field, value]) => [field, typeof value === "bigint" ? Number(value) : value] as const);
+  const record = { uid, kind, writer: attester.toLowerCase(), time: Number(time), ...Object.fromEntries(given) };
+  return faultOf(record) === undefined && dataOf(record) === data ? record : undefined;
+}
+
+function decodeData(kind: RecordKind, data: string): Readonly<Record<string, string | bigint>> {
+  const { text, encoded } = SCHEMAS[kind];
+  try {
+    const values = AbiCoder.defaultAbiCoder().decode(text.split(","), data);
+    return Object.fromEntries(encoded.map((field, at) => [field, values[at]]));
+  } catch {
+    return {};
+  }
+}
+
+/** True for a step that continues `earlier`, and for a consent to it: only the account that it names can write either. */
+export const follows = (record: WrittenRecord, earlier: WrittenRecord): boolean =>
+  record.refersTo === earlier.uid &&
+  record.writer === earlier.subject &&
+  (record.kind === "trace"
+    ? earlier.kind === "trace" && record.lot === earlier.lot
+    : needsConsent(earlier.kind) && record.document === earlier.document);
+
+export const isInForce = ({ revoked, expires = Infinity }: WrittenRecord, now: number): boolean =>
+  revoked === undefined && now < expires;
+
+/** Returns the time from which a notice applies. A writer cannot date it back. */
+export const appliesFrom = ({ time, validFrom = 0 }: WrittenRecord): number => Math.max(time, validFrom);
+
+/** Steps that follow each other, up to the end of a trace or up to a fork. */
+export interface Branch {
+  readonly steps: readonly WrittenRecord[];
+  /** Empty, or two and more. */
+  readonly forks: readonly Branch[];
+}
+
+/** Arranges the steps of the lot that `first` begins, and drops all others. Its writer's second beginning is a fork too. */
+export function traceOf(first: WrittenRecord, records: readonly WrittenRecord[]): Branch {
+  const grow = (next: readonly WrittenRecord[], depth: number): Branch => {
+    const [step, other] = next;
+    if (step === undefined || depth > RECORD_LIMITS.stepsInLine) return { steps: [], forks: [] };
+    if (other !== undefined) return { steps: [], forks: next.map((each) => grow([each], depth)) };
+    const later = records.filter((each) => follows(each, step));
+    const { steps, forks } = grow(later, depth + 1);
+    return { steps: [step, ...steps], forks };
+  };
+  const starts = records.filter(
+    ({ writer, lot, refersTo }) => writer === first.writer && lot === first.lot && !refersTo,
+  );
+  return grow(starts, 1);
+}
+
+export const stepsOf = ({ steps, forks }: Branch): readonly WrittenRecord[] => [...steps, ...forks.flatMap(stepsOf)];

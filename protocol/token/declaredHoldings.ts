@@ -1,0 +1,17 @@
+import type { Log } from "ethers";
+import { DISTRIBUTIONS } from "../abi/distributions";
+import type { Allocation } from "./allocation";
+
+/** `QSCHolding` of `IQSC`. */
+export interface Holding {
+  readonly account: string;
+  readonly amount: bigint;
+}
+
+/** Returns the holdings with which `createQSC` fills a distribution, from the logs of the transaction that declared it. */
+export function declaredHoldings(logs: readonly Log[]): Holding[] {
+  const declared = logs.map((log) => DISTRIBUTIONS.parseLog(log)).find((event) => event !== null);
+  if (declared === undefined) throw new Error("the transaction has declared no distribution");
+  const [allocations, holders] = [declared.args.allocations as Allocation[], declared.args.holders as string[]];
+  return allocations.map(({ amount }, at) => ({ account: holders[at] as string, amount }));
+}

@@ -1,0 +1,106 @@
+import { formatUnits, parseUnits, toUtf8Bytes } from "ethers";
+import * as z from "zod";
+import type { Allocation } from "./allocation";
+
+/** The limits of `Distributions`. */
+const [MAX_ALLOCATIONS, MAX_LABEL_BYTES] = [16, 40];
+const DAY_SECONDS = 86_400;
+const SHARE_DECIMALS = 6;
+const WHOLE = parseUnits("100", SHARE_DECIMALS);
+
+const matching = (pattern: RegExp, remedy: string) => z.string(remedy).regex(pattern, remedy);
+const tokens = matching(/^\d{1,40}(\.\d+)?$/, "give an amount such as 12.5");
+const days = matching(/^\d{1,5}$/, "give whole days, at most 99999")
+  .transform(Number)
+  .default(0);
+
+const entrySchema = z
+  .strictObject({
+    label: matching(/^\P{C}+$/u, "give a name in one line"),
+    to: matching(/^\S+$/, "give an address or a name"),
+    share: matching(/^\d{1,3}(\.\d{1,6})? ?%$/, "give a share such as 12.5%").optional(),
+    amount: tokens.optional(),
+    lockDays: days,
+    vestDays: days,
+    cliffDays: days,
+    phases: matching(/^[1-9]\d?$/, "give a number such as 7")
+      .transform(Number)
+      .default(1),
+  })
+  .refine(({ share, amount }) => (share === undefined) !== (amount === undefined), "give either share or amount")
+  .refine(({ cliffDays, vestDays }) => cliffDays <= vestDays, "cliffDays must be at most vestDays")
+  .refine(({ phases, vestDays }) => phases === 1 || vestDays > 0, "give the length of a phase as vestDays");
+type Entry = z.infer<typeof entrySchema>;
+
+const fileSchema = z.strictObject({
+  supply: tokens,
+  start: z.iso.datetime({ offset: true, error: "give a time such as 2027-01-31T12:00:00Z" }).optional(),
+  allocations: z.array(entrySchema).min(1),
+});
+
+/** A token's whole supply, and the allocations that add up to it. */
+export interface Distribution {
+  readonly supply: bigint;
+  readonly allocations: readonly Allocation[];
+}
+
+/**
+ * Parses a file of allocations (docs/commerce.md); throws a RangeError that names the fault. Beneficiaries stay as written.
+ * @param content Its YAML with every value as a text, so that no digit is lost.
+ * @param now Unix seconds from which days count if the file has no `start`.
+ */
+export function parseDistribution(content: unknown, decimals: number, now: number): Distribution {
+  const { data: file, error } = fileSchema.safeParse(content);
+  if (error !== undefined) throw new RangeError(z.prettifyError(error));
+  const supply = unitsOf("supply", file.supply, decimals);
+  const start = file.start === undefined ? now : Math.floor(Date.parse(file.start) / 1_000);
+  if (start <= 0) throw new RangeError("start: give a time after 1970");
+  const allocations = file.allocations.flatMap((entry) => phasesOf(entry, amountOf(entry, supply, decimals), start));
+  if (allocations.length > MAX_ALLOCATIONS)
+    throw new RangeError(`has ${allocations.length} allocations and phases: join some, at most ${MAX_ALLOCATIONS} fit`);
+  for (const { label, amount } of allocations) {
+    if (amount === 0n) throw new RangeError(`${label}: gets nothing: raise or remove it`);
+    if (toUtf8Bytes(label).length > MAX_LABEL_BYTES)
+      throw new RangeError(`${label}: shorten this label to ${MAX_LABEL_BYTES} bytes`);
+  }
+  const sum = allocations.reduce((total, { amount }) => total + amount, 0n);
+  if (sum !== supply)
+    throw new RangeError(`the allocations add up to ${formatUnits(sum, decimals)}, and must to ${file.supply}`);
+  return { supply, allocations };
+}
+
+function unitsOf(key: string, text: string, decimals: number): bigint {
+  try {
+    return parseUnits(text, decimals);
+  } catch (cause) {
+    throw new RangeError(`${key}: the token has ${decimals} decimals`, { cause });
+  }
+}
+
+function amountOf({ label, share = "", amount }: Entry, supply: bigint, decimals: number): bigint {
+  if (amount !== undefined) return unitsOf(label, amount, decimals);
+  const product = supply * parseUnits(share.replace(/ ?%/, ""), SHARE_DECIMALS);
+  if (product % WHOLE !== 0n) throw new RangeError(`${label}: ${share} would split the smallest unit: give an amount`);
+  return product / WHOLE;
+}
+
+/** Each phase gets half as much as the one before, and the last one the rest, as in `EmissionSchedule`. */
+function phasesOf(
+  { label, to, lockDays, vestDays, cliffDays, phases }: Entry,
+  total: bigint,
+  start: number,
+): Allocation[] {
+  let left = total;
+  return Array.from({ length: phases }, (_, phase) => {
+    const amount = phase === phases - 1 ? left : total >> BigInt(phase + 1);
+    left -= amount;
+    return {
+      label: phases === 1 ? label : `${label} ${phase + 1}/${phases}`,
+      beneficiary: to,
+      amount,
+      start: lockDays + vestDays === 0 ? 0 : start + (lockDays + phase * vestDays) * DAY_SECONDS,
+      duration: vestDays * DAY_SECONDS,
+      cliff: phase === 0 ? cliffDays * DAY_SECONDS : 0,
+    };
+  });
+}

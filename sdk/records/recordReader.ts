@@ -1,0 +1,111 @@
+import { ZeroHash, type Interface } from "ethers";
+import { QSC_FACTORY } from "../../protocol/abi/qscFactory";
+import type { RecordPage } from "../../protocol/api/recordsApi";
+import { EAS, SCHEMA_REGISTRY, type Attestation } from "../../protocol/records/eas";
+import * as format from "../../protocol/records/records";
+import type { Branch, RecordKind, WrittenRecord } from "../../protocol/records/records";
+
+/** More than one line can have, so a longer trace shows a fork among these. */
+const MOST_LISTED = 100;
+
+export interface RecordSource {
+  readonly eas: string;
+  /** Address of `QSCFactory`. */
+  readonly factory: string;
+  /** The chain's time, in Unix seconds. */
+  readonly now: number;
+  call(to: string, data: string): Promise<string>;
+  /** Asks an index's `/api/records`; absent: no later steps, forks or consents are found. */
+  readonly list?: ((query: string) => Promise<RecordPage>) | undefined;
+}
+
+/** A record that counts, with the records around it. */
+export interface Examined {
+  readonly record: WrittenRecord;
+  readonly trace?: Branch;
+  /** The subject's consents that are in force. */
+  readonly consents: readonly WrittenRecord[];
+  /** True if it needs a consent, and has none. */
+  readonly isWithheld: boolean;
+  /** The index's list of steps or consents: `cut` after 100, or `behind` the chain. */
+  readonly listing: "whole" | "cut" | "behind";
+}
+
+/** Reads records from the chain, each once. An index only suggests ids, so it can hide a record but not forge one. */
+export class RecordReader {
+  private readonly answers = new Map<string, Promise<string>>();
+
+  constructor(readonly source: RecordSource) {}
+
+  async record(uid: string): Promise<WrittenRecord | undefined> {
+    return format.recordOf(await this.view<Attestation>(this.source.eas, EAS, "getAttestation", uid));
+  }
+
+  async isCertified(writer: string): Promise<boolean> {
+    const [validUntil] = await this.view<[bigint]>(this.source.factory, QSC_FACTORY, "certificateOf", writer);
+    return validUntil > this.source.now;
+  }
+
+  /** Has `send` register a kind's schema, unless anybody has done so before or meanwhile. */
+  async register(kind: RecordKind, send: (call: Record<"to" | "data", string>) => Promise<unknown>): Promise<void> {
+    const to = await this.view<string>(this.source.eas, EAS, "getSchemaRegistry");
+    const isMissing = async (): Promise<boolean> => {
+      this.answers.clear();
+      return (await this.view<[string]>(to, SCHEMA_REGISTRY, "getSchema", format.SCHEMAS[kind].uid))[0] === ZeroHash;
+    };
+    if (!(await isMissing())) return;
+    await send({ to, data: format.encodeRegister(kind) }).catch(async (error: unknown) => {
+      if (await isMissing()) throw error;
+    });
+  }
+
+  /** Returns all that a record refers to, the oldest first, and itself; undefined if one does not follow the one before. */
+  async lineOf(record: WrittenRecord): Promise<readonly [WrittenRecord, ...WrittenRecord[]] | undefined> {
+    const line: [WrittenRecord, ...WrittenRecord[]] = [record];
+    while (line[0].refersTo !== undefined) {
+      const earlier = await this.record(line[0].refersTo);
+      if (!earlier || !format.follows(line[0], earlier) || line.length === format.RECORD_LIMITS.stepsInLine)
+        return undefined;
+      line.unshift(earlier);
+    }
+    return line;
+  }
+
+  /** Examines a record; a consent's id leads to its record. `stray` is a step or consent that does not follow what it refers to. */
+  async examine(uid: string): Promise<Examined | "unknown" | "stray"> {
+    const asked = await this.record(uid);
+    if (asked === undefined) return "unknown";
+    const line = await this.lineOf(asked);
+    if (line === undefined) return "stray";
+    const [first] = line;
+    const plain = { record: asked, consents: [], isWithheld: false, listing: "whole" } as const;
+    if (first.kind === "notice") return plain;
+    if (first.kind === "trace") {
+      const query = `origin=${first.writer}&lot=${encodeURIComponent(first.lot ?? "")}`;
+      const { records, listing } = await this.listed(query, line);
+      return { ...plain, trace: format.traceOf(first, records), listing };
+    }
+    const isConsent = (each: WrittenRecord) => format.follows(each, first) && format.isInForce(each, this.source.now);
+    const { records, listing } = await this.listed(`kind=consent&refersTo=${first.uid}`, line.filter(isConsent));
+    const consents = records.filter(isConsent);
+    return { record: first, consents, isWithheld: consents.length === 0, listing };
+  }
+
+  /** Reads the records that the index lists, and adds those that it should list. */
+  private async listed(query: string, known: readonly WrittenRecord[]) {
+    const page = await this.source.list?.(`${query}&order=oldest&limit=${MOST_LISTED}`).catch(() => undefined);
+    const listed = new Set(page?.rows.slice(0, MOST_LISTED).map(({ uid }) => uid.toLowerCase()));
+    const missing = known.filter(({ uid }) => !listed.has(uid));
+    const found = await Promise.all([...listed].map((uid) => this.record(uid)));
+    const isBehind = page === undefined || page.isReading || missing.length > 0;
+    const listing: Examined["listing"] = page?.next ? "cut" : isBehind ? "behind" : "whole";
+    return { records: [...found.filter((each) => each !== undefined), ...missing], listing };
+  }
+
+  private async view<Value>(to: string, abi: Interface, name: string, ...args: readonly string[]): Promise<Value> {
+    const data = abi.encodeFunctionData(name, args);
+    const answer = this.answers.get(data) ?? this.source.call(to, data);
+    this.answers.set(data, answer);
+    return abi.decodeFunctionResult(name, await answer)[0] as Value;
+  }
+}

@@ -1,0 +1,20 @@
+import { bridgedItemsSchema } from "../../../protocol/api/itemBridgeApi";
+import { PARAMETER, route, type Route } from "./route";
+
+const MOST_ROWS = 100;
+
+/** The GET route of the bridge for items. Strangers can fill `held`, but not `sent`. */
+export const ITEM_BRIDGE_ROUTES: readonly Route[] = [
+  route({
+    path: "/bridged-items",
+    summary: "An account's items on other chains, and its transfers of items between chains",
+    cost: "stored",
+    input: { account: PARAMETER.address },
+    output: bridgedItemsSchema,
+    async answer({ store }, { account }) {
+      const held = [...(await store.factsAfter("bridged", `${account}:`, "", MOST_ROWS + 1)).values()];
+      const sent = [...(await store.factsUnder("sentItem", `${account}:`, "~", MOST_ROWS)).values()];
+      return { held: held.slice(0, MOST_ROWS), sent, isComplete: held.length <= MOST_ROWS };
+    },
+  }),
+];

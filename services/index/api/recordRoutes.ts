@@ -1,0 +1,94 @@
+import { z } from "zod";
+import { recordPageSchema, recordSchema, type IndexedRecord } from "../../../protocol/api/recordsApi";
+import { RECORD_KINDS, RECORD_LIMITS, tidyText } from "../../../protocol/records/records";
+import { chainTime } from "./queries/world";
+import { PAGING, PARAMETER, known, paged, route, type Index, type Route } from "./route";
+
+const MOST_WITHHELD = 5;
+/** Failed calls after which an attestation no longer counts as being read: it may never be. */
+const HOPEFUL_TRIES = 4;
+
+/** Returns conditions on the row `it` at the time of the last block that was read. */
+async function conditionsOf(index: Index) {
+  const now = await chainTime(index);
+  const inForce = `revoked = 0 and lapse > ${now}`;
+  return {
+    certified: `writer in (select issuer from index_certificates where lapse > ${now})`,
+    shown: `(kind in ('trace', 'notice') or kind = 'consent' and ${inForce}
+      or exists (select 1 from index_records where refers_to = it.uid and ${inForce}))`,
+  };
+}
+
+/** Finds the records that may be shown. @param rest The statement after its `where`. */
+async function shownWhere(index: Index, rest: string, parameters: readonly (string | number)[]) {
+  const { certified, shown } = await conditionsOf(index);
+  const rows = await index.store.query<Record<"key" | "body" | "revoked" | "certified", string>>(
+    `select key, body, revoked, ${certified} as certified from index_records it where ${shown} and ${rest}`,
+    parameters,
+  );
+  return rows.map((row) => {
+    const changing = { revoked: Number(row.revoked) || undefined, isCertified: Number(row.certified) === 1 };
+    return { key: row.key, record: { ...(JSON.parse(row.body) as IndexedRecord), ...changing } };
+  });
+}
+
+/** The GET routes of records. */
+export const RECORD_ROUTES: readonly Route[] = [
+  route({
+    path: "/records",
+    summary: "Steps by named writers, notices, and credit and identity records that have their subject's consent",
+    cost: "live",
+    input: {
+      kind: z
+        .enum(RECORD_KINDS, `give one of ${RECORD_KINDS.join(", ")}`)
+        .optional()
+        .describe("Default: all but consents."),
+      lot: z
+        .string()
+        .max(RECORD_LIMITS.lotBytes)
+        .regex(/^[^\0]+$/, "give a lot's name")
+        .transform(tidyText)
+        .optional(),
+      origin: PARAMETER.address.optional(),
+      depth: PARAMETER.whole.optional().describe("The number of a step in its line; 1 finds the beginnings of traces."),
+      writer: PARAMETER.address.optional(),
+      subject: PARAMETER.address.optional(),
+      document: PARAMETER.hash.optional(),
+      refersTo: PARAMETER.hash.optional(),
+      writers: z.enum(["all", "certified"], "give all or certified").default("all"),
+      order: z.enum(["newest", "oldest"], "give newest or oldest").default("newest"),
+      ...PAGING,
+    },
+    output: recordPageSchema,
+    async answer(index, { writers, order, before, limit, refersTo, ...columns }) {
+      const { certified, shown } = await conditionsOf(index);
+      const uids = async (rest: string, ...values: readonly (string | number)[]) =>
+        (await index.store.query<{ uid: string }>(`select uid from index_records it where ${rest}`, values)).map(
+          ({ uid }) => uid,
+        );
+      // Asked first: a record that is read meanwhile is then among the rows.
+      const isReading = (await uids(`body is null and tries < ${HOPEFUL_TRIES} limit 1`)).length > 0;
+      const given = Object.entries({ ...columns, refers_to: refersTo }).filter(([, value]) => value !== undefined);
+      const where = [
+        ...given.map(([column]) => `${column} = ?`),
+        ...(columns.kind === undefined ? ["kind <> 'consent'"] : []),
+        ...(writers === "certified" ? [certified] : []),
+      ].join(" and ");
+      const values = given.map(([, value = ""]) => value);
+      const [beyond, start] = order === "newest" ? ["key < ? order by key desc", "~"] : ["key > ? order by key", ""];
+      const found = await shownWhere(index, `${where} and ${beyond} limit ${limit + 1}`, [...values, before ?? start]);
+      const { rows, next } = paged(found, limit, ({ key }) => key);
+      const lacking = `${where} and kind <> 'consent' and not ${shown} order by key limit ${MOST_WITHHELD}`;
+      const withheld = columns.document === undefined ? undefined : await uids(lacking, ...values);
+      return { rows: rows.map(({ record }) => record), next, isReading, withheld };
+    },
+  }),
+  route({
+    path: "/records/:uid",
+    summary: "One record, if the list shows it",
+    cost: "live",
+    input: { uid: PARAMETER.hash },
+    output: recordSchema,
+    answer: async (index, { uid }) => known((await shownWhere(index, "uid = ?", [uid]))[0], "such record").record,
+  }),
+];

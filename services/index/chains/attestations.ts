@@ -1,0 +1,70 @@
+import { EAS, type Attestation } from "../../../protocol/records/eas";
+import { RECORD_LIMITS, follows, recordOf, type WrittenRecord } from "../../../protocol/records/records";
+import type { Log } from "../../../runtime/log/log";
+import type { Clock } from "../../../runtime/ports";
+import type { IndexStore } from "../indexStore";
+import type { ChainSource } from "./chainSource";
+
+const AT_ONCE = 16;
+/** The pause after a failed call doubles from one second to about an hour. */
+const MOST_DOUBLINGS = 12;
+
+/**
+ * Reads the content of new attestations; true if more wait. It has a loop of its own, and one that fails waits behind the
+ * others: a stranger can write many, or one that is too large for an endpoint.
+ */
+export async function readAttestations(
+  home: ChainSource,
+  { store, clock, log }: { readonly store: IndexStore; readonly clock: Pick<Clock, "now">; readonly log: Log },
+  signal: AbortSignal,
+): Promise<boolean> {
+  const eas = home.config.external.EAS?.address;
+  const waiting = await store.query<{ readonly uid: string; readonly tries: unknown }>(
+    `select uid, tries from index_records where body is null and due <= ? order by due, key limit ${AT_ONCE}`,
+    [clock.now()],
+  );
+  if (eas === undefined || waiting.length === 0) return false;
+  const view = home.views(EAS, eas, await home.reader.finalized(signal), signal);
+  const answers = await Promise.allSettled(waiting.map(({ uid }) => view<Attestation>("getAttestation", uid)));
+  signal.throwIfAborted();
+  await store.write(async (inner) => {
+    for (const [at, { uid, tries }] of waiting.entries()) {
+      const answer = answers[at];
+      // An endpoint that is behind the stored blocks answers with zeros.
+      if (answer?.status === "fulfilled" && answer.value.uid === uid && (await settle(inner, answer.value))) continue;
+      const due = clock.now() + 1_000 * 2 ** Math.min(Number(tries), MOST_DOUBLINGS);
+      await inner.query("update index_records set tries = tries + 1, due = ? where uid = ?", [due, uid]);
+    }
+  });
+  const failure = answers.find((answer) => answer.status === "rejected");
+  if (failure !== undefined) log.warn({ error: failure.reason }, "attestation not read");
+  return waiting.length === AT_ONCE;
+}
+
+/** Stores a record that counts, and deletes any other; false while the one that it refers to is unread. */
+async function settle(store: IndexStore, attestation: Attestation): Promise<boolean> {
+  const [earlier] = await store.query<{
+    readonly body: string | null;
+    readonly origin: string;
+    readonly depth: unknown;
+  }>("select body, origin, depth from index_records where uid = ?", [attestation.refUID]);
+  if (earlier?.body === null) return false;
+  const [record, depth] = [recordOf(attestation), Number(earlier?.depth ?? 0) + 1];
+  const before = earlier && (JSON.parse(earlier.body) as WrittenRecord);
+  if (!record || depth > RECORD_LIMITS.stepsInLine || (record.refersTo && !(before && follows(record, before)))) {
+    await store.query("delete from index_records where uid = ?", [attestation.uid]);
+    return true;
+  }
+  const { uid, kind, writer, subject = "", refersTo = "", lot = "", document = "" } = record;
+  const origin = kind === "trace" ? (earlier?.origin ?? writer) : undefined;
+  const columns = {
+    ...{ kind, writer, subject, refers_to: refersTo, lot, document, depth, origin: origin ?? "" },
+    ...{
+      lapse: record.expires ?? RECORD_LIMITS.lastTime,
+      body: JSON.stringify({ ...record, origin, revoked: undefined }),
+    },
+  };
+  const assignments = Object.keys(columns).map((column) => `${column} = ?`);
+  await store.query(`update index_records set ${assignments.join()} where uid = ?`, [...Object.values(columns), uid]);
+  return true;
+}

@@ -1,0 +1,13 @@
+import type { Handlers, Occurrence } from "./handler";
+
+function flow({ subjects, text }: Occurrence): void {
+  if (text("amount") !== "0") subjects.push(`clubmoney:${text("clubId")}`);
+}
+
+/** Handlers of `Mutual`. A club's flows of money have a subject of their own, so that votes do not bury them. */
+export const COVER_HANDLERS: Handlers = {
+  CoverDeposited: flow,
+  CoverWithdrawn: flow,
+  ClaimShared: flow,
+  ClaimSettled: flow,
+};

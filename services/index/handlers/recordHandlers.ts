@@ -1,0 +1,42 @@
+import { EAS } from "../../../protocol/records/eas";
+import { SCHEMAS, kindOf, needsConsent } from "../../../protocol/records/records";
+import type { LogFilter } from "../../../runtime/ports";
+import type { Handlers, Occurrence } from "./handler";
+
+/** Selects the logs of the records' schemas. Most logs of a public attestation service are other applications'. */
+export const RECORD_TOPICS: LogFilter["topics"] = [
+  ["Attested", "Revoked"].map((name) => EAS.getEvent(name)?.topicHash ?? ""),
+  null,
+  null,
+  Object.values(SCHEMAS).map(({ uid }) => uid),
+];
+
+/** Files an event under its writer alone, and removes a subject who may not have consented. */
+function underWriter({ args, subjects, text }: Occurrence): void {
+  subjects.splice(0, subjects.length, text("attester"), `record:${text("uid")}`);
+  if (needsConsent(kindOf(text("schemaUID")))) delete args.recipient;
+}
+
+/** Handlers of EAS. Its logs have no content, so `chains/attestations.ts` reads that later. */
+export const RECORD_HANDLERS: Handlers = {
+  Attested(event) {
+    underWriter(event);
+    const text = "insert into index_records (uid, key, revoked, tries, due) values (?, ?, 0, 0, ?)";
+    event.changes.run(text, event.text("uid"), event.key, 1_000 * event.now);
+  },
+  Revoked(event) {
+    underWriter(event);
+    event.changes.run("update index_records set revoked = ? where uid = ?", event.time, event.text("uid"));
+  },
+};
+
+/** Handlers of `QSCFactory`, whose certificates mark writers. */
+export const CERTIFICATE_HANDLERS: Handlers = {
+  IssuerCertified: ({ changes, text, number }) =>
+    changes.run(
+      "insert into index_certificates values (?, ?) on conflict (issuer) do update set lapse = excluded.lapse",
+      text("issuer"),
+      Math.min(number("validUntil"), Number.MAX_SAFE_INTEGER),
+    ),
+  IssuerRevoked: ({ changes, text }) => changes.run("delete from index_certificates where issuer = ?", text("issuer")),
+};

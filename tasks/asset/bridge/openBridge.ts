@@ -1,0 +1,48 @@
+import type { Provider, TransactionReceipt } from "ethers";
+import { connect } from "../../../deploy/contracts";
+import type { ItemLockbox, ItemSentEvent } from "../../../typechain-types/contracts/items/ItemLockbox";
+import { loadDeployed } from "../../openDeployment";
+import { networkOf, onOtherChain } from "../../otherChain";
+import { parseWhole } from "../../parseValues";
+import type { Session } from "../../session";
+import { TaskError } from "../../taskError";
+
+export const TARGET_WORDS =
+  "That chain, which is asked first: a network of hardhat.config.ts, or the URL of an endpoint";
+
+/** Opens this chain's end of the bridge for items. Both ends have the lockbox's functions of `IItemBridge`. */
+export async function openBridge(session: Session, only?: "at home") {
+  const record = await loadDeployed(session);
+  const { ItemLockbox, BridgedItems } = record.contracts;
+  const address = (ItemLockbox ?? BridgedItems)?.address;
+  if (address === undefined) {
+    throw new TaskError(`${session.network} has no bridge for items: its deployment's COMMERCE lacks items`);
+  }
+  if (only && ItemLockbox === undefined) throw new TaskError(`run this on the home chain, not on ${session.network}`);
+  return { record, address, end: await connect("ItemLockbox", address, session.provider, session.artifacts) };
+}
+
+/** Runs `action` on the chain that `--target` names, or else on the configured network with this id. */
+export function onTarget<Result>(
+  session: Session,
+  chainId: bigint,
+  target: string | undefined,
+  action: (provider: Provider) => Promise<Result>,
+): Promise<Result> {
+  const named = target ?? networkOf(session, chainId);
+  if (named === undefined) throw new TaskError(`no network has the id ${chainId}: name an endpoint by --target`);
+  return onOtherChain(session, { key: "target", named, chainId }, action);
+}
+
+export function parsePieces(key: string, value: string): bigint {
+  const pieces = parseWhole(key, value);
+  if (pieces >> 64n !== 0n) throw new TaskError(`--${key} ${value}: the bridge counts fewer than 2^64 pieces`);
+  return pieces;
+}
+
+/** Returns the transfers that a transaction has sent by this end. */
+export function sentIn({ logs }: TransactionReceipt, end: ItemLockbox): readonly ItemSentEvent.OutputObject[] {
+  return logs
+    .map((log) => (log.address === end.target ? end.interface.parseLog(log) : null))
+    .flatMap((event) => (event?.name === "ItemSent" ? [event.args.toObject() as ItemSentEvent.OutputObject] : []));
+}

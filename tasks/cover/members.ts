@@ -1,0 +1,60 @@
+import { task } from "hardhat/config";
+import { tallyOf } from "../../protocol/cover/club";
+import { openCOS, openToken } from "../openDeployment";
+import { unitOf } from "../qsc/amount";
+import { openSession } from "../session";
+import { TaskError } from "../taskError";
+import { withCommonParams, type CommonArgs } from "../taskParams";
+import { submit } from "../transactions/submit";
+import { clubTask, openClub, openMutual, outcomeOf, type ClubArgs } from "./openClub";
+
+withCommonParams(task("cover:found", "Founds a club of mutual cover, and invites friends"))
+  .addParam("name", "The club's name, of up to 64 bytes")
+  .addParam("cap", "The most that a member pays in any 30 days, such as 12.5")
+  .addParam("friends", "2 to 63 names or addresses, separated by commas")
+  .addOptionalParam("token", "Its token, by address or symbol", "COS")
+  .setAction(async (args: CommonArgs & Record<"name" | "cap" | "friends" | "token", string>, hre): Promise<bigint> => {
+    const session = await openSession(hre, args);
+    const { call } = await openMutual(session);
+    const token = await openToken(
+      session,
+      args.token === "COS" ? await (await openCOS(session)).cos.getAddress() : args.token,
+    );
+    const unit = await unitOf(token);
+    const cap = unit.parse("cap", args.cap);
+    if (cap >= 2n ** 96n) throw new TaskError(`--cap ${args.cap}: give less than ${unit.show(2n ** 96n)}`);
+    const friends = await Promise.all(args.friends.split(",").map((each) => session.account("friends", each.trim())));
+    const what = `Found a club with a cap of ${unit.show(cap)}, and invite ${friends.join(", ")}`;
+    const receipt = await submit(session, what, call("found", token.target, cap, args.name, friends));
+    const clubId = outcomeOf(receipt)?.args.clubId as bigint;
+    session.say(`This is club ${clubId}. The friends have 14 days for cover:join`);
+    return clubId;
+  });
+
+for (const [motion, effect] of Object.entries({ admit: "is invited for 14 days", expel: "leaves in 14 days" })) {
+  clubTask(`cover:${motion}`, `Votes to ${motion} an account; with more than half of the votes it ${effect}`)
+    .addParam("account", "A name or an address")
+    .setAction(async (args: ClubArgs<"account">, hre): Promise<boolean> => {
+      const session = await openSession(hre, args);
+      const { mutual, call, id, members } = await openClub(session, args.club);
+      const account = await session.account("account", args.account);
+      const receipt = await submit(session, `Vote in club ${id} to ${motion} ${account}`, call(motion, id, account));
+      const hasPassed = ["MemberInvited", "MemberExpelled"].includes(outcomeOf(receipt)?.name ?? "");
+      const { votes, needed } = tallyOf(await mutual.memberOf(id, account), members, await session.time());
+      session.say(hasPassed ? `${account} ${effect}` : `The motion has ${votes} of the ${needed} votes that it needs`);
+      return hasPassed;
+    });
+}
+
+clubTask("cover:join", "Accepts an invitation to a club").setAction(async (args: ClubArgs, hre) => {
+  const session = await openSession(hre, args);
+  const { call, id, risk } = await openClub(session, args.club);
+  await submit(session, `Join club ${id}. ${risk}`, call("join", id));
+});
+
+clubTask("cover:leave", "Gives notice to a club").setAction(async (args: ClubArgs, hre) => {
+  const session = await openSession(hre, args);
+  const { call, id } = await openClub(session, args.club);
+  const what = `Leave club ${id}: the cover ends now, open claims are still paid, and cover:withdraw takes the rest in 14 days`;
+  await submit(session, what, call("giveNotice", id));
+});

@@ -1,0 +1,40 @@
+import type { TransactionReceipt } from "ethers";
+import { task } from "hardhat/config";
+import type { ContractTypes } from "../../deploy/contracts";
+import { MUTUAL } from "../../protocol/abi/mutual";
+import { openDeployment, openToken } from "../openDeployment";
+import { parseWhole } from "../parseValues";
+import { unitOf } from "../qsc/amount";
+import type { Session } from "../session";
+import { TaskError } from "../taskError";
+import { withCommonParams, type CommonArgs } from "../taskParams";
+import type { Call } from "../transactions/submit";
+
+export type ClubArgs<Names extends string = never> = CommonArgs & Readonly<Record<"club" | Names, string>>;
+
+/** Defines a task that acts in the club `--club`. */
+export const clubTask = (name: string, description: string) =>
+  withCommonParams(task(name, description)).addParam("club", "The club's number");
+
+/** Opens `Mutual`; `call` encodes a call of it. */
+export async function openMutual(session: Session) {
+  const mutual: ContractTypes["Mutual"] | undefined = (await openDeployment(session)).mutual;
+  if (mutual === undefined)
+    throw new TaskError(`${session.network} has no clubs: they are on a home chain whose value COMMERCE names cover`);
+  const to = await mutual.getAddress();
+  const call = (method: string, ...args: unknown[]): Call => ({ to, data: MUTUAL.encodeFunctionData(method, args) });
+  return { mutual, call };
+}
+
+/** Reads a club by its number. `risk` says the most that a member can lose. */
+export async function openClub(session: Session, given: string) {
+  const [{ mutual, call }, id] = [await openMutual(session), parseWhole("club", given)];
+  if (id === 0n || id > (await mutual.clubCount())) throw new TaskError(`--club ${given}: there is no such club`);
+  const { club, members } = await mutual.clubOf(id);
+  const unit = await unitOf(await openToken(session, club.token));
+  const risk = `Claims can take ${unit.show(club.cap)} (token ${club.token}) from a member in any 30 days, and at most that after its notice`;
+  return { mutual, call, id, club, members, unit, risk };
+}
+
+/** Returns the last event of a call that touches no token. */
+export const outcomeOf = ({ logs }: TransactionReceipt) => logs.map((log) => MUTUAL.parseLog(log)).at(-1);

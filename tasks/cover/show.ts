@@ -1,0 +1,29 @@
+import { task } from "hardhat/config";
+import { claimTimes, standingOf, type Standing } from "../../protocol/cover/club";
+import { timeInWords } from "../explain";
+import { openSession } from "../session";
+import { withSessionParams } from "../taskParams";
+import { openClub, type ClubArgs } from "./openClub";
+
+withSessionParams(task("cover:show", "Prints a club's cap, members, balances and open claims"))
+  .addParam("club", "The club's number")
+  .setAction(async (args: ClubArgs, hre): Promise<readonly Standing[]> => {
+    const session = await openSession(hre, args);
+    const [{ mutual, id, club, members, unit, risk }, now] = [await openClub(session, args.club), await session.time()];
+    session.say(`${risk}. The cap now leaves ${unit.show(await mutual.roomOf(id))} per head`);
+    const standings = members.map((member) => standingOf(member, club.cap, now));
+    for (const [seat, { balance, coveredFrom, leavesAt, claimId }] of members.entries()) {
+      const until = { waiting: coveredFrom, leaving: leavesAt }[standings[seat] as string];
+      session.say(
+        `${club.seats[seat]}  ${unit.show(balance)}  ${standings[seat]}${until ? ` until ${timeInWords(until)}` : ""}`,
+      );
+      const claim = await mutual.claimOf(claimId);
+      const { isOpen, endsAt, lapsesAt } = claimTimes(claim, now);
+      if (!isOpen) continue;
+      session.say(
+        `  claim ${claimId}: ${unit.show(await mutual.awardOf(claimId))} of ${unit.show(claim.asked)} per head are voted`,
+      );
+      session.say(`  settle from ${timeInWords(endsAt)} to ${timeInWords(lapsesAt)}; document ${claim.document}`);
+    }
+    return standings;
+  });

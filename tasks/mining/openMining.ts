@@ -1,0 +1,45 @@
+import { task } from "hardhat/config";
+import type { ConfigurableTaskDefinition, HardhatRuntimeEnvironment } from "hardhat/types";
+import type { ContractTypes } from "../../deploy/contracts";
+import { openDeployment, openToken } from "../openDeployment";
+import { unitOf } from "../qsc/amount";
+import { inWords, openSession, type Session } from "../session";
+import { TaskError } from "../taskError";
+import { withCommonParams, type CommonArgs } from "../taskParams";
+import { allowPayment } from "../transactions/allowance";
+import { submit } from "../transactions/submit";
+
+export interface ProgrammeArgs extends CommonArgs {
+  readonly token: string;
+}
+
+export const programmeTask = (name: string, description: string): ConfigurableTaskDefinition =>
+  withCommonParams(task(name, description)).addParam("token", "The mined token: a QSC's symbol, or an address");
+
+export async function openMining(session: Session): Promise<ContractTypes["ConsumptionMining"]> {
+  const { mining } = await openDeployment(session);
+  if (mining !== undefined) return mining;
+  throw new TaskError(
+    `${session.network} has no consumption mining: it is on the home chain, if COMMERCE names mining`,
+  );
+}
+
+/** Opens the contract and the token of a task about one programme. */
+export async function openProgramme(hre: HardhatRuntimeEnvironment, args: ProgrammeArgs) {
+  const session = await openSession(hre, args);
+  const [mining, erc20] = [await openMining(session), await openToken(session, args.token)];
+  const [to, token, unit] = [await mining.getAddress(), await erc20.getAddress(), await unitOf(erc20)];
+  return {
+    ...{ session, token, unit, abi: mining.interface },
+    /** Reads the programme and an account; default: the sender's. */
+    async read(holder?: string) {
+      const [account, blockTag] = [holder ?? (await session.signer()).address, session.live ? "latest" : "pending"];
+      return inWords(session, () => mining.settle.staticCall(token, account, { blockTag }));
+    },
+    /** Submits a call, after an approval of the tokens that it takes. */
+    async send(what: string, data: string, amount = 0n): Promise<void> {
+      await allowPayment(session, { token, amount, show: unit.show, payee: to, name: "the programme" }, { to, data });
+      await submit(session, what, { to, data });
+    },
+  };
+}

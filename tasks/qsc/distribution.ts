@@ -1,0 +1,62 @@
+import { readFile } from "node:fs/promises";
+import { ZeroAddress, formatUnits } from "ethers";
+import { parse } from "yaml";
+import type { ContractTypes } from "../../deploy/contracts";
+import { AccountRules } from "../../deploy/parameters/accounts";
+import type { Allocation } from "../../protocol/token/allocation";
+import { declaredHoldings, type Holding } from "../../protocol/token/declaredHoldings";
+import { parseDistribution, type Distribution } from "../../protocol/token/distributionFile";
+import { timeInWords } from "../explain";
+import { openDeployment } from "../openDeployment";
+import type { Session } from "../session";
+import { TaskError } from "../taskError";
+import { submit } from "../transactions/submit";
+
+export async function openDistributions(session: Session): Promise<ContractTypes["Distributions"]> {
+  const { distributions } = await openDeployment(session);
+  if (distributions !== undefined) return distributions;
+  throw new TaskError(`the deployment of ${session.network} has no distributions: its value COMMERCE must name tokens`);
+}
+
+/** Reads a file of allocations, and resolves its beneficiaries. */
+export async function readDistribution(session: Session, file: string, decimals: bigint): Promise<Distribution> {
+  const now = Number(await session.time());
+  const rules = new AccountRules(ZeroAddress, session.live);
+  try {
+    const content: unknown = parse(await readFile(file, "utf8"), { schema: "failsafe" });
+    const { supply, allocations } = parseDistribution(content, Number(decimals), now);
+    const resolved = allocations.map(async (row) => {
+      const beneficiary = await session.account(`allocations ${file}: ${row.label}: to`, row.beneficiary);
+      rules.require(row.label, beneficiary);
+      return { ...row, beneficiary };
+    });
+    return { supply, allocations: await Promise.all(resolved) };
+  } catch (cause) {
+    throw cause instanceof TaskError
+      ? cause
+      : new TaskError(`--allocations ${file}: ${(cause as Error).message}`, cause);
+  }
+}
+
+/** Declares a distribution, which creates its empty wallets; returns the holdings that fill it. */
+export async function declareDistribution(
+  session: Session,
+  { symbol, decimals }: { readonly symbol: string; readonly decimals: bigint },
+  { supply, allocations }: Distribution,
+): Promise<Holding[]> {
+  const distributions = await openDistributions(session);
+  const what = [
+    `Declare the distribution of ${formatUnits(supply, decimals)} ${symbol}; nothing is issued yet`,
+    ...allocations.map(
+      (row) => `${row.label}: ${formatUnits(row.amount, decimals)} to ${row.beneficiary}, ${termsInWords(row)}`,
+    ),
+  ].join("\n  ");
+  const data = distributions.interface.encodeFunctionData("declare", [symbol, [...allocations]]);
+  return declaredHoldings((await submit(session, what, { to: await distributions.getAddress(), data })).logs);
+}
+
+function termsInWords({ start, duration, cliff }: Allocation): string {
+  const after = (seconds: number): string => timeInWords(BigInt(start + seconds));
+  if (duration === 0) return start === 0 ? "at once" : `locked until ${after(0)}`;
+  return `evenly from ${after(0)} to ${after(duration)}${cliff === 0 ? "" : `, nothing before ${after(cliff)}`}`;
+}

@@ -1,0 +1,54 @@
+import { Contract } from "ethers";
+import { task } from "hardhat/config";
+import { VESTING } from "../../protocol/abi/vesting";
+import type { Vesting } from "../../typechain-types";
+import { timeInWords } from "../explain";
+import { openToken } from "../openDeployment";
+import { openSession } from "../session";
+import { TaskError } from "../taskError";
+import { withCommonParams, type CommonArgs } from "../taskParams";
+import { submit } from "../transactions/submit";
+import { unitOf } from "./amount";
+import { openDistributions } from "./distribution";
+
+interface ReleaseArgs extends CommonArgs {
+  readonly token: string;
+  readonly beneficiary?: string;
+}
+
+withCommonParams(task("qsc:release", "Pays a beneficiary of a token's distribution what has vested"))
+  .addParam("token", "The token: its address, or its symbol")
+  .addOptionalParam("beneficiary", "Its address or name; default: the sender")
+  .setAction(async (args: ReleaseArgs, hre): Promise<{ readonly amount: bigint }> => {
+    const session = await openSession(hre, args);
+    const [distributions, token] = [await openDistributions(session), await openToken(session, args.token)];
+    const beneficiary = await session.account("beneficiary", args.beneficiary ?? (await session.signer()).address);
+    const [unit, now] = [await unitOf(token), await session.time()];
+    const obstacles: string[] = [];
+    let amount = 0n;
+    for (const to of await distributions.walletsOf(token)) {
+      const wallet = new Contract(to, VESTING, session.provider) as unknown as Vesting;
+      if ((await wallet.owner()) !== beneficiary) continue;
+      const [held, released] = [await token.balanceOf(to), await wallet["released(address)"](token)];
+      if (held === 0n) continue;
+      const due = (await wallet["vestedAmount(address,uint64)"](token, now)) - released;
+      if (due <= 0n) {
+        const [cliff, end] = [await wallet.cliff(), await wallet.end()];
+        obstacles.push(
+          `${unit.show(held)} ${now < cliff ? "are locked" : "vest"} until ${timeInWords(now < cliff ? cliff : end)}`,
+        );
+      } else if (due > (await token.spendable(to))) {
+        obstacles.push(`the issuer has frozen tokens of the wallet ${to}: ask it to unfreeze them`);
+      } else {
+        const data = VESTING.encodeFunctionData("release(address)", [token.target]);
+        await submit(session, `Release at least ${unit.show(due)} from ${to} to ${beneficiary}`, { to, data });
+        amount += (await wallet["released(address)"](token)) - released;
+      }
+    }
+    if (amount === 0n)
+      throw new TaskError(
+        `nothing to release to ${beneficiary}: ${obstacles.join("; ") || "no wallet holds this token for it"}`,
+      );
+    for (const line of [`${unit.show(amount)} released`, ...obstacles]) session.say(`  ${line}`);
+    return { amount };
+  });

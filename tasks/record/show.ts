@@ -1,0 +1,64 @@
+import { sha256 } from "ethers";
+import { task } from "hardhat/config";
+import { appliesFrom, isInForce, stepsOf, type Branch, type WrittenRecord } from "../../protocol/records/records";
+import type { Examined, RecordReader } from "../../sdk/records/recordReader";
+import { timeInWords } from "../explain";
+import { openSession } from "../session";
+import { TaskError } from "../taskError";
+import { withSessionParams, type CommonArgs } from "../taskParams";
+import { fileAt, openRecords, recordAt } from "./openRecords";
+
+type ShowArgs = CommonArgs & Record<"uid", string> & Partial<Record<"file" | "site", string>>;
+
+withSessionParams(task("record:show", "Prints a record or its trace from the chain, and checks a file against it"))
+  .addParam("uid", "The id of a record or of a consent")
+  .addOptionalParam("file", "Fail unless a printed record is in force and has this file's hash")
+  .addOptionalParam("site", "URL of a site, whose index finds later steps, forks and consents")
+  .setAction(async (args: ShowArgs, hre): Promise<Examined> => {
+    const session = await openSession(hre, args);
+    const reader = await openRecords(session, args.site);
+    const found = await reader.examine((await recordAt(reader, "uid", args.uid)).uid);
+    if (typeof found === "string")
+      throw new TaskError(
+        "this record does not count: its writer was not named, or it does not fit the record before it",
+      );
+    if (found.isWithheld) throw new TaskError("no consent of its subject was found: give the consent's id, or --site");
+    const shown = found.trace ?? { steps: [found.record, ...found.consents], forks: [] };
+    for (const line of await linesOf(reader, shown)) session.say(line);
+    if (found.trace && found.listing !== "whole")
+      session.say(
+        `Later steps and forks may be missing: ${args.site ? `the site's list is ${found.listing}` : "add --site"}`,
+      );
+    if (args.file === undefined) return found;
+    const hash = sha256(await fileAt(args.file));
+    const match = stepsOf(shown).find(({ document }) => document === hash);
+    if (match === undefined) throw new TaskError(`--file ${args.file}: none of these records has its hash ${hash}`);
+    if (!isInForce(match, reader.source.now))
+      throw new TaskError(`--file ${args.file}: its record is revoked or expired`);
+    session.say(`${args.file} is the file of ${match.uid}, by ${match.writer}`);
+    return found;
+  });
+
+async function linesOf(reader: RecordReader, { steps, forks }: Branch): Promise<readonly string[]> {
+  const lines: string[] = [];
+  for (const step of steps) lines.push(...inWords(step, await reader.isCertified(step.writer)));
+  for (const [at, fork] of forks.entries())
+    lines.push(
+      `FORK, branch ${at + 1} of ${forks.length}:`,
+      ...(await linesOf(reader, fork)).map((line) => `| ${line}`),
+    );
+  return lines;
+}
+
+function inWords(record: WrittenRecord, isCertified: boolean): readonly string[] {
+  const { uid, kind, writer, lot, text, subject, document, time, expires, revoked } = record;
+  const times = { written: time, applies: kind === "notice" ? appliesFrom(record) : undefined, expires, revoked };
+  const fields = [
+    ...Object.entries({ lot, text, [kind === "trace" ? "next" : "about"]: subject, document }),
+    ...Object.entries(times).map(([name, value]) => [name, value && timeInWords(BigInt(value))]),
+  ];
+  return [
+    `${kind} ${uid} by ${writer} (${isCertified ? "certified" : "no certificate"})`,
+    ...fields.flatMap(([name, value]) => (value ? [`  ${name}: ${value}`] : [])),
+  ];
+}

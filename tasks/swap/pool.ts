@@ -1,0 +1,38 @@
+import { ZeroAddress } from "ethers";
+import { task } from "hardhat/config";
+import { SWAP_ROUTER } from "../../protocol/swap/router";
+import { leastOf } from "../../sdk/chain/swapRouter";
+import { openSession } from "../session";
+import { TaskError } from "../taskError";
+import { withCommonParams, type CommonArgs } from "../taskParams";
+import { submit } from "../transactions/submit";
+import { SLIPPAGE_WORDS, openRouter, parseSlippage, withRemedy } from "./openRouter";
+
+type PoolArgs = CommonArgs & Readonly<Record<"token" | "amount" | "cos" | "slippage", string>>;
+
+withCommonParams(task("swap:pool", "Adds liquidity to a token's pool with COS; the first amounts set its price"))
+  .addParam("token", "BNB, or a token's symbol or address")
+  .addParam("amount", "Amount of that token")
+  .addParam("cos", "Amount of COS")
+  .addOptionalParam("slippage", SLIPPAGE_WORDS, "0.5")
+  .setAction(async (args: PoolArgs, hre): Promise<void> => {
+    const session = await openSession(hre, args);
+    const { router, traded, allow, deadline } = await openRouter(session);
+    const [cos, token, slippage] = [await traded("COS"), await traded(args.token), parseSlippage(args.slippage)];
+    if (token.address === cos.address) throw new TaskError("--token COS: name the pool's other token");
+    const [inCos, amount] = [cos.parse("cos", args.cos), token.parse("amount", args.amount)];
+    await allow(cos, inCos);
+    await allow(token, amount);
+    const rest = [
+      leastOf(inCos, slippage),
+      leastOf(amount, slippage),
+      (await session.signer()).address,
+      await deadline(),
+    ];
+    const isCoin = token.address === ZeroAddress;
+    const data = isCoin
+      ? SWAP_ROUTER.encodeFunctionData("addLiquidityETH", [cos.address, inCos, ...rest])
+      : SWAP_ROUTER.encodeFunctionData("addLiquidity", [cos.address, token.address, inCos, amount, ...rest]);
+    const what = `Put ${token.show(amount)} and ${cos.show(inCos)} into their pool, for shares that the exchange's own pages redeem`;
+    await submit(session, what, { to: router.address, data, value: isCoin ? amount : 0n }).catch(withRemedy);
+  });

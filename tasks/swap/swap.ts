@@ -1,0 +1,41 @@
+import { formatUnits } from "ethers";
+import { task } from "hardhat/config";
+import { HIGH_IMPACT_BPS, leastOf, type SwapQuote } from "../../sdk/chain/swapRouter";
+import { openSession } from "../session";
+import { TaskError } from "../taskError";
+import { withCommonParams, type CommonArgs } from "../taskParams";
+import { submit } from "../transactions/submit";
+import { SLIPPAGE_WORDS, openRouter, parseSlippage, withRemedy } from "./openRouter";
+
+interface SwapArgs extends CommonArgs, Readonly<Record<"sell" | "buy" | "amount" | "slippage", string>> {
+  readonly quote: boolean;
+  readonly highImpact: boolean;
+}
+
+withCommonParams(task("swap", "Swaps one token for another, by way of COS"))
+  .addParam("sell", "BNB, COS, or a token's symbol or address")
+  .addParam("buy", "The same")
+  .addParam("amount", "Amount to sell, such as 12.5")
+  .addOptionalParam("slippage", SLIPPAGE_WORDS, "0.5")
+  .addFlag("quote", "Only print the price")
+  .addFlag("highImpact", "Accept a price impact above 3 %")
+  .setAction(async (args: SwapArgs, hre): Promise<SwapQuote> => {
+    const session = await openSession(hre, args);
+    const { router, traded, allow, deadline } = await openRouter(session);
+    const [sold, bought, slippage] = [await traded(args.sell), await traded(args.buy), parseSlippage(args.slippage)];
+    if (sold.address === bought.address) throw new TaskError(`--buy ${args.buy}: name another token than --sell`);
+    const quote = await router.quote(sold.address, bought.address, sold.parse("amount", args.amount));
+    if (quote === undefined) throw new TaskError(`no pools lead from ${args.sell} to ${args.buy}: swap:pool fills one`);
+    const { amountIn, amountOut, impactBps } = quote;
+    if (amountOut === 0n) throw new TaskError(`--amount ${args.amount}: too little to buy any ${args.buy}`);
+    const impact = `price impact and pool fees are ${formatUnits(impactBps, 2)} %`;
+    session.say(`${sold.show(amountIn)} buy ${bought.show(amountOut)}; ${impact}`);
+    if (args.quote) return quote;
+    if (impactBps > HIGH_IMPACT_BPS && !args.highImpact)
+      throw new TaskError(`${impact}: swap less, or add --high-impact`);
+    await allow(sold, amountIn);
+    const least = leastOf(amountOut, slippage);
+    const call = router.swap(quote, { least, to: (await session.signer()).address, deadline: await deadline() });
+    await submit(session, `Swap ${sold.show(amountIn)} for at least ${bought.show(least)}`, call).catch(withRemedy);
+    return quote;
+  });

@@ -1,0 +1,131 @@
+import { readFile } from "node:fs/promises";
+import { expect } from "chai";
+import type { Browser, Page } from "playwright-core";
+import { expectAccessible, picture } from "./audit";
+import { SLOW, button, confirm, link, pay, useWallet, whileWatching } from "./holder";
+import { newPerson, startBrowser, type Person } from "./person";
+import { playground } from "./playground";
+
+const REPORT = "No residue was found.";
+const REGISTERS = "This registers its format";
+const fileOf = (name: string, content: string | Buffer) => ({
+  name,
+  mimeType: "text/plain",
+  buffer: Buffer.from(content),
+});
+const shows = (page: Page, text: string) => whileWatching(page, page.getByText(text).first().waitFor(SLOW));
+
+async function drop(page: Page, name: string, content: string): Promise<void> {
+  const dataTransfer = await page.evaluateHandle(
+    `{ const data = new DataTransfer(); data.items.add(new File(["${content}"], "${name}")); data }`,
+  );
+  await page.locator(".drop strong").dispatchEvent("drop", { dataTransfer });
+}
+
+/** Sends a form, and returns the link of the new record. */
+async function write(page: Page, label: string, warning?: string): Promise<string> {
+  const before = page.url();
+  await button(page, label).click();
+  if (warning) await shows(page, warning);
+  if (warning === REGISTERS) {
+    await confirm(page);
+    await shows(page, "Publishes");
+  }
+  await confirm(page);
+  await page.waitForURL(({ href }) => href !== before, SLOW);
+  return page.url();
+}
+
+async function audit(page: Page, name: string): Promise<void> {
+  await expectAccessible(page);
+  await picture(page, name);
+}
+
+describe("Three firms", () => {
+  let [browser, people] = [] as unknown as [Browser, Person[]];
+  let [farm, mill, shop, buyer] = [] as unknown as [Page, Page, Page, Page];
+  let [millAddress, shopAddress] = ["", ""];
+
+  before(async () => {
+    const { pages } = await playground();
+    browser = await startBrowser();
+    people = await Promise.all([0, 1, 2, 3].map(() => newPerson(browser, pages.url, "phone")));
+    [farm, mill, shop, buyer] = people.map(({ page }) => page) as [Page, Page, Page, Page];
+    [millAddress, shopAddress] = await Promise.all([useWallet(mill), useWallet(shop), useWallet(farm)]);
+  });
+  after(async () => {
+    await Promise.all(people.map((person) => person.leave())).finally(() => browser.close());
+  });
+
+  it("trace a lot, and a buyer checks a file and sees a fork", async () => {
+    const step = async (page: Page, text: string, next: string, warning?: string): Promise<string> => {
+      await page.getByLabel("What was done").fill(text);
+      await page.getByLabel("Next writer: ").fill(next);
+      return write(page, "Write the step", warning);
+    };
+    await farm.goto("/records/new");
+    await farm.getByLabel("Name of the lot").fill("RICE-12");
+    await farm.getByLabel("Document").setInputFiles(fileOf("report.txt", REPORT));
+    await audit(farm, "records-new");
+    await mill.goto(await step(farm, "Harvested", millAddress, REGISTERS));
+    const seeded = (await playground()).seedCommerce("records");
+    await shop.goto(await step(mill, "Milled", shopAddress));
+    await step(shop, "On the shelf", "");
+
+    await buyer.goto("/records");
+    await drop(buyer, "report.txt", REPORT);
+    await shows(buyer, "RICE-12: Harvested");
+    await seeded;
+    await audit(buyer, "records");
+    await link(buyer, "RICE-12: Harvested").click();
+    await shows(buyer, "The trace ends here.");
+    expect(await buyer.locator(".trace li > a").allInnerTexts()).to.deep.equal(["Harvested", "Milled", "On the shelf"]);
+    await shows(buyer, "report.txt is unchanged");
+    await audit(buyer, "trace");
+    await drop(buyer, "report.txt", `${REPORT}.`);
+    await shows(buyer, "report.txt is not recorded here");
+
+    await link(mill, "Harvested").click();
+    await buyer.evaluate('localStorage.language = "zh-Hans"');
+    await buyer.goto(await step(mill, "Sold abroad", "", "shows as a fork"));
+    await shows(buyer, "此溯源出现分叉");
+    expect(await buyer.locator(".branch").count()).to.equal(2);
+    await audit(buyer, "fork-zh");
+  });
+
+  it("share a credit record while its subject consents", async () => {
+    await farm.goto("/records/new");
+    await farm.getByLabel("Kind of record").selectOption("credit");
+    await farm.getByLabel("About whom").fill(shopAddress);
+    await farm.getByLabel("Its document").setInputFiles(fileOf("credit.txt", "Pays on time."));
+    const [download, url] = await Promise.all([farm.waitForEvent("download", SLOW), write(farm, "Write the record")]);
+    const copy = fileOf(download.suggestedFilename(), await readFile(await download.path()));
+    const check = async (page: Page, at: string): Promise<void> => {
+      await page.goto(at);
+      await page.getByLabel("Check a file").setInputFiles(copy);
+      await shows(page, "credit.txt.salted is unchanged");
+    };
+    await check(shop, url);
+    await audit(shop, "credit");
+    await check(mill, await write(shop, "Consent to show it"));
+    await pay(button(shop, "Withdraw your consent"));
+    await shows(shop, "None found");
+    await mill.reload();
+    await shows(mill, "found no consent");
+  });
+
+  it("publish a notice, and find a certified writer's lot by its name", async () => {
+    await farm.goto("/records/new");
+    await farm.getByLabel("Kind of record").selectOption("notice");
+    await farm.getByLabel("Title of the notice").fill("New prices");
+    await farm.getByLabel("Its document").setInputFiles(fileOf("prices.txt", "Rice: 2"));
+    await farm.getByLabel("First day").fill("2999-01-31");
+    await write(farm, "Publish the notice");
+    await shows(farm, "31 January 2999");
+
+    await mill.goto("/records?lot=TEA-7");
+    await shows(mill, "TEA-7: Picked");
+    await link(mill, /^TEA-7/).click();
+    await mill.locator(".trace").getByText("certified writer").waitFor(SLOW);
+  });
+});

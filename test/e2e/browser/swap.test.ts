@@ -1,0 +1,59 @@
+import { expect } from "chai";
+import { parseEther } from "ethers";
+import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
+import { expectAccessible, picture } from "./audit";
+import { SLOW, button, link, open, pay, position, region, see, sendAcross, useWallet } from "./holder";
+import { newPerson, startBrowser } from "./person";
+import { playground } from "./playground";
+
+describe("A holder of BNB", () => {
+  it("swaps it for GOLD and bridges that; a site without a router has no such page", async () => {
+    const [browser, { pages, tokens, seedCommerce }] = [await startBrowser(), await playground()];
+    try {
+      const person = await newPerson(browser, pages.url, "phone");
+      const { page } = person;
+      const [account] = await Promise.all([useWallet(page), seedCommerce("pools")]);
+      const choose = (name: string, label: string) =>
+        page.getByRole("combobox", { name, exact: true }).selectOption({ label });
+      await open(page, "Wallet", "Swap");
+      await choose("You buy", "GOLD");
+      await page.getByLabel("Amount").fill("50");
+      await see(page, "The pools are small for this amount");
+      await expectAccessible(page);
+      await picture(page, "swap");
+      await page.getByLabel("Amount").fill("1");
+      await choose("After the swap", "Bridge to Away");
+      const before = await tokens.gold.home.balanceOf(account);
+      await pay(button(page, "Swap 1 BNB for GOLD"));
+      await see(page, "Tried on both chains");
+      const bought = (await tokens.gold.home.balanceOf(account)) - before;
+      expect(parseEther(await page.getByLabel("Amount").inputValue())).to.equal(bought);
+      await sendAcross(button(page, /^Send 1\.9\d+ GOLD to Away/));
+      await position(page, "GOLD to Away").getByText("Arrived.").waitFor(SLOW);
+      expect(await tokens.gold.away.balanceOf(account)).to.equal(bought);
+      await region(page, "Activity")
+        .getByText(/^1 BNB were swapped for 1\.9\d+ GOLD/)
+        .waitFor(SLOW);
+      await picture(page, "swapped");
+
+      await page.evaluate('localStorage.language = "zh-Hans"');
+      await page.goto("/swap");
+      await button(page, "将 BNB 兑换为 COS").waitFor();
+      await picture(page, "swap-zh");
+      await page.evaluate('localStorage.removeItem("language")');
+      const network = (await (await fetch(`${pages.url}/network`)).json()) as ReadyNetwork;
+      const chains = network.holders?.chains.map((chain) => ({ ...chain, optional: {} }));
+      await page.route("**/network", (route) =>
+        route.fulfill({ json: { ...network, holders: { ...network.holders, chains } } }),
+      );
+      await page.reload();
+      await see(page, "There is no such page.");
+      await open(page, "Wallet");
+      await link(page, "Bridge").waitFor();
+      expect(await link(page, "Swap").count()).to.equal(0);
+      await person.leave();
+    } finally {
+      await browser.close();
+    }
+  });
+});

@@ -1,0 +1,116 @@
+import { expect } from "chai";
+import { NonceManager, Wallet, ZeroAddress, getCreateAddress, parseEther } from "ethers";
+import type { Page } from "playwright-core";
+import { AMPLE_GAS } from "../../../devnet/economy";
+import { ACCOUNTS, type LocalChain } from "../../../devnet/network";
+import { KIND, assetId } from "../../../protocol/game/assetId";
+import { expectAccessible, picture } from "./audit";
+import {
+  SLOW,
+  act,
+  balance,
+  button,
+  confirm,
+  link,
+  open,
+  pay,
+  position,
+  see,
+  sendAcross,
+  useWallet,
+  whileWatching,
+} from "./holder";
+import { newPerson, startBrowser } from "./person";
+import { playground } from "./playground";
+
+/** Creates a contract whose code is STOP, which answers no hook. */
+const REFUSER = "0x6001600c60003960016000f300";
+
+async function newAccountOn({ provider, account }: LocalChain): Promise<NonceManager> {
+  const [wallet, bank] = [Wallet.createRandom(provider), account(ACCOUNTS.bob)];
+  bank.reset();
+  await (await bank.sendTransaction({ to: wallet, value: parseEther("1") })).wait();
+  return new NonceManager(wallet);
+}
+
+/** Gives an account five pieces of a new game's item, and five of a bound one. Returns the first one's id. */
+async function giveItems(home: LocalChain, to: string): Promise<bigint> {
+  const [{ registry, assets }, studio] = [home.deployment.games!, await newAccountOn(home)];
+  await (await registry.connect(studio).registerGame((await registry.gameOf(1)).rules, 0, 100_000, "", 0)).wait();
+  const gameId = await registry.gameCount();
+  const idOf = (bound: boolean) =>
+    assetId({ gameId, kind: "item", unique: false, bound, number: bound ? 1n : 2n, serial: 0n });
+  for (const bound of [true, false]) {
+    const item = {
+      kind: KIND.item,
+      unique: false,
+      bound,
+      cap: 5,
+      royaltyReceiver: ZeroAddress,
+      royaltyBps: 0,
+      uri: "",
+    };
+    await assets.connect(studio).defineItem(gameId, item, AMPLE_GAS);
+    await assets.connect(studio).mint(to, idOf(bound), 5, AMPLE_GAS);
+  }
+  return idOf(false);
+}
+
+async function fill(page: Page, from: string, to: string, amount: string, receiver = "") {
+  await open(page, "Wallet", "Bridge");
+  for (const [name, option] of Object.entries({ From: from, To: to, Token: "Items" }))
+    await page.getByRole("combobox", { name, exact: true }).selectOption(option);
+  const items = page.getByRole("combobox", { name: "Item", exact: true });
+  await whileWatching(page, items.waitFor(SLOW));
+  expect(await items.locator("option").count(), "no bound item is offered").to.equal(1);
+  await page.getByLabel("Amount").fill(amount);
+  await page.getByLabel("Receiver").fill(receiver);
+  return button(page, `Send to ${to}`);
+}
+
+describe("An item", () => {
+  it("goes to the other chain and comes back, and is reclaimed from a receiver that refuses it", async () => {
+    const [browser, { pages, network }] = [await startBrowser(), await playground()];
+    try {
+      const { page, leave } = await newPerson(browser, pages.url, "phone");
+      const [holder, stranger] = await Promise.all([useWallet(page), newAccountOn(network.away)]);
+      const id = await giveItems(network.home, holder);
+      const send = await fill(page, "Home", "Away", "2");
+      await expectAccessible(page);
+      await picture(page, "items-bridge");
+      await pay(send);
+      await see(page.getByRole("dialog"), /2 item 2 of game \d+ on Away/);
+      await picture(page, "items-review");
+      await confirm(page);
+      await position(page, /^2 item.*to Away/).waitFor(SLOW);
+
+      // The receiver becomes a contract after the page has tried the delivery.
+      const receiver = getCreateAddress({ from: await stranger.getAddress(), nonce: 0 });
+      await (await fill(page, "Home", "Away", "1", receiver)).click();
+      await page.getByRole("dialog").waitFor();
+      await (await stranger.sendTransaction({ data: REFUSER })).wait();
+      await confirm(page);
+      await page.waitForURL(/\/wallet$/);
+      await (await fill(page, "Home", "Away", "1", receiver)).click();
+      await see(page, "The receiver does not accept items.");
+
+      await open(page, "Wallet");
+      await whileWatching(page, balance(page, "On Away").getByText("2 item 2").waitFor(SLOW));
+      await sendAcross(await fill(page, "Away", "Home", "2"));
+      await whileWatching(page, button(page, /^Reclaim 1 item/).waitFor(SLOW));
+      await expectAccessible(page);
+      await picture(page, "items-wallet");
+      await link(page.locator(".positions"), /^1 item/).click();
+      await link(page, "1 pieces of an item").waitFor(SLOW);
+      await whileWatching(page, button(page, "Reclaim the tokens").waitFor(SLOW));
+      await picture(page, "items-message");
+      await page.goto("/wallet");
+      await act(button(page, /^Reclaim 1 item/));
+      await whileWatching(page, balance(page, "On Home").getByText("5 item 2").waitFor(SLOW));
+      expect(await network.home.deployment.games?.assets.balanceOf(holder, id)).to.equal(5n);
+      await leave();
+    } finally {
+      await browser.close();
+    }
+  });
+});

@@ -1,0 +1,77 @@
+import { expect } from "chai";
+import { parseEther } from "ethers";
+import type { Page } from "playwright-core";
+import { ACCOUNTS } from "../../../../devnet/network";
+import { expectAccessible, picture } from "../audit";
+import { SLOW, accountOf, act, button, link, open, region, see, useWallet } from "../holder";
+import { newPerson, pressAsPlayer, startBrowser } from "../person";
+import { playground } from "../playground";
+
+const DAY_SECONDS = 86_400;
+const look = (page: Page, name: string) => expectAccessible(page).then(() => picture(page, `pay-${name}`));
+
+/** It moves the shared network's clocks by a day without a batch, which freezes layer 2 for the tests after it. */
+describe("A customer", () => {
+  it("pays a shop by its link, and claims the next day; the shop sees a changed amount", async () => {
+    const [browser, { pages, network, tokens, seedCommerce }] = [await startBrowser(), await playground()];
+    try {
+      const people = [
+        await newPerson(browser, pages.url, "phone"),
+        await newPerson(browser, pages.url, "phone"),
+      ] as const;
+      const [{ page: shop }, { page: payer }] = people;
+      // Tasks use this account, too.
+      network.home.account(ACCOUNTS.issuer).reset();
+      const [customer] = await Promise.all([
+        useWallet(payer),
+        seedCommerce("mining"),
+        shop.goto("/wallet").then(() => pressAsPlayer(shop, "Sign in, or begin", false)),
+      ]);
+      const payee = await accountOf(shop);
+      await open(shop, "Wallet", "Pay");
+      await shop.getByLabel("Amount in COS").fill("500");
+      await shop.getByLabel("Token that you both mine").selectOption("GOLD");
+      await button(shop, "Show the code").click();
+      await see(shop, "Nothing has arrived yet.");
+      const url = (await link(shop, "The payment link as a QR code").getAttribute("href")) ?? "";
+
+      await payer.goto(`${url.replace("amount=500", "amount=100")}&name=bakery`);
+      await see(payer, "An account without a name");
+      expect(await payer.getByRole("main").innerText())
+        .to.contain(payee)
+        .and.not.contain("bakery");
+      await look(payer, "link");
+      await act(button(payer, "Pay 101 COS"));
+      await shop.getByText("Not paid: only 100 COS arrived. 400 COS are missing.").waitFor(SLOW);
+      await look(shop, "bill");
+      await payer.goto(url);
+      await act(button(payer, "Pay 404 COS"));
+      await see(payer, "This bill is paid: 500 COS.");
+      await shop.getByText("Paid in full.").waitFor(SLOW);
+      expect(await tokens.cos.home.balanceOf(payee)).to.equal(parseEther("500"));
+      await link(shop, "Back").click();
+      await link(region(shop, "Payments to you"), "400 COS").waitFor(SLOW);
+      await look(shop, "shop");
+      await shop.goto(`/pay/bill${new URL(url).search.replace("amount=500", "amount=499")}`);
+      await see(shop, "A link from a payer proves no payment.");
+
+      await link(payer, "See what you have mined").click();
+      const before = await tokens.gold.home.balanceOf(customer);
+      await payer.getByLabel("GOLD to lock").fill("10");
+      await act(button(payer, "Lock GOLD"));
+      for (const { node } of [network.away, network.home]) {
+        await node.rpc("evm_increaseTime", [DAY_SECONDS]);
+        await node.rpc("evm_mine");
+      }
+      pages.moved(DAY_SECONDS);
+      await act(button(payer, "Unlock"));
+      await button(payer, "Claim").waitFor(SLOW);
+      await look(payer, "mining");
+      for (const name of ["Claim", "Collect"]) await act(button(payer, name));
+      expect(await tokens.gold.home.balanceOf(customer)).to.equal(before + parseEther("0.05"));
+      for (const person of people) await person.leave();
+    } finally {
+      await browser.close();
+    }
+  });
+});

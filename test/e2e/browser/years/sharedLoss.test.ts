@@ -1,0 +1,141 @@
+import { expect } from "chai";
+import { Wallet, parseEther } from "ethers";
+import type { Browser, Locator, Page } from "playwright-core";
+import { AMPLE_GAS } from "../../../../devnet/economy";
+import { giveTestCoins } from "../../../../devnet/site/faucet";
+import { until } from "../../../../devnet/site/passTime";
+import type { Playground } from "../../../../devnet/site/playground";
+import { expectAccessible, picture } from "../audit";
+import { SLOW, act, button, link, open, pay, region, useWallet, whileWatching } from "../holder";
+import { newPerson, startBrowser, type Person } from "../person";
+import { playground } from "../playground";
+
+const fileOf = (text: string) => ({ name: "bill.txt", mimeType: "text/plain", buffer: Buffer.from(text) });
+const look = (page: Page, name: string) => expectAccessible(page).then(() => picture(page, `cover-${name}`));
+const watch = (page: Page, text: string | RegExp) => whileWatching(page, page.getByText(text).first().waitFor(SLOW));
+
+/** Loads a page again until it shows something: the site keeps the chain's answers for a moment. */
+async function reloadFor(wanted: Locator): Promise<Locator> {
+  await until(`${wanted}`, async () => {
+    await wanted.page().reload();
+    await region(wanted.page(), "The most that you can lose").waitFor(SLOW);
+    return wanted.waitFor({ timeout: 1_000 }).then(
+      () => true,
+      () => false,
+    );
+  });
+  return wanted;
+}
+
+/**
+ * Ada and Bob have browsers, and the other three only keys. It moves the shared network's clocks by weeks, which ends its
+ * signer sets, so it runs after all journeys that need messages or layer 2.
+ */
+describe("Five friends with mutual cover", () => {
+  let browser: Browser;
+  let local: Playground;
+  let people: readonly [Person, Person];
+
+  async function passDays(days: number): Promise<void> {
+    for (const { node } of [local.network.away, local.network.home]) {
+      await node.rpc("evm_increaseTime", [days * 86_400]);
+      await node.rpc("evm_mine");
+    }
+    local.pages.moved(days * 86_400);
+  }
+
+  async function friendWithKey() {
+    const { provider, deployment } = local.network.home;
+    const wallet = Wallet.createRandom(provider);
+    const mutual = deployment.mutual!.connect(wallet);
+    await giveTestCoins(local.network, local.tokens, wallet.address);
+    // A bare estimate is too low behind a friend's transaction.
+    const send = async (method: string, ...args: unknown[]) =>
+      (await mutual.getFunction(method).send(...args, AMPLE_GAS)).wait();
+    const enter = async (clubId: string) => {
+      await (await local.tokens.cos.home.connect(wallet).approve(mutual, parseEther("40"))).wait();
+      await send("join", clubId);
+      await send("deposit", clubId, parseEther("40"));
+    };
+    return { address: wallet.address, send, enter };
+  }
+
+  before(async () => {
+    [browser, local] = await Promise.all([startBrowser(), playground()]);
+    const person = () => newPerson(browser, local.pages.url, "phone");
+    people = await Promise.all([person(), person()]);
+  });
+  after(() => Promise.all(people.map((person) => person.leave())).finally(() => browser.close()));
+
+  it("pay a claim, and one leaves", async () => {
+    const [{ page: ada }, { page: bob }] = people;
+    const [adas, bobs] = await Promise.all([useWallet(ada), useWallet(bob), local.seedCommerce("club")]);
+    const [cy, di, eve] = [await friendWithKey(), await friendWithKey(), await friendWithKey()];
+    await Promise.all([ada, bob].map((page) => open(page, "Earn", "Cover")));
+    await link(ada, "Found a club").click();
+    await ada.getByLabel("The club’s name").fill("Stolen bikes");
+    await ada.getByLabel("Cap:").fill("20");
+    await ada.getByLabel("Friends:").fill([bobs, cy.address, di.address].join("\n"));
+    await look(ada, "new");
+    await pay(button(ada, "Found the club"));
+    await ada.waitForURL(/cover\/\d+$/, SLOW);
+    const clubId = ada.url().split("/").at(-1) as string;
+
+    await link(region(bob, "Invitations to clubs"), `Club ${clubId}`).waitFor(SLOW);
+    await look(bob, "list");
+    await link(region(bob, "Invitations to clubs"), `Club ${clubId}`).click();
+    await watch(bob, "After you give notice, they can take at most 20 COS more.");
+    await Promise.all([act(button(bob, "Join the club")), cy.enter(clubId), di.enter(clubId)]);
+    await Promise.all([
+      ...[cy, di].map(({ send }) => send("admit", clubId, eve.address)),
+      ...[ada, bob].map((page) =>
+        page
+          .getByLabel("Amount to pay in")
+          .fill("40")
+          .then(() => act(button(page, "Pay in"))),
+      ),
+    ]);
+    await watch(ada, "2 of 3 needed votes");
+    await act(button(ada, "Vote to admit"));
+    await eve.enter(clubId);
+
+    await passDays(31);
+    await (await reloadFor(ada.getByText("Claim for a loss"))).click();
+    await ada.getByLabel("File that shows the loss").setInputFiles(fileOf("A bike: 40 COS"));
+    await ada.getByLabel("Amount to ask of each").fill("10");
+    await look(ada, "claim");
+    await act(button(ada, "Open the claim"));
+    const { claimId } = await local.network.home.deployment.mutual!.memberOf(clubId, adas);
+    await Promise.all([
+      reloadFor(button(bob, "Vote")),
+      ...[cy, di, eve].map(({ send }, at) => send("vote", claimId, parseEther(`${[5, 8, 10][at]}`))),
+    ]);
+    await bob.getByText("The document and the votes").click();
+    for (const [text, verdict] of Object.entries({ "A bike: 400 COS": "is not", "A bike: 40 COS": "is" })) {
+      await bob.getByLabel("Check the file").setInputFiles(fileOf(text));
+      await watch(bob, `This ${verdict} the claim’s document.`);
+    }
+    await bob.getByLabel("Each shall pay").fill("0");
+    await act(button(bob, "Vote"));
+    await watch(bob, "You have named");
+    await look(bob, "vote");
+    await act(button(bob, "Leave the club"));
+
+    await passDays(8);
+    await act(await reloadFor(button(ada, "Settle the claim")));
+    await passDays(7);
+    await reloadFor(bob.getByText("You are not a member."));
+    await button(bob, "Max").click();
+    await act(button(bob, "Take it out"));
+    expect(await local.tokens.cos.home.balanceOf(bobs)).to.equal(parseEther("9995"));
+    await watch(ada, "withdrew 35 COS");
+    const books = await region(ada, "The club’s books").getByRole("link").allInnerTexts();
+    expect(books.map((line) => /\w+ \d+(?= COS)/.exec(line)?.[0])).to.deep.equal([
+      ...["withdrew 35", "got 20", ...Array(4).fill("paid 5"), ...Array(5).fill("paid 40")],
+    ]);
+    await ada.evaluate('localStorage.language = "zh-Hans"');
+    await ada.reload();
+    await watch(ada, "取出 35 COS");
+    await look(ada, "zh");
+  });
+});

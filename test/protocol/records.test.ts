@@ -1,0 +1,80 @@
+import { readFileSync } from "node:fs";
+import { expect } from "chai";
+import { ZeroAddress, ZeroHash, id, toUtf8Bytes, type Result } from "ethers";
+import { EAS, type Attestation } from "../../protocol/records/eas";
+import {
+  SCHEMAS,
+  appliesFrom,
+  encodeAttest,
+  faultOf,
+  recordOf,
+  type RecordContent,
+  type RecordKind,
+} from "../../protocol/records/records";
+import { salted, unsalted } from "../../protocol/records/saltedFile";
+
+interface Vector {
+  readonly content: RecordContent;
+  readonly answer: string;
+  readonly sdk: Record<"uid" | "attester" | "schema" | "calldata", string> & { time: number; values: unknown[] };
+}
+
+const { records } = JSON.parse(readFileSync("test/vectors/easSdk.json", "utf8")) as { records: Vector[] };
+const decoded = (answer: string) =>
+  (EAS.decodeFunctionResult("getAttestation", answer)[0] as Result).toObject() as Attestation;
+const sample = (kind: RecordKind): Attestation => decoded(records.find(({ content }) => content.kind === kind)!.answer);
+
+describe("Records", () => {
+  it("are read and written as by EAS's own SDK", () => {
+    expect(new Set(records.map(({ content }) => content.kind))).to.have.keys(Object.keys(SCHEMAS));
+    for (const { content, answer, sdk } of records) {
+      const { text, encoded } = SCHEMAS[content.kind];
+      expect([text, encoded.map((field) => content[field] ?? ZeroHash)]).to.deep.equal([sdk.schema, sdk.values]);
+      expect(encodeAttest(content)).to.equal(sdk.calldata);
+      expect(recordOf(decoded(answer))).to.deep.equal({
+        ...content,
+        uid: sdk.uid,
+        writer: sdk.attester.toLowerCase(),
+        time: sdk.time,
+      });
+    }
+  });
+
+  it("are ignored unless they have exactly their kind's form", () => {
+    const { data } = sample("trace");
+    const changes: readonly (readonly [RecordKind, Partial<Attestation>])[] = [
+      ...["0x", `${data}00`, data.slice(0, -64), `0x${"ff".repeat(224)}`].map(
+        (each) => ["trace", { data: each }] as const,
+      ),
+      // "TEA" with a byte that is not UTF-8, and with a zero.
+      ...["54ff41", "540041"].map((hex) => ["trace", { data: data.replace("544541", hex) }] as const),
+      ["trace", { schema: id("other") }],
+      ["trace", { expirationTime: 4_000_000_000n }],
+      ["notice", { recipient: sample("credit").recipient }],
+      ["notice", { refUID: id("earlier") }],
+      ["credit", { recipient: ZeroAddress }],
+      ["credit", { expirationTime: 2n ** 64n - 1n }],
+      ["consent", { revocable: false }],
+      ["consent", { refUID: ZeroHash }],
+    ];
+    expect(changes.filter(([kind, change]) => recordOf({ ...sample(kind), ...change }))).to.deep.equal([]);
+  });
+
+  it("have texts of bounded length, without invisible characters", () => {
+    const fault = (lot: string, text = "Done") => faultOf({ kind: "trace", lot, text });
+    expect([fault("a".repeat(64), "a".repeat(200)), fault("茶 7", "a".repeat(201))]).to.deep.equal([undefined, "text"]);
+    for (const lot of ["", "茶".repeat(22), "a ", "a  b", "a\u200b", "\u202ea", "\u001b[2J", "\ud800", "e\u0301"])
+      expect(fault(lot), JSON.stringify(lot)).to.equal("lot");
+  });
+
+  it("never date a notice back", () => {
+    const notice = recordOf(sample("notice"))!;
+    expect([appliesFrom(notice), appliesFrom({ ...notice, validFrom: 1 })]).to.deep.equal([4_000_000_000, notice.time]);
+  });
+
+  it("put a salt in a line before a file", () => {
+    const [content, salt] = [toUtf8Bytes("Repaid"), id("salt")];
+    expect(salted(content, salt)).to.deep.equal(toUtf8Bytes(`salt ${salt}\nRepaid`));
+    expect([unsalted(salted(content, salt)), unsalted(content)]).to.deep.equal([content, undefined]);
+  });
+});

@@ -1,0 +1,168 @@
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { ZeroAddress, ZeroHash, id, solidityPackedKeccak256 } from "ethers";
+import { ethers } from "hardhat";
+import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
+import type { RecordPage } from "../../../protocol/api/recordsApi";
+import { EAS, SCHEMA_REGISTRY } from "../../../protocol/records/eas";
+import { SCHEMAS, stepsOf, type Branch } from "../../../protocol/records/records";
+import type { Examined } from "../../../sdk/records/recordReader";
+import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
+import { deployHome } from "../../support/scenes/deployment";
+import { recordScene, type RecordScene } from "../../support/scenes/recordScene";
+import { runIndex, type RunningIndex } from "../../support/scenes/runningIndex";
+
+const shapeOf = ({ steps, forks }: Branch): unknown[] => [...steps.map(({ uid }) => uid), ...forks.map(shapeOf)];
+
+describe("Records, in the index and for a reader who does not trust it", () => {
+  let [scene, endpoint, index] = [] as unknown as [RecordScene, InProcessEndpoint, RunningIndex];
+  let [servedLogs, refusedText] = ["", ""];
+  async function list(query: string): Promise<RecordPage> {
+    await index.reached(await ethers.provider.getBlockNumber());
+    return index.until<RecordPage>(`/records?${query}`, ({ isReading }) => !isReading);
+  }
+  const uids = async (query: string) => (await list(`${query}&order=oldest`)).rows.map(({ uid }) => uid);
+  /** @param claimed The answer of a hostile index; default: the real one's. */
+  const examine = async (uid: string, claimed?: readonly string[]) => {
+    const hostile = async () => ({ rows: claimed?.map((each) => ({ uid: each })), isReading: false }) as RecordPage;
+    return (await (await scene.reader(claimed ? hostile : list)).examine(uid)) as Required<Examined>;
+  };
+
+  before(async () => {
+    scene = await recordScene(await loadFixture(deployHome));
+    endpoint = await startInProcessEndpoint((method, result) => {
+      if (method === "eth_getLogs") servedLogs += JSON.stringify(result);
+      if (method === "eth_call" && refusedText && `${result}`.includes(Buffer.from(refusedText).toString("hex")))
+        throw new Error("out of gas");
+      return result;
+    });
+    index = await runIndex([{ name: "home", record: scene.record, endpoints: [endpoint.url], finality: "latest" }], {
+      pollMs: 10,
+    });
+  });
+  after(async () => {
+    await index.stop();
+    await endpoint.stop();
+  });
+
+  it("hide a step by a writer who was not named, and all after it", async () => {
+    const { farm, mill, shop, stranger, step } = scene;
+    const first = await step(farm, "茶 & 7", mill);
+    const unnamed = await step(stranger, "茶 & 7", shop, first);
+    const second = await step(mill, "茶 & 7", undefined, first);
+    const stray = [
+      unnamed,
+      await step(shop, "茶 & 7", shop, unnamed),
+      await step(mill, "other", shop, first),
+      await step(mill, "茶 & 7", shop, second),
+    ];
+    const imitation = await step(stranger, "茶 & 7", mill);
+    expect(await uids("kind=trace")).to.deep.equal([first, second, imitation]);
+    expect(await uids(`lot=${encodeURIComponent("茶 & 7")}&depth=1`)).to.deep.equal([first, imitation]);
+    for (const claimed of [undefined, [...stray, imitation, id("none"), first, second, second]])
+      expect(shapeOf((await examine(first, claimed)).trace)).to.deep.equal([first, second]);
+    for (const uid of stray) expect(await examine(uid, stray)).to.equal("stray");
+    expect([(await examine(second)).listing, (await examine(second, [])).listing]).to.deep.equal(["whole", "behind"]);
+  });
+
+  it("show a fork from each of its steps, and a second beginning as one", async () => {
+    const { farm, mill, shop, step } = scene;
+    const first = await step(farm, "honey", mill);
+    const [left, right] = [await step(mill, "honey", shop, first), await step(mill, "honey", farm, first)];
+    const sold = await step(shop, "honey", undefined, left);
+    const forked = [first, [left, sold], [right]];
+    for (const uid of [first, right, sold]) expect(shapeOf((await examine(uid)).trace)).to.deep.equal(forked);
+    const again = await step(farm, "honey");
+    expect(shapeOf((await examine(sold)).trace)).to.deep.equal([forked, [again]]);
+  });
+
+  it("end a line after 64 steps", async () => {
+    const line: string[] = [];
+    while (line.length < 65) line.push(await scene.step(scene.mill, "long", scene.mill, line.at(-1)));
+    expect((await list("lot=long&limit=1")).rows[0]?.uid).to.equal(line[63]);
+    expect(stepsOf((await examine(line[63]!, line)).trace)).to.have.length(64);
+    expect(await examine(line[64]!)).to.equal("stray");
+  });
+
+  it("show a credit or identity record only while its subject's consent is in force", async () => {
+    const { farm, shop, stranger, write, revoke } = scene;
+    for (const kind of ["credit", "identity"] as const) {
+      const document = id(kind);
+      const uid = await write(farm, { kind, subject: shop, document });
+      const consent = { kind: "consent", refersTo: uid, document } as const;
+      const claimed = [
+        await write(stranger, consent),
+        await write(farm, consent),
+        await write(shop, { ...consent, document: id("other") }),
+      ];
+      const expectShown = async (isShown: boolean): Promise<void> => {
+        expect(await uids(`subject=${shop}&kind=${kind}`)).to.deep.equal(isShown ? [uid] : []);
+        expect((await list(`document=${document}`)).withheld).to.deep.equal(isShown ? [] : [uid]);
+        expect((await index.request(`/records/${uid}`)).status).to.equal(isShown ? 200 : 404);
+        for (const each of [undefined, claimed]) expect((await examine(uid, each)).isWithheld).to.equal(!isShown);
+      };
+      await expectShown(false);
+      const expires = (await time.latest()) + 3_600;
+      const given = await write(shop, { ...consent, expires });
+      claimed.push(given);
+      await revoke(farm, kind, uid);
+      await expectShown(true);
+      expect(await index.get(`/records/${uid}`)).to.include({ revoked: await time.latest() });
+      await (kind === "credit" ? revoke(shop, "consent", given) : time.increaseTo(expires));
+      await expectShown(false);
+      const { rows } = await index.get<Page<IndexedEvent>>(`/events?subject=record:${uid}`);
+      expect(rows.map(({ name }) => name)).to.deep.equal(["Revoked", "Attested"]);
+      expect(JSON.stringify(rows)).not.to.contain(shop);
+      expect(JSON.stringify(await index.get(`/events?address=${shop}&limit=100`))).not.to.contain(uid);
+    }
+  });
+
+  it("list certified writers by themselves, until their certificates end", async () => {
+    const { farm, mill, stranger, write, certifier } = scene;
+    const notice = { kind: "notice", text: "Recall", document: id("recall") } as const;
+    const all = [await write(stranger, notice), await write(farm, notice), await write(mill, notice)];
+    const [query, end] = [`document=${notice.document}`, (await time.latest()) + 3_600];
+    await certifier.certify(farm, 2n ** 64n - 1n, ZeroHash);
+    await certifier.certify(mill, end, ZeroHash);
+    const { rows, next } = await list(`${query}&order=oldest&limit=2`);
+    expect(rows.map(({ isCertified }) => isCertified)).to.deep.equal([false, true]);
+    expect(await uids(`${query}&before=${next}`)).to.deep.equal(all.slice(2));
+    expect(await uids(`${query}&writers=certified`)).to.deep.equal(all.slice(1));
+    expect(await (await scene.reader()).isCertified(mill)).to.equal(true);
+    await certifier.revoke(farm);
+    await time.increaseTo(end);
+    expect(await uids(`${query}&writers=certified`)).to.deep.equal([]);
+    expect(await (await scene.reader()).isCertified(mill)).to.equal(false);
+    expect(await index.get(`/search?q=${all[0]}`)).to.deep.equal([{ kind: "records", id: all[0], label: "Record" }]);
+  });
+
+  it("are read without other schemas' logs, and past malformed data", async () => {
+    const { eas, stranger, send, step } = scene;
+    const registry = await ethers.provider.call({ to: eas, data: EAS.encodeFunctionData("getSchemaRegistry") });
+    const other = ["bool other", ZeroAddress, false];
+    await send(stranger, SCHEMA_REGISTRY.encodeFunctionData("register", other), `0x${registry.slice(-40)}`);
+    const attest = (schema: string) =>
+      send(stranger, EAS.encodeFunctionData("attest", [[schema, [stranger, 0, false, ZeroHash, id("junk"), 0]]]));
+    const foreign = await attest(solidityPackedKeccak256(["string", "address", "bool"], other));
+    const malformed = await attest(SCHEMAS.trace.uid);
+    for (const uid of [foreign, malformed]) await step(stranger, "after", stranger, uid);
+    const honest = await step(scene.farm, "after", stranger);
+    expect(await uids(`subject=${stranger}`)).to.deep.equal([honest]);
+    expect([foreign, malformed].map((uid) => servedLogs.includes(uid))).to.deep.equal([false, true]);
+    expect(await examine(malformed)).to.equal("unknown");
+    expect((await index.request("/records?lot=%00")).status).to.equal(400);
+  });
+
+  it("are read past more unreadable ones than are asked at once, which are tried again", async () => {
+    const { farm, mill, write, step } = scene;
+    refusedText = "Unreadable";
+    const late: string[] = [];
+    while (late.length < 17)
+      late.push(await write(farm, { kind: "trace", lot: "late", text: refusedText, subject: mill }));
+    late.push(await step(mill, "late", undefined, late[0]));
+    await index.until(`/records/${await step(farm, "prompt")}`, Boolean);
+    expect((await index.get<RecordPage>("/records?lot=late")).rows).to.deep.equal([]);
+    refusedText = "";
+    await index.until<RecordPage>("/records?lot=late", ({ rows }) => rows.length === late.length);
+  });
+});

@@ -1,0 +1,44 @@
+import { time } from "@nomicfoundation/hardhat-network-helpers";
+import { ethers } from "hardhat";
+import type { Deployment } from "../../../deploy/deployment";
+import { createEas } from "../../../devnet/externalContracts";
+import { attestedIn } from "../../../protocol/records/eas";
+import {
+  RECORD_KINDS,
+  encodeAttest,
+  encodeRevoke,
+  type RecordContent,
+  type RecordKind,
+} from "../../../protocol/records/records";
+import { RecordReader, type RecordSource } from "../../../sdk/records/recordReader";
+
+export type RecordScene = Awaited<ReturnType<typeof recordScene>>;
+
+/** Adds EAS to a deployment, with four accounts by their lowercase addresses. @param kinds Schemas to register. */
+export async function recordScene(
+  { record, qscFactory, parameters }: Deployment,
+  kinds: readonly RecordKind[] = RECORD_KINDS,
+) {
+  const [farm = "", mill = "", shop = "", stranger = ""] = (await ethers.getSigners())
+    .slice(-4)
+    .map(({ address }) => address.toLowerCase());
+  const eas = await createEas(await ethers.getSigner(stranger));
+  /** Returns the id of the attestation that a call has written. */
+  const send = async (from: string, data: string, to = eas): Promise<string> => {
+    const sent = await (await ethers.getSigner(from)).sendTransaction({ to, data });
+    return attestedIn((await sent.wait())?.logs ?? [], eas, from) ?? "";
+  };
+  const call = (to: string, data: string) => ethers.provider.call({ to, data });
+  const reader = async (list?: RecordSource["list"]) =>
+    new RecordReader({ eas, factory: `${qscFactory.target}`, now: await time.latest(), call, list });
+  for (const kind of kinds) await (await reader()).register(kind, ({ to, data }) => send(stranger, data, to));
+  const write = (from: string, content: RecordContent) => send(from, encodeAttest(content));
+  return {
+    ...{ farm, mill, shop, stranger, eas, send, reader, write },
+    record: { ...record, external: { EAS: { address: eas, block: 0 } } },
+    certifier: qscFactory.connect(await ethers.getSigner(parameters.multisig)),
+    step: (from: string, lot: string, subject?: string, refersTo?: string) =>
+      write(from, { kind: "trace", text: "Done", lot, subject, refersTo }),
+    revoke: (from: string, kind: RecordKind, uid: string) => send(from, encodeRevoke([{ kind, uid }])),
+  };
+}

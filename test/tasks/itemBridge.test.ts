@@ -1,0 +1,113 @@
+import { time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { id as hashOf } from "ethers";
+import { deployChain, type Deployment } from "../../deploy/deployment";
+import { DEFAULT_SALT } from "../../deploy/parameters";
+import { readCommerce } from "../../deploy/parameters/commerce";
+import { EnvironmentReader } from "../../deploy/parameters/environment";
+import { fileRecorder } from "../../deploy/record/record";
+import { verifyItemBridge } from "../../deploy/verify/verifyItemBridge";
+import { withItemLockbox } from "../../devnet/linkItems";
+import { LocalProvider } from "../../devnet/nodes/localProvider";
+import { startAnvil, type LocalNode } from "../../devnet/nodes/nodes";
+import { encodeDelivery } from "../../protocol/crosschain/delivery";
+import type { RoleOutcome } from "../../tasks/role/act";
+import { idOf, params } from "../support/contracts/assets";
+import { RemoteChain } from "../support/contracts/crosschain";
+import { attesters, businessParameters, parts, testArtifacts } from "../support/scenes/deployment";
+import { afresh, differences, recordFile, refusal, run, running, type TasksFixture } from "./support";
+
+const AWAY = 31_338n;
+const [POTION, MEDAL] = [idOf("item", 1n), idOf("item", 2n, { bound: true })];
+
+describe("tasks for items on other chains", () => {
+  let node: LocalNode;
+  let provider: LocalProvider;
+  let home: TasksFixture;
+  let away: Deployment;
+  let otherRecord: string;
+  const task = <Result>(name: string, args: object = {}) =>
+    run<Result>(home.file, name, { chain: `${AWAY}`, target: node.url, otherRecord, item: `${POTION}`, ...args });
+
+  /** Schedules and executes a task's call as the multisig, without recording it. */
+  async function decide(name: string, args: object = {}): Promise<void> {
+    for (let step = 0; step < 2; step++) {
+      const result = await task<RoleOutcome>(name, args);
+      if (result.outcome !== "printed") throw new Error(result.outcome);
+      await (await parts()).multisig.sendTransaction(result.call);
+      await time.increase(61);
+    }
+  }
+
+  before(async () => {
+    [home, otherRecord] = [await afresh(running), await recordFile()];
+    node = await startAnvil({ chainId: Number(AWAY) });
+    provider = new LocalProvider(node);
+    await node.rpc("evm_setTime", [await time.latest()]);
+    const parameters = withItemLockbox(
+      await businessParameters({ chainId: AWAY, salt: hashOf(DEFAULT_SALT) }),
+      home.deployment.record,
+    );
+    const [signer, recorder] = [await provider.getSigner(0), fileRecorder(otherRecord)];
+    away = await deployChain({ signer, parameters, recorder, artifacts: testArtifacts });
+    const { assets } = home.deployment.games!;
+    for (const id of [POTION, MEDAL]) {
+      await assets.defineItem(1, params({ bound: id === MEDAL }));
+      await assets.mint(signer, id, 2_000);
+    }
+  });
+  after(async () => {
+    provider.destroy();
+    await node.stop();
+  });
+
+  it("deploy a counterpart only with its lockbox", async () => {
+    const read = (values: object) => readCommerce(new EnvironmentReader({ COMMERCE: "items", ...values }), false);
+    const { itemLockbox } = away.parameters.commerce;
+    expect(read({ ITEM_LOCKBOX: `31337:${itemLockbox?.address}` })).to.deep.include({ itemLockbox });
+    expect(() => read({})).to.throw("ITEM_LOCKBOX");
+    const findings = await verifyItemBridge(away, provider, testArtifacts);
+    expect(findings.map(({ verdict }) => verdict)).to.deep.equal(["same", "same"]);
+  });
+
+  it("link only the true counterpart, and report a link that is not recorded", async () => {
+    expect(await refusal(task("asset:bridge"))).to.contain("asset:link");
+    expect(await refusal(task("asset:link"))).to.contain("qcp:add-lane");
+    expect(await refusal(task("asset:link", { chain: "56" }))).to.contain("not this build's BridgedItems");
+    await decide("qcp:add-lane", { gateway: away.gateway.target });
+    await task("qcp:add-lane", { gateway: away.gateway.target });
+    await decide("asset:link");
+    expect((await differences(home)).map(({ subject }) => subject)).to.deep.equal([
+      `ItemLockbox counterpart on chain ${AWAY}`,
+    ]);
+    await task("asset:link");
+    expect(await differences(home)).to.deep.equal([]);
+  });
+
+  it("raise a limit, and refuse in words what would not arrive", async () => {
+    await decide("asset:limit", { limit: "1500" });
+    expect(await task("asset:limit")).to.deep.equal({ capacity: 1_500n, available: 1_500n });
+    for (const [args, words] of [
+      [{ item: `${MEDAL}` }, "bound and worn ones stay"],
+      [{ amount: "1001" }, "than the item's limit admits"],
+      [{ to: away.gateway.target }, "does not accept items"],
+      [{ to: home.deployment.games?.assets.target }, "is a contract that chain"],
+    ] as const) {
+      expect(await refusal(task("asset:bridge", args))).to.contain(words);
+    }
+  });
+
+  it("send and describe an item, and reclaim it after a failure", async () => {
+    const [{ gateway, games }, { user }] = [home.deployment, await parts()];
+    const { transaction } = await task<{ transaction: string }>("asset:bridge", { amount: "3" });
+    await task("asset:describe");
+    const reclaim = () => task("asset:reclaim", { sent: transaction, to });
+    const to = await user.getAddress();
+    expect(await refusal(reclaim())).to.contain("Not reclaimable");
+    const remote = new RemoteChain({ chainId: 31_337n, gateway: `${gateway.target}` }, AWAY, `${away.gateway.target}`);
+    remote.deliverBatch(2n, 1n);
+    await gateway.deliver(encodeDelivery(remote.delivery([...attesters()], { resultsFrom: 0 })));
+    await reclaim();
+    expect(await games?.assets.balanceOf(user, POTION)).to.equal(3n);
+  });
+});

@@ -1,0 +1,16 @@
+import { expect } from "chai";
+import { COS_TOKEN } from "../../protocol/abi/cosToken";
+import { emittedIn } from "../../web/src/chain/emitted";
+
+const [OURS, STRANGER] = [`0x${"11".repeat(20)}`, `0x${"22".repeat(20)}`];
+
+describe("The events of a holder's transaction", () => {
+  it("are neither hidden nor forged by a stranger's logs in it", () => {
+    const logOf = (address: string, value: number) => ({
+      address,
+      ...COS_TOKEN.encodeEventLog("Transfer", [OURS, OURS, value]),
+    });
+    const logs = [{ ...logOf(STRANGER, 1), data: "0x" }, logOf(STRANGER, 2), logOf(OURS, 3)];
+    expect(emittedIn({ logs }, [OURS], COS_TOKEN, "Transfer").map(({ args }) => args.value)).to.deep.equal([3n]);
+  });
+});

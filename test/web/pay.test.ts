@@ -1,0 +1,134 @@
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { MaxUint256, Wallet, ZeroAddress, id, parseEther, toBeHex } from "ethers";
+import { ethers } from "hardhat";
+import type { Page } from "../../protocol/api/indexApi";
+import type { IndexedPayment } from "../../protocol/api/paymentsApi";
+import { Site } from "../../web/src/chain/site";
+import { newBill, paidOf, parseBill, payBill, quoteOf, readCheckout } from "../../web/src/pay/bill";
+import { claim, lock, readMinings, unlock } from "../../web/src/pay/mining";
+import { DAY, actors } from "../support/contracts/token";
+import { startInProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
+import { buyName } from "../support/scenes/buyName";
+import { deployForHolder, holderScene, signerAs } from "../support/scenes/holderScene";
+import { runIndex } from "../support/scenes/runningIndex";
+
+const SHOP = new Wallet(id("shop")).address;
+const HUNDRED = parseEther("100");
+const codeOf = (action: Promise<unknown>) =>
+  action.then(
+    () => "none",
+    ({ code }: { code: string }) => code,
+  );
+
+/** A site that lists one of two alike tokens. Each has one token to mine. */
+async function shopScene() {
+  const home = await loadFixture(deployForHolder);
+  // No day may end by itself in a test.
+  await time.increaseTo((BigInt(await time.latest()) / DAY + 1n) * DAY);
+  const [scene, { admin }] = [holderScene(home), await actors()];
+  const mining = home.mining!.connect(admin);
+  const [listed, imitation] = [
+    await ethers.deployContract("OwnedERC20Mock"),
+    await ethers.deployContract("OwnedERC20Mock"),
+  ];
+  for (const token of [listed, imitation]) {
+    await token.mint(admin, HUNDRED);
+    await token.approve(mining, MaxUint256);
+    await mining.create(token, admin, HUNDRED, parseEther("2"));
+    await mining.fund(token, parseEther("1"), 0);
+  }
+  await home.token.cos.connect(await signerAs(home.token.ecosystemVault)).transfer(admin, 2n * HUNDRED);
+  await home.token.cos.connect(admin).approve(mining, MaxUint256);
+  const tokens = [
+    { symbol: "HOST", decimals: 18, contracts: [{ chainId: home.record.chainId, address: `${listed.target}` }] },
+  ];
+  const site = new Site(scene.site.server, scene.site.network, { ...scene.site, tokens });
+  const open = (token = listed, more = "") =>
+    readCheckout(site, parseBill(site, SHOP, newBill(site, "100", `${token.target}`) + more)!);
+  return { ...scene, home, mining, listed, imitation, site, open, holder: { ...scene.holder, site } };
+}
+
+describe("Paying in a shop", () => {
+  it("takes the shop's name from the chain, whatever the link says, and reviews amount and commission", async () => {
+    const { home, site, holder, listed, reviews, open } = await shopScene();
+    expect((await open(listed, "&name=bakery")).name).to.equal("");
+    await buyName(home, "thief", SHOP);
+    await home.names!.connect(await signerAs(new Wallet(id("shop")))).setPrimary(ethers.namehash("thief.cos"));
+    const checkout = await open(listed, "&name=bakery");
+    expect(quoteOf(checkout, HUNDRED).mined).to.equal("0.5 HOST");
+    await payBill(holder, checkout, HUNDRED);
+    expect(reviews[0]).to.include({ name: "@thief", to: SHOP, leaves: "101 COS", arrives: "100 COS", fee: "1 COS" });
+    expect(await codeOf(payBill(holder, checkout, HUNDRED))).to.equal("BILL_PAID");
+    expect(await paidOf(site, checkout, "latest")).to.equal(HUNDRED);
+  });
+
+  it("refuses a damaged link, and one to a contract that would keep the payment", async () => {
+    const { site, mining } = await shopScene();
+    const bill = `bill=${toBeHex(2, 16)}`;
+    expect(parseBill(site, SHOP, "")).to.include({ payee: SHOP, amount: undefined });
+    for (const query of [
+      bill,
+      "amount=1",
+      "amount=1&bill=0x12",
+      `amount=1&bill=${toBeHex(0, 16)}`,
+      `amount=-1&${bill}`,
+      `amount=${"9".repeat(15)}&${bill}`,
+    ])
+      expect(parseBill(site, SHOP, query), query).to.equal(undefined);
+    for (const payee of ["bakery", SHOP.slice(0, -1), ZeroAddress, site.cos.address, `${mining.target}`])
+      expect(parseBill(site, payee, ""), payee).to.equal(undefined);
+  });
+
+  it("pays no commission for a stranger's token, or for one that is mined out", async () => {
+    const { home, holder, mining, imitation, open } = await shopScene();
+    await payBill(holder, await open(imitation), HUNDRED);
+    expect(await home.token.cos.balanceOf(mining)).to.equal(0);
+    const stale = await open();
+    await payBill(holder, await open(), HUNDRED);
+    await time.increase(DAY);
+    expect(await codeOf(payBill(holder, stale, HUNDRED))).to.equal("NothingToMine");
+    await payBill(holder, await open(), HUNDRED);
+    expect(await home.token.cos.balanceOf(mining)).to.equal(parseEther("1"));
+  });
+
+  it("locks no token with a fee, and warns before it takes one out", async () => {
+    const { site, holder, listed, reviews, open } = await shopScene();
+    const read = async () => (await readMinings(site, holder.address))[0]!;
+    await payBill(holder, await open(), HUNDRED);
+    await time.increase(DAY);
+    await claim(holder, await read());
+    expect(reviews.at(-1)).to.include({ arrives: "0.5 HOST" }).and.not.have.property("warning");
+    await lock(holder, (await read()).token, 100n);
+    await listed.setFee(100);
+    expect(await codeOf(lock(holder, (await read()).token, 100n))).to.equal("TokenTookFee");
+    await unlock(holder, await read());
+    expect(reviews.at(-1)).to.have.property("warning");
+    expect(await listed.balanceOf(holder.address)).to.equal(parseEther("0.5") - 1n);
+  });
+
+  it("lists a shop's payments in the index, where dust hides none", async () => {
+    const { home, mining } = await shopScene();
+    const block = await ethers.provider.getBlockNumber();
+    for (const amount of [HUNDRED, 1n, 2n]) await mining.pay(ZeroAddress, SHOP, amount, toBeHex(2, 16));
+    const { Gateway, ValidatorRegistry, ConsumptionMining } = home.record.contracts;
+    const read = Object.entries({ Gateway, ValidatorRegistry, ConsumptionMining });
+    const record = {
+      ...home.record,
+      contracts: Object.fromEntries(read.map(([name, each]) => [name, { ...each, block }])),
+    };
+    const endpoint = await startInProcessEndpoint();
+    const index = await runIndex([{ name: "home", record, endpoints: [endpoint.url], finality: "latest" }]);
+    try {
+      await index.reached(await ethers.provider.getBlockNumber());
+      const amounts = async (query: string) =>
+        (await index.get<Page<IndexedPayment>>(`/payments?limit=2&${query}`)).rows.map(({ amount }) => amount);
+      expect(await amounts(`payee=${SHOP}`)).to.deep.equal(["2", "1"]);
+      expect(await amounts(`payee=${SHOP}&least=100`)).to.deep.equal([`${HUNDRED}`]);
+      expect(await amounts(`payee=${(await actors()).admin.address}`)).to.deep.equal([]);
+    } finally {
+      await index.stop();
+      await endpoint.stop();
+    }
+  });
+});

@@ -1,0 +1,165 @@
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { ZeroAddress, ZeroHash, parseEther } from "ethers";
+import { artifacts, ethers } from "hardhat";
+import { deploy } from "../../deploy/deployment";
+import { preflight } from "../../deploy/preflight";
+import { fileRecorder } from "../../deploy/record/record";
+import { createSwapRouter } from "../../devnet/externalContracts";
+import { SWAP_SECONDS, SwapRouter } from "../../sdk/chain/swapRouter";
+import { decodeLog } from "../../services/index/chains/decodeLog";
+import { SWAPPED, Swaps } from "../../services/index/chains/swaps";
+import { coinOf, type Token } from "../../web/src/chain/site";
+import { balanceOf } from "../../web/src/chain/spend";
+import { offerFor, swap } from "../../web/src/swap/swap";
+import { optionsFor, parts } from "../support/scenes/deployment";
+import { deployForHolder, holderScene, signerAs } from "../support/scenes/holderScene";
+import { differences, recordFile, refusal, run } from "../tasks/support";
+
+const [ONE, PLENTY] = [parseEther("1"), parseEther("100000")];
+
+/** A deployment that got its router later. One BNB, GOLD or HOST costs ten COS; BNB's pool has 100 of it, the others 1,000. */
+async function withPools() {
+  const [before, file, { deployer: trader, multisig }] = [await deployForHolder(), await recordFile(), await parts()];
+  const commerce = { ...before.parameters.commerce, SwapRouter: await createSwapRouter(trader) };
+  const recorder = fileRecorder(file);
+  await recorder.save(before.record);
+  const { record, parameters } = await deploy({
+    ...(await optionsFor({ ...before.parameters, commerce, lanes: [] })),
+    recorder,
+  });
+  const holdings = [trader, holderScene(before).holder.address].map((account) => ({ account, amount: PLENTY }));
+  const roles = { admin: trader, adminDelay: 0, freezer: trader, pauser: trader, banker: trader, linker: trader };
+  await before.qscFactory.connect(multisig).certify(trader, 2 ** 40, ZeroHash);
+  const terms = { name: "Gold", symbol: "GOLD", decimals: 18, homeChainId: record.chainId, cap: 0, roles, holdings };
+  await before.qscFactory.createQSC(terms, (await artifacts.readArtifact("QSC")).bytecode);
+  const gold = await ethers.getContractAt("QSC", await before.qscFactory.tokenOf("GOLD"));
+  const hostile = await ethers.deployContract("HostileERC20Mock");
+  for (const { account, amount } of holdings) await hostile.mint(account, amount);
+  await before.token.cos.connect(await signerAs(before.token.airdropVault)).transfer(trader, PLENTY);
+  await run(file, "swap:pool", { token: "BNB", amount: "100", cos: "1000" });
+  for (const token of ["GOLD", hostile.target]) await run(file, "swap:pool", { token, amount: "1000", cos: "10000" });
+  return { before, deployment: { ...before, record, parameters }, file, gold, hostile, router: commerce.SwapRouter };
+}
+
+async function setup() {
+  const fixture = await loadFixture(withPools);
+  const scene = holderScene(fixture.deployment);
+  const { site, holder } = scene;
+  const listed = (address: unknown, symbol: string): Token => ({ ...site.cos, address: `${address}`, symbol });
+  const [GOLD, HOST] = [listed(fixture.gold.target, "GOLD"), listed(fixture.hostile.target, "HOST")];
+  /** Swaps, and returns what has arrived, or the code of a refusal that has cost no tokens. */
+  const trade = async (from: Token, to: Token, amount = ONE, slippage = 50n): Promise<bigint | string> => {
+    const [had, before] = [await balanceOf(from, holder.address), await balanceOf(to, holder.address)];
+    try {
+      await swap(holder, await offerFor(site, from, to, amount), slippage);
+      return (await balanceOf(to, holder.address)) - before;
+    } catch (error) {
+      expect(await balanceOf(from, holder.address)).to.equal(had);
+      return (error as { code: string }).code;
+    }
+  };
+  return { ...fixture, ...scene, trade, listed, GOLD, HOST, COS: site.cos, BNB: coinOf(site.home) };
+}
+
+/** The constant product, with Uniswap's fee of 0.3 %. Reserves are whole tokens. */
+const outOf = (amount: bigint, reserveIn: bigint, reserveOut: bigint): bigint =>
+  (997n * amount * reserveOut * ONE) / (1_000n * reserveIn * ONE + 997n * amount);
+
+describe("A swap", () => {
+  it("goes by way of COS, after one review with the least output, and leaves no allowance", async () => {
+    const { trade, GOLD, HOST, reviews, gold, holder, router } = await setup();
+    const expected = outOf(outOf(ONE, 1_000n, 10_000n), 10_000n, 1_000n);
+    expect(await trade(GOLD, HOST)).to.equal(expected);
+    expect(reviews.map(({ leaves, arrives, warning }) => [leaves, arrives, warning])).to.deep.equal([
+      ["1 GOLD", `${ethers.formatEther(expected - expected / 200n)} HOST or more`, undefined],
+    ]);
+    expect(await gold.allowance(holder.address, router)).to.equal(0);
+  });
+
+  it("warns of a price impact above 3 %, which the task refuses unless it is told", async () => {
+    const { trade, BNB, COS, reviews, file } = await setup();
+    expect(await trade(BNB, COS, 3n * ONE)).to.equal(outOf(3n * ONE, 100n, 1_000n));
+    expect(reviews[0]?.warning).to.contain("3.2 %");
+    expect(await refusal(run(file, "swap", { sell: "COS", buy: "BNB", amount: "50" }))).to.contain("--high-impact");
+  });
+
+  it("is refused if the price moves in front of it, or if it comes late", async () => {
+    const { trade, COS, GOLD, script, file } = await setup();
+    script.review = () => run(file, "swap", { sell: "COS", buy: "GOLD", amount: "500", highImpact: true });
+    expect(await trade(COS, GOLD)).to.equal("PRICE_MOVED");
+    script.review = () => time.increase(SWAP_SECONDS + 1n);
+    expect(await trade(GOLD, COS)).to.equal("SWAP_EXPIRED");
+    expect(await refusal(run(file, "swap:pool", { token: "GOLD", amount: "1", cos: "10" }))).to.contain(
+      "another price",
+    );
+  });
+
+  it("takes a token's fee on transfers only within the slippage", async () => {
+    const { trade, COS, HOST, hostile, file } = await setup();
+    await hostile.setFee(200);
+    expect([await trade(COS, HOST), await trade(HOST, COS)]).to.deep.equal(["LESS_THAN_QUOTED", "LESS_THAN_QUOTED"]);
+    expect(await refusal(run(file, "swap", { sell: "COS", buy: HOST.address, amount: "1" }))).to.contain("--slippage");
+    expect(await trade(HOST, COS, ONE, 300n)).to.equal(outOf((98n * ONE) / 100n, 1_000n, 10_000n));
+  });
+
+  it("asks for no signature if a token is frozen or paused, has no pool, or the amount buys nothing", async () => {
+    const { trade, COS, GOLD, HOST, gold, holder, site, prompts, listed } = await setup();
+    expect(await trade(COS, listed((await ethers.deployContract("HostileERC20Mock")).target, "NEW"))).to.equal(
+      "NO_POOL",
+    );
+    expect(await trade(HOST, GOLD, 1n)).to.equal("BAD_AMOUNT");
+    for (const account of [holder.address, ...(await offerFor(site, COS, GOLD, ONE)).pools])
+      await gold.setFrozenTokens(account, PLENTY);
+    expect([await trade(GOLD, COS), await trade(COS, GOLD)]).to.deep.equal([
+      "ERC7943InsufficientUnfrozenBalance",
+      "POOL_BLOCKED",
+    ]);
+    await gold.setFrozenTokens(holder.address, 0);
+    await gold.pause();
+    expect(await trade(GOLD, COS)).to.equal("EnforcedPause");
+    expect(prompts).to.deep.equal([]);
+  });
+
+  it("is one event of the index, also over two pools and into the coin; a stranger's pool is not read", async () => {
+    const { trade, BNB, COS, GOLD, HOST, router, holder, site } = await setup();
+    const fromBlock = (await ethers.provider.getBlockNumber()) + 1;
+    const bought = await trade(BNB, GOLD);
+    const { amountOut } = await offerFor(site, GOLD, BNB, ONE);
+    await trade(GOLD, BNB);
+    await trade(HOST, COS);
+    const [cos = "", gold = "", to] = [COS, GOLD, holder].map(({ address }) => address.toLowerCase());
+    const logsOf = async (address: string[]) =>
+      (await ethers.provider.getLogs({ fromBlock, address })).map((log) => ({
+        ...log,
+        ...{ address: log.address.toLowerCase(), blockNumber: BigInt(log.blockNumber), logIndex: log.index },
+      }));
+    const swaps = new Swaps(router.toLowerCase(), cos);
+    const client = new SwapRouter(router, cos, (to, data) => ethers.provider.call({ to, data }));
+    const pools = await swaps.poolsIn(await logsOf([cos, gold]), (token) => token === gold, client);
+    expect(
+      swaps.join(await logsOf([cos, gold, ...pools])).flatMap((log) => decodeLog(SWAPPED, log)?.args ?? []),
+    ).to.deep.equal([
+      { to, tokenIn: ZeroAddress, amountIn: `${ONE}`, tokenOut: gold, amountOut: `${bought}` },
+      { to, tokenIn: gold, amountIn: `${ONE}`, tokenOut: ZeroAddress, amountOut: `${amountOut}` },
+    ]);
+  });
+
+  it("needs a router, which a deployment checks and compares", async () => {
+    const { before, deployment, file, holder, COS, router } = await setup();
+    expect(holderScene(before).site.home.optional).to.not.have.property("SwapRouter");
+    const other = { ...before.parameters, commerce: { ...before.parameters.commerce, SwapRouter: COS.address } };
+    const different = await differences({ deployment: { ...deployment, parameters: other }, file });
+    expect(different.find(({ expected }) => expected === COS.address)?.found).to.equal(router);
+    const mistakes = [
+      ["SWAP_ROUTER", { SwapRouter: COS.address }],
+      ["SWAP_ROUTER", { SwapRouter: holder.address }],
+      ["EAS", { EAS: router }],
+    ] as const;
+    for (const [key, named] of mistakes) {
+      const parameters = { ...other, commerce: { parts: [], ...named } };
+      const checked = preflight({ deployer: before.record.deployer, provider: ethers.provider, parameters });
+      expect(await checked.catch((error: unknown) => error)).to.include({ key });
+    }
+  });
+});

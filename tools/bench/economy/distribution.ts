@@ -1,0 +1,24 @@
+import { declaredHoldings } from "../../../protocol/token/declaredHoldings";
+import { deployDistributions } from "../../../test/support/contracts/distributions";
+import { paramsOf } from "../../../test/support/contracts/qsc";
+import { gasOf, type EconomyGas } from "./receipts";
+
+/** Measures the two transactions that make a token with so many locked allocations. */
+export async function distributionGas(): Promise<EconomyGas> {
+  const { of, factory, code, distributions, locked } = await deployDistributions();
+  const gas: Record<string, number> = {};
+  for (const count of [1, 16]) {
+    const symbol = `APP${count}`;
+    // A fixed start, since the wallets' addresses, and so the cost of calldata, depend on it.
+    const declared = await distributions.declare(
+      symbol,
+      Array.from({ length: count }, () => ({ ...locked, start: 4e9 })),
+    );
+    const holdings = declaredHoldings((await declared.wait())?.logs ?? []);
+    gas[`distributionDeclare${count}`] = await gasOf(Promise.resolve(declared));
+    gas[`distributionCreate${count}`] = await gasOf(
+      factory.connect(of.alice).createQSC(paramsOf(of, { symbol, holdings }), code),
+    );
+  }
+  return gas;
+}

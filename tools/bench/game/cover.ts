@@ -1,0 +1,21 @@
+import { time } from "@nomicfoundation/hardhat-network-helpers";
+import { CAP, DAY, DOCUMENT, accountAt, coveredClub } from "../../../test/support/contracts/cover";
+import { gasOf, type EconomyGas } from "../economy/receipts";
+
+/** Measures whole transactions of a small club and of a full one. The votes ascend, which makes their sorting slow. */
+export async function coverGas(): Promise<EconomyGas> {
+  const gas: Record<string, number> = {};
+  for (const size of [5, 64]) {
+    const { by, founding } = await coveredClub(size);
+    gas[`coverFound${size}`] = await gasOf(Promise.resolve(founding));
+    gas[`coverAdmit${size}`] = await gasOf(by(0).admit(1, accountAt(size)));
+    gas[`coverClaim${size}`] = await gasOf(by(0).openClaim(1, CAP, DOCUMENT));
+    gas.coverVote = await gasOf(by(1).vote(1, 1));
+    for (let seat = 2; seat < size; seat++) await by(seat).vote(1, seat);
+    await time.increase(7 * DAY);
+    gas[`coverSettle${size}`] = await gasOf(by(0).settle(1));
+    gas.coverDeposit = await gasOf(by(0).deposit(1, CAP));
+    gas.coverWithdraw = await gasOf(by(0).withdraw(1, CAP, accountAt(0)));
+  }
+  return gas;
+}

@@ -1,0 +1,19 @@
+import { REMOTE_CHAIN } from "../../../test/support/contracts/crosschain";
+import { deployPaidItemLockbox } from "../../../test/support/contracts/items";
+import { gasOf, type EconomyGas } from "../economy/receipts";
+
+/** Measures whole transactions that lock and send an item, over a lane with fees. */
+export async function itemBridgeGas(): Promise<EconomyGas> {
+  const { lockbox, bob, potion, hero, sword } = await deployPaidItemLockbox();
+  const value = await lockbox.fee(REMOTE_CHAIN, 0);
+  const send = (id: bigint) => gasOf(lockbox.send(REMOTE_CHAIN, bob, id, 1, 0, 0, { value }));
+  return {
+    itemSendFirstOfLane: await send(hero + 1n),
+    itemSendUnique: await send(hero + 2n),
+    itemSendStackable: await send(potion),
+    // The gateway keeps four fees in a word.
+    itemSendNewFeeWord: await send(hero + 3n),
+    itemSendEquipment: await send(sword),
+    itemSendAgain: await send(potion),
+  };
+}

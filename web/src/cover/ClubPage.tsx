@@ -1,0 +1,129 @@
+import { useSignal } from "@preact/signals";
+import { currentHolder, requireHolder } from "../account/holder";
+import { SiteFrame } from "../account/HolderFrame";
+import { currentSite } from "../chain/currentSite";
+import type { Site } from "../chain/site";
+import { sentenceOf } from "../explorer/sentence";
+import { accountText } from "../names/knownNames";
+import { NoSuchPage } from "../shell/NoSuchPage";
+import { MINUTE_MS, useReading } from "../shell/readings";
+import { SelectField, Terms } from "../ui/fields";
+import { t, withoutGaps } from "../ui/language";
+import { Age, Row, Section, Skeleton } from "../ui/parts";
+import { amountText, exactText, isSameAddress, momentText } from "../ui/text";
+import { ActionForm } from "../ui/useAction";
+import { riskOf, tokenWarning } from "./acts";
+import { ClaimCard } from "./ClaimCard";
+import { lockedOf, readClaims, readClub, readEvents, readPerson } from "./clubs";
+import { Members } from "./Members";
+import { OwnPart } from "./OwnPart";
+import { Pager, type ClubProps } from "./parts";
+
+export function ClubPage({ id }: { readonly id: string }) {
+  if (!/^[1-9]\d{0,15}$/.test(id)) return <NoSuchPage />;
+  return (
+    <SiteFrame title={t("Club {id}", { id })} back="/cover" needs="Mutual">
+      {currentSite.value && <Shown site={currentSite.value} id={BigInt(id)} />}
+    </SiteFrame>
+  );
+}
+
+function Shown({ site, id }: { readonly site: Site; readonly id: bigint }) {
+  const holder = currentHolder.value;
+  const key = `club ${id} ${holder?.address}`;
+  const read = async () => {
+    const club = await readClub(site, id);
+    if (club === null) return null;
+    const [claims, person] = await Promise.all([
+      readClaims(site, club),
+      holder && readPerson(site, club, holder.address),
+    ]);
+    return { club, claims, person };
+  };
+  // No event tells that a time is over.
+  const reading = useReading(key, read, { topics: ["index", holder?.address], everyMs: () => MINUTE_MS });
+  const age = <Age of={reading} source={t("This site")} />;
+  if (reading.value === undefined) return reading.failure === undefined ? <Skeleton /> : age;
+  if (reading.value === null) return <p>{t("There is no such club on this network.")}</p>;
+  const { club, claims, person } = reading.value;
+  const [me, { warning }] = [holder && person && { ...person, holder }, tokenWarning(site, club)];
+  const props = { site, club, me };
+  return (
+    <div class="column cover" key={key}>
+      {age}
+      {warning && <p class="problem">{warning}</p>}
+      {claims.map((claim) => (
+        <ClaimCard key={`${claim.id}`} {...props} claim={claim} />
+      ))}
+      <div class="panel">
+        <h2>
+          <bdi>{club.name || t("Club {id}", { id })}</bdi>
+        </h2>
+        {me ? (
+          <OwnPart club={club} me={me} hasClaim={claims.some((claim) => claim.id === me.claimId)} />
+        ) : (
+          <ActionForm look="primary" label={t("Sign in, or begin")} action={async () => void (await requireHolder())} />
+        )}
+      </div>
+      <Risk {...props} />
+      <Members {...props} />
+      <History {...props} />
+    </div>
+  );
+}
+
+const Risk = ({ club, me }: ClubProps) => (
+  <Section title={t("The most that you can lose")}>
+    <p>{riskOf(club)}</p>
+    <Terms
+      of={{
+        ...(me && { [t("At risk if you leave now")]: exactText(lockedOf(club, me), club.token) }),
+        [t("Left of the cap, per head")]: amountText(club.room, club.token),
+      }}
+    />
+    <p class="muted">
+      {t(
+        "Look here every week: while you stay, a dishonest majority can take your whole balance over time. It can also refuse a true claim. The cap is no protection from the token’s issuer.",
+      )}
+    </p>
+  </Section>
+);
+
+function History({ site, club, me }: ClubProps) {
+  const [kind, pages] = [useSignal("clubmoney"), { money: useSignal(""), all: useSignal("") }];
+  const before = kind.value === "club" ? pages.all : pages.money;
+  const query = `subject=${kind.value}:${club.id}${before.value}`;
+  const reading = useReading(query, () => readEvents(site, query), {
+    topics: ["index", me?.address],
+    everyMs: () => MINUTE_MS,
+  });
+  const who = (address: string): string => (isSameAddress(me?.address, address) ? t("you") : accountText(address));
+  return (
+    <Section title={t("The club’s books")}>
+      <SelectField
+        label={t("Entries to show")}
+        value={kind}
+        options={[
+          ["clubmoney", t("Every flow of money")],
+          ["club", t("Also claims, votes and members")],
+        ]}
+      />
+      <Age of={reading} source={t("This site")} />
+      {reading.value?.rows.length === 0 && <p class="muted">{t("None so far.")}</p>}
+      <ul class="rows books">
+        {reading.value?.rows.map((event) => (
+          <Row
+            key={event.key}
+            title={
+              <a href={`/explorer/transactions/${event.transaction}`}>
+                {withoutGaps(sentenceOf(event, who, () => club.token).join(""))}
+              </a>
+            }
+            detail={momentText(event.time)}
+          />
+        ))}
+      </ul>
+      <Pager before={before} next={reading.value?.next} />
+    </Section>
+  );
+}

@@ -1,0 +1,90 @@
+import { useSignal } from "@preact/signals";
+import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import { balanceOf } from "../chain/spend";
+import { accountText } from "../names/knownNames";
+import { MINUTE_MS, useReading } from "../shell/readings";
+import { AmountField, Terms } from "../ui/fields";
+import { t } from "../ui/language";
+import { Age, Empty, Row, Section, Skeleton } from "../ui/parts";
+import { DAY_SECONDS, amountText, momentText, parseAmount } from "../ui/text";
+import { ActionForm } from "../ui/useAction";
+import { claim, collect, lock, mostMined, readMinings, unlock, type Mining } from "./mining";
+import { PayTabs, WashNote } from "./parts";
+
+export const MiningPage = () => (
+  <HolderFrame title={t("Payments")} back="/wallet" needs="ConsumptionMining" Content={Programmes} />
+);
+
+function Programmes({ holder }: HolderProps) {
+  const { site, address } = holder;
+  const reading = useReading(`minings ${address}`, () => readMinings(site, address), {
+    topics: [address],
+    everyMs: () => MINUTE_MS,
+  });
+  return (
+    <div class="column payments">
+      <PayTabs />
+      <Age of={reading} source={site.home.name} />
+      {reading.value?.map((mining) => <Programme key={mining.token.address} holder={holder} mining={mining} />) ?? (
+        <Skeleton />
+      )}
+      {reading.value &&
+        (reading.value.length > 0 ? <WashNote /> : <Empty text={t("No token of this site is mined by paying.")} />)}
+    </div>
+  );
+}
+
+function Programme({ holder, mining }: HolderProps & { readonly mining: Mining }) {
+  const [{ site, address }, { token, programme, account }, typed] = [holder, mining, useSignal("")];
+  const held = useReading(`lockable ${token.address} ${address}`, () => balanceOf(token, address), {
+    topics: [address],
+  });
+  const [{ symbol }, tokens] = [token, (amount: bigint): string => amountText(amount, token)];
+  const time = momentText((programme.settledAt / DAY_SECONDS + 1n) * DAY_SECONDS);
+  return (
+    <Section title={symbol}>
+      <ul class="rows mined">
+        <Row title={tokens(account.mined)} detail={t("Mined, and yours to claim")}>
+          {account.mined > 0n && <ActionForm look="primary" label={t("Claim")} action={() => claim(holder, mining)} />}
+        </Row>
+        <Row
+          title={tokens(mostMined(programme, account.points))}
+          detail={t("Mined today, at most. Yours from {time}.", { time })}
+        />
+        <Row title={amountText(account.earned, site.cos)} detail={t("Your part of the commission")}>
+          {account.earned > 0n && <ActionForm label={t("Collect")} action={() => collect(holder, mining)} />}
+        </Row>
+        <Row
+          title={tokens(account.locked)}
+          detail={t("Locked by you, of {all} in all", { all: tokens(programme.locked) })}
+        >
+          {account.locked > 0n && <ActionForm label={t("Unlock")} action={() => unlock(holder, mining)} />}
+        </Row>
+      </ul>
+      <p>
+        {t(
+          "80 % of a day’s commission streams during the next day to those who lock {symbol}. The operator gets the rest.",
+          { symbol },
+        )}
+      </p>
+      <ActionForm
+        amount={typed}
+        label={t("Lock {amount}", { amount: symbol })}
+        action={async () => lock(holder, token, parseAmount(typed.value, token))}
+      >
+        <AmountField label={t("{symbol} to lock", { symbol })} value={typed} unit={token} held={held.value} />
+      </ActionForm>
+      <Terms
+        of={{
+          [t("Still to stream today")]: amountText(programme.stream, site.cos),
+          [t("Today’s commission")]: amountText(programme.points, site.cos),
+          [t("Most for 1 COS of commission")]: tokens(programme.ceiling),
+          [t("Most in one day")]: tokens(programme.dailyIssue),
+          [t("Left to mine")]: tokens(programme.unmined),
+          [t("The operator’s reserve")]: tokens(programme.reserve),
+          [t("Operator")]: accountText(programme.operator),
+        }}
+      />
+    </Section>
+  );
+}

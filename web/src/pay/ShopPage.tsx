@@ -1,0 +1,171 @@
+import { useSignal } from "@preact/signals";
+import { useLocation } from "preact-iso/router";
+import type { Page } from "../../../protocol/api/indexApi";
+import type { IndexedPayment } from "../../../protocol/api/paymentsApi";
+import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import type { Site } from "../chain/site";
+import type { Holder } from "../chain/transact";
+import { AccountName } from "../names/AccountName";
+import { MINUTE_MS, useApi, useReading } from "../shell/readings";
+import { SelectField } from "../ui/fields";
+import { t } from "../ui/language";
+import { Age, Row, Section, Skeleton } from "../ui/parts";
+import { QrCode } from "../ui/QrCode";
+import { exactText, momentText } from "../ui/text";
+import { ActionForm, Failure } from "../ui/useAction";
+import { newBill, paidOf, parseBill, type Bill } from "./bill";
+import { readMinings } from "./mining";
+import { CosField, DamagedLink, PayTabs, useQueryText } from "./parts";
+
+const KEPT_BILLS = 10;
+/** Interval at which an open bill is read, in case the index does not tell its payment. */
+const OPEN_BILL_MS = 10_000;
+
+export const ShopPage = () => (
+  <HolderFrame title={t("Payments")} back="/wallet" needs="ConsumptionMining" Content={Shop} />
+);
+export const BillPage = () => (
+  <HolderFrame title={t("Your bill")} back="/pay" needs="ConsumptionMining" Content={Till} />
+);
+
+const keyOf = ({ site, address }: Holder): string => `bills:${site.network.id}:${address}`;
+/** Returns the queries of the last bills that this browser has made. */
+const keptBills = (holder: Holder): readonly string[] => holder.store.getItem(keyOf(holder))?.split(" ") ?? [];
+
+function Shop({ holder }: HolderProps) {
+  const [{ site, address }, { route }, kept] = [holder, useLocation(), keptBills(holder)];
+  const [typed, token] = [useSignal(""), useSignal(new URLSearchParams(kept[0]).get("token") ?? "")];
+  const minings = useReading("minings", () => readMinings(site));
+  const options = (minings.value ?? []).map(({ token: each }) => [each.address, each.symbol] as const);
+  const make = async (): Promise<void> => {
+    const query = newBill(site, typed.value, token.value);
+    holder.store.setItem(keyOf(holder), [...new Set([query, ...kept])].slice(0, KEPT_BILLS).join(" "));
+    route(`/pay/bill?${query}`);
+  };
+  const rows = kept.map((query) => {
+    const bill = parseBill(site, address, query);
+    return (
+      bill && (
+        <Row
+          key={query}
+          title={<a href={`/pay/bill?${query}`}>{priceOf(site, bill)}</a>}
+          detail={<Arrival site={site} bill={bill} everyMs={MINUTE_MS} />}
+        />
+      )
+    );
+  });
+  return (
+    <div class="column payments">
+      <PayTabs />
+      <p class="muted">{t("To pay a shop, scan its code with your camera. To be paid, make a code here.")}</p>
+      <ActionForm look="primary" label={t("Show the code")} action={make}>
+        <CosField value={typed} placeholder={t("Empty: each payer types it")} />
+        <SelectField
+          label={t("Token that you both mine")}
+          value={token}
+          options={[["", t("None, and no commission")], ...options]}
+        />
+      </ActionForm>
+      <Age of={minings} source={site.home.name} />
+      {rows.length > 0 && (
+        <Section title={t("Your last bills")}>
+          <ul class="rows">{rows}</ul>
+        </Section>
+      )}
+      <Received holder={holder} />
+    </div>
+  );
+}
+
+const priceOf = (site: Site, { amount }: Bill): string =>
+  amount === undefined ? t("Any amount") : exactText(amount, site.cos);
+
+function Till({ holder }: HolderProps) {
+  const [{ site, address }, query] = [holder, useQueryText()];
+  const [bill, link] = [parseBill(site, address, query), `${location.origin}/pay/${address}${query}`];
+  if (bill === undefined) return <DamagedLink />;
+  // Bills are public, so a thief could pass off an old one as its receipt.
+  if (bill.amount !== undefined && !keptBills(holder).includes(query.slice(1)))
+    return (
+      <Failure problem={t("This is none of the last bills of this browser. A link from a payer proves no payment.")} />
+    );
+  return (
+    <div class="column payments">
+      <div class="till">
+        <strong translate={false}>{priceOf(site, bill)}</strong>
+        <AccountName address={address} />
+        <a href={link}>
+          <QrCode text={link} label={t("The payment link as a QR code")} />
+        </a>
+        <div role="status">
+          <Arrival site={site} bill={bill} everyMs={OPEN_BILL_MS} />
+        </div>
+        <ActionForm
+          label={t("Copy the link")}
+          action={() => navigator.clipboard.writeText(link).then(() => t("Copied"))}
+        />
+        <small class="muted">
+          {t("Trust only a bill that you open from your own list: a payer can change a link, or send you an old one.")}
+        </small>
+      </div>
+      {bill.amount === undefined && <Received holder={holder} />}
+    </div>
+  );
+}
+
+function arrivalOf({ cos }: Site, { amount }: Bill, paid: bigint): readonly [look: string, text: string] {
+  const sum = exactText(paid, cos);
+  if (paid === 0n) return ["muted", t("Nothing has arrived yet.")];
+  if (amount === undefined) return ["", t("{sum} have arrived by this code, in all.", { sum })];
+  if (paid < amount)
+    return [
+      "problem",
+      t("Not paid: only {sum} arrived. {rest} are missing.", { sum, rest: exactText(amount - paid, cos) }),
+    ];
+  if (paid > amount) return ["bill-paid", t("Paid, with {rest} too much.", { rest: exactText(paid - amount, cos) })];
+  return ["bill-paid", t("Paid in full.")];
+}
+
+/** Compares a bill with what the chain has counted for it. */
+function Arrival({ site, bill, everyMs }: { readonly site: Site; readonly bill: Bill; readonly everyMs: number }) {
+  const reading = useReading(`paid ${bill.payee} ${bill.id}`, () => paidOf(site, bill, "finalized"), {
+    topics: [bill.payee],
+    everyMs: (paid = 0n) => (paid < (bill.amount ?? Infinity) ? everyMs : undefined),
+  });
+  const [look, text] = reading.value === undefined ? [] : arrivalOf(site, bill, reading.value);
+  return (
+    <>
+      <span key={text} class={look}>
+        {text ?? <Skeleton />}
+      </span>
+      <Age of={reading} source={site.home.name} />
+    </>
+  );
+}
+
+/** The shop's history. It names no payer: thieves send dust from look-alike addresses, to be copied. */
+function Received({ holder: { site, address } }: HolderProps) {
+  const least = useSignal("0");
+  const reading = useApi<Page<IndexedPayment>>(`/payments?payee=${address.toLowerCase()}&least=${least.value}`);
+  const options = ["0", "1", "10", "100"].map((whole) => [whole, `${whole} COS`] as const);
+  return (
+    <Section title={t("Payments to you")}>
+      <p class="muted">{t("This list is the server’s word. A bill’s state is read from the chain.")}</p>
+      {(reading.value?.next || least.value !== "0") && (
+        <SelectField label={t("Smallest amount shown")} value={least} options={options} />
+      )}
+      {reading.value?.rows.length === 0 && <p>{t("None so far.")}</p>}
+      <ul class="rows">
+        {reading.value?.rows.map(({ key, transaction, amount, time }) => (
+          <Row
+            key={key}
+            title={<a href={`/explorer/transactions/${transaction}`}>{exactText(BigInt(amount), site.cos)}</a>}
+            detail={momentText(time)}
+          />
+        ))}
+      </ul>
+      <Age of={reading} source={t("The index")} />
+      <a href={`/explorer/addresses/${address}`}>{t("The whole history")}</a>
+    </Section>
+  );
+}

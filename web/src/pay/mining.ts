@@ -1,0 +1,104 @@
+import { ZeroAddress } from "ethers";
+import { CONSUMPTION_MINING } from "../../../protocol/abi/consumptionMining";
+import { QSC } from "../../../protocol/abi/qsc";
+import { Contract } from "../chain/chain";
+import { HolderError, Reverted, asReverted } from "../chain/holderError";
+import type { Site, Token } from "../chain/site";
+import { spend } from "../chain/spend";
+import { transact, type Holder } from "../chain/transact";
+import { t } from "../ui/language";
+import { exactText } from "../ui/text";
+
+type Figures<Name extends string> = Readonly<Record<Name, bigint>>;
+type Programme = Figures<
+  "settledAt" | "points" | "stream" | "unmined" | "reserve" | "dailyIssue" | "ceiling" | "locked"
+>;
+
+/** A listed token's programme and one account in it, as `IConsumptionMining` describes them. */
+export interface Mining {
+  readonly token: Token;
+  readonly programme: Programme & { readonly operator: string };
+  readonly account: Figures<"points" | "mined" | "locked" | "earned">;
+}
+
+export const miningOn = ({ home }: Site): Contract =>
+  new Contract(home, home.optional?.ConsumptionMining ?? ZeroAddress, CONSUMPTION_MINING, [QSC]);
+
+/** Reads the programmes of the site's listed tokens. No other token is ever shown, or paid a commission. */
+export async function readMinings(site: Site, holder = ZeroAddress): Promise<readonly Mining[]> {
+  const read = async (token: Token): Promise<Mining[]> => {
+    try {
+      const { programme, account } = await miningOn(site).read<Mining>("settle", [token.address, holder]);
+      return [{ token, programme, account }];
+    } catch (error) {
+      if (asReverted(error).code === "UnknownProgramme") return [];
+      throw error;
+    }
+  };
+  const tokens = site.tokensOn(site.home).filter(({ address }) => ![ZeroAddress, site.cos.address].includes(address));
+  return (await Promise.all(tokens.map(read))).flat();
+}
+
+/** Returns the tokens that some of today's points give if no more payments come. @param added Points not yet counted. */
+export function mostMined({ points, ceiling, dailyIssue, unmined }: Programme, own: bigint, added = 0n): bigint {
+  const all = points + added;
+  const issue = [(all * ceiling) / 10n ** 18n, dailyIssue, unmined].reduce((a, b) => (a < b ? a : b));
+  return all === 0n ? 0n : (own * issue) / all;
+}
+
+const isRefusal = (error: unknown, code: string): error is Reverted => error instanceof Reverted && error.code === code;
+
+export async function lock(holder: Holder, token: Token, amount: bigint): Promise<string> {
+  const label = t("Lock {amount}", { amount: exactText(amount, token) });
+  const call = miningOn(holder.site).call("lock", [token.address, amount]);
+  const effect = t("You share the commission. You can unlock at any time, unless the token’s issuer stops transfers.");
+  await spend(holder, { label, call, token, amount, terms: { effect } }).catch((error: unknown) => {
+    if (!isRefusal(error, "TokenTookFee")) throw error;
+    throw new HolderError(
+      error.code,
+      t("This token takes a fee on transfers, so it cannot be locked. You still have it."),
+    );
+  });
+  return label;
+}
+
+/** Takes mined or locked tokens out. If the token takes a fee, the review says so. */
+async function takeOut(
+  holder: Holder,
+  label: string,
+  arrives: string,
+  method: string,
+  args: readonly unknown[],
+): Promise<string> {
+  const callOf = (acceptsFee: boolean) => miningOn(holder.site).call(method, [...args, acceptsFee]);
+  try {
+    await transact(holder, { label, call: callOf(false), terms: { arrives } }).catch((error: unknown) => {
+      if (!isRefusal(error, "TokenTookFee")) throw error;
+      const warning = t("This token now takes a fee on transfers, of a size that its issuer sets. Less will arrive.");
+      return transact(holder, { label, call: callOf(true), terms: { warning } });
+    });
+  } catch (error) {
+    if (!isRefusal(error, "TokenTookFee") && !isRefusal(error, "ERC7943InsufficientUnfrozenBalance")) throw error;
+    throw new HolderError(
+      error.code,
+      t("The token’s issuer holds these tokens back, by a freeze or a fee. They stay yours: ask the issuer."),
+    );
+  }
+  return label;
+}
+
+export function claim(holder: Holder, { token, account }: Mining): Promise<string> {
+  const amount = exactText(account.mined, token);
+  return takeOut(holder, t("Claim {amount}", { amount }), amount, "claim", [token.address]);
+}
+
+export function unlock(holder: Holder, { token, account }: Mining): Promise<string> {
+  const amount = exactText(account.locked, token);
+  return takeOut(holder, t("Unlock {amount}", { amount }), amount, "unlock", [token.address, account.locked]);
+}
+
+export async function collect(holder: Holder, { token, account }: Mining): Promise<string> {
+  const [label, arrives] = [t("Collect the commission"), exactText(account.earned, holder.site.cos)];
+  await transact(holder, { label, call: miningOn(holder.site).call("collect", [token.address]), terms: { arrives } });
+  return label;
+}

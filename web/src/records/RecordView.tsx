@@ -1,0 +1,199 @@
+import { RECORD_LIMITS, appliesFrom, isInForce, needsConsent, type Branch } from "../../../protocol/records/records";
+import { SALTED_ENDING, unsalted } from "../../../protocol/records/saltedFile";
+import { currentHolder } from "../account/holder";
+import { SiteFrame } from "../account/HolderFrame";
+import type { Site } from "../chain/site";
+import { Address, Details } from "../explorer/parts";
+import { save } from "../files/saveFile";
+import { MINUTE_MS, SOON_MS, useReading } from "../shell/readings";
+import { rich, t } from "../ui/language";
+import { Age, Badge, Section, Skeleton } from "../ui/parts";
+import { QrCode } from "../ui/QrCode";
+import { momentText, shortHex } from "../ui/text";
+import { FileDrop, dropped, type HashedFile } from "./FileDrop";
+import { PersonalActions, StepForm } from "./forms";
+import { Byline, Caution, KINDS } from "./parts";
+import { readRecord, type ReadRecord } from "./records";
+
+interface Props {
+  readonly found: ReadRecord;
+}
+
+const NOT_SHOWN = {
+  unknown: t("The chain has no well-formed record with this id. Check the link."),
+  stray: t("Do not rely on this record: its writer was not named, or it does not fit the record before it."),
+};
+
+/** One record as the chain has it, with its trace or its consent. */
+export function RecordView({ site, uid }: { readonly site: Site; readonly uid: string }) {
+  const reading = useReading(`record ${uid}`, () => readRecord(site, uid), {
+    topics: ["index", uid],
+    everyMs: (found) => (typeof found === "object" && found.listing === "behind" ? SOON_MS : MINUTE_MS),
+  });
+  const found = reading.value;
+  const title = typeof found === "object" && maySee(found) ? KINDS[found.record.kind] : t("A record");
+  return (
+    <SiteFrame title={title} back="/records">
+      <div class="column">
+        <Age of={reading} source={t("This site")} />
+        {found === undefined ? (
+          <Skeleton />
+        ) : typeof found === "string" ? (
+          <p class="problem">{NOT_SHOWN[found]}</p>
+        ) : maySee(found) ? (
+          <Shown found={found} />
+        ) : (
+          <p>{t("This site has found no consent to show this record. If it is by you or about you, sign in.")}</p>
+        )}
+      </div>
+    </SiteFrame>
+  );
+}
+
+const ownAddress = (): string => currentHolder.value?.address.toLowerCase() ?? "";
+
+const maySee = ({ isWithheld, record }: ReadRecord): boolean =>
+  !isWithheld || [record.writer, record.subject].includes(ownAddress());
+
+function Shown({ found }: Props) {
+  const [{ record, trace }, holder] = [found, currentHolder.value];
+  const link = location.origin + location.pathname;
+  return (
+    <>
+      {trace ? <Trace found={found} trace={trace} /> : <Fields found={found} />}
+      <FileDrop />
+      <div role="status">{dropped.value && <Verdict found={found} file={dropped.value} />}</div>
+      {holder && needsConsent(record.kind) && <PersonalActions holder={holder} found={found} />}
+      {holder && trace && record.subject === ownAddress() && found.depth < RECORD_LIMITS.stepsInLine && (
+        <Section title={t("You are named as the next writer")}>
+          <StepForm holder={holder} previous={record} />
+        </Section>
+      )}
+      <Section title={t("Link to this record")}>
+        <QrCode text={link} label={t("Link to this record")} />
+        <p>
+          <code>{link}</code>
+        </p>
+      </Section>
+      <Caution />
+    </>
+  );
+}
+
+function Fields({ found: { record, marks, consents, isWithheld, listing } }: Props) {
+  const none =
+    listing === "whole"
+      ? t("None found: this site shows it only to its writer and its subject.")
+      : t("Not known: the index does not answer in full.");
+  const { kind, text, subject, expires, document } = record;
+  const until = Math.max(...consents.map((consent) => consent.expires ?? Infinity));
+  const given = Number.isFinite(until)
+    ? t("Given until {time}", { time: momentText(until) })
+    : t("Given until it is withdrawn");
+  return (
+    <>
+      {text && (
+        <h2>
+          <bdi>{text}</bdi>
+        </h2>
+      )}
+      <Byline record={record} marks={marks} />
+      <Details
+        of={{
+          [t("Writer")]: <code>{record.writer}</code>,
+          [t("About whom")]: subject && <code>{subject}</code>,
+          [t("Applies from")]: kind === "notice" && momentText(appliesFrom(record)),
+          [t("Valid until")]: expires && momentText(expires),
+          [KINDS.consent]: needsConsent(kind) && (isWithheld ? none : given),
+          "SHA-256": <code>{document}</code>,
+        }}
+      />
+    </>
+  );
+}
+
+function Trace({ found, trace }: Props & { readonly trace: Branch }) {
+  const { record, records, listing } = found;
+  return (
+    <>
+      <h2>
+        <bdi>{record.lot}</bdi>
+      </h2>
+      <p class="muted">{rich("Begun by {writer}", { writer: <code>{records[0]?.writer}</code> })}</p>
+      {trace.forks.length > 0 && (
+        <p class="problem">
+          {t(
+            "This trace forks: one writer has recorded several ways for the same lot. It may have been split, or sold twice. Ask that writer.",
+          )}
+        </p>
+      )}
+      <Steps found={found} branch={trace} />
+      {listing !== "whole" && (
+        <p class="muted">
+          {listing === "cut"
+            ? t("This lot has more than 100 steps. Later ones are shown only if they lead to this one.")
+            : t("This site’s index has not read all steps yet: later ones and forks may be missing.")}
+        </p>
+      )}
+    </>
+  );
+}
+
+function Steps({ found, branch: { steps, forks } }: Props & { readonly branch: Branch }) {
+  const last = steps.at(-1);
+  return (
+    <>
+      <ol class="trace">
+        {steps.map((step) => (
+          <li key={step.uid} aria-current={step.uid === found.record.uid && "step"}>
+            <a href={`/records/${step.uid}`}>
+              <bdi>{step.text}</bdi>
+            </a>
+            <Byline record={step} marks={found.marks} />
+            {step.document && <small class="muted">{t("File {hash}", { hash: shortHex(step.document) })} </small>}
+            {step.document && step.document === dropped.value?.hash && <Badge word="active" text={t("your file")} />}
+          </li>
+        ))}
+      </ol>
+      {forks.length === 0 && (
+        <p>
+          {last?.subject
+            ? rich("Handed to {writer}, who has not confirmed it.", { writer: <Address id={last.subject} /> })
+            : t("The trace ends here.")}{" "}
+          {last?.subject === ownAddress() && last.uid !== found.record.uid && (
+            <a href={`/records/${last.uid}`}>{t("Write the step")}</a>
+          )}
+        </p>
+      )}
+      {forks.map((fork, at) => (
+        <div class="branch" key={fork.steps[0]?.uid}>
+          <h3>{t("Branch {number} of {count}", { number: at + 1, count: forks.length })}</h3>
+          <Steps found={found} branch={fork} />
+        </div>
+      ))}
+    </>
+  );
+}
+
+function Verdict({ found: { records, marks }, file: { name, hash, content } }: Props & { readonly file: HashedFile }) {
+  const [match, original] = [records.find(({ document }) => document === hash), unsalted(content)];
+  if (match === undefined)
+    return (
+      <p class="card problem">{t("{name} is not recorded here. It is another file, or it was changed.", { name })}</p>
+    );
+  return (
+    <div class="card">
+      {isInForce(match, marks.now) ? (
+        <p class="same">{t("{name} is unchanged since this writer recorded it:", { name })}</p>
+      ) : (
+        <p class="problem">{t("{name} was recorded, but its record no longer holds:", { name })}</p>
+      )}
+      <Byline record={match} marks={marks} />
+      {original && (
+        <button onClick={() => save({ name: name.replace(SALTED_ENDING, ""), content: original })}>
+          {t("Save the document inside it")}
+        </button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,134 @@
+import "./records.css";
+import { useSignal } from "@preact/signals";
+import { useLocation } from "preact-iso/router";
+import type { IndexedRecord } from "../../../protocol/api/recordsApi";
+import { currentHolder } from "../account/holder";
+import { SiteFrame } from "../account/HolderFrame";
+import { currentSite } from "../chain/currentSite";
+import type { Site } from "../chain/site";
+import { useKnown } from "../explorer/known";
+import { List } from "../explorer/List";
+import { Ago, type WithId } from "../explorer/parts";
+import { accountText } from "../names/knownNames";
+import { NoSuchPage } from "../shell/NoSuchPage";
+import { MINUTE_MS, SOON_MS, useReading } from "../shell/readings";
+import { TextField } from "../ui/fields";
+import { t } from "../ui/language";
+import { Age, Skeleton } from "../ui/parts";
+import { ActionForm } from "../ui/useAction";
+import { FileDrop, dropped, type HashedFile } from "./FileDrop";
+import { NewRecord } from "./forms";
+import { Byline, Caution, Ended, RecordLink, Writer } from "./parts";
+import { RecordView } from "./RecordView";
+import { findByFile } from "./records";
+
+/** The overview, the form `new`, or one record. */
+export function RecordsPage({ id }: WithId) {
+  const site = currentSite.value;
+  if (!site?.home.optional?.EAS || !/^(|new|0x[0-9a-f]{64})$/.test(id)) return <NoSuchPage />;
+  return (
+    <div class="records">
+      {id === "" ? <Overview site={site} /> : id === "new" ? <NewRecord /> : <RecordView site={site} uid={id} />}
+    </div>
+  );
+}
+
+/** Returns the titles of the lists that a query asks for, by their filters. */
+function listsOf({ lot, account = "", document = "" }: Readonly<Record<string, string>>): Record<string, string> {
+  if (lot) return { [`lot=${encodeURIComponent(lot)}&depth=1&order=oldest`]: t("Lots with this name, oldest first") };
+  if (/^0x[0-9a-f]{64}$/.test(document))
+    return { [`document=${document}&order=oldest`]: t("All records of this file") };
+  if (!/^0x[0-9a-f]{40}$/.test(account))
+    return { "kind=trace&depth=1": t("New lots"), "kind=notice": t("Public notices") };
+  return {
+    [`subject=${account}`]: t("Handed to or about {account}", { account: accountText(account) }),
+    [`writer=${account}`]: t("Written by {account}", { account: accountText(account) }),
+  };
+}
+
+function Overview({ site }: { readonly site: Site }) {
+  const [{ query, route }, { now }] = [useLocation(), useKnown()];
+  const [lot, own] = [useSignal(query.lot ?? ""), currentHolder.value?.address.toLowerCase()];
+  // A stranger's text is shown only to a reader who asks for it.
+  const writers = query.writers ?? (query.lot || query.account || query.document ? "all" : "certified");
+  const others = new URLSearchParams({ ...query, writers: writers === "all" ? "certified" : "all" });
+  return (
+    <SiteFrame title={t("Records")}>
+      <div class="column">
+        <FileDrop />
+        <div role="status">{dropped.value && <Matches site={site} file={dropped.value} />}</div>
+        <ActionForm
+          label={t("Find the lot")}
+          action={async () => route(`/records?lot=${encodeURIComponent(lot.value.trim())}`)}
+        >
+          <TextField label={t("Name of the lot")} value={lot} />
+        </ActionForm>
+      </div>
+      <p class="row">
+        <a class="button primary" href="/records/new">
+          {t("Write a record")}
+        </a>
+        {own && <a href={`/records?account=${own}`}>{t("Your records")}</a>}
+        <a href={`/records?${others}`}>
+          {writers === "all" ? t("Show certified writers only") : t("Show writers without a certificate too")}
+        </a>
+      </p>
+      {Object.entries(listsOf(query)).map(([filter, title]) => (
+        <List<IndexedRecord>
+          key={filter}
+          title={title}
+          path={`/records?${filter}&writers=${writers === "all" ? "all" : "certified"}`}
+          keyOf={({ uid }) => uid}
+          columns={{
+            [t("Details")]: (record) => (
+              <>
+                <RecordLink record={record} /> <Ended record={record} now={now} />
+              </>
+            ),
+            [t("Writer")]: (record) => <Writer {...record} />,
+            [t("When")]: ({ time }) => <Ago time={time} />,
+          }}
+        />
+      ))}
+      <Caution />
+    </SiteFrame>
+  );
+}
+
+function Matches({ site, file: { name, hash } }: { readonly site: Site; readonly file: HashedFile }) {
+  const reading = useReading(`records of ${hash}`, () => findByFile(site, hash), {
+    topics: ["index"],
+    everyMs: (found) => (found?.isReading ? SOON_MS : MINUTE_MS),
+  });
+  const found = reading.value;
+  return (
+    <div class="card">
+      <Age of={reading} source={t("This site")} />
+      {found === undefined ? (
+        <Skeleton />
+      ) : found.matches.length === 0 ? (
+        <p class="problem">
+          {t(
+            "This site has found no record of {name}. One changed byte makes another file; a new record takes a moment to appear.",
+            { name },
+          )}
+        </p>
+      ) : (
+        <p>{t("{name} is the file of these records:", { name })}</p>
+      )}
+      {found?.matches.map(({ record, isWithheld }) => (
+        <div class="match" key={record.uid}>
+          {isWithheld ? (
+            <a href={`/records/${record.uid}`}>{t("A record that needs its subject’s consent")}</a>
+          ) : (
+            <>
+              <RecordLink record={record} />
+              <Byline record={record} marks={found.marks} />
+            </>
+          )}
+        </div>
+      ))}
+      {found?.hasMore && <a href={`/records?document=${hash}`}>{t("All records of this file")}</a>}
+    </div>
+  );
+}

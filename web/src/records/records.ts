@@ -1,0 +1,137 @@
+import { hexlify } from "ethers";
+import type { RecordPage } from "../../../protocol/api/recordsApi";
+import { attestedIn } from "../../../protocol/records/eas";
+import * as format from "../../../protocol/records/records";
+import { RecordReader } from "../../../sdk/records/recordReader";
+import { ask } from "../../../sdk/site/server";
+import { simulate, timeOf } from "../chain/chain";
+import { HolderError } from "../chain/holderError";
+import { payingTo, type Account } from "../chain/receiver";
+import type { Site } from "../chain/site";
+import { transact, type Holder } from "../chain/transact";
+import { t } from "../ui/language";
+import { momentText } from "../ui/text";
+
+const FAULTS: Readonly<Record<string, string>> = {
+  lot: t("Name the lot in at most 64 letters, or 21 Chinese characters, without invisible ones."),
+  text: t("Write a text of at most 200 letters, or 66 Chinese characters, without invisible ones."),
+  document: t("Choose the record’s file."),
+};
+
+/** A record to be written, with the words of its review. */
+interface Draft {
+  readonly label: string;
+  readonly effect: string;
+  readonly warning?: string | false;
+  readonly content: format.RecordContent;
+  readonly subject?: Account | undefined;
+  /** Runs after the review, before anything is signed. */
+  readonly onConfirmed?: () => void;
+}
+
+const easOf = ({ home }: Site): string => home.optional?.EAS ?? "";
+
+export const hashOf = async (content: Uint8Array): Promise<string> =>
+  hexlify(new Uint8Array(await crypto.subtle.digest("SHA-256", content as Uint8Array<ArrayBuffer>)));
+
+const listRecords = (site: Site, query: string) => ask<RecordPage>(site.server, `/api/records?${query}`);
+
+async function readerOf(site: Site): Promise<RecordReader> {
+  const { home, contracts } = site;
+  return new RecordReader({
+    ...{ eas: easOf(site), factory: contracts.QSCFactory, now: Number(await timeOf(home)) },
+    call: (to, data) => simulate(home, { chainId: home.chainId, to, data }),
+    list: (query) => listRecords(site, query),
+  });
+}
+
+/** The chain's time, and the writers that have a certificate at that time. */
+export interface Marks {
+  readonly now: number;
+  readonly certified: readonly string[];
+}
+
+async function marksOf(reader: RecordReader, records: readonly format.WrittenRecord[]): Promise<Marks> {
+  const found = await Promise.all(
+    records.map(async ({ writer }) => ((await reader.isCertified(writer)) ? [writer] : [])),
+  );
+  return { now: reader.source.now, certified: found.flat() };
+}
+
+/** Reads a record with its trace or its consents. */
+export async function readRecord(site: Site, uid: string) {
+  const reader = await readerOf(site);
+  const found = await reader.examine(uid);
+  if (typeof found === "string") return found;
+  const records = found.trace ? format.stepsOf(found.trace) : [found.record];
+  const depth = (await reader.lineOf(found.record))?.length ?? 0;
+  return { ...found, records, depth, marks: await marksOf(reader, records) };
+}
+export type ReadRecord = Exclude<Awaited<ReturnType<typeof readRecord>>, string>;
+
+/**
+ * Finds the records of a file, as the chain has them. Anybody can copy a hash, so these are the first ones of certified
+ * writers, and the first ones of all.
+ */
+export async function findByFile(site: Site, hash: string) {
+  const first = (writers: string) => listRecords(site, `document=${hash}&writers=${writers}&order=oldest&limit=5`);
+  const [reader, certified, all] = await Promise.all([readerOf(site), first("certified"), first("all")]);
+  const uids = [certified, all].flatMap(({ rows, withheld = [] }) => [...rows.map(({ uid }) => uid), ...withheld]);
+  const check = async (uid: string) => {
+    const record = await reader.record(uid);
+    if (record?.document !== hash || record.kind === "consent") return [];
+    // A step only says that its writer has recorded the file; its own page checks the trace.
+    const found = format.needsConsent(record.kind) ? await reader.examine(uid) : { record, isWithheld: false };
+    return typeof found === "string" ? [] : [found];
+  };
+  const matches = (await Promise.all([...new Set(uids)].map(check))).flat();
+  const marks = await marksOf(
+    reader,
+    matches.map(({ record }) => record),
+  );
+  return { matches, marks, hasMore: all.next !== undefined, isReading: all.isReading };
+}
+
+/** True if the index has a step in the place of a new one. */
+export async function wouldFork(
+  { site, address }: Holder,
+  { lot = "", refersTo }: format.RecordContent,
+): Promise<boolean> {
+  const place = refersTo ? `refersTo=${refersTo}` : `origin=${address}&lot=${encodeURIComponent(lot)}`;
+  return (await listRecords(site, `${place}&limit=1`).catch(() => undefined))?.rows.length === 1;
+}
+
+/** Writes a record and returns its id. The first writer of a kind registers its schema. Throws HolderError. */
+export async function writeRecord(holder: Holder, draft: Draft): Promise<string> {
+  const [{ site }, { label, effect, warning, subject }] = [holder, draft];
+  const [content, { chainId }] = [{ ...draft.content, subject: subject?.address }, site.home];
+  const [fault, reader] = [format.faultOf(content), await readerOf(site)];
+  if (fault !== undefined || (content.expires ?? Infinity) <= reader.source.now)
+    throw new HolderError("BAD_RECORD", FAULTS[fault ?? ""] ?? t("Choose a day in the future, or none."));
+  await reader.register(content.kind, (call) => {
+    const terms = {
+      effect: t("You are the first to write this kind of record. This registers its format, once for everybody."),
+    };
+    return transact(holder, { label: t("Register the format"), call: { ...call, chainId }, terms });
+  });
+  const { review } = subject ? payingTo(holder, subject) : holder;
+  const call = { chainId, to: easOf(site), data: format.encodeAttest(content) };
+  const { validFrom, expires } = content;
+  const [time, words] = validFrom ? [validFrom, t("Applies from")] : [expires, t("Valid until")];
+  const when = time === undefined ? undefined : `${words} ${momentText(Math.max(time, reader.source.now))}`;
+  const { logs = [] } = await transact(
+    { ...holder, review: (terms) => review(terms).then(draft.onConfirmed) },
+    { label, call, terms: { effect, when, to: content.subject, ...(warning && { warning }) } },
+  );
+  return attestedIn(logs, call.to, holder.address) ?? "";
+}
+
+export async function revoke(
+  holder: Holder,
+  label: string,
+  effect: string,
+  records: readonly format.WrittenRecord[],
+): Promise<void> {
+  const call = { chainId: holder.site.home.chainId, to: easOf(holder.site), data: format.encodeRevoke(records) };
+  await transact(holder, { label, call, terms: { effect } });
+}

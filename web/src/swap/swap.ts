@@ -1,0 +1,88 @@
+import { ZeroAddress } from "ethers";
+import { QSC } from "../../../protocol/abi/qsc";
+import { SwapRouter, HIGH_IMPACT_BPS, SWAP_SECONDS, leastOf, type SwapQuote } from "../../../sdk/chain/swapRouter";
+import { Contract, simulate, timeOf } from "../chain/chain";
+import { HolderError, Reverted, asReverted } from "../chain/holderError";
+import type { Site, Token } from "../chain/site";
+import { balanceOf, spend } from "../chain/spend";
+import { requireFunds, type Holder } from "../chain/transact";
+import { t } from "../ui/language";
+import { amountText, exactText, percentText } from "../ui/text";
+
+/** A quote with its tokens. */
+export interface Offer extends SwapQuote {
+  readonly from: Token;
+  readonly to: Token;
+}
+
+function routerOf({ home, cos }: Site): SwapRouter {
+  const call = (to: string, data: string) => simulate(home, { chainId: home.chainId, to, data });
+  return new SwapRouter(home.optional?.SwapRouter as string, cos.address, call);
+}
+
+/** Quotes a swap. Throws HolderError `NO_POOL` or `BAD_AMOUNT`. */
+export async function offerFor(site: Site, from: Token, to: Token, amount: bigint): Promise<Offer> {
+  const quote = await routerOf(site).quote(from.address, to.address, amount);
+  const symbols = { from: from.symbol, to: to.symbol };
+  if (quote === undefined)
+    throw new HolderError("NO_POOL", t("No pools lead from {from} to {to} yet. Choose other tokens.", symbols));
+  if (quote.amountOut === 0n) throw new HolderError("BAD_AMOUNT", t("That is too little to buy any {to}.", symbols));
+  return { ...quote, from, to };
+}
+
+/** Warns of a swap that is large for its pools. */
+export const warningOf = ({ impactBps }: SwapQuote): string | undefined =>
+  impactBps > HIGH_IMPACT_BPS
+    ? t("The pools are small for this amount: you lose {impact} against their price. Swap less.", {
+        impact: percentText(impactBps),
+      })
+    : undefined;
+
+/** Tries the first and the last transfer by themselves, because the router hides a token's reason. */
+async function requireMovable({ from, to, pools, amountIn, amountOut }: Offer, account: string): Promise<void> {
+  const move = async ({ chain, address }: Token, sender: string | undefined, ...args: unknown[]): Promise<unknown> =>
+    address === ZeroAddress || simulate(chain, new Contract(chain, address, QSC).call("transfer", args), sender);
+  await move(from, account, pools[0], amountIn);
+  await move(to, pools.at(-1), account, amountOut).catch((error: unknown) => {
+    const words = t("The pool cannot pay out {to}: its issuer may have paused or frozen it.", { to: to.symbol });
+    throw new HolderError("POOL_BLOCKED", words, { cause: asReverted(error) });
+  });
+}
+
+/** Refuses an offer that the pools or the tokens would not keep now. */
+async function requireOpen({ site, address }: Holder, { from, to, amountIn }: Offer, least: bigint): Promise<void> {
+  requireFunds(await balanceOf(from, address), amountIn, from, from.chain.name);
+  const now = await offerFor(site, from, to, amountIn);
+  if (now.amountOut < least)
+    throw new HolderError(
+      "PRICE_MOVED",
+      t("The price has moved, so nothing was swapped. Look at the new one, and swap again."),
+    );
+  await requireMovable(now, address);
+}
+
+/** Swaps at the offer that was shown, less the tolerance at most. Returns the least output. Throws HolderError. */
+export async function swap(holder: Holder, offer: Offer, slippageBps: bigint): Promise<bigint> {
+  const [{ site, address }, { from, to, amountIn: amount }] = [holder, offer];
+  const [least, warning] = [leastOf(offer.amountOut, slippageBps), warningOf(offer)];
+  await requireOpen(holder, offer, least);
+  const deadline = (await timeOf(site.home)) + SWAP_SECONDS;
+  const call = { chainId: site.home.chainId, ...routerOf(site).swap(offer, { least, to: address, deadline }) };
+  const label = t("Swap {what} for {to}", { what: amountText(amount, from), to: to.symbol });
+  const terms = { arrives: t("{amount} or more", { amount: exactText(least, to) }), ...(warning && { warning }) };
+  try {
+    await spend(holder, { label, call, token: from, amount, terms });
+    return least;
+  } catch (error) {
+    if (!(error instanceof Reverted)) throw error;
+    await requireOpen(holder, offer, least);
+    if ((await timeOf(site.home)) > deadline)
+      throw new HolderError("SWAP_EXPIRED", t("The price was too old, so nothing was swapped. Swap again."));
+    throw new HolderError(
+      "LESS_THAN_QUOTED",
+      t(
+        "Nothing was swapped. One of these tokens may take a fee on each transfer: allow more slippage only if you accept that fee.",
+      ),
+    );
+  }
+}

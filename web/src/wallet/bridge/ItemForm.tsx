@@ -1,0 +1,85 @@
+import { useSignal } from "@preact/signals";
+import { useLocation } from "preact-iso/router";
+import type { HolderProps } from "../../account/HolderFrame";
+import { HolderError } from "../../chain/holderError";
+import { payingTo } from "../../chain/receiver";
+import { coinOf } from "../../chain/site";
+import { requireFunds } from "../../chain/transact";
+import { AccountField, useTypedAccount } from "../../names/AccountField";
+import { useReading } from "../../shell/readings";
+import { AmountField, SelectField, Terms } from "../../ui/fields";
+import { t } from "../../ui/language";
+import { Age, Empty, Skeleton } from "../../ui/parts";
+import { amountText, parseAmount } from "../../ui/text";
+import { ActionForm } from "../../ui/useAction";
+import { itemsOf, type HeldPieces } from "../belongings";
+import { crossItem, itemFee, type ItemRoute } from "./itemCrossing";
+
+type ItemProps = HolderProps & { readonly route: ItemRoute };
+
+/** The bridge's form for items. */
+export function ItemForm({ holder, route }: ItemProps) {
+  const [{ site, address }, { from, to }] = [holder, route];
+  const read = () => Promise.all([itemsOf(site, from, address), itemFee(route)]);
+  const reading = useReading(`items ${from.name} ${to.name} ${address}`, read, { topics: [address] });
+  const [found, fee = 0n] = reading.value ?? [];
+  const items = found?.rows.filter(({ free }) => free > 0n) ?? [];
+  return (
+    <>
+      {found === undefined && reading.failure === undefined && <Skeleton />}
+      {items.length > 0 && <Choice holder={holder} route={route} items={items} fee={fee} />}
+      {found?.isComplete && items.length === 0 && (
+        <Empty text={t("You have no item on {name} that can cross.", { name: from.name })}>
+          {from === site.home && <a href="/market">{t("Take items out of layer 2 in the market")}</a>}
+        </Empty>
+      )}
+      {found?.isComplete === false && (
+        <p class="note">{t("The index does not answer in full, so you may have more than is listed here.")}</p>
+      )}
+      <Age of={reading} source={from.name} />
+      <p class="verdict muted">
+        {from === site.home && `${t("Bound and worn items stay. Games do not see an item until it is back.")} `}
+        {t("If the other chain refuses it, you reclaim the item in your wallet. The fee is spent.")}
+      </p>
+    </>
+  );
+}
+
+function Choice({
+  holder,
+  route,
+  items,
+  fee,
+}: ItemProps & { readonly items: readonly HeldPieces[]; readonly fee: bigint }) {
+  const go = useLocation().route;
+  const [chosen, typed] = [useSignal(items[0]?.id ?? ""), useSignal("1")];
+  const receiver = useTypedAccount(holder.site, holder.address);
+  // If the chosen item leaves, no other takes its place.
+  const item = items.find(({ id }) => id === chosen.value);
+  const action = async (): Promise<void> => {
+    if (item === undefined) throw new HolderError("NO_ITEM", t("Choose an item."));
+    const [amount, account] = [parseAmount(typed.value, item), await receiver.resolve()];
+    requireFunds(item.free, amount, item, route.from.name);
+    await crossItem(payingTo(holder, account), {
+      ...route,
+      receiver: account.address,
+      id: BigInt(item.id),
+      amount,
+      fee,
+    });
+    if (location.pathname.startsWith("/wallet/bridge")) go("/wallet");
+  };
+  const chain = route.to.name;
+  return (
+    <ActionForm look="primary" label={t("Send to {chain}", { chain })} action={action}>
+      <SelectField label={t("Item")} value={chosen} options={items.map(({ id, symbol }) => [id, symbol])} />
+      <AmountField label={t("Amount")} value={typed} unit={{ symbol: "", decimals: 0 }} held={item?.free} />
+      <AccountField
+        label={t("Receiver on {chain}", { chain })}
+        of={receiver}
+        placeholder={t("Leave empty for your own address")}
+      />
+      <Terms of={{ [t("Fee, beside gas")]: amountText(fee, coinOf(route.from)) }} />
+    </ActionForm>
+  );
+}

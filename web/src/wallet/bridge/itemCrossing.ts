@@ -1,0 +1,137 @@
+import { dataSlice } from "ethers";
+import { GAME_ASSETS } from "../../../../protocol/abi/gameAssets";
+import { GATEWAY } from "../../../../protocol/abi/gateway";
+import { ITEM_LOCKBOX } from "../../../../protocol/abi/itemLockbox";
+import type { SentItem } from "../../../../protocol/api/itemBridgeApi";
+import { ITEM_GAS, itemDelivery } from "../../../../protocol/crosschain/itemTransfer";
+import { emittedIn } from "../../chain/emitted";
+import { Contract, simulate, type Chain } from "../../chain/chain";
+import { HolderError, asReverted } from "../../chain/holderError";
+import { gather, type Position } from "../../chain/position";
+import { coinOf } from "../../chain/site";
+import { transact, type Holder } from "../../chain/transact";
+import { t } from "../../ui/language";
+import { amountText, exactText, isSameAddress } from "../../ui/text";
+import { itemName } from "../itemName";
+import { requireOpenLane } from "./crossing";
+import { messageProgress } from "./progress";
+
+/** The home chain and another one, in either order. */
+export interface ItemRoute {
+  readonly from: Chain;
+  readonly to: Chain;
+}
+
+/** A transfer at the fee that was shown; no other one is paid. */
+export interface ItemCrossing extends ItemRoute {
+  readonly receiver: string;
+  readonly id: bigint;
+  readonly amount: bigint;
+  readonly fee: bigint;
+}
+
+/** Both ends have the lockbox's functions for transfers. */
+const endOn = (chain: Chain): Contract =>
+  new Contract(chain, chain.optional?.ItemLockbox ?? chain.optional?.BridgedItems ?? "", ITEM_LOCKBOX, [
+    GAME_ASSETS,
+    GATEWAY,
+  ]);
+
+const unitOf = async ({ site }: Holder, id: bigint) => ({ symbol: await itemName(site, id), decimals: 0 });
+
+export const itemFee = ({ from, to }: ItemRoute): Promise<bigint> => endOn(from).read("fee", [to.chainId, ITEM_GAS]);
+
+/** Refuses a transfer that would not arrive now. Throws HolderError. */
+async function checkItemCrossing(sender: string, { from, to, receiver, id, amount }: ItemCrossing): Promise<void> {
+  type Limit = Readonly<Record<"capacity" | "available", bigint>>;
+  const [source, target, { name }] = [endOn(from), endOn(to), to];
+  if (!isSameAddress(await source.read<string>("counterpartOn", [to.chainId]), target.address))
+    throw new HolderError("ItemChainNotLinked", t("The bridge for items to {name} is not open.", { name }));
+  const [{ capacity }, { available }] = await Promise.all([
+    source.read<Limit>("inboundLimit", [to.chainId, id]),
+    target.read<Limit>("inboundLimit", [from.chainId, id]),
+    requireOpenLane(from, to, receiver),
+  ]);
+  const most = capacity < available ? capacity : available;
+  if (amount > most)
+    throw new HolderError(
+      "ItemLimitExceeded",
+      t("At most {most} pieces may cross now. The limit refills within a day.", { most }),
+    );
+  const delivery = itemDelivery(BigInt(from.chainId), source.address, { from: sender, to: receiver, id, amount });
+  await simulate(to, { ...target.call("receiveMessage", delivery), gas: ITEM_GAS }, to.gateway).catch(
+    (error: unknown) => {
+      const { code, message } = asReverted(error);
+      // Only the receiver's hook fails without a known error.
+      const reason = ["ERC1155InvalidReceiver", "REVERTED"].includes(code)
+        ? t("The receiver does not accept items.")
+        : message;
+      throw new HolderError(code, t("It would fail on {name}. {reason}", { name, reason }));
+    },
+  );
+}
+
+/** Sends pieces to another chain if it would accept them. */
+export async function crossItem(holder: Holder, crossing: ItemCrossing): Promise<void> {
+  const [{ site, address }, { from, to, receiver, id, amount, fee }] = [holder, crossing];
+  await checkItemCrossing(address, crossing);
+  const [end, assets] = [endOn(from), site.contract("GameAssets", GAME_ASSETS)];
+  if (from === site.home && !(await assets.read<boolean>("isApprovedForAll", [address, end.address]))) {
+    const call = assets.call("setApprovalForAll", [end.address, true]);
+    await transact(holder, { label: t("Let the bridge take the items that you send it"), call });
+  }
+  const words = { amount: exactText(amount, await unitOf(holder, id)), name: to.name };
+  await transact(holder, {
+    label: t("Send {amount} to {name}", words),
+    terms: {
+      leaves: words.amount,
+      arrives: t("{amount} on {name}", words),
+      to: receiver,
+      when: t("Once the validators have signed and delivered it."),
+      fee: amountText(fee, coinOf(from)),
+    },
+    call: end.call("send", [to.chainId, receiver, id, amount, 0, ITEM_GAS], fee),
+  });
+}
+
+/** Returns the holder's unfinished transfers and the newest one, from this browser's journal and the index's list. */
+export function itemCrossingsOf(holder: Holder, indexed: readonly SentItem[]): Promise<readonly Position[]> {
+  const { site, address, journal } = holder;
+  const bridges = site.chains.map(({ optional }) => optional?.ItemLockbox ?? optional?.BridgedItems);
+  const own = journal
+    .entries()
+    .flatMap((entry) => emittedIn(entry, bridges, ITEM_LOCKBOX, "ItemSent"))
+    .map(({ args }) => args.toObject() as SentItem);
+  const all = [...new Map([...own, ...indexed].map((sent) => [sent.sendId, sent])).values()];
+  return gather([...all.entries()], async ([age, { sendId, id, amount }]): Promise<readonly Position[]> => {
+    const [from, to] = [0, 8].map((at) =>
+      site.chains.find(({ chainId }) => chainId === Number(dataSlice(sendId, at, at + 8))),
+    );
+    if (!from || !to || (age > 0 && site.finished.has(sendId))) return [];
+    const words = { amount: amountText(BigInt(amount), await unitOf(holder, BigInt(id))), name: to.name };
+    // The chain confirms the index's word: a transfer that is invented or reclaimed has no record.
+    const record = [sendId, address, to.chainId, id, amount];
+    const [isRecorded, progress] = await Promise.all([
+      endOn(from).read<boolean>("isRecorded", record),
+      messageProgress(from, to, sendId),
+    ]);
+    if (progress?.isFinished) site.finished.add(sendId);
+    if (!isRecorded || (age > 0 && progress?.isFinished)) return [];
+    const failure = {
+      state: t("It failed on {name}. Reclaim your items: only the fee is spent.", words),
+      action: {
+        label: t("Reclaim {amount}", words),
+        call: endOn(from).call("reclaim", [...record, address]),
+        terms: { arrives: words.amount },
+      },
+    };
+    return [
+      {
+        key: sendId,
+        title: t("{amount} to {name}", words),
+        link: `/explorer/messages/${sendId}`,
+        ...(progress ?? failure),
+      },
+    ];
+  });
+}
