@@ -1,0 +1,25 @@
+import { readFileSync } from "node:fs";
+import { expect } from "chai";
+
+const text = readFileSync("docs/WHITEPAPER.md", "utf8");
+
+/** `links.test.ts` checks that the links lead somewhere. */
+describe("The promises of the five papers", () => {
+  it("have code, a page and a test each", () => {
+    const tables = text.split("\n\n").filter((block) => block.startsWith("| promise "));
+    expect(tables).to.have.lengthOf(5);
+    for (const row of tables.flatMap((table) => table.split("\n").slice(2))) {
+      const [, promise, code, page, test] = row.split("|");
+      expect(code, promise).to.match(/\]\(\.\.\/(?!test\/)/);
+      expect(page, promise).to.match(/`\/|\.md\b/);
+      expect(test, promise).to.match(/\]\(\.\.\/test\/\S+\.test\.ts\)/);
+    }
+  });
+
+  it("name only pages that a site has", () => {
+    const routes = readFileSync("web/src/shell/routes.ts", "utf8");
+    const pages = Array.from(text.matchAll(/`(\/[^`]*)`/g), ([, path]) => path);
+    expect(pages).to.include("/world");
+    expect(pages.filter((path) => !routes.includes(`"${path}":`))).to.deep.equal([]);
+  });
+});
