@@ -1,4 +1,4 @@
-# One operator: relayer, database, Prometheus, Grafana. docs/OPERATING.md begins with nothing and ends with this running.
+# One operator: relayer, database, Prometheus, Grafana. docs/OPERATING.md has the commands.
 #
 #   .env          POSTGRES_PASSWORD and GRAFANA_PASSWORD, without which nothing starts (openssl rand -hex 24)
 #   relayer.yaml  the configuration, with api.host 0.0.0.0 and api.port 7400; its records are in deploy/deployments

@@ -19,7 +19,7 @@ const REPOSITORY = resolve(__dirname, "../../..");
 const OWN = /^(\.data|data|keys|relayer\.yaml)$/;
 const RENEW_AFTER_SECONDS = 3 * 86_400;
 
-describe("The commands of docs/OPERATING.md, on the rehearsal's chain alone", () => {
+describe("The commands of docs/operator.md, on the rehearsal's chain alone", () => {
   const folder = temporaryFolder("operator-");
   const record = join(folder, "bscTestnet.json");
   const wallet = (name: string): Wallet => new Wallet(id(`operator's guide ${name}`), provider);
@@ -93,7 +93,7 @@ describe("The commands of docs/OPERATING.md, on the rehearsal's chain alone", ()
   it("lead to a node that publishes epochs, closes periods, watches layer 2, and misses the others", async () => {
     const [registry, liveness] = [contracts.validatorRegistry!.connect(wallet("deployer")), contracts.liveness!];
     const [, command, register, start, doctor, status] = await commandsUnder(
-      "docs/OPERATING.md",
+      "docs/operator.md",
       "From nothing to a running core node",
     );
     await init(command);
