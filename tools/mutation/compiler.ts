@@ -1,7 +1,9 @@
 import { readFileSync } from "node:fs";
 import { posix, resolve } from "node:path";
 import { loadSolc } from "../compiler/solc";
-import { config } from "hardhat";
+import { DEFAULT_SETTINGS } from "../compiler/settings";
+import type { Mutant } from "./operators";
+import type { Target } from "./targets";
 
 const ROOT = resolve(__dirname, "../..");
 
@@ -12,17 +14,19 @@ interface Output {
   >;
 }
 
-/** Steps of the optimizer that replace its defaults. */
-const OPTIMIZER_STEPS = {
+/** Creation code by the contract's name. */
+export type Codes = ReadonlyMap<string, string>;
+
+/** Optimizer settings. Its step `cse` takes more than half of the time; all others, two thirds of the rest. */
+const MOST_STEPS = {
   orderLiterals: true,
   inliner: true,
-  jumpdestRemover: true,
-  peephole: true,
   deduplicate: true,
   constantOptimizer: true,
   yul: true,
   cse: false,
 };
+const NO_STEPS = { enabled: false, details: { peephole: false, jumpdestRemover: false } };
 
 const known = new Map<string, string>();
 
@@ -43,26 +47,17 @@ function closure(file: string, changed: string, text: string, found: Record<stri
   }
 }
 
-/**
- * Compiles the named contracts and their imports with one source replaced; returns their creation code, or undefined if
- * they do not compile. Uses the build's settings without one step of the optimizer, which does not change behaviour and
- * takes more than half of the time.
- */
-export function compile(
-  contracts: Readonly<Record<string, string>>,
-  changed = "",
-  text = "",
-): ReadonlyMap<string, string> | undefined {
+/** Compiles a target's contracts, with a mutant if one is given; returns undefined if they do not compile. */
+export function compile({ contracts, optimized }: Target, mutant?: Mutant): Codes | undefined {
   const sources: Record<string, { content: string }> = {};
   const outputSelection: Record<string, Record<string, string[]>> = {};
   for (const [name, path] of Object.entries(contracts)) {
     const file = `contracts/${path}`;
-    closure(file, `contracts/${changed}`, text, sources);
+    closure(file, `contracts/${mutant?.source}`, mutant?.text ?? "", sources);
     outputSelection[file] = { [name]: ["evm.bytecode.object"] };
   }
-  const [compiler] = config.solidity.compilers;
-  const { optimizer, ...rest } = compiler?.settings as { readonly optimizer: object };
-  const settings = { ...rest, optimizer: { ...optimizer, details: OPTIMIZER_STEPS }, outputSelection };
+  const optimizer = optimized ? { ...DEFAULT_SETTINGS.optimizer, details: MOST_STEPS } : NO_STEPS;
+  const settings = { ...DEFAULT_SETTINGS, optimizer, outputSelection };
   const output = JSON.parse(loadSolc().compile(JSON.stringify({ language: "Solidity", sources, settings }))) as Output;
   if (output.errors?.some(({ severity }) => severity === "error") === true) return undefined;
   return new Map(

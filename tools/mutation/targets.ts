@@ -1,44 +1,73 @@
 /** Sources to mutate, the contracts that contain them, and the tests, one of which must fail. */
 export interface Target {
-  readonly module: string;
   /** Paths under `contracts/`. */
   readonly sources: readonly string[];
   /** Contracts with their files under `contracts/`. */
   readonly contracts: Readonly<Record<string, string>>;
   /** Test files, quick ones first. */
   readonly tests: readonly string[];
+  /** Set if the contracts compile, or their tests pass, only with the optimizer, which triples the time to compile. */
+  readonly optimized?: true;
 }
+
+/** Names test files of a folder of `test/contracts`. */
+const tests = (folder: string, names: string): string[] =>
+  names.split(" ").map((name) => `test/contracts/${folder}/${name}.test.ts`);
 
 const POOL = ["staking/StakePool.sol", "staking/libraries/Accrual.sol", "staking/libraries/WeekHistory.sol"];
 
 /** The contracts that hold value, and their arithmetic libraries. */
 export const TARGETS: readonly Target[] = [
   {
-    module: "token",
+    sources: ["layer2/RollupVault.sol", "layer2/libraries/ItemPayment.sol", "layer2/libraries/VaultEntry.sol"],
+    contracts: { RollupVault: "layer2/RollupVault.sol" },
+    tests: tests(
+      "layer2",
+      "vault/deposit vault/exit vault/advance vault/escape vault/fees vault/session vault/market launch",
+    ),
+  },
+  {
+    sources: ["layer2/Rollup.sol", "layer2/PosterBonds.sol", "layer2/EntryQueue.sol"],
+    contracts: { Rollup: "layer2/Rollup.sol" },
+    tests: tests("layer2", "Rollup bonds posting queue freeze fraud certificates halts workClock launch"),
+  },
+  {
+    sources: [
+      "crosschain/Gateway.sol",
+      "crosschain/Outbox.sol",
+      "crosschain/Inbox.sol",
+      "crosschain/Quorum.sol",
+      "crosschain/libraries/FeeLedger.sol",
+    ],
+    contracts: { Gateway: "crosschain/Gateway.sol" },
+    tests: tests("crosschain", "send fees results deliver lanes quorum retry partial attacks"),
+  },
+  {
+    sources: ["qsc/QSC.sol", "qsc/QCPExchange.sol", "qsc/libraries/InboundLimit.sol"],
+    contracts: { QSC: "qsc/QSC.sol" },
+    tests: tests("qsc", "QSC QSCExchange QSCInbound"),
+  },
+  {
     sources: ["token/COSToken.sol"],
     contracts: { COSToken: "token/COSToken.sol" },
     tests: ["test/contracts/token/COSToken.test.ts"],
   },
   {
-    module: "token",
     sources: ["token/Vault.sol"],
     contracts: { Vault: "token/Vault.sol" },
     tests: ["test/contracts/token/Vault.test.ts", "test/e2e/models/token/Vault.test.ts"],
   },
   {
-    module: "token",
     sources: ["token/Vesting.sol"],
     contracts: { Vesting: "token/Vesting.sol" },
     tests: ["test/contracts/token/Vesting.test.ts", "test/e2e/models/token/Vesting.test.ts"],
   },
   {
-    module: "token",
     sources: ["token/MerkleAirdrop.sol"],
     contracts: { MerkleAirdrop: "token/MerkleAirdrop.sol" },
     tests: ["test/contracts/token/MerkleAirdrop.test.ts", "test/e2e/models/token/MerkleAirdrop.test.ts"],
   },
   {
-    module: "token",
     sources: [
       "token/Emission.sol",
       "token/ReleaseSchedule.sol",
@@ -52,13 +81,11 @@ export const TARGETS: readonly Target[] = [
     tests: ["test/contracts/token/Emission.test.ts", "test/e2e/models/token/Emission.test.ts"],
   },
   {
-    module: "distribution",
     sources: ["distribution/Distributions.sol"],
     contracts: { Distributions: "distribution/Distributions.sol" },
     tests: ["test/contracts/distribution/Distributions.test.ts"],
   },
   {
-    module: "staking",
     sources: [...POOL, "staking/NodeStaking.sol"],
     contracts: { NodeStaking: "staking/NodeStaking.sol" },
     tests: [
@@ -69,19 +96,16 @@ export const TARGETS: readonly Target[] = [
     ],
   },
   {
-    module: "staking",
     sources: [...POOL, "staking/COSStaking.sol"],
     contracts: { COSStaking: "staking/COSStaking.sol" },
     tests: ["test/contracts/staking/COSStaking.test.ts", "test/e2e/models/staking/COSStaking.test.ts"],
   },
   {
-    module: "staking",
     sources: ["staking/RevenueSplitter.sol"],
     contracts: { RevenueSplitter: "staking/RevenueSplitter.sol" },
     tests: ["test/contracts/staking/RevenueSplitter.test.ts", "test/e2e/models/staking/RevenueSplitter.test.ts"],
   },
   {
-    module: "validators",
     sources: ["validators/Delegation.sol", "validators/libraries/BondMath.sol"],
     contracts: { Delegation: "validators/Delegation.sol" },
     tests: [
@@ -95,7 +119,6 @@ export const TARGETS: readonly Target[] = [
     ],
   },
   {
-    module: "qsc",
     sources: ["qsc/Lockbox.sol", "qsc/libraries/Permits.sol"],
     contracts: { Lockbox: "qsc/Lockbox.sol" },
     tests: [
@@ -105,13 +128,11 @@ export const TARGETS: readonly Target[] = [
     ],
   },
   {
-    module: "validators",
     sources: ["validators/RegistryBound.sol"],
     contracts: { NodeStaking: "staking/NodeStaking.sol" },
     tests: ["test/contracts/validators/authority.test.ts"],
   },
   {
-    module: "validators",
     sources: ["validators/Admission.sol"],
     contracts: { ValidatorRegistry: "validators/ValidatorRegistry.sol" },
     tests: [
@@ -121,7 +142,6 @@ export const TARGETS: readonly Target[] = [
     ],
   },
   {
-    module: "validators",
     sources: ["validators/ValidatorRegistry.sol"],
     contracts: { ValidatorRegistry: "validators/ValidatorRegistry.sol" },
     tests: [
@@ -134,25 +154,21 @@ export const TARGETS: readonly Target[] = [
     ],
   },
   {
-    module: "validators",
     sources: ["validators/Liveness.sol", "validators/libraries/RoundRobin.sol"],
     contracts: { Liveness: "validators/Liveness.sol" },
     tests: ["test/contracts/validators/Liveness.test.ts"],
   },
   {
-    module: "validators",
     sources: ["validators/Slashing.sol", "validators/libraries/Equivocation.sol"],
     contracts: { Slashing: "validators/Slashing.sol" },
     tests: ["test/contracts/validators/equivocation.test.ts", "test/contracts/validators/falsehood.test.ts"],
   },
   {
-    module: "validators",
     sources: ["validators/libraries/Falsehood.sol"],
     contracts: { Slashing: "validators/Slashing.sol" },
     tests: ["test/contracts/validators/falsehood.test.ts"],
   },
   {
-    module: "game",
     sources: ["game/GameAssets.sol", "game/libraries/AssetId.sol", "game/libraries/AttributeKey.sol"],
     contracts: { GameAssets: "game/GameAssets.sol" },
     tests: [
@@ -163,7 +179,6 @@ export const TARGETS: readonly Target[] = [
     ],
   },
   {
-    module: "game",
     sources: ["game/Marketplace.sol", "game/libraries/AccountSignature.sol"],
     contracts: { Marketplace: "game/Marketplace.sol" },
     tests: [
@@ -174,31 +189,26 @@ export const TARGETS: readonly Target[] = [
     ],
   },
   {
-    module: "game",
     sources: ["game/GameRegistry.sol"],
     contracts: { GameRegistry: "game/GameRegistry.sol" },
     tests: ["test/contracts/game/GameRegistry.test.ts"],
   },
   {
-    module: "game",
     sources: ["game/GameRevenue.sol"],
     contracts: { GameRevenue: "game/GameRevenue.sol" },
     tests: ["test/contracts/game/GameRevenue.test.ts"],
   },
   {
-    module: "game",
     sources: ["game/GameEngine.sol"],
     contracts: { GameEngine: "game/GameEngine.sol" },
     tests: ["test/contracts/game/GameEngine.test.ts", "test/e2e/models/game/GameEngine.test.ts"],
   },
   {
-    module: "game",
     sources: ["game/GameQuests.sol"],
     contracts: { GameQuests: "game/GameQuests.sol" },
     tests: ["test/contracts/game/GameQuests.test.ts"],
   },
   {
-    module: "game",
     sources: [
       "game/StateChannels.sol",
       "token/Payouts.sol",
@@ -219,43 +229,36 @@ export const TARGETS: readonly Target[] = [
     ],
   },
   {
-    module: "items",
     sources: ["items/ItemBridge.sol", "items/ItemLockbox.sol", "items/ItemCustody.sol", "items/BridgedItems.sol"],
     contracts: { ItemLockbox: "items/ItemLockbox.sol", BridgedItems: "items/BridgedItems.sol" },
     tests: ["test/contracts/items/ItemBridge.test.ts"],
   },
   ...["World", "Files"].map((name) => ({
-    module: "world",
     sources: [`world/${name}.sol`],
     contracts: { [name]: `world/${name}.sol` },
     tests: [`test/contracts/world/${name}.test.ts`],
   })),
   ...["Names", "SavingsModule"].map((name) => ({
-    module: "people",
     sources: [`people/${name}.sol`],
     contracts: { [name]: `people/${name}.sol` },
     tests: [`test/contracts/people/${name}.test.ts`],
   })),
   {
-    module: "mining",
     sources: ["mining/ConsumptionMining.sol"],
     contracts: { ConsumptionMining: "mining/ConsumptionMining.sol" },
     tests: ["test/contracts/mining/ConsumptionMining.test.ts"],
   },
   {
-    module: "governance",
     sources: ["governance/StakeGovernor.sol"],
     contracts: { StakeGovernor: "governance/StakeGovernor.sol" },
     tests: ["test/contracts/governance/StakeGovernor.test.ts"],
   },
   {
-    module: "cover",
     sources: ["cover/Mutual.sol"],
     contracts: { Mutual: "cover/Mutual.sol" },
     tests: ["test/contracts/cover/Mutual.test.ts"],
   },
   {
-    module: "polls",
     sources: ["polls/Polls.sol", "polls/RingSignature.sol"],
     contracts: { Polls: "polls/Polls.sol" },
     tests: ["test/contracts/polls/Polls.test.ts"],
