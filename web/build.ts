@@ -7,6 +7,7 @@ import { build as bundle } from "esbuild";
 import { SAMPLES_FILE, type Sample } from "../protocol/api/hostedGames";
 import { PAGE_PATHS_FILE, WORLD_FILE, type GameName } from "../protocol/api/siteNetwork";
 import { GAME_FILE, packGame } from "../sdk/command/packGame";
+import { licencesOf } from "./licences";
 import { ROUTES } from "./src/shell/routes";
 
 const DIST = join(__dirname, "dist");
@@ -30,7 +31,15 @@ async function buildPages(): Promise<void> {
   // Vite is an ES module. This file is none.
   const { build } = await import("vite");
   const [samples, world] = [packSamples(), packWorld()];
+  // Boards are bundled apart, and this is the one package that no page has too.
+  const bundled = [require.resolve("phaser")];
+  const collect = {
+    name: "collect",
+    renderChunk: (_code: string, { moduleIds }: { moduleIds: string[] }) => void bundled.push(...moduleIds),
+  };
   await build({
+    plugins: [collect],
+    worker: { plugins: () => [collect] },
     configFile: false,
     root: __dirname,
     logLevel: "warn",
@@ -47,6 +56,7 @@ async function buildPages(): Promise<void> {
     },
   });
   writeFileSync(join(DRAFT, PAGE_PATHS_FILE), JSON.stringify(["/", ...Object.keys(ROUTES)]));
+  writeFileSync(join(DRAFT, "licences.txt"), licencesOf(bundled));
   await compress();
   writeFileSync(join(DRAFT, WORLD_FILE), await world);
   writeFileSync(join(DRAFT, `${WORLD_FILE}.gz`), gzipSync(await world));

@@ -100,7 +100,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   const paths = JSON.parse(readFileSync(join(pages, PAGE_PATHS_FILE), "utf8")) as readonly string[];
   for (const path of new Set(paths.flatMap((each) => [each, each.replace(/\/?$/, "/")])))
     app.get(path, async (_request, reply) => show(reply, "index.html"));
-  for (const file of ["icon.svg", "manifest.webmanifest"])
+  for (const file of ["icon.svg", "manifest.webmanifest", "licences.txt"])
     app.get(`/${file}`, async (_request, reply) => show(reply, file));
   app.get(`/${WORLD_FILE}`, async (_request, reply) =>
     show(reply.header("content-disposition", "attachment"), WORLD_FILE),

@@ -113,6 +113,9 @@ function Footer() {
       <a href="/explorer/operations">{t("Status")}</a>
       <a href="/friends">{t("Friends")}</a>
       <a href="/account">{t("Settings")}</a>
+      <a href="/licences.txt" target="_blank">
+        {t("Licences")}
+      </a>
       {others.map(([tag, name]) => (
         <button key={tag} class="plain" lang={tag} onClick={() => choose("language", tag)}>
           {name}
