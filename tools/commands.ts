@@ -12,6 +12,7 @@ const HARDHAT = ["--require", "hardhat/register"];
 /** Node's arguments, by command and subject. */
 export const COMMANDS = {
   bench: {
+    all: [...PLAIN, "tools/bench/all.ts"],
     gas: [...HARDHAT, "tools/bench/gas.ts"],
     economy: [...HARDHAT, "tools/bench/economy.ts"],
     game: [...HARDHAT, "tools/bench/game.ts"],

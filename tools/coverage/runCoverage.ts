@@ -97,6 +97,7 @@ async function main(): Promise<void> {
   for (const gap of closed) console.error(`in unreached.ts, but covered or gone: ${shown(gap)}`);
   const below = (["lines", "branches"] as const).filter((what) => percent(snapshot.total[what]) < LEAST[what]);
   for (const what of below) console.error(`${what}: ${percent(snapshot.total[what])} %, below ${LEAST[what]} %`);
+  console.log(`${percent(snapshot.total.lines)} % of lines, ${percent(snapshot.total.branches)} % of branches`);
   console.log(`peak memory of a process: ${Math.round(peakKilobytes / 1_024)} MB`);
   console.log(`${tests} tests in ${seconds()} s, ${failures} failed; coverage/index.html shows every line`);
 

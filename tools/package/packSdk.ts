@@ -133,6 +133,7 @@ function manifest(names: readonly string[], imported: ReadonlySet<string>): obje
     version,
     description: "Games on chain, in state channels and on layer 2: the SDK of COS GameNet.",
     license,
+    keywords: ["games", "bsc", "layer2", "rollup", "state-channels", "solidity"],
     type: "module",
     engines,
     bin: { "cos-gamenet": `./dist/${parse(COMMAND).name}.js` },

@@ -1,0 +1,13 @@
+import { spawnSync } from "node:child_process";
+import { availableParallelism, cpus, totalmem } from "node:os";
+
+/** Says when, of which commit and on which machine a measurement is made. */
+export function provenance(): { readonly date: string; readonly commit: string; readonly machine: string } {
+  const git = spawnSync("git", ["describe", "--always", "--dirty", "--abbrev=40", "--exclude=*"], { encoding: "utf8" });
+  const memory = `${Math.round(totalmem() / 2 ** 30)} GiB`;
+  return {
+    date: new Date().toISOString().slice(0, 10),
+    commit: git.status === 0 ? git.stdout.trim().replace("-dirty", " with changes") : "unknown",
+    machine: `${availableParallelism()} cores of ${cpus()[0]?.model}, ${memory}, Node ${process.versions.node}`,
+  };
+}
