@@ -47,7 +47,7 @@ services:
   site:
     <<: *joined
     build: .
-    image: cos-gamenet:${RELAYER_VERSION:-0.1.0}
+    image: cos-gamenet:${RELAYER_VERSION:-1.0.0}
     entrypoint: [node, --import, tsx, services/cli.ts]
     command: [run, --config, /config/site.yaml]
     init: true

@@ -9,7 +9,7 @@ name: cos-gamenet
 
 x-relayer: &relayer
   build: .
-  image: cos-gamenet:${RELAYER_VERSION:-0.1.0}
+  image: cos-gamenet:${RELAYER_VERSION:-1.0.0}
   init: true
   restart: unless-stopped
   # The program drains for 15 seconds at most.

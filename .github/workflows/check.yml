@@ -24,7 +24,7 @@ jobs:
       fail-fast: false
       matrix:
         # The oldest that package.json allows, and the long-term release.
-        node: ["20.19.0", "24"]
+        node: ["20.19.0", "26"]
     env:
       # Random tests run all their operations, not a fifth of them.
       DEEP: 1

@@ -1,0 +1,29 @@
+import { readFileSync } from "node:fs";
+import { expect } from "chai";
+
+/** Licences under which a package may ship beside MIT code. MPL-2.0 binds only its own files, which are unchanged. */
+const COMPATIBLE = /^(MIT( OR .*)?|ISC|0BSD|BSD-[23]-Clause|Apache-2\.0|BlueOak-1\.0\.0|Unlicense|MPL-2\.0)$/;
+
+const read = (path: string): string => readFileSync(path, "utf8");
+const { version, packages } = JSON.parse(read("package-lock.json")) as {
+  readonly version: string;
+  readonly packages: Record<string, { readonly dev?: true; readonly license?: string }>;
+};
+
+describe("The release", () => {
+  it("installs only packages whose licence goes with MIT", () => {
+    const others = Object.entries(packages).filter(([, { dev, license = "" }]) => !dev && !COMPATIBLE.test(license));
+    expect(others.map(([path]) => path)).to.deep.equal([]);
+  });
+
+  it("has one version", () => {
+    const places = {
+      "package.json": `"version": "${version}"`,
+      "compose.yaml": `RELAYER_VERSION:-${version}`,
+      "compose.site.yaml": `RELAYER_VERSION:-${version}`,
+      "sdk/GUIDE.md": `cos-gamenet-${version}.tgz`,
+      "sdk/template/package.json": `"cos-gamenet": "${version}"`,
+    };
+    expect(Object.entries(places).filter(([path, text]) => !read(path).includes(text))).to.deep.equal([]);
+  });
+});
