@@ -5,7 +5,7 @@ import { licencesOf } from "../../web/licences";
 
 describe("The pages' licences", () => {
   it("have the whole text of each bundled package, once, also of one inside another", () => {
-    const inner = "node_modules/ethers/node_modules/@noble/hashes";
+    const inner = "node_modules/nostr-tools/node_modules/@noble/hashes";
     const files = ["web/src/main.ts", "node_modules/preact/a.js", "node_modules/preact/hooks/b.js", `${inner}/c.js`];
     const text = licencesOf(files.map((file) => resolve(file)));
     expect(text.match(/^\S+(?= [\d.]+ \(MIT\)$)/gm)).to.deep.equal(["cos-gamenet", "@noble/hashes", "preact"]);

@@ -17,7 +17,7 @@ function figure(file: string, path: string): string {
   return value.toLocaleString("en", { maximumFractionDigits: value < 10 ? 2 : 0 });
 }
 
-/** What the README shows: words, unit, file and paths. */
+/** The rows of the table: words, unit, file and paths. */
 const ROWS = [
   ["send a message of 32 bytes", "gas", "crosschain-gas", "send.32"],
   ["deliver it with 7 signers: alone, one of 100", "gas", "crosschain-gas", "deliver.7.32.1", "deliver.7.32.100"],
