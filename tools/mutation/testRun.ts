@@ -24,6 +24,8 @@ export async function prepareTests(): Promise<TestRun> {
   // Without the optimizer, contracts exceed the size limit.
   Object.assign(network.config, { allowUnlimitedContractSize: true });
   await useFastKeccak();
+  // A test that fails may leave calls under way, which fail too.
+  process.on("unhandledRejection", () => undefined);
   let replaced: Codes = new Map();
   const [read, built] = [artifacts.readArtifact.bind(artifacts), new Map<string, Artifact>()];
   artifacts.readArtifact = async (name) => {
@@ -50,7 +52,8 @@ function firstFailure(file: string, titles?: readonly string[]): Promise<Failure
     let failure: Failure | undefined;
     const runner = mocha.run(() => {
       mocha.dispose();
-      done(failure);
+      // Calls that are under way must not reach the next run's chain.
+      setTimeout(done, 20, failure);
     });
     runner.on("fail", (test, { message }: Error) => (failure ??= { title: test.fullTitle(), message }));
   });
