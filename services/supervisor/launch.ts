@@ -20,6 +20,7 @@ import { RelayerError } from "../../runtime/errors";
 import { NonceSender } from "../../runtime/sender/sender";
 import { systemClock as clock } from "../../runtime/systemClock";
 import { samplesIn } from "../site/gameRoutes";
+import { PURPOSES } from "../sponsor/budget";
 import type { SiteConfig } from "./siteConfig";
 import { findGames, registryOf, siteFacts } from "./siteFacts";
 
@@ -65,7 +66,8 @@ export async function planLaunch(site: SiteConfig, signal: AbortSignal): Promise
 
 /** Says what a launch pays for, and what the site may spend afterwards. */
 export function launchInWords({ sponsor }: SiteConfig, { bond, games }: Launch): string {
-  const [gas, advance] = [3n * sponsor.dailyGas, sponsor.mostAdvance].map(formatEther);
+  const gasBudgets = BigInt(PURPOSES.filter((purpose) => purpose !== "gifts").length);
+  const [gas, advance] = [gasBudgets * sponsor.dailyGas, sponsor.mostAdvance].map(formatEther);
   return [
     "This is the site's first start. It will",
     ...(bond === 0n ? [] : [`- pay the sequencer's bond of ${formatEther(bond)} BNB, which a false batch loses;`]),

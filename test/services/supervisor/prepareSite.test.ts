@@ -10,6 +10,7 @@ import { freePort } from "../../../devnet/nodes/nodes";
 import { GAMES } from "../../../protocol/api/siteNetwork";
 import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
 import { describeNetwork } from "../../../services/supervisor/describeNetwork";
+import { launchInWords } from "../../../services/supervisor/launch";
 import { prepareSite } from "../../../services/supervisor/prepareSite";
 import { siteFacts } from "../../../services/supervisor/siteFacts";
 import type { SiteConfig } from "../../../services/supervisor/siteConfig";
@@ -88,6 +89,10 @@ describe("The start of a site", () => {
       ...{ rollup: rollup.target, challengeSeconds: Number(await rollup.CHALLENGE_SECONDS()), games },
       ...{ testCoins: true, stake: `${parseEther("0.001")}` },
     });
+  });
+
+  it("asks for the sum of all four budgets for gas", async () => {
+    expect(launchInWords(await site(), { bond: 0n, games: [] })).to.contain("0.08 BNB a day");
   });
 
   it("takes its games from no single endpoint, and needs none for a later start", async () => {
