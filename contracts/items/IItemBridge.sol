@@ -28,7 +28,7 @@ interface IItemBridge {
     error ItemChainNotLinked(uint64 chainId);
     error InvalidItemRecipient(address to);
     error ItemAmountOutOfRange(uint64 amount, uint256 max);
-    /// @dev The transfer fails here, and can be reclaimed on its source chain.
+    /// @dev An arrival fails here, and can be reclaimed on its source chain. A reclaim can be repeated later.
     error ItemLimitExceeded(uint256 id, uint64 amount, uint256 available);
     error ItemLimitNotHigher(uint64 capacity, uint256 present);
     error ExchangePayloadMalformed(bytes payload);
@@ -54,7 +54,8 @@ interface IItemBridge {
     ) external payable returns (bytes32 sendId);
 
     /// @notice Returns the pieces of a finally failed transfer (NotReclaimable), once. The first five arguments repeat
-    /// its `ItemSent` (NothingToReclaim). No limit refuses it.
+    /// its `ItemSent` (NothingToReclaim). If the send has refilled the item's limit and arrivals have used that, it waits
+    /// until the limit has as much room again (ItemLimitExceeded).
     /// @param receiver Anyone may name `from`; only `from` may name another account (NotItemSender).
     function reclaim(
         bytes32 sendId,

@@ -28,8 +28,10 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
     /// @dev A release in which every slot is new leaves more than half of it to the receiver's hook.
     uint256 internal constant MIN_MESSAGE_GAS = 250_000;
     uint24 private constant WINDOW_SECONDS = 1 days;
-    uint96 private constant FIRST_UNIQUE_CAPACITY = 20;
-    uint96 private constant FIRST_STACKABLE_CAPACITY = 1_000;
+    /// @dev Units of a limit in one piece. Each second refills whole units, so frequent transfers round nothing away.
+    uint96 private constant PIECE = WINDOW_SECONDS;
+    uint96 private constant FIRST_UNIQUE_CAPACITY = 20 * PIECE;
+    uint96 private constant FIRST_STACKABLE_CAPACITY = 1_000 * PIECE;
 
     /// @inheritdoc IItemBridge
     IOutbox public immutable GATEWAY;
@@ -85,9 +87,8 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
         Status status = GATEWAY.statusOf(sendId);
         if (status != Status.FailedFinal) revert NotReclaimable(sendId, status);
 
-        // Effect: the room that the send made is taken back, or failed sends would lift the limit.
-        (InboundLimit.Limit storage limit, InboundLimit.Limit memory present) = _limit(chainId, id);
-        limit.fill(present, _transfers[sendId].room);
+        // Effect: the room that the send made counts as an arrival, or forged failures would lift the limit.
+        _useRoom(chainId, id, _transfers[sendId].room);
         delete _transfers[sendId];
         emit ItemReclaimed(sendId, receiver, id, amount);
 
@@ -100,10 +101,10 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
         // Check
         _requireLinked(chainId);
         (InboundLimit.Limit storage limit, InboundLimit.Limit memory present) = _limit(chainId, id);
-        if (capacity <= present.capacity) revert ItemLimitNotHigher(capacity, present.capacity);
+        if (capacity * PIECE <= present.capacity) revert ItemLimitNotHigher(capacity, present.capacity / PIECE);
 
         // Effect
-        limit.set(present, capacity, WINDOW_SECONDS);
+        limit.set(present, capacity * PIECE, WINDOW_SECONDS);
         emit ItemLimitRaised(chainId, id.itemOf(), capacity);
     }
 
@@ -115,7 +116,7 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
     /// @inheritdoc IItemBridge
     function inboundLimit(uint64 chainId, uint256 id) external view returns (uint256 capacity, uint256 available) {
         (, InboundLimit.Limit memory present) = _limit(chainId, id);
-        return (present.capacity, InboundLimit.available(present));
+        return (present.capacity / PIECE, InboundLimit.available(present) / PIECE);
     }
 
     /// @inheritdoc IItemBridge
@@ -189,18 +190,20 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
 
     function _useRoom(uint64 chainId, uint256 id, uint64 amount) private {
         (InboundLimit.Limit storage limit, InboundLimit.Limit memory present) = _limit(chainId, id);
-        uint256 available = InboundLimit.available(present);
+        uint256 available = InboundLimit.available(present) / PIECE;
         if (amount > available) revert ItemLimitExceeded(id, amount, available);
-        limit.fill(present, amount);
+        limit.fill(present, amount * PIECE);
     }
 
     /// @dev Leaving pieces refill the limit, or one piece that goes back and forth could use it up for everybody.
     function _makeRoom(uint64 chainId, uint256 id, uint64 amount) private returns (uint64 room) {
         (InboundLimit.Limit storage limit, InboundLimit.Limit memory present) = _limit(chainId, id);
-        if (amount == 0 || amount > present.capacity) revert ItemAmountOutOfRange(amount, present.capacity);
+        uint256 capacity = present.capacity / PIECE;
+        if (amount == 0 || amount > capacity) revert ItemAmountOutOfRange(amount, capacity);
         if (present.level == 0) return 0;
-        room = uint64(Math.min(present.level, amount));
-        present.level -= room;
+        uint96 refill = uint96(Math.min(present.level, amount * PIECE));
+        room = uint64(Math.ceilDiv(refill, PIECE));
+        present.level -= refill;
         limit.fill(present, 0);
     }
 

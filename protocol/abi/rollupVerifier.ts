@@ -5,6 +5,7 @@ export const ROLLUP_VERIFIER = new Interface([
   "constructor(address sessions)",
   "error EntryMissing(uint256 number)",
   "error LeafMissing(uint256 index)",
+  "error LeafTooShort(uint256 length, uint256 required)",
   "error LeavesNotAscending(uint256 index)",
   "error LeavesUnpaired(uint256 indices, uint256 leaves)",
   "error SiblingsLeft(uint256 given, uint256 used)",

@@ -126,6 +126,7 @@ library LedgerLeaves {
     uint256 internal constant RUNNING = 1;
 
     error LeafMissing(uint256 index);
+    error LeafTooShort(uint256 length, uint256 required);
     error LeavesNotAscending(uint256 index);
     error LeavesUnpaired(uint256 indices, uint256 leaves);
 
@@ -281,6 +282,10 @@ library LedgerLeaves {
     }
 
     function _set(bytes memory leaf, uint256 offset, uint256 size, uint256 value) private pure {
+        // The witness is verified only after the execution: a forged leaf must not reach the memory that this needs.
+        unchecked {
+            if (leaf.length < offset + size) revert LeafTooShort(leaf.length, offset + size);
+        }
         assembly ("memory-safe") {
             let word := add(add(leaf, 32), offset)
             let shift := sub(256, mul(8, size))

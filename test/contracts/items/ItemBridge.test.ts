@@ -1,3 +1,4 @@
+import { anyUint } from "@nomicfoundation/hardhat-chai-matchers/withArgs";
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { AbiCoder, ZeroAddress, ZeroHash, keccak256, solidityPacked, type AddressLike } from "ethers";
@@ -280,7 +281,7 @@ describe("ItemBridge", () => {
       expect(await roomAtHome(f.hero)).to.equal(19n);
     });
 
-    it("lets a failed send neither lift nor use the limit, and refuses no reclaim", async () => {
+    it("lets a failed send neither lift nor use the limit", async () => {
       const { lockbox, alice, hero } = f;
       const fail = (serial: bigint) => leave(hero + serial, 1n, f.manager);
       await leave(hero + 1n, 1n);
@@ -295,6 +296,29 @@ describe("ItemBridge", () => {
       const overLimit = await leave(f.potion, 900n);
       await comeBack(f.potion, 1_000n);
       await expect(lockbox.reclaim(overLimit, alice, REMOTE, f.potion, 900n, alice)).to.emit(lockbox, "ItemReclaimed");
+    });
+
+    it("lets no forged failure return a send whose refill a forged arrival has used, until the limit has room", async () => {
+      const { lockbox, alice, potion } = f;
+      for (const amount of [1_000n, 1_000n]) await sendOut(potion, amount);
+      await forge(payloadOf(potion, 1_000n));
+      const refilling = await leave(potion, 500n, f.manager);
+      await forge(payloadOf(potion, 500n));
+      const reclaim = () => lockbox.reclaim(refilling, alice, REMOTE, potion, 500n, alice);
+      await expect(reclaim())
+        .to.be.revertedWithCustomError(lockbox, "ItemLimitExceeded")
+        .withArgs(potion, 500n, anyUint);
+      await time.increase(43_200);
+      await expect(reclaim()).to.emit(lockbox, "ItemReclaimed");
+    });
+
+    it("refills evenly although transfers come faster than one piece refills", async () => {
+      for (const move of [leave, comeBack]) for (const serial of [1n, 2n, 3n]) await move(f.hero + serial, 1n);
+      for (const room of [17n, 18n, 19n]) {
+        await time.increase(3_600);
+        for (const move of [leave, comeBack]) await move(f.hero + 1n, 1n);
+        expect(await roomAtHome(f.hero)).to.equal(room);
+      }
     });
 
     it("lets the role raise a limit, and nobody lower it", async () => {

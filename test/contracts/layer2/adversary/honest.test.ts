@@ -106,6 +106,28 @@ describe("an honest sequencer", () => {
     expect(rig.ofKind("proof_committed")).to.deep.equal([]);
   });
 
+  it("is not slashed by a forged leaf that is too short, whose fields would overwrite the verifier's memory", async () => {
+    const fixture = await deployRollup();
+    const { rollup, verifier, prover } = fixture;
+    const layer2 = new Layer2(fixture);
+    await layer2.deposit(0, 1_000_000n);
+    // Anybody can force this transaction. Its leaf is the last of the witness, so the leaves' hashes follow it in memory.
+    await layer2.post(await layer2.draft([segmentOf(1, [{ kind: "CollectFees", leaf: 9 }])]));
+    const posted = layer2.batches.at(-1) as PostedBatch;
+    await commitAll(fixture, posted);
+    const proof = layer2.proofOf(posted, 0, await prover.getAddress());
+    for (const [length, end] of [
+      [1, 57],
+      [72, 73],
+    ] as const) {
+      const market = "0x0b".padEnd(2 + 2 * length, "1");
+      const forged = witness(proof, { indices: [0n, 1n, 2n, 3n, 9n], leaves: ["0x", "0x", "0x", "0x", market] });
+      await expect(rollup.connect(prover).proveFraud(forged))
+        .to.be.revertedWithCustomError(verifier, "LeafTooShort")
+        .withArgs(length, end);
+    }
+  });
+
   type Proof = ReturnType<Layer2["proofOf"]>;
   type Spoil = (proof: Proof, layer2: Layer2) => Proof;
   const flip = (hex: string): string => `0x${((parseInt(hex[2] as string, 16) ^ 1) & 15).toString(16)}${hex.slice(3)}`;

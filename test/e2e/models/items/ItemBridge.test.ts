@@ -15,6 +15,7 @@ const OTHER = { home: "remote", remote: "home" } as const;
 
 interface Bucket {
   capacity: bigint;
+  /** In pieces times `DAY`, so that no second's refill is rounded. */
   level: bigint;
   at: bigint;
 }
@@ -99,15 +100,16 @@ class Run {
   }
 
   private level({ capacity, level, at }: Bucket): bigint {
-    return level - min(level, ((this.now - at) * capacity) / DAY);
+    return level - min(level, (this.now - at) * capacity);
   }
 
   private available(bucket: Bucket): bigint {
-    return bucket.capacity - min(bucket.capacity, this.level(bucket));
+    return (bucket.capacity * DAY - this.level(bucket)) / DAY;
   }
 
   private fill(bucket: Bucket, amount: bigint): void {
-    Object.assign(bucket, { level: this.level(bucket) + amount, at: this.now });
+    const level = this.level(bucket) + amount * DAY;
+    Object.assign(bucket, { level: level < 0n ? 0n : level, at: this.now });
   }
 
   private async send(piece: Piece, side: Side): Promise<void> {
@@ -124,7 +126,7 @@ class Run {
       );
       return;
     }
-    const room = min(this.level(bucket), amount);
+    const room = min(bucket.capacity - this.available(bucket), amount);
     if (room > 0n) this.fill(bucket, -room);
     piece.balances[side][from] = held - amount;
     this.open.add({ sendId: await itemSendId(end, sent), side, piece, from, to, amount, room, hasFailed: false });
@@ -147,7 +149,12 @@ class Run {
   private async reclaim(transfer: Transfer): Promise<void> {
     const { sendId, side, piece, from, amount, room } = transfer;
     const [{ end, chainId }, holder] = [this.ends[side], this.holders[from]!];
-    await end.reclaim(sendId, holder, chainId, piece.id, amount, holder);
+    const sent = end.reclaim(sendId, holder, chainId, piece.id, amount, holder, { gasLimit: 1e6 });
+    if (room > this.available(piece.buckets[side])) {
+      await expect(sent).to.be.revertedWithCustomError(end, "ItemLimitExceeded");
+      return;
+    }
+    await sent;
     this.seen.add(`${side} reclaimed`);
     this.fill(piece.buckets[side], room);
     piece.balances[side][from]! += amount;
