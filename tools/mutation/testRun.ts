@@ -5,6 +5,7 @@ import type { Artifact } from "hardhat/types";
 import Mocha from "mocha";
 import { useFastKeccak } from "../../runtime/fastKeccak";
 import { mochaHooks } from "../../test/support/workerChain";
+import { loadSolc } from "../compiler/solc";
 import type { Codes } from "./compiler";
 
 /** Long enough that a slow machine does not kill a mutant. */
@@ -24,8 +25,9 @@ export async function prepareTests(): Promise<TestRun> {
   // Without the optimizer, contracts exceed the size limit.
   Object.assign(network.config, { allowUnlimitedContractSize: true });
   await useFastKeccak();
-  // A test that fails may leave calls under way, which fail too.
-  process.on("unhandledRejection", () => undefined);
+  // A test that fails may leave calls under way, which fail too. The compiler adds a listener that would crash then.
+  loadSolc();
+  process.removeAllListeners("unhandledRejection").on("unhandledRejection", () => undefined);
   let replaced: Codes = new Map();
   const [read, built] = [artifacts.readArtifact.bind(artifacts), new Map<string, Artifact>()];
   artifacts.readArtifact = async (name) => {
