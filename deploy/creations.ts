@@ -17,19 +17,23 @@ export type Addresses = Readonly<Partial<Record<ContractName, string>>>;
 export interface Creation {
   readonly name: ContractName;
   /** Constructor arguments, of the parameters and of what was created before. */
-  readonly args: (addresses: Addresses) => Promise<readonly unknown[]>;
+  readonly args: (addresses: Addresses) => readonly unknown[] | Promise<readonly unknown[]>;
 }
 
-const DISTRIBUTIONS: Creation = { name: "Distributions", args: ({ QSCFactory }) => Promise.resolve([QSCFactory]) };
+const DISTRIBUTIONS: Creation = { name: "Distributions", args: ({ QSCFactory }) => [QSCFactory] };
 
 /** Quests count sessions of the engine and of layer 2, so they come after both. */
 const QUESTS: Creation = {
   name: "GameQuests",
-  args: ({ GameRegistry, GameEngine, GameAssets, Rollup }) =>
-    Promise.resolve([GameRegistry, GameEngine, GameAssets, Rollup ?? ZeroAddress]),
+  args: ({ GameRegistry, GameEngine, GameAssets, Rollup }) => [
+    GameRegistry,
+    GameEngine,
+    GameAssets,
+    Rollup ?? ZeroAddress,
+  ],
 };
 
-const MUTUAL: Creation = { name: "Mutual", args: () => Promise.resolve([]) };
+const MUTUAL: Creation = { name: "Mutual", args: () => [] };
 
 /** The contracts in the order of their creation. */
 export function creationsOf(
@@ -40,11 +44,8 @@ export function creationsOf(
   const { minSigners, rotationDelay, overlap, genesis, registry, token, pledges, delegation, revenue, games, rollup } =
     parameters;
   return [
-    { name: "AccessManager", args: () => Promise.resolve([deployer]) },
-    {
-      name: "Gateway",
-      args: ({ AccessManager }) => Promise.resolve([AccessManager, minSigners, rotationDelay, overlap, genesis]),
-    },
+    { name: "AccessManager", args: () => [deployer] },
+    { name: "Gateway", args: ({ AccessManager }) => [AccessManager, minSigners, rotationDelay, overlap, genesis] },
     ...(token === undefined ? [] : tokenCreations(token)),
     ...(pledges === undefined ? [] : [pledgeCreation(pledges)]),
     ...(delegation === undefined ? [] : [delegationCreation(delegation)]),
@@ -73,7 +74,7 @@ export function creationsOf(
 }
 
 function miningCreation({ miningCommissionBps }: DeploymentParameters): Creation {
-  return { name: "ConsumptionMining", args: ({ COSToken }) => Promise.resolve([COSToken, miningCommissionBps]) };
+  return { name: "ConsumptionMining", args: ({ COSToken }) => [COSToken, miningCommissionBps] };
 }
 
 /** The games, after what divides their revenue. */
@@ -85,24 +86,19 @@ function gameCreations({
   samples,
 }: GameParameters): readonly Creation[] {
   return [
-    {
-      name: "GameRegistry",
-      args: ({ AccessManager }) => Promise.resolve([AccessManager, developerBps, stakersBps, treasuryBps]),
-    },
+    { name: "GameRegistry", args: ({ AccessManager }) => [AccessManager, developerBps, stakersBps, treasuryBps] },
     {
       name: "GameRevenue",
-      args: ({ AccessManager, GameRegistry, RevenueSplitter }) =>
-        Promise.resolve([AccessManager, GameRegistry, RevenueSplitter]),
+      args: ({ AccessManager, GameRegistry, RevenueSplitter }) => [AccessManager, GameRegistry, RevenueSplitter],
     },
-    { name: "GameEngine", args: ({ GameRegistry, GameRevenue }) => Promise.resolve([GameRegistry, GameRevenue]) },
-    { name: "GameAssets", args: ({ GameRegistry }) => Promise.resolve([GameRegistry]) },
+    { name: "GameEngine", args: ({ GameRegistry, GameRevenue }) => [GameRegistry, GameRevenue] },
+    { name: "GameAssets", args: ({ GameRegistry }) => [GameRegistry] },
     {
       name: "Marketplace",
-      args: ({ AccessManager, GameAssets, GameRevenue }) =>
-        Promise.resolve([AccessManager, GameAssets, GameRevenue, marketFeeBps]),
+      args: ({ AccessManager, GameAssets, GameRevenue }) => [AccessManager, GameAssets, GameRevenue, marketFeeBps],
     },
-    { name: "StateChannels", args: ({ GameRegistry }) => Promise.resolve([GameRegistry]) },
-    ...samples.map((name) => ({ name, args: () => Promise.resolve([]) })),
+    { name: "StateChannels", args: ({ GameRegistry }) => [GameRegistry] },
+    ...samples.map((name) => ({ name, args: () => [] })),
   ];
 }
 
@@ -110,7 +106,7 @@ function gameCreations({
 function itemBridgeCreations({ games, commerce: { itemLockbox: home } }: DeploymentParameters): readonly Creation[] {
   const end = (name: ContractName, rest: (addresses: Addresses) => readonly unknown[]): Creation => ({
     name,
-    args: (addresses) => Promise.resolve([addresses.AccessManager, addresses.Gateway, ...rest(addresses)]),
+    args: (addresses) => [addresses.AccessManager, addresses.Gateway, ...rest(addresses)],
   });
   if (games !== undefined) return [end("ItemLockbox", ({ GameAssets }) => [GameAssets])];
   return home === undefined ? [] : [end("BridgedItems", () => [home.chainId, home.address])];
@@ -119,23 +115,25 @@ function itemBridgeCreations({ games, commerce: { itemLockbox: home } }: Deploym
 /** Land and files. The constructor of `World` registers a game, under whichever number is next. */
 function worldCreations({ landPrice, complaintFee }: WorldParameters): readonly Creation[] {
   return [
-    {
-      name: "World",
-      args: ({ COSToken, Marketplace }) => Promise.resolve([COSToken, Marketplace, landPrice, LAND_URI]),
-    },
+    { name: "World", args: ({ COSToken, Marketplace }) => [COSToken, Marketplace, landPrice, LAND_URI] },
     {
       name: "Files",
-      args: ({ AccessManager, COSToken, COSStaking, RevenueSplitter }) =>
-        Promise.resolve([AccessManager, COSToken, COSStaking, RevenueSplitter, complaintFee]),
+      args: ({ AccessManager, COSToken, COSStaking, RevenueSplitter }) => [
+        AccessManager,
+        COSToken,
+        COSStaking,
+        RevenueSplitter,
+        complaintFee,
+      ],
     },
   ];
 }
 
 function peopleCreations({ namePrices, pollSeconds }: PeopleParameters): readonly Creation[] {
   return [
-    { name: "Names", args: ({ COSToken, EcosystemVault }) => Promise.resolve([COSToken, EcosystemVault, namePrices]) },
-    { name: "SavingsModule", args: () => Promise.resolve([]) },
-    { name: "Polls", args: () => Promise.resolve([...pollSeconds]) },
+    { name: "Names", args: ({ COSToken, EcosystemVault }) => [COSToken, EcosystemVault, namePrices] },
+    { name: "SavingsModule", args: () => [] },
+    { name: "Polls", args: () => [...pollSeconds] },
   ];
 }
 
@@ -143,10 +141,16 @@ function peopleCreations({ namePrices, pollSeconds }: PeopleParameters): readonl
 function governanceCreations(rules: GovernanceParameters): readonly Creation[] {
   const governors = GOVERNOR_KINDS.map((kind): Creation => ({
     name: GOVERNORS[kind],
-    args: ({ AccessManager, COSStaking, Delegation, VestingFactory }) =>
-      Promise.resolve([`COS ${kind} governor`, AccessManager, COSStaking, Delegation, VestingFactory, rules[kind]]),
+    args: ({ AccessManager, COSStaking, Delegation, VestingFactory }) => [
+      `COS ${kind} governor`,
+      AccessManager,
+      COSStaking,
+      Delegation,
+      VestingFactory,
+      rules[kind],
+    ],
   }));
-  return [{ name: "VestingFactory", args: () => Promise.resolve([]) }, ...governors];
+  return [{ name: "VestingFactory", args: () => [] }, ...governors];
 }
 
 /** Layer 2: who re-executes it, where its data is, its batches, what it holds, and who answers for false certificates. */
@@ -159,28 +163,25 @@ function rollupCreations({
   repaymentBps,
 }: RollupParameters): readonly Creation[] {
   return [
-    { name: "SessionExecutor", args: () => Promise.resolve([]) },
-    { name: "RollupVerifier", args: ({ SessionExecutor }) => Promise.resolve([SessionExecutor]) },
-    { name: "CalldataSegments", args: () => Promise.resolve([]) },
-    { name: "BlobSegments", args: () => Promise.resolve([]) },
+    { name: "SessionExecutor", args: () => [] },
+    { name: "RollupVerifier", args: ({ SessionExecutor }) => [SessionExecutor] },
+    { name: "CalldataSegments", args: () => [] },
+    { name: "BlobSegments", args: () => [] },
     {
       name: "Rollup",
       args: ({ AccessManager, Gateway, RollupVerifier, CalldataSegments, BlobSegments }) => {
         const params = { bond, challengeSeconds, openSeconds, rates };
-        return Promise.resolve([AccessManager, Gateway, RollupVerifier, CalldataSegments, BlobSegments, params]);
+        return [AccessManager, Gateway, RollupVerifier, CalldataSegments, BlobSegments, params];
       },
     },
     {
       name: "RollupVault",
       args: ({ AccessManager, Rollup, GameAssets, GameRevenue, Marketplace, COSToken }) => {
         const games = { assets: GameAssets, revenue: GameRevenue, marketplace: Marketplace };
-        return Promise.resolve([AccessManager, { rollup: Rollup, ...games, cos: COSToken, repaid, repaymentBps }]);
+        return [AccessManager, { rollup: Rollup, ...games, cos: COSToken, repaid, repaymentBps }];
       },
     },
-    {
-      name: "CertificateSlashing",
-      args: ({ ValidatorRegistry, Rollup }) => Promise.resolve([ValidatorRegistry, Rollup]),
-    },
+    { name: "CertificateSlashing", args: ({ ValidatorRegistry, Rollup }) => [ValidatorRegistry, Rollup] },
   ];
 }
 
@@ -188,13 +189,12 @@ function rollupCreations({
 function revenueCreation({ treasury, nodeShareBps, tokens }: RevenueParameters): Creation {
   return {
     name: "RevenueSplitter",
-    args: ({ AccessManager, NodeStaking, COSStaking, COSToken }) =>
-      Promise.resolve([
-        AccessManager,
-        NodeStaking,
-        COSStaking,
-        { treasury, nodeShareBps, tokens: [ZeroAddress, COSToken, ...tokens] },
-      ]),
+    args: ({ AccessManager, NodeStaking, COSStaking, COSToken }) => [
+      AccessManager,
+      NodeStaking,
+      COSStaking,
+      { treasury, nodeShareBps, tokens: [ZeroAddress, COSToken, ...tokens] },
+    ],
   };
 }
 
@@ -202,8 +202,7 @@ function revenueCreation({ treasury, nodeShareBps, tokens }: RevenueParameters):
 function pledgeCreation(pledges: PledgeParameters): Creation {
   return {
     name: "COSStaking",
-    args: ({ AccessManager, COSToken, EcosystemVault }) =>
-      Promise.resolve([AccessManager, COSToken, EcosystemVault, pledges]),
+    args: ({ AccessManager, COSToken, EcosystemVault }) => [AccessManager, COSToken, EcosystemVault, pledges],
   };
 }
 
@@ -211,8 +210,10 @@ function pledgeCreation(pledges: PledgeParameters): Creation {
 function delegationCreation(delegation: DelegationParameters): Creation {
   return {
     name: "Delegation",
-    args: ({ AccessManager, COSToken, EcosystemVault }) =>
-      Promise.resolve([AccessManager, { cos: COSToken, vault: EcosystemVault, ...delegation }]),
+    args: ({ AccessManager, COSToken, EcosystemVault }) => [
+      AccessManager,
+      { cos: COSToken, vault: EcosystemVault, ...delegation },
+    ],
   };
 }
 
@@ -220,8 +221,14 @@ function delegationCreation(delegation: DelegationParameters): Creation {
 function releaseCreation({ release: { budget, start } }: TokenParameters): Creation {
   return {
     name: "ReleaseSchedule",
-    args: ({ AccessManager, COSToken, EcosystemVault, Delegation }) =>
-      Promise.resolve([AccessManager, COSToken, EcosystemVault, budget, start, Delegation]),
+    args: ({ AccessManager, COSToken, EcosystemVault, Delegation }) => [
+      AccessManager,
+      COSToken,
+      EcosystemVault,
+      budget,
+      start,
+      Delegation,
+    ],
   };
 }
 
@@ -231,31 +238,39 @@ function validatorCreations(registry: RegistryParameters): readonly Creation[] {
   return [
     {
       name: "NodeStaking",
-      args: ({ AccessManager, COSToken, EcosystemVault }) =>
-        Promise.resolve([AccessManager, COSToken, EcosystemVault, { ...nodes, treasury, genesisOperators }]),
+      args: ({ AccessManager, COSToken, EcosystemVault }) => [
+        AccessManager,
+        COSToken,
+        EcosystemVault,
+        { ...nodes, treasury, genesisOperators },
+      ],
     },
     {
       name: "ValidatorRegistry",
       args: ({ AccessManager, Gateway, NodeStaking, Delegation }) => {
         const params = { nodes: NodeStaking, delegation: Delegation, renewAfter, votingSeconds, admissionBps };
-        return Promise.resolve([AccessManager, Gateway, params]);
+        return [AccessManager, Gateway, params];
       },
     },
-    { name: "Slashing", args: ({ ValidatorRegistry }) => Promise.resolve([ValidatorRegistry]) },
+    { name: "Slashing", args: ({ ValidatorRegistry }) => [ValidatorRegistry] },
     {
       name: "Liveness",
-      args: ({ ValidatorRegistry, ReleaseSchedule }) =>
-        Promise.resolve([ValidatorRegistry, ReleaseSchedule, liveness.slots, liveness.grace]),
+      args: ({ ValidatorRegistry, ReleaseSchedule }) => [
+        ValidatorRegistry,
+        ReleaseSchedule,
+        liveness.slots,
+        liveness.grace,
+      ],
     },
   ];
 }
 
 /** COS, after those that it is minted to and before those that give it out. */
 function tokenCreations({ vesting }: TokenParameters): readonly Creation[] {
-  const vault = ({ AccessManager }: Addresses): Promise<readonly unknown[]> => Promise.resolve([AccessManager]);
+  const vault = ({ AccessManager }: Addresses): readonly unknown[] => [AccessManager];
   const wallet = (name: ContractName, group: keyof typeof vesting): Creation => {
     const { beneficiary, start, duration, cliff } = vesting[group];
-    return { name, args: () => Promise.resolve([beneficiary, start, duration, cliff]) };
+    return { name, args: () => [beneficiary, start, duration, cliff] };
   };
   return [
     { name: "EcosystemVault", args: vault },
@@ -270,12 +285,12 @@ function tokenCreations({ vesting }: TokenParameters): readonly Creation[] {
           vault: addresses[holder],
           amount: (COS_SUPPLY * bps) / 10_000n,
         }));
-        return Promise.resolve([table]);
+        return [table];
       },
     },
     {
       name: "MerkleAirdrop",
-      args: ({ AccessManager, COSToken, AirdropVault }) => Promise.resolve([AccessManager, COSToken, AirdropVault]),
+      args: ({ AccessManager, COSToken, AirdropVault }) => [AccessManager, COSToken, AirdropVault],
     },
   ];
 }

@@ -1,4 +1,5 @@
 import { keccak256, type Provider, type Signer, type TransactionReceipt } from "ethers";
+import { missingWires, missingGrants, rollupSetup, type Setup } from "./setupCalls";
 import { BalancedSigner } from "./transactions/balancedEndpoint";
 import {
   buildArtifacts,
@@ -9,13 +10,12 @@ import {
   type ContractTypes,
 } from "./contracts";
 import { create2Address, create2Call, ensureCreate2Proxy, saltOf, joinHex } from "./transactions/create2";
-import { creationsOf, type Creation } from "./creations";
+import { creationsOf } from "./creations";
 import { DeploymentError } from "./deploymentError";
 import { connectContracts, type DeployedContracts } from "./record/deployedContracts";
 import { checkExternal } from "./record/external";
 import type { Fees } from "./transactions/gasPrice";
-import { expectedHolders } from "./roles/holders";
-import { validateParameters, type DeploymentParameters } from "./parameters";
+import type { DeploymentParameters } from "./parameters";
 import { NO_FEES, type LaneParameters } from "./parameters/lanes";
 import {
   recordableArgs,
@@ -25,10 +25,10 @@ import {
   type Recorder,
 } from "./record/record";
 import { revertData } from "../protocol/revertData";
-import { ADMIN_ROLE, CONTRACT_ROLES, ROLES, type RoleDefinition } from "./roles/roles";
+import { ADMIN_ROLE, CONTRACT_ROLES, ROLES } from "./roles/roles";
 import { awaitPending, sendAndWait, type Sending } from "./transactions/transactions";
-import { readWiring } from "./wiring";
 import { SAMPLE_CALL_GAS } from "../protocol/game/sampleCallGas";
+import { validateParameters } from "./validateParameters";
 
 /** Progress of a run, reported as it happens. An observer that throws stops the run there; the next run goes on. */
 export interface DeploymentEvent {
@@ -39,12 +39,6 @@ export interface DeploymentEvent {
   readonly gasUsed?: bigint;
   /** Wei. */
   readonly fee?: bigint;
-}
-
-/** Contracts about to be created, to check the deployer's balance before anything is sent. */
-export interface DeploymentPlan {
-  readonly deployer: string;
-  readonly contracts: readonly { readonly name: ContractName; readonly initCodeBytes: number }[];
 }
 
 export interface DeploymentOptions {
@@ -59,8 +53,6 @@ export interface DeploymentOptions {
   readonly observe?: (event: DeploymentEvent) => void | Promise<void>;
   /** Gas price that each transaction offers; the signer decides where absent. */
   readonly fees?: () => Promise<Fees>;
-  /** Called once before the first transaction; throws to refuse. */
-  readonly admit?: (plan: DeploymentPlan) => Promise<void>;
 }
 
 export interface Deployment extends DeployedContracts {
@@ -153,7 +145,8 @@ class Run {
   async createContracts(): Promise<void> {
     const { parameters } = this.options;
     const creations = creationsOf(parameters, this.deployer, this.artifacts);
-    let admitted = false;
+
+    let hasProxy = false;
     const addresses: Partial<Record<ContractName, string>> = {};
     for (const { name, args } of creations) {
       // `World` takes a game's number too, and a local chain's samples are to be the first games.
@@ -175,11 +168,8 @@ class Run {
         await this.observe({ step: `create ${name}`, phase: "done" });
         continue;
       }
-      if (!admitted) {
-        await this.options.admit?.(await this.plan(creations));
-        await ensureCreate2Proxy(this.options.signer, this.provider, parameters.live);
-        admitted = true;
-      }
+      if (!hasProxy) await ensureCreate2Proxy(this.options.signer, this.provider, parameters.live);
+      hasProxy = true;
       await this.create(name, address, values, initCode);
     }
   }
@@ -199,7 +189,8 @@ class Run {
 
   async grantContractRoles(): Promise<void> {
     const step = "roles";
-    const calls = [...(await this.missingWires()), ...(await this.missingGrants(CONTRACT_ROLES))];
+    const setup = await this.setup();
+    const calls = [...(await missingWires(setup)), ...(await missingGrants(setup, CONTRACT_ROLES))];
     if (calls.length === 0) return this.observe({ step, phase: "done" });
     await this.requireAdmin(step);
     await this.multicall(step, calls);
@@ -290,9 +281,10 @@ class Run {
     const [isAdmin] = await manager.hasRole(ADMIN_ROLE, this.deployer);
     if (isAdmin) {
       const renounce = manager.interface.encodeFunctionData("renounceRole", [ADMIN_ROLE, this.deployer]);
+      const setup = await this.setup();
       // Layer 2 first: its functions are the admin's until they get their role.
-      const setup = [...(await this.missingWires()), ...(await this.rollupSetup())];
-      await this.multicall(step, [...setup, ...(await this.missingGrants(ROLES)), renounce]);
+      const calls = [...(await missingWires(setup)), ...(await rollupSetup(setup))];
+      await this.multicall(step, [...calls, ...(await missingGrants(setup, ROLES)), renounce]);
     } else {
       await this.observe({ step, phase: "done" });
     }
@@ -406,70 +398,8 @@ class Run {
     return has;
   }
 
-  /** Calls that set up layer 2: its vault, for good, the price of entries, and who may post at any time. */
-  private async rollupSetup(): Promise<readonly string[]> {
-    const parameters = this.options.parameters.rollup;
-    if (parameters === undefined) return [];
-    const [rollup, vault] = [await this.contract("Rollup"), await this.contract("RollupVault")];
-    const [target, encode] = [await rollup.getAddress(), rollup.interface];
-    const calls = [
-      encode.encodeFunctionData("setVault", [await vault.getAddress()]),
-      encode.encodeFunctionData("setEntryPrice", [parameters.entryPrice]),
-    ];
-    if (parameters.sequencer !== undefined) {
-      calls.push(encode.encodeFunctionData("setSequencer", [parameters.sequencer, true]));
-    }
-    const manager = await this.contract("AccessManager");
-    return calls.map((data) => manager.interface.encodeFunctionData("execute", [target, data]));
-  }
-
-  /** Calls that set the wires which differ. One that was set to another account reverts, and so stops the hand-over. */
-  private async missingWires(): Promise<readonly string[]> {
-    const manager = await this.contract("AccessManager");
-    return (await readWiring(this.record, this.provider, this.artifacts))
-      .filter(({ findings }) => findings.some(({ verdict }) => verdict !== "same"))
-      .map(({ target, data }) => manager.interface.encodeFunctionData("execute", [target, data]));
-  }
-
-  /** Function roles, labels, guardians and members that the chain does not have yet. */
-  private async missingGrants(roles: readonly RoleDefinition[]): Promise<readonly string[]> {
-    const manager = await this.contract("AccessManager");
-    const encode = manager.interface;
-    const { contracts } = this.record;
-    const checks = roles.map(async (role): Promise<readonly string[]> => {
-      const calls: string[] = [];
-      for (const [name, functions] of Object.entries(role.functions) as [ContractName, readonly string[]][]) {
-        const target = this.record.contracts[name]?.address;
-        if (target === undefined) continue;
-        const all = await this.selectors(name, functions);
-        const present = await Promise.all(all.map((selector) => manager.getTargetFunctionRole(target, selector)));
-        const missing = all.filter((_, index) => present[index] !== role.id);
-        if (missing.length > 0)
-          calls.push(encode.encodeFunctionData("setTargetFunctionRole", [target, missing, role.id]));
-      }
-      if (role.cancelledBy !== undefined && (await manager.getRoleGuardian(role.id)) !== role.cancelledBy) {
-        calls.push(encode.encodeFunctionData("setRoleGuardian", [role.id, role.cancelledBy]));
-      }
-      for (const { account, delay } of expectedHolders(role, this.options.parameters, contracts)) {
-        const [isMember] = await manager.hasRole(role.id, account);
-        if (!isMember) calls.push(encode.encodeFunctionData("grantRole", [role.id, account, delay]));
-      }
-      if (calls.length > 0 && role.id !== ADMIN_ROLE) {
-        calls.push(encode.encodeFunctionData("labelRole", [role.id, role.name]));
-      }
-      return calls;
-    });
-    return (await Promise.all(checks)).flat();
-  }
-
-  private async selectors(name: ContractName, functions: readonly string[]): Promise<readonly string[]> {
-    const { abi } = await this.artifacts(name);
-    const contract = interfaceOf(abi);
-    return functions.map((wanted) => {
-      const found = contract.getFunction(wanted);
-      if (found === null) throw new DeploymentError(`${name} has no function ${wanted}: correct deploy/roles/roles.ts`);
-      return found.selector;
-    });
+  private async setup(): Promise<Setup> {
+    return { ...(await this.deployment()), provider: this.provider, artifacts: this.artifacts };
   }
 
   private async requireAdmin(step: string): Promise<void> {
@@ -519,13 +449,6 @@ class Run {
   private async initCode(name: ContractName, args: readonly unknown[]): Promise<string> {
     const { abi, bytecode } = await this.artifacts(name);
     return joinHex(bytecode, interfaceOf(abi).encodeDeploy(args));
-  }
-
-  private async plan(creations: readonly Creation[]): Promise<DeploymentPlan> {
-    const contracts = creations
-      .filter(({ name }) => this.record.contracts[name] === undefined)
-      .map(async ({ name }) => ({ name, initCodeBytes: ((await this.artifacts(name)).bytecode.length - 2) / 2 }));
-    return { deployer: this.deployer, contracts: await Promise.all(contracts) };
   }
 
   private async save(record: DeploymentRecord): Promise<void> {

@@ -9,3 +9,8 @@ export class DeploymentError extends Error {
     this.key = options.key;
   }
 }
+
+/** Refuses the value of a parameter. */
+export function refuse(key: string, message: string): never {
+  throw new DeploymentError(message, { key });
+}

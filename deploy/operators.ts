@@ -23,7 +23,7 @@ export interface CommissionTerms {
 }
 
 /** At most a fifth, by at most a hundredth a day. */
-export const DEFAULT_COMMISSION: CommissionTerms = {
+const DEFAULT_COMMISSION: CommissionTerms = {
   maxCommissionBps: 2_000n,
   maxChangeBps: 100n,
   commissionBps: 500n,

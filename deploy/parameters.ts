@@ -1,42 +1,41 @@
 import { id } from "ethers";
 import type { Rotation } from "../protocol/crosschain/header";
 import { sortSigners } from "../protocol/crosschain/quorum";
-import { DeploymentError } from "./deploymentError";
 import { EnvironmentReader, type Environment } from "./parameters/environment";
-import { AccountRules, readAccount } from "./parameters/accounts";
-import { COMMERCE_PARTS, readCommerce, type CommerceParameters } from "./parameters/commerce";
-import { LOCAL_GAMES, readGames, validateGames, type GameParameters } from "./parameters/games";
+import { readAccount } from "./parameters/accounts";
+import {
+  COMMERCE_PARTS,
+  readCommerce,
+  MINING_COMMISSION_BPS,
+  readMiningCommission,
+  type CommerceParameters,
+} from "./parameters/commerce";
+import { LOCAL_GAMES, readGames, type GameParameters } from "./parameters/games";
 import { LOCAL_GOVERNANCE, readGovernance, type GovernanceParameters } from "./parameters/governance";
 import { LANE_FEES, LANE_LIMITS, LOCAL_LANE_LIMITS, NO_FEES, readLanes, type LaneParameters } from "./parameters/lanes";
-import { MINING_COMMISSION_BPS, readMiningCommission } from "./parameters/mining";
-import { localRollup, readRollup, validateRollup, type RollupParameters } from "./parameters/layer2";
+import { localRollup, readRollup, type RollupParameters } from "./parameters/layer2";
 import {
   LOCAL_PLEDGES,
   MAX_YEARLY_BPS,
   localRevenue,
   readPledges,
   readRevenue,
-  validateRevenue,
   type PledgeParameters,
   type RevenueParameters,
 } from "./parameters/staking";
 import { DAY, HOUR, MINUTE } from "./parameters/time";
-import { LOCAL_START, localToken, readToken, validateToken, type TokenParameters } from "./parameters/token";
+import { LOCAL_START, localToken, readToken, type TokenParameters } from "./parameters/token";
 import {
   LOCAL_REGISTRY,
   LOCAL_REWARD_EPOCH,
   corePriceOf,
   readDelegation,
   readRegistry,
-  validateDelegation,
-  validateNodeTerms,
-  validateRegistry,
   type DelegationParameters,
   type RegistryParameters,
 } from "./parameters/validators";
 import { PEOPLE, readPeople, type PeopleParameters } from "./parameters/people";
 import { WORLD, readWorld, type WorldParameters } from "./parameters/world";
-import { requireFollowable } from "./parameters/followerShare";
 
 /** Default of `DEPLOYMENT_SALT`. */
 export const DEFAULT_SALT = "gamenet";
@@ -100,7 +99,7 @@ export interface DeploymentParameters {
   readonly pollMs: number;
 }
 
-export const NO_GENESIS: Rotation = { epoch: 0n, validUntil: 0n, signers: [] };
+const NO_GENESIS: Rotation = { epoch: 0n, validUntil: 0n, signers: [] };
 
 const LOCAL = {
   salt: id(DEFAULT_SALT),
@@ -132,7 +131,6 @@ const LIVE = {
 
 /** Chain ids that the gateway, too, takes for local: no real value can be there. */
 const LOCAL_CHAIN_IDS: readonly bigint[] = [31_337n, 31_338n];
-const MIN_LIVE_SIGNERS = 4n;
 
 export function isLocalChain(chainId: bigint): boolean {
   return LOCAL_CHAIN_IDS.includes(chainId);
@@ -258,84 +256,6 @@ export function parametersOf(
   };
   read.requireAll();
   return { ...localParameters(choice), commerce: { ...readCommerce(read, home), parts: COMMERCE_PARTS } };
-}
-
-/** Refuses what would make a deployment worthless or, on a live network, anybody's. */
-export function validateParameters(parameters: DeploymentParameters, deployer: string): void {
-  const refuse = (key: string, message: string): never => {
-    throw new DeploymentError(message, { key });
-  };
-  const { live, multisig, guardian, minSigners, genesis, registry, token, delegation, revenue, games, rollup } =
-    parameters;
-  const accounts = new AccountRules(deployer, live);
-  accounts.requireSecretDeployer();
-  accounts.require("MULTISIG", multisig);
-  accounts.require("GUARDIAN", guardian);
-  if (live && minSigners < MIN_LIVE_SIGNERS) {
-    refuse("MIN_SIGNERS", `is ${minSigners}: fewer than ${MIN_LIVE_SIGNERS} signers tolerate no fault`);
-  }
-  if (registry === undefined) {
-    if (genesis.epoch === 0n) refuse("GENESIS_EPOCH", "is 0: a business chain starts with an epoch of the home chain");
-    const size = BigInt(genesis.signers.length);
-    if (size < minSigners) {
-      refuse("GENESIS_SIGNERS", `names ${size} signers, MIN_SIGNERS asks for ${minSigners}: take the home chain's set`);
-    }
-    for (const signer of genesis.signers) accounts.requireSecret("GENESIS_SIGNERS", signer);
-  } else {
-    if (genesis.epoch !== 0n) {
-      refuse("GENESIS_EPOCH", "is set on the home chain, whose registry makes epoch 1: remove it");
-    }
-    validateRegistry(registry, minSigners, accounts);
-    validateNodeTerms(registry.nodes, parameters.chainId);
-  }
-  if ((token === undefined) !== (registry === undefined)) refuse("HOME_CHAIN", "has COS and the registry, or neither");
-  if ((delegation === undefined) !== (registry === undefined)) refuse("HOME_CHAIN", "has bonds and COS, or neither");
-  if ((revenue === undefined) !== (token === undefined))
-    refuse("HOME_CHAIN", "divides revenue and has COS, or neither");
-  if ((games === undefined) !== (revenue === undefined))
-    refuse("HOME_CHAIN", "has games and divides revenue, or neither");
-  if ((rollup === undefined) !== (games === undefined)) refuse("HOME_CHAIN", "has a rollup and games, or neither");
-  if ((parameters.world === undefined) !== (games === undefined))
-    refuse("HOME_CHAIN", "has land and games, or neither");
-  if (parameters.people !== undefined && token === undefined) refuse("HOME_CHAIN", "has names only with COS");
-  if (parameters.governance !== undefined && token === undefined) refuse("HOME_CHAIN", "has governors only with COS");
-  if (delegation !== undefined) validateDelegation(delegation, accounts);
-  if (token !== undefined) validateToken(token, accounts);
-  if (games !== undefined) validateGames(games, live);
-  if (revenue !== undefined) validateRevenue(revenue);
-  if (rollup !== undefined) validateRollup(rollup, accounts);
-  if (rollup !== undefined && !isLocalChain(parameters.chainId)) requireFollowable(rollup.rates);
-  if (parameters.commerce.itemLockbox !== undefined && !parameters.commerce.parts.includes("items"))
-    refuse("ITEM_LOCKBOX", "is set, but COMMERCE lacks items: add that part, or remove this value");
-  const reached = new Set<bigint>();
-  for (const { chainId } of parameters.lanes) {
-    if (chainId === parameters.chainId) refuse("LANES", `leads from chain ${chainId} to itself`);
-    if (reached.has(chainId)) refuse("LANES", `names chain ${chainId} twice: a lane leads to one gateway, for good`);
-    reached.add(chainId);
-  }
-}
-
-/** Warnings about a live deployment: settings that may be intended, but that the deployer should know of. */
-export function cautionsOf(parameters: DeploymentParameters): readonly string[] {
-  const { live, multisig, guardian, registry, minSigners } = parameters;
-  if (!live) return [];
-  const cautions: string[] = [];
-  if (guardian === multisig) {
-    cautions.push(
-      `GUARDIAN is the same account as MULTISIG, ${multisig}: nobody else can cancel what it schedules. Name another account.`,
-    );
-  }
-  const count = registry?.genesisOperators.length ?? 0;
-  if (registry !== undefined && BigInt(count) <= minSigners) cautions.push(noSpareOperator(count));
-  return cautions;
-}
-
-function noSpareOperator(count: number): string {
-  return (
-    `GENESIS_OPERATORS names ${count} accounts, as many as the smallest set has: while one of them has left, or is jailed ` +
-    "or slashed, no further epoch can be published, and 7 days after the last one all lanes stand still. Nobody else can " +
-    "take its place before core nodes open (CORE_OPENS_AT). Name spare accounts: they may register at any time."
-  );
 }
 
 function readGenesis(read: EnvironmentReader): Rotation {

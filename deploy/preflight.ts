@@ -13,10 +13,11 @@ import { creationGasOf } from "./transactions/creationGas";
 import { creationsOf } from "./creations";
 import { DeploymentError } from "./deploymentError";
 import { feesOf, priceOf, type Fees } from "./transactions/gasPrice";
-import { validateParameters, type DeploymentParameters } from "./parameters";
+import type { DeploymentParameters } from "./parameters";
 import { DAY } from "./parameters/time";
 import { checkExternal } from "./record/external";
 import { ADMIN_ROLE } from "./roles/roles";
+import { validateParameters } from "./validateParameters";
 
 export interface PreflightOptions {
   readonly deployer: string;

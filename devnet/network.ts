@@ -1,17 +1,8 @@
-import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, rmSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import {
-  HDNodeWallet,
-  Mnemonic,
-  NonceManager,
-  Wallet,
-  parseEther,
-  type BaseWallet,
-  type JsonRpcProvider,
-  type Signer,
-} from "ethers";
+import { Wallet, type Signer } from "ethers";
 import { stringify } from "yaml";
 import { buildArtifacts, type ArtifactSource } from "../deploy/contracts";
 import { deployChain, handOver, openLane, type Deployment, type DeploymentOptions } from "../deploy/deployment";
@@ -20,36 +11,20 @@ import { localParameters, type DeploymentParameters } from "../deploy/parameters
 import { LIVE_GAMES } from "../deploy/parameters/games";
 import { LOCAL_LANE_LIMITS } from "../deploy/parameters/lanes";
 import { fileRecorder } from "../deploy/record/record";
-import { writeKeystore } from "../runtime/config/keystore";
-import { BSC_TESTNET_RULES, BscEndpoint, type EndpointRules } from "./bsc/endpoint";
 import { createEas, createSwapRouter } from "./externalContracts";
 import { linkItems, withItemLockbox } from "./linkItems";
 import { LOCAL } from "./differences";
 import { fundEconomy } from "./economy";
 import { writeEnvironment } from "./environmentFile";
-import { LocalProvider } from "./nodes/localProvider";
-import { anvilInstalled, freePort, nodeRpc, startAnvil, startHardhatNode, type LocalNode } from "./nodes/nodes";
-import { startRelayerProcess, type ProcessPlace, type RelayerProcess } from "./relayerProcess";
+import { startHome, startAway, type ChainNode, type ChainOptions } from "./localChains";
+import { makeOperators, relayerPlaces, fundSenders, type LocalOperator, type RelayerPlace } from "./localOperators";
+import { freePort } from "./nodes/nodes";
+import { startRelayerProcess, type RelayerProcess } from "./relayerProcess";
 import { sequencerFile } from "./sequencerFile";
 
 /** A chain of the local network with its deployment. */
-export interface LocalChain {
-  readonly name: string;
-  readonly program: string;
-  readonly node: LocalNode;
-  /** Configuration for checking validators' votes; undefined for a chain without votes. */
-  readonly votes: VotesReference | undefined;
-  readonly provider: JsonRpcProvider;
+export interface LocalChain extends ChainNode {
   readonly deployment: Deployment;
-  /** Returns an account of the node's mnemonic on this chain. */
-  readonly account: (index: number) => NonceManager;
-}
-
-export interface VotesReference {
-  /** Hash of the trusted epoch header, block 0. */
-  readonly trustedBlock: string;
-  /** Blocks per epoch; each epoch's header announces the validators. */
-  readonly epochLength: number;
 }
 
 /** Both chains, and the compiled contracts. */
@@ -84,17 +59,14 @@ export interface LocalNetwork extends LocalChains {
   stop(): Promise<void>;
 }
 
-export interface LocalNetworkOptions {
+export interface LocalNetworkOptions extends ChainOptions {
   /** Folder for keystores, databases and logs, which is emptied first. */
   readonly directory: string;
   readonly operators: number;
-  readonly blockTime: number;
   /** Set to run a sequencer; the operators certify its batches, and the first one challenges them. Default false. */
   readonly layer2?: boolean;
   /** Games whose players the sequencer sponsors. Default none. */
   readonly sponsored?: readonly number[];
-  /** Blocks behind the home chain's head with available state. Default 128, as on BSC. */
-  readonly keptStates?: number;
   /** Number of operators that challenge batches. Default 1. */
   readonly challengers?: number;
   /** Challenge window of a batch. Default 60. */
@@ -118,16 +90,8 @@ export interface LocalNetworkOptions {
   readonly sitePort?: number;
   /** Set to fund pools, airdrop and faucet (`fundEconomy`), and to create an exchange and EAS. Default false. */
   readonly isFunded?: boolean;
-  readonly onProgress: (line: string) => void;
 }
 
-const HOME_RULES: EndpointRules = { ...BSC_TESTNET_RULES, ...LOCAL.chains.epochs, obeys: true };
-
-/** The mnemonic of all development nodes. */
-const MNEMONIC = "test test test test test test test test test test test junk";
-const HOME_CHAIN_ID = 31_337;
-const AWAY_CHAIN_ID = 31_338;
-const KEY_PASSWORD = "local";
 /** Endpoint of API-only processes, which never call a chain. */
 const NOWHERE = "http://127.0.0.1:9";
 const SEQUENCER_START_MS = 180_000;
@@ -147,10 +111,6 @@ export const ACCOUNTS = {
   operators: 10,
   faucet: 19,
 } as const;
-
-interface Node extends Omit<LocalChain, "deployment"> {
-  readonly provider: LocalProvider;
-}
 
 /** Path of a chain's record. */
 const recordOf = (directory: string, { name }: { readonly name: string }): string => resolve(directory, `${name}.json`);
@@ -188,7 +148,7 @@ export async function deployLocalNetwork(options: LocalNetworkOptions): Promise<
     const [homeNode, awayNode] = nodes;
     onProgress(`chains: ${nodes.map(({ name, program, node }) => `${name} (${program}, ${node.url})`).join(", ")}`);
 
-    const operators = await makeOperators(options, homeNode);
+    const operators = await makeOperators(directory, options.operators, ACCOUNTS.operators);
     const chains = { artifacts, ...(await deployBoth(options, homeNode, awayNode, operators, artifacts)) };
     const start = (): Promise<LocalNetwork> =>
       orStop(async () => {
@@ -220,7 +180,7 @@ async function startProcesses(
     stops.push(async () => (await starting.catch(() => undefined))?.stop());
     return starting;
   };
-  const places = await relayerPlaces(operators, options);
+  const places = await relayerPlaces(operators, options.postgres);
   const startRelayers = async (): Promise<readonly RelayerProcess[]> => {
     const started = await Promise.all(
       places.map((place) =>
@@ -247,128 +207,16 @@ async function startProcesses(
   return { relayers: started.slice(0, operators.length), second, answering, sequencer };
 }
 
-/** Starts anvil, or `hardhat node` if it is not installed, behind an endpoint that behaves like BSC's. */
-async function startHome({ blockTime, keptStates, onProgress }: LocalNetworkOptions): Promise<Node> {
-  const common = { chainId: HOME_CHAIN_ID, blockTime };
-  const hasAnvil = anvilInstalled();
-  if (!hasAnvil) onProgress("anvil is not installed on this platform: hardhat node serves both chains");
-  const node = await (hasAnvil
-    ? startAnvil({ ...common, args: ["--accounts", "20", "--base-fee", "0"] })
-    : startHardhatNode(common));
-  const rules = { ...HOME_RULES, ...(keptStates !== undefined && { keptStates }) };
-  const endpoint = await BscEndpoint.before(node.url, rules).catch(async (error: unknown) => {
-    await node.stop();
-    throw error;
-  });
-  const shown: LocalNode = {
-    ...node,
-    url: endpoint.url,
-    port: Number(new URL(endpoint.url).port),
-    rpc: (method, params) => nodeRpc(endpoint.url, method, params),
-    async stop() {
-      await endpoint.stop();
-      await node.stop();
-    },
-  };
-  const { hash } = await shown.rpc<{ readonly hash: string }>("eth_getBlockByNumber", ["0x0", false]);
-  const votes = { trustedBlock: hash, epochLength: rules.epochLength };
-  return connectNode("home", hasAnvil ? "anvil" : "hardhat node", shown, votes);
-}
-
-async function startAway({ blockTime }: LocalNetworkOptions): Promise<Node> {
-  return connectNode("away", "hardhat node", await startHardhatNode({ chainId: AWAY_CHAIN_ID, blockTime }));
-}
-
-function connectNode(name: string, program: string, node: LocalNode, votes?: VotesReference): Node {
-  const provider = new LocalProvider(node);
-  const root = HDNodeWallet.fromMnemonic(Mnemonic.fromPhrase(MNEMONIC), "m/44'/60'/0'/0");
-  const accounts = new Map<number, NonceManager>();
-  const account = (index: number): NonceManager => {
-    const known = accounts.get(index) ?? new NonceManager(new Wallet(root.deriveChild(index).privateKey, provider));
-    accounts.set(index, known);
-    return known;
-  };
-  return { name, program, node, votes, provider, account };
-}
-
-/** An operator's accounts and keys before its registration. */
-export interface LocalOperator {
-  readonly name: string;
-  readonly directory: string;
-  readonly index: number;
-  readonly attester: BaseWallet;
-  readonly sender: BaseWallet;
-  readonly url: string;
-  readonly port: number;
-  readonly peers: readonly string[];
-}
-
-async function makeOperators({ directory, operators }: LocalNetworkOptions, home: Node): Promise<LocalOperator[]> {
-  const ports = await Promise.all(Array.from({ length: operators }, freePort));
-  const urls = ports.map((port) => `http://127.0.0.1:${port}`);
-  return Promise.all(
-    ports.map(async (port, index) => {
-      const folder = join(directory, `operator-${index + 1}`);
-      mkdirSync(folder, { recursive: true });
-      writeFileSync(join(folder, "password"), KEY_PASSWORD, { mode: 0o600 });
-      const attester = Wallet.createRandom();
-      const sender = Wallet.createRandom(home.provider);
-      await writeKeystore(join(folder, "signer.json"), attester.privateKey, KEY_PASSWORD, { light: true });
-      await writeKeystore(join(folder, "sender.json"), sender.privateKey, KEY_PASSWORD, { light: true });
-      return {
-        name: `operator-${index + 1}`,
-        directory: folder,
-        index: ACCOUNTS.operators + index,
-        attester,
-        sender,
-        url: urls[index] as string,
-        port,
-        peers: urls.filter((_, other) => other !== index),
-      };
-    }),
-  );
-}
-
-interface RelayerPlace {
-  readonly operator: LocalOperator;
-  /** True for an API-only process. */
-  readonly answers: boolean;
-  readonly place: ProcessPlace;
-}
-
-/** Returns one process per operator, and the further ones of the first operator if it has a shared database. */
-async function relayerPlaces(
-  operators: readonly LocalOperator[],
-  { postgres }: LocalNetworkOptions,
-): Promise<readonly RelayerPlace[]> {
-  const places = operators.map((operator) => ({ operator, answers: false, place: operator }));
-  const [shared] = operators;
-  if (postgres === undefined || shared === undefined) return places;
-  const another = async (name: string): Promise<ProcessPlace> => {
-    const directory = join(shared.directory, name);
-    mkdirSync(directory, { recursive: true });
-    return { name: `${shared.name}-${name}`, url: `http://127.0.0.1:${await freePort()}`, directory };
-  };
-  const first = await another("first");
-  return [
-    { operator: shared, answers: false, place: first },
-    ...places.slice(1),
-    { operator: shared, answers: false, place: await another("second") },
-    // It has the operator's public endpoint, and serves signatures that the other processes wrote.
-    { operator: shared, answers: true, place: shared },
-  ];
-}
-
 async function deployBoth(
   { directory, layer2 = false, isFunded = false, challengeSeconds, sitePort, onProgress }: LocalNetworkOptions,
-  home: Node,
-  away: Node,
+  home: ChainNode,
+  away: ChainNode,
   operators: readonly LocalOperator[],
   artifacts: ArtifactSource,
 ): Promise<{ readonly home: LocalChain; readonly away: LocalChain }> {
   const address = (index: number): Promise<string> => home.account(index).getAddress();
   const common = { multisig: await address(ACCOUNTS.multisig), guardian: await address(ACCOUNTS.guardian) };
-  const optionsOf = (node: Node, parameters: DeploymentParameters): DeploymentOptions => ({
+  const optionsOf = (node: ChainNode, parameters: DeploymentParameters): DeploymentOptions => ({
     signer: node.account(ACCOUNTS.deployer),
     parameters,
     // Lets tasks find the contracts while the network runs.
@@ -397,7 +245,7 @@ async function deployBoth(
     ...operators.map(({ index, attester, url }) =>
       registerOperator(homeDeployment, { operator: home.account(index), attester, endpoint: url }),
     ),
-    ...[home, away].map((node) => fundSenders(node, operators)),
+    ...[home, away].map((node) => fundSenders(node.account(ACCOUNTS.deployer), operators)),
   ]);
   const epoch = await publishEpoch(registry, home.account(ACCOUNTS.deployer));
   const genesis = await genesisOf(epoch, away.provider);
@@ -474,15 +322,6 @@ async function launched(url: string, { deployment }: LocalChain): Promise<void> 
     if (performance.now() > deadline) throw new Error(`the sequencer has not launched layer 2: see ${url}/ready`);
     await delay(SEQUENCER_LOOK_MS);
   }
-}
-
-async function fundSenders(node: Node, operators: readonly LocalOperator[]): Promise<void> {
-  const bank = node.account(ACCOUNTS.deployer);
-  const sent = [];
-  for (const { sender } of operators) {
-    sent.push(await bank.sendTransaction({ to: sender.address, value: parseEther("100") }));
-  }
-  await Promise.all(sent.map((transaction) => transaction.wait()));
 }
 
 /** Returns a chain's part of a process's configuration. */

@@ -1,45 +1,7 @@
 import { formatEther, type ErrorDescription } from "ethers";
-import { interfaceOf, type ArtifactSource, type ContractName } from "../deploy/contracts";
+import { CONTRACT_NAMES, interfaceOf, type ArtifactSource } from "../deploy/contracts";
 import { revertData } from "../protocol/revertData";
 import { CONTRACT_ERRORS } from "../protocol/contractErrors/all";
-
-const CONTRACTS: readonly ContractName[] = [
-  "Gateway",
-  "ValidatorRegistry",
-  "Slashing",
-  "Delegation",
-  "COSStaking",
-  "NodeStaking",
-  "COSToken",
-  "QSCFactory",
-  "Distributions",
-  "QSC",
-  "Lockbox",
-  "ItemLockbox",
-  "EcosystemVault",
-  "MerkleAirdrop",
-  "ContributorsVesting",
-  "ReleaseSchedule",
-  "RevenueSplitter",
-  "GameRegistry",
-  "GameRevenue",
-  "GameEngine",
-  "GameAssets",
-  "GameQuests",
-  "Marketplace",
-  "StateChannels",
-  "Rollup",
-  "RollupVault",
-  "World",
-  "Files",
-  "Mutual",
-  "Names",
-  "ConsumptionMining",
-  "SavingsModule",
-  "OrdinaryGovernor",
-  "Polls",
-  "AccessManager",
-];
 
 /** Since when, or from when on, something can be done. */
 export function fromWhenOn(earliest: bigint, now: bigint): string {
@@ -50,7 +12,7 @@ export function fromWhenOn(earliest: bigint, now: bigint): string {
 async function revertOf(error: unknown, artifacts: ArtifactSource): Promise<ErrorDescription | undefined> {
   const data = revertData(error);
   if (data === undefined) return undefined;
-  for (const name of CONTRACTS) {
+  for (const name of CONTRACT_NAMES) {
     const known = interfaceOf((await artifacts(name)).abi).parseError(data);
     if (known !== null) return known;
   }

@@ -34,7 +34,6 @@ import "./qsc/renounce";
 import "./qsc/limit";
 import "./qsc/issue";
 import "./qsc/freeze";
-import "./qsc/unfreeze";
 import "./qsc/pause";
 import "./qsc/release";
 import "./qsc/exchange";

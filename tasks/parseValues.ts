@@ -1,4 +1,5 @@
-import { isAddress, getAddress } from "ethers";
+import { readFile } from "node:fs/promises";
+import { isAddress, getAddress, parseUnits, formatUnits, isHexString, dataSlice } from "ethers";
 import { TaskError } from "./taskError";
 
 /** An HTTP address, as it was given. */
@@ -32,4 +33,41 @@ export function parseChainId(key: string, value: string): bigint {
   const chainId = parseWhole(key, value);
   if (chainId === 0n || chainId >= 1n << 64n) throw new TaskError(`--${key} ${value}: not a chain id`);
   return chainId;
+}
+
+export function parseNumber(key: string, value: string): bigint {
+  const number = parseWhole(key, value);
+  if (number === 0n) throw new TaskError(`--${key} 0: counting starts at 1`);
+  return number;
+}
+
+/** "2.5" percent as basis points, up to `max` of them. */
+export function parseBps(key: string, value: string, max = 10_000n): bigint {
+  if (!/^\d{1,3}(\.\d{1,2})?$/.test(value)) throw new TaskError(`--${key} ${value}: not a percentage such as 2.5`);
+  const bps = parseUnits(value, 2);
+  if (bps > max) throw new TaskError(`--${key} ${value}: at most ${formatUnits(max, 2)}`);
+  return bps;
+}
+
+/** "12.5" of a token with its decimals. */
+export function parseAmount(key: string, value: string, decimals: bigint | number): bigint {
+  if (!/^\d+(\.\d+)?$/.test(value)) throw new TaskError(`--${key} ${value}: not an amount such as 12.5`);
+  try {
+    return parseUnits(value, decimals);
+  } catch (cause) {
+    throw new TaskError(`--${key} ${value}: the token has ${decimals} decimals`, cause);
+  }
+}
+
+/** Reads `--id`. A message's id begins with the chains that it goes from and to. */
+export function parseMessageId(id: string): readonly [source: bigint, target: bigint] {
+  if (!isHexString(id, 32)) throw new TaskError(`--id ${id}: a message id has 32 bytes`);
+  return [BigInt(dataSlice(id, 0, 8)), BigInt(dataSlice(id, 8, 16))];
+}
+
+/** Reads the file that a parameter names. */
+export function fileAt(key: string, path: string): Promise<Buffer> {
+  return readFile(path).catch((cause: unknown) => {
+    throw new TaskError(`--${key} ${path}: cannot be read`, cause);
+  });
 }

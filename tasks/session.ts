@@ -42,6 +42,8 @@ export interface Session {
   readonly from: string | undefined;
   /** Resolves the parameter `key`, an address or a name. */
   account(key: string, value: string): Promise<string>;
+  /** The same for an optional parameter, whose default is the account that sends. */
+  accountOrSender(key: string, value: string | undefined): Promise<string>;
   /** The nonce of what `account` sends next; refuses where the first one of a run is not that of `--nonce`. */
   nonce(account: TaskSigner): Promise<number>;
   /** Gas price that a transaction offers on a live network; elsewhere undefined, and the signer decides. */
@@ -67,6 +69,7 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
   const recordFile = args.deployment ?? recordFileOf(hre.network.name);
   const named = new NamedAccounts(hre.ethers.provider, recordFile, say);
   const from = args.from === undefined || /^\d+$/.test(args.from) ? undefined : await named.resolve("from", args.from);
+  const signer = async (): Promise<TaskSigner> => chooseSigner(hre, await signers(), from ?? args.from);
   let expected = args.nonce;
   return {
     hre,
@@ -77,7 +80,8 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     artifacts: taskArtifacts(hre, args.noCompile === true),
     recordFile,
     account: (key, value) => named.resolve(key, value),
-    signer: async () => chooseSigner(hre, await signers(), from ?? args.from),
+    accountOrSender: async (key, value) => (value === undefined ? (await signer()).address : named.resolve(key, value)),
+    signer,
     async signerAtHand() {
       if (live && !namesAccount(process.env)) return undefined;
       if (from === undefined) return chooseSigner(hre, await signers(), args.from);

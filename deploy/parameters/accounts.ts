@@ -1,8 +1,9 @@
 import { HDNodeWallet, Mnemonic, ZeroAddress } from "ethers";
-import { DeploymentError } from "../deploymentError";
+import { DeploymentError, refuse } from "../deploymentError";
 import type { EnvironmentReader } from "./environment";
 
-const DEV_MNEMONIC = "test test test test test test test test test test test junk";
+/** The mnemonic of all development nodes. */
+export const DEV_MNEMONIC = "test test test test test test test test test test test junk";
 const DEV_ACCOUNTS = 20;
 
 /**
@@ -21,11 +22,9 @@ export class AccountRules {
 
   /** Refuses an account that would hold or receive something. */
   require(key: string, account: string): void {
-    const refuse = (message: string): never => {
-      throw new DeploymentError(message, { key });
-    };
-    if (account === ZeroAddress) refuse("is the zero address: name a real account");
-    if (account === this.deployer) refuse(`is the deployer ${account}, which is to hold nothing: name another account`);
+    if (account === ZeroAddress) refuse(key, "is the zero address: name a real account");
+    if (account === this.deployer)
+      refuse(key, `is the deployer ${account}, which is to hold nothing: name another account`);
     this.requireSecret(key, account);
   }
 

@@ -44,3 +44,13 @@ function parsePart(text: string): CommercePart {
   if (part !== undefined) return part;
   throw new DeploymentError(`"${text}" is no part: choose from ${COMMERCE_PARTS.join(", ")}`, { key: "COMMERCE" });
 }
+
+/** The white papers name no figure. */
+export const MINING_COMMISSION_BPS = 100n;
+
+export function readMiningCommission(read: EnvironmentReader): bigint {
+  const key = "MINING_COMMISSION_BPS";
+  const bps = read.integer(key, MINING_COMMISSION_BPS);
+  if (bps === 0n || bps > 1_000n) throw new DeploymentError(`${bps} is not from 1 to 1000 basis points`, { key });
+  return bps;
+}

@@ -1,5 +1,5 @@
 import { ZeroAddress, getAddress, isAddress } from "ethers";
-import { DeploymentError } from "../deploymentError";
+import { DeploymentError, refuse } from "../deploymentError";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -41,6 +41,15 @@ export class EnvironmentReader {
     const value = typeof unset === "string" ? this.expected(key, unset) : this.optional(key);
     if (value !== undefined) return parseInteger(key, value);
     return typeof unset === "string" ? 0n : unset;
+  }
+
+  /** Reads whole numbers with colons between them, one for each name; undefined where the value is absent. */
+  integers<Name extends string>(key: string, ...names: Name[]): Readonly<Record<Name, bigint>> | undefined {
+    const value = this.optional(key);
+    if (value === undefined) return undefined;
+    const numbers = value.split(":").map((part) => parseInteger(key, part.trim()));
+    if (numbers.length !== names.length) refuse(key, `"${value}" is not of the form ${names.join(":")}`);
+    return Object.fromEntries(names.map((name, index) => [name, numbers[index]])) as Record<Name, bigint>;
   }
 
   /** Refuses all missing values at once, so that nobody has to find them one run after the other. */

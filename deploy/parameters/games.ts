@@ -1,6 +1,6 @@
 import type { SAMPLE_CALL_GAS } from "../../protocol/game/sampleCallGas";
 import { DeploymentError } from "../deploymentError";
-import { parseInteger, type EnvironmentReader } from "./environment";
+import type { EnvironmentReader } from "./environment";
 
 /** The games, on the home chain. */
 export interface GameParameters {
@@ -33,19 +33,7 @@ const MAX_MARKET_FEE_BPS = 1_000n;
 
 export function readGames(read: EnvironmentReader): GameParameters {
   const marketFeeBps = read.integer("MARKET_FEE_BPS", LIVE_GAMES.marketFeeBps);
-  return { ...LIVE_GAMES, ...readShares(read), marketFeeBps };
-}
-
-/** `GAME_SHARES=developer:stakers:treasury`, in basis points */
-function readShares(read: EnvironmentReader): Partial<GameParameters> {
-  const key = "GAME_SHARES";
-  const value = read.optional(key);
-  if (value === undefined) return {};
-  const [developerBps, stakersBps, treasuryBps, rest] = value.split(":").map((part) => parseInteger(key, part.trim()));
-  if (developerBps === undefined || stakersBps === undefined || treasuryBps === undefined || rest !== undefined) {
-    throw new DeploymentError(`"${value}" is not of the form developer:stakers:treasury, in basis points`, { key });
-  }
-  return { developerBps, stakersBps, treasuryBps };
+  return { ...LIVE_GAMES, ...read.integers("GAME_SHARES", "developerBps", "stakersBps", "treasuryBps"), marketFeeBps };
 }
 
 /** Refuses shares that are not whole, a fee above the market's bound, and sample games on a live network. */

@@ -1,8 +1,8 @@
-import { parseEther } from "ethers";
 import type { GovernorKind } from "../../protocol/governance/proposal";
-import { DeploymentError } from "../deploymentError";
-import { parseInteger, type EnvironmentReader } from "./environment";
+import { refuse } from "../deploymentError";
+import type { EnvironmentReader } from "./environment";
 import { DAY, MINUTE } from "./time";
+import { COS } from "./token";
 
 /** `GovernorRules` of the contract, which never change. Amounts are wei of COS. */
 export interface GovernorRules {
@@ -19,7 +19,6 @@ export interface GovernorRules {
 /** The two governors, on the home chain. */
 export type GovernanceParameters = Readonly<Record<GovernorKind, GovernorRules>>;
 
-const COS = parseEther("1");
 const MILLION = 1_000_000n * COS;
 /** A hand-over needs three quorums locked; the supply is a billion. */
 const MOST_QUORUM = 300n * MILLION;
@@ -51,15 +50,12 @@ export const LOCAL_GOVERNANCE: GovernanceParameters = {
 export function readGovernance(read: EnvironmentReader): GovernanceParameters {
   const rulesOf = (kind: GovernorKind): GovernorRules => {
     const key = `${kind.toUpperCase()}_GOVERNOR`;
-    const value = read.optional(key);
-    if (value === undefined) return GOVERNANCE[kind];
-    const parts = value.split(":").map((part) => parseInteger(key, part.trim()));
-    const [threshold = 0n, quorum = 0n, wait = 0n, vote = 0n, delay = 0n] = parts;
+    const given = read.integers(key, "threshold", "quorum", "wait", "vote", "delay");
+    if (given === undefined) return GOVERNANCE[kind];
+    const { threshold, quorum, wait, vote, delay } = given;
     const areDays = [wait, vote, delay].every((days) => days >= 1n && days <= 30n);
-    if (parts.length !== 5 || !areDays || threshold === 0n || threshold > quorum || quorum * COS > MOST_QUORUM) {
-      const form =
-        "threshold:quorum:wait:vote:delay, with 0 < threshold <= quorum <= 300000000 COS, and 1 to 30 days each";
-      throw new DeploymentError(`"${value}" is not of the form ${form}`, { key });
+    if (!areDays || threshold === 0n || threshold > quorum || quorum * COS > MOST_QUORUM) {
+      refuse(key, "give 0 < threshold <= quorum <= 300000000 COS, and 1 to 30 days for wait, vote and delay");
     }
     return {
       ...{ ...GOVERNANCE[kind], threshold: threshold * COS, quorum: quorum * COS },

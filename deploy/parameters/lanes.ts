@@ -66,12 +66,7 @@ export function readLanes(read: EnvironmentReader, limits: LaneLimits, defaults:
 
 /** `LANE_FEES=base:perGas:perByte`, in mwei */
 function readFees(read: EnvironmentReader, defaults: LaneFees): LaneFees {
-  const value = read.optional("LANE_FEES");
-  if (value === undefined) return defaults;
-  const [base, perGas, perByte, rest] = value.split(":").map((entry) => parseInteger("LANE_FEES", entry.trim()));
-  if (base === undefined || perGas === undefined || perByte === undefined || rest !== undefined) {
-    throw new DeploymentError(`"${value}" is not of the form base:perGas:perByte, in mwei`, { key: "LANE_FEES" });
-  }
+  const { base, perGas, perByte } = read.integers("LANE_FEES", "base", "perGas", "perByte") ?? defaults;
   for (const [amount, bits] of [
     [base, 48n],
     [perGas, 32n],

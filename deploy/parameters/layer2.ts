@@ -1,5 +1,5 @@
 import { parseEther } from "ethers";
-import { DeploymentError } from "../deploymentError";
+import { refuse } from "../deploymentError";
 import type { EnvironmentReader } from "./environment";
 import { readAccount, type AccountRules } from "./accounts";
 import { DAY, MINUTE } from "./time";
@@ -71,9 +71,6 @@ export function readRollup(read: EnvironmentReader, multisig: string): RollupPar
 
 /** Refuses a rollup behind which nothing stands, or that the contracts would refuse. */
 export function validateRollup(rollup: RollupParameters, accounts: AccountRules): void {
-  const refuse = (key: string, message: string): never => {
-    throw new DeploymentError(message, { key });
-  };
   const { bond, challengeSeconds, entryPrice, sequencer, repaid, repaymentBps } = rollup;
   if (bond === 0n) refuse("SEQUENCER_BOND", "is 0: a false batch would cost nothing");
   if (bond > MAX_BOND) {

@@ -1,6 +1,7 @@
-import { parseEther } from "ethers";
-import { DeploymentError } from "../deploymentError";
-import { parseInteger, type EnvironmentReader } from "./environment";
+import { refuse } from "../deploymentError";
+import type { EnvironmentReader } from "./environment";
+import { DAY, HOUR } from "./time";
+import { COS } from "./token";
 
 /** Names, savings and secret polls, on the home chain. */
 export interface PeopleParameters {
@@ -9,9 +10,6 @@ export interface PeopleParameters {
   /** Longest times of a poll's registration, and of its voting after that. They never change. */
   readonly pollSeconds: readonly bigint[];
 }
-
-const COS = parseEther("1");
-const [HOUR, DAY] = [3_600n, 86_400n];
 
 /** The white papers name no price and no time. */
 export const PEOPLE: PeopleParameters = {
@@ -26,22 +24,14 @@ export const readPeople = (read: EnvironmentReader): PeopleParameters => ({
 
 /** Reads `NAME_PRICES=three:four:more`, in whole COS. */
 function readNamePrices(read: EnvironmentReader): readonly bigint[] {
-  const key = "NAME_PRICES";
-  const value = read.optional(key);
-  if (value === undefined) return PEOPLE.namePrices;
-  const namePrices = value.split(":").map((part) => parseInteger(key, part.trim()) * COS);
-  if (namePrices.length !== 3 || namePrices.includes(0n))
-    throw new DeploymentError(`"${value}" is not of the form three:four:more, each in whole COS above 0`, { key });
-  return namePrices;
+  const given = read.integers("NAME_PRICES", "three", "four", "more");
+  const prices = given === undefined ? PEOPLE.namePrices : Object.values(given).map((whole) => whole * COS);
+  return prices.includes(0n) ? refuse("NAME_PRICES", "has a price of 0: give whole COS above that") : prices;
 }
 
 /** Reads `POLL_SECONDS=registration:voting`. */
 function readPollSeconds(read: EnvironmentReader): readonly bigint[] {
-  const key = "POLL_SECONDS";
-  const value = read.optional(key);
-  if (value === undefined) return PEOPLE.pollSeconds;
-  const seconds = value.split(":").map((part) => parseInteger(key, part.trim()));
-  if (seconds.length !== 2 || seconds.some((each) => each < HOUR || each > 30n * DAY))
-    throw new DeploymentError(`"${value}" is not of the form registration:voting, each an hour to 30 days`, { key });
+  const seconds = Object.values(read.integers("POLL_SECONDS", "registration", "voting") ?? PEOPLE.pollSeconds);
+  if (seconds.some((each) => each < HOUR || each > 30n * DAY)) refuse("POLL_SECONDS", "give an hour to 30 days each");
   return seconds;
 }

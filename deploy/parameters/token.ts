@@ -1,7 +1,7 @@
 import { parseEther } from "ethers";
 import type { ContractName } from "../contracts";
-import { DeploymentError } from "../deploymentError";
-import { parseInteger, type EnvironmentReader } from "./environment";
+import { refuse } from "../deploymentError";
+import type { EnvironmentReader } from "./environment";
 import type { AccountRules } from "./accounts";
 import { DAY, isStart } from "./time";
 
@@ -91,9 +91,6 @@ export function readToken(read: EnvironmentReader): TokenParameters {
 
 /** Refuses schedules that could not be meant, and a budget that is not there. */
 export function validateToken({ vesting, release }: TokenParameters, accounts: AccountRules): void {
-  const refuse = (key: string, message: string): never => {
-    throw new DeploymentError(message, { key });
-  };
   for (const group of VESTING_GROUPS) {
     const { beneficiary, start, cliff, duration } = vesting[group];
     const key = group.toUpperCase();
@@ -123,14 +120,9 @@ function readVesting(read: EnvironmentReader, group: VestingGroup, usual: Schedu
   const key = group.toUpperCase();
   const beneficiary = read.address(key, `the account that receives what vests for the ${group}`);
   const start = readStart(read);
-  const schedule = read.optional(`${key}_VESTING`);
-  if (schedule === undefined) return { beneficiary, start, ...usual };
-  const [cliff, duration, rest] = schedule.split(":");
-  if (cliff === undefined || duration === undefined || rest !== undefined) {
-    throw new DeploymentError(`"${schedule}" is not of the form cliffDays:durationDays`, { key: `${key}_VESTING` });
-  }
-  const days = (text: string): bigint => parseInteger(`${key}_VESTING`, text) * DAY;
-  return { beneficiary, start, cliff: days(cliff), duration: days(duration) };
+  const days = read.integers(`${key}_VESTING`, "cliffDays", "durationDays");
+  if (days === undefined) return { beneficiary, start, ...usual };
+  return { beneficiary, start, cliff: days.cliffDays * DAY, duration: days.durationDays * DAY };
 }
 
 function forEachGroup<Value>(of: (group: VestingGroup) => Value): Readonly<Record<VestingGroup, Value>> {

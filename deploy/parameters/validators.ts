@@ -1,5 +1,5 @@
 import { parseEther, parseUnits } from "ethers";
-import { DeploymentError } from "../deploymentError";
+import { DeploymentError, refuse } from "../deploymentError";
 import type { EnvironmentReader } from "./environment";
 import { readAccount, type AccountRules } from "./accounts";
 import { readYearlyBps } from "./staking";
@@ -71,7 +71,7 @@ export const LOCAL_REGISTRY: RegistryValues = {
   liveness: { slots: 6n, grace: 10n },
 };
 
-export const LIVE_REGISTRY: RegistryValues = {
+const LIVE_REGISTRY: RegistryValues = {
   // 10,000 and 100,000 BNB in all. Whoever left an ended node alone for a month does not need its place.
   nodes: { ...NODE_TERMS, cellularCap: 10_000n, coreCap: 1_000n, coreOpensAt: 100n, idleSeconds: 30n * DAY },
   // Twice within the 7 days that a set is valid.
@@ -87,7 +87,7 @@ export const LIVE_REGISTRY: RegistryValues = {
 /** A reward a minute: one is seen before one is tired of waiting. */
 export const LOCAL_REWARD_EPOCH = MINUTE;
 /** Daily: a settlement for all validators costs about a million gas. */
-export const LIVE_REWARD_EPOCH = DAY;
+const LIVE_REWARD_EPOCH = DAY;
 
 /** More places are a slip. */
 const MAX_PLACES = 1_000_000n;
@@ -135,9 +135,6 @@ export function readDelegation(read: EnvironmentReader, multisig: string): Deleg
 
 /** Refuses a first set that could not exist, or that a few decide. */
 export function validateRegistry(registry: RegistryParameters, minSigners: bigint, accounts: AccountRules): void {
-  const refuse = (key: string, message: string): never => {
-    throw new DeploymentError(message, { key });
-  };
   const { nodes, admissionBps, genesisOperators } = registry;
   const count = BigInt(genesisOperators.length);
   if (count < minSigners) {

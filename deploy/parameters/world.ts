@@ -1,14 +1,12 @@
-import { parseEther } from "ethers";
 import { DeploymentError } from "../deploymentError";
 import type { EnvironmentReader } from "./environment";
+import { COS } from "./token";
 
 /** Land and complaints, on the home chain. Both amounts are wei of COS, and never change. */
 export interface WorldParameters {
   readonly landPrice: bigint;
   readonly complaintFee: bigint;
 }
-
-const COS = parseEther("1");
 
 /** The white papers name neither amount. */
 export const WORLD: WorldParameters = { landPrice: 100n * COS, complaintFee: 100n * COS };

@@ -3,7 +3,7 @@ import { DeploymentError } from "../deploymentError";
 import type { StandardInput } from "../build/compilation";
 
 /** Etherscan's API for all chains, with one key. */
-export const ETHERSCAN_URL = "https://api.etherscan.io/v2/api";
+const ETHERSCAN_URL = "https://api.etherscan.io/v2/api";
 
 export interface ExplorerOptions {
   readonly chainId: bigint;

@@ -5,45 +5,31 @@ import { DeploymentError } from "../deploymentError";
 import type { VestingGroup } from "../parameters/token";
 import type { DeploymentRecord } from "./record";
 
-/** The contracts of a deployed chain. */
+/** The contracts of a deployed chain. Those that may be undefined are on the home chain only, unless they say otherwise. */
 export interface DeployedContracts {
   readonly record: DeploymentRecord;
   readonly accessManager: ContractTypes["AccessManager"];
   readonly gateway: ContractTypes["Gateway"];
   readonly qscFactory: ContractTypes["QSCFactory"];
-  /** With the optional part `tokens`. */
+  /** On any chain with the optional part `tokens`. */
   readonly distributions: ContractTypes["Distributions"] | undefined;
-  /** On the home chain. */
   readonly validatorRegistry: ContractTypes["ValidatorRegistry"] | undefined;
-  /** On the home chain. */
   readonly slashing: ContractTypes["Slashing"] | undefined;
-  /** On the home chain. */
   readonly liveness: ContractTypes["Liveness"] | undefined;
-  /** On the home chain. */
   readonly nodeStaking: ContractTypes["NodeStaking"] | undefined;
   readonly token: TokenContracts | undefined;
-  /** On the home chain. */
   readonly cosStaking: ContractTypes["COSStaking"] | undefined;
-  /** On the home chain. */
   readonly delegation: ContractTypes["Delegation"] | undefined;
-  /** On the home chain. */
   readonly revenueSplitter: ContractTypes["RevenueSplitter"] | undefined;
-  /** On the home chain. */
   readonly world: ContractTypes["World"] | undefined;
-  /** On the home chain. */
   readonly files: ContractTypes["Files"] | undefined;
-  /** On the home chain. */
   readonly names: ContractTypes["Names"] | undefined;
   /** On the home chain, if the deployment has this part. */
   readonly mining: ContractTypes["ConsumptionMining"] | undefined;
-  /** On the home chain. */
   readonly governors: Readonly<Record<GovernorKind, ContractTypes["OrdinaryGovernor"]>> | undefined;
-  /** On the home chain. */
   readonly mutual: ContractTypes["Mutual"] | undefined;
   readonly polls: ContractTypes["Polls"] | undefined;
-  /** On the home chain. */
   readonly games: GameContracts | undefined;
-  /** On the home chain. */
   readonly rollup: RollupContracts | undefined;
 }
 

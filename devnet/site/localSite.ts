@@ -41,7 +41,9 @@ export async function startLocalSite(
   );
   const senderOf = (account: number) => ({ privateKey: (home.account(account).signer as Wallet).privateKey });
   const chainOf = async (chain: LocalChain, names: object) => ({
-    ...{ ...(await chainFile("site", chain, options)), ...names, walletRpc: chain.node.url },
+    ...(await chainFile("site", chain, options)),
+    ...names,
+    walletRpc: chain.node.url,
   });
   const file = {
     ...{ name: NAME, stake: LOCAL.stake, tokens: listed(chains, tokens), monitor: { port: monitor } },

@@ -2,8 +2,8 @@ import { writeFile } from "node:fs/promises";
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { airdropFile, parseAirdropList, writeAirdropFile, type AirdropFile } from "../../protocol/token/airdropList";
+import { fileAt } from "../parseValues";
 import { TaskError } from "../taskError";
-import { readText } from "./treeFile";
 
 interface BuildArgs {
   readonly csv: string;
@@ -18,7 +18,7 @@ task("airdrop:build", "Builds a round's tree from a list; the same list gives th
   .addParam("out", "Where the tree goes: root, total and proofs as JSON")
   .addFlag("quiet", "Print nothing but errors")
   .setAction(async (args: BuildArgs): Promise<AirdropFile> => {
-    const list = parseAirdropList(await readText("csv", args.csv));
+    const list = parseAirdropList(String(await fileAt("csv", args.csv)));
     if ("bad" in list) {
       const shown = list.bad.slice(0, MOST_LINES).map(({ line, reason }) => `  line ${line}: ${reason}`);
       const more = list.bad.length > MOST_LINES ? [`  and ${list.bad.length - MOST_LINES} more`] : [];

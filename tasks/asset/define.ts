@@ -1,13 +1,12 @@
 import { ZeroAddress } from "ethers";
 import { task } from "hardhat/config";
 import { KIND, type KindName } from "../../protocol/game/assetId";
-import { parseBps } from "../game/openGames";
 import { openMarket } from "../market/market";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
-import { parseWhole } from "../parseValues";
+import { parseWhole, parseBps } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../transactions/submit";
+import { submit, eventIn } from "../transactions/submit";
 
 interface DefineArgs extends CommonArgs {
   readonly game: string;
@@ -36,14 +35,13 @@ withCommonParams(
   .addOptionalParam("royaltyTo", "Who gets it; default: the account that sends")
   .addOptionalParam("uri", "Where its metadata are", "")
   .setAction(async (args: DefineArgs, hre): Promise<DefinedItem> => {
-    if (!(args.kind in KIND)) throw new TaskError(`--kind ${args.kind}: character, item or equipment`);
+    if (!Object.hasOwn(KIND, args.kind)) throw new TaskError(`--kind ${args.kind}: character, item or equipment`);
     const kind = args.kind as KindName;
     const session = await openSession(hre, args);
     const gameId = parseWhole("game", args.game);
     const { assets } = await openMarket(session);
     const royaltyBps = parseBps("royalty", args.royalty, await assets.MAX_ROYALTY_BPS());
-    const { address } = await session.signer();
-    const receiver = args.royaltyTo === undefined ? address : await session.account("royalty-to", args.royaltyTo);
+    const receiver = await session.accountOrSender("royalty-to", args.royaltyTo);
     const item = {
       kind: KIND[kind],
       unique: kind === "character" || args.unique === true,
@@ -59,12 +57,7 @@ withCommonParams(
     const contract = await assets.getAddress();
     const data = assets.interface.encodeFunctionData("defineItem", [gameId, item]);
     const receipt = await submit(session, what, { to: contract, data });
-    const event = receipt.logs
-      .filter((log) => log.address === contract)
-      .map((log) => assets.interface.parseLog(log))
-      .find((parsed) => parsed?.name === "ItemDefined");
-    if (event == null) throw new TaskError(`the transaction ${receipt.hash} defined no item`);
-    const itemId = event.args.itemId as bigint;
+    const itemId = eventIn(receipt, assets, "ItemDefined").itemId as bigint;
     session.say(`  item ${itemId}`);
     return { itemId };
   });

@@ -28,8 +28,7 @@ withCommonParams(task("asset:mint", "Mints pieces of an item, as its game's deve
     const session = await openSession(hre, args);
     const itemId = parseWhole("item", args.item);
     const amount = parseWhole("amount", args.amount);
-    const { address } = await session.signer();
-    const to = args.to === undefined ? address : await session.account("to", args.to);
+    const to = await session.accountOrSender("to", args.to);
     const parts = readAssetId(itemId);
     if (parts === undefined || parts.serial !== 0n) throw new TaskError(`--item ${args.item}: not the id of an item`);
     const { assets } = await openMarket(session);

@@ -1,16 +1,15 @@
 import { formatEther, formatUnits } from "ethers";
 import { task } from "hardhat/config";
+import { showCOS } from "../currency";
 import { permitPayment } from "../transactions/allowance";
 import { dailyReward } from "../transactions/dailyReward";
 import { timeInWords } from "../explain";
-import { parseAmount } from "../qsc/amount";
 import { TaskError } from "../taskError";
 import { openPledges } from "../openDeployment";
 import { openSession } from "../session";
-import { parseTime } from "../parseValues";
+import { parseTime, parseAmount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../transactions/submit";
-import { showCOS } from "../showCOS";
+import { submit, eventIn } from "../transactions/submit";
 import { parseTerm, termInWords } from "./term";
 
 interface PledgeArgs extends CommonArgs {
@@ -54,11 +53,8 @@ withCommonParams(task("cos:pledge", "Locks COS for a term, in which it earns COS
     );
     const what = `Pledge ${formatEther(amount)} COS, term ${termInWords(length)}, at ${formatUnits(multiplier, 4)} of its weight`;
     const receipt = await submit(session, what, call);
-    const opened = receipt.logs
-      .filter((log) => log.address === to)
-      .map((log) => pool.interface.parseLog(log))
-      .find((event) => event?.name === "Pledged");
-    const [position, end] = [opened?.args.position as bigint, opened?.args.end as bigint];
+    const opened = eventIn(receipt, pool, "Pledged");
+    const [position, end] = [opened.position as bigint, opened.end as bigint];
     const until = length === 0n ? "until you leave it (cos:withdraw)" : `until ${timeInWords(end)}`;
     const daily = await dailyReward(pool, position);
     session.say(`  position ${position} earns ${until}, now ${showCOS(daily)} a day`);

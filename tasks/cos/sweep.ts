@@ -1,10 +1,10 @@
 import { task } from "hardhat/config";
+import { showCOS } from "../currency";
 import { openNodes, openPledges } from "../openDeployment";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submitAll, type PlannedCall } from "../transactions/submit";
 import { openBonds } from "../validator/bonds";
-import { showCOS } from "../showCOS";
 
 withCommonParams(task("cos:sweep", "Returns the COS that the pools did not pay to the ecosystem's vault")).setAction(
   async (args: CommonArgs, hre): Promise<bigint> => {

@@ -1,7 +1,7 @@
 import { MaxUint256, formatEther } from "ethers";
 import { task } from "hardhat/config";
 import type { ContractTypes } from "../../deploy/contracts";
-import { ownPosition, receiverOf, type PositionArgs } from "../transactions/claimReward";
+import { ownPosition, type PositionArgs } from "../transactions/claimReward";
 import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { openPledges } from "../openDeployment";
@@ -33,7 +33,7 @@ withCommonParams(
     if ((await session.time()) < withdrawableAt) {
       throw new TaskError(`${formatEther(amount)} COS can be withdrawn from ${timeInWords(withdrawableAt)} on`);
     }
-    const receiver = await receiverOf(session, args);
+    const receiver = await session.accountOrSender("to", args.to);
     const data = pool.interface.encodeFunctionData("withdraw", [position, receiver]);
     const what = `Withdraw the ${formatEther(amount)} COS of position ${position} to ${receiver}`;
     await submit(session, what, { to: await pool.getAddress(), data });

@@ -1,15 +1,9 @@
-import { readFile } from "node:fs/promises";
 import { sha256 } from "ethers";
-import { parseWhole } from "../parseValues";
+import { parseWhole, fileAt } from "../parseValues";
 import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
 import { submit } from "../transactions/submit";
 import { clubTask, openClub, outcomeOf, type ClubArgs } from "./openClub";
-
-const hashOf = (file: string): Promise<string> =>
-  readFile(file).then(sha256, (cause: unknown) => {
-    throw new TaskError(`--document ${file}: this file cannot be read`, cause);
-  });
 
 /** Reads a claim, which must be of the named club. */
 async function openClaim(session: Session, args: ClubArgs<"claim">) {
@@ -25,7 +19,7 @@ clubTask("cover:claim", "Opens a claim in a club")
   .setAction(async (args: ClubArgs<"amount" | "document">, hre): Promise<bigint> => {
     const session = await openSession(hre, args);
     const { call, id, club, unit } = await openClub(session, args.club);
-    const [asked, document] = [unit.parse("amount", args.amount), await hashOf(args.document)];
+    const [asked, document] = [unit.parse("amount", args.amount), sha256(await fileAt("document", args.document))];
     if (asked > club.cap) throw new TaskError(`--amount ${args.amount}: the cap is ${unit.show(club.cap)}`);
     const what = `Ask each covered member of club ${id} for ${unit.show(asked)}`;
     const claimId = outcomeOf(await submit(session, what, call("openClaim", id, asked, document)))?.args.claimId;
@@ -40,7 +34,7 @@ clubTask("cover:vote", "Names the amount that each member shall pay for a claim"
   .setAction(async (args: ClubArgs<"claim" | "amount"> & { readonly document?: string }, hre) => {
     const session = await openSession(hre, args);
     const { call, unit, claimId, claim } = await openClaim(session, args);
-    if (args.document !== undefined && (await hashOf(args.document)) !== claim.document)
+    if (args.document !== undefined && sha256(await fileAt("document", args.document)) !== claim.document)
       throw new TaskError(`--document ${args.document}: this is not the document of claim ${claimId}`);
     const amount = unit.parse("amount", args.amount);
     if (amount > claim.asked) throw new TaskError(`--amount ${args.amount}: it asks for ${unit.show(claim.asked)}`);

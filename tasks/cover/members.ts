@@ -1,7 +1,7 @@
 import { task } from "hardhat/config";
 import { tallyOf } from "../../protocol/cover/club";
+import { unitOf } from "../currency";
 import { openCOS, openToken } from "../openDeployment";
-import { unitOf } from "../qsc/amount";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";

@@ -4,8 +4,9 @@ import { parseWhole } from "../parseValues";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../transactions/submit";
-import { openWorld, submitPaid } from "../world/openWorld";
+import { submitPaid } from "../transactions/allowance";
+import { submit, eventIn } from "../transactions/submit";
+import { openWorld } from "../world/openWorld";
 
 type Args<Name extends string> = CommonArgs & Readonly<Record<Name, string>>;
 
@@ -19,9 +20,8 @@ withCommonParams(task("files:complain", "Asks the arbiter to block a file, a par
     if (subject === undefined) throw new TaskError(`--subject ${args.subject}: neither a CID nor an item's id`);
     const data = files.interface.encodeFunctionData("complain", [subject, args.reason]);
     const [to, fee] = [await files.getAddress(), await files.COMPLAINT_FEE()];
-    const { logs } = await submitPaid(session, `Complain about ${args.subject}`, { to, data }, cos, fee);
-    const event = files.interface.parseLog(logs.find(({ address }) => address === to) as (typeof logs)[0]);
-    const id = event?.args.complaintId as bigint;
+    const receipt = await submitPaid(session, `Complain about ${args.subject}`, { to, data }, cos, fee);
+    const id = eventIn(receipt, files, "Complained").complaintId as bigint;
     session.say(`  it is complaint ${id}; the fee returns unless it is dismissed`);
     return id;
   });

@@ -1,9 +1,9 @@
 import { task } from "hardhat/config";
-import { parseWhole } from "../parseValues";
+import { parseWhole, parseNumber } from "../parseValues";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { openGames, parseNumber } from "./openGames";
+import { openGames } from "./openGames";
 
 interface ClaimQuestArgs extends CommonArgs {
   readonly quest: string;
@@ -19,8 +19,7 @@ withCommonParams(task("game:claim-quest", "Mints a quest's reward to a player wh
     const session = await openSession(hre, args);
     const { quests } = await openGames(session);
     const quest = parseNumber("quest", args.quest);
-    const { address } = await session.signer();
-    const account = args.account === undefined ? address : await session.account("account", args.account);
+    const account = await session.accountOrSender("account", args.account);
     const sessions = (args.sessions?.split(",") ?? []).map((id) => parseWhole("sessions", id));
     const ascending = sessions.sort((one, other) => (one < other ? -1 : 1));
     const data = quests.interface.encodeFunctionData("claimQuest", [quest, account, ascending]);

@@ -1,18 +1,18 @@
 import { resolve } from "node:path";
 import { ZeroAddress, formatUnits } from "ethers";
 import { task } from "hardhat/config";
-import { connect } from "../../deploy/contracts";
 import type { GameContracts } from "../../deploy/record/deployedContracts";
+import { openCurrency, type Currency } from "../currency";
+import { parseNumber } from "../parseValues";
 import { allowPayment, type Payment } from "../transactions/allowance";
-import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { inWords, openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../transactions/submit";
+import { submit, eventIn } from "../transactions/submit";
 import type { Board, Position } from "./board";
 import { boardOf } from "./boards";
-import { openGames, openStakeToken, parseNumber, type StakeToken } from "./openGames";
-import { playInTerminal, type Seat, type SeatView } from "./terminal";
+import { openGames } from "./openGames";
+import { playInTerminal, turnOf, turnInWords, rulesAt, type Seat, type SeatView } from "./terminal";
 
 interface PlayArgs extends CommonArgs {
   readonly game?: string;
@@ -86,15 +86,15 @@ async function act(player: Player, args: PlayArgs, session: Session): Promise<Ta
   return player.show();
 }
 
-function stakeOf({ address: token, show }: StakeToken, amount: bigint, payee: string): Payment {
+function stakeOf({ address: token, show }: Currency, amount: bigint, payee: string): Payment {
   return { token, amount, show, payee, name: "the engine" };
 }
 
 async function open(session: Session, games: GameContracts, gameId: bigint, args: PlayArgs): Promise<bigint> {
   const { engine, registry } = games;
-  const token = await openStakeToken(session, args.token);
+  const token = await openCurrency(session, args.token);
   const stake = token.parse("stake", args.stake);
-  const moveSeconds = parseNumber("moveTime", args.moveTime);
+  const moveSeconds = parseNumber("move-time", args.moveTime);
   const lifeSeconds = args.life === undefined ? moveSeconds * 1_000n : parseNumber("life", args.life);
   const most = await engine.MAX_LIFE_SECONDS();
   if (lifeSeconds > most) throw new TaskError(`--life ${lifeSeconds}: at most ${most} seconds; name a shorter one`);
@@ -114,12 +114,7 @@ async function open(session: Session, games: GameContracts, gameId: bigint, args
   const value = token.address === ZeroAddress ? stake : 0n;
   await allowPayment(session, stakeOf(token, stake, to), { to, data, value });
   const receipt = await submit(session, what, { to, data, value });
-  const created = receipt.logs
-    .filter(({ address }) => address === to)
-    .map((log) => engine.interface.parseLog(log))
-    .find((parsed) => parsed?.name === "SessionCreated");
-  if (created == null) throw new TaskError(`the transaction ${receipt.hash} opened no session`);
-  const sessionId = created.args.sessionId as bigint;
+  const sessionId = eventIn(receipt, engine, "SessionCreated").sessionId as bigint;
   session.say(
     `  session ${sessionId}: others join with accounts of their own: npx hardhat game:play --network ${session.network} --session ${sessionId} --from 1`,
   );
@@ -142,7 +137,7 @@ class Player implements Seat<Table> {
     private readonly session: Session,
     private readonly games: GameContracts,
     private readonly sessionId: bigint,
-    private readonly token: StakeToken,
+    private readonly token: Currency,
     private readonly rules: string,
     private readonly board: Board,
   ) {}
@@ -150,7 +145,7 @@ class Player implements Seat<Table> {
   static async sit(session: Session, games: GameContracts, sessionId: bigint): Promise<Player> {
     const { token, rules } = await games.engine.sessionOf(sessionId);
     if (rules === ZeroAddress) throw new TaskError(`--session ${sessionId}: there is no such session`);
-    const stakeToken = await openStakeToken(session, token);
+    const stakeToken = await openCurrency(session, token);
     return new Player(session, games, sessionId, stakeToken, rules, await boardOf(session, rules));
   }
 
@@ -168,7 +163,7 @@ class Player implements Seat<Table> {
       accounts: await engine.accountsOf(this.sessionId),
       players: Number(players),
       seat: joined ? Number(seat) : undefined,
-      turn: name === "playing" ? await this.turn(state) : undefined,
+      turn: name === "playing" ? await turnOf(this.session, this.rules, state) : undefined,
       state,
       shareBps: name === "settled" ? await this.shareBps(state) : undefined,
       deadline,
@@ -184,8 +179,7 @@ class Player implements Seat<Table> {
     if (table.phase === "open") say(`  ${table.accounts.length} of ${table.players} seats are taken`);
     for (const line of await this.board.draw(await this.position(table))) say(line);
     if (table.phase === "playing") {
-      const turn = table.turn === table.seat && table.seat !== undefined ? "your" : `player ${table.turn ?? "?"}'s`;
-      say(`  ${table.turn === "anyone" ? "anyone may" : `${turn} turn to`} move until ${timeInWords(table.deadline)}`);
+      say(`  ${turnInWords(table)}`);
     }
     if (table.phase === "settled") say(`  ${resultOf(table)}`);
     if (table.phase === "voided") say("  it is void: all have got their stakes back");
@@ -252,15 +246,8 @@ class Player implements Seat<Table> {
   }
 
   private async shareBps(state: string): Promise<readonly bigint[]> {
-    const rules = await connect("TicTacToe", this.rules, this.session.provider, this.session.artifacts);
+    const rules = await rulesAt(this.session, this.rules);
     return [...(await rules.outcome(state)).shareBps];
-  }
-
-  private async turn(state: string): Promise<number | "anyone" | undefined> {
-    const rules = await connect("TicTacToe", this.rules, this.session.provider, this.session.artifacts);
-    const turn = await rules.turn(state).catch(() => undefined);
-    if (turn === undefined) return undefined;
-    return turn >= 16n ? "anyone" : Number(turn);
   }
 
   private async position({ state, players, seat }: Table): Promise<Position> {

@@ -3,10 +3,10 @@ import { task } from "hardhat/config";
 import { create2Address, create2Call } from "../../deploy/transactions/create2";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
-import { parseAccount } from "../parseValues";
+import { parseAccount, parseBps } from "../parseValues";
 import { withCommonParams, type BuildArgs } from "../taskParams";
-import { submit } from "../transactions/submit";
-import { compiledRules, openGames, parseBps } from "./openGames";
+import { submit, eventIn } from "../transactions/submit";
+import { compiledRules, openGames } from "./openGames";
 import { requireAdmitted } from "./purity";
 import { parseCallGas } from "./callGas";
 
@@ -51,12 +51,8 @@ withCommonParams(task("game:register", "Registers a game; who sends becomes its 
     const data = registry.interface.encodeFunctionData("registerGame", [rules, rakeBps, callGas, args.uri, next]);
     const to = await registry.getAddress();
     const receipt = await submit(session, what, { to, data });
-    const event = receipt.logs
-      .filter(({ address }) => address === to)
-      .map((log) => registry.interface.parseLog(log))
-      .find((parsed) => parsed?.name === "GameRegistered");
-    if (event == null) throw new TaskError(`the transaction ${receipt.hash} registered no game`);
-    const [gameId, copy] = [event.args.gameId as bigint, event.args.rules as string];
+    const event = eventIn(receipt, registry, "GameRegistered");
+    const [gameId, copy] = [event.gameId as bigint, event.rules as string];
     session.say(`  game ${gameId}, decided by ${copy}`);
     return { gameId, rules: copy };
   });

@@ -1,5 +1,7 @@
 import { createInterface } from "node:readline/promises";
 import { setTimeout as delay } from "node:timers/promises";
+import { connect, type ContractTypes } from "../../deploy/contracts";
+import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
 
@@ -87,3 +89,19 @@ export async function playInTerminal<View extends SeatView>(player: Seat<View>, 
 }
 
 const isYes = (answer: string): boolean => answer === "y" || answer === "yes";
+
+/** Connects to a game's rules. Any game has these functions; the name only chooses the interface. */
+export const rulesAt = ({ provider, artifacts }: Session, address: string): Promise<ContractTypes["TicTacToe"]> =>
+  connect("TicTacToe", address, provider, artifacts);
+
+/** Asks the rules which seat may move; undefined if they fail. */
+export async function turnOf(session: Session, rules: string, state: string): Promise<SeatView["turn"]> {
+  const turn = await (await rulesAt(session, rules)).turn(state).catch(() => undefined);
+  if (turn === undefined) return undefined;
+  return turn >= 16n ? "anyone" : Number(turn);
+}
+
+export function turnInWords({ turn, seat, deadline }: SeatView): string {
+  const whose = turn === seat && seat !== undefined ? "your" : `player ${turn ?? "?"}'s`;
+  return `${turn === "anyone" ? "anyone may" : `${whose} turn to`} move until ${timeInWords(deadline)}`;
+}

@@ -9,8 +9,7 @@ import {
   type ProposalCall,
 } from "../../protocol/governance/proposal";
 import { timeInWords } from "../explain";
-import { parseWhole } from "../parseValues";
-import { parseAmount } from "../qsc/amount";
+import { parseWhole, parseAmount } from "../parseValues";
 import { callOf } from "../role/functions";
 import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";

@@ -26,8 +26,7 @@ withSequencer(
     const session = await openSession(hre, args);
     const layer2 = await openLayer2(session, args);
     const { sequencer } = layer2;
-    const owner =
-      args.owner === undefined ? (await session.signer()).address : await session.account("owner", args.owner);
+    const owner = await session.accountOrSender("owner", args.owner);
     const accounts: LedgerHolder[] = [];
     for (let after = 0; ;) {
       const { leaves, next } = await onLayer2(() => sequencer.allAccountsOf(owner.toLowerCase(), after));

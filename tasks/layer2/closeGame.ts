@@ -1,8 +1,8 @@
 import { task } from "hardhat/config";
+import { parseNumber } from "../parseValues";
 import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
-import { parseNumber } from "../game/openGames";
 import { openLayer2, withSequencer, type Layer2, type SequencerArgs } from "./layer2";
 import { onLayer2 } from "./onLayer2";
 import { enqueue, vaultCall } from "./queue";

@@ -3,8 +3,7 @@ import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
 import { encodeTransaction } from "../../protocol/layer2/transactions/transactions";
-import { parseNumber } from "../game/openGames";
-import { parseWhole } from "../parseValues";
+import { parseWhole, parseNumber } from "../parseValues";
 import { submit } from "../transactions/submit";
 import { earningsOf } from "./earnings";
 import {

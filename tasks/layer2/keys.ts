@@ -5,8 +5,7 @@ import { withCommonParams } from "../taskParams";
 import { MAX_KEYS, SCOPE } from "../../protocol/layer2/transactions/transactions";
 import type { Receipt } from "../../sdk/layer2/sequencerApi";
 import { timeInWords } from "../explain";
-import { parseNumber } from "../game/openGames";
-import { parseAccount } from "../parseValues";
+import { parseAccount, parseNumber } from "../parseValues";
 import {
   openAccount,
   openAsset,

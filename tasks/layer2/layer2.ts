@@ -3,7 +3,7 @@ import type { RollupContracts } from "../../deploy/record/deployedContracts";
 import { LedgerAccount, payable } from "../../sdk/layer2/ledgerAccount";
 import { SequencerApi, type LeafNamed, type LedgerHolder } from "../../sdk/layer2/sequencerApi";
 import { walletSigner, type LedgerSigner } from "../../sdk/layer2/ledgerSigner";
-import { openStakeToken, type StakeToken } from "../game/openGames";
+import { openCurrency, type Currency } from "../currency";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { parseWhole } from "../parseValues";
@@ -23,7 +23,7 @@ export interface Layer2 {
 }
 
 /** An asset of layer 2, read and shown in its token's unit. */
-export interface Asset extends StakeToken {
+export interface Asset extends Currency {
   readonly number: number;
   /** As it was asked for. */
   readonly name: string;
@@ -103,7 +103,7 @@ export function sequencerUrl({ sequencer }: SequencerArgs): string | undefined {
 
 /** `BNB`, `COS`, the symbol of a QSC, or an address: refuses what is not listed on layer 2. */
 export async function openAsset(session: Session, { vault }: RollupContracts, name: string): Promise<Asset> {
-  const token = await openStakeToken(session, name);
+  const token = await openCurrency(session, name);
   const count = await vault.assetCount();
   for (let number = 0; number < count; number++) {
     if ((await vault.tokenOf(number)) === token.address) return { ...token, number, name };
@@ -114,7 +114,7 @@ export async function openAsset(session: Session, { vault }: RollupContracts, na
 /** Reads an asset by its number on layer 2, to parse and show its amounts. */
 export async function assetOf(session: Session, { vault }: RollupContracts, number: number): Promise<Asset> {
   const name = await vault.tokenOf(number);
-  return { ...(await openStakeToken(session, name)), number, name };
+  return { ...(await openCurrency(session, name)), number, name };
 }
 
 /** Signs with the task's account for this rollup. */

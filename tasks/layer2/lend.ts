@@ -1,12 +1,12 @@
 import { ZeroAddress } from "ethers";
 import { task } from "hardhat/config";
+import { parseBps, parseNumber } from "../parseValues";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
 import { LOAN_TYPES, type Loan } from "../../protocol/layer2/loan";
 import { ledgerDomain } from "../../sdk/layer2/ledgerDomain";
 import { timeInWords } from "../explain";
-import { parseBps, parseNumber } from "../game/openGames";
 import { openLayer2, timeAfter, withSequencer, type SequencerArgs } from "./layer2";
 import { onLayer2 } from "./onLayer2";
 
@@ -16,8 +16,6 @@ interface LendArgs extends SequencerArgs {
   readonly percent: string;
   readonly seconds: string;
 }
-
-const ALL_BPS = 10_000n;
 
 withSequencer(withCommonParams(task("layer2:lend", "Lends a part of the quota that staked COS gives; no COS moves")))
   .addParam("percent", "Part of the sender's stake, such as 2.5")
@@ -31,7 +29,7 @@ withSequencer(withCommonParams(task("layer2:lend", "Lends a part of the quota th
     const loan = {
       borrower: args.to === undefined ? ZeroAddress : await session.account("to", args.to),
       gameId: args.game === undefined ? 0n : parseNumber("game", args.game),
-      shareBps: Number(parseBps("percent", args.percent, ALL_BPS)),
+      shareBps: Number(parseBps("percent", args.percent)),
       until: await timeAfter(session, "seconds", args.seconds),
     };
     const to = args.to ?? `the players of game ${loan.gameId}`;

@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import { parseNumber } from "../game/openGames";
+import { parseNumber } from "../parseValues";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { openAsset, openRollup, withAsset } from "./layer2";

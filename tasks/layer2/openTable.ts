@@ -9,7 +9,7 @@ import { PROTECTED_MOVE_SECONDS } from "../../protocol/layer2/transition/turns";
 import type { LedgerAccount } from "../../sdk/layer2/ledgerAccount";
 import { NO_ITEM, type GameTerms, type ItemId } from "../../sdk/layer2/terms";
 import { timeInWords } from "../explain";
-import { parseNumber } from "../game/openGames";
+import { parseNumber } from "../parseValues";
 import type { Session } from "../session";
 import { TaskError } from "../taskError";
 import { heldItem } from "./heldItem";
@@ -82,7 +82,7 @@ export async function shownItem(account: LedgerAccount, { item }: TableArgs): Pr
 }
 
 function parseTimes(args: TableArgs): { readonly moveSeconds: number; readonly lifeSeconds: number } {
-  const moveSeconds = Number(parseNumber("moveTime", args.moveTime));
+  const moveSeconds = Number(parseNumber("move-time", args.moveTime));
   if (moveSeconds < MIN_MOVE_SECONDS) {
     throw new TaskError(`--move-time ${moveSeconds}: layer 2 asks for ${MIN_MOVE_SECONDS} s at least`);
   }

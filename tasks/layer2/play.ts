@@ -1,13 +1,12 @@
 import { resolve } from "node:path";
 import { getBytes, hexlify } from "ethers";
 import { task } from "hardhat/config";
-import { connect } from "../../deploy/contracts";
 import { PROTECTED_MOVE_SECONDS } from "../../protocol/layer2/transition/turns";
 import type { LedgerAccount } from "../../sdk/layer2/ledgerAccount";
 import type { LedgerSession } from "../../sdk/layer2/sequencerApi";
 import type { Board, Position } from "../game/board";
 import { boardOf } from "../game/boards";
-import { playInTerminal, type Seat, type SeatView } from "../game/terminal";
+import { playInTerminal, turnOf, turnInWords, rulesAt, type Seat, type SeatView } from "../game/terminal";
 import { timeInWords } from "../explain";
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
@@ -22,9 +21,9 @@ import {
   parseLeaf,
   parsePayable,
   timeAfter,
+  withSpending,
   type Asset,
   type Layer2,
-  withSpending,
 } from "./layer2";
 import { onLayer2 } from "./onLayer2";
 import { acceptPace, gameInWords, openTable, shownItem, type TableArgs } from "./openTable";
@@ -124,7 +123,7 @@ class LedgerPlayer implements Seat<LedgerTable> {
     const { players, state, deadline } = this.last;
     const seat = players.find(({ account }) => account === this.account.index)?.player;
     const phase = found === undefined ? "over" : found.phase === "running" ? "playing" : "waiting";
-    const turn = phase === "playing" ? await this.turn(state) : undefined;
+    const turn = phase === "playing" ? await turnOf(this.session, this.last.game.rules, state) : undefined;
     const accounts = players.map(({ owner }) => owner);
     const isOver = phase === "over";
     return { session: this.index, phase, isOver, accounts, seat, turn, state, deadline, owed: 0n };
@@ -149,8 +148,7 @@ class LedgerPlayer implements Seat<LedgerTable> {
       for (const line of await this.board.draw(await this.position(table))) say(line);
     }
     if (table.phase === "playing") {
-      const turn = table.turn === table.seat && table.seat !== undefined ? "your" : `player ${table.turn ?? "?"}'s`;
-      say(`  ${table.turn === "anyone" ? "anyone may" : `${turn} turn to`} move until ${timeInWords(table.deadline)}`);
+      say(`  ${turnInWords(table)}`);
       return table;
     }
     const balance = await onLayer2(() => this.account.balance(this.asset.number));
@@ -255,21 +253,10 @@ class LedgerPlayer implements Seat<LedgerTable> {
     return seat;
   }
 
-  private async turn(state: string): Promise<number | "anyone" | undefined> {
-    const turn = await (await this.rules()).turn(state).catch(() => undefined);
-    if (turn === undefined) return undefined;
-    return turn >= 16n ? "anyone" : Number(turn);
-  }
-
   private async isOver(state: string): Promise<boolean> {
-    const outcome = await (await this.rules()).outcome(state).catch(() => undefined);
+    const rules = await rulesAt(this.session, this.last.game.rules);
+    const outcome = await rules.outcome(state).catch(() => undefined);
     return outcome?.over === true;
-  }
-
-  private rules(): ReturnType<typeof connect<"TicTacToe">> {
-    const { rules } = this.last.game;
-    // Any game has these functions; the name only chooses the interface.
-    return connect("TicTacToe", rules, this.session.provider, this.session.artifacts);
   }
 
   private async position({ state, seat }: LedgerTable): Promise<Position> {

@@ -4,8 +4,7 @@ import type { RollupContracts } from "../../deploy/record/deployedContracts";
 import { PRICE_MARGIN } from "../../protocol/layer2/entryPrice";
 import type { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import type { Session } from "../session";
-import { TaskError } from "../taskError";
-import { submit, type Call } from "../transactions/submit";
+import { submit, eventIn, type Call } from "../transactions/submit";
 import { onLayer2 } from "./onLayer2";
 
 const POLL_MS = 500;
@@ -28,10 +27,8 @@ export async function enqueue(
   what: string,
   { price, ...call }: EntryCall,
 ): Promise<bigint> {
-  const { hash, logs } = await submit(session, `${what}; the queue asks ${formatEther(price)} BNB`, call);
-  const own = logs.filter(({ address }) => address === rollup.target).map((log) => rollup.interface.parseLog(log));
-  const entry = own.find((parsed) => parsed?.name === "EntryQueued")?.args.number as bigint | undefined;
-  if (entry === undefined) throw new TaskError(`the transaction ${hash} did nothing on layer 2: look at it`);
+  const receipt = await submit(session, `${what}; the queue asks ${formatEther(price)} BNB`, call);
+  const entry = eventIn(receipt, rollup, "EntryQueued").number as bigint;
   session.say(`  entry ${entry} of the queue`);
   return entry;
 }

@@ -1,11 +1,12 @@
 import { task } from "hardhat/config";
+import { parseNumber } from "../parseValues";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
 import { closeGame } from "./closeGame";
 import { openLayer2, sequencerUrl, withSequencer, type SequencerArgs } from "./layer2";
 import { submit } from "../transactions/submit";
-import { openGames, parseNumber } from "../game/openGames";
+import { openGames } from "../game/openGames";
 
 withSequencer(withCommonParams(task("game:retire", "Retires a game for good, and closes it on layer 2")))
   .addParam("game", "Number of the game")

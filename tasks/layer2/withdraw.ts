@@ -41,7 +41,7 @@ withSpending(
 
 async function leave(session: Session, layer2: Layer2, args: WithdrawArgs): Promise<Withdrawn> {
   const { account, asset, amount, from } = await openSpending(session, layer2, args, args.amount ?? "");
-  const receiver = args.to === undefined ? (await session.signer()).address : await session.account("to", args.to);
+  const receiver = await session.accountOrSender("to", args.to);
   const fee = asset.parse("fee", args.fee);
   if (fee >= amount) throw new TaskError(`--fee ${args.fee}: it is a part of the amount, so less than that`);
   const advance = fee === 0n ? "" : `; whoever pays at once keeps ${asset.show(fee)} of it`;

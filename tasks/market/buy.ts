@@ -1,13 +1,14 @@
 import { ZeroAddress } from "ethers";
 import { task } from "hardhat/config";
 import { SIDE } from "../../protocol/game/marketOrder";
+import { openCurrency } from "../currency";
 import { allowPayment } from "../transactions/allowance";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { approveAssets, leftOf, loadOrder, marketPayment, openCurrency, openMarket, orderInWords } from "./market";
+import { approveAssets, leftOf, loadOrder, marketPayment, openMarket, orderInWords } from "./market";
 
 interface BuyArgs extends CommonArgs {
   readonly order: string;

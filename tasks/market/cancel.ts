@@ -1,9 +1,10 @@
 import { task } from "hardhat/config";
+import { openCurrency } from "../currency";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { leftOf, loadOrder, openCurrency, openMarket, orderInWords } from "./market";
+import { leftOf, loadOrder, openMarket, orderInWords } from "./market";
 
 interface CancelArgs extends CommonArgs {
   readonly order?: string;

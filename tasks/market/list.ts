@@ -10,6 +10,7 @@ import {
   type MarketOrder,
   type SignedOrder,
 } from "../../protocol/game/marketOrder";
+import { openCurrency } from "../currency";
 import { allowPayment } from "../transactions/allowance";
 import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
@@ -18,7 +19,7 @@ import { parseTime, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { openRevenue } from "../revenue/splitter";
 import { submit } from "../transactions/submit";
-import { approveAssets, marketPayment, openCurrency, openMarket, orderInWords, type Market } from "./market";
+import { approveAssets, marketPayment, openMarket, orderInWords, type Market } from "./market";
 
 interface ListArgs extends CommonArgs {
   readonly id: string;

@@ -1,5 +1,4 @@
-import { ZeroAddress } from "ethers";
-import { connect, type ContractTypes } from "../../deploy/contracts";
+import type { ContractTypes } from "../../deploy/contracts";
 import {
   SIDE,
   readOrderFile,
@@ -7,16 +6,13 @@ import {
   type MarketVenue,
   type SignedOrder,
 } from "../../protocol/game/marketOrder";
-import { readText } from "../airdrop/treeFile";
+import type { Currency } from "../currency";
+import { fileAt } from "../parseValues";
 import { requireApprovalAlone, type Payment } from "../transactions/allowance";
-import { parseAmount } from "../qsc/amount";
 import { TaskError } from "../taskError";
-import { openRevenueToken, type RevenueToken } from "../revenue/splitter";
 import { openDeployment } from "../openDeployment";
 import type { Session } from "../session";
 import { submit, type Call } from "../transactions/submit";
-
-const BNB_DECIMALS = 18;
 
 /** The market, and what it trades. */
 export interface Market {
@@ -32,24 +28,9 @@ export async function openMarket(session: Session): Promise<Market> {
   return { market: marketplace, assets, venue: { chainId: session.chainId, market: await marketplace.getAddress() } };
 }
 
-/** Currency that an order is paid in. */
-export interface Currency extends RevenueToken {
-  parse(key: string, value: string): bigint;
-}
-
-/** `BNB`, `COS`, the symbol of a QSC, or an address. */
-export async function openCurrency(session: Session, name: string): Promise<Currency> {
-  const token = await openRevenueToken(session, name);
-  const decimals =
-    token.address === ZeroAddress
-      ? BNB_DECIMALS
-      : await (await connect("QSC", token.address, session.provider, session.artifacts)).decimals();
-  return { ...token, parse: (key, value) => parseAmount(key, value, decimals) };
-}
-
 /** An order's file, if it is of this chain's market. */
 export async function loadOrder(path: string, { venue }: Market): Promise<SignedOrder> {
-  const signed = readOrderFile(await readText("order", path));
+  const signed = readOrderFile(String(await fileAt("order", path)));
   if (signed === undefined) throw new TaskError(`--order ${path}: not a file of market:list`);
   const { chainId, market } = signed.venue;
   if (chainId !== venue.chainId || market !== venue.market) {
@@ -64,7 +45,7 @@ export async function leftOf({ market }: Market, order: MarketOrder): Promise<bi
   return filled >= order.amount ? 0n : order.amount - filled;
 }
 
-export function orderInWords(order: MarketOrder, amount: bigint, currency: RevenueToken): string {
+export function orderInWords(order: MarketOrder, amount: bigint, currency: Currency): string {
   const deed = order.side === SIDE.ask ? "sells" : "buys";
   const each = currency.show(order.unitPrice);
   return `${order.maker} ${deed} ${amount} of ${order.id}, ${each} each, ${currency.show(order.unitPrice * amount)} in all`;

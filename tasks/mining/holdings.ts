@@ -1,4 +1,4 @@
-import { showCOS } from "../showCOS";
+import { showCOS } from "../currency";
 import { openProgramme, programmeTask, type ProgrammeArgs } from "./openMining";
 
 interface ExitArgs extends ProgrammeArgs {

@@ -1,8 +1,8 @@
 import { task } from "hardhat/config";
 import type { ConfigurableTaskDefinition, HardhatRuntimeEnvironment } from "hardhat/types";
 import type { ContractTypes } from "../../deploy/contracts";
+import { unitOf } from "../currency";
 import { openDeployment, openToken } from "../openDeployment";
-import { unitOf } from "../qsc/amount";
 import { inWords, openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";

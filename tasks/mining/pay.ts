@@ -1,10 +1,10 @@
 import { ZeroAddress, isHexString } from "ethers";
 import { task } from "hardhat/config";
 import { BILL_BYTES, MOST_PAYMENT, STANDING_BILL } from "../../protocol/bills";
+import { showCOS } from "../currency";
 import { openToken } from "../openDeployment";
-import { parseAmount } from "../qsc/amount";
+import { parseAmount } from "../parseValues";
 import { openSession } from "../session";
-import { showCOS } from "../showCOS";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { permitPayment } from "../transactions/allowance";

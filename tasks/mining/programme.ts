@@ -1,5 +1,5 @@
 import { ZeroAddress } from "ethers";
-import { showCOS } from "../showCOS";
+import { showCOS } from "../currency";
 import { openProgramme, programmeTask, type ProgrammeArgs } from "./openMining";
 
 interface CreateArgs extends ProgrammeArgs {
@@ -15,7 +15,7 @@ programmeTask("mining:create", "Lets a token be mined by paying; sent by its adm
   .setAction(async (args: CreateArgs, hre): Promise<void> => {
     const { session, token, unit, abi, send } = await openProgramme(hre, args);
     const [daily, ceiling] = [unit.parse("daily", args.daily), unit.parse("ceiling", args.ceiling)];
-    const operator = await session.account("operator", args.operator ?? (await session.signer()).address);
+    const operator = await session.accountOrSender("operator", args.operator);
     await send(
       `Fix for good: at most ${unit.show(daily)} a day, and ${unit.show(ceiling)} for one COS of commission; operator ${operator}`,
       abi.encodeFunctionData("create", [token, operator, daily, ceiling]),

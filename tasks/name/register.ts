@@ -3,14 +3,14 @@ import { ZeroAddress, hexlify, randomBytes } from "ethers";
 import { task } from "hardhat/config";
 import { nameCommitment } from "../../protocol/people/nameClaims";
 import { labelsOf, nodeOf } from "../../protocol/people/names";
+import { showCOS } from "../currency";
 import { parseName } from "../namedAccounts";
 import { openCOS } from "../openDeployment";
 import { openSession, type Session } from "../session";
-import { showCOS } from "../showCOS";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";
+import { submitPaid } from "../transactions/allowance";
 import { submit } from "../transactions/submit";
-import { submitPaid } from "../world/openWorld";
 import { openNames } from "./openNames";
 
 interface RegisterArgs extends CommonArgs {

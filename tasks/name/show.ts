@@ -8,8 +8,7 @@ withSessionParams(task("name:show", "Prints an account's address, and the name t
   .setAction(async (args: CommonArgs & { readonly account?: string }, hre) => {
     const session = await openSession(hre, args);
     const { names } = await openNames(session);
-    const address =
-      args.account === undefined ? (await session.signer()).address : await session.account("account", args.account);
+    const address = await session.accountOrSender("account", args.account);
     const name = await names.primaryOf(address);
     session.say(`${address} shows ${name || "no name"}`);
     return { address, name };

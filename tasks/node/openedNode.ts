@@ -1,6 +1,6 @@
 import type { TransactionReceipt } from "ethers";
 import type { ContractTypes } from "../../deploy/contracts";
-import { TaskError } from "../taskError";
+import { eventIn } from "../transactions/submit";
 
 /** A node that a transaction opened. */
 export interface NodeResult {
@@ -9,9 +9,6 @@ export interface NodeResult {
 }
 
 export function openedNode(pool: ContractTypes["NodeStaking"], receipt: TransactionReceipt): NodeResult {
-  for (const log of receipt.logs) {
-    const event = pool.interface.parseLog(log);
-    if (event?.name === "NodePledged") return { position: event.args.position, end: event.args.end } as NodeResult;
-  }
-  throw new TaskError(`the transaction ${receipt.hash} opened no node`);
+  const { position, end } = eventIn(receipt, pool, "NodePledged");
+  return { position, end } as NodeResult;
 }

@@ -1,6 +1,7 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import type { ContractTypes } from "../../deploy/contracts";
+import { showCOS } from "../currency";
 import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { openNodes } from "../openDeployment";
@@ -9,7 +10,6 @@ import { parseTime } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { dailyReward } from "../transactions/dailyReward";
 import { submit } from "../transactions/submit";
-import { showCOS } from "../showCOS";
 import { openedNode, type NodeResult } from "./openedNode";
 
 interface PledgeArgs extends CommonArgs {

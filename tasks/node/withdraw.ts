@@ -1,6 +1,6 @@
 import { MaxUint256, formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { ownPosition, receiverOf, type PositionArgs } from "../transactions/claimReward";
+import { ownPosition, type PositionArgs } from "../transactions/claimReward";
 import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { openNodes } from "../openDeployment";
@@ -25,7 +25,7 @@ withCommonParams(task("node:withdraw", "Pays the BNB of a node that has ended"))
     if ((await session.time()) < free) {
       throw new TaskError(`${formatEther(amount)} BNB can be withdrawn from ${timeInWords(free)} on`);
     }
-    const receiver = await receiverOf(session, args);
+    const receiver = await session.accountOrSender("to", args.to);
     const data = pool.interface.encodeFunctionData("withdraw", [position, receiver]);
     const what = `Withdraw the ${formatEther(amount)} BNB of position ${position} to ${receiver}`;
     await submit(session, what, { to: await pool.getAddress(), data });

@@ -1,7 +1,7 @@
 import { ZeroAddress } from "ethers";
 import type { DeployedContracts } from "../../deploy/record/deployedContracts";
 import { eventsSince } from "../../deploy/eventLogs";
-import { openRevenueToken } from "../revenue/splitter";
+import { openCurrency } from "../currency";
 import type { Session } from "../session";
 import type { Call } from "../transactions/submit";
 
@@ -85,7 +85,7 @@ export async function findPayouts(
 
 /** A channel accepts any token, also one without symbol and decimals. */
 function showAmount(session: Session, token: string, amount: bigint): Promise<string> {
-  return openRevenueToken(session, token).then(
+  return openCurrency(session, token).then(
     ({ show }) => show(amount),
     () => `${amount} units of ${token}`,
   );

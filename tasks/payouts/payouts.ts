@@ -1,8 +1,8 @@
 import { task } from "hardhat/config";
+import { openCurrency } from "../currency";
 import { openDeployment } from "../openDeployment";
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
-import { openRevenueToken } from "../revenue/splitter";
 import { inWords, openSession, type Session } from "../session";
 import { rehearse, submit } from "../transactions/submit";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -38,7 +38,7 @@ withCommonParams(task("payouts", "Shows everything that the contracts owe to an 
   });
 
 async function tokenAddress(session: Session, name: string): Promise<string> {
-  return name.startsWith("0x") ? parseAccount("token", name) : (await openRevenueToken(session, name)).address;
+  return name.startsWith("0x") ? parseAccount("token", name) : (await openCurrency(session, name)).address;
 }
 
 /** Withdraws each payout that can be paid: a token that is paused or frozen does not hold up the others. */

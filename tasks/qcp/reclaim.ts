@@ -1,10 +1,9 @@
-import { dataSlice, isHexString } from "ethers";
 import { task } from "hardhat/config";
-import { TaskError } from "../taskError";
+import { unitOf } from "../currency";
+import { parseMessageId } from "../parseValues";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { unitOf } from "../qsc/amount";
 import { openExchange } from "../qsc/openExchange";
 
 interface ReclaimArgs extends CommonArgs {
@@ -17,9 +16,8 @@ withCommonParams(task("qcp:reclaim", "Gives a token's exchange that finally fail
   .addParam("id", "Id of the exchange's message")
   .setAction(async (args: ReclaimArgs, hre): Promise<{ readonly holder: string; readonly amount: bigint }> => {
     const session = await openSession(hre, args);
-    if (!isHexString(args.id, 32)) throw new TaskError(`--id ${args.id}: a message id has 32 bytes`);
-    // An id begins with the chains that the message goes from and to.
-    const { token, exchange } = await openExchange(session, args.token, BigInt(dataSlice(args.id, 8, 16)));
+    const [, target] = parseMessageId(args.id);
+    const { token, exchange } = await openExchange(session, args.token, target);
     const unit = await unitOf(token);
     const { holder, amount } = await exchange.exchangeOf(args.id);
     const data = exchange.interface.encodeFunctionData("qcpReclaim", [args.id]);

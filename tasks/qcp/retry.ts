@@ -1,4 +1,4 @@
-import { AbiCoder, Interface, dataSlice, id as hashOf, isHexString, type Provider } from "ethers";
+import { AbiCoder, Interface, dataSlice, id as hashOf, type Provider } from "ethers";
 import { task } from "hardhat/config";
 import {
   DEFAULT_GAS_LIMIT,
@@ -13,7 +13,7 @@ import { onOtherChain } from "../otherChain";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { openSession, type Session } from "../session";
-import { parseChainId } from "../parseValues";
+import { parseChainId, parseMessageId } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 
@@ -71,8 +71,7 @@ async function messageOf(
   if (args.id === undefined || args.source === undefined) {
     throw new TaskError("name the message: --id and --source, or --message and --chain");
   }
-  if (!isHexString(args.id, 32)) throw new TaskError(`--id ${args.id}: a message id has 32 bytes`);
-  const [chainId, target] = [BigInt(dataSlice(args.id, 0, 8)), BigInt(dataSlice(args.id, 8, 16))];
+  const [chainId, target] = parseMessageId(args.id);
   if (target !== session.chainId) {
     throw new TaskError(`--id ${args.id}: is executed on chain ${target}; this is chain ${session.chainId}`);
   }

@@ -11,7 +11,8 @@ import { inWords, openSession, type Session } from "../session";
 import { openDeployment } from "../openDeployment";
 import { parseChainId, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../transactions/submit";
+import { parseDeadline } from "../transactions/delivery";
+import { submit, eventIn } from "../transactions/submit";
 
 interface SendArgs extends CommonArgs {
   readonly recipient?: string;
@@ -50,10 +51,7 @@ withCommonParams(task("qcp:send", "Sends a message to a contract on another chai
     const gasLimit = args.gasLimit === undefined ? DEFAULT_GAS_LIMIT : parseWhole("gas-limit", args.gasLimit);
     if (args.gasLimit !== undefined) attributes.push(attribute("gasLimit(uint256)", "uint256", gasLimit));
     if (args.deadline !== undefined) {
-      const relative = args.deadline.startsWith("+");
-      const now = await session.time();
-      const seconds = parseWhole("deadline", relative ? args.deadline.slice(1) : args.deadline);
-      attributes.push(attribute("deadline(uint256)", "uint256", relative ? now + seconds : seconds));
+      attributes.push(attribute("deadline(uint256)", "uint256", await parseDeadline(session, args.deadline)));
     }
     if (args.reclaimable) attributes.push(attribute("reclaimable(bool)", "bool", true));
 
@@ -67,9 +65,7 @@ withCommonParams(task("qcp:send", "Sends a message to a contract on another chai
     const value = await inWords(session, () => gateway.quote(chainId, bytes, gasLimit));
     const what = `Send ${bytes} bytes to ${account} on chain ${chainId}, for a fee of ${formatEther(value)}`;
     const receipt = await submit(session, what, { to: await gateway.getAddress(), data, value });
-    const sent = receipt.logs.map((log) => gateway.interface.parseLog(log)).find((log) => log?.name === "MessageSent");
-    if (sent == null) throw new TaskError(`the transaction ${receipt.hash} sent no message`);
-    const id = sent.args["sendId"] as string;
+    const id = eventIn(receipt, gateway, "MessageSent").sendId as string;
     session.say(`  message ${id}, sequence ${messageIdSeq(id)}`);
     session.say(`  follow it: npx hardhat qcp:status --network ${session.network} --id ${id}`);
     return { id, seq: messageIdSeq(id), fee: value, transaction: receipt.hash, block: receipt.blockNumber };

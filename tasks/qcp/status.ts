@@ -1,7 +1,7 @@
-import { dataSlice, isHexString } from "ethers";
 import { task } from "hardhat/config";
 import { messageId, messageIdSeq } from "../../protocol/crosschain/message";
 import { fromWhenOn, timeInWords } from "../explain";
+import { parseMessageId } from "../parseValues";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { openSession, type Session } from "../session";
@@ -47,8 +47,7 @@ withCommonParams(task("qcp:status", "Shows what became of a message, or all lane
   });
 
 async function message(session: Session, { gateway }: DeployedContracts, id: string): Promise<MessageStatus> {
-  if (!isHexString(id, 32)) throw new TaskError(`--id ${id}: a message id has 32 bytes`);
-  const [source, target, seq] = [BigInt(dataSlice(id, 0, 8)), BigInt(dataSlice(id, 8, 16)), messageIdSeq(id)];
+  const [[source, target], seq] = [parseMessageId(id), messageIdSeq(id)];
   if (source === session.chainId) {
     const status = SOURCE_STATUS[Number(await gateway.statusOf(id))] ?? "unknown";
     session.say(`message ${seq} from here to chain ${target}: ${status}`);

@@ -1,8 +1,7 @@
-import { formatEther, isHexString } from "ethers";
+import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { parseAmount } from "../qsc/amount";
-import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
+import { parseMessageId, parseAmount } from "../parseValues";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
@@ -19,7 +18,7 @@ withCommonParams(task("qcp:top-up", "Raises what the deliverer of a pending mess
   .addParam("amount", "How much of the native coin, such as 0.001")
   .setAction(async (args: TopUpArgs, hre): Promise<{ readonly fee: bigint }> => {
     const session = await openSession(hre, args);
-    if (!isHexString(args.id, 32)) throw new TaskError(`--id ${args.id}: a message id has 32 bytes`);
+    parseMessageId(args.id);
     const value = parseAmount("amount", args.amount, COIN_DECIMALS);
     const { gateway } = await openDeployment(session);
     const data = gateway.interface.encodeFunctionData("topUp", [args.id]);

@@ -2,11 +2,11 @@ import { isError } from "ethers";
 import { connect, type ContractTypes } from "../../deploy/contracts";
 import { gasSteps, receiveArguments } from "../../protocol/crosschain/exchange";
 import { interoperableAddress, parseInteroperableAddress } from "../../protocol/crosschain/message";
+import type { Unit } from "../currency";
 import { explain, timeInWords } from "../explain";
 import { networkOf, onOtherChain } from "../otherChain";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
-import type { Unit } from "./amount";
 
 export interface Arrival {
   readonly chainId: bigint;

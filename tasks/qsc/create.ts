@@ -5,10 +5,9 @@ import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { openSession, type Session } from "../session";
-import { parseChainId, parseWhole } from "../parseValues";
+import { parseChainId, parseWhole, parseAmount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { rehearse, submit } from "../transactions/submit";
-import { parseAmount } from "./amount";
 import { declareDistribution, readDistribution } from "./distribution";
 
 interface CreateArgs extends CommonArgs {

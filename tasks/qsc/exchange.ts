@@ -1,17 +1,16 @@
-import { setTimeout as delay } from "node:timers/promises";
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { connect } from "../../deploy/contracts";
 import { EXCHANGE_GAS } from "../../protocol/crosschain/exchange";
 import { interoperableAddress, messageIdSeq } from "../../protocol/crosschain/message";
+import { unitOf } from "../currency";
 import { permitPayment } from "../transactions/allowance";
 import { TaskError } from "../taskError";
-import { inWords, openSession, type Session } from "../session";
-import { openDeployment } from "../openDeployment";
+import { inWords, openSession } from "../session";
 import { parseChainId, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit, type Call } from "../transactions/submit";
-import { unitOf } from "./amount";
+import { parseDeadline, requireArrived } from "../transactions/delivery";
+import { submit, eventIn, type Call } from "../transactions/submit";
 import { requireArrival } from "./arrival";
 import { openExchange, type ExchangedToken } from "./openExchange";
 
@@ -34,10 +33,6 @@ export interface ExchangeSent {
   readonly fee: bigint;
   readonly transaction: string;
 }
-
-const POLL_MS = 500;
-/** Values of `IOutbox.statusOf`. */
-const [PENDING, SUCCEEDED] = [1n, 2n];
 
 withCommonParams(task("qsc:exchange", "Moves tokens to another chain: burned or locked here, minted or unlocked there"))
   .addParam("token", "The token: its address, or its symbol")
@@ -84,12 +79,7 @@ withCommonParams(task("qsc:exchange", "Moves tokens to another chain: burned or 
     if (gasLimit > EXCHANGE_GAS) session.say(`the fee pays for ${gasLimit} gas on chain ${chainId}`);
     const what = `Move ${unit.show(amount)} to ${recipient} on chain ${chainId}, for a fee of ${formatEther(value)}`;
     const receipt = await submit(session, what, call);
-    const sent = receipt.logs
-      .filter(({ address }) => address === call.to)
-      .map((log) => exchange.interface.parseLog(log))
-      .find((log) => log?.name === "Exchanged");
-    if (sent == null) throw new TaskError(`the transaction ${receipt.hash} moved nothing`);
-    const id = sent.args["sendId"] as string;
+    const id = eventIn(receipt, exchange, "Exchanged").sendId as string;
     session.say(`  message ${id}, sequence ${messageIdSeq(id)}`);
     session.say(`  follow it: npx hardhat qcp:status --network ${session.network} --id ${id}`);
     const reclaim = `npx hardhat qcp:reclaim --network ${session.network} --token ${args.token} --id ${id}`;
@@ -100,27 +90,4 @@ withCommonParams(task("qsc:exchange", "Moves tokens to another chain: burned or 
 /** Only a QSC can be frozen. */
 function spendableOf({ token, exchange }: ExchangedToken, account: string): Promise<bigint> {
   return token === exchange ? token.spendable(account) : token.balanceOf(account);
-}
-
-export async function parseDeadline(session: Session, deadline: string | undefined): Promise<bigint> {
-  if (deadline === undefined) return 0n;
-  if (!deadline.startsWith("+")) return parseWhole("deadline", deadline);
-  return (await session.time()) + parseWhole("deadline", deadline.slice(1));
-}
-
-/** Waits for the result of an exchange; refuses where it failed, with the command `reclaim`, or takes longer. */
-export async function requireArrived(session: Session, reclaim: string, id: string, seconds: number): Promise<void> {
-  const { gateway } = await openDeployment(session);
-  session.say("  waiting until they have arrived");
-  for (const end = performance.now() + 1_000 * seconds; ;) {
-    const status = await gateway.statusOf(id);
-    if (status === SUCCEEDED) return session.say("  arrived");
-    if (status !== PENDING) {
-      throw new TaskError(`the other chain did not release them: take them back: ${reclaim}`);
-    }
-    if (performance.now() >= end) {
-      throw new TaskError(`they have not arrived within ${seconds} s, and still may: do not send them again`);
-    }
-    await delay(POLL_MS);
-  }
 }

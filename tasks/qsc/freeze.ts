@@ -1,8 +1,8 @@
 import { task } from "hardhat/config";
+import { unitOf } from "../currency";
 import { withSafeParam, type SafeArgs } from "../role/print";
 import { openSession } from "../session";
 import { openToken } from "../openDeployment";
-import { unitOf } from "./amount";
 import { actForTokenRole } from "./tokenRole";
 
 interface FreezeArgs extends SafeArgs {
@@ -11,25 +11,25 @@ interface FreezeArgs extends SafeArgs {
   readonly amount: string;
 }
 
-withSafeParam(task("qsc:freeze", "Freezes a part of what an account has or will have"))
-  .addParam("token", "The token: its address, or its symbol")
-  .addParam("account", "Whose")
-  .addParam("amount", "How much, such as 12.5")
-  .setAction(async (args: FreezeArgs, hre): Promise<{ readonly frozen: bigint; readonly spendable: bigint }> => {
-    const session = await openSession(hre, args);
-    const account = await session.account("account", args.account);
-    const token = await openToken(session, args.token);
-    const unit = await unitOf(token);
-    const amount = unit.parse("amount", args.amount);
-    const data = token.interface.encodeFunctionData("frozen", [account, amount]);
-    await actForTokenRole(
-      { session, args },
-      token,
-      ["FREEZER_ROLE"],
-      `Freeze ${unit.show(amount)} of ${account}`,
-      data,
-    );
-    const [frozen, spendable] = [await token.frozenAmount(account), await token.spendable(account)];
-    session.say(`  ${unit.show(frozen)} frozen, ${unit.show(spendable)} spendable`);
-    return { frozen, spendable };
-  });
+for (const [verb, method, description] of [
+  ["Freeze", "frozen", "Freezes a part of what an account has or will have"],
+  ["Unfreeze", "unfrozen", "Releases a part of what is frozen"],
+] as const) {
+  withSafeParam(task(`qsc:${verb.toLowerCase()}`, description))
+    .addParam("token", "The token: its address, or its symbol")
+    .addParam("account", "Whose")
+    .addParam("amount", "How much, such as 12.5")
+    .setAction(async (args: FreezeArgs, hre): Promise<{ readonly frozen: bigint; readonly spendable: bigint }> => {
+      const session = await openSession(hre, args);
+      const account = await session.account("account", args.account);
+      const token = await openToken(session, args.token);
+      const unit = await unitOf(token);
+      const amount = unit.parse("amount", args.amount);
+      const { data } = await token[method].populateTransaction(account, amount);
+      const what = `${verb} ${unit.show(amount)} of ${account}`;
+      await actForTokenRole({ session, args }, token, ["FREEZER_ROLE"], what, data);
+      const [frozen, spendable] = [await token.frozenAmount(account), await token.spendable(account)];
+      session.say(`  ${unit.show(frozen)} frozen, ${unit.show(spendable)} spendable`);
+      return { frozen, spendable };
+    });
+}

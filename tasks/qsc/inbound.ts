@@ -1,8 +1,8 @@
 import type { ConfigurableTaskDefinition } from "hardhat/types";
 import { MAX_EXCHANGE_AMOUNT } from "../../protocol/crosschain/exchange";
+import type { Unit } from "../currency";
 import { parseWhole } from "../parseValues";
 import { TaskError } from "../taskError";
-import type { Unit } from "./amount";
 
 /** Parameters of a task that links a chain. */
 export interface InboundArgs {

@@ -1,8 +1,8 @@
 import { task } from "hardhat/config";
+import { unitOf } from "../currency";
 import { withSafeParam, type SafeArgs } from "../role/print";
 import { openSession } from "../session";
 import { openToken } from "../openDeployment";
-import { unitOf } from "./amount";
 import { actForTokenRole } from "./tokenRole";
 
 interface IssueArgs extends SafeArgs {

@@ -1,10 +1,10 @@
 import { task } from "hardhat/config";
+import { unitOf } from "../currency";
 import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { withSafeParam, type SafeArgs } from "../role/print";
 import { openSession } from "../session";
 import { parseChainId } from "../parseValues";
-import { unitOf } from "./amount";
 import { inboundInWords, parseInbound } from "./inbound";
 import { openExchange } from "./openExchange";
 import { actForTokenRole } from "./tokenRole";

@@ -1,11 +1,11 @@
 import { task } from "hardhat/config";
+import { symbolOf, unitOf } from "../currency";
 import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { withSafeParam, type SafeArgs } from "../role/print";
 import { openSession } from "../session";
 import { openToken } from "../openDeployment";
 import { parseChainId } from "../parseValues";
-import { unitOf } from "./amount";
 import { findCounterpart } from "./counterpart";
 import { inboundInWords, parseInbound, withInboundParams, type InboundArgs } from "./inbound";
 import { actForTokenRole } from "./tokenRole";
@@ -30,7 +30,7 @@ withInboundParams(
     const chainId = parseChainId("chain", args.chain);
     if (chainId === session.chainId) throw new TaskError(`--chain ${chainId}: this is that chain`);
     const token = await openToken(session, args.token);
-    const [address, symbol, unit] = [await token.getAddress(), await token.symbol(), await unitOf(token)];
+    const [address, symbol, unit] = [await token.getAddress(), await symbolOf(token), await unitOf(token)];
     const isHome = args.counterpart === undefined && (await token.HOME_CHAIN_ID()) === chainId;
     const counterpart = await findCounterpart(session, {
       named: args.counterpart,

@@ -7,6 +7,7 @@ import { planLockbox, type LockboxPlan, type LockboxTerms } from "../../deploy/r
 import { buildOrigin } from "../../deploy/record/origin";
 import { fileRecorder, recordableArgs, type DeploymentRecord, type LockboxRecord } from "../../deploy/record/record";
 import { holdingRecord } from "../../deploy/record/recordLock";
+import { symbolOf, unitOf } from "../currency";
 import { loadRecord, openDeployment, openToken } from "../openDeployment";
 import { networkOf } from "../otherChain";
 import { parseAccount, parseChainId, parseWhole } from "../parseValues";
@@ -15,7 +16,6 @@ import { inWords, openBuildSession, type Session } from "../session";
 import { submit } from "../transactions/submit";
 import { withCommonParams, type BuildArgs } from "../taskParams";
 import { lostEndpoint } from "../signers/unanswered";
-import { symbolOf, unitOf } from "./amount";
 import { findCounterpart, requireCounterpart } from "./counterpart";
 import { inboundInWords, parseInbound, withInboundParams, type InboundArgs } from "./inbound";
 import { requireWayOut } from "./wayOut";
@@ -78,8 +78,7 @@ withInboundParams(
     const plan = await planLockbox(terms, session.artifacts);
     const isKnown = address === deployment.token?.cos.target || (await session.provider.getCode(plan.address)) !== "0x";
     if (args.untried !== true && !isKnown) {
-      const holder =
-        args.holder === undefined ? (await session.signer()).address : await session.account("holder", args.holder);
+      const holder = await session.accountOrSender("holder", args.holder);
       await requireWayOut(session, { token, holder, plan, link, gateway: deployment.gateway });
     }
     const what =

@@ -1,7 +1,7 @@
 import { task } from "hardhat/config";
+import { symbolOf } from "../currency";
 import { withSafeParam, type SafeArgs } from "../role/print";
 import { openSession } from "../session";
-import { symbolOf } from "./amount";
 import { openExchange } from "./openExchange";
 import { actForTokenRole } from "./tokenRole";
 

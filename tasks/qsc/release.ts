@@ -2,13 +2,13 @@ import { Contract } from "ethers";
 import { task } from "hardhat/config";
 import { VESTING } from "../../protocol/abi/vesting";
 import type { Vesting } from "../../typechain-types";
+import { unitOf } from "../currency";
 import { timeInWords } from "../explain";
 import { openToken } from "../openDeployment";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { unitOf } from "./amount";
 import { openDistributions } from "./distribution";
 
 interface ReleaseArgs extends CommonArgs {
@@ -22,7 +22,7 @@ withCommonParams(task("qsc:release", "Pays a beneficiary of a token's distributi
   .setAction(async (args: ReleaseArgs, hre): Promise<{ readonly amount: bigint }> => {
     const session = await openSession(hre, args);
     const [distributions, token] = [await openDistributions(session), await openToken(session, args.token)];
-    const beneficiary = await session.account("beneficiary", args.beneficiary ?? (await session.signer()).address);
+    const beneficiary = await session.accountOrSender("beneficiary", args.beneficiary);
     const [unit, now] = [await unitOf(token), await session.time()];
     const obstacles: string[] = [];
     let amount = 0n;

@@ -1,5 +1,6 @@
 import { ZeroAddress } from "ethers";
 import { task } from "hardhat/config";
+import { symbolOf } from "../currency";
 import { timeInWords } from "../explain";
 import { openSession } from "../session";
 import { withSafeParam, type SafeArgs } from "../role/print";
@@ -25,7 +26,7 @@ withSafeParam(
   .setAction(async (args: RenounceArgs, hre): Promise<Renounced> => {
     const session = await openSession(hre, args);
     const { token, exchange } = await openExchange(session, args.token);
-    const symbol = await token.symbol();
+    const symbol = await symbolOf(token);
     const admin = await exchange.defaultAdmin();
     const holder =
       session.from ?? (args.safe === undefined ? (await session.signerAtHand())?.address : undefined) ?? admin;

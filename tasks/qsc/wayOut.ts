@@ -3,11 +3,11 @@ import { interfaceOf, type ContractTypes } from "../../deploy/contracts";
 import type { LockboxPlan, LockboxTerms } from "../../deploy/record/lockboxes";
 import { EXCHANGE_GAS } from "../../protocol/crosschain/exchange";
 import { interoperableAddress } from "../../protocol/crosschain/message";
+import { unitOf } from "../currency";
 import { explain } from "../explain";
 import type { Session } from "../session";
 import { lostEndpoint } from "../signers/unanswered";
 import { TaskError } from "../taskError";
-import { unitOf } from "./amount";
 
 /** Gas of the largest transaction, by EIP-7825. */
 const TRIAL_GAS = 2n ** 24n;

@@ -1,4 +1,3 @@
-import { readFile } from "node:fs/promises";
 import { isHexString } from "ethers";
 import type { RecordPage } from "../../protocol/api/recordsApi";
 import { attestedIn } from "../../protocol/records/eas";
@@ -42,11 +41,6 @@ export async function recordAt(reader: RecordReader, key: string, uid: string): 
   if (record === undefined) throw new TaskError(`--${key} ${uid}: this chain has no well-formed record with this id`);
   return record;
 }
-
-export const fileAt = (path: string): Promise<Uint8Array> =>
-  readFile(path).catch((cause: unknown) => {
-    throw new TaskError(`--file ${path}: it cannot be read`, cause);
-  });
 
 export const register = (session: Session, reader: RecordReader, kind: RecordKind): Promise<void> =>
   reader.register(kind, (call) => submit(session, `Register the schema "${kind}", once for everybody`, call));

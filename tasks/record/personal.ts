@@ -3,12 +3,12 @@ import { hexlify, randomBytes, sha256 } from "ethers";
 import { task } from "hardhat/config";
 import { SCHEMAS, encodeRevoke, needsConsent } from "../../protocol/records/records";
 import { SALTED_ENDING, salted, unsalted } from "../../protocol/records/saltedFile";
-import { parseTime } from "../parseValues";
+import { parseTime, fileAt } from "../parseValues";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { fileAt, openRecords, recordAt, write } from "./openRecords";
+import { openRecords, recordAt, write } from "./openRecords";
 
 type Args<Name extends string> = CommonArgs & Record<Name, string> & { readonly until?: string };
 
@@ -17,7 +17,7 @@ const expiryOf = ({ until }: Args<never>) => (until === undefined ? undefined : 
 
 /** Returns the path of a file's salted copy, which is saved before its hash is sent: a lost salt cannot be found again. */
 async function saltedCopy(path: string): Promise<string> {
-  const [content, copy] = [await fileAt(path), path + SALTED_ENDING];
+  const [content, copy] = [await fileAt("file", path), path + SALTED_ENDING];
   if (unsalted(content) !== undefined) return path;
   await writeFile(copy, salted(content, hexlify(randomBytes(32))), { flag: "wx", mode: 0o600 }).catch(
     (cause: unknown) => {
@@ -40,7 +40,7 @@ for (const [kind, words] of [
       const [reader, subject] = [await openRecords(session), await session.account("subject", args.subject)];
       const [expires, copy] = [expiryOf(args), await saltedCopy(args.file)];
       const what = `Write ${words} about ${subject}, who needs ${copy}. Both accounts and the kind are public`;
-      return write(session, reader, what, { kind, subject, expires, document: sha256(await fileAt(copy)) });
+      return write(session, reader, what, { kind, subject, expires, document: sha256(await fileAt("file", copy)) });
     });
 }
 
@@ -54,7 +54,7 @@ withCommonParams(task("record:consent", "Lets sites show a credit or identity re
     const { uid, kind, subject, document, writer } = await recordAt(reader, "uid", args.uid);
     if (!needsConsent(kind) || subject !== address.toLowerCase())
       throw new TaskError(`--uid ${uid}: this is no credit or identity record about ${address}`);
-    if (sha256(await fileAt(args.file)) !== document)
+    if (sha256(await fileAt("file", args.file)) !== document)
       throw new TaskError(`--file ${args.file}: not this record's file. Ask ${writer} for the salted one`);
     const content = { kind: "consent", refersTo: uid, document, expires: expiryOf(args) } as const;
     return write(session, reader, `Let everybody see the ${kind} record of ${writer}`, content);

@@ -2,11 +2,11 @@ import { sha256 } from "ethers";
 import { task } from "hardhat/config";
 import { RECORD_KINDS, RECORD_LIMITS, SCHEMAS, tidyText, type RecordContent } from "../../protocol/records/records";
 import type { RecordReader } from "../../sdk/records/recordReader";
-import { parseTime } from "../parseValues";
+import { parseTime, fileAt } from "../parseValues";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { fileAt, openRecords, recordAt, register, write } from "./openRecords";
+import { openRecords, recordAt, register, write } from "./openRecords";
 
 type TraceArgs = CommonArgs & Record<"text", string> & Partial<Record<"lot" | "after" | "next" | "file", string>>;
 type NoticeArgs = CommonArgs & Record<"text" | "file", string> & { readonly validFrom?: string };
@@ -37,7 +37,7 @@ withCommonParams(task("record:trace", "Writes a step of a lot, for good"))
       ...{ kind: "trace", text: tidyText(args.text) },
       ...(after === undefined ? { lot: tidyText(lot ?? "") } : await placeAfter(reader, after, address)),
       subject: next === undefined ? undefined : await session.account("next", next),
-      document: file === undefined ? undefined : sha256(await fileAt(file)),
+      document: file === undefined ? undefined : sha256(await fileAt("file", file)),
     };
     const what = `Write "${content.text}" of the lot ${content.lot}; ${content.subject ?? "nobody"} can write the next step`;
     return write(session, reader, what, content);
@@ -61,7 +61,7 @@ withCommonParams(task("record:notice", "Publishes a notice, for good"))
   .addOptionalParam("validFrom", "Unix seconds, or a time such as 2027-01-31T12:00:00Z; default: at once")
   .setAction(async (args: NoticeArgs, hre): Promise<string> => {
     const session = await openSession(hre, args);
-    const [text, document] = [tidyText(args.text), sha256(await fileAt(args.file))];
+    const [text, document] = [tidyText(args.text), sha256(await fileAt("file", args.file))];
     const validFrom = args.validFrom === undefined ? undefined : Number(parseTime("valid-from", args.validFrom));
     const content = { kind: "notice", text, document, validFrom } as const;
     return write(session, await openRecords(session), `Publish the notice "${text}"`, content);

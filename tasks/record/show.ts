@@ -3,10 +3,11 @@ import { task } from "hardhat/config";
 import { appliesFrom, isInForce, stepsOf, type Branch, type WrittenRecord } from "../../protocol/records/records";
 import type { Examined, RecordReader } from "../../sdk/records/recordReader";
 import { timeInWords } from "../explain";
+import { fileAt } from "../parseValues";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withSessionParams, type CommonArgs } from "../taskParams";
-import { fileAt, openRecords, recordAt } from "./openRecords";
+import { openRecords, recordAt } from "./openRecords";
 
 type ShowArgs = CommonArgs & Record<"uid", string> & Partial<Record<"file" | "site", string>>;
 
@@ -30,7 +31,7 @@ withSessionParams(task("record:show", "Prints a record or its trace from the cha
         `Later steps and forks may be missing: ${args.site ? `the site's list is ${found.listing}` : "add --site"}`,
       );
     if (args.file === undefined) return found;
-    const hash = sha256(await fileAt(args.file));
+    const hash = sha256(await fileAt("file", args.file));
     const match = stepsOf(shown).find(({ document }) => document === hash);
     if (match === undefined) throw new TaskError(`--file ${args.file}: none of these records has its hash ${hash}`);
     if (!isInForce(match, reader.source.now))

@@ -1,10 +1,11 @@
 import { task } from "hardhat/config";
+import { openCurrency } from "../currency";
 import { timeInWords } from "../explain";
 import { openSession } from "../session";
 import { parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submitAll, type PlannedCall } from "../transactions/submit";
-import { POOLS, openRevenue, openRevenueToken, parsePool, type PoolName } from "./splitter";
+import { POOLS, openRevenue, parsePool, type PoolName } from "./splitter";
 
 interface CloseEpochArgs extends CommonArgs {
   readonly token: string;
@@ -25,7 +26,7 @@ withCommonParams(task("revenue:close-epoch", "Settles the weeks of a token's rev
     const session = await openSession(hre, args);
     const max = parseWhole("max", args.max);
     const { splitter, address } = await openRevenue(session);
-    const token = await openRevenueToken(session, args.token);
+    const token = await openCurrency(session, args.token);
     const names = args.pool === undefined ? (["node", "cos"] as const) : [parsePool(args.pool)];
     const calls: PlannedCall[] = [];
     for (const name of names) {

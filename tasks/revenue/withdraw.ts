@@ -1,17 +1,10 @@
 import { task } from "hardhat/config";
+import { openCurrency, type Currency } from "../currency";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import {
-  POOLS,
-  openRevenue,
-  openRevenueToken,
-  parsePool,
-  parsePosition,
-  type Revenue,
-  type RevenueToken,
-} from "./splitter";
+import { POOLS, openRevenue, parsePool, parsePosition, type Revenue } from "./splitter";
 
 interface WithdrawArgs extends CommonArgs {
   readonly token: string;
@@ -35,12 +28,12 @@ withCommonParams(task("revenue:withdraw", "Fetches revenue: a position's, or the
   .setAction(async (args: WithdrawArgs, hre): Promise<Payment> => {
     const session = await openSession(hre, args);
     const revenue = await openRevenue(session);
-    const token = await openRevenueToken(session, args.token);
+    const token = await openCurrency(session, args.token);
     if ((args.pool === undefined) !== (args.position === undefined)) {
       throw new TaskError("--pool and --position go together: which position of which pool?");
     }
     if (args.treasury === true) return payTreasury(session, revenue, token, args);
-    const to = args.to === undefined ? (await session.signer()).address : await session.account("to", args.to);
+    const to = await session.accountOrSender("to", args.to);
     if (args.pool === undefined || args.position === undefined) {
       throw new TaskError("name --pool and --position, or --treasury; a developer is paid by `payouts --withdraw`");
     }
@@ -50,7 +43,7 @@ withCommonParams(task("revenue:withdraw", "Fetches revenue: a position's, or the
 async function payTreasury(
   session: Session,
   { splitter, address }: Revenue,
-  token: RevenueToken,
+  token: Currency,
   args: WithdrawArgs,
 ): Promise<Payment> {
   if (args.to !== undefined || args.pool !== undefined) {
@@ -65,7 +58,7 @@ async function payTreasury(
 async function claim(
   session: Session,
   { splitter, address }: Revenue,
-  token: RevenueToken,
+  token: Currency,
   of: { readonly to: string; readonly pool: string; readonly position: string },
 ): Promise<Payment> {
   const [name, position] = [parsePool(of.pool), parsePosition(of.position)];

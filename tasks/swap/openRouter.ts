@@ -1,32 +1,15 @@
-import { ZeroAddress, formatEther } from "ethers";
 import { SwapRouter, SWAP_SECONDS } from "../../sdk/chain/swapRouter";
-import { loadDeployed, openToken } from "../openDeployment";
-import { parseAmount, unitOf, type Unit } from "../qsc/amount";
+import type { Currency } from "../currency";
+import { loadDeployed } from "../openDeployment";
+import { parseBps } from "../parseValues";
 import type { Session } from "../session";
 import { TaskError } from "../taskError";
 import { allowPayment } from "../transactions/allowance";
 
 export const SLIPPAGE_WORDS = "Percent by which the price may be worse than now, with a token's fee on transfers";
-const MOST_SLIPPAGE_BPS = 5_000n;
-
-/** A token, or the coin with the zero address. */
-interface Traded extends Unit {
-  readonly address: string;
-}
-
-const COIN: Traded = {
-  address: ZeroAddress,
-  parse: (key, value) => parseAmount(key, value, 18),
-  show: (amount) => `${formatEther(amount)} BNB`,
-};
 
 /** Reads `--slippage` as basis points. */
-export function parseSlippage(percent: string): bigint {
-  const bps = /^\d+(\.\d\d?)?$/.test(percent) ? parseAmount("slippage", percent, 2) : undefined;
-  if (bps === undefined || bps > MOST_SLIPPAGE_BPS)
-    throw new TaskError(`--slippage ${percent}: give 0 to 50, such as 0.5`);
-  return bps;
-}
+export const parseSlippage = (percent: string): bigint => parseBps("slippage", percent, 5_000n);
 
 /** Opens the exchange of the deployment's record. */
 export async function openRouter(session: Session) {
@@ -36,13 +19,7 @@ export async function openRouter(session: Session) {
     throw new TaskError(`${session.network} has no exchange: set SWAP_ROUTER on the home chain, and run deploy again`);
   return {
     router: new SwapRouter(router, cos, (to, data) => session.provider.call({ to, data })),
-    /** Opens BNB, COS, or a token by its symbol or address. */
-    async traded(name: string): Promise<Traded> {
-      if (name === "BNB") return COIN;
-      const token = await openToken(session, name === "COS" ? cos : name);
-      return { address: await token.getAddress(), ...(await unitOf(token)) };
-    },
-    allow: ({ address: token, show }: Traded, amount: bigint) =>
+    allow: ({ address: token, show }: Currency, amount: bigint) =>
       allowPayment(session, { token, amount, show, payee: router, name: "the router" }),
     deadline: async () => (await session.time()) + SWAP_SECONDS,
   };

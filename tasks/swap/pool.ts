@@ -2,6 +2,7 @@ import { ZeroAddress } from "ethers";
 import { task } from "hardhat/config";
 import { SWAP_ROUTER } from "../../protocol/swap/router";
 import { leastOf } from "../../sdk/chain/swapRouter";
+import { openCurrency } from "../currency";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -17,8 +18,9 @@ withCommonParams(task("swap:pool", "Adds liquidity to a token's pool with COS; t
   .addOptionalParam("slippage", SLIPPAGE_WORDS, "0.5")
   .setAction(async (args: PoolArgs, hre): Promise<void> => {
     const session = await openSession(hre, args);
-    const { router, traded, allow, deadline } = await openRouter(session);
-    const [cos, token, slippage] = [await traded("COS"), await traded(args.token), parseSlippage(args.slippage)];
+    const { router, allow, deadline } = await openRouter(session);
+    const [cos, token] = [await openCurrency(session, "COS"), await openCurrency(session, args.token)];
+    const slippage = parseSlippage(args.slippage);
     if (token.address === cos.address) throw new TaskError("--token COS: name the pool's other token");
     const [inCos, amount] = [cos.parse("cos", args.cos), token.parse("amount", args.amount)];
     await allow(cos, inCos);

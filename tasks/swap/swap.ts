@@ -1,6 +1,7 @@
 import { formatUnits } from "ethers";
 import { task } from "hardhat/config";
 import { HIGH_IMPACT_BPS, leastOf, type SwapQuote } from "../../sdk/chain/swapRouter";
+import { openCurrency } from "../currency";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -21,8 +22,9 @@ withCommonParams(task("swap", "Swaps one token for another, by way of COS"))
   .addFlag("highImpact", "Accept a price impact above 3 %")
   .setAction(async (args: SwapArgs, hre): Promise<SwapQuote> => {
     const session = await openSession(hre, args);
-    const { router, traded, allow, deadline } = await openRouter(session);
-    const [sold, bought, slippage] = [await traded(args.sell), await traded(args.buy), parseSlippage(args.slippage)];
+    const { router, allow, deadline } = await openRouter(session);
+    const [sold, bought] = [await openCurrency(session, args.sell), await openCurrency(session, args.buy)];
+    const slippage = parseSlippage(args.slippage);
     if (sold.address === bought.address) throw new TaskError(`--buy ${args.buy}: name another token than --sell`);
     const quote = await router.quote(sold.address, bought.address, sold.parse("amount", args.amount));
     if (quote === undefined) throw new TaskError(`no pools lead from ${args.sell} to ${args.buy}: swap:pool fills one`);

@@ -1,5 +1,6 @@
 import { ZeroAddress } from "ethers";
 import { connect } from "../../deploy/contracts";
+import { showCOS } from "../currency";
 import { contractError, inWords } from "../explain";
 import { signPermit, type Permit } from "./permit";
 import { TaskError } from "../taskError";
@@ -74,4 +75,10 @@ export async function requireApprovalAlone(session: Session, call: Call): Promis
     const reason = await contractError(error, session.artifacts);
     if (reason !== undefined && !APPROVAL.test(reason.name)) throw new TaskError(inWords(reason), error);
   }
+}
+
+/** Submits a call that takes COS, after an approval if it needs one. */
+export async function submitPaid(session: Session, what: string, call: Call, cos: string, amount: bigint) {
+  await allowPayment(session, { token: cos, amount, show: showCOS, payee: call.to, name: "the contract" }, call);
+  return submit(session, `${what}, for ${showCOS(amount)}`, call);
 }

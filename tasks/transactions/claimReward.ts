@@ -25,11 +25,6 @@ export async function ownPosition(session: Session, pool: StakePool, position: s
   return number;
 }
 
-/** The account that is paid: `--to`, or the sender. */
-export async function receiverOf(session: Session, { to }: PositionArgs): Promise<string> {
-  return to === undefined ? (await session.signer()).address : await session.account("to", to);
-}
-
 /** Claims the reward of a position that has ended. */
 export async function claimReward(
   session: Session,
@@ -38,7 +33,7 @@ export async function claimReward(
   args: PositionArgs,
 ): Promise<bigint> {
   const position = await ownPosition(session, pool, args.position);
-  const receiver = await receiverOf(session, args);
+  const receiver = await session.accountOrSender("to", args.to);
   const end = await pool.endOf(position);
   if ((await session.time()) < end) throw new TaskError(`the reward can be claimed from ${timeInWords(end)} on`);
   const before = await cos.balanceOf(receiver);

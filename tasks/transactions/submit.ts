@@ -1,4 +1,4 @@
-import { formatEther, type TransactionReceipt } from "ethers";
+import { formatEther, type BaseContract, type Result, type TransactionReceipt } from "ethers";
 import { priceOf } from "../../deploy/transactions/gasPrice";
 import { withGasMargin } from "../../protocol/gasMargin";
 import { TaskError } from "../taskError";
@@ -80,4 +80,14 @@ async function estimated(signer: TaskSigner, call: Call): Promise<bigint> {
 export async function rehearse(session: Session, from: string, call: Call): Promise<void> {
   const blockTag = session.live ? "latest" : "pending";
   await inWords(session, () => session.provider.call({ from, ...call, blockTag }));
+}
+
+/** Returns the arguments of a contract's first event of this name in a receipt; refuses if there is none. */
+export function eventIn({ hash, logs }: TransactionReceipt, contract: BaseContract, name: string): Result {
+  const events = logs
+    .filter(({ address }) => address === contract.target)
+    .map((log) => contract.interface.parseLog(log));
+  const event = events.find((each) => each?.name === name);
+  if (event == null) throw new TaskError(`the transaction ${hash} has no event ${name}: look at it`);
+  return event.args;
 }

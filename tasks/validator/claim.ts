@@ -1,9 +1,9 @@
 import { task } from "hardhat/config";
+import { showCOS } from "../currency";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { openBonds } from "./bonds";
-import { showCOS } from "../showCOS";
 
 interface ClaimArgs extends CommonArgs {
   readonly validator: string;

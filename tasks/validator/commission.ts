@@ -1,9 +1,9 @@
 import { task } from "hardhat/config";
+import { parseBps } from "../parseValues";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { openBonds } from "./bonds";
-import { parsePercent } from "./percent";
 
 interface CommissionArgs extends CommonArgs {
   readonly percent: string;
@@ -17,7 +17,7 @@ withCommonParams(task("validator:commission", "Changes the commission of the val
   .setAction(async (args: CommissionArgs, hre): Promise<{ readonly commissionBps: bigint }> => {
     const session = await openSession(hre, args);
     const { delegation, address } = await openBonds(session);
-    const bps = parsePercent("percent", args.percent);
+    const bps = parseBps("percent", args.percent);
     const data = delegation.interface.encodeFunctionData("setCommission", [bps]);
     const { commissionBps } = await delegation.poolOf((await session.signer()).address);
     const since = bps > commissionBps ? "after this reward period" : "in this reward period already";

@@ -1,11 +1,11 @@
 import { task } from "hardhat/config";
+import { showCOS } from "../currency";
+import { parseAmount } from "../parseValues";
 import { permitPayment } from "../transactions/allowance";
-import { parseAmount } from "../qsc/amount";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { openBonds } from "./bonds";
-import { showCOS } from "../showCOS";
 
 interface DelegateArgs extends CommonArgs {
   readonly validator: string;

@@ -1,13 +1,12 @@
 import { task } from "hardhat/config";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
-import { parseUrl, parseWhole } from "../parseValues";
+import { parseUrl, parseWhole, parseBps } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { timeInWords } from "../explain";
 import { coreNodeOf } from "../node/coreNode";
 import { keyWithConsent, openRegistry, STATUS, STATUS_WORDS, withKeyParams, type KeyArgs } from "./registry";
-import { parsePercent } from "./percent";
 
 interface RegisterArgs extends CommonArgs, KeyArgs {
   readonly position?: string;
@@ -43,9 +42,9 @@ withKeyParams(
     const registration = {
       ...(await keyWithConsent(registry, operator, args)),
       payout: args.payout === undefined ? operator : await session.account("payout", args.payout),
-      maxCommissionBps: parsePercent("max-commission", args.maxCommission),
-      maxChangeBps: parsePercent("max-change", args.maxChange),
-      commissionBps: parsePercent("commission", args.commission),
+      maxCommissionBps: parseBps("max-commission", args.maxCommission),
+      maxChangeBps: parseBps("max-change", args.maxChange),
+      commissionBps: parseBps("commission", args.commission),
       endpoint: parseUrl("endpoint", args.endpoint),
     };
     // Last, so that no coin is locked for a command that cannot be read.

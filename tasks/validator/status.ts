@@ -1,10 +1,10 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
+import { showCOS } from "../currency";
 import { fromWhenOn, timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { showCOS } from "../showCOS";
 import { ABSENCE_WORDS, openRegistry, STATUS, STATUS_WORDS, type Validators } from "./registry";
 
 interface StatusArgs extends CommonArgs {

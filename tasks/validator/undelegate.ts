@@ -1,12 +1,12 @@
 import { task } from "hardhat/config";
+import { showCOS } from "../currency";
 import { timeInWords } from "../explain";
-import { parseAmount } from "../qsc/amount";
+import { parseAmount } from "../parseValues";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { openBonds } from "./bonds";
-import { showCOS } from "../showCOS";
 
 interface UndelegateArgs extends CommonArgs {
   readonly validator: string;

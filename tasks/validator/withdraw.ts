@@ -1,4 +1,5 @@
 import { task } from "hardhat/config";
+import { showCOS } from "../currency";
 import { timeInWords } from "../explain";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
@@ -6,7 +7,6 @@ import { parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submitAll, type PlannedCall } from "../transactions/submit";
 import { openBonds, type Bonds } from "./bonds";
-import { showCOS } from "../showCOS";
 
 interface WithdrawArgs extends CommonArgs {
   readonly validator: string;

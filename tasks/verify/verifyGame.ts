@@ -1,6 +1,7 @@
 import { task } from "hardhat/config";
 import type { PublishedSource, SourceSubject } from "../../deploy/publish/publishSources";
-import { compiledRules, openGames, parseNumber } from "../game/openGames";
+import { compiledRules, openGames } from "../game/openGames";
+import { parseNumber } from "../parseValues";
 import { publish, withPublishParams, type PublishArgs } from "./publish";
 import { inWords, openBuildSession, type Session } from "../session";
 

@@ -1,6 +1,7 @@
 import { task } from "hardhat/config";
+import { openCurrency } from "../currency";
 import { openCOS } from "../openDeployment";
-import { openRevenue, openRevenueToken } from "../revenue/splitter";
+import { openRevenue } from "../revenue/splitter";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
@@ -11,7 +12,7 @@ withCommonParams(task("world:collect", "Passes the world's income on to stakers 
   .setAction(async (args: CommonArgs & { readonly token: string }, hre): Promise<bigint> => {
     const session = await openSession(hre, args);
     const [{ world, cos }, { splitter }] = [await openWorld(session), await openRevenue(session)];
-    const [to, token] = [await world.getAddress(), await openRevenueToken(session, args.token)];
+    const [to, token] = [await world.getAddress(), await openCurrency(session, args.token)];
     // The contract keeps one wei.
     const income = token.address === cos ? (await (await openCOS(session)).cos.balanceOf(to)) - 1n : 0n;
     if (income > 0n) {

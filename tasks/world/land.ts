@@ -5,8 +5,9 @@ import { EDGE, MOST_BYTES, parseFile, sceneSchema } from "../../protocol/world/s
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../transactions/submit";
-import { openWorld, readBytes, sayUpload, submitPaid } from "./openWorld";
+import { submitPaid } from "../transactions/allowance";
+import { submit, eventIn } from "../transactions/submit";
+import { openWorld, readBytes, sayUpload } from "./openWorld";
 
 interface ParcelArgs extends CommonArgs {
   readonly at: string;
@@ -27,8 +28,8 @@ withCommonParams(task("world:claim", "Buys a free parcel beside a claimed one"))
     const { world, cos } = await openWorld(session);
     const [x, y] = parsePlace(args.at);
     const call = { to: await world.getAddress(), data: world.interface.encodeFunctionData("claim", [x, y]) };
-    const { logs } = await submitPaid(session, `Claim the parcel at ${args.at}`, call, cos, await world.LAND_PRICE());
-    const id = world.interface.parseLog(logs.find(({ address }) => address === call.to) as (typeof logs)[0])?.args.id;
+    const receipt = await submitPaid(session, `Claim the parcel at ${args.at}`, call, cos, await world.LAND_PRICE());
+    const id = eventIn(receipt, world, "ParcelClaimed").id;
     session.say(`  it is item ${id}`);
     return id as bigint;
   });

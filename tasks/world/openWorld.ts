@@ -2,10 +2,7 @@ import { readFile, stat } from "node:fs/promises";
 import type { ContractTypes } from "../../deploy/contracts";
 import { openDeployment } from "../openDeployment";
 import type { Session } from "../session";
-import { showCOS } from "../showCOS";
 import { TaskError } from "../taskError";
-import { allowPayment } from "../transactions/allowance";
-import { submit, type Call } from "../transactions/submit";
 
 export async function openWorld(
   session: Session,
@@ -15,12 +12,6 @@ export async function openWorld(
     throw new TaskError(`the world is on the home chain, not on ${session.network}`);
   }
   return { world, files, cos: await token.cos.getAddress() };
-}
-
-/** Submits a call that takes COS, after an approval if it needs one. */
-export async function submitPaid(session: Session, what: string, call: Call, cos: string, amount: bigint) {
-  await allowPayment(session, { token: cos, amount, show: showCOS, payee: call.to, name: "the contract" }, call);
-  return submit(session, `${what}, for ${showCOS(amount)}`, call);
 }
 
 /** Reads a file of 1 to `most` bytes. */

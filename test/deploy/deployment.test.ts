@@ -592,14 +592,6 @@ describe("deployment", () => {
     await setCode(CREATE2_PROXY, code);
     expect(error.message).to.contain(CREATE2_PROXY).and.contain("0.01 native coin");
   });
-
-  it("asks for admission before it sends anything", async () => {
-    const options = await optionsFor(await homeParameters({ salt: ethers.id("admission") }));
-    const height = await ethers.provider.getBlockNumber();
-    const admit = (): Promise<void> => Promise.reject(new DeploymentError("balance too low"));
-    await rejection(deploy({ ...options, admit }));
-    expect(await ethers.provider.getBlockNumber()).to.equal(height);
-  });
 });
 
 function zeroOf(type: string, components: readonly { type: string }[] | null): unknown {

@@ -1,6 +1,7 @@
 import { expect } from "chai";
 import { Wallet, ZeroAddress, id } from "ethers";
-import { cautionsOf, liveParameters, validateParameters, type DeploymentParameters } from "../../deploy/parameters";
+import { liveParameters, type DeploymentParameters } from "../../deploy/parameters";
+import { cautionsOf, validateParameters } from "../../deploy/validateParameters";
 import { refusalOf } from "../support/refusal";
 import { LIVE_RATES } from "../../deploy/parameters/layer2";
 import { requireFollowable } from "../../deploy/parameters/followerShare";

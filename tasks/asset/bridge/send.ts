@@ -3,11 +3,11 @@ import { task } from "hardhat/config";
 import { connect } from "../../../deploy/contracts";
 import { ITEM_GAS, itemDelivery } from "../../../protocol/crosschain/itemTransfer";
 import { parseChainId, parseWhole } from "../../parseValues";
-import { parseDeadline, requireArrived } from "../../qsc/exchange";
 import { inWords, openSession } from "../../session";
 import { TaskError } from "../../taskError";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { requireApprovalAlone } from "../../transactions/allowance";
+import { parseDeadline, requireArrived } from "../../transactions/delivery";
 import { submit } from "../../transactions/submit";
 import { TARGET_WORDS, onTarget, openBridge, parsePieces, sentIn } from "./openBridge";
 

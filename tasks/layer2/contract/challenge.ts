@@ -3,7 +3,7 @@ import { ZeroAddress, formatEther } from "ethers";
 import { task } from "hardhat/config";
 import type { RollupContracts } from "../../../deploy/record/deployedContracts";
 import { timeInWords } from "../../explain";
-import { parseNumber } from "../../game/openGames";
+import { parseNumber } from "../../parseValues";
 import { openRollup } from "../layer2";
 import { TaskError } from "../../taskError";
 import { inWords, openSession, type Session } from "../../session";

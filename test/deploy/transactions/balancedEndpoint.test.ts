@@ -5,14 +5,15 @@ import { localParameters } from "../../../deploy/parameters";
 import { memoryRecorder } from "../../../deploy/record/record";
 import { sortSigners } from "../../../protocol/crosschain/quorum";
 import { startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
-import { startBalancedNodes, type BalancedNodes } from "../../support/endpoints/balancedNodes";
+import { startBalancedNodes } from "../../support/endpoints/balancedNodes";
+import type { Listening } from "../../support/endpoints/loopback";
 
 const CHAIN_ID = 31_337;
 const account = (name: string): string => new Wallet(id(name)).address;
 
 describe("a deployment through an endpoint with several nodes", () => {
   let node: LocalNode;
-  let nodes: BalancedNodes;
+  let nodes: Listening;
   let provider: JsonRpcProvider;
 
   before(async () => {

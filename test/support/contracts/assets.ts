@@ -7,7 +7,6 @@ import type {} from "../../../typechain-types/hardhat";
 import type { ItemParamsStruct } from "../../../typechain-types/contracts/game/GameAssets";
 import { assetId, KIND, type KindName } from "../../../protocol/game/assetId";
 
-export const DAY = 86_400n;
 export const MAX_UINT128 = 2n ** 128n - 1n;
 /** Game that every fixture registers. The next constant is a game of another developer. */
 export const GAME = 1n;

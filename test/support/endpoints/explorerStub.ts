@@ -1,7 +1,5 @@
-import { once } from "node:events";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
+import { listen } from "./loopback";
 
 /** Parameters of a received call, from query and form; the form takes precedence. */
 export type ExplorerCall = Readonly<Record<string, string>>;
@@ -60,7 +58,7 @@ export async function startExplorerStub({ apiKey, chainId, answer }: ExplorerBeh
     }
   };
 
-  const server = createServer({ keepAliveTimeout: 0 }, (request, response) => {
+  const { url, stop } = await listen((request, response) => {
     void text(request).then((body) => {
       const { searchParams } = new URL(request.url ?? "", "http://127.0.0.1");
       const call = { ...Object.fromEntries(searchParams), ...Object.fromEntries(new URLSearchParams(body)) };
@@ -69,16 +67,5 @@ export async function startExplorerStub({ apiKey, chainId, answer }: ExplorerBeh
       response.end(JSON.stringify(respond(call)));
     });
   });
-  server.listen(0, "127.0.0.1");
-  await once(server, "listening");
-  return {
-    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/v2/api`,
-    calls,
-    sources,
-    async stop() {
-      server.closeAllConnections();
-      server.close();
-      await once(server, "close");
-    },
-  };
+  return { url: `${url}/v2/api`, calls, sources, stop };
 }

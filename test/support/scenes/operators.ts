@@ -8,9 +8,9 @@ import { headerDigest, rotationDigest, type Rotation } from "../../../protocol/c
 import { sortSigners } from "../../../protocol/crosschain/quorum";
 import type { CassiniEvent } from "../../../relayer/cassini/cassiniEvents";
 import { targetOf } from "../../../relayer/cassini/lane";
-import type { CassiniChain, CassiniDeps, CassiniOptions } from "../../../relayer/cassini/cassiniRun";
+import type { CassiniDeps, CassiniOptions } from "../../../relayer/cassini/cassiniRun";
 import { runCassini } from "../../../relayer/cassini/runCassini";
-import type { Attestation, AttestationPeer, AttestationSigner, Clock } from "../../../runtime/ports";
+import type { AttestationPeer, AttestationSigner, Clock } from "../../../runtime/ports";
 import { Store } from "../../../relayer/store/store";
 
 export function walletOf(name: string): Wallet {
@@ -145,8 +145,6 @@ export class Operator {
   }
 }
 
-export type Chains = ReadonlyMap<bigint, CassiniChain>;
-
 /** Pauses between two polls of a condition. */
 const [SHORT_PAUSE_MS, LONG_PAUSE_MS] = [10, 250];
 
@@ -167,5 +165,3 @@ export async function until(
     await delay(Math.min(Math.max(SHORT_PAUSE_MS, 4 * (performance.now() - begun)), LONG_PAUSE_MS));
   }
 }
-
-export type { Attestation };

@@ -1,19 +1,6 @@
-import { once } from "node:events";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
-import { text } from "node:stream/consumers";
+import { methodNotFound } from "../../../devnet/bsc/rpcFailure";
 import type { TransactionLike, TypedDataDomain, TypedDataField, Wallet } from "ethers";
-
-export interface SignerStub {
-  readonly url: string;
-  stop(): Promise<void>;
-}
-
-interface Asked {
-  readonly id: number;
-  readonly method: string;
-  readonly params: readonly unknown[];
-}
+import { listenForRpc, type Listening, type RpcCall } from "../endpoints/loopback";
 
 interface TypedData {
   readonly domain: TypedDataDomain;
@@ -39,16 +26,15 @@ export async function startSignerStub(
   wallet: Wallet,
   dialect: keyof typeof METHODS,
   { change = {}, refusal }: SignerBehaviour = {},
-): Promise<SignerStub> {
+): Promise<Listening> {
   const { list, sign, signTyped } = METHODS[dialect];
-  const answer = async ({ method, params }: Asked): Promise<unknown> => {
-    if (method === list) return { result: [wallet.address.toLowerCase()] };
-    if (method !== sign && method !== signTyped)
-      return { error: { code: -32_601, message: `the method ${method} does not exist/is not available` } };
-    if (refusal !== undefined) return { error: { code: -32_000, message: refusal } };
+  const answer = async ({ method, params }: RpcCall): Promise<unknown> => {
+    if (method === list) return [wallet.address.toLowerCase()];
+    if (method !== sign && method !== signTyped) throw methodNotFound(method);
+    if (refusal !== undefined) throw new Error(refusal);
     if (method === signTyped) {
       const payload = dialect === "clef" ? params[1] : (JSON.parse(params[1] as string) as unknown);
-      return { result: await signTypedData(wallet, payload as TypedData) };
+      return signTypedData(wallet, payload as TypedData);
     }
     const { from: _, gas, ...fields } = params[0] as Readonly<Record<string, string>>;
     const numbers = Object.fromEntries(
@@ -56,26 +42,9 @@ export async function startSignerStub(
     );
     const type = fields.maxFeePerGas === undefined ? 0 : 2;
     const raw = await wallet.signTransaction({ ...numbers, type, gasLimit: gas ?? "0x0", ...change });
-    return { result: dialect === "clef" ? { raw, tx: {} } : raw };
+    return dialect === "clef" ? { raw, tx: {} } : raw;
   };
-  const server = createServer({ keepAliveTimeout: 0 }, (request, response) => {
-    void text(request)
-      .then(async (body) => {
-        const asked = JSON.parse(body) as Asked;
-        return JSON.stringify({ jsonrpc: "2.0", id: asked.id, ...((await answer(asked)) as object) });
-      })
-      .then((text) => response.setHeader("content-type", "application/json").end(text));
-  });
-  server.listen(0, "127.0.0.1");
-  await once(server, "listening");
-  return {
-    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
-    async stop() {
-      server.closeAllConnections();
-      server.close();
-      await once(server, "close");
-    },
-  };
+  return listenForRpc(answer);
 }
 
 function signTypedData(wallet: Wallet, { domain, types, message }: TypedData): Promise<string> {

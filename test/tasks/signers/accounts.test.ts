@@ -6,7 +6,8 @@ import { Wallet, id, parseEther, verifyMessage, verifyTypedData } from "ethers";
 import type { Environment } from "../../../deploy/parameters/environment";
 import { writeKeystore } from "../../../runtime/config/keystore";
 import { accountsOf, type TaskSigner } from "../../../tasks/signers/accounts";
-import { startSignerStub, type SignerStub } from "../../support/scenes/signerStub";
+import type { Listening } from "../../support/endpoints/loopback";
+import { startSignerStub } from "../../support/scenes/signerStub";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 import { refusal } from "../support";
 import { temporaryFolder } from "../../support/temporaryFolder";
@@ -89,7 +90,7 @@ describe("accounts of tasks", () => {
   describe("behind a wallet that signs and does not send", () => {
     const wallet = new Wallet(id("an account in a signer"));
     const to = new Wallet(id("a payee of a signer")).address;
-    let signer: SignerStub;
+    let signer: Listening;
     afterEach(() => signer.stop());
 
     for (const dialect of ["clef", "web3signer"] as const) {

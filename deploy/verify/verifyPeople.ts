@@ -12,3 +12,10 @@ export async function verifyNames({ names, parameters, record }: Deployment): Pr
     finding("Names prices", `${parameters.people.namePrices}`, `${prices}`),
   ];
 }
+
+/** Compares `Polls` with the parameters. */
+export async function verifyPolls({ polls, parameters }: Deployment): Promise<readonly Finding[]> {
+  if (polls === undefined || parameters.people === undefined) return [];
+  const seconds = [await polls.REGISTRATION_SECONDS(), await polls.VOTING_SECONDS()];
+  return [finding("Polls times", `${parameters.people.pollSeconds}`, `${seconds}`)];
+}

@@ -1,0 +1,118 @@
+import { ZeroAddress } from "ethers";
+import type { Deployment } from "../deployment";
+import { finding, type Finding } from "../finding";
+import { COS_SUPPLY, VESTING_GROUPS } from "../parameters/token";
+import { RELEASE_APPROVAL } from "../roles/decisions";
+
+/** Later than any: in it holds what was decided last, whether it is in force already or not. */
+const LATER_EPOCH = 2n ** 64n;
+
+/** Compares COS, its vaults, vesting, airdrop and release schedule with the parameters. */
+export async function verifyToken(
+  { token, accessManager, parameters, record }: Deployment,
+  decided: ReadonlyMap<string, string>,
+): Promise<readonly Finding[]> {
+  if (token === undefined || parameters.token === undefined) return [];
+  const manager = await accessManager.getAddress();
+  const findings = [
+    finding("COSToken supply", COS_SUPPLY, await token.cos.totalSupply()),
+    finding("EcosystemVault authority", manager, await token.ecosystemVault.authority()),
+    finding("AirdropVault authority", manager, await token.airdropVault.authority()),
+  ];
+  for (const group of VESTING_GROUPS) {
+    const { beneficiary, start, cliff, duration } = parameters.token.vesting[group];
+    const wallet = token.vesting[group];
+    findings.push(
+      finding(`vesting of the ${group}: beneficiary`, beneficiary, await wallet.owner()),
+      finding(`vesting of the ${group}: start`, start, await wallet.start()),
+      finding(`vesting of the ${group}: cliff`, start + cliff, await wallet.cliff()),
+      finding(`vesting of the ${group}: end`, start + duration, await wallet.end()),
+    );
+  }
+  const { airdrop, releaseSchedule, cos } = token;
+  const { budget, start } = parameters.token.release;
+  const allowance = await cos.allowance(token.ecosystemVault, releaseSchedule);
+  // What was approved anew falls with each release.
+  const approved = BigInt(decided.get(RELEASE_APPROVAL) ?? 0);
+  const open = decided.has(RELEASE_APPROVAL)
+    ? allowance <= approved
+      ? approved
+      : allowance
+    : allowance + (await releaseSchedule.released());
+  findings.push(
+    finding("MerkleAirdrop authority", manager, await airdrop.authority()),
+    finding("MerkleAirdrop TOKEN", await cos.getAddress(), await airdrop.TOKEN()),
+    finding("MerkleAirdrop VAULT", await token.airdropVault.getAddress(), await airdrop.VAULT()),
+    finding("ReleaseSchedule authority", manager, await releaseSchedule.authority()),
+    finding("ReleaseSchedule TOKEN", await cos.getAddress(), await releaseSchedule.TOKEN()),
+    finding("ReleaseSchedule VAULT", await token.ecosystemVault.getAddress(), await releaseSchedule.VAULT()),
+    finding("ReleaseSchedule BUDGET", budget, await releaseSchedule.BUDGET()),
+    finding("ReleaseSchedule START", start, await releaseSchedule.START()),
+    finding("ReleaseSchedule recipient", record.contracts.Delegation?.address, await releaseSchedule.recipient()),
+    finding(RELEASE_APPROVAL, budget, open),
+  );
+  return findings;
+}
+
+export async function verifyPledges(deployment: Deployment): Promise<readonly Finding[]> {
+  const { cosStaking, accessManager, parameters, record } = deployment;
+  if (cosStaking === undefined || parameters.pledges === undefined) return [];
+  const { minimum, cooldownSeconds, termSeconds, maxYearlyBps } = parameters.pledges;
+  const count = Number(await cosStaking.termCount());
+  const terms = await Promise.all(Array.from({ length: count }, (_, index) => cosStaking.termOf(index)));
+  return [
+    finding("COSStaking authority", await accessManager.getAddress(), await cosStaking.authority()),
+    finding("COSStaking COS", record.contracts.COSToken?.address, await cosStaking.COS()),
+    finding("COSStaking ECOSYSTEM", record.contracts.EcosystemVault?.address, await cosStaking.ECOSYSTEM()),
+    finding("COSStaking MINIMUM", minimum, await cosStaking.MINIMUM()),
+    finding("COSStaking COOLDOWN_SECONDS", cooldownSeconds, await cosStaking.COOLDOWN_SECONDS()),
+    finding("COSStaking MAX_YEARLY_BPS", maxYearlyBps, await cosStaking.MAX_YEARLY_BPS()),
+    finding(
+      "COSStaking terms",
+      termSeconds,
+      terms.map(([length]) => length),
+    ),
+  ];
+}
+
+export async function verifyDelegation(deployment: Deployment): Promise<readonly Finding[]> {
+  const { delegation, accessManager, parameters, record } = deployment;
+  if (delegation === undefined || parameters.delegation === undefined) return [];
+  const { treasury, community, epochSeconds, maxYearlyBps } = parameters.delegation;
+  return [
+    finding("Delegation authority", await accessManager.getAddress(), await delegation.authority()),
+    finding("Delegation COS", record.contracts.COSToken?.address, await delegation.COS()),
+    finding("Delegation VAULT", record.contracts.EcosystemVault?.address, await delegation.VAULT()),
+    finding("Delegation EPOCH_SECONDS", epochSeconds, await delegation.EPOCH_SECONDS()),
+    finding("Delegation MAX_YEARLY_BPS", maxYearlyBps, await delegation.MAX_YEARLY_BPS()),
+    finding("Delegation treasury", treasury, await delegation.treasury()),
+    finding("Delegation community", community, await delegation.community()),
+  ];
+}
+
+export async function verifyRevenue(deployment: Deployment): Promise<readonly Finding[]> {
+  const { revenueSplitter: splitter, accessManager, parameters, record } = deployment;
+  if (splitter === undefined || parameters.revenue === undefined) return [];
+  const { treasury, nodeShareBps, tokens } = parameters.revenue;
+  const { NodeStaking, COSStaking, COSToken } = record.contracts;
+  const allowed = [ZeroAddress, COSToken?.address ?? ZeroAddress, ...tokens].map(async (token) =>
+    finding(`RevenueSplitter takes ${token}`, true, await splitter.isTokenAllowed(token)),
+  );
+  return [
+    finding("RevenueSplitter authority", await accessManager.getAddress(), await splitter.authority()),
+    finding("RevenueSplitter NODE_POOL", NodeStaking?.address, await splitter.NODE_POOL()),
+    finding("RevenueSplitter COS_POOL", COSStaking?.address, await splitter.COS_POOL()),
+    finding("RevenueSplitter treasury", treasury, await splitter.treasury()),
+    finding("RevenueSplitter node share", nodeShareBps, await splitter.nodeShareBps(LATER_EPOCH)),
+    ...(await Promise.all(allowed)),
+  ];
+}
+
+/** Compares `ConsumptionMining` with the parameters. */
+export async function verifyMining({ mining, parameters, record }: Deployment): Promise<readonly Finding[]> {
+  if (mining === undefined) return [];
+  return [
+    finding("ConsumptionMining token", record.contracts.COSToken?.address ?? "none", await mining.COS()),
+    finding("ConsumptionMining commission", parameters.miningCommissionBps, await mining.COMMISSION_BPS()),
+  ];
+}

@@ -1,0 +1,38 @@
+import type { Deployment } from "../deployment";
+import { finding, type Finding } from "../finding";
+import { feesInWords, NO_FEES, limitsInWords } from "../parameters/lanes";
+
+/** Compares the gateway's lanes with those of the parameters and the record. */
+export async function verifyLanes(
+  { gateway, parameters, record }: Deployment,
+  decided: ReadonlyMap<string, string>,
+): Promise<readonly Finding[]> {
+  const open = await gateway.laneChainIds();
+  const findings: Finding[] = [];
+  const known = new Map(record.lanes.map(({ chainId, gateway: remote }) => [BigInt(chainId), remote]));
+  for (const lane of parameters.lanes) known.set(lane.chainId, lane.gateway);
+  for (const [chainId, remote] of known) {
+    if (!open.includes(chainId)) {
+      findings.push(finding(`lane ${chainId}`, remote, "none"));
+      continue;
+    }
+    const state = await gateway.laneState(chainId);
+    findings.push(finding(`lane ${chainId}`, remote, state.remoteGateway));
+    findings.push(finding(`lane ${chainId} paused`, false, state.paused));
+    const lane = parameters.lanes.find((each) => each.chainId === chainId);
+    const [fees, limits] = [`lane ${chainId} fees`, `lane ${chainId} limits`];
+    if (lane !== undefined || decided.has(fees)) {
+      findings.push(finding(fees, feesInWords(lane?.fees ?? NO_FEES), feesInWords(await gateway.laneFees(chainId))));
+    }
+    if (lane !== undefined || decided.has(limits)) {
+      findings.push(finding(limits, lane && limitsInWords(lane.limits), limitsInWords(state)));
+    }
+  }
+  for (const chainId of open) {
+    if (!known.has(chainId)) {
+      const { remoteGateway } = await gateway.laneState(chainId);
+      findings.push(finding(`lane ${chainId}`, "none", remoteGateway));
+    }
+  }
+  return findings;
+}

@@ -1,0 +1,76 @@
+import type { Provider } from "ethers";
+import { interfaceOf, type ArtifactSource, type ContractName } from "../contracts";
+import type { Deployment } from "../deployment";
+import { finding, withoutLogs, type Finding } from "../finding";
+import { decidedMembers } from "../roles/decisions";
+import { grantsOf } from "../roles/grants";
+import { expectedHolders } from "../roles/holders";
+import { ROLES, roleName, ADMIN_ROLE } from "../roles/roles";
+
+const NO_MEMBER = "no member";
+
+/** Compares the role of each function, and the guardian and admin of each role, with `ROLES`. */
+export async function verifyFunctions(deployment: Deployment, artifacts: ArtifactSource): Promise<readonly Finding[]> {
+  const { accessManager, record } = deployment;
+  const findings: Finding[] = [];
+  for (const role of ROLES) {
+    for (const [name, functions] of Object.entries(role.functions) as [ContractName, readonly string[]][]) {
+      const target = record.contracts[name]?.address;
+      if (target === undefined) continue;
+      const contract = interfaceOf((await artifacts(name)).abi);
+      for (const wanted of functions) {
+        const selector = contract.getFunction(wanted)?.selector ?? "0x00000000";
+        const found = await accessManager.getTargetFunctionRole(target, selector);
+        findings.push(finding(`${name}.${wanted} role`, role.name, roleName(found)));
+      }
+    }
+    if (role.cancelledBy !== undefined) {
+      const found = await accessManager.getRoleGuardian(role.id);
+      findings.push(finding(`${role.name} cancelled by`, roleName(role.cancelledBy), roleName(found)));
+    }
+    if (role.id !== ADMIN_ROLE) {
+      findings.push(finding(`${role.name} admin`, "ADMIN", roleName(await accessManager.getRoleAdmin(role.id))));
+    }
+  }
+  for (const [name, contract] of Object.entries(record.contracts)) {
+    if (name === "AccessManager") continue;
+    findings.push(finding(`${name} closed`, false, await accessManager.isTargetClosed(contract.address)));
+  }
+  return findings;
+}
+
+/** Compares the holders of roles with the parameters, and searches the logs for others. */
+export async function verifyMembers(deployment: Deployment, provider: Provider): Promise<readonly Finding[]> {
+  const { accessManager, parameters, record } = deployment;
+  const seen = new Map<string, Finding>();
+  const look = async (role: bigint, account: string, expected = NO_MEMBER): Promise<void> => {
+    const subject = `${roleName(role)} of ${account}`;
+    if (seen.has(subject)) return;
+    seen.set(subject, finding(subject, expected, membership(await accessManager.getAccess(role, account))));
+  };
+  for (const role of ROLES) {
+    for (const { account, delay } of expectedHolders(role, parameters, record.contracts)) {
+      await look(role.id, account, `member, delay ${delay} s`);
+    }
+    await look(role.id, record.deployer);
+  }
+  for (const { role, account } of decidedMembers(record)) await look(role, account);
+  const findings = [...seen.values()];
+
+  const granted = await grantsOf(accessManager, record, provider);
+  if (granted === undefined) return [...findings, withoutLogs("other members")];
+  for (const [role, account] of granted) await look(role, account);
+  const others = [...seen.values()].slice(findings.length).filter(({ verdict }) => verdict === "different");
+  return [...findings, ...(others.length > 0 ? others : [finding("other members", "none", "none")])];
+}
+
+/** Membership as decided last, whether it is in force already or not. */
+function membership(access: {
+  readonly since: bigint;
+  readonly currentDelay: bigint;
+  readonly pendingDelay: bigint;
+  readonly effect: bigint;
+}): string {
+  if (access.since === 0n) return NO_MEMBER;
+  return `member, delay ${access.effect === 0n ? access.currentDelay : access.pendingDelay} s`;
+}

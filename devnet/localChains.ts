@@ -1,0 +1,80 @@
+import { NonceManager, HDNodeWallet, Mnemonic, Wallet } from "ethers";
+import { DEV_MNEMONIC } from "../deploy/parameters/accounts";
+import { BSC_TESTNET_RULES, BscEndpoint, type EndpointRules } from "./bsc/endpoint";
+import { LOCAL } from "./differences";
+import { LocalProvider } from "./nodes/localProvider";
+import { anvilInstalled, startAnvil, startHardhatNode, nodeRpc, type LocalNode } from "./nodes/nodes";
+
+export interface VotesReference {
+  /** Hash of the trusted epoch header, block 0. */
+  readonly trustedBlock: string;
+  /** Blocks per epoch; each epoch's header announces the validators. */
+  readonly epochLength: number;
+}
+
+/** A chain of the local network before its deployment. */
+export interface ChainNode {
+  readonly name: string;
+  readonly program: string;
+  readonly node: LocalNode;
+  /** Configuration for checking validators' votes; undefined for a chain without votes. */
+  readonly votes: VotesReference | undefined;
+  readonly provider: LocalProvider;
+  /** Returns an account of the node's mnemonic on this chain. */
+  readonly account: (index: number) => NonceManager;
+}
+
+export interface ChainOptions {
+  readonly blockTime: number;
+  /** Blocks behind the home chain's head with available state. Default 128, as on BSC. */
+  readonly keptStates?: number;
+  readonly onProgress: (line: string) => void;
+}
+
+const HOME_RULES: EndpointRules = { ...BSC_TESTNET_RULES, ...LOCAL.chains.epochs, obeys: true };
+const HOME_CHAIN_ID = 31_337;
+const AWAY_CHAIN_ID = 31_338;
+
+/** Starts anvil, or `hardhat node` if it is not installed, behind an endpoint that behaves like BSC's. */
+export async function startHome({ blockTime, keptStates, onProgress }: ChainOptions): Promise<ChainNode> {
+  const common = { chainId: HOME_CHAIN_ID, blockTime };
+  const hasAnvil = anvilInstalled();
+  if (!hasAnvil) onProgress("anvil is not installed on this platform: hardhat node serves both chains");
+  const node = await (hasAnvil
+    ? startAnvil({ ...common, args: ["--accounts", "20", "--base-fee", "0"] })
+    : startHardhatNode(common));
+  const rules = { ...HOME_RULES, ...(keptStates !== undefined && { keptStates }) };
+  const endpoint = await BscEndpoint.before(node.url, rules).catch(async (error: unknown) => {
+    await node.stop();
+    throw error;
+  });
+  const shown: LocalNode = {
+    ...node,
+    url: endpoint.url,
+    port: Number(new URL(endpoint.url).port),
+    rpc: (method, params) => nodeRpc(endpoint.url, method, params),
+    async stop() {
+      await endpoint.stop();
+      await node.stop();
+    },
+  };
+  const { hash } = await shown.rpc<{ readonly hash: string }>("eth_getBlockByNumber", ["0x0", false]);
+  const votes = { trustedBlock: hash, epochLength: rules.epochLength };
+  return connectNode("home", hasAnvil ? "anvil" : "hardhat node", shown, votes);
+}
+
+export async function startAway({ blockTime }: ChainOptions): Promise<ChainNode> {
+  return connectNode("away", "hardhat node", await startHardhatNode({ chainId: AWAY_CHAIN_ID, blockTime }));
+}
+
+function connectNode(name: string, program: string, node: LocalNode, votes?: VotesReference): ChainNode {
+  const provider = new LocalProvider(node);
+  const root = HDNodeWallet.fromMnemonic(Mnemonic.fromPhrase(DEV_MNEMONIC), "m/44'/60'/0'/0");
+  const accounts = new Map<number, NonceManager>();
+  const account = (index: number): NonceManager => {
+    const known = accounts.get(index) ?? new NonceManager(new Wallet(root.deriveChild(index).privateKey, provider));
+    accounts.set(index, known);
+    return known;
+  };
+  return { name, program, node, votes, provider, account };
+}

@@ -1,0 +1,45 @@
+import { formatEther, formatUnits, isError, decodeBytes32String, ZeroAddress } from "ethers";
+import type { ContractTypes } from "../deploy/contracts";
+import { openToken, openCOS } from "./openDeployment";
+import { parseAmount } from "./parseValues";
+import type { Session } from "./session";
+
+/** A token's amounts, read and shown in its own unit. */
+export interface Unit {
+  parse(key: string, value: string): bigint;
+  show(amount: bigint): string;
+}
+
+/** BNB, or an ERC-20 token. */
+export interface Currency extends Unit {
+  /** Zero for BNB. */
+  readonly address: string;
+}
+
+/** Formats wei of COS for the terminal. */
+export const showCOS = (amount: bigint): string => `${formatEther(amount)} COS`;
+
+const unit = (symbol: string, decimals: bigint): Unit => ({
+  parse: (key, value) => parseAmount(key, value, decimals),
+  show: (amount) => `${formatUnits(amount, decimals)} ${symbol}`,
+});
+
+/** Reads a token's symbol: a string, or a word of 32 bytes, as early tokens have it. Signs that could forge a line of output become `?`. */
+export async function symbolOf(token: ContractTypes["QSC"]): Promise<string> {
+  const symbol = await token.symbol().catch((error: unknown) => {
+    if (!isError(error, "BAD_DATA")) throw error;
+    return decodeBytes32String(error.value as string);
+  });
+  return symbol.replace(/[^\p{L}\p{N}$+._-]/gu, "?").slice(0, 32);
+}
+
+export async function unitOf(token: ContractTypes["QSC"]): Promise<Unit> {
+  return unit(await symbolOf(token), await token.decimals());
+}
+
+/** Opens `BNB`, `COS`, the symbol of a QSC, or an address. */
+export async function openCurrency(session: Session, name: string): Promise<Currency> {
+  if (name === "BNB" || name === ZeroAddress) return { address: ZeroAddress, ...unit("BNB", 18n) };
+  const token = await openToken(session, name === "COS" ? await (await openCOS(session)).cos.getAddress() : name);
+  return { address: await token.getAddress(), ...(await unitOf(token)) };
+}

@@ -1,0 +1,33 @@
+import { setTimeout as delay } from "node:timers/promises";
+import { openDeployment } from "../openDeployment";
+import { parseWhole } from "../parseValues";
+import type { Session } from "../session";
+import { TaskError } from "../taskError";
+
+const POLL_MS = 500;
+/** Values of `IOutbox.statusOf`. */
+const [PENDING, SUCCEEDED] = [1n, 2n];
+
+/** Reads `--deadline`: Unix seconds, or +seconds from now; 0 for none. */
+export async function parseDeadline(session: Session, deadline: string | undefined): Promise<bigint> {
+  if (deadline === undefined) return 0n;
+  if (!deadline.startsWith("+")) return parseWhole("deadline", deadline);
+  return (await session.time()) + parseWhole("deadline", deadline.slice(1));
+}
+
+/** Waits for the result of an exchange; refuses where it failed, with the command `reclaim`, or takes longer. */
+export async function requireArrived(session: Session, reclaim: string, id: string, seconds: number): Promise<void> {
+  const { gateway } = await openDeployment(session);
+  session.say("  waiting until they have arrived");
+  for (const end = performance.now() + 1_000 * seconds; ;) {
+    const status = await gateway.statusOf(id);
+    if (status === SUCCEEDED) return session.say("  arrived");
+    if (status !== PENDING) {
+      throw new TaskError(`the other chain did not release them: take them back: ${reclaim}`);
+    }
+    if (performance.now() >= end) {
+      throw new TaskError(`they have not arrived within ${seconds} s, and still may: do not send them again`);
+    }
+    await delay(POLL_MS);
+  }
+}

@@ -1,0 +1,42 @@
+import { once } from "node:events";
+import { createServer, type RequestListener, type IncomingMessage, type ServerResponse } from "node:http";
+import type { AddressInfo } from "node:net";
+import { json } from "node:stream/consumers";
+
+/** A server on this machine. */
+export interface Listening {
+  readonly url: string;
+  stop(): Promise<void>;
+}
+
+export interface RpcCall {
+  readonly method: string;
+  readonly params: readonly unknown[];
+}
+
+/** Serves at a free port. It never closes an idle connection, which a client may just be using. */
+export async function listen(listener: RequestListener): Promise<Listening> {
+  const server = createServer({ keepAliveTimeout: 0 }, listener);
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  return {
+    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    async stop() {
+      server.closeAllConnections();
+      await once(server.close(), "close");
+    },
+  };
+}
+
+/** Serves JSON-RPC. A rejection of `answer` is answered as an error, with its `code` and `data`. */
+export function listenForRpc(answer: (call: RpcCall) => Promise<unknown>): Promise<Listening> {
+  const respond = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
+    const call = (await json(request)) as RpcCall & { readonly id: unknown };
+    const outcome = await answer(call).then(
+      (result) => ({ result }),
+      ({ code = -32_000, message, data }: Readonly<Record<string, unknown>>) => ({ error: { code, message, data } }),
+    );
+    response.setHeader("content-type", "application/json");
+    response.end(JSON.stringify({ jsonrpc: "2.0", id: call.id, ...outcome }));
+  };
+  return listen((request, response) => void respond(request, response).catch(() => response.destroy()));
+}
