@@ -43,7 +43,8 @@ export function parseNumber(key: string, value: string): bigint {
 
 /** "2.5" percent as basis points, up to `max` of them. */
 export function parseBps(key: string, value: string, max = 10_000n): bigint {
-  if (!/^\d{1,3}(\.\d{1,2})?$/.test(value)) throw new TaskError(`--${key} ${value}: not a percentage such as 2.5`);
+  if (!/^\d{1,3}(\.\d{1,2})?$/.test(value))
+    throw new TaskError(`--${key} ${value}: not a percentage such as 2.5, with at most two decimals`);
   const bps = parseUnits(value, 2);
   if (bps > max) throw new TaskError(`--${key} ${value}: at most ${formatUnits(max, 2)}`);
   return bps;

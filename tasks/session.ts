@@ -7,6 +7,7 @@ import { EnvironmentReader, type Environment } from "../deploy/parameters/enviro
 import { feesOf, type Fees } from "../deploy/transactions/gasPrice";
 import { isLocalChain } from "../deploy/parameters";
 import { recordPath } from "../deploy/record/record";
+import { printable } from "./printable";
 import { accountsOf, namesAccount, type TaskSigner } from "./signers/accounts";
 import { taskArtifacts } from "./artifacts";
 import { NamedAccounts } from "./namedAccounts";
@@ -61,7 +62,7 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
   const { chainId } = await reaching(hre, () => hre.ethers.provider.getNetwork());
   const live = !isLocalChain(chainId);
   const say = (line: string): void => {
-    if (args.quiet !== true) console.log(line);
+    if (args.quiet !== true) console.log(printable(line));
   };
   // Chosen once: a keystore's password is asked for once.
   let accounts: Promise<readonly TaskSigner[]> | undefined;

@@ -1,12 +1,13 @@
 import { inspect } from "node:util";
 import { HardhatPluginError } from "hardhat/plugins";
+import { printable } from "./printable";
 
 /** Ends a task: Hardhat prints the message alone and exits with 1. */
 export class TaskError extends HardhatPluginError {
   override readonly cause: unknown;
 
   constructor(message: string, cause?: unknown) {
-    super("gamenet", message);
+    super("gamenet", printable(message));
     // Not as Hardhat's parent error, whose stack it would print.
     this.cause = cause;
     // Hardhat's class makes every instance its own.

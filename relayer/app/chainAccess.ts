@@ -3,7 +3,7 @@ import { contractAnswer } from "../../runtime/chain/contractAnswer";
 import { GATEWAY } from "../../protocol/abi/gateway";
 import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
 import { isLocalChain } from "../../protocol/chains";
-import { OPERATOR_STATUS, type OperatorView } from "../cassini/operatorStatus";
+import { OPERATOR_STATUS, operatorView } from "../cassini/operatorStatus";
 import { fields, quantity } from "../../runtime/chain/endpoints/quantity";
 import { RpcClient } from "../../runtime/chain/endpoints/rpc";
 import type { ChainReader } from "../../runtime/ports";
@@ -109,13 +109,8 @@ export class ChainAccess {
     const operators = (await this.view(VALIDATOR_REGISTRY, registry, "operators", [], signal)) as readonly string[];
     const found = await Promise.all(
       operators.map(async (operator) => {
-        const { status, endpoint } = (await this.view(
-          VALIDATOR_REGISTRY,
-          registry,
-          "operatorOf",
-          [operator],
-          signal,
-        )) as OperatorView;
+        const answer = await this.view(VALIDATOR_REGISTRY, registry, "operatorOf", [operator], signal);
+        const { status, endpoint } = operatorView(answer);
         return status === OPERATOR_STATUS.active && /^https?:\/\//.test(endpoint) && URL.canParse(endpoint)
           ? [endpoint]
           : [];

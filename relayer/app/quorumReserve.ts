@@ -1,7 +1,7 @@
 import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
 import { quorumOf } from "../../protocol/crosschain/quorum";
 import { within } from "../../runtime/async/abort";
-import type { OperatorView } from "../cassini/operatorStatus";
+import { operatorView } from "../cassini/operatorStatus";
 import type { ChainAccess } from "./chainAccess";
 
 const TIMEOUT_MS = 5_000;
@@ -31,7 +31,7 @@ export async function quorumReserve(
     signers.map(async (signer) => {
       if (signer === own) return [];
       const { operator } = (await view("keyOf", signer)) as { readonly operator: string };
-      const { endpoint } = (await view("operatorOf", operator)) as OperatorView;
+      const { endpoint } = operatorView(await view("operatorOf", operator));
       return (await isReady(endpoint, signal)) ? [] : [operator];
     }),
   );

@@ -25,3 +25,14 @@ export function registryErrorName(data: string): string | undefined {
     return undefined;
   }
 }
+
+/** Reads an answer of `operatorOf`. A candidate may register an endpoint that is not UTF-8, for which ethers throws: it is dropped. */
+export function operatorView(answer: unknown): OperatorView {
+  const view = answer as OperatorView;
+  const { status, signer } = view;
+  try {
+    return { status, signer, endpoint: view.endpoint };
+  } catch {
+    return { status, signer, endpoint: "" };
+  }
+}

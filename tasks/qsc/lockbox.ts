@@ -162,6 +162,8 @@ async function createLockbox(
     await inWords(session, () => provider.call({ data: initCode }));
     receipt = await submit(session, what, call);
   }
+  const recorded = record.lockboxes?.find((lockbox) => lockbox.address === address);
+  if (recorded !== undefined && receipt === undefined) return recorded;
   const created = {
     symbol,
     address,

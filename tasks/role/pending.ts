@@ -1,11 +1,13 @@
 import { task } from "hardhat/config";
 import { eventsSince } from "../../deploy/eventLogs";
+import { grantsOf } from "../../deploy/roles/grants";
 import { TaskError } from "../taskError";
-import { inWords, openSession } from "../session";
+import { inWords, openSession, type Session } from "../session";
 import { openDeployment } from "../openDeployment";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { timeInWords } from "../explain";
-import { argsOf, callInWords, restrictedFunctions } from "./functions";
+import type { Call } from "../transactions/submit";
+import { argsOf, callInWords, restrictedFunctions, callOf, type RestrictedFunction } from "./functions";
 
 /** A call that was scheduled, and can be executed or will be. */
 export interface PendingCall {
@@ -26,12 +28,7 @@ withCommonParams(
       manager.queryFilter(manager.filters.OperationScheduled(), from, to),
     ),
   );
-  if (events === undefined) {
-    throw new TaskError(
-      `the endpoint of ${session.network} does not serve the logs since the deployment, which alone tell what is scheduled: ` +
-        "name another one (.env.example)",
-    );
-  }
+  if (events === undefined) throw missingLogs(session);
   const expiration = await manager.expiration();
   const latest = new Map(events.map((event) => [event.args.operationId, event.args]));
   const contracts = Object.entries(record.contracts).map(([name, { address }]) => [name, address]);
@@ -41,8 +38,10 @@ withCommonParams(
     const readyAt = await manager.getSchedule(operation);
     if (readyAt === 0n) continue;
     const call = { to: target, data };
-    const known = functions.find(({ address, fragment }) => address === target && data.startsWith(fragment.selector));
-    const what = known === undefined ? `a call to ${target} with ${data}` : callInWords(known, call);
+    const called = functions.find(({ address, fragment }) => address === target && data.startsWith(fragment.selector));
+    const known = called !== undefined && isCanonical(called, call) ? called : undefined;
+    const odd = called === undefined ? "" : ` (${called.contract}.${called.fragment.name}, ODDLY ENCODED)`;
+    const what = known === undefined ? `a call to ${target}${odd} with ${data}` : callInWords(known, call);
     const by = names.find(([, account]) => account === caller)?.[0] ?? "an account";
     const expiresAt = readyAt + expiration;
     pending.push({ what, by: caller, readyAt, expiresAt });
@@ -56,6 +55,24 @@ withCommonParams(
           `${known.fragment.name} --args '${argsOf(known, call)}' --by ${caller} --cancel`;
     session.say(`  to cancel it: ${named}`);
   }
+  // An endpoint that has pruned its logs may answer with none.
+  if ((await grantsOf(manager, record, session.provider)) === undefined) throw missingLogs(session);
   session.say(pending.length === 0 ? "nothing is scheduled" : `${pending.length} scheduled`);
   return pending;
 });
+
+/** True if the call's arguments encode to the same data again. The manager schedules any bytes, and cancels only the same. */
+function isCanonical(called: RestrictedFunction, call: Call): boolean {
+  try {
+    return callOf(called, argsOf(called, call)).data === call.data;
+  } catch {
+    return false;
+  }
+}
+
+function missingLogs({ network }: Session): TaskError {
+  return new TaskError(
+    `the endpoint of ${network} does not serve the logs since the deployment, which alone tell all that is scheduled: ` +
+      "name another one (.env.example)",
+  );
+}

@@ -1,4 +1,5 @@
 import { task } from "hardhat/config";
+import { operatorView } from "../../relayer/cassini/operatorStatus";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { parseUrl } from "../parseValues";
@@ -27,7 +28,10 @@ withCommonParams(task("validator:change", "Changes the endpoint or the payout ac
     const calls: PlannedCall[] = [];
     if (endpoint !== undefined) {
       const data = registry.interface.encodeFunctionData("setEndpoint", [endpoint]);
-      calls.push({ what: `Announce ${endpoint} in place of ${before.endpoint}`, call: { to: address, data } });
+      calls.push({
+        what: `Announce ${endpoint} in place of ${operatorView(before).endpoint}`,
+        call: { to: address, data },
+      });
     }
     if (payout !== undefined) {
       const data = registry.interface.encodeFunctionData("setPayout", [payout]);
@@ -36,5 +40,5 @@ withCommonParams(task("validator:change", "Changes the endpoint or the payout ac
     await submitAll(session, calls);
     session.say("  the next epoch has it");
     const after = await registry.operatorOf(operator);
-    return { endpoint: after.endpoint, payout: after.payout };
+    return { endpoint: operatorView(after).endpoint, payout: after.payout };
   });

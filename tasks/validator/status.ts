@@ -1,5 +1,6 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
+import { operatorView } from "../../relayer/cassini/operatorStatus";
 import { showCOS } from "../currency";
 import { fromWhenOn, timeInWords } from "../explain";
 import { TaskError } from "../taskError";
@@ -63,7 +64,8 @@ async function show(session: Session, validators: Validators, account: string): 
   session.say(
     `  commission ${Number(found.commissionBps) / 100} %, missed ${found.missed} of the last 10,000 (jailed above 3,000)`,
   );
-  session.say(`  signs with ${found.signer}, answers at ${operator.endpoint}`);
+  const endpoint = operatorView(operator).endpoint.replaceAll("\n", "?");
+  session.say(`  signs with ${found.signer}, answers at ${endpoint}`);
   return found;
 }
 

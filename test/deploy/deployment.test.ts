@@ -15,11 +15,11 @@ import { ensureCreate2Proxy } from "../../deploy/transactions/create2";
 import { CREATE2_PROXY } from "../../protocol/chains";
 import type { ContractName } from "../../deploy/contracts";
 import { deploy, deployChain, handOver, openLane, type DeploymentEvent } from "../../deploy/deployment";
-import { DeploymentError } from "../../deploy/deploymentError";
 import { memoryRecorder, type DeploymentRecord } from "../../deploy/record/record";
 import { ADMIN_ROLE, ROLES } from "../../deploy/roles/roles";
 import { readWiring } from "../../deploy/wiring";
 import { readRoleTable } from "../../deploy/roles/roleTable";
+import { rejection } from "../support/refusal";
 import {
   REMOTE_CHAIN,
   REMOTE_GATEWAY,
@@ -62,16 +62,6 @@ async function mutators(name: ContractName): Promise<readonly FunctionFragment[]
     (fragment: Fragment): fragment is FunctionFragment =>
       fragment.type === "function" && !(fragment as FunctionFragment).constant,
   );
-}
-
-async function rejection(promise: Promise<unknown>): Promise<DeploymentError> {
-  try {
-    await promise;
-  } catch (error) {
-    expect(error).to.be.instanceOf(DeploymentError);
-    return error as DeploymentError;
-  }
-  throw new Error("it did not refuse");
 }
 
 async function firstBlockOf(address: string): Promise<number> {

@@ -5,9 +5,9 @@ import { Wallet, id, type Signer } from "ethers";
 import type { ArtifactSource } from "../../deploy/contracts";
 import { CREATE2_PROXY } from "../../protocol/chains";
 import { deploy, deployChain } from "../../deploy/deployment";
-import { DeploymentError } from "../../deploy/deploymentError";
 import type { DeploymentParameters } from "../../deploy/parameters";
 import { preflight, type Preflight } from "../../deploy/preflight";
+import { rejection } from "../support/refusal";
 import { businessParameters, homeParameters, optionsFor, parts, testArtifacts } from "../support/scenes/deployment";
 
 async function check(
@@ -23,14 +23,7 @@ async function check(
   });
 }
 
-async function refusal(promise: Promise<unknown>): Promise<string> {
-  const error = await promise.then(
-    () => undefined,
-    (reason: unknown) => reason as Error,
-  );
-  expect(error).to.be.instanceOf(DeploymentError);
-  return error?.message ?? "";
-}
+const refusal = async (promise: Promise<unknown>): Promise<string> => (await rejection(promise)).message;
 
 /** Contracts of which one has this many bytes of code. */
 function grown(field: "bytecode" | "deployedBytecode", bytes: number): ArtifactSource {

@@ -11,3 +11,13 @@ export function refusalOf(action: () => unknown): DeploymentError {
   }
   throw new Error("it did not refuse");
 }
+
+/** Returns the error that `promise` rejects with. */
+export async function rejection(promise: Promise<unknown>): Promise<DeploymentError> {
+  const error = await promise.then(
+    () => undefined,
+    (reason: unknown) => reason,
+  );
+  expect(error).to.be.instanceOf(DeploymentError);
+  return error as DeploymentError;
+}

@@ -9,9 +9,9 @@ import { deploy, type Deployment } from "../../deploy/deployment";
 import { fileRecorder } from "../../deploy/record/record";
 import type { AirdropFile } from "../../protocol/token/airdropList";
 import type { OpenResult } from "../../tasks/airdrop/open";
-import { TaskError } from "../../tasks/taskError";
 import { homeParameters, optionsFor, parts } from "../support/scenes/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
+import { refusal } from "./support";
 
 interface Files {
   readonly record: string;
@@ -64,15 +64,6 @@ function run<Result>(files: Files, name: string, args: Readonly<Record<string, u
 
 function open({ files, start, end }: AirdropFixture, change: Readonly<Record<string, string>>): Promise<OpenResult> {
   return run(files, "airdrop:open", { tree: files.tree, start: `${start}`, end: `${end}`, ...change });
-}
-
-async function refusal(promise: Promise<unknown>): Promise<string> {
-  const error = await promise.then(
-    () => undefined,
-    (reason: unknown) => reason as Error,
-  );
-  expect(error, error?.stack).to.be.instanceOf(TaskError);
-  return error?.message ?? "";
 }
 
 async function build(text: string): Promise<{ readonly file: AirdropFile; readonly bytes: string }> {

@@ -6,9 +6,9 @@ import { ZeroAddress, parseEther } from "ethers";
 import { deploy } from "../../deploy/deployment";
 import { fileRecorder } from "../../deploy/record/record";
 import type { COSToken, Delegation } from "../../typechain-types";
-import { TaskError } from "../../tasks/taskError";
 import { businessParameters, homeParameters, optionsFor } from "../support/scenes/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
+import { refusal } from "./support";
 
 const DAY = 86_400;
 /** By index: who delegates, and who is the validator. */
@@ -85,15 +85,6 @@ function run<Result = unknown>(
     ...(name === "validator:commission" ? {} : { validator }),
     ...args,
   }) as Promise<Result>;
-}
-
-async function refusal(promise: Promise<unknown>): Promise<string> {
-  const error = await promise.then(
-    () => undefined,
-    (reason: unknown) => reason as Error,
-  );
-  expect(error, error?.stack).to.be.instanceOf(TaskError);
-  return error?.message ?? "";
 }
 
 describe("tasks of bonds", () => {

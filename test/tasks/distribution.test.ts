@@ -8,10 +8,10 @@ import { deploy } from "../../deploy/deployment";
 import { fileRecorder } from "../../deploy/record/record";
 import { readDistribution } from "../../tasks/qsc/distribution";
 import { openSession } from "../../tasks/session";
-import { TaskError } from "../../tasks/taskError";
 import { buyName } from "../support/scenes/buyName";
 import { homeParameters, optionsFor } from "../support/scenes/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
+import { refusal } from "./support";
 
 const [CHAOS, QOS] = ["examples/tokens/chaos.yaml", "examples/tokens/qos.yaml"];
 const YEAR = 365 * 86_400;
@@ -41,12 +41,6 @@ async function certified() {
       return { start, token: await ethers.getContractAt("QSC", await deployment.qscFactory.tokenOf("APP")) };
     },
   };
-}
-
-async function refusal(task: Promise<unknown>): Promise<string> {
-  const error = await task.catch((reason: unknown) => reason);
-  expect(error).to.be.instanceOf(TaskError);
-  return (error as TaskError).message;
 }
 
 describe("A token with its distribution", () => {

@@ -61,7 +61,7 @@ describe("tasks for a lockbox", () => {
     expect(await differences({ file, deployment })).to.deep.equal([]);
 
     const height = await ethers.provider.getBlockNumber();
-    expect((await create(file)).address).to.equal(created.address);
+    expect(await create(file)).to.deep.equal(created);
     expect(await ethers.provider.getBlockNumber()).to.equal(height);
     expect(await refusal(create(file, { limit: "501" }))).to.contain(`leads to chain ${CHAIN} already`);
   });

@@ -9,10 +9,17 @@ import { CORE_NODE, consentOf } from "../../deploy/operators";
 import { fileRecorder } from "../../deploy/record/record";
 import { writeKeystore } from "../../runtime/config/keystore";
 import { heldBy } from "../../tasks/node/coreNode";
-import { TaskError } from "../../tasks/taskError";
 import type { ValidatorStatus } from "../../tasks/validator/status";
-import { businessParameters, homeParameters, optionsFor, parts, startValidators } from "../support/scenes/deployment";
+import {
+  businessParameters,
+  homeParameters,
+  optionsFor,
+  parts,
+  startValidators,
+  announceBytes,
+} from "../support/scenes/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
+import { recordingSay, refusal } from "./support";
 
 /** The first of the four operators, by index of its account; the candidate is nobody yet. */
 const [FIRST, CANDIDATE] = [3, 12];
@@ -71,15 +78,6 @@ function run<Result = unknown>(
   const defaults = { commission: "5", maxCommission: "20", maxChange: "1" };
   const common = { deployment: file, quiet: true, ...(name === "validator:register" ? defaults : {}) };
   return hre.run(name, { ...common, ...args }) as Promise<Result>;
-}
-
-async function refusal(promise: Promise<unknown>): Promise<string> {
-  const error = await promise.then(
-    () => undefined,
-    (reason: unknown) => reason as Error,
-  );
-  expect(error, error?.stack).to.be.instanceOf(TaskError);
-  return error?.message ?? "";
 }
 
 const operator = async (index: number): Promise<string> => (await parts()).operators[index]!.getAddress();
@@ -292,6 +290,17 @@ describe("tasks of validators", () => {
       for (const { deposit, bond, missed } of all) {
         expect([deposit, bond, missed]).to.deep.equal([parseEther("100"), 0n, 0n]);
       }
+    });
+
+    it("shows all although an endpoint is no UTF-8, and lets no endpoint write over the terminal", async () => {
+      const fixture = await loadFixture(registered);
+      const [first, second] = (await parts()).operators;
+      await announceBytes(fixture.deployment, first!, Uint8Array.of(0xff));
+      await fixture.deployment.validatorRegistry!.connect(second).setEndpoint("a\n\x1b[2Jb");
+      const { lines } = await recordingSay(() => run<object>(fixture, "validator:status", { quiet: false }));
+      const endpoints = lines.flatMap((line) => line.split("answers at ").slice(1));
+      expect(endpoints).to.have.lengthOf(5).and.include.members(["", "a??[2Jb"]);
+      await run(fixture, "validator:change", { from: String(FIRST), endpoint: "https://me.example" });
     });
 
     it("shows one, in each status", async () => {

@@ -1,6 +1,6 @@
 import type { ChainAccess } from "../chainAccess";
 import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
-import { OPERATOR_STATUS, type OperatorView } from "../../cassini/operatorStatus";
+import { OPERATOR_STATUS, operatorView, type OperatorView } from "../../cassini/operatorStatus";
 import { fail, find, type Finding } from "./finding";
 
 /** Problems by operator status, with their remedies. */
@@ -23,7 +23,7 @@ export function registrationFindings(
     access.view(VALIDATOR_REGISTRY, registry, name, args, signal);
   const operator = (async (): Promise<OperatorView & { readonly account: string }> => {
     for (const account of (await view("operators")) as readonly string[]) {
-      const { status, signer, endpoint } = (await view("operatorOf", [account])) as OperatorView;
+      const { status, signer, endpoint } = operatorView(await view("operatorOf", [account]));
       if (signer === own.signer) return { account, status, signer, endpoint };
     }
     return fail(`no operator signs with ${own.signer}`);

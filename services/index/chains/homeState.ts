@@ -5,7 +5,7 @@ import { ROLLUP } from "../../../protocol/abi/rollup";
 import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
 import type { IndexedEvent, IndexedValidator, Spread } from "../../../protocol/api/indexApi";
 import type { VerifiedBlock } from "../../../runtime/ports";
-import { OPERATOR_STATUS, type OperatorView } from "../../../relayer/cassini/operatorStatus";
+import { OPERATOR_STATUS, operatorView } from "../../../relayer/cassini/operatorStatus";
 import { quantity } from "../../../runtime/chain/endpoints/quantity";
 import type { QueuedEntry, RollupHead } from "../../../relayer/layer2/contract/rollupCalls";
 import type { ChainSource } from "./chainSource";
@@ -121,7 +121,7 @@ async function validatorsOf(reading: Reading): Promise<IndexedValidator[]> {
   const found: IndexedValidator[] = [];
   for (const operator of (await store.factsUnder("operator")).keys()) {
     const [{ status, signer, endpoint }, { bond, commissionBps }, attendance, deposit] = await Promise.all([
-      registry<OperatorView>("operatorOf", operator).then(withReadableEndpoint),
+      registry("operatorOf", operator).then(operatorView),
       delegation<Record<"bond" | "commissionBps", bigint>>("poolOf", operator),
       attendanceOf(reading, operator),
       nodes("depositOf", operator).then((position) => (position === 0n ? 0n : nodes("principalOf", position))),
@@ -133,16 +133,6 @@ async function validatorsOf(reading: Reading): Promise<IndexedValidator[]> {
     });
   }
   return found.sort((a, b) => Number(BigInt(b.bond) - BigInt(a.bond)));
-}
-
-/** Drops an endpoint that is not UTF-8, for which ethers throws when it is read. */
-function withReadableEndpoint(view: OperatorView): OperatorView {
-  const { status, signer } = view;
-  try {
-    return { status, signer, endpoint: view.endpoint };
-  } catch {
-    return { status, signer, endpoint: "" };
-  }
 }
 
 async function rollupOf({ chain, store, block, signal }: Reading): Promise<RollupState | undefined> {

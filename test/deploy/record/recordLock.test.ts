@@ -3,16 +3,10 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { DeploymentError } from "../../../deploy/deploymentError";
 import { holdingRecord } from "../../../deploy/record/recordLock";
+import { rejection } from "../../support/refusal";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
-async function refusal(promise: Promise<unknown>): Promise<string> {
-  const error = await promise.then(
-    () => undefined,
-    (reason: unknown) => reason as Error,
-  );
-  expect(error).to.be.instanceOf(DeploymentError);
-  return error?.message ?? "";
-}
+const refusal = async (promise: Promise<unknown>): Promise<string> => (await rejection(promise)).message;
 
 describe("the lock of a deployment's record", () => {
   it("lets one run at a time, and is gone after it, also where that failed", async () => {

@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { ethers, network } from "hardhat";
 import { Wallet, id, makeError, parseEther, type Provider, type Signer } from "ethers";
-import { DeploymentError } from "../../../deploy/deploymentError";
 import { awaitPending, sendAndWait, type Sending } from "../../../deploy/transactions/transactions";
+import { rejection } from "../../support/refusal";
 
 const payee = new Wallet(id("a payee of a step")).address;
 const call = { to: payee, data: "0x" };
@@ -14,15 +14,6 @@ async function sendingAs(signer: Signer): Promise<Sending> {
 /** A signer whose node answers a transaction with this error. */
 function refusing(error: unknown): Signer {
   return { provider: ethers.provider, sendTransaction: () => Promise.reject(error as Error) } as unknown as Signer;
-}
-
-async function refusal(promise: Promise<unknown>): Promise<DeploymentError> {
-  const error = await promise.then(
-    () => undefined,
-    (reason: unknown) => reason as DeploymentError,
-  );
-  expect(error).to.be.instanceOf(DeploymentError);
-  return error as DeploymentError;
 }
 
 describe("a transaction of a deployment", () => {
@@ -41,16 +32,18 @@ describe("a transaction of a deployment", () => {
       message: "transaction gas price below minimum: gas tip cap 1, minimum needed 2",
     };
     const wrapped = makeError("could not coalesce error", "UNKNOWN_ERROR", { error: underpriced });
-    const low = await refusal(sendAndWait(await sendingAs(refusing(wrapped)), "a step", call));
+    const low = await rejection(sendAndWait(await sendingAs(refusing(wrapped)), "a step", call));
     expect(low.key).to.equal("GAS_PRICE");
     expect(low.message).to.contain(underpriced.message);
     for (const message of ["nonce too low", "already known", "replacement transaction underpriced"]) {
-      const late = await refusal(sendAndWait(await sendingAs(refusing(new Error(message))), "a step", call));
+      const late = await rejection(sendAndWait(await sendingAs(refusing(new Error(message))), "a step", call));
       expect(late.key).to.equal(undefined);
       expect(late.message).to.contain("no other deployment");
     }
     const poor = refusing(new Error("insufficient funds for gas * price + value"));
-    expect((await refusal(sendAndWait(await sendingAs(poor), "a step", call))).message).to.contain("send the deployer");
+    expect((await rejection(sendAndWait(await sendingAs(poor), "a step", call))).message).to.contain(
+      "send the deployer",
+    );
   });
 
   it("leaves any other error as it is", async () => {

@@ -6,12 +6,13 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { stringify } from "yaml";
+import { ChainAccess } from "../../../relayer/app/chainAccess";
 import { diagnose } from "../../../relayer/app/doctor/doctor";
 import { parseConfig } from "../../../relayer/app/loadConfig";
 import { describeStatus } from "../../../relayer/app/status/relayerStatus";
 import { Store } from "../../../relayer/store/store";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
-import { attesters, deployRunningHome, parts } from "../../support/scenes/deployment";
+import { attesters, deployRunningHome, parts, announceBytes } from "../../support/scenes/deployment";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 describe("the reserve of a quorum, in doctor and status", () => {
@@ -42,12 +43,12 @@ describe("the reserve of a quorum, in doctor and status", () => {
 
   /** Returns what the first of four operators is told, if the last one announces `last` and the others are ready. */
   async function told(last: string) {
-    const { record, validatorRegistry } = await loadFixture(deployRunningHome);
+    const deployment = await loadFixture(deployRunningHome);
     for (const [index, operator] of (await parts()).operators.entries()) {
-      await validatorRegistry!.connect(operator).setEndpoint(index === 3 ? last : urlOf(0));
+      await announceBytes(deployment, operator, Buffer.from(index === 3 ? last : urlOf(0), "latin1"));
     }
     const folder = temporaryFolder("reserve-");
-    writeFileSync(join(folder, "home.json"), JSON.stringify(record));
+    writeFileSync(join(folder, "home.json"), JSON.stringify(deployment.record));
     const { privateKey, address } = attesters()[0]!;
     const chains = [{ name: "home", deployment: "home.json", endpoints: [endpoint.url], finality: "latest" }];
     const file = { operator: "one", roles: { attestor: true }, chains, signer: { privateKey }, api: { port: 0 } };
@@ -55,6 +56,7 @@ describe("the reserve of a quorum, in doctor and status", () => {
     const findings = await diagnose(config, { prompt: undefined, warn: () => undefined }, signal);
     const lines = await describeStatus(config, store, { signer: address, sender: undefined }, signal);
     return {
+      peers: await new ChainAccess(config.chains[0]!).announcedEndpoints(signal),
       finding: findings.find(({ subject }) => subject === "quorum"),
       needs: lines.filter((line) => line.startsWith("! the quorum")),
     };
@@ -63,6 +65,12 @@ describe("the reserve of a quorum, in doctor and status", () => {
   it("is there while all four signers are ready", async () => {
     const { finding, needs } = await told(urlOf(0));
     expect([finding?.ok, needs]).to.deep.equal([true, []]);
+  });
+
+  it("is counted, and the other peers are found, although one announces bytes that are no UTF-8", async () => {
+    const { finding, peers } = await told("\xff");
+    expect(peers).to.deep.equal([urlOf(0), urlOf(0), urlOf(0)]);
+    expect(finding?.detail).to.contain(await (await parts()).operators[3]!.getAddress());
   });
 
   it("is missing if one is not ready or announces no URL, and that operator is named", async () => {

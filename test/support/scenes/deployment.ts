@@ -122,3 +122,14 @@ export async function startValidators(deployment: Deployment): Promise<void> {
   }
   await publishEpoch(validatorRegistry, user);
 }
+
+/** Lets an operator announce any bytes as its endpoint, also ones that are no UTF-8. */
+export async function announceBytes(
+  { validatorRegistry }: Deployment,
+  operator: Signer,
+  bytes: Uint8Array,
+): Promise<void> {
+  const { selector } = validatorRegistry!.interface.getFunction("setEndpoint");
+  const data = ethers.concat([selector, ethers.AbiCoder.defaultAbiCoder().encode(["bytes"], [bytes])]);
+  await operator.sendTransaction({ to: validatorRegistry!, data });
+}

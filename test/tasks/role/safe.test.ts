@@ -11,7 +11,7 @@ import type { PendingCall } from "../../../tasks/role/pending";
 import { addToBatch, type SafeBatch } from "../../../tasks/role/safeBatch";
 import { createSafe, executeBatch } from "../../../devnet/rehearsal/safe";
 import { REMOTE_GATEWAY, homeParameters, optionsFor, parts } from "../../support/scenes/deployment";
-import { afresh, differences, recordFile, refusal, run, type TasksFixture } from "../support";
+import { afresh, differences, recordFile, refusal, run, running, recordingSay, type TasksFixture } from "../support";
 
 interface SafeFixture extends TasksFixture {
   readonly safe: string;
@@ -105,6 +105,26 @@ describe("a deployment under a Safe", () => {
       },
     );
     expect(await refusal(added)).to.contain("is no Safe");
+  });
+
+  it("lists scheduled calls whose arguments are cut short or padded, each with a call that cancels it", async () => {
+    const { deployment, file } = await afresh(running);
+    const [{ multisig, guardian }, manager] = [await parts(), deployment.accessManager];
+    const { to, data } = await deployment.games!.marketplace.setFee.populateTransaction(300);
+    for (const odd of [data.slice(0, 10), `${data}00`]) await manager.connect(multisig).schedule(to, odd, 0);
+    const { lines } = await recordingSay(() => run<object>(file, "role:pending", { quiet: false }));
+    const cancels = lines.flatMap((line) => /to cancel it: call \w+ with (\w+)/.exec(line)?.slice(1) ?? []);
+    expect(cancels).to.have.lengthOf(2);
+    for (const cancel of cancels) await guardian.sendTransaction({ to: manager, data: cancel });
+    expect(await run(file, "role:pending", {})).to.deep.equal([]);
+  });
+
+  it("does not say that nothing is scheduled where the oldest logs are missing", async () => {
+    const { deployment, file } = await afresh(running);
+    const { contracts } = deployment.record;
+    const AccessManager = { ...contracts.AccessManager!, block: await time.latestBlock() };
+    await fileRecorder(file).save({ ...deployment.record, contracts: { ...contracts, AccessManager } });
+    await refusal(run(file, "role:pending", {}));
   });
 
   it("lets the guardian see and cancel what the Safe has scheduled", async () => {
