@@ -109,6 +109,7 @@ describe("RollupVault: sessions after a freeze", () => {
       [[2, 4], [1, 3], 2],
       [[], [], 0],
       [[2], [1, 3], 2],
+      [[2, 4], [1], 2],
     ] as [number[], number[], number][]) {
       await expect(bank.escapeSession(batch, session, game, balances.map(proof), accounts.map(proof)))
         .to.be.revertedWithCustomError(bank, "WrongPlayers")

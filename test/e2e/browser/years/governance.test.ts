@@ -38,7 +38,7 @@ describe("A holder who governs", () => {
   it("changes the market's fee against its validator's vote, and pays a grant", async () => {
     const { home } = local.network;
     const { governors, games, token, delegation, parameters } = home.deployment;
-    // An earlier journey has slashed one validator: the one with the highest rate, which differs from run to run.
+    // An earlier journey has slashed one validator: the first to register, which differs from run to run.
     const { closed } = await delegation!.poolOf(home.account(ACCOUNTS.operators + 3));
     const [validator, rules] = [home.account(ACCOUNTS.operators + (closed ? 2 : 3)), parameters.governance!.ordinary];
     await delegate(page, "9000", await validator.getAddress());

@@ -1,0 +1,23 @@
+import { existsSync } from "node:fs";
+import { expect } from "chai";
+import { EQUIVALENT } from "../../tools/mutation/equivalent";
+import { SOURCES, load } from "../../tools/mutation/record";
+import { TARGETS } from "../../tools/mutation/targets";
+
+describe("Mutation testing", () => {
+  it("names tests that exist", () => {
+    expect(TARGETS.flatMap(({ tests }) => tests).filter((file) => !existsSync(file))).to.deep.equal([]);
+  });
+
+  it("has hand-written and equivalent mutants that fit the sources as they are", () => {
+    expect(SOURCES).to.include.members(Object.keys(EQUIVALENT));
+    for (const source of SOURCES) {
+      const changes = load(source).mutants.map(({ before, after }) => `${before} → ${after}`);
+      const explained = (EQUIVALENT[source] ?? []).map(([before, after]) => `${before} → ${after}`);
+      expect(
+        explained.filter((change) => !changes.includes(change)),
+        source,
+      ).to.deep.equal([]);
+    }
+  });
+});
