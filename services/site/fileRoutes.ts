@@ -109,7 +109,8 @@ async function pass(request: FastifyRequest, reply: FastifyReply, files: string,
       raw.unpipe(sent).resume();
       sent.destroy();
     });
-    if (method === "PUT") raw.pipe(sent);
+    // The service would read a body without a length as further requests, each with an address of the sender's choice.
+    if (method === "PUT" && length !== undefined) raw.pipe(sent);
     else sent.end();
   });
   const status = answer.statusCode ?? 0;

@@ -1,5 +1,6 @@
+import { createHash } from "node:crypto";
 import { spaceOf } from "../../../protocol/api/hostApi";
-import { isRoot, leavesOf, type Block, type FileId } from "../../../protocol/files/cid";
+import { digestOf, isRoot, leavesOf, type Block, type FileId } from "../../../protocol/files/cid";
 import { notFound, type HttpError } from "../../../runtime/http/httpError";
 import type { Clock } from "../../../runtime/ports";
 import type { Bucket } from "./bucket";
@@ -43,11 +44,14 @@ export class FileStore {
     return this.known.get(cid);
   }
 
+  /** Reads a block. One that is not its CID's is deleted: a browser cannot check a board, and others may write to the bucket. */
   async block(cid: string): Promise<Buffer | undefined> {
     // An upload may store the block meanwhile.
     const [wasKnown, bytes] = [this.known.has(cid), await this.bucket.get(`blocks/${cid}`)];
     if (wasKnown && bytes === undefined) this.note(cid, undefined);
-    return bytes;
+    if (bytes === undefined || `0x${createHash("sha256").update(bytes).digest("hex")}` === digestOf(cid)) return bytes;
+    await this.delete([cid]);
+    return undefined;
   }
 
   /** Returns the leaves of a file, in their order; undefined unless all are here. */

@@ -95,4 +95,13 @@ describe("A bucket", () => {
     await one!.delete([...(await one!.used().then(() => one!.sizes.keys()))]);
     expect([await other!.block(leaf!), await other!.leavesOf(leaf!)]).to.deep.equal([undefined, undefined]);
   });
+
+  it("cannot change a file: a block with other bytes is deleted, and not served", async () => {
+    const store = new FileStore(s3(), { monotonic: () => 0 });
+    const blocks = blocksOf(Buffer.from("a listed board"));
+    const { cid } = blocks[0]!;
+    await store.put(blocks);
+    await store.bucket.put(`blocks/${cid}`, Buffer.from("a losing board"));
+    expect([await store.block(cid), await store.sizeOf(cid)]).to.deep.equal([undefined, undefined]);
+  });
 });

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { createServer, type RequestListener, type Server } from "node:http";
+import { createServer, get, type RequestListener, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
@@ -127,5 +127,13 @@ describe("A forwarded answer", () => {
     expect(await (await fetch(`${origin}/api/rpc`, { method: "POST", headers, body: "{}" })).json()).to.have.all.keys(
       ...["host", "connection", "content-type", "content-length", "if-none-match", "x-forwarded-for"],
     );
+  });
+
+  it("is of no path outside its prefix, such as a service's metrics", async () => {
+    const asked: string[] = [];
+    listener = ({ url = "" }, reply) => (asked.push(url), reply.writeHead(200, JSON_TYPE).end("[]"));
+    for (const way of ["../", "%2e%2e/", ".%2E/", "..\\", "a\\..\\..\\", "/127.0.0.1/"])
+      await once(get(origin, { path: `/api/${way}metrics` }), "response");
+    expect(asked.filter((url) => !url.startsWith("/api/"))).to.deep.equal([]);
   });
 });
