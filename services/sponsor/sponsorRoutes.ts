@@ -55,7 +55,10 @@ export function sponsorRoutes(
     const given = await guests.welcome(parseRequest(guestBody, request.body).address, clientOf(request));
     return { given: given.toString() };
   });
-  app.get("/sponsor/advances", async (): Promise<SponsorAdvances> => ({ most: `${await exits.most(closing)}` }));
+  app.get("/sponsor/advances", async (request): Promise<SponsorAdvances> => {
+    clientOf(request);
+    return { most: `${await exits.most(closing)}` };
+  });
   app.post("/sponsor/claims", async (request) => {
     await exits.request(parseRequest(claimBody, request.body).leaf, clientOf(request), closing);
     return {};
