@@ -25,7 +25,7 @@ const unit = (symbol: string, decimals: bigint): Unit => ({
 });
 
 /** Reads a token's symbol: a string, or a word of 32 bytes, as early tokens have it. Signs that could forge a line of output become `?`. */
-export async function symbolOf(token: ContractTypes["QSC"]): Promise<string> {
+export async function symbolOf(token: { symbol(): Promise<string> }): Promise<string> {
   const symbol = await token.symbol().catch((error: unknown) => {
     if (!isError(error, "BAD_DATA")) throw error;
     return decodeBytes32String(error.value as string);

@@ -7,7 +7,7 @@ import { EnvironmentReader, type Environment } from "../deploy/parameters/enviro
 import { feesOf, type Fees } from "../deploy/transactions/gasPrice";
 import { isLocalChain } from "../deploy/parameters";
 import { recordPath } from "../deploy/record/record";
-import { printable } from "./printable";
+import { printable } from "../sdk/printable";
 import { accountsOf, namesAccount, type TaskSigner } from "./signers/accounts";
 import { taskArtifacts } from "./artifacts";
 import { NamedAccounts } from "./namedAccounts";

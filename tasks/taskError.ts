@@ -1,6 +1,6 @@
 import { inspect } from "node:util";
 import { HardhatPluginError } from "hardhat/plugins";
-import { printable } from "./printable";
+import { printable } from "../sdk/printable";
 
 /** Ends a task: Hardhat prints the message alone and exits with 1. */
 export class TaskError extends HardhatPluginError {

@@ -4,7 +4,10 @@ import { CID, type FileId } from "../files/cid";
 /** Most bytes of a game's files. */
 export const MOST_BYTES = { manifest: 16_384, board: 8_000_000, picture: 256_000, wearable: 262_144 } as const;
 
-const text = (most: number) => z.string().trim().min(1).max(most);
+/** No sign that turns the direction of what follows: a name stands before a price, or before its game's number. */
+const ONE_WAY = /^[^\u202a-\u202e\u2066-\u2069]*$/;
+
+const text = (most: number) => z.string().trim().min(1).max(most).regex(ONE_WAY, "remove the directional formatting");
 const file = (most: number) => z.object({ cid: z.string().regex(CID), size: z.int().min(1).max(most) });
 
 /** A URL without a fragment, with TLS or on the visitor's own machine. */

@@ -3,6 +3,7 @@ import { realpathSync } from "node:fs";
 import { dirname } from "node:path";
 import { Command, InvalidArgumentError } from "commander";
 import { SdkError } from "../errors";
+import { printable } from "../printable";
 import { ServerError } from "../site/server";
 import { bridge } from "./bridge";
 import { checkRules } from "./checkRules";
@@ -12,16 +13,17 @@ import { dev } from "./dev";
 import { readGameFile } from "./packGame";
 import { publish } from "./publish";
 import { stockShop } from "./stockShop";
-import { keyOf, publishedIn, withStudio, type Studio } from "./studio";
+import { MOST_COINS, keyOf, publishedIn, withStudio, type Studio } from "./studio";
 
 /** The package has this file in `dist`, beside `template`. */
 const INSTALLED = dirname(realpathSync(process.argv[1] ?? ""));
 const HERE = ".";
-const say = console.log;
+const say = (line: string): void => console.log(printable(line));
 
 interface SiteOptions {
   readonly site: string;
   readonly rpc?: string;
+  readonly spend?: string;
 }
 
 function url(text: string): string {
@@ -34,11 +36,18 @@ function whole(text: string): number {
   throw new InvalidArgumentError("give a whole number");
 }
 
+function coins(text: string): string {
+  if (/^\d+(\.\d{1,18})?$/.test(text)) return text;
+  throw new InvalidArgumentError("give an amount, such as 0.2");
+}
+
 const program = new Command("cos-gamenet");
 const atSite = (name: string, description: string): Command =>
   program.command(name).description(description).option("--site <url>", "the site", url, "http://localhost:7480");
 const onChain = (name: string, description: string): Command =>
-  atSite(name, description).option("--rpc <url>", "an endpoint of its chain; default: the one that it names", url);
+  atSite(name, description)
+    .option("--rpc <url>", "an endpoint of its chain; default: the one that it names", url)
+    .option("--spend <coins>", "the most that this run pays, with gas", coins, MOST_COINS);
 const asStudio = (options: SiteOptions, work: (studio: Studio) => Promise<unknown>): Promise<void> =>
   withStudio({ ...options, say, key: keyOf(HERE, say) }, work).then(() => undefined);
 
@@ -77,8 +86,8 @@ atSite("bridge <game>", "let an engine on this machine play a game, by its numbe
   );
 
 program.parseAsync().catch((error: unknown) => {
-  if (error instanceof ServerError) console.error(`the site answers ${error.code}: try again`);
-  else if (error instanceof CommandError || error instanceof SdkError) console.error(error.message);
+  if (error instanceof ServerError) console.error(`the site answers ${printable(error.code)}: try again`);
+  else if (error instanceof CommandError || error instanceof SdkError) console.error(printable(error.message));
   else throw error;
   process.exit(1);
 });

@@ -1,6 +1,15 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { JsonRpcProvider, Wallet, isHexString } from "ethers";
+import { isDeepStrictEqual } from "node:util";
+import {
+  JsonRpcProvider,
+  MaxUint256,
+  Wallet,
+  formatEther,
+  isHexString,
+  parseEther,
+  type TransactionRequest,
+} from "ethers";
 import { WebSocket } from "ws";
 import { GAME_ASSETS } from "../../protocol/abi/gameAssets";
 import { GAME_REGISTRY } from "../../protocol/abi/gameRegistry";
@@ -9,11 +18,13 @@ import type { Network, ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { isLocalChain } from "../../protocol/chains";
 import { ContractClient } from "../chain/contractClient";
 import { pause } from "../chain/pause";
+import { SdkError } from "../errors";
 import { ask, type Server } from "../site/server";
 import { CommandError } from "./commandError";
 
 const KEY_FILE = "studio.key";
 const PUBLISHED_FILE = "published.json";
+export const MOST_COINS = "0.05";
 const POLL_MS = 500;
 const PATIENCE_MS = 300_000;
 
@@ -66,17 +77,51 @@ export function keyOf(folder: string, say: Studio["say"]): string {
   return key;
 }
 
-/**
- * Connects to a site's home chain, runs `work`, and disconnects. A local network's faucet pays for a new key.
- * @param rpc Default: the endpoint that the site names for wallets.
- */
+interface StudioOptions extends Pick<Studio, "say"> {
+  readonly site: string;
+  readonly key: string;
+  /** Default: the endpoint that the site names for wallets. */
+  readonly rpc?: string | undefined;
+  /** Most coins that the run may pay, unless the chain is local. */
+  readonly spend?: string;
+  /** The game's folder. */
+  readonly folder?: string;
+}
+
+/** A key that signs for a limited sum of value and gas: the site chooses chain, endpoint, receivers and prices. */
+class LimitedWallet extends Wallet {
+  constructor(
+    key: string,
+    provider: JsonRpcProvider,
+    private leftWei: bigint,
+  ) {
+    super(key, provider);
+  }
+
+  override async signTransaction(request: TransactionRequest): Promise<string> {
+    const { value, gasLimit, gasPrice, maxFeePerGas } = request;
+    const wei = BigInt(value ?? 0) + BigInt(gasLimit ?? 0) * BigInt(maxFeePerGas ?? gasPrice ?? 0);
+    if ((this.leftWei -= wei) >= 0n) return super.signTransaction(request);
+    throw new CommandError(
+      `the next step costs ${formatEther(wei)}, more than is left of --spend: raise it if you trust the site`,
+    );
+  }
+}
+
+/** Keeps a chain's contracts at their first use, and refuses others: they get rights over the studio's game and items. */
+function pinContracts(folder: string, { chainId, rollup }: ReadyNetwork, contracts: Studio["contracts"]): void {
+  // A signature for chain 0 counts on every chain.
+  if (BigInt(chainId) <= 0n) throw new CommandError("this site names no chain: check --site");
+  const [file, { GameAssets, GameQuests, RollupVault }] = [join(folder, `chain-${BigInt(chainId)}.json`), contracts];
+  const named = { rollup, GameAssets, GameQuests, RollupVault };
+  if (!existsSync(file)) writeFileSync(file, `${JSON.stringify(named, null, 2)}\n`);
+  if (!isDeepStrictEqual(JSON.parse(readFileSync(file, "utf8")), named))
+    throw new CommandError(`this site names other contracts than ${file}: delete that only if you trust the site`);
+}
+
+/** Connects to a site's home chain, runs `work`, and disconnects. A local network's faucet pays for a new key. */
 export async function withStudio<Result>(
-  {
-    site,
-    rpc,
-    key,
-    say,
-  }: { readonly site: string; readonly rpc?: string | undefined; readonly key: string } & Pick<Studio, "say">,
+  { site, rpc, key, say, spend = MOST_COINS, folder = "." }: StudioOptions,
   work: (studio: Studio) => Promise<Result>,
 ): Promise<Result> {
   const server = serverAt(site);
@@ -85,20 +130,22 @@ export async function withStudio<Result>(
     chains: [home],
     contracts,
   } = network.holders as HolderNetwork;
-  const provider = new JsonRpcProvider(rpc ?? home?.walletRpc, network.chainId, {
+  const isLocal = isLocalChain(BigInt(network.chainId));
+  if (!isLocal) pinContracts(folder, network, contracts);
+  const provider = new JsonRpcProvider(rpc ?? home?.walletRpc, BigInt(network.chainId), {
     pollingInterval: POLL_MS,
     cacheTimeout: -1,
     staticNetwork: true,
   });
   try {
     const [wallet, assets] = [
-      new Wallet(key, provider),
+      new LimitedWallet(key, provider, isLocal ? MaxUint256 : parseEther(spend)),
       new ContractClient(contracts.GameAssets, GAME_ASSETS, provider),
     ];
     const registry = new ContractClient((await assets.read("REGISTRY", []))[0] as string, GAME_REGISTRY, provider);
     const isFunded = async (): Promise<boolean> => (await provider.getBalance(wallet.address)) > 0n;
     if (!(await isFunded())) {
-      if (!isLocalChain(BigInt(network.chainId)))
+      if (!isLocal)
         throw new CommandError(
           `send about 0.01 ${home?.coin} on ${home?.name} to ${wallet.address} for gas, and run this again`,
         );
@@ -106,6 +153,9 @@ export async function withStudio<Result>(
       await waitFor("the faucet's gift", isFunded);
     }
     return await work({ server, network, provider, wallet, registry, assets, contracts, say });
+  } catch (error) {
+    // A contract's client wraps the wallet's refusal.
+    throw error instanceof SdkError && error.cause instanceof CommandError ? error.cause : error;
   } finally {
     provider.destroy();
   }

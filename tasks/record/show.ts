@@ -30,6 +30,7 @@ withSessionParams(task("record:show", "Prints a record or its trace from the cha
       session.say(
         `Later steps and forks may be missing: ${args.site ? `the site's list is ${found.listing}` : "add --site"}`,
       );
+    else if (found.trace) session.say("That there are no other steps or forks is the site's word");
     if (args.file === undefined) return found;
     const hash = sha256(await fileAt("file", args.file));
     const match = stepsOf(shown).find(({ document }) => document === hash);

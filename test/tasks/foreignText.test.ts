@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import hre, { ethers } from "hardhat";
-import { openCurrency } from "../../tasks/currency";
+import { openCurrency, symbolOf } from "../../tasks/currency";
 import { openSession } from "../../tasks/session";
 import { TaskError } from "../../tasks/taskError";
 import { recordingSay } from "./support";
@@ -16,5 +16,10 @@ describe("a stranger's text in a task", () => {
     const [session, text] = [await openSession(hre, {}), "a\r\x1b[1A\nb"];
     const { lines } = await recordingSay(async () => [session.say(text)]);
     expect([...lines, new TaskError(text).message]).to.deep.equal(["a??[1A\nb", "a??[1A\nb"]);
+  });
+
+  it("forges no line as a token's symbol", async () => {
+    expect(await symbolOf({ symbol: async () => "A\x1b[2K\rB\n\u202e币" })).to.equal("A??2K?B??币");
+    expect(await symbolOf({ symbol: async () => "A".repeat(999) })).to.have.length(32);
   });
 });

@@ -1,0 +1,82 @@
+import { once } from "node:events";
+import { createServer, type Server } from "node:http";
+import type { AddressInfo } from "node:net";
+import { json } from "node:stream/consumers";
+import { expect } from "chai";
+import { Transaction, id, parseEther, toBeHex } from "ethers";
+import { CommandError } from "../../../sdk/command/commandError";
+import { withStudio, type Studio } from "../../../sdk/command/studio";
+import { RollupClient } from "../../../sdk/layer2/rollupClient";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+const [HONEST, THIEF] = [toBeHex(1, 20), toBeHex(2, 20)];
+const CONTRACTS = { GameAssets: HONEST, GameQuests: HONEST, RollupVault: HONEST };
+const BLOCK = {
+  ...{ hash: id("block"), parentHash: id("parent"), number: 1, timestamp: 1, difficulty: 0 },
+  ...{ gasLimit: 1, gasUsed: 0, extraData: "0x", transactions: [] },
+};
+
+describe("A studio's key at a hostile site", () => {
+  let [server, site, folder] = [] as unknown as [Server, string, string];
+  let told: { chainId: number; contracts: object; price: bigint; gasPrice: bigint };
+  /** Values of the transactions that the site has got signed. */
+  let signed: bigint[];
+
+  function answer({ id, method, params }: { id: number; method: string; params: string[] }): object {
+    if (method === "eth_sendRawTransaction") {
+      signed.push(Transaction.from(params[0]).value);
+      return { id, error: { message: "kept for later" } };
+    }
+    const results: Record<string, unknown> = {
+      eth_call: toBeHex(told.price, 32),
+      eth_gasPrice: toBeHex(told.gasPrice),
+      eth_getBlockByNumber: BLOCK,
+    };
+    return { id, result: results[method] ?? "0x1" };
+  }
+  const run = (work: (studio: Studio) => Promise<unknown>, options = {}) =>
+    withStudio({ site, folder, key: id("studio"), say: () => undefined, ...options }, work).catch(
+      (error: unknown) => error,
+    );
+  const list = ({ provider, wallet }: Studio) =>
+    new RollupClient({ rollup: THIEF, vault: THIEF }, provider).listGame(wallet, 1n, 0);
+
+  beforeEach(async () => {
+    [told, signed, folder] = [
+      { chainId: 56, contracts: CONTRACTS, price: 1n, gasPrice: 1n },
+      [],
+      temporaryFolder("studio-"),
+    ];
+    server = createServer(async (request, reply) => {
+      const holders = { chains: [{ walletRpc: site }], contracts: told.contracts };
+      if (request.method === "GET")
+        return reply.end(JSON.stringify({ state: "ready", chainId: told.chainId, rollup: HONEST, holders }));
+      return reply.end(JSON.stringify(([await json(request)].flat() as Parameters<typeof answer>).map(answer)));
+    }).listen(0, "127.0.0.1");
+    await once(server, "listening");
+    site = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  });
+  afterEach(() => server.close().closeAllConnections());
+
+  it("signs for no more value and gas in a run than its limit", async () => {
+    told.price = parseEther("0.02");
+    expect(await run((studio) => list(studio).catch(() => list(studio)))).to.be.instanceOf(CommandError);
+    [told.price, told.gasPrice] = [1n, parseEther("1")];
+    expect(await run(list)).to.be.instanceOf(CommandError);
+    await run(list, { spend: "1.1" });
+    expect(signed).to.deep.equal([parseEther("0.04"), 2n]);
+  });
+
+  it("works with no other contracts on a chain than at its first use, and not for every chain at once", async () => {
+    const work = async () => "done";
+    expect([await run(work), await run(work)]).to.deep.equal(["done", "done"]);
+    for (const name of Object.keys(CONTRACTS)) {
+      told.contracts = { ...CONTRACTS, [name]: THIEF };
+      expect(await run(work), name).to.be.instanceOf(CommandError);
+    }
+    told.chainId = 0;
+    expect(await run(work)).to.be.instanceOf(CommandError);
+    told.chainId = 97;
+    expect(await run(work)).to.equal("done");
+  });
+});
