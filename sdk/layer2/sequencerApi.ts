@@ -198,6 +198,9 @@ const INFO = z.object({
 /** Progress of layer 2: the newest batch in each status. */
 export type LedgerInfo = z.infer<typeof INFO>;
 
+/** Pages of a whole list: a quarter of a million exits or seats. */
+const MOST_PAGES = 1_000;
+
 const FAILURE = z.object({ error: z.string(), message: z.string() });
 
 /**
@@ -283,10 +286,10 @@ export class SequencerApi {
   async exitsOf(account: string): Promise<readonly LeafNamed<"Exit" | "ItemExit">[]> {
     const owner = (await addressOf(account, this.names)).toLowerCase();
     const found: LedgerLeaf[] = [];
-    for (let after: number | undefined = 0; after !== undefined;) {
+    for (let pages = 1, after: number | undefined = 0; after !== undefined; pages++) {
       const { leaves, next }: LeafPage = await this.get(`/rollup/owners/${owner}/exits?after=${after}`, PAGE);
       found.push(...leaves);
-      after = further(after, next);
+      after = further(after, next, pages);
     }
     const exits = found.filter((leaf) => leaf.kind === "Exit" || leaf.kind === "ItemExit");
     return exits.map((exit) => about(exit, { owner: owner.toLowerCase() }));
@@ -333,14 +336,14 @@ export class SequencerApi {
   /** Returns the sessions in which an account has a seat. */
   async sessionsOf(account: number): Promise<readonly number[]> {
     const found: number[] = [];
-    for (let after: number | undefined = 0; after !== undefined;) {
+    for (let pages = 1, after: number | undefined = 0; after !== undefined; pages++) {
       const page = z.object({ sessions: z.array(index), next: index.optional() });
       const { sessions, next }: z.infer<typeof page> = await this.get(
         `/rollup/accounts/${account}/sessions?after=${after}`,
         page,
       );
       found.push(...sessions);
-      after = further(after, next);
+      after = further(after, next, pages);
     }
     return found;
   }
@@ -399,8 +402,9 @@ function about<Value extends object | undefined>(answer: Value, asked: Partial<N
   throw new SdkError("SEQUENCER_FAILED", { context: { asked, answer } });
 }
 
-/** Returns the next cursor; undefined at the end, and if a sequencer would go round in circles. */
-function further(after: number, next: number | undefined): number | undefined {
+/** Returns the next cursor; undefined at the end, and if a sequencer would go round in circles. Throws if it goes on without end. */
+function further(after: number, next: number | undefined, pages: number): number | undefined {
+  if (pages > MOST_PAGES) throw new SdkError("SEQUENCER_FAILED", { context: { pages } });
   return next !== undefined && next > after ? next : undefined;
 }
 

@@ -1,4 +1,4 @@
-import { ZeroHash, type Interface } from "ethers";
+import { ZeroHash, toBeHex, type Interface } from "ethers";
 import { QSC_FACTORY } from "../../protocol/abi/qscFactory";
 import type { RecordPage } from "../../protocol/api/recordsApi";
 import { EAS, SCHEMA_REGISTRY, type Attestation } from "../../protocol/records/eas";
@@ -93,8 +93,11 @@ export class RecordReader {
 
   /** Reads the records that the index lists, and adds those that it should list. */
   private async listed(query: string, known: readonly WrittenRecord[]) {
-    const page = await this.source.list?.(`${query}&order=oldest&limit=${MOST_LISTED}`).catch(() => undefined);
-    const listed = new Set(page?.rows.slice(0, MOST_LISTED).map(({ uid }) => uid.toLowerCase()));
+    const page = await this.source
+      .list?.(`${query}&order=oldest&limit=${MOST_LISTED}`)
+      .then((told) => ({ ...told, uids: new Set(told.rows.slice(0, MOST_LISTED).map(({ uid }) => toBeHex(uid, 32))) }))
+      .catch(() => undefined);
+    const listed = page?.uids ?? new Set<string>();
     const missing = known.filter(({ uid }) => !listed.has(uid));
     const found = await Promise.all([...listed].map((uid) => this.record(uid)));
     const isBehind = page === undefined || page.isReading || missing.length > 0;

@@ -65,4 +65,12 @@ describe("SequencerApi", () => {
       expect(error).to.be.instanceOf(SdkError).with.property("code", "SEQUENCER_FAILED");
     });
   }
+
+  it("refuses a list without end", async () => {
+    let pages = 0;
+    const text = async () => JSON.stringify({ leaves: [], sessions: [], next: ++pages < 3_000 ? pages : undefined });
+    const api = new SequencerApi("", async () => ({ ok: true, status: 200, text }));
+    for (const read of [() => api.exitsOf(ME), () => api.sessionsOf(1)])
+      expect(await read().catch(({ code }: SdkError) => code)).to.equal("SEQUENCER_FAILED");
+  });
 });

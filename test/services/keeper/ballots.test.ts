@@ -183,4 +183,13 @@ describe("The keeper of polls", () => {
     const codes = await Promise.all(faults.map((fault) => codeOf(createPoll(scene.ada, { ...draft, ...fault }))));
     expect(codes).to.deep.equal(["BAD_QUESTION", "BAD_CHOICES", "BAD_MEMBERS"]);
   });
+
+  it("is not believed by the pages that it has sent a vote which the poll does not show", async () => {
+    const [members, poll] = [voters(), await read(await createPoll(scene.ada, draft))];
+    for (const member of members) await takePart(member, poll);
+    api = createHttpApi([], { error: () => undefined });
+    api.all("/*", { bodyLimit: 10_000 }, async () => ({ payee, hash: id("withheld") }));
+    expect(await codeOf(vote(members[0], poll, 1))).to.equal("NOT_COUNTED");
+    expect(hasVoted(members[0].holder, poll.pollId)).to.equal(false);
+  });
 });

@@ -8,4 +8,12 @@ describe("A replay", () => {
     const outcome = await playedGame({ origin: "", fetcher }, "0x01").catch((error: unknown) => error);
     expect(outcome).to.be.instanceOf(RangeError);
   });
+
+  it("ends if the index gives empty pages without end", async () => {
+    let pages = 0;
+    const fetcher = async () => Response.json({ rows: [], next: ++pages < 1_000 ? "more" : undefined });
+    expect(await playedGame({ origin: "", fetcher }, "0x01").catch((error: unknown) => error)).to.be.instanceOf(
+      RangeError,
+    );
+  });
 });

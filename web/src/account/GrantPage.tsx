@@ -1,8 +1,7 @@
 import { isAddress } from "ethers";
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
-import { MAX_KEYS, SCOPE } from "../../../protocol/layer2/transactions/transactions";
-import { askForCoins } from "../../../sdk/site/guest";
+import { grantGameKey } from "../../../sdk/site/gameKey";
 import { after } from "../../../sdk/site/layer1";
 import { HolderError } from "../chain/holderError";
 import { useGame, wordsOf } from "../play/games";
@@ -13,10 +12,14 @@ import { t } from "../ui/language";
 import { Skeleton } from "../ui/parts";
 import { exactText, momentText, parseAmount } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
-import { accountsOf, balancesIn, ledgerAccount } from "../wallet/layer2";
+import { ledgerSigner } from "../wallet/layer2";
 import { HolderFrame, type HolderProps } from "./HolderFrame";
 
 const DAY_SECONDS = 86_400;
+const REFUSALS: Readonly<Record<string, string>> = {
+  FOREIGN_KEY: t("This game asks for a key that is not its own. Nothing was granted."),
+  NO_FREE_SLOT: t("Your account has four keys already. Revoke one on its page."),
+};
 
 /** The page that `cos-gamenet bridge` links to: it grants a program's key one game, a budget and a day. */
 export const GrantPage = () => <HolderFrame title={t("Let a program play")} back="/account" Content={Grant} />;
@@ -39,17 +42,11 @@ function Grant({ holder }: HolderProps) {
       leaves: t("at most {amount}", { amount: exactText(budget, coin()) }),
       warning: t("Confirm only if a program on your own device has shown this link. It can lose the whole budget."),
     });
-    if ((await accountsOf(site, address)).length === 0) await askForCoins(site.server, address);
-    const accounts = await accountsOf(site, address);
-    const [{ account = 0 } = {}] = balancesIn(accounts, 0);
-    const others = accounts
-      .find(({ index }) => index === account)
-      ?.keys.filter((each) => each.expiry !== 0n && each.address !== key.toLowerCase());
-    if (others?.length === MAX_KEYS)
-      throw new HolderError("NO_FREE_SLOT", t("Your account has four keys already. Revoke one on its page."));
-    await (
-      await ledgerAccount(holder, account)
-    ).grantKey({ key, expiry, budget, asset: 0, scope: SCOPE.Games, gameId: BigInt(game.id) });
+    const owner = { address, signer: () => ledgerSigner(holder) };
+    await grantGameKey(site.server, site.network, owner, { key, expiry, budget, gameId: game.id }).catch((cause) => {
+      const sentence = REFUSALS[cause.code];
+      throw sentence === undefined ? cause : new HolderError(cause.code, sentence, { cause });
+    });
     return t("The program may play now");
   };
   return (

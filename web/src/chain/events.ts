@@ -13,6 +13,16 @@ export interface Found<Row> {
   readonly isComplete: boolean;
 }
 
+/**
+ * Asks the index for lists whose entries the page then looks up. Each is cut to the path's `limit`, or to the API's
+ * highest: a lying index could have every visitor use up the site's calls to the chain.
+ */
+export async function askLists<Lists extends object>({ server }: Pick<Site, "server">, path: string): Promise<Lists> {
+  const limit = Number(/[?&]limit=(\d+)/.exec(path)?.[1] ?? 100);
+  const cut = ([name, value]: [string, unknown]) => [name, Array.isArray(value) ? value.slice(0, limit) : value];
+  return Object.fromEntries(Object.entries(await ask<Lists>(server, path)).map(cut)) as Lists;
+}
+
 /** Returns the final events that name an account, newest first; incomplete beyond `pages`, or if the index is silent or behind. */
 export async function eventsOf(
   site: Site,
@@ -25,7 +35,7 @@ export async function eventsOf(
   if (limit !== undefined) query.set("limit", `${limit}`);
   const rows: IndexedEvent[] = [];
   for (let count = 0; count < pages; count++) {
-    const page = await ask<Page<IndexedEvent>>(site.server, `/api/events?${query}`).catch(() => undefined);
+    const page = await askLists<Page<IndexedEvent>>(site, `/api/events?${query}`).catch(() => undefined);
     if (page === undefined) break;
     rows.push(...page.rows);
     if (!page.next) return { rows, isComplete: await isCurrent(site).catch(() => false) };

@@ -46,11 +46,9 @@ export async function holderOfName(site: Site, name: string): Promise<string | u
 
 /** Returns a warning if the index knows an older name that looks like this one, or does not answer. */
 export async function likenessOf({ server }: Site, name: string): Promise<string | undefined> {
-  const found = await ask<IndexedName>(server, `/api/names/${name}`).catch(({ code }: { code?: string }) =>
-    code === "UNKNOWN" ? undefined : null,
-  );
-  if (found === null) return t("Look-alike names could not be checked. Read this one letter by letter.");
-  if (found?.resembles === undefined) return undefined;
+  const found = await ask<IndexedName>(server, `/api/names/${name}`).catch(() => undefined);
+  if (found === undefined) return t("Look-alike names could not be checked. Read this one letter by letter.");
+  if (found.resembles === undefined) return undefined;
   const [given, older] = [shownName(name), shownName(found.resembles)];
   return t("{given} looks like the older name {older}. Read it letter by letter.", { given, older });
 }

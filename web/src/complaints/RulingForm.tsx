@@ -13,6 +13,7 @@ import { ActionForm } from "../ui/useAction";
 import { FOR_EVER, filesOf } from "./arbitration";
 import type { Arbitration } from "./parts";
 import { accountText } from "../names/knownNames";
+import { requireSubject } from "./subject";
 
 type Ruling = readonly [words: string, upheld: boolean, until: bigint];
 
@@ -53,6 +54,7 @@ export function RulingForm({ site, rules, complaint }: Arbitration & { readonly 
   const rule = async (): Promise<string> => {
     const [label, upheld, until] = rulings[choice.value] ?? [];
     if (label === undefined) throw new HolderError("NO_RULING", t("Choose a ruling."));
+    await requireSubject(site, complaint);
     await transact(holder, { label, call: filesOf(site).call("rule", [complaint.id, upheld, until]) });
     return t("You have ruled.");
   };

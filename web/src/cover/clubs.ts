@@ -3,8 +3,8 @@ import { MUTUAL } from "../../../protocol/abi/mutual";
 import { QSC } from "../../../protocol/abi/qsc";
 import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
 import { claimTimes, hasSeat, standingOf, type Member, type Standing } from "../../../protocol/cover/club";
-import { ask } from "../../../sdk/site/server";
 import { Contract, timeOf } from "../chain/chain";
+import { askLists } from "../chain/events";
 import { asReverted } from "../chain/holderError";
 import type { Site, Token } from "../chain/site";
 import { ifValid, isSameAddress, shortHex } from "../ui/text";
@@ -113,7 +113,7 @@ export async function readClaims(site: Site, { members, now }: Club): Promise<re
 }
 
 export const readEvents = (site: Site, query: string): Promise<Page<IndexedEvent>> =>
-  ask(site.server, `/api/events?${query}`);
+  askLists(site, `/api/events?${query}`);
 
 /** Reads the accounts that are invited or proposed. The index names them, and the chain has their state. */
 export async function readCandidates(site: Site, club: Club): Promise<readonly Person[]> {

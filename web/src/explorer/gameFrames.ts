@@ -31,12 +31,12 @@ export interface PlayedGame {
 export async function playedGame(server: Server, id: string): Promise<PlayedGame> {
   const eventsOf = (query: string) => ask<Page<IndexedEvent>>(server, `/api/events?${query}`);
   const events: IndexedEvent[] = [];
-  for (let before: string | undefined = ""; before !== undefined;) {
-    if (events.length >= MOST_EVENTS) throw new RangeError(t("It has too many moves for this page."));
+  for (let asked = 0, before: string | undefined = ""; before !== undefined; asked += 100) {
+    if (asked >= MOST_EVENTS) throw new RangeError(t("It has too many moves for this page."));
     const { rows, next }: Page<IndexedEvent> = await eventsOf(
       `subject=session:${id}&limit=100${before && `&before=${before}`}`,
     );
-    events.unshift(...rows.reverse());
+    events.unshift(...rows.slice(0, 100).reverse());
     before = next;
   }
   if (events[0]?.contract === "Layer2" && events[0].name !== "SessionOpen") {

@@ -4,6 +4,7 @@ import type { Page, Roles } from "../../../protocol/api/indexApi";
 import { GOVERNORS, GOVERNOR_KINDS, type GovernorKind } from "../../../protocol/governance/proposal";
 import { ask } from "../../../sdk/site/server";
 import { currentHolder } from "../account/holder";
+import { askLists } from "../chain/events";
 import { payingTo } from "../chain/receiver";
 import type { Site } from "../chain/site";
 import { transact, type Holder } from "../chain/transact";
@@ -30,8 +31,8 @@ const withStates = (site: Site, rows: readonly IndexedProposal[]) =>
 /** Reads a page of proposals; the first one begins with those that are open, by their votes. */
 async function readLists(site: Site, query: string) {
   const [open, all] = await Promise.all([
-    query === "" ? ask<OpenProposals>(site.server, "/api/open-proposals") : { rows: [], more: 0 },
-    ask<Page<IndexedProposal>>(site.server, `/api/proposals${query || "?"}${query && "&"}limit=${PAGE_ROWS}`),
+    query === "" ? askLists<OpenProposals>(site, "/api/open-proposals") : { rows: [], more: 0 },
+    askLists<Page<IndexedProposal>>(site, `/api/proposals${query || "?"}${query && "&"}limit=${PAGE_ROWS}`),
   ]);
   const others = all.rows.filter((row) => !open.rows.some((each) => pathOf(each) === pathOf(row)));
   return { rows: await withStates(site, [...open.rows, ...others]), more: open.more, next: all.next };

@@ -1,8 +1,8 @@
 import { VESTING } from "../../../protocol/abi/vesting";
 import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
-import { ask } from "../../../sdk/site/server";
 import { Send } from "../account/wallets/Positions";
 import { Contract } from "../chain/chain";
+import { askLists } from "../chain/events";
 import type { Site } from "../chain/site";
 import { balanceOf } from "../chain/spend";
 import { NextPage, usePageQuery } from "../complaints/parts";
@@ -21,7 +21,7 @@ async function readGrants(site: Site, query: string) {
   const path = `/api/events${query || "?"}${query && "&"}name=GrantPaid&limit=${PAGE_ROWS}`;
   const [budget, { rows, next }] = await Promise.all([
     balanceOf(site.cos, site.contracts.OrdinaryGovernor),
-    ask<Page<IndexedEvent>>(site.server, path),
+    askLists<Page<IndexedEvent>>(site, path),
   ]);
   const grants = rows.map(async ({ key, time, args }) => {
     const grant = args as Record<"receiver" | "wallet" | "amount" | "vestingSeconds" | "purpose", string>;

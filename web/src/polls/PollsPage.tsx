@@ -1,8 +1,8 @@
 import { useSignal } from "@preact/signals";
 import type { Page } from "../../../protocol/api/indexApi";
 import type { ListedPoll, PollList } from "../../../protocol/api/pollsApi";
-import { ask } from "../../../sdk/site/server";
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import { askLists } from "../chain/events";
 import { accountText } from "../names/knownNames";
 import { useReading } from "../shell/readings";
 import { t } from "../ui/language";
@@ -37,7 +37,7 @@ function List({ holder, list }: HolderProps & { readonly list: PollList }) {
   const [{ site, address }, before] = [holder, useSignal<string | undefined>(undefined)];
   const path = `/api/polls?account=${address}&list=${list}&limit=10${before.value ? `&before=${before.value}` : ""}`;
   const read = async () => {
-    const { rows, next } = await ask<Page<ListedPoll>>(site.server, path);
+    const { rows, next } = await askLists<Page<ListedPoll>>(site, path);
     const staged = rows.map(async (row) => ({ ...row, stage: await readStage(site, row.pollId) }));
     return { rows: await Promise.all(staged), next };
   };

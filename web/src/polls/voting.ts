@@ -22,6 +22,8 @@ export const NO_KEEPER = "NO_KEEPER";
 
 /** The keeper answers when the transaction is mined, after those that came before it. */
 const KEEPER_MS = 120_000;
+/** Pauses before each reading of the counts: the pages' endpoint may be behind the keeper's. */
+const RECOUNTS_MS = [0, 500, 1_500];
 
 const REFUSALS: Readonly<Record<string, string>> = {
   TagUsed: t("You have voted already. A vote cannot be changed."),
@@ -72,6 +74,15 @@ const noteName = ({ address }: Holder, pollId: string): string => `voted:${pollI
 export const hasVoted = (holder: Holder, pollId: string): boolean =>
   holder.store.getItem(noteName(holder, pollId)) !== null;
 
+/** Throws `NOT_COUNTED` unless a choice has gained a vote. Reading the whole poll tells the site nothing. */
+async function requireCounted(site: Site, { pollId, choices }: Poll, choice: number): Promise<void> {
+  for (const pauseMs of RECOUNTS_MS) {
+    await new Promise((resolve) => setTimeout(resolve, pauseMs));
+    if (Number((await readPoll(site, pollId))?.choices[choice]?.count) > Number(choices[choice]?.count)) return;
+  }
+  throw new HolderError("NOT_COUNTED", t("The poll does not show your vote yet. Send it again, or at another site."));
+}
+
 /** Votes through the keeper; or, `inPublic`, by a transaction of the voter's. Throws HolderError. */
 export async function vote(voter: Voter, { pollId }: Poll, choice: number, inPublic = false): Promise<void> {
   const { holder, secret, work } = voter;
@@ -89,7 +100,9 @@ export async function vote(voter: Voter, { pollId }: Poll, choice: number, inPub
   const effect = t("Your choice: {choice}", { choice: poll.choices[choice]?.text });
   const terms = { effect, warning: t("Everybody will see your choice, for ever.") };
   const note = (): void => store.setItem(noteName(holder, pollId), "1");
-  const sent = inPublic ? transact(holder, { label: t("Vote in public"), call, terms }) : handOver(site, call);
+  const sent = inPublic
+    ? transact(holder, { label: t("Vote in public"), call, terms })
+    : handOver(site, call).then(() => requireCounted(site, poll, choice));
   await sent.then(note, (error: HolderError) => {
     if (error.code === "TagUsed") note();
     throw error;

@@ -13,11 +13,20 @@ import { momentText, shortHex } from "../ui/text";
 import { FileDrop, dropped, type HashedFile } from "./FileDrop";
 import { PersonalActions, StepForm } from "./forms";
 import { Byline, Caution, KINDS } from "./parts";
-import { readRecord, type ReadRecord } from "./records";
+import { noConsentText, readRecord, type ReadRecord } from "./records";
 
 interface Props {
   readonly found: ReadRecord;
 }
+
+/** An index can leave steps out, so even its whole list is only its word. */
+const OTHER_STEPS = {
+  whole: t(
+    "This site’s index finds later steps and forks. Before you rely on there being no more, ask another site too.",
+  ),
+  cut: t("This lot has more than 100 steps. Later ones are shown only if they lead to this one."),
+  behind: t("This site’s index has not read all steps yet: later ones and forks may be missing."),
+};
 
 const NOT_SHOWN = {
   unknown: t("The chain has no well-formed record with this id. Check the link."),
@@ -81,10 +90,6 @@ function Shown({ found }: Props) {
 }
 
 function Fields({ found: { record, marks, consents, isWithheld, listing } }: Props) {
-  const none =
-    listing === "whole"
-      ? t("None found: this site shows it only to its writer and its subject.")
-      : t("Not known: the index does not answer in full.");
   const { kind, text, subject, expires, document } = record;
   const until = Math.max(...consents.map((consent) => consent.expires ?? Infinity));
   const given = Number.isFinite(until)
@@ -104,7 +109,7 @@ function Fields({ found: { record, marks, consents, isWithheld, listing } }: Pro
           [t("About whom")]: subject && <code>{subject}</code>,
           [t("Applies from")]: kind === "notice" && momentText(appliesFrom(record)),
           [t("Valid until")]: expires && momentText(expires),
-          [KINDS.consent]: needsConsent(kind) && (isWithheld ? none : given),
+          [KINDS.consent]: needsConsent(kind) && (isWithheld ? noConsentText(listing) : given),
           "SHA-256": <code>{document}</code>,
         }}
       />
@@ -128,13 +133,7 @@ function Trace({ found, trace }: Props & { readonly trace: Branch }) {
         </p>
       )}
       <Steps found={found} branch={trace} />
-      {listing !== "whole" && (
-        <p class="muted">
-          {listing === "cut"
-            ? t("This lot has more than 100 steps. Later ones are shown only if they lead to this one.")
-            : t("This site’s index has not read all steps yet: later ones and forks may be missing.")}
-        </p>
-      )}
+      <p class="muted">{OTHER_STEPS[listing]}</p>
     </>
   );
 }

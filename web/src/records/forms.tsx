@@ -13,7 +13,7 @@ import { isSameAddress } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { FileField, dropped, hashFile, type HashedFile } from "./FileDrop";
 import { KINDS } from "./parts";
-import { hashOf, revoke, wouldFork, writeRecord, type ReadRecord } from "./records";
+import { forkWarning, hashOf, revoke, writeRecord, type ReadRecord } from "./records";
 
 const useFile = () => useSignal<File | undefined>(undefined);
 const documentOf = async ({ value }: Signal<File | undefined>) => value && (await hashFile(value)).hash;
@@ -74,9 +74,7 @@ export function StepForm({ holder, previous }: HolderProps & { readonly previous
           lot,
         })
       : t("Publishes “{text}” for the lot {lot}, for good. Nobody can write a step after it.", { text, lot });
-    const warning =
-      (await wouldFork(holder, content)) &&
-      t("You have written this step of the lot before. Another one shows as a fork, for good.");
+    const warning = await forkWarning(holder, content);
     await write(holder, { label, effect, warning, content, subject });
   };
   return (

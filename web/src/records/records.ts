@@ -3,8 +3,8 @@ import type { RecordPage } from "../../../protocol/api/recordsApi";
 import { attestedIn } from "../../../protocol/records/eas";
 import * as format from "../../../protocol/records/records";
 import { RecordReader } from "../../../sdk/records/recordReader";
-import { ask } from "../../../sdk/site/server";
 import { simulate, timeOf } from "../chain/chain";
+import { askLists } from "../chain/events";
 import { HolderError } from "../chain/holderError";
 import { payingTo, type Account } from "../chain/receiver";
 import type { Site } from "../chain/site";
@@ -34,7 +34,7 @@ const easOf = ({ home }: Site): string => home.optional?.EAS ?? "";
 export const hashOf = async (content: Uint8Array): Promise<string> =>
   hexlify(new Uint8Array(await crypto.subtle.digest("SHA-256", content as Uint8Array<ArrayBuffer>)));
 
-const listRecords = (site: Site, query: string) => ask<RecordPage>(site.server, `/api/records?${query}`);
+const listRecords = (site: Site, query: string) => askLists<RecordPage>(site, `/api/records?${query}`);
 
 async function readerOf(site: Site): Promise<RecordReader> {
   const { home, contracts } = site;
@@ -69,6 +69,12 @@ export async function readRecord(site: Site, uid: string) {
 }
 export type ReadRecord = Exclude<Awaited<ReturnType<typeof readRecord>>, string>;
 
+/** Says why a record has no consent: there may be one that the index has not listed. */
+export const noConsentText = (listing: ReadRecord["listing"]): string =>
+  listing === "whole"
+    ? t("None found: this site shows it only to its writer and its subject.")
+    : t("Not known: the index does not answer in full.");
+
 /**
  * Finds the records of a file, as the chain has them. Anybody can copy a hash, so these are the first ones of certified
  * writers, and the first ones of all.
@@ -92,13 +98,18 @@ export async function findByFile(site: Site, hash: string) {
   return { matches, marks, hasMore: all.next !== undefined, isReading: all.isReading };
 }
 
-/** True if the index has a step in the place of a new one. */
-export async function wouldFork(
+/** Returns a warning if the index has a step in the place of a new one, or does not answer. */
+export async function forkWarning(
   { site, address }: Holder,
   { lot = "", refersTo }: format.RecordContent,
-): Promise<boolean> {
+): Promise<string | false> {
   const place = refersTo ? `refersTo=${refersTo}` : `origin=${address}&lot=${encodeURIComponent(lot)}`;
-  return (await listRecords(site, `${place}&limit=1`).catch(() => undefined))?.rows.length === 1;
+  const found = await listRecords(site, `${place}&limit=1`).catch(() => undefined);
+  if (found === undefined)
+    return t("The index does not answer. If you have written this step before, this one is a fork.");
+  return (
+    found.rows.length > 0 && t("You have written this step of the lot before. Another one shows as a fork, for good.")
+  );
 }
 
 /** Writes a record and returns its id. The first writer of a kind registers its schema. Throws HolderError. */

@@ -1,3 +1,4 @@
+import { askLists } from "../../chain/events";
 import "../../market/market.css";
 import "../world.css";
 import { useSignal } from "@preact/signals";
@@ -5,7 +6,6 @@ import { useLocation } from "preact-iso/router";
 import type { Page } from "../../../../protocol/api/indexApi";
 import type { IndexedWork } from "../../../../protocol/api/worldApi";
 import { fetchFile } from "../../../../sdk/files/fetchFile";
-import { ask } from "../../../../sdk/site/server";
 import { currentHolder, requireHolder } from "../../account/holder";
 import { SiteFrame } from "../../account/HolderFrame";
 import { currentSite } from "../../chain/currentSite";
@@ -47,8 +47,8 @@ export const WorksPage = () => (
 function Lists({ site }: { readonly site: Site }) {
   const [{ before }, own] = [useLocation().query, useOwnWorks()];
   const read = async () => {
-    const { rows, next } = await ask<Page<IndexedWork>>(
-      site.server,
+    const { rows, next } = await askLists<Page<IndexedWork>>(
+      site,
       `/api/works${before ? `?before=${encodeURIComponent(before)}` : ""}`,
     );
     return {

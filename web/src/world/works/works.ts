@@ -6,6 +6,7 @@ import { MOST_BYTES, parseFile, workSchema, type Work } from "../../../../protoc
 import { fetchBlock } from "../../../../sdk/files/fetchFile";
 import { ask } from "../../../../sdk/site/server";
 import { currentHolder } from "../../account/holder";
+import { askLists } from "../../chain/events";
 import type { Site } from "../../chain/site";
 import type { Holder } from "../../chain/transact";
 import { readItems } from "../../play/items";
@@ -57,7 +58,7 @@ export function useOwnWorks(): readonly (ListedWork & { readonly isHeld: boolean
     if (holder === undefined) return [];
     const { site } = holder;
     const [made, held, game] = await Promise.all([
-      ask<Page<IndexedWork>>(site.server, `/api/works?maker=${owner}`).then(({ rows }) => withMetadata(site, rows)),
+      askLists<Page<IndexedWork>>(site, `/api/works?maker=${owner}`).then(({ rows }) => withMetadata(site, rows)),
       heldItems(holder),
       site.constant(worldOf(site), "GAME"),
     ]);

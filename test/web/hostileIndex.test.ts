@@ -1,0 +1,99 @@
+import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { id, toBeHex } from "ethers";
+import { ethers } from "hardhat";
+import { FILES } from "../../protocol/abi/files";
+import type { Fetch } from "../../sdk/transport/fetch";
+import { eventsOf } from "../../web/src/chain/events";
+import type { HolderError } from "../../web/src/chain/holderError";
+import { likenessOf } from "../../web/src/chain/names";
+import { Site } from "../../web/src/chain/site";
+import { spend } from "../../web/src/chain/spend";
+import type { Holder } from "../../web/src/chain/transact";
+import { requireSubject } from "../../web/src/complaints/subject";
+import { readCandidates, readClub, type Club } from "../../web/src/cover/clubs";
+import { findByFile, forkWarning, noConsentText, readRecord, type ReadRecord } from "../../web/src/records/records";
+import { parcelOn } from "../../web/src/world/deeds/contracts";
+import { deployForHolder, holderScene } from "../support/scenes/holderScene";
+import { recordScene, type RecordScene } from "../support/scenes/recordScene";
+
+const many = (bytes: number): string[] => Array.from({ length: 300 }, (_, count) => toBeHex(count + 1, bytes));
+
+describe("The pages, with an index that lies or is silent", () => {
+  let home: Awaited<ReturnType<typeof deployForHolder>>;
+  let [records, site, holder] = [] as unknown as [RecordScene, Site, Holder];
+  /** The index's answer to everything; undefined: none. */
+  let told: object | undefined;
+  let calls: number;
+
+  before(async () => {
+    home = await loadFixture(deployForHolder);
+    records = await recordScene(home);
+    const scene = holderScene({ ...home, record: records.record });
+    const { server, network } = scene.site;
+    const fetcher: Fetch = async (url, init) =>
+      url.includes("/api/") ? Response.json(told ?? {}, { status: told ? 200 : 502 }) : server.fetcher(url, init);
+    site = new Site({ ...server, fetcher }, network, { ...scene.site, tokens: [] });
+    holder = { ...scene.holder, site };
+    scene.script.chain = (method) => void (method === "eth_call" && calls++);
+  });
+  beforeEach(() => void ([told, calls] = [undefined, 0]));
+
+  it("look up no more records, candidates or events than they have asked for", async () => {
+    told = { rows: many(32).map((uid) => ({ uid })), withheld: many(32).reverse() };
+    await findByFile(site, id("file"));
+    expect(calls).to.equal(10);
+
+    await home
+      .mutual!.connect(await ethers.getSigner(records.farm))
+      .found(home.token.cos, 1, "Club", [records.mill, records.shop]);
+    const club = (await readClub(site, 1n)) as Club;
+    [told, calls] = [{ rows: many(20).map((account) => ({ args: { account } })) }, 0];
+    await readCandidates(site, club);
+    expect(calls).to.equal(64);
+    expect((await eventsOf(site, holder.address, undefined, 1)).rows).to.have.length(100);
+  });
+
+  it("tell an unknown consent from none, and take a hidden one by its own link", async () => {
+    const [{ farm, shop, write }, document] = [records, id("credit")];
+    const uid = await write(farm, { kind: "credit", subject: shop, document });
+    const consent = await write(shop, { kind: "consent", refersTo: uid, document });
+    for (told of [
+      undefined,
+      {},
+      { rows: [{ uid: "no id" }] },
+      { rows: [], isReading: true },
+      { rows: [], next: "1" },
+    ]) {
+      const { isWithheld, listing } = (await readRecord(site, uid)) as ReadRecord;
+      expect(isWithheld).to.equal(true);
+      expect(noConsentText(listing)).not.to.equal(noConsentText("whole"));
+    }
+    told = { rows: [] };
+    expect(await readRecord(site, uid)).to.include({ isWithheld: true, listing: "whole" });
+    expect(await readRecord(site, consent)).to.include({ isWithheld: false, listing: "behind" });
+  });
+
+  it("warn where they cannot check for a look-alike name, or for a fork", async () => {
+    const warns = async () =>
+      [await likenessOf(site, "ada.cos"), await forkWarning(holder, { kind: "trace", lot: "tea" })].map(Boolean);
+    expect(await warns()).to.deep.equal([true, true]);
+    told = { name: "ada.cos", rows: [] };
+    expect(await warns()).to.deep.equal([false, false]);
+  });
+
+  it("let an arbiter rule on no other subject than the one that is shown", async () => {
+    const [files, parcel] = [site.contract("Files", FILES), { x: 0, y: 0 }];
+    const [land, file] = [toBeHex((await parcelOn(site, parcel)).id, 32), id("file")];
+    const fee = { label: "Complain", token: site.cos, amount: await files.read("COMPLAINT_FEE") };
+    for (const subject of [land, file])
+      await spend(holder, { ...fee, call: files.call("complain", [subject, "Theft"]) });
+    const outcomes = [
+      { id: 1, subject: land, parcel },
+      { id: 2, subject: file },
+      { id: 1, subject: file },
+      { id: 2, subject: file, parcel },
+    ].map((shown) => requireSubject(site, shown).catch(({ code }: HolderError) => code));
+    expect(await Promise.all(outcomes)).to.deep.equal([undefined, undefined, "OTHER_SUBJECT", "OTHER_SUBJECT"]);
+  });
+});
