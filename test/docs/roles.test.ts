@@ -93,7 +93,8 @@ describe("The table in docs/ROLES.md", () => {
       holders.map(({ holder }) => holder).join(", "),
       [...new Set(holders.map(({ delay }) => delay))].join(", "),
     ]);
-    const rows = rowsOf(await readFile(DOCUMENT, "utf8")).filter(([name]) => !name?.startsWith("-"));
+    const [roles = ""] = (await readFile(DOCUMENT, "utf8")).split("## A site's keys");
+    const rows = rowsOf(roles).filter(([name]) => !name?.startsWith("-"));
     expect(rows).to.deep.equal(expected);
   });
 });
