@@ -20,7 +20,7 @@ export const stakeText = ({ stake }: { readonly stake: string | bigint }): strin
 
 /** Says what a table's clock means. */
 export function clockText(terms: Pick<TableTerms, "moveSeconds"> & { readonly stake: string | bigint }): string {
-  if (!isFast(terms)) return t("Protected: an hour for each move. Not even this site can take your stake.");
+  if (!isFast(terms)) return t("Protected: an hour for each move. The game server cannot take your stake.");
   return BigInt(terms.stake) === 0n
     ? t("A minute for each move.")
     : t("Fast: a minute for each move. You trust the game server with this one stake.");
