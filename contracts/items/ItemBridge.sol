@@ -30,8 +30,9 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
     uint24 private constant WINDOW_SECONDS = 1 days;
     /// @dev Units of a limit in one piece. Each second refills whole units, so frequent transfers round nothing away.
     uint96 private constant PIECE = WINDOW_SECONDS;
-    uint96 private constant FIRST_UNIQUE_CAPACITY = 20 * PIECE;
-    uint96 private constant FIRST_STACKABLE_CAPACITY = 1_000 * PIECE;
+    /// @dev 20 and 1,000 pieces. A product with `PIECE` would be computed at each send.
+    uint96 private constant FIRST_UNIQUE_CAPACITY = 20 * 1 days;
+    uint96 private constant FIRST_STACKABLE_CAPACITY = 1_000 * 1 days;
 
     /// @inheritdoc IItemBridge
     IOutbox public immutable GATEWAY;
