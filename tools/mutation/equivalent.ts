@@ -3,6 +3,24 @@ type Equivalent = readonly [before: string, after: string, reason: string];
 
 /** Equivalent mutants by source. */
 export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
+  "crosschain/Outbox.sol": [
+    [
+      "if (failures != 0) _recordFailures(lane, first, failures);",
+      "if (true) _recordFailures(lane, first, failures);",
+      "saves gas only: no bit is set",
+    ],
+    [
+      "if (lane.hasFees) _credit(lane, first, last, payout);",
+      "if (true) _credit(lane, first, last, payout);",
+      "saves gas only: a lane without fees sums up to 0",
+    ],
+    ["if (shift != 0) {", "if (true) {", "a shift by 256 gives 0"],
+    [
+      "if (high != 0) lane.failures[(first >> 8) + 1] |= high;",
+      "if (true) lane.failures[(first >> 8) + 1] |= high;",
+      "saves gas only: no bit is set",
+    ],
+  ],
   "polls/RingSignature.sol": [
     [
       "uint256 private constant ROOT = (FIELD + 1) / 4;",

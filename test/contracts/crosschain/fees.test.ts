@@ -69,6 +69,12 @@ describe("Fees", () => {
       expect(await gateway.quote(REMOTE_CHAIN, 50_000n, 5_000_000n)).to.equal(feeOf(50_000n, 5_000_000n, widest));
     });
 
+    it("is not shown for another gateway's message of the same number", async () => {
+      const { gateway, target } = await load(deployPaid);
+      await gateway.sendMessage(TO, "0x", [], { value: feeOf(0n) });
+      expect(await gateway.feeOf(sendIdOf({ ...target, gateway: ZeroAddress }, 1n))).to.equal(0n);
+    });
+
     it("binds new messages only", async () => {
       const { gateway, target } = await load(deployPaid);
       await gateway.sendMessage(TO, "0x", [], { value: feeOf(0n) });

@@ -113,15 +113,26 @@ describe("Outbox results", () => {
   });
 
   it("reverts when a record covers 257 messages, and takes 256", async () => {
-    const { gateway, remote, wallets } = await load(sixHundred);
+    const fixture = await load(sixHundred);
+    const { gateway, remote, wallets } = fixture;
     const other = remote.copy();
     other.deliverBatch(257n);
     await expect(gateway.deliver(encodeDelivery(other.delivery(wallets, { resultsFrom: 0 }))))
       .to.be.revertedWithCustomError(gateway, "ResultOutOfOrder")
       .withArgs(1n, 257n, 1n);
-    remote.deliverBatch(256n);
+    // Its last message is the only one in the second word of failures.
+    remote.deliverBatch(256n, 1n << 255n);
     await gateway.deliver(encodeDelivery(remote.delivery(wallets, { resultsFrom: 0 })));
     expect((await gateway.laneState(REMOTE_CHAIN)).ackSeq).to.equal(256n);
+    expect(await statuses(fixture, 255n, 256n)).to.deep.equal([SUCCEEDED, FAILED]);
+  });
+
+  it("reverts when a part of a leaf follows the records", async () => {
+    const { gateway, remote, wallets } = await load(ten);
+    remote.deliverBatch(4n);
+    await expect(gateway.deliver(`${encodeDelivery(remote.delivery(wallets, { resultsFrom: 0 }))}00`))
+      .to.be.revertedWithCustomError(gateway, "DeliveryMalformed")
+      .withArgs(1, 32);
   });
 
   it("reverts when any field of a record, or a leaf after it, was changed", async () => {

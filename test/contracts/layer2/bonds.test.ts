@@ -141,6 +141,8 @@ describe("bonds of posters", () => {
         .to.be.revertedWithCustomError(rollup, "WindowTooShort")
         .withArgs(DAY - 1n, DAY);
       expect(await provider.call({ data: await dataOf(DAY) })).to.have.length.greaterThan(2);
+      await node.rpc("anvil_setChainId", [31_338]);
+      expect(await provider.call({ data: await dataOf(1n) })).to.have.length.greaterThan(2);
       provider.destroy();
     } finally {
       await node.stop();
