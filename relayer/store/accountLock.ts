@@ -1,4 +1,4 @@
-import type { Selectable, Transaction } from "kysely";
+import { type Selectable, type Transaction, sql } from "kysely";
 import type { SenderLease } from "../../runtime/sender/senderLease";
 import type { TransactionAccount } from "../../runtime/sender/transactionStore";
 import { RelayerError } from "../../runtime/errors";
@@ -12,10 +12,12 @@ export async function lockAccount(
   account: TransactionAccount,
 ): Promise<Selectable<Schema["accounts"]>> {
   const sender = senderOf(account);
+  // Not a column of the key: SQLite would check each transaction that refers to it.
+  const unchanged = { term: sql<bigint>`accounts.term` };
   return tx
     .insertInto("accounts")
     .values({ chain_id: account.chainId, sender, holder: null, term: 0n, expires_at: null, roles: null })
-    .onConflict((conflict) => conflict.columns(["chain_id", "sender"]).doUpdateSet({ sender }))
+    .onConflict((conflict) => conflict.columns(["chain_id", "sender"]).doUpdateSet(unchanged))
     .returningAll()
     .executeTakeFirstOrThrow();
 }

@@ -1,6 +1,6 @@
 import { sql, type Kysely } from "kysely";
 import { RelayerError } from "../../runtime/errors";
-import { MIGRATIONS, applyMigration, type Migration } from "./migrations";
+import { MIGRATIONS, type Migration } from "./migrations";
 import type { Schema, StoreEngine } from "./schema";
 
 /** Arbitrary constant of this program; PostgreSQL only. */
@@ -33,7 +33,7 @@ export async function migrate(
       });
     }
     for (const [offset, migration] of migrations.slice(from).entries()) {
-      await applyMigration(tx, migration);
+      for (const statement of migration.statements) await sql.raw(statement).execute(tx);
       const version = BigInt(from + offset + 1);
       await sql`insert into schema_version (version, name) values (${version}, ${migration.name})`.execute(tx);
     }

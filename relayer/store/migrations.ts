@@ -1,6 +1,3 @@
-import { sql, type Kysely } from "kysely";
-import type { Schema } from "./schema";
-
 export interface Migration {
   readonly name: string;
   /** One statement each, valid on SQLite and PostgreSQL. */
@@ -10,7 +7,7 @@ export interface Migration {
 /** In order. Never edit a released one: version n of a database has the first n applied. */
 export const MIGRATIONS: readonly Migration[] = [
   {
-    name: "what is read from the chains",
+    name: "1.0",
     statements: [
       `create table lanes (
         id text primary key,
@@ -61,12 +58,9 @@ export const MIGRATIONS: readonly Migration[] = [
       )`,
       `create unique index headers_verified on headers (lane, source_block) where verified = 1`,
       `create index headers_by_block on headers (lane, source_block)`,
-      `create index headers_by_seq on headers (lane, to_seq)`,
-    ],
-  },
-  {
-    name: "what operators sign",
-    statements: [
+      `create index headers_by_seq on headers (lane, to_seq, acc)`,
+      `create index headers_unverified on headers (lane) where verified = 0`,
+      `create index headers_by_ack on headers (lane, ack_seq, res_acc)`,
       `create table signed (
         signer text not null,
         scope text not null,
@@ -85,7 +79,8 @@ export const MIGRATIONS: readonly Migration[] = [
         primary key (lane, digest, signer),
         foreign key (lane, digest) references headers (lane, digest)
       )`,
-      `create index attestations_by_block on attestations (lane, source_block)`,
+      `create index attestations_own on attestations (lane, own, source_block)`,
+      `create index attestations_by_signer on attestations (lane, signer, source_block)`,
       `create table rotations (
         target_chain_id bigint not null,
         target_gateway text not null,
@@ -99,11 +94,6 @@ export const MIGRATIONS: readonly Migration[] = [
         primary key (target_chain_id, target_gateway, digest, signer)
       )`,
       `create index rotations_by_epoch on rotations (target_chain_id, epoch)`,
-    ],
-  },
-  {
-    name: "what the deliverer sends",
-    statements: [
       `create table deliveries (
         lane text not null references lanes (id),
         key text not null,
@@ -123,9 +113,14 @@ export const MIGRATIONS: readonly Migration[] = [
       )`,
       `create index deliveries_planned on deliveries (lane, planned_at) where status = 'planned'`,
       `create index deliveries_by_message on deliveries (lane, last)`,
+      `create index deliveries_by_state on deliveries (lane, in_seq, ack_seq)`,
       `create table accounts (
         chain_id bigint not null,
         sender text not null,
+        holder text,
+        term bigint not null default 0,
+        expires_at bigint,
+        roles text,
         primary key (chain_id, sender)
       )`,
       `create table transactions (
@@ -134,6 +129,7 @@ export const MIGRATIONS: readonly Migration[] = [
         key text not null,
         to_address text not null,
         data text not null,
+        value text not null,
         gas_limit bigint not null,
         nonce bigint not null,
         status text not null check (status in ('reserved', 'pending', 'mined', 'abandoned')),
@@ -147,6 +143,7 @@ export const MIGRATIONS: readonly Migration[] = [
       )`,
       `create unique index transactions_open_nonce on transactions (chain_id, sender, nonce)
         where status in ('reserved', 'pending')`,
+      `create index transactions_by_status on transactions (chain_id, sender, status, nonce)`,
       `create index transactions_by_nonce on transactions (chain_id, sender, nonce)`,
       `create table transaction_attempts (
         hash text primary key,
@@ -159,16 +156,12 @@ export const MIGRATIONS: readonly Migration[] = [
         kind text not null check (kind in ('call', 'noop')),
         max_fee_per_gas text not null,
         max_priority_fee_per_gas text not null,
+        max_fee_per_blob_gas text,
         created_at bigint not null,
         unique (chain_id, sender, key, idx),
         foreign key (chain_id, sender, key) references transactions (chain_id, sender, key)
       )`,
       `create index transaction_attempts_by_nonce on transaction_attempts (chain_id, sender, nonce)`,
-    ],
-  },
-  {
-    name: "what the watchtower keeps",
-    statements: [
       `create table watched_channels (
         chain_id bigint not null,
         contract text not null,
@@ -183,11 +176,6 @@ export const MIGRATIONS: readonly Migration[] = [
         primary key (chain_id, contract, channel_id)
       )`,
       `create index watched_channels_due on watched_channels (chain_id, contract, check_at)`,
-    ],
-  },
-  {
-    name: "what the rollup's nodes keep",
-    statements: [
       `create table rollup_entries (
         chain_id bigint not null,
         rollup text not null,
@@ -230,12 +218,6 @@ export const MIGRATIONS: readonly Migration[] = [
         salt text not null,
         primary key (chain_id, rollup, batch_hash, prover)
       )`,
-    ],
-  },
-  {
-    name: "what transactions carry",
-    statements: [
-      `alter table transaction_attempts add column max_fee_per_blob_gas text`,
       `create table transaction_blobs (
         chain_id bigint not null,
         sender text not null,
@@ -247,40 +229,13 @@ export const MIGRATIONS: readonly Migration[] = [
         primary key (chain_id, sender, key, idx),
         foreign key (chain_id, sender, key) references transactions (chain_id, sender, key)
       )`,
-    ],
-  },
-  {
-    name: "who sends",
-    statements: [
-      `alter table accounts add column holder text`,
-      `alter table accounts add column term bigint not null default 0`,
-      `alter table accounts add column expires_at bigint`,
-      `alter table accounts add column roles text`,
-      `create index deliveries_by_state on deliveries (lane, in_seq, ack_seq)`,
-    ],
-  },
-  {
-    name: "what others invent",
-    statements: [`create index headers_unverified on headers (lane) where verified = 0`],
-  },
-  {
-    name: "followed validators",
-    statements: [
       `create table followed_epochs (
         chain_id bigint not null primary key,
         trusted_block text not null,
         number bigint not null,
         hash text not null
       )`,
-    ],
-  },
-  {
-    name: "whether the store can be written",
-    statements: [`create table write_checks (id bigint primary key, count bigint not null)`],
-  },
-  {
-    name: "what is read before it is proven",
-    statements: [
+      `create table write_checks (id bigint primary key, count bigint not null)`,
       `create table unproven_logs (
         lane text not null references lanes (id),
         first_block bigint not null,
@@ -288,31 +243,6 @@ export const MIGRATIONS: readonly Migration[] = [
         logs text not null,
         primary key (lane, first_block)
       )`,
-    ],
-  },
-  {
-    // Signed positions were stored by lane id, which includes the source's gateway. Signatures do not cover that
-    // gateway, so lanes that differ only in it share their positions. In a conflict the first lane's content stays and
-    // any other one is rejected.
-    name: "a scope as wide as the offence",
-    statements: [
-      `delete from signed where exists (
-        select 1 from lanes own
-        join lanes other on other.source_chain_id = own.source_chain_id and other.target_chain_id = own.target_chain_id
-          and other.target_gateway = own.target_gateway and other.id < own.id
-        join signed kept on kept.signer = signed.signer and kept.scope = other.id and kept.kind = signed.kind
-          and kept.key = signed.key
-        where own.id = signed.scope
-      )`,
-      `update signed set scope = (
-        select cast(source_chain_id as text) || '>' || cast(target_chain_id as text) || ':' || target_gateway
-        from lanes where lanes.id = signed.scope
-      ) where scope in (select id from lanes)`,
-    ],
-  },
-  {
-    name: "the code of listed games",
-    statements: [
       `create table rollup_codes (
         chain_id bigint not null,
         rollup text not null,
@@ -322,13 +252,4 @@ export const MIGRATIONS: readonly Migration[] = [
       )`,
     ],
   },
-  {
-    name: "the value of a transaction",
-    statements: [`alter table transactions add column value text not null default '0'`],
-  },
 ];
-
-/** Applies one migration; the caller holds the lock and the transaction. */
-export async function applyMigration(db: Kysely<Schema>, migration: Migration): Promise<void> {
-  for (const statement of migration.statements) await sql.raw(statement).execute(db);
-}

@@ -12,7 +12,7 @@ import {
 import { RelayerError } from "../../../runtime/errors";
 import type { Attestation, AttestationSigner, RotationAttestation } from "../../../runtime/ports";
 import { atomically } from "../atomically";
-import { headerRow, readHeader, type StoredHeader } from "./blockRepository";
+import { headerRow, readHeader, type StoredHeader, verifiedHeaders } from "./blockRepository";
 import { ensureLane, laneId } from "./laneRepository";
 import type { Schema } from "../schema";
 
@@ -75,26 +75,31 @@ async function claimHeader(tx: Transaction<Schema>, lane: LaneEnds, signer: stri
   }
 }
 
+/** Condition for rows of `headers` that have a signature of `signer`. */
+const isSignedBy = (signer: string) => sql<boolean>`exists (
+  select 1 from attestations where lane = headers.lane and digest = headers.digest and signer = ${signer}
+)`;
+
 /** Up to two headers that `signer` attested for the same position as `header`, with another content. */
 async function contradictions(db: Kysely<Schema>, lane: LaneEnds, signer: string, header: Header) {
+  const headers = db
+    .selectFrom("headers")
+    .selectAll()
+    .where("lane", "in", await lanesBetween(db, lane));
+  const ofSeq = headers.where("to_seq", "=", header.toSeq);
+  const ofAck = headers.where("ack_seq", "=", header.ackSeq);
+  // Each part is a range of an index. With `or` and `!=`, each signature would read all headers of its lane.
+  const others = headers
+    .where("source_block", "=", header.sourceBlock)
+    .union([ofSeq.where("acc", "<", header.acc), ofSeq.where("acc", ">", header.acc)])
+    .union([ofAck.where("res_acc", "<", header.resAcc), ofAck.where("res_acc", ">", header.resAcc)]);
   return db
-    .selectFrom("attestations")
-    .innerJoin("headers", (join) =>
-      join.onRef("headers.lane", "=", "attestations.lane").onRef("headers.digest", "=", "attestations.digest"),
-    )
+    .selectFrom(others.as("headers"))
     .innerJoin("lanes", "lanes.id", "headers.lane")
     .selectAll("headers")
     .select("lanes.source_gateway")
-    .where("attestations.lane", "in", await lanesBetween(db, lane))
-    .where("attestations.signer", "=", signer)
     .where("headers.digest", "!=", headerDigest(header, laneTarget(lane)))
-    .where((where) =>
-      where.or([
-        where("headers.source_block", "=", header.sourceBlock),
-        where.and([where("headers.to_seq", "=", header.toSeq), where("headers.acc", "!=", header.acc)]),
-        where.and([where("headers.ack_seq", "=", header.ackSeq), where("headers.res_acc", "!=", header.resAcc)]),
-      ]),
-    )
+    .where(isSignedBy(signer))
     .limit(2)
     .execute();
 }
@@ -316,11 +321,7 @@ export class AttestationRepository {
   /** Verified headers after block `after` with their signatures, newest first. */
   async attested(lane: LaneEnds, after: bigint, limit: number): Promise<readonly AttestedHeader[]> {
     const id = laneId(lane);
-    const headers = await this.db
-      .selectFrom("headers")
-      .selectAll()
-      .where("lane", "=", id)
-      .where("verified", "=", 1n)
+    const headers = await verifiedHeaders(this.db, lane)
       .where("source_block", ">", after)
       .orderBy("source_block", "desc")
       .limit(limit)
@@ -381,16 +382,7 @@ async function countUnverified(tx: Transaction<Schema>, lane: string, signer: st
     .where("lane", "=", lane)
     // A literal, because SQLite uses the partial index only then.
     .where("verified", "=", sql.lit(0n))
-    .where((where) =>
-      where.exists(
-        where
-          .selectFrom("attestations")
-          .select("signer")
-          .whereRef("attestations.lane", "=", "headers.lane")
-          .whereRef("attestations.digest", "=", "headers.digest")
-          .where("signer", "=", signer),
-      ),
-    )
+    .where(isSignedBy(signer))
     .executeTakeFirstOrThrow();
   return Number(count);
 }

@@ -1,4 +1,4 @@
-import type { Kysely, Selectable } from "kysely";
+import { type Kysely, type Selectable, sql } from "kysely";
 import type { LaneEnds, ResultRecord } from "../../../protocol/crosschain/hashChain";
 import { headerDigest, type Header } from "../../../protocol/crosschain/header";
 import { atomically } from "../atomically";
@@ -84,6 +84,10 @@ export function headerRow(lane: LaneEnds, id: string, header: Header, verified: 
     verified: verified ? 1n : 0n,
   };
 }
+
+/** Selects the headers of a lane that this operator has reproduced. */
+export const verifiedHeaders = (db: Kysely<Schema>, lane: LaneEnds) =>
+  db.selectFrom("headers").selectAll().where("lane", "=", laneId(lane)).where("verified", "=", sql.lit(1n));
 
 function readMessage(row: Selectable<Schema["messages"]>): StoredMessage {
   return {
@@ -223,7 +227,7 @@ export class BlockRepository {
       .where("lane", "=", laneId(lane))
       .where("first", ">", ackSeq)
       .where("last", "<=", toSeq)
-      .orderBy("idx")
+      .orderBy("first")
       .execute();
     return rows.map(readResult);
   }
@@ -253,11 +257,7 @@ export class BlockRepository {
 
   /** Verified headers after block `after`, oldest first. */
   async headers(lane: LaneEnds, after: bigint, limit: number): Promise<readonly StoredHeader[]> {
-    const rows = await this.db
-      .selectFrom("headers")
-      .selectAll()
-      .where("lane", "=", laneId(lane))
-      .where("verified", "=", 1n)
+    const rows = await verifiedHeaders(this.db, lane)
       .where("source_block", ">", after)
       .orderBy("source_block")
       .limit(limit)
@@ -266,38 +266,16 @@ export class BlockRepository {
   }
 
   async lastHeader(lane: LaneEnds): Promise<StoredHeader | undefined> {
-    const row = await this.db
-      .selectFrom("headers")
-      .selectAll()
-      .where("lane", "=", laneId(lane))
-      .where("verified", "=", 1n)
-      .orderBy("source_block", "desc")
-      .limit(1)
-      .executeTakeFirst();
-    return row && readHeader(lane, row);
-  }
-
-  /** Verified header of this block. */
-  async header(lane: LaneEnds, sourceBlock: bigint): Promise<StoredHeader | undefined> {
-    const row = await this.db
-      .selectFrom("headers")
-      .selectAll()
-      .where("lane", "=", laneId(lane))
-      .where("verified", "=", 1n)
-      .where("source_block", "=", sourceBlock)
-      .executeTakeFirst();
+    const row = await verifiedHeaders(this.db, lane).orderBy("source_block", "desc").limit(1).executeTakeFirst();
     return row && readHeader(lane, row);
   }
 
   /** Block of the last verified header that a target in this state has fully processed; undefined if none. */
   async lastPassed(lane: LaneEnds, inSeq: bigint, ackSeq: bigint): Promise<bigint | undefined> {
-    const row = await this.db
-      .selectFrom("headers")
-      .select("source_block")
-      .where("lane", "=", laneId(lane))
-      .where("verified", "=", 1n)
-      .where("to_seq", "<=", inSeq)
-      .where("ack_seq", "<=", ackSeq)
+    const row = await verifiedHeaders(this.db, lane)
+      // Sums, so that SQLite goes back from the newest header, and does not sort all that were passed.
+      .where(sql`to_seq + 0`, "<=", inSeq)
+      .where(sql`ack_seq + 0`, "<=", ackSeq)
       .orderBy("source_block", "desc")
       .limit(1)
       .executeTakeFirst();
@@ -306,11 +284,7 @@ export class BlockRepository {
 
   /** First verified header that covers message `seq`. */
   async headerOfMessage(lane: LaneEnds, seq: bigint): Promise<StoredHeader | undefined> {
-    const row = await this.db
-      .selectFrom("headers")
-      .selectAll()
-      .where("lane", "=", laneId(lane))
-      .where("verified", "=", 1n)
+    const row = await verifiedHeaders(this.db, lane)
       .where("to_seq", ">=", seq)
       .orderBy("to_seq")
       .orderBy("source_block")

@@ -1,7 +1,6 @@
 import { dataSlice } from "ethers";
 import type { Kysely, Transaction } from "kysely";
 import { messageSeed, type LaneEnds } from "../../../protocol/crosschain/hashChain";
-import { atomically } from "../atomically";
 import type { Schema } from "../schema";
 
 /** Cached ids: every query needs one. */
@@ -40,14 +39,9 @@ export async function ensureLane(tx: Transaction<Schema>, lane: LaneEnds): Promi
 export class LaneRepository {
   constructor(private readonly db: Kysely<Schema>) {}
 
-  async add(lane: LaneEnds): Promise<void> {
-    await atomically(this.db, (tx) => ensureLane(tx, lane));
-  }
-
   /** Last processed block of the lane's source; undefined if none. */
   async cursor(lane: LaneEnds): Promise<bigint | undefined> {
-    const row = await this.db.selectFrom("lanes").select("cursor").where("id", "=", laneId(lane)).executeTakeFirst();
-    return row?.cursor ?? undefined;
+    return (await this.position(lane))?.block;
   }
 
   /** Position from which the watcher continues: last processed block, with the lane's epoch and cadence at its end. */
@@ -61,15 +55,5 @@ export class LaneRepository {
       .executeTakeFirst();
     if (row === undefined || row.cursor === null) return undefined;
     return { block: row.cursor, epoch: row.epoch ?? 0n, cadence: row.cadence ?? 0n };
-  }
-
-  async all(): Promise<readonly LaneEnds[]> {
-    const rows = await this.db.selectFrom("lanes").selectAll().orderBy("source_chain_id").orderBy("id").execute();
-    return rows.map((row) => ({
-      sourceChainId: row.source_chain_id,
-      sourceGateway: row.source_gateway,
-      targetChainId: row.target_chain_id,
-      targetGateway: row.target_gateway,
-    }));
   }
 }

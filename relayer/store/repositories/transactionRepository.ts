@@ -19,6 +19,7 @@ import type { Schema } from "../schema";
 
 const OPEN: readonly TransactionStatus[] = ["reserved", "pending"];
 
+const NOT_MINED = { mined_hash: null, mined_succeeded: null, mined_block: null, mined_gas_used: null };
 const isOpen = (status: string): boolean => OPEN.some((open) => open === status);
 
 /** Lowest nonce from `floor` on that no open or mined row has, ignoring the row with the key `besides`. */
@@ -69,63 +70,41 @@ function readOutcome(row: Selectable<Schema["transactions"]>): MinedOutcome | un
 
 type RowOf = Selectable<Schema["transactions"]>;
 
-async function withAttempts(db: Kysely<Schema>, rows: readonly RowOf[]): Promise<readonly TransactionRow[]> {
-  const [account] = rows;
-  if (account === undefined) return [];
+/** Reads the attempts and blobs of a row. */
+async function completed(db: Kysely<Schema>, row: RowOf): Promise<TransactionRow> {
+  const { chain_id, sender, key } = row;
+  const id = { chain_id, sender, key };
   const attempts = await db
     .selectFrom("transaction_attempts")
     .selectAll()
-    .where("chain_id", "=", account.chain_id)
-    .where("sender", "=", account.sender)
-    .where(
-      "key",
-      "in",
-      rows.map((row) => row.key),
-    )
+    .where((where) => where.and(id))
     .orderBy("idx")
     .execute();
-  const blobs = await blobsOf(db, rows);
-  return rows.map((row) => {
-    const carried = blobs.get(row.key);
-    return {
-      chainId: row.chain_id,
-      sender: getAddress(row.sender),
-      key: row.key,
-      to: row.to_address,
-      data: row.data,
-      ...(row.value !== "0" && { value: BigInt(row.value) }),
-      gasLimit: row.gas_limit,
-      ...(carried !== undefined && { blobs: carried }),
-      createdAt: Number(row.created_at),
-      nonce: row.nonce,
-      status: row.status as TransactionStatus,
-      attempts: attempts.filter((attempt) => attempt.key === row.key).map(readAttempt),
-      outcome: readOutcome(row),
-    };
-  });
-}
-
-/** Blobs of these rows, by key. */
-async function blobsOf(db: Kysely<Schema>, rows: readonly RowOf[]): Promise<ReadonlyMap<string, SidecarBlob[]>> {
-  const [account] = rows as [RowOf];
-  const found = new Map<string, SidecarBlob[]>();
-  const kept = await db
+  const blobs = await db
     .selectFrom("transaction_blobs")
     .selectAll()
-    .where("chain_id", "=", account.chain_id)
-    .where("sender", "=", account.sender)
-    .where(
-      "key",
-      "in",
-      rows.map((row) => row.key),
-    )
+    .where((where) => where.and(id))
     .orderBy("idx")
     .execute();
-  for (const { key, content, commitment, proof } of kept) {
-    const blob = { blob: hexToBytes(content), commitment: getBytes(commitment), proof: getBytes(proof) };
-    found.set(key, [...(found.get(key) ?? []), blob]);
-  }
-  return found;
+  return {
+    chainId: chain_id,
+    sender: getAddress(sender),
+    key,
+    to: row.to_address,
+    data: row.data,
+    ...(row.value !== "0" && { value: BigInt(row.value) }),
+    gasLimit: row.gas_limit,
+    ...(blobs.length > 0 && { blobs: blobs.map(readBlob) }),
+    createdAt: Number(row.created_at),
+    nonce: row.nonce,
+    status: row.status as TransactionStatus,
+    attempts: attempts.map(readAttempt),
+    outcome: readOutcome(row),
+  };
+}
+
+function readBlob({ content, commitment, proof }: Schema["transaction_blobs"]): SidecarBlob {
+  return { blob: hexToBytes(content), commitment: getBytes(commitment), proof: getBytes(proof) };
 }
 
 async function keep(tx: Transaction<Schema>, id: TransactionId, blobs: readonly SidecarBlob[]): Promise<void> {
@@ -175,10 +154,7 @@ async function findRow(db: Kysely<Schema>, id: TransactionId): Promise<RowOf | u
 }
 
 async function existing(db: Kysely<Schema>, id: TransactionId): Promise<TransactionRow> {
-  const [row] = await withAttempts(db, [
-    await selectAccount(db, id).where("key", "=", id.key).executeTakeFirstOrThrow(),
-  ]);
-  return row as TransactionRow;
+  return completed(db, await selectAccount(db, id).where("key", "=", id.key).executeTakeFirstOrThrow());
 }
 
 async function holder(db: Kysely<Schema>, account: TransactionAccount, nonce: bigint): Promise<RowOf | undefined> {
@@ -198,10 +174,7 @@ async function insert(tx: Transaction<Schema>, request: TransactionRequest, nonc
       gas_limit: request.gasLimit,
       nonce,
       status: "reserved",
-      mined_hash: null,
-      mined_succeeded: null,
-      mined_block: null,
-      mined_gas_used: null,
+      ...NOT_MINED,
       created_at: BigInt(request.createdAt),
     })
     .execute();
@@ -236,14 +209,7 @@ export class TransactionRepository implements TransactionStore {
       if (row?.nonce === nonce) {
         const next = await freeNonce(tx, id, floor, id.key);
         await updateRow(tx, id)
-          .set({
-            nonce: next,
-            status: "reserved",
-            mined_hash: null,
-            mined_succeeded: null,
-            mined_block: null,
-            mined_gas_used: null,
-          })
+          .set({ nonce: next, status: "reserved", ...NOT_MINED })
           .execute();
       }
       return existing(tx, id);
@@ -319,7 +285,7 @@ export class TransactionRepository implements TransactionStore {
       const row = await findRow(tx, id);
       if (row?.status === "mined" && (await holder(tx, id, row.nonce)) === undefined) {
         await updateRow(tx, id)
-          .set({ status: "pending", mined_hash: null, mined_succeeded: null, mined_block: null, mined_gas_used: null })
+          .set({ status: "pending", ...NOT_MINED })
           .execute();
       }
       return existing(tx, id);
@@ -328,34 +294,25 @@ export class TransactionRepository implements TransactionStore {
 
   async find(id: TransactionId): Promise<TransactionRow | undefined> {
     const row = await findRow(this.db, id);
-    return row && (await withAttempts(this.db, [row]))[0];
+    return row && completed(this.db, row);
   }
 
   async findByNonce(account: TransactionAccount, nonce: bigint): Promise<readonly TransactionRow[]> {
-    const rows = await selectAccount(this.db, account)
-      .where((where) =>
-        where.or([
-          where("nonce", "=", nonce),
-          where(
-            "key",
-            "in",
-            where
-              .selectFrom("transaction_attempts")
-              .select("transaction_attempts.key")
-              .where("transaction_attempts.chain_id", "=", account.chainId)
-              .where("transaction_attempts.sender", "=", senderOf(account))
-              .where("transaction_attempts.nonce", "=", nonce),
-          ),
-        ]),
-      )
-      .orderBy("created_at")
-      .execute();
-    return withAttempts(this.db, rows);
+    const keysIn = (table: "transactions" | "transaction_attempts") =>
+      this.db
+        .selectFrom(table)
+        .select("key")
+        .where((where) => where.and({ chain_id: account.chainId, sender: senderOf(account), nonce }));
+    const keys = await keysIn("transactions").unionAll(keysIn("transaction_attempts")).execute();
+    const rows = [...new Set(keys.map(({ key }) => key))].map((key) => existing(this.db, { ...account, key }));
+    return (await Promise.all(rows)).sort((a, b) => a.createdAt - b.createdAt);
   }
 
   async open(account: TransactionAccount): Promise<readonly TransactionRow[]> {
-    const rows = await selectAccount(this.db, account).where("status", "in", OPEN).orderBy("nonce").execute();
-    return withAttempts(this.db, rows);
+    const rows = await selectAccount(this.db, account).where("status", "in", OPEN).execute();
+    // Sorted here: for `order by`, SQLite would go through all nonces of the account.
+    rows.sort((a, b) => Number(a.nonce - b.nonce));
+    return Promise.all(rows.map((row) => completed(this.db, row)));
   }
 
   /** Number of an account's open transactions, and the creation time of the oldest in Unix milliseconds. */

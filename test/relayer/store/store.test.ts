@@ -125,74 +125,12 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): vo
       expect((await failure(store.check())).code).to.equal("STORE_INCOMPATIBLE");
     });
 
-    for (let version = 0; version < MIGRATIONS.length; version++) {
-      it(`brings a store of version ${version} to version ${MIGRATIONS.length}`, async () => {
-        await withEngine(await freshLocation(), async (engine) => {
-          await migrate(engine, MIGRATIONS.slice(0, version));
-          if (version > 0) {
-            await sql`insert into lanes (id, source_chain_id, source_gateway, target_chain_id, target_gateway)
-              values ('0x01', 1, 'a', 2, 'b')`.execute(engine.db);
-          }
-          expect(await storeVersion(engine)).to.equal(version);
-          expect(await migrate(engine)).to.deep.equal({ from: version, to: MIGRATIONS.length });
-          const lanes = await engine.db.selectFrom("lanes").selectAll().execute();
-          expect(lanes).to.have.length(version > 0 ? 1 : 0);
-        });
-      });
-    }
-
-    it("goes on refusing what contradicts signatures of before a lane's gateway left their scope", async () => {
-      const fresh = await freshLocation();
-      const before = MIGRATIONS.findIndex(({ name }) => name === "a scope as wide as the offence");
-      const anew = { ...LANE, sourceGateway: "0x00000000000000000000000000000000000000d4" };
-      const signer = testSigner("one");
-      const row = (lane: typeof LANE, kind: string, key: bigint, content: string) => ({
-        ...{ signer: signer.address.toLowerCase(), scope: laneId(lane) },
-        ...{ kind, key, content },
-      });
-      await withEngine(fresh, async (engine) => {
-        await migrate(engine, MIGRATIONS.slice(0, before));
-        for (const lane of [LANE, anew, REVERSE]) {
-          await engine.db
-            .insertInto("lanes")
-            .values({
-              id: laneId(lane),
-              source_chain_id: lane.sourceChainId,
-              source_gateway: lane.sourceGateway.toLowerCase(),
-              target_chain_id: lane.targetChainId,
-              target_gateway: lane.targetGateway.toLowerCase(),
-              ...{ cursor: null, epoch: null, cadence: null },
-            })
-            .execute();
-        }
-        const rows = [
-          row(LANE, "to_seq", 3n, id("acc 3")),
-          row(anew, "to_seq", 4n, id("acc 4")),
-          // Signed twice, as was possible with that version.
-          row(LANE, "to_seq", 5n, id("acc 5")),
-          row(anew, "to_seq", 5n, id("another acc 5")),
-          row(REVERSE, "to_seq", 3n, id("acc 3 of the other direction")),
-        ];
-        await engine.db.insertInto("signed").values(rows).execute();
-      });
-      const upgraded = await Store.open(fresh);
-      try {
-        for (const lane of [LANE, anew]) {
-          for (const [block, toSeq] of [
-            [30n, 3n],
-            [40n, 4n],
-            [50n, 5n],
-          ] as const) {
-            const refused = upgraded.attestations.sign(lane, headerAt(block, toSeq, id("a third acc")), signer);
-            expect((await failure(refused)).code).to.equal("SIGNING_CONFLICT");
-          }
-        }
-        const [header, target] = [headerAt(30n, 3n, id("acc 3")), TARGET];
-        const signature = signer.signHeader(header, target);
-        expect(await upgraded.attestations.sign(LANE, header, signer)).to.deep.include({ signature });
-      } finally {
-        await upgraded.close();
-      }
+    it("applies only the missing migrations, and keeps the rows", async () => {
+      await store.blocks.record(LANE, { cursor: 10n, messages: [], results: [], header: undefined });
+      const next = { name: "of a later program", statements: ["alter table lanes add column later bigint"] };
+      const versions = await withEngine(location, (engine) => migrate(engine, [...MIGRATIONS, next]));
+      expect(versions).to.deep.equal({ from: MIGRATIONS.length, to: MIGRATIONS.length + 1 });
+      expect(await store.lanes.cursor(LANE)).to.equal(10n);
     });
 
     it("migrates once when several processes start together", async () => {
@@ -245,8 +183,6 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): vo
       expect(await store.lanes.cursor(lower)).to.equal(10n);
       expect(await store.lanes.cursor(REVERSE)).to.equal(undefined);
       expect(await store.blocks.messages(REVERSE, 0n, 10n)).to.deep.equal([]);
-      await store.lanes.add(REVERSE);
-      expect(await store.lanes.all()).to.have.length(2);
     });
 
     it("changes nothing when the block was recorded before", async () => {
@@ -304,7 +240,7 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): vo
         })
         .catch((error: unknown) => (caught = error));
       expect(caught).to.equal(stop);
-      expect(await store.lanes.all()).to.deep.equal([]);
+      expect(await store.lanes.cursor(LANE)).to.equal(undefined);
       expect(await store.attestations.bySigner(LANE, undefined, 0n, 10)).to.deep.equal([]);
     });
 
@@ -319,7 +255,7 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): vo
       child.kill("SIGKILL");
       await once(child, "exit");
       const again = await open();
-      expect(await again.lanes.all()).to.deep.equal([]);
+      expect(await again.lanes.cursor(LANE)).to.equal(undefined);
       const record = { cursor: 10n, messages: messagesUpTo(1n), results: [], header: undefined };
       expect(await again.blocks.record(LANE, record)).to.equal(true);
     });
@@ -405,7 +341,6 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): vo
     it("gives back what a signer signed for another gateway of the source chain, for who has lost it", async () => {
       const anew = { ...LANE, sourceGateway: SENDER };
       const lost = await store.attestations.sign(LANE, headerAt(10n, 3n, id("acc 3")), signer);
-      await store.lanes.add(anew);
       const found = await store.attestations.bySigner(anew, signer.address, 0n, 10);
       expect(found).to.deep.equal([lost]);
       expect(await store.attestations.bySigner(anew, undefined, 0n, 10)).to.deep.equal([]);

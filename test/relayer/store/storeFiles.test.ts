@@ -91,18 +91,18 @@ describe("the files of a SQLite store", () => {
       expect(readdirSync(folder)).to.deep.equal([]);
     });
 
-    it("are not migrated", async () => {
+    it("are refused at another version, and stay unchanged", async () => {
       const folder = temporaryFolder("store-old-");
       const sqlite = join(folder, "relayer.sqlite");
       const engine = openSqlite<Schema>(sqlite);
-      await migrate(engine, MIGRATIONS.slice(0, 3));
+      await migrate(engine, [...MIGRATIONS, { name: "of a later program", statements: [] }]);
       await engine.close();
       const before = readdirSync(folder).map((name) => [name, statSync(join(folder, name)).mtimeMs]);
       expect((await failure(Store.openReadOnly({ sqlite }))).context).to.deep.equal({
-        storeVersion: 3,
+        storeVersion: MIGRATIONS.length + 1,
         programVersion: MIGRATIONS.length,
       });
-      expect(await inspectStore({ sqlite })).to.match(/^version 3, brought to [0-9]+ by the relayer/);
+      expect((await failure(inspectStore({ sqlite }))).code).to.equal("STORE_INCOMPATIBLE");
       expect(readdirSync(folder).map((name) => [name, statSync(join(folder, name)).mtimeMs])).to.deep.equal(before);
     });
 
