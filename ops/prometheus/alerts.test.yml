@@ -1162,3 +1162,54 @@ tests:
       - eval_time: 20m
         alertname: ExitsNotAdvanced
         exp_alerts: []
+  - name: SenderBalanceLow fires for one of a site's two senders
+    interval: 1m
+    input_series:
+      - series: relayer_sender_balance_wei{instance="site",chain="56",service="sponsor"}
+        values: 1x60
+      - series: relayer_sender_balance_wei{instance="site",chain="56",service="sequencer"}
+        values: 9x60
+      - series: relayer_sender_balance_least_wei{instance="site",chain="56",service="sponsor"}
+        values: 5x60
+      - series: relayer_sender_balance_least_wei{instance="site",chain="56",service="sequencer"}
+        values: 5x60
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: SenderBalanceLow
+        exp_alerts:
+          - exp_labels: { severity: critical, instance: site, chain: "56", service: sponsor }
+            exp_annotations:
+              summary: The sender's balance on chain 56 is low
+              runbook: docs/OPERATING.md#senderbalancelow
+  - name: FinalityStalled fires for a service that has seen no final block since its start
+    interval: 1m
+    input_series:
+      - series: relayer_finalized_timestamp_seconds{instance="site",chain="56",service="sequencer"}
+        values: 0+60x60
+      - series: relayer_finalized_age_limit_seconds{instance="site",chain="56",service="sponsor"}
+        values: 60x60
+      - series: relayer_finalized_age_limit_seconds{instance="site",chain="56",service="sequencer"}
+        values: 60x60
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: FinalityStalled
+        exp_alerts:
+          - exp_labels: { severity: critical, instance: site, chain: "56", service: sponsor }
+            exp_annotations:
+              summary: Chain 56 does not finalize
+              runbook: docs/OPERATING.md#finalitystalled
+  - name: BatchesNotCertified fires if a certifier has seen no certificate since its start
+    interval: 1m
+    input_series:
+      - series: relayer_rollup_batch{instance="relayer",chain="56",state="applied"}
+        values: 101x60
+      - series: relayer_role{instance="relayer",role="certifier"}
+        values: 1x60
+    alert_rule_test:
+      - eval_time: 40m
+        alertname: BatchesNotCertified
+        exp_alerts:
+          - exp_labels: { severity: warning, instance: relayer, chain: "56", state: applied }
+            exp_annotations:
+              summary: Batches are re-executed but not certified
+              runbook: docs/OPERATING.md#batchesnotcertified

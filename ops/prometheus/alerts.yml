@@ -77,7 +77,8 @@ groups:
     rules:
       - alert: FinalityStalled
         expr: >-
-          time() - relayer_finalized_timestamp_seconds > on (instance, chain) relayer_finalized_age_limit_seconds
+          time() - relayer_finalized_timestamp_seconds > on (instance, service, chain) relayer_finalized_age_limit_seconds
+          or (relayer_finalized_age_limit_seconds unless relayer_finalized_timestamp_seconds)
         for: 2m
         labels:
           severity: critical
@@ -104,7 +105,7 @@ groups:
           runbook: docs/OPERATING.md#endpointdisagrees
       - alert: SenderBalanceLow
         expr: >-
-          min by (instance, chain) (relayer_sender_balance_wei) < on (instance, chain) relayer_sender_balance_least_wei
+          min by (instance, service, chain) (relayer_sender_balance_wei) < on (instance, service, chain) relayer_sender_balance_least_wei
         for: 5m
         labels:
           severity: critical
@@ -309,7 +310,9 @@ groups:
           runbook: docs/OPERATING.md#queuewaits
       - alert: BatchesNotCertified
         expr: >-
-          (relayer_rollup_batch{state="applied"} - on (instance, chain) relayer_rollup_batch{state="certified"}) > 100
+          (relayer_rollup_batch{state="applied"} - on (instance, service, chain) relayer_rollup_batch{state="certified"}) > 100
+          or (relayer_rollup_batch{state="applied"} > 100 and on (instance) relayer_role{role="certifier"} == 1
+          unless on (instance, chain) relayer_rollup_batch{state="certified"})
         for: 30m
         labels:
           severity: warning

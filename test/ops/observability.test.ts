@@ -41,6 +41,12 @@ describe("ops/prometheus/alerts.yml", () => {
     for (const { alert, expr } of await rules()) expect(problemsOf(expr, served), alert).to.deep.equal([]);
   });
 
+  it("compares series of one service, since a site serves those of several as one instance", async () => {
+    const comparisons = (await rules()).flatMap(({ expr }) => expr.match(/[<>-] on \([^)]*chain[^)]*\)/g) ?? []);
+    expect(comparisons).not.to.be.empty;
+    for (const comparison of comparisons) expect(comparison).to.contain("service");
+  });
+
   it("has a severity, a summary and the document's section for each alert, no name twice", async () => {
     const all = await rules();
     for (const { alert, labels, annotations } of all) {

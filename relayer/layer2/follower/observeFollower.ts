@@ -39,11 +39,13 @@ export function rollupObserver(deps: {
 }): EmitRollup {
   const { log, metrics, clock } = deps;
   const chain = `${deps.chainId}`;
+  const progressed = (): void =>
+    metrics.lastProgress.set({ part: "rollup", scope: chain }, Math.floor(clock.now() / 1_000));
+  // Without a first value, no alert would notice a node that fails from its start on.
+  progressed();
   return (event) => {
     if (event.kind === "failed") return observeFailure(deps, event.part, event);
-    if (event.kind === "followed") {
-      metrics.lastProgress.set({ part: "rollup", scope: chain }, Math.floor(clock.now() / 1_000));
-    }
+    if (event.kind === "followed") progressed();
     if (event.kind === "followed" || event.kind === "certified_on_chain") return gauge(metrics, chain, event);
     count(metrics, chain, event);
     const [level, message] = LINES[event.kind];
@@ -102,6 +104,7 @@ function count(metrics: Metrics, chain: string, event: Logged): void {
         code: event.reason.toUpperCase().replaceAll(" ", "_"),
       });
     case "certified":
+      metrics.rollupBatch.set({ chain, state: "certified" }, Number(event.number));
       return metrics.certificatesSent.inc({ chain });
   }
 }

@@ -42,6 +42,9 @@ export function sequencerObserver(deps: {
         metrics.l2PostingBlobs.inc(event.blobs);
         log.info(event, "batch posted");
         return progress("posting");
+      case "progressed":
+        for (const stage of ["sealed", "posted"] as const) metrics.l2Batch.set({ stage }, Number(event[stage]));
+        return;
       case "confirmed":
         metrics.l2Batch.set({ stage: "certified" }, Number(event.certified));
         metrics.l2Batch.set({ stage: "final" }, Number(event.final));

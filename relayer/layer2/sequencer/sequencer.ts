@@ -204,6 +204,7 @@ export class Sequencer {
   private async runRecovered(signal: AbortSignal): Promise<void> {
     const recovered = await this.recovery.recover(signal);
     this.recovered = recovered;
+    this.deps.emit({ kind: "progressed", sealed: this.progress.sealed, posted: recovered.batcher.posted });
     const end = new AbortController();
     const until = AbortSignal.any([signal, end.signal]);
     const posting = this.deps.send ? [this.post(recovered, until)] : [];
@@ -231,6 +232,7 @@ export class Sequencer {
       const more = await batcher.step(until);
       if (batcher.posted !== this.progress.posted) {
         this.progress.posted = batcher.posted;
+        this.deps.emit({ kind: "progressed", sealed: this.progress.sealed, posted: batcher.posted });
         this.bell.ring();
         this.publish({ receipts: [], changes: [] });
       }

@@ -28,6 +28,8 @@ export type SequencerEvent =
       readonly blobs: number;
       readonly transactions: number;
     }
+  /** Latest batches after a recovery, and when layer 1 shows another one. */
+  | { readonly kind: "progressed"; readonly sealed: bigint; readonly posted: bigint }
   /** Latest own batches that are certified and final on layer 1. */
   | { readonly kind: "confirmed"; readonly certified: bigint; readonly final: bigint }
   | { readonly kind: "blobs_proven"; readonly batch: bigint; readonly blobs: number; readonly milliseconds: number }
