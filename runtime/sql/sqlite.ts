@@ -37,7 +37,8 @@ class ImmediateDriver extends SqliteDriver {
   }
 
   override async rollbackTransaction(): Promise<void> {
-    this.database.exec("rollback");
+    // On a full disk SQLite has rolled back by itself, and the error of a second time would hide that cause.
+    if (this.database.inTransaction) this.database.exec("rollback");
   }
 }
 

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
-import { open, rename } from "node:fs/promises";
+import { rename, rm, writeFile } from "node:fs/promises";
 import { z } from "zod";
+import { dirname, join } from "node:path";
 import type { RollupTarget } from "../../../../protocol/layer2/batches/certificate";
 import { FREE_SEAT, encodeLeaf, type Seat } from "../../../../protocol/layer2/ledger/leaves";
 import type { Ledger } from "../../../../protocol/layer2/ledger/ledger";
@@ -105,30 +106,32 @@ export async function writeSnapshot(
   ledger: Ledger,
   entries: readonly Uint8Array[],
 ): Promise<void> {
-  const hash = createHash("sha256");
-  const file = await open(`${path}.partial`, "w");
+  // One name for all, so that the next snapshot replaces what a crash has left.
+  const partial = join(dirname(path), "snapshot.partial");
   try {
-    let waiting: Uint8Array[] = [];
-    let bytes = 0;
-    const flush = async (): Promise<void> => {
-      const chunk = Buffer.concat(waiting);
-      hash.update(chunk);
-      await file.write(chunk);
-      waiting = [];
-      bytes = 0;
-    };
-    for (const part of snapshotBytes(header, ledger, entries)) {
-      waiting.push(part);
-      bytes += part.length;
-      if (bytes >= WRITE_BYTES) await flush();
-    }
-    await flush();
-    await file.write(hash.digest());
-    await file.sync();
+    await writeFile(partial, withChecksum(snapshotBytes(header, ledger, entries)), { flush: true });
+    await rename(partial, path);
   } finally {
-    await file.close();
+    await rm(partial, { force: true });
   }
-  await rename(`${path}.partial`, path);
+}
+
+/** Joins parts to chunks that are worth a write, and adds their SHA-256. */
+function* withChecksum(parts: Iterable<Uint8Array>): Generator<Uint8Array> {
+  const hash = createHash("sha256");
+  const waiting: Uint8Array[] = [];
+  let bytes = 0;
+  for (const part of parts) {
+    waiting.push(part);
+    bytes += part.length;
+    if (bytes < WRITE_BYTES) continue;
+    const chunk = Buffer.concat(waiting.splice(0));
+    hash.update(chunk);
+    bytes = 0;
+    yield chunk;
+  }
+  const rest = Buffer.concat(waiting);
+  yield* [rest, hash.update(rest).digest()];
 }
 
 /** Reads a stream in pieces of a given length. */

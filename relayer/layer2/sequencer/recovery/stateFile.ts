@@ -1,5 +1,5 @@
 import { crc32 } from "node:zlib";
-import { open, readFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
 import { decodeLeaf, type Leaf } from "../../../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../../../protocol/layer2/ledger/ledger";
@@ -21,7 +21,11 @@ const LEAVES_IN_COMMIT = 4_096;
 const FILLER: Leaf = { kind: "Balance", account: 0, asset: 0, amount: 0n };
 
 /** Writes a committed state to a new file, durably: head with the root, each leaf with its length, checksum. */
-export async function writeState(path: string, { ledger, number, time }: StoredState): Promise<void> {
+export function writeState(path: string, state: StoredState): Promise<void> {
+  return writeFile(path, chunksOf(state), { flag: "wx", flush: true });
+}
+
+function* chunksOf({ ledger, number, time }: StoredState): Generator<Uint8Array> {
   const { root, nextLeaf, queue, gas } = ledger.state();
   const head = new Uint8Array(HEAD_BYTES);
   const view = new DataView(head.buffer);
@@ -32,33 +36,27 @@ export async function writeState(path: string, { ledger, number, time }: StoredS
   view.setBigUint64(24, time);
   head.set(root, 32);
   view.setBigUint64(64, gas);
-  const handle = await open(path, "wx");
-  try {
-    let sum = crc32(head);
-    await handle.write(head);
-    let chunk = Buffer.alloc(CHUNK_BYTES);
-    let used = 0;
-    const flush = async (): Promise<void> => {
-      sum = crc32(chunk.subarray(0, used), sum);
-      await handle.write(chunk, 0, used);
-      chunk = Buffer.alloc(CHUNK_BYTES);
-      used = 0;
-    };
-    for (let index = 1; index < nextLeaf; index++) {
-      const bytes = ledger.bytes(index) ?? new Uint8Array();
-      if (used + 2 + bytes.length > CHUNK_BYTES) await flush();
-      used = chunk.writeUInt16BE(bytes.length, used);
-      chunk.set(bytes, used);
-      used += bytes.length;
-    }
-    await flush();
-    const end = Buffer.alloc(4);
-    end.writeUInt32BE(sum);
-    await handle.write(end);
-    await handle.sync();
-  } finally {
-    await handle.close();
+  yield head;
+  let sum = crc32(head);
+  let chunk = Buffer.alloc(CHUNK_BYTES);
+  let used = 0;
+  const filled = (): Uint8Array => {
+    const bytes = chunk.subarray(0, used);
+    sum = crc32(bytes, sum);
+    [chunk, used] = [Buffer.alloc(CHUNK_BYTES), 0];
+    return bytes;
+  };
+  for (let index = 1; index < nextLeaf; index++) {
+    const bytes = ledger.bytes(index) ?? new Uint8Array();
+    if (used + 2 + bytes.length > CHUNK_BYTES) yield filled();
+    used = chunk.writeUInt16BE(bytes.length, used);
+    chunk.set(bytes, used);
+    used += bytes.length;
   }
+  yield filled();
+  const end = Buffer.alloc(4);
+  end.writeUInt32BE(sum);
+  yield end;
 }
 
 /** Reads a state. Throws LOG_CORRUPT if the file is damaged or its leaves do not match the root. */

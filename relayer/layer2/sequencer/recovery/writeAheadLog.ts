@@ -1,8 +1,9 @@
 import { randomInt } from "node:crypto";
-import { open, readFile, readdir, rename, unlink, type FileHandle } from "node:fs/promises";
+import { open, readFile, readdir, rename, unlink, type FileHandle, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { z } from "zod";
 import { RelayerError } from "../../../../runtime/errors";
+import { toJson } from "../../../../runtime/json";
 import { HEAD_BYTES, encodeFrame, fileHead, isRotten, readFileHead, readFrame } from "./logFrame";
 
 /** Stored state after `batch`, from which the log can be replayed. */
@@ -145,13 +146,6 @@ export class WriteAheadLog {
       return this.flush();
     });
     return this.queued;
-  }
-
-  /** Starts a new file; all earlier records are durable in the old ones. */
-  async rotate(): Promise<void> {
-    await this.durable();
-    const next = await create(this.directory, this.newName());
-    await this.become({ ...this.manifest, files: [...this.manifest.files, next.name] }, next);
   }
 
   /** Writes a checkpoint and continues in a new file. Drops checkpoints before `oldest` and their files. */
@@ -306,23 +300,13 @@ async function removeUnnamed(directory: string, { files, checkpoints }: Manifest
 }
 
 async function writeManifest(directory: string, manifest: Manifest): Promise<void> {
-  const text = JSON.stringify(manifest, (_, value: unknown) => (typeof value === "bigint" ? value.toString() : value));
+  const text = JSON.stringify(toJson(manifest));
   const temporary = join(directory, `${MANIFEST}.new`);
-  await durably(temporary, text);
+  await writeFile(temporary, text, { flush: true });
   await rename(temporary, join(directory, MANIFEST));
   // A rename is durable only after its directory is synced.
   const handle = await open(directory, "r");
   try {
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
-}
-
-async function durably(path: string, text: string): Promise<void> {
-  const handle = await open(path, "w");
-  try {
-    await handle.writeFile(text);
     await handle.sync();
   } finally {
     await handle.close();

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { hexlify } from "ethers";
-import { createReadStream, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { createReadStream, mkdtempSync, readFileSync, rmSync, readdirSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { batchHash, type Batch } from "../../../../../protocol/layer2/batches/batch";
@@ -65,6 +65,13 @@ describe("a snapshot of a rollup's state", () => {
   });
 
   after(() => rmSync(directory, { recursive: true }));
+
+  it("leaves no file behind if it cannot be written to its end", async () => {
+    const tooLong = new Uint8Array(65_536);
+    const writing = writeSnapshot(`${path}-2`, { ...ROLLUP, batch, hash, queueBlock: 77n }, ledger, [tooLong]);
+    expect(await writing.catch((error: unknown) => error)).to.be.instanceOf(RangeError);
+    expect(readdirSync(directory).filter((name) => /partial|-2/.test(name))).to.deep.equal([]);
+  });
 
   it("is read into any number of ledgers with the same state, and brings the queue behind it", async () => {
     const ledgers = [new Ledger(crypto), new Ledger(crypto)];

@@ -67,7 +67,7 @@ describe("write-ahead log", () => {
   it("has everything in order after it was closed, over several files", async () => {
     const directory = newDirectory();
     const log = await logWith(directory, ["a", "b"], ["c"]);
-    await log.rotate();
+    await log.checkpoint(5n, 0n, writeState);
     log.append(bytes("d"));
     await log.close();
     expect(await kept(directory)).to.deep.equal(["a", "b", "c", "d"]);
@@ -117,7 +117,7 @@ describe("write-ahead log", () => {
     const directory = newDirectory();
     const log = await logWith(directory, ["a", "b"]);
     const first = (log.checkpoints[0] as Checkpoint).next;
-    await log.rotate();
+    await log.checkpoint(5n, 0n, writeState);
     log.append(bytes("c"));
     await log.rewrite(first, [bytes("a"), bytes("x")]);
     log.append(bytes("y"));
