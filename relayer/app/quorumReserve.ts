@@ -1,10 +1,8 @@
 import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
 import { quorumOf } from "../../protocol/crosschain/quorum";
-import { within } from "../../runtime/async/abort";
 import { operatorView } from "../cassini/operatorStatus";
+import { answersOk } from "../role/peerRequest";
 import type { ChainAccess } from "./chainAccess";
-
-const TIMEOUT_MS = 5_000;
 
 /** Remedy for a quorum without reserve. */
 export const RESTORE_RESERVE = "tell the operators that are not ready (validator:status names them), or admit more";
@@ -32,7 +30,7 @@ export async function quorumReserve(
       if (signer === own) return [];
       const { operator } = (await view("keyOf", signer)) as { readonly operator: string };
       const { endpoint } = operatorView(await view("operatorOf", operator));
-      return (await isReady(endpoint, signal)) ? [] : [operator];
+      return (await answersOk(endpoint, "ready", signal)) ? [] : [operator];
     }),
   );
   const absent = found.flat();
@@ -42,13 +40,4 @@ export async function quorumReserve(
     hasReserve: ready > needed,
     words: absent.length === 0 ? counted : `${counted}; not ready: ${absent.join(", ")}`,
   };
-}
-
-async function isReady(endpoint: string, signal: AbortSignal): Promise<boolean> {
-  if (!/^https?:\/\//.test(endpoint) || !URL.canParse(endpoint)) return false;
-  return within(TIMEOUT_MS, signal, async (limited) => {
-    const answer = await fetch(new URL("/ready", endpoint), { signal: limited, redirect: "error" });
-    await answer.body?.cancel();
-    return answer.ok;
-  }).catch(() => false);
 }

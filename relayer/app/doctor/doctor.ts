@@ -1,5 +1,4 @@
 import type { ChainConfig, RelayerConfig } from "../../config/config";
-import { within } from "../../../runtime/async/abort";
 import { inspectStore } from "../../store/inspectStore";
 import { ChainAccess } from "../chainAccess";
 import { contractFindings, laneFinding } from "./contractFindings";
@@ -13,6 +12,7 @@ import { layer2Findings } from "./layer2Findings";
 import { endpointTrust } from "../endpointTrust";
 import { RESTORE_RESERVE, quorumReserve } from "../quorumReserve";
 import type { KeyOptions } from "../../../runtime/config/keystore";
+import { requireOk } from "../../role/peerRequest";
 
 /** Lists the endpoint operators that are trusted for a chain. Informational, never fails. */
 function trustFindings(chain: ChainConfig): readonly Finding[] {
@@ -34,10 +34,8 @@ function storeFinding({ store }: RelayerConfig): Promise<Finding> {
 function publicEndpointFinding(endpoint: string, signal: AbortSignal): Promise<Finding> {
   const remedy = "start the relayer, and let api.publicEndpoint lead to it from outside";
   return find("api", "is reachable at its public endpoint", remedy, async () => {
-    const response = await within(5_000, signal, (limited) =>
-      fetch(new URL("/health", endpoint), { signal: limited }),
-    ).catch((error: unknown) => fail(`no answer: ${String((error as Error).cause ?? error)}`));
-    return response.ok ? endpoint : fail(`HTTP status ${response.status}`);
+    await requireOk(endpoint, "health", signal);
+    return endpoint;
   });
 }
 

@@ -1,11 +1,9 @@
 import { quorumOf } from "../../../protocol/crosschain/quorum";
-import { within } from "../../../runtime/async/abort";
 import type { ChainAccess } from "../chainAccess";
 import type { RelayerConfig } from "../../config/config";
 import { withoutCredentials } from "../../../runtime/log/log";
+import { answersOk } from "../../role/peerRequest";
 import { fail, find, type Finding } from "./finding";
-
-const TIMEOUT_MS = 5_000;
 
 /** Checks that enough peers answer for a quorum with this operator: an attestor signs nothing before they do. */
 export function peersFinding(
@@ -21,14 +19,7 @@ export function peersFinding(
       ? (await Promise.all([...access.values()].map((chain) => chain.announcedEndpoints(signal)))).flat()
       : [];
     const wanted = [...new Set([...peers.static, ...announced])].filter((endpoint) => endpoint !== api.publicEndpoint);
-    const answers = await Promise.all(
-      wanted.map((endpoint) =>
-        within(TIMEOUT_MS, signal, (limited) => fetch(new URL("/health", endpoint), { signal: limited })).then(
-          ({ ok }) => ok,
-          () => false,
-        ),
-      ),
-    );
+    const answers = await Promise.all(wanted.map((endpoint) => answersOk(endpoint, "health", signal)));
     const silent = wanted.filter((_, index) => answers[index] !== true).map(withoutCredentials);
     const sets = await Promise.all([...access.values()].map((chain) => chain.currentEpoch(signal)));
     const needed = Math.max(

@@ -2,10 +2,9 @@ import { answerText, httpRequest } from "../../../runtime/http/httpRequest";
 import { within } from "../../../runtime/async/abort";
 import { RelayerError } from "../../../runtime/errors";
 import type { Attestation, AttestationPeer, RotationAttestation } from "../../../runtime/ports";
+import { peerUrl, PEER_TIMEOUT_MS } from "../../role/peerRequest";
 import { WAIT_LIMIT_MS, parseAttestations, parseRotations } from "./peerMessages";
 
-/** Timeout in addition to the time that the request may wait. */
-const TIMEOUT_MS = 5_000;
 /** Largest answer that is read, in bytes; a full page is smaller. */
 const ANSWER_BYTES = 1_048_576;
 
@@ -34,12 +33,12 @@ export class HttpPeer implements AttestationPeer {
   }
 
   private async get(path: string, query: Query, waitMs: number, signal: AbortSignal): Promise<unknown> {
-    const url = new URL(path, this.endpoint.endsWith("/") ? this.endpoint : `${this.endpoint}/`);
+    const url = peerUrl(this.endpoint, path);
     for (const [name, value] of Object.entries(query)) {
       if (value !== undefined) url.searchParams.set(name, value.toString());
     }
     try {
-      return await within(waitMs + TIMEOUT_MS, signal, async (limited) => {
+      return await within(waitMs + PEER_TIMEOUT_MS, signal, async (limited) => {
         const response = await httpRequest(url, limited);
         const text = await answerText(response, ANSWER_BYTES);
         if (response.status !== 200) throw new Error(`HTTP status ${response.status}: ${text.slice(0, 200)}`);

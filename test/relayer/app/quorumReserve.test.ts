@@ -19,14 +19,14 @@ describe("the reserve of a quorum, in doctor and status", () => {
   const { signal } = new AbortController();
   let endpoint: InProcessEndpoint;
   let store: Store;
-  /** A relayer that is ready, and one that lives but is not. */
+  /** A relayer that is ready, and one that lives but is not; both below a path. */
   let peers: readonly Server[];
 
   before(async () => {
     endpoint = await startInProcessEndpoint();
     store = await Store.open({ sqlite: ":memory:" });
     peers = [200, 503].map((status) =>
-      createServer(({ url }, response) => response.writeHead(url === "/ready" ? status : 200).end()).listen(
+      createServer(({ url }, response) => response.writeHead(url === "/relayer/ready" ? status : 404).end()).listen(
         0,
         "127.0.0.1",
       ),
@@ -39,7 +39,7 @@ describe("the reserve of a quorum, in doctor and status", () => {
     await endpoint.stop();
   });
 
-  const urlOf = (index: number): string => `http://127.0.0.1:${(peers[index]?.address() as AddressInfo).port}`;
+  const urlOf = (index: number): string => `http://127.0.0.1:${(peers[index]?.address() as AddressInfo).port}/relayer`;
 
   /** Returns what the first of four operators is told, if the last one announces `last` and the others are ready. */
   async function told(last: string) {

@@ -4,11 +4,11 @@ import { AnswerTooLarge, answerText, httpRequest, type HttpAnswer } from "../../
 import { within } from "../../../../runtime/async/abort";
 import { RelayerError } from "../../../../runtime/errors";
 import type { SignedCertificate } from "../../../../runtime/ports";
+import { PEER_TIMEOUT_MS, peerUrl } from "../../../role/peerRequest";
 import type { CertificatePeer } from "../../certifier/certificateCollector";
 import type { EntryPeer } from "../queueReader";
 import { certificatesPage, entriesPage } from "./nodeMessages";
 
-const TIMEOUT_MS = 5_000;
 /** Largest answer that is read, in bytes; full pages are smaller. */
 const ANSWER_BYTES = 1_048_576;
 
@@ -37,7 +37,7 @@ export class NodePeer implements CertificatePeer, EntryPeer {
   }
 
   private async page<Page extends z.ZodType>(path: string, page: Page, signal: AbortSignal): Promise<z.output<Page>> {
-    const text = await within(TIMEOUT_MS, signal, async (limited) => {
+    const text = await within(PEER_TIMEOUT_MS, signal, async (limited) => {
       const response = await this.get(path, limited);
       return answerText(response, ANSWER_BYTES).catch((error: unknown) => {
         throw error instanceof AnswerTooLarge ? this.unusable("too long an answer", error) : error;
@@ -51,7 +51,7 @@ export class NodePeer implements CertificatePeer, EntryPeer {
   }
 
   private async get(path: string, signal: AbortSignal): Promise<HttpAnswer> {
-    const url = new URL(path, this.endpoint.endsWith("/") ? this.endpoint : `${this.endpoint}/`);
+    const url = peerUrl(this.endpoint, path);
     try {
       const response = await httpRequest(url, signal);
       if (response.status === 200) return response;
