@@ -10,10 +10,28 @@ export const uint64 = z
   .transform((value) => BigInt(value))
   .refine((value) => value <= INTEGER_MAX, "give at most 2^63 - 1");
 
+/** End of a range whose start a client chose, within what the store can hold. */
+export const storable = (end: bigint): bigint => (end < INTEGER_MAX ? end : INTEGER_MAX);
+
+/** A parameter of a URL, from 0 to `most`. */
+export const wholeNumber = (most: number) =>
+  z
+    .string()
+    .regex(/^[0-9]{1,10}$/, "give a whole number")
+    .transform(Number)
+    .refine((value) => value <= most, `give at most ${most}`);
+
+/** Exactly `length` bytes. */
+export const lowercaseHex = (length: number) =>
+  z.string().regex(new RegExp(`^0x[0-9a-f]{${2 * length}}$`), `give ${length} bytes of lowercase hex`);
+
 /** An address with `0x`: ethers alone also accepts one without, which other code then fails on. */
 export const address = z
   .string()
-  .refine((value) => value.startsWith("0x") && isAddress(value), "give a 20-byte address, 0x-prefixed");
+  .refine(
+    (value) => value.startsWith("0x") && isAddress(value),
+    "give a 20-byte address, 0x-prefixed, in lowercase or with a right checksum",
+  );
 
 /** JSON form of a value: bigints become decimal strings. */
 export type Json<T> = T extends bigint

@@ -1,12 +1,9 @@
-import { isAddress, isHexString, parseUnits } from "ethers";
+import { isHexString, parseUnits } from "ethers";
 import { z } from "zod";
 import { trustedProxies } from "../../runtime/config/trustedProxies";
+import { address } from "../../runtime/json";
 
 const chainName = z.string().regex(/^[a-z0-9-]{1,32}$/, "give 1 to 32 of a-z, 0-9 and -");
-
-const address = z
-  .string()
-  .refine((value) => isAddress(value), "give a 20-byte address, 0x-prefixed, in lowercase or with a right checksum");
 
 export const httpUrl = z
   .string()
@@ -177,10 +174,10 @@ export const documentSchema = z.strictObject({
       channels: z.boolean("give true or false").default(false),
       proxies: trustedProxies,
     })
-    .default({ host: "127.0.0.1", port: 7_400, channels: false, proxies: [] }),
+    .prefault({}),
   peers: z
     .strictObject({ static: z.array(httpUrl).default([]), fromRegistry: z.boolean().default(false) })
-    .default({ static: [], fromRegistry: false }),
+    .prefault({}),
   logLevel: z
     .enum(["trace", "debug", "info", "warn", "error"], "give trace, debug, info, warn or error")
     .default("info"),

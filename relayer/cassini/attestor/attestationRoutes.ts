@@ -4,7 +4,7 @@ import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import { linkAbort } from "../../../runtime/async/abort";
 import { closingSignal } from "../../../runtime/http/closingSignal";
 import { notFound, parseRequest } from "../../../runtime/http/httpError";
-import { address, toJson, uint64 } from "../../../runtime/json";
+import { address, toJson, uint64, storable, wholeNumber } from "../../../runtime/json";
 import { LongPoll } from "../../../runtime/http/longPoll";
 import type { Clock } from "../../../runtime/ports";
 import type { AttestationRepository } from "../../store/repositories/attestationRepository";
@@ -22,20 +22,13 @@ export interface AttestationRoutesDeps {
   readonly clock: Clock;
 }
 
-const boundedInt = (most: number) =>
-  z
-    .string()
-    .regex(/^[0-9]{1,9}$/, `give a whole number from 0 to ${most}`)
-    .transform((value) => Number(value))
-    .refine((value) => value <= most, `give at most ${most}`);
-
 const laneQuery = { source: uint64, target: uint64 };
 
 const attestationsQuery = z.strictObject({
   ...laneQuery,
   after: uint64.default(0n),
   signer: address.optional(),
-  waitMs: boundedInt(WAIT_LIMIT_MS).default(0),
+  waitMs: wholeNumber(WAIT_LIMIT_MS).default(0),
 });
 
 const rotationsQuery = z.strictObject({ target: uint64, afterEpoch: uint64.default(0n) });
@@ -43,7 +36,7 @@ const rotationsQuery = z.strictObject({ target: uint64, afterEpoch: uint64.defau
 const messagesQuery = z.strictObject({
   ...laneQuery,
   from: uint64.default(1n),
-  limit: boundedInt(PAGE_LIMIT).default(PAGE_LIMIT),
+  limit: wholeNumber(PAGE_LIMIT).default(PAGE_LIMIT),
 });
 
 /** Adds the public routes of the lanes: signed headers and rotations, and messages. */
@@ -84,6 +77,6 @@ export function attestationRoutes(api: FastifyInstance, { store, lanes, clock }:
   api.get("/messages", async (request) => {
     const { source, target, from, limit } = parseRequest(messagesQuery, request.query);
     const lane = laneOf(source, target);
-    return { messages: toJson(await store.blocks.messages(lane, from, from + BigInt(limit) - 1n)) };
+    return { messages: toJson(await store.blocks.messages(lane, from, storable(from + BigInt(limit) - 1n))) };
   });
 }

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { address, uint64 } from "../../../runtime/json";
+import { address, uint64, lowercaseHex } from "../../../runtime/json";
 import type { Attestation, RotationAttestation } from "../../../runtime/ports";
 
 /**
@@ -13,9 +13,7 @@ export const WAIT_LIMIT_MS = 25_000;
 /** Most signers in a set. */
 const SIGNERS_LIMIT = 64;
 
-const bytes32 = z.string().regex(/^0x[0-9a-f]{64}$/, "give 32 bytes of lowercase hex");
-
-const signature = z.string().regex(/^0x[0-9a-f]{128}$/, "give 64 bytes of lowercase hex");
+const [bytes32, signature] = [lowercaseHex(32), lowercaseHex(64)];
 
 const target = z.object({ chainId: uint64, gateway: address });
 

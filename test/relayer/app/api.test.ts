@@ -124,6 +124,7 @@ describe("relayer API", () => {
     expect(await page("")).to.have.length(256);
     const found = await page("&from=299&limit=9");
     expect(found.map(({ seq }) => seq)).to.deep.equal(["299", "300"]);
+    expect(await page(`&from=${2n ** 63n - 1n}`)).to.deep.equal([]);
   });
 
   it("is healthy while the process lives, and ready only with reasons to be", async () => {

@@ -5,6 +5,7 @@ import { parse, stringify } from "yaml";
 import { loadConfig, parseConfig } from "../../../relayer/app/loadConfig";
 import type { RelayerConfig } from "../../../relayer/config/config";
 import { RelayerError } from "../../../runtime/errors";
+import { documentSchema } from "../../../relayer/config/configSchema";
 import { recordFile } from "../../support/recordFile";
 
 type Document = Record<string, unknown> & { chains: Record<string, unknown>[] };
@@ -392,5 +393,15 @@ describe("relayer configuration", () => {
     expect(config.send).to.equal(false);
     expect(config.lanes).to.have.length(2);
     expect(Object.keys(parse(text) as object)).to.include.members(["operator", "roles", "send", "chains"]);
+  });
+});
+
+describe("a payout address", () => {
+  it("is refused without 0x, since no delivery could be encoded with it", () => {
+    const { payout } = documentSchema.shape.chains.element.shape;
+    expect(["ab".repeat(20), `0x${"ab".repeat(20)}`].map((each) => payout.safeParse(each).success)).to.deep.equal([
+      false,
+      true,
+    ]);
   });
 });

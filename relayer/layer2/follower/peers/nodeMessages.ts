@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { isHexBytes } from "../../../../protocol/hex";
-import { address, uint64 } from "../../../../runtime/json";
+import { address, uint64, lowercaseHex, wholeNumber } from "../../../../runtime/json";
 
 /** Messages between rollup nodes: JSON with integers as decimal strings, parsed on both sides. */
 
@@ -9,8 +9,7 @@ export const NODE_PAGE = 256;
 /** Longest entry of the queue. */
 export const MAX_ENTRY_BYTES = 1_024;
 
-const bytes32 = z.string().regex(/^0x[0-9a-f]{64}$/, "give 32 bytes of lowercase hex");
-const signature = z.string().regex(/^0x[0-9a-f]{128}$/, "give 64 bytes of lowercase hex");
+const [bytes32, signature] = [lowercaseHex(32), lowercaseHex(64)];
 const hex = z
   .string()
   .max(2 + 2 * MAX_ENTRY_BYTES)
@@ -30,11 +29,8 @@ export const certificatesQuery = z.strictObject({ after: uint64.default(0n) });
 
 export const entriesQuery = z.strictObject({
   from: uint64,
-  limit: z
-    .string()
-    .regex(/^[0-9]{1,3}$/, `give a whole number from 1 to ${NODE_PAGE}`)
-    .transform(Number)
-    .refine((limit) => limit >= 1 && limit <= NODE_PAGE, `give a whole number from 1 to ${NODE_PAGE}`)
+  limit: wholeNumber(NODE_PAGE)
+    .refine((limit) => limit > 0, "give at least 1")
     .default(NODE_PAGE),
 });
 

@@ -4,7 +4,7 @@ import { hexlify } from "ethers";
 import type { RollupTarget } from "../../../../protocol/layer2/batches/certificate";
 import { clientAddress } from "../../../../runtime/http/clientAddress";
 import { HttpError, notFound, parseRequest } from "../../../../runtime/http/httpError";
-import { toJson } from "../../../../runtime/json";
+import { toJson, storable } from "../../../../runtime/json";
 import type { Store } from "../../../store/store";
 import type { SnapshotFiles } from "../snapshots/snapshotFiles";
 import { NODE_PAGE, certificatesQuery, entriesQuery, type RollupProgress } from "./nodeMessages";
@@ -37,7 +37,7 @@ export function nodeRoutes(app: FastifyInstance, { rollup, store, snapshots, pro
 
   app.get("/rollup/entries", async (request) => {
     const { from, limit } = parseRequest(entriesQuery, request.query);
-    const entries = await store.rollup.entries(rollup, from, from + BigInt(limit));
+    const entries = await store.rollup.entries(rollup, from, storable(from + BigInt(limit)));
     return { entries: [...entries].map(([number, entry]) => ({ number: number.toString(), entry: hexlify(entry) })) };
   });
 

@@ -1,13 +1,9 @@
 import { getBytes, hexlify } from "ethers";
 import { z } from "zod";
 import type { Batch, DataMode } from "../../../../protocol/layer2/batches/batch";
-import { toJson, uint64 } from "../../../../runtime/json";
+import { toJson, uint64, lowercaseHex } from "../../../../runtime/json";
 
-const bytesOf = (length: number) =>
-  z
-    .string()
-    .regex(new RegExp(`^0x[0-9a-f]{${2 * length}}$`), `give ${length} bytes of lowercase hex`)
-    .transform((value) => getBytes(value));
+const bytesOf = (length: number) => lowercaseHex(length).transform((value) => getBytes(value));
 
 export const uint32 = z.int().min(0).max(0xffffffff);
 

@@ -129,6 +129,8 @@ class FileJournal implements Journal {
   }
 
   at(number: bigint): KnownBatch | undefined {
+    // Clients choose the number, and one that SQLite cannot hold would count as a failure of the file.
+    if (number < this.first.batch.number || number > this.last.batch.number) return undefined;
     const known = this.recent.get(number) ?? this.database.batchAt(number);
     if (known !== undefined) this.recent.set(number, known);
     return known;

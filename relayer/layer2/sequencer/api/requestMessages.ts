@@ -1,6 +1,7 @@
 import { ZeroAddress, getBytes, isHexString } from "ethers";
 import { MAX_KEYS } from "../../../../protocol/layer2/transactions/transactions";
 import { z } from "zod";
+import { uint64, wholeNumber } from "../../../../runtime/json";
 
 /** Most transactions per submission. */
 export const MAX_SUBMITTED = 256;
@@ -35,13 +36,6 @@ const transactions = z
 
 export const submission = z.strictObject({ transactions });
 
-const wholeNumber = (most: number) =>
-  z
-    .string()
-    .regex(/^[0-9]{1,10}$/, "give a whole number")
-    .transform((value) => Number(value))
-    .refine((value) => value <= most, `give at most ${most}`);
-
 export const leafIndex = wholeNumber(2 ** 32 - 1);
 export const indexParams = z.strictObject({ index: leafIndex });
 export const hashParams = z.strictObject({ hash });
@@ -55,11 +49,6 @@ const itemId = z
 export const offersQuery = page.extend({ id: itemId });
 export const marketsQuery = z.strictObject({ id: itemId });
 export const proofQuery = z.strictObject({ at: z.enum(["posted", "final"], "give posted or final").default("final") });
-
-const uint64 = z
-  .string()
-  .regex(/^(0|[1-9][0-9]{0,19})$/, "give a decimal integer")
-  .transform((value) => BigInt(value));
 
 export const signedLoan = z
   .strictObject({

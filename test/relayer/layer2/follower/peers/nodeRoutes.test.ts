@@ -88,7 +88,7 @@ describe("what a rollup's node tells others", () => {
       [257n, "0x0101"],
     ]);
     expect([...(await peer.entries({ from: 5n, limit: 1 }, signal)).keys()]).to.deep.equal([5n]);
-    expect((await peer.entries({ from: 9_999n, limit: 1 }, signal)).size).to.equal(0);
+    expect((await peer.entries({ from: 2n ** 63n - 1n, limit: 1 }, signal)).size).to.equal(0);
   });
 
   it("is its newest snapshot, byte by byte, and a refusal where it has none", async () => {

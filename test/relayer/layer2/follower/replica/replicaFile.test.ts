@@ -132,6 +132,13 @@ describe("the state of a follower in a file", function () {
     await expectSame(reopened(fileOf()), 12n, 5n);
   });
 
+  it("goes on after a client asked for a batch whose number SQLite cannot hold", async () => {
+    const replica = begin(fileOf());
+    expect(replica.batch(2n ** 63n)).to.equal(undefined);
+    await batches.follow(replica, 1n);
+    expect(replica.batch(1n)?.hash).to.equal(replica.at.hash);
+  });
+
   it("rolls several batches back after a restart, and goes on", async () => {
     const file = fileOf();
     const replica = begin(file);
