@@ -57,7 +57,7 @@ async function status(config: RelayerConfig): Promise<number> {
 }
 
 async function inspect(config: RelayerConfig, words: readonly string[]): Promise<number> {
-  const { describeMessage, findMessage } = await import("./app/status/relayerStatus");
+  const { describeMessage, findMessage } = await import("./app/status/messageStatus");
   const { Store } = await import("./store/store");
   const found = findMessage(config, words);
   if (found === undefined) {

@@ -15,7 +15,6 @@ export type RelayerErrorCode =
   | "TRUST_EXPIRED"
   | "SIGNING_CONFLICT"
   | "LANE_MISMATCH"
-  | "NOT_A_SIGNER"
   | "TRANSACTION_REVERTED"
   | "TRANSACTION_ABANDONED"
   | "INSUFFICIENT_BALANCE"
@@ -78,3 +77,5 @@ export const isRetriable = (error: unknown): boolean => error instanceof Relayer
 
 /** Metric label of an error. */
 export const failureCode = (error: unknown): string => (error instanceof RelayerError ? error.code : "UNEXPECTED");
+
+export const describeError = (error: unknown): string => (error instanceof Error ? error.message : String(error));

@@ -1,4 +1,4 @@
-import { isAddress } from "ethers";
+import { isAddress, hexlify } from "ethers";
 import { z } from "zod";
 
 /** Largest integer that the store can hold. */
@@ -33,8 +33,8 @@ export const address = z
     "give a 20-byte address, 0x-prefixed, in lowercase or with a right checksum",
   );
 
-/** JSON form of a value: bigints become decimal strings. */
-export type Json<T> = T extends bigint
+/** JSON form of a value: bigints become decimal strings, bytes hex. */
+export type Json<T> = T extends bigint | Uint8Array
   ? string
   : T extends readonly (infer E)[]
     ? Json<E>[]
@@ -44,6 +44,7 @@ export type Json<T> = T extends bigint
 
 export function toJson<T>(value: T): Json<T> {
   if (typeof value === "bigint") return value.toString() as Json<T>;
+  if (value instanceof Uint8Array) return hexlify(value) as Json<T>;
   if (Array.isArray(value)) return value.map((each) => toJson<unknown>(each)) as Json<T>;
   if (typeof value !== "object" || value === null) return value as Json<T>;
   return Object.fromEntries(

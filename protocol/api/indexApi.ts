@@ -207,7 +207,7 @@ const batchHeader = z.object({
   segments: count,
   data: hash,
 });
-export const replayDataSchema = z.object({
+const replayDataSchema = z.object({
   batch: batchHeader,
   parent: batchHeader,
   segments: z.array(z.object({ body: hex, claimed: hash })).describe("Empty for a batch in blobs."),
@@ -399,7 +399,7 @@ export const orderSchema = z
   .describe("A signed ask for coins, as `Marketplace.fill` takes it.");
 export type IndexedOrder = z.infer<typeof orderSchema>;
 
-export const questSchema = z
+const questSchema = z
   .object({
     ...{ id: count, until: time, played: count, won: count, achievements: amount.describe("Bits.") },
     ...{ item: amount, amount, left: count.describe("Players who can still claim it.") },

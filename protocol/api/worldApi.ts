@@ -37,7 +37,6 @@ export type ListedFile = z.infer<typeof listedFileSchema>;
 const subject = hash.describe("A file's SHA-256 digest, or the id of a parcel or a work.");
 
 export const blockedSchema = z.object({ subject, until: time });
-export type BlockedSubject = z.infer<typeof blockedSchema>;
 
 export const complaintSchema = z.object({
   ...{ id: count, subject, plaintiff: address, reason: z.string(), opened: place },

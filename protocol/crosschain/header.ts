@@ -24,7 +24,7 @@ export interface Target {
   readonly gateway: string;
 }
 
-export const HEADER_TYPES = {
+const HEADER_TYPES = {
   Header: [
     { name: "source", type: "uint64" },
     { name: "sourceBlock", type: "uint64" },
@@ -36,7 +36,7 @@ export const HEADER_TYPES = {
   ],
 };
 
-export const ROTATION_TYPES = {
+const ROTATION_TYPES = {
   Rotation: [
     { name: "epoch", type: "uint64" },
     { name: "validUntil", type: "uint64" },

@@ -4,7 +4,7 @@ import { getAddress, keccak256, toBeHex } from "ethers";
  * Storage slots of a gateway's lanes and quorum: ERC-7201 namespaces, so that a storage proof is independent of the
  * contract's inheritance. Mirrors `contracts/crosschain/types/Lane.sol` and `Quorum.sol`.
  */
-export const LANES_SLOT = "0xfc9184e4f6e9572110eb5f8eecfbcb5cb99d52d9a4f33429bd7ceef1ce2fd400";
+const LANES_SLOT = "0xfc9184e4f6e9572110eb5f8eecfbcb5cb99d52d9a4f33429bd7ceef1ce2fd400";
 export const QUORUM_SLOT = "0x3f24966cf8d851f5d9cd461e4d2255b27b77ff506672c6a2b35c63d9a4efa800";
 
 /** Slot of a mapping's value for an integer key. */

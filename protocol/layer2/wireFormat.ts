@@ -195,7 +195,7 @@ function refuse(value: number | bigint, size: number): never {
 }
 
 /** Encodes an amount in 40 bits; throws a RangeError if its digits do not fit into 35 bits. */
-export function packAmount(amount: bigint): bigint {
+function packAmount(amount: bigint): bigint {
   let mantissa = amount;
   let exponent = 0n;
   while (mantissa > MAX_MANTISSA && mantissa % 10n === 0n && exponent < 31n) {

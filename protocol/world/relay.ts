@@ -21,7 +21,7 @@ const part = z.number().check(z.minimum(-MOST_POSE), z.maximum(MOST_POSE));
 const whole = z.int().check(z.minimum(0));
 
 export const hex32 = matching(/^[0-9a-f]{64}$/);
-export const accountSchema = matching(/^0x[0-9a-fA-F]{40}$/);
+const accountSchema = matching(/^0x[0-9a-fA-F]{40}$/);
 /** Id of an item in `GameAssets`, decimal. */
 export const itemSchema = matching(/^[1-9]\d{0,76}$/);
 

@@ -18,7 +18,7 @@ export const RESERVE_GAS = 5_000_000n;
 /** Readiness ends after this time without a recent final block. */
 const TOLERANCE_MS = 30_000;
 
-export const chainCheck = (chainId: bigint): string => `chain ${chainId}`;
+const chainCheck = (chainId: bigint): string => `chain ${chainId}`;
 
 /** Checks that must have succeeded recently for the process to be ready. */
 export function readinessChecks(config: RelayerConfig): readonly ReadinessCheck[] {

@@ -57,7 +57,7 @@ export interface CassiniOptions {
   readonly rotationMs: number;
 }
 
-export const DEFAULT_OPTIONS: CassiniOptions = {
+const DEFAULT_OPTIONS: CassiniOptions = {
   logAttempts: 4,
   staggerMs: 1_000,
   ackDelayMs: 250,

@@ -1,5 +1,3 @@
-import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
-
 /** Values of the registry's `OperatorStatus`. */
 export const OPERATOR_STATUS = {
   candidate: 1n,
@@ -15,15 +13,6 @@ export interface OperatorView {
   readonly status: bigint;
   readonly signer: string;
   readonly endpoint: string;
-}
-
-/** Name of the error in revert data; undefined if it is not an error of the registry. */
-export function registryErrorName(data: string): string | undefined {
-  try {
-    return VALIDATOR_REGISTRY.parseError(data)?.name;
-  } catch {
-    return undefined;
-  }
 }
 
 /** Reads an answer of `operatorOf`. A candidate may register an endpoint that is not UTF-8, for which ethers throws: it is dropped. */

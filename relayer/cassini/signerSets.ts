@@ -1,6 +1,7 @@
 import type { Target } from "../../protocol/crosschain/header";
 import type { ChainReader, Clock } from "../../runtime/ports";
 import { GATEWAY } from "../../protocol/abi/gateway";
+import { contractAnswer } from "../../runtime/chain/contractAnswer";
 
 /** Time for which a set is cached. */
 const BELIEVED_MS = 30_000;
@@ -25,7 +26,7 @@ export class SignerSets {
     const reader = this.readers.get(gateway.chainId);
     if (reader === undefined) return [];
     const data = await reader.call(gateway.gateway, GATEWAY.encodeFunctionData("signersOf", [epoch]), signal);
-    const signers = [...(GATEWAY.decodeFunctionResult("signersOf", data)[0] as readonly string[])];
+    const signers = [...contractAnswer<readonly string[]>(GATEWAY, "signersOf", data)];
     if (signers.length > 0) this.known.set(key, { signers, until: this.clock.monotonic() + BELIEVED_MS });
     return signers;
   }
@@ -43,4 +44,10 @@ export class SignerSets {
   forget(gateway: Target, epoch: bigint): void {
     this.known.delete(`${gateway.chainId}:${gateway.gateway}:${epoch}`);
   }
+}
+
+/** Current epoch of a gateway, by a cached call to a single endpoint. */
+export async function calledEpoch(reader: ChainReader, { gateway }: Target, signal: AbortSignal): Promise<bigint> {
+  const answer = await reader.cachedCall(gateway, GATEWAY.encodeFunctionData("currentEpoch"), signal);
+  return contractAnswer(GATEWAY, "currentEpoch", answer);
 }

@@ -1,11 +1,10 @@
+import { ZeroAddress } from "ethers";
 import type { Context, Reader, Role } from "../role/role";
 import { attestationRoutes } from "./attestor/attestationRoutes";
 import { HttpPeer } from "./attestor/httpPeer";
 import { observer } from "./observeCassini";
 import type { CassiniChain, CassiniDeps } from "./cassiniRun";
 import { runCassini } from "./runCassini";
-
-const ZERO_ADDRESS = "0x0000000000000000000000000000000000000000";
 
 /** Starts the roles attestor and deliverer. Their routes are served by processes without them too. */
 export function startCassini(context: Context): Role {
@@ -45,7 +44,7 @@ function chainsOf({ config, readers, senders, signer }: Context): ReadonlyMap<bi
       const chain = {
         ...{ reader: readers.get(chainId) as Reader, startBlock, pollMs },
         ...(config.roles.deliverer && sender !== undefined && { sender }),
-        payout: payout ?? sender?.address ?? signer?.address ?? ZERO_ADDRESS,
+        payout: payout ?? sender?.address ?? signer?.address ?? ZeroAddress,
       };
       return [chainId, chain];
     }),

@@ -1,48 +1,26 @@
-import { createReadStream } from "node:fs";
-import { hexlify } from "ethers";
-import type { RollupTarget } from "../../protocol/layer2/batches/certificate";
-import { batchHash } from "../../protocol/layer2/batches/batch";
-import type { LedgerCrypto } from "../../protocol/layer2/crypto";
-import type { Ledger } from "../../protocol/layer2/ledger/ledger";
 import { repeat } from "../../runtime/async/loop";
-import { within } from "../../runtime/async/abort";
 import { whileSending } from "../../runtime/sender/whileSending";
 import { RelayerError, type RelayerErrorCode } from "../../runtime/errors";
-import type {
-  BlobReader,
-  BodyReader,
-  ChainReader,
-  Clock,
-  StateReader,
-  TransactionSender,
-  VerifiedBlock,
-} from "../../runtime/ports";
+import type { BlobReader, BodyReader, ChainReader, Clock, StateReader, TransactionSender } from "../../runtime/ports";
 import { Turns } from "../../sdk/turns";
-import type { Layer2Store } from "./layer2Store";
 import { BatchReader } from "./follower/batchReader";
 import type { BlobProver } from "./kzg/blobProver";
 import { CertificateCollector } from "./certifier/certificateCollector";
 import { Certifier, type CertifierKey } from "./certifier/certifier";
 import { CertifierEpochs } from "./certifier/certifierEpochs";
 import { Challenger } from "./challenger/challenger";
-import type { EmitRollup, RollupPart } from "./follower/followerEvents";
+import type { RollupPart } from "./follower/followerEvents";
 import { Follower, type BeforeBatch } from "./follower/follower";
-import type { NodePeer } from "./follower/peers/nodePeer";
 import type { QueueReader } from "./follower/queueReader";
-import type { Journal } from "./follower/replica/journal";
 import { Replica } from "./follower/replica/replica";
-import { MemoryStorage, type Ledgers, type ReplicaStorage } from "./follower/replica/replicaStorage";
+import { MemoryStorage, type ReplicaStorage } from "./follower/replica/replicaStorage";
 import { RollupReaders } from "./follower/rollupReaders";
-import type { RollupConstants, RollupView } from "./contract/rollupView";
-import { NODE_PAGE, type RollupProgress } from "./follower/peers/nodeMessages";
+import { type RollupProgress } from "./follower/peers/nodeMessages";
 import type { SignatureRecovery } from "./signatures/signatureBatch";
-import { readSnapshot, type Snapshot, type SnapshotHeader } from "./follower/snapshots/snapshot";
-import type { SnapshotFiles } from "./follower/snapshots/snapshotFiles";
+import { StartingState, type StateSources } from "./startingState";
 
 /** Longest backoff after a failure. */
 const MAX_BACKOFF_MS = 10_000;
-/** Timeout for one snapshot. Peers are asked in turn, and nothing is challenged until one succeeds. */
-const SNAPSHOT_MS = 30 * 60_000;
 
 /** Errors after which the state is opened again: its first batch was rolled back, or its storage failed. */
 const BEGIN_AGAIN: ReadonlySet<string> = new Set<RelayerErrorCode>([
@@ -51,27 +29,16 @@ const BEGIN_AGAIN: ReadonlySet<string> = new Set<RelayerErrorCode>([
   "FILE_UNUSABLE",
 ]);
 
-export interface RollupDeps {
-  readonly rollup: RollupTarget;
+export interface RollupDeps extends StateSources {
   /** Gateway whose signer sets certify batches. */
   readonly gateway: string;
-  /** Block of the rollup's deployment. */
-  readonly startBlock: bigint;
   readonly pollMs: number;
   readonly reader: ChainReader & StateReader & BodyReader & BlobReader;
-  readonly store: Layer2Store;
-  readonly crypto: LedgerCrypto;
   readonly blobProver: BlobProver;
   /** Recovers signers in threads; absent: in this one. */
   readonly recovery?: SignatureRecovery;
   readonly clock: Clock;
-  readonly emit: EmitRollup;
   readonly beforeBatch?: BeforeBatch;
-  readonly peers: () => readonly NodePeer[];
-  /** Absent: no snapshots are read from disk or written. */
-  readonly snapshots?: SnapshotFiles;
-  /** Timeout for one snapshot; default: half an hour. */
-  readonly snapshotMs?: number;
   /** Keeps the state over a restart; default: in memory, with the final state where `snapshots` or `provesFinal` need it. */
   readonly storage?: ReplicaStorage;
   readonly provesFinal?: boolean;
@@ -203,7 +170,15 @@ export class RollupRunner {
     const rules = this.readers.rules.ofFollower;
     const constants = await this.readers.domain(signal);
     const batches = new BatchReader(rollup.rollup, { reader, crypto, prover: blobProver });
-    const begun = await this.begin(view, constants, batches, signal);
+    const block = await reader.finalized(signal);
+    const begun = await new StartingState({
+      ...this.deps,
+      storage: this.storage,
+      view,
+      constants,
+      batches,
+      block,
+    }).open(signal);
     const { digests } = constants;
     const replica = new Replica({ ...begun, crypto, digests, rules, recovery }, begun.journal);
     await replica.save(true);
@@ -222,127 +197,4 @@ export class RollupRunner {
       certifier: certifier && new Certifier(rollup, { ...shared, ...certifier, epochs }),
     };
   }
-
-  /**
-   * Continues from the state that was saved. If there is none, or all of it is final by now, it starts from a newer
-   * snapshot that is final on chain, from disk or a peer; without one from the initial batch.
-   */
-  private async begin(
-    view: RollupView,
-    constants: RollupConstants,
-    batches: BatchReader,
-    signal: AbortSignal,
-  ): Promise<Ledgers & { readonly journal: Journal }> {
-    const { storage } = this;
-    const { reader, startBlock } = this.deps;
-    const block = await reader.finalized(signal);
-    const saved = await this.saved(view, block, signal);
-    if (saved !== undefined && !isFinal(saved.journal.last.batch, constants, block)) return saved;
-    const least = saved?.journal.last.batch.number ?? 0n;
-    const trusts = async (header: SnapshotHeader, limited: AbortSignal): Promise<boolean> => {
-      if (header.batch.number > least) return this.trusts(header, view, constants, block, limited);
-      throw new RelayerError("SNAPSHOT_REFUSED", `the snapshot is not newer than batch ${least}, which is known`);
-    };
-    const begun = await this.beginFromSnapshot(trusts, block, signal);
-    if (begun !== undefined) return begun;
-    const again = saved && storage.open();
-    if (again !== undefined) return again;
-    const hash = await view.batchHash(0n, block, signal);
-    const first = await batches.first({ number: 0n, hash, blockNumber: startBlock }, signal);
-    return { ...storage.clear(), journal: storage.begin({ batch: first.batch, hash }) };
-  }
-
-  /** Opens the saved state; undefined if there is none, or if its first batch is not the chain's. */
-  private async saved(
-    view: RollupView,
-    block: VerifiedBlock,
-    signal: AbortSignal,
-  ): Promise<(Ledgers & { readonly journal: Journal }) | undefined> {
-    const saved = this.storage.open();
-    if (saved === undefined) return undefined;
-    const { batch, hash } = saved.journal.first;
-    if ((await view.batchHash(batch.number, block, signal)) === hash) return saved;
-    const reason = `its batch ${batch.number} is not the one on chain`;
-    this.deps.emit({ kind: "snapshot_refused", source: "the saved state", reason });
-    return undefined;
-  }
-
-  private async beginFromSnapshot(
-    trusts: (header: SnapshotHeader, signal: AbortSignal) => Promise<boolean>,
-    block: VerifiedBlock,
-    signal: AbortSignal,
-  ): Promise<(Ledgers & { readonly journal: Journal }) | undefined> {
-    const { snapshots, snapshotMs = SNAPSHOT_MS, peers, emit } = this.deps;
-    const sources: {
-      readonly name: string;
-      readonly open: (limited: AbortSignal) => Promise<AsyncIterable<Uint8Array>>;
-    }[] = [
-      ...((await snapshots?.paths()) ?? []).map((path) => ({ name: path, open: async () => createReadStream(path) })),
-      ...peers().map((peer) => ({ name: peer.endpoint, open: (limited: AbortSignal) => peer.snapshot(limited) })),
-    ];
-    for (const { name, open } of sources) {
-      try {
-        const { snapshot, ledgers } = await within(snapshotMs, signal, async (limited) =>
-          this.read(await open(limited), (header) => trusts(header, limited)),
-        );
-        await this.keepQueue(snapshot, block);
-        return { ...ledgers, journal: this.storage.begin({ batch: snapshot.batch, hash: snapshot.hash }) };
-      } catch (error) {
-        signal.throwIfAborted();
-        const reason = error instanceof Error ? error.message : String(error);
-        emit({ kind: "snapshot_refused", source: name, reason });
-      }
-    }
-    return undefined;
-  }
-
-  /** Reads a snapshot in the place of the present state, which is cleared only for one that is trusted. */
-  private async read(
-    pieces: AsyncIterable<Uint8Array>,
-    isTrusted: (header: SnapshotHeader) => Promise<boolean>,
-  ): Promise<{ readonly snapshot: Snapshot; readonly ledgers: Ledgers }> {
-    const into: Ledger[] = [];
-    const snapshot = await readSnapshot(pieces, into, async (header) => {
-      if (!(await isTrusted(header))) return false;
-      const { ledger, settled } = this.storage.clear();
-      into.push(ledger, ...(settled === undefined ? [] : [settled]));
-      return true;
-    });
-    const [ledger, settled] = into as [Ledger, Ledger | undefined];
-    return { snapshot, ledgers: { ledger, ...(settled !== undefined && { settled }) } };
-  }
-
-  private async trusts(
-    { chainId, rollup, hash, batch }: SnapshotHeader,
-    view: RollupView,
-    constants: RollupConstants,
-    block: VerifiedBlock,
-    signal: AbortSignal,
-  ): Promise<boolean> {
-    const own = this.deps.rollup;
-    if (chainId !== own.chainId || rollup.toLowerCase() !== own.rollup) return false;
-    if (hexlify(batchHash(this.deps.crypto, batch)) !== hash) return false;
-    if (!isFinal(batch, constants, block)) return false;
-    return (await view.batchHash(batch.number, block, signal)) === hash;
-  }
-
-  /** Stores a snapshot's queue entries; they are verified when needed. */
-  private async keepQueue({ queued, queueBlock }: Snapshot, block: VerifiedBlock): Promise<void> {
-    const { store, rollup } = this.deps;
-    const known = await store.rollup.queueBlock(rollup);
-    const read = queueBlock < block.number ? queueBlock : block.number;
-    const entries = [...queued];
-    for (let from = 0; from < entries.length; from += NODE_PAGE) {
-      await store.rollup.keepEntries(rollup, new Map(entries.slice(from, from + NODE_PAGE)), undefined);
-    }
-    await store.rollup.keepEntries(rollup, new Map(), known === undefined || known < read ? read : undefined);
-  }
-}
-
-function isFinal(
-  { postedAt }: { readonly postedAt: bigint },
-  { challengeSeconds }: RollupConstants,
-  { timestamp }: VerifiedBlock,
-): boolean {
-  return postedAt + challengeSeconds <= timestamp;
 }

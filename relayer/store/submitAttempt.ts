@@ -1,21 +1,29 @@
 import type { TransactionOutcome, TransactionSender } from "../../runtime/ports";
+import type { TransactionId } from "../../runtime/sender/transactionStore";
 import type { Store } from "./store";
+
+type Attempts = { readonly transactions: Pick<Store["transactions"], "find"> };
 
 /**
  * Submits under the key's first attempt that has not reverted. A key is executed at most once, so a call that reverted,
  * for example because another operator was faster, needs another attempt.
  */
 export async function submitAttempt(
-  store: { readonly transactions: Pick<Store["transactions"], "find"> },
+  store: Attempts,
   sender: TransactionSender,
   request: Parameters<TransactionSender["submit"]>[0] & { readonly chainId: bigint },
   signal: AbortSignal,
 ): Promise<TransactionOutcome> {
   const { chainId, key, ...call } = request;
+  const attempt = await lastAttempt(store, { chainId, sender: sender.address, key });
+  return sender.submit({ ...call, key: attempt.key }, signal);
+}
+
+/** Returns the key of the first attempt that has not reverted, with its row if it was submitted. */
+export async function lastAttempt(store: Attempts, id: TransactionId) {
   for (let attempt = 0; ; attempt++) {
-    const id = { chainId, sender: sender.address, key: `${key}:${attempt}` };
-    const row = await store.transactions.find(id);
-    if (row?.outcome?.succeeded === false) continue;
-    return sender.submit({ ...call, key: id.key }, signal);
+    const key = `${id.key}:${attempt}`;
+    const row = await store.transactions.find({ ...id, key });
+    if (row?.outcome?.succeeded !== false) return { key, row };
   }
 }

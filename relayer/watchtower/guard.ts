@@ -5,7 +5,8 @@ import type { WatchedChannel } from "../store/repositories/channelRepository";
 import type { Store } from "../store/store";
 import { gasLimitFor } from "../../runtime/sender/fees/gasLimit";
 import { STATE_CHANNELS } from "../../protocol/abi/stateChannels";
-import { answerRefusal, isPhase, type ChannelView } from "./channelView";
+import { revertName, revertOf } from "../../runtime/chain/contractAnswer";
+import { isPhase, type ChannelView } from "./channelView";
 import type { EmitWatchtower } from "./watchtowerEvents";
 import { MAX_ANSWERS, viewChannel, type WatchedChain } from "./submissions";
 
@@ -23,6 +24,8 @@ const CLOCK_STEP_MS = 1_000;
 /** Delay from an answer to the next poll of its channel. */
 const RETRY_MS = 5_000;
 
+/** Reverts of answers that are not needed any more. */
+const OVERTAKEN: ReadonlySet<string> = new Set(["WrongChannelPhase", "WindowOver", "StateNotNewer"]);
 const CHALLENGED = STATE_CHANNELS.getEvent("Challenged")?.topicHash ?? "";
 
 /**
@@ -155,13 +158,10 @@ export class ChannelGuard {
   private async answer({ channelId, version, answer: data }: WatchedChannel, signal: AbortSignal): Promise<void> {
     const { sender, store, emit } = this.deps;
     const { chainId, channels: to, reader } = this.chain;
-    let gas: bigint;
-    try {
-      gas = await reader.estimateGas({ from: sender.address, to, data }, signal);
-    } catch (error) {
-      if (!(error instanceof ContractRevert)) throw error;
-      const reason = answerRefusal(error.data);
-      if (reason !== undefined) emit({ kind: "answer_refused", chainId, channelId, version, reason });
+    const gas = await reader.estimateGas({ from: sender.address, to, data }, signal).catch(revertOf);
+    if (gas instanceof ContractRevert) {
+      const reason = revertName(STATE_CHANNELS, gas);
+      if (!OVERTAKEN.has(reason)) emit({ kind: "answer_refused", chainId, channelId, version, reason });
       return;
     }
     const request = { chainId, key: `answer:${to}:${channelId}:${version}`, to, data, gasLimit: gasLimitFor(gas) };

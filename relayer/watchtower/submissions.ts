@@ -20,7 +20,7 @@ import { keptQuery, submissionCodec, type Submission } from "./submissionMessage
 const PER_SECOND = 20;
 const BURST = 40;
 /** Most watched channels per contract. */
-export const MAX_CHANNELS = 10_000;
+const MAX_CHANNELS = 10_000;
 /**
  * Most answers per channel. An honest player needs two, if its newest state arrives after the first answer. Without a
  * limit, colluding participants could have any number of states answered at this operator's cost.

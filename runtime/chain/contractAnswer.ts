@@ -1,5 +1,5 @@
-import type { Interface } from "ethers";
-import { RelayerError } from "../errors";
+import type { Interface, ErrorDescription } from "ethers";
+import { RelayerError, ContractRevert } from "../errors";
 
 /** Decodes the first return value of a view function. A malformed answer is the endpoint's fault and retriable. */
 export function contractAnswer<Value>(contract: Interface, name: string, answer: string): Value {
@@ -11,4 +11,23 @@ export function contractAnswer<Value>(contract: Interface, name: string, answer:
       cause,
     });
   }
+}
+
+/** Decodes revert data; undefined if it is not an error of this contract. */
+export function contractError(contract: Interface, { data }: ContractRevert): ErrorDescription | undefined {
+  try {
+    return contract.parseError(data) ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Name of a revert's error; its data if it is not an error of this contract. */
+export const revertName = (contract: Interface, revert: ContractRevert): string =>
+  contractError(contract, revert)?.name ?? revert.data;
+
+/** Returns a revert, which is an answer; rethrows any other error. */
+export function revertOf(error: unknown): ContractRevert {
+  if (error instanceof ContractRevert) return error;
+  throw error;
 }

@@ -40,6 +40,7 @@ import { bytes, quantity, toQuantity } from "./endpoints/quantity";
 import { RpcError } from "./endpoints/rpc";
 import { StateProofs } from "./state/stateProofs";
 import { VotedBlocks, type VotesOptions } from "./finality/votedBlocks";
+import { revertOf } from "./contractAnswer";
 
 export interface EndpointQuorumOptions extends EndpointPoolOptions {
   /** Number of endpoint operators that must agree on a block. */
@@ -52,8 +53,6 @@ export interface EndpointQuorumOptions extends EndpointPoolOptions {
   readonly polling?: PollingOptions;
   /** Most blocks per `eth_getLogs`. Default 5,000. */
   readonly logRange?: number;
-  /** Cached blocks. Default 1,024. */
-  readonly cachedBlocks?: number;
 }
 
 /** Error codes if all endpoints refused a proof; a false proof among them makes no difference. */
@@ -86,7 +85,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
   private asked = 0;
 
   constructor(options: EndpointQuorumOptions) {
-    const { chainId, quorum, votes, polling, finality = "finalized", cachedBlocks = 1_024 } = options;
+    const { chainId, quorum, votes, polling, finality = "finalized" } = options;
     this.chainId = chainId;
     this.pool = new EndpointPool(options);
     const operators = countOperators(this.pool.endpoints);
@@ -96,11 +95,11 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     this.agreement = new Agreement(chainId, this.pool, quorum);
     this.data = new BlockData(chainId, this.pool);
     this.finality = finality;
-    this.agreed = new AgreedBlocks(this.agreement, finality, cachedBlocks);
-    this.final = votes === undefined ? this.agreed : new VotedBlocks(this.agreement, votes, cachedBlocks);
+    this.agreed = new AgreedBlocks(this.agreement, finality);
+    this.final = votes === undefined ? this.agreed : new VotedBlocks(this.agreement, votes);
     this.heads = polling && new HeadReader(this.final, this.pool, polling, votes !== undefined);
     // A block that is final by votes is older than the tagged one.
-    const tag = votes === undefined && typeof finality === "string" ? finality : undefined;
+    const tag = votes === undefined ? finality : undefined;
     this.proofs = new StateProofs(chainId, this.pool, tag);
     this.calls = votes && new ProvenCalls(chainId, this.proofs);
     this.logReader = new LogReader(this.pool, options.logRange ?? 5_000, (number, signal) =>
@@ -279,7 +278,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
         return await ask(toQuantity(block.number));
       } catch (error) {
         // The node has dropped that state: ask for its latest final one.
-        if (!(error instanceof RpcError) || typeof this.finality !== "string") throw error;
+        if (!(error instanceof RpcError)) throw error;
         return ask(this.finality);
       }
     };
@@ -313,10 +312,4 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
       throw endpointsFailed(error, this.chainId, "ENDPOINT_UNAVAILABLE", `no gas estimate of a call of ${to}`);
     }
   }
-}
-
-/** Returns a revert, which is an answer; rethrows any other error. */
-function revertOf(error: unknown): ContractRevert {
-  if (error instanceof ContractRevert) return error;
-  throw error;
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { parse as parseYaml } from "yaml";
 import type { z } from "zod";
-import { RelayerError } from "../errors";
+import { RelayerError, describeError } from "../errors";
 
 /** CONFIG_INVALID error that lists every problem. */
 export function refuse(problems: readonly string[], cause?: unknown): RelayerError {
@@ -24,7 +24,7 @@ export function parseSettings<Schema extends z.ZodType>(schema: Schema, text: st
   try {
     document = parseYaml(text);
   } catch (error) {
-    throw refuse([`(file): not YAML: ${error instanceof Error ? error.message : String(error)}`], error);
+    throw refuse([`(file): not YAML: ${describeError(error)}`], error);
   }
   const parsed = schema.safeParse(document ?? {});
   if (!parsed.success) throw refuse(parsed.error.issues.flatMap(describe));

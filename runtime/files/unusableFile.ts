@@ -1,6 +1,6 @@
 import { accessSync, constants, existsSync, statSync, statfsSync } from "node:fs";
 import { dirname } from "node:path";
-import { RelayerError } from "../errors";
+import { RelayerError, describeError } from "../errors";
 
 /** Free disk space in bytes below which a full disk is reported as the cause. */
 const LEAST_FREE_BYTES = 1_000_000;
@@ -38,7 +38,7 @@ export function unusableFile(files: readonly [string, ...string[]], cause: unkno
     files.map((file) => whyNot("write", file)).find((each) => each !== undefined) ??
     (isFull
       ? `${path} cannot be written: the disk is full. Free disk space`
-      : `${path} cannot be used (${cause instanceof Error ? cause.message : String(cause)}): check the disk; restore a damaged file from its backup`);
+      : `${path} cannot be used (${describeError(cause)}): check the disk; restore a damaged file from its backup`);
   return new RelayerError("FILE_UNUSABLE", reason, { context: { path }, cause });
 }
 

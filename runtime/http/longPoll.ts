@@ -1,5 +1,5 @@
-import { linkAbort } from "../async/abort";
 import type { Clock } from "../ports";
+import { Bell } from "../async/bell";
 
 /** Poll interval as a fallback for lost notifications from other processes. */
 const POLL_MS = 2_000;
@@ -12,32 +12,23 @@ export class LongPoll {
   private waiting = 0;
 
   constructor(
-    private readonly clock: Clock,
+    private readonly clock: Pick<Clock, "monotonic">,
     private readonly onNews: (listener: () => void) => () => void,
   ) {}
 
   /** Calls `page` until it returns something, `waitMs` have passed or `signal` aborts. */
   async until<T>(page: () => Promise<readonly T[]>, waitMs: number, signal: AbortSignal): Promise<readonly T[]> {
     const deadline = this.clock.monotonic() + (this.waiting < WAITING_LIMIT ? waitMs : 0);
-    let wake: () => void = () => undefined;
-    let news = 0;
-    const stopListening = this.onNews(() => {
-      news++;
-      wake();
-    });
+    const bell = new Bell();
+    const news = bell.listen();
+    const stopListening = this.onNews(() => bell.ring());
     this.waiting++;
     try {
       for (;;) {
-        const seen = news;
         const found = await page();
         const left = deadline - this.clock.monotonic();
         if (found.length > 0 || left <= 0 || signal.aborted) return found;
-        const { controller: pause, unlink } = linkAbort(signal);
-        wake = () => pause.abort();
-        // News that arrived while the page was read.
-        if (news !== seen) wake();
-        await this.clock.sleep(Math.min(left, POLL_MS), pause.signal).catch(() => undefined);
-        unlink();
+        await news.heard(Math.min(left, POLL_MS), signal);
       }
     } finally {
       this.waiting--;

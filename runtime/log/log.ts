@@ -24,7 +24,7 @@ export function withoutCredentials(text: string): string {
 }
 
 /** Converts a value for the log: bigints to decimals, URLs without credentials. */
-export function loggable(value: unknown, depth = 0): unknown {
+function loggable(value: unknown, depth = 0): unknown {
   if (typeof value === "bigint") return value.toString();
   if (typeof value === "string") return withoutCredentials(value);
   if (typeof value !== "object" || value === null) return value;

@@ -1,4 +1,5 @@
 import type { Clock } from "../ports";
+import { describeError } from "../errors";
 
 export interface ReadinessReport {
   readonly ready: boolean;
@@ -50,7 +51,7 @@ export class Readiness {
       const reasons = Object.entries(this.conditions).map(([name, holds]) =>
         holds().then(
           () => [],
-          (error: unknown) => [`${name}: ${error instanceof Error ? error.message : String(error)}`],
+          (error: unknown) => [`${name}: ${describeError(error)}`],
         ),
       );
       this.checked = { at: this.clock.monotonic(), reasons: Promise.all(reasons).then((all) => all.flat()) };

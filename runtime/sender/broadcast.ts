@@ -1,6 +1,7 @@
 import { classifyRefusal, leastPriceOf, type BroadcastRefusal } from "./broadcastError";
-import { describeError, type EndpointPool } from "../chain/endpoints/endpointPool";
+import { type EndpointPool } from "../chain/endpoints/endpointPool";
 import { RpcError } from "../chain/endpoints/rpc";
+import { describeError } from "../errors";
 
 /** Result of broadcasting a transaction; `silent` if no endpoint answered. */
 export interface Broadcast {

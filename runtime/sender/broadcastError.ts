@@ -1,5 +1,5 @@
-import { describeError } from "../chain/endpoints/endpointPool";
 import { RpcError } from "../chain/endpoints/rpc";
+import { describeError } from "../errors";
 
 /**
  * Reason for which a node rejected a raw transaction. Error texts differ by node software. `busy`: the node accepts

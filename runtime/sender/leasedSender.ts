@@ -1,7 +1,6 @@
 import { setMaxListeners } from "node:events";
-import { RelayerError } from "../errors";
+import { RelayerError, describeError } from "../errors";
 import type { Clock, GasMarket, GasPrices, TransactionCall, TransactionOutcome, TransactionSender } from "../ports";
-import { describeError } from "../chain/endpoints/endpointPool";
 import type { LeaseClaimant, SenderLease, SenderLeases } from "./senderLease";
 import type { TransactionAccount, TransactionStore } from "./transactionStore";
 

@@ -1,15 +1,15 @@
 import { formatUnits, keccak256 } from "ethers";
 import { hexToBytes } from "../../protocol/hex";
-import { RelayerError } from "../errors";
+import { RelayerError, describeError } from "../errors";
 import type { Clock, TransactionOutcome } from "../ports";
 import { broadcast, type Broadcast } from "./broadcast";
-import { describeError, type EndpointPool } from "../chain/endpoints/endpointPool";
+import { type EndpointPool } from "../chain/endpoints/endpointPool";
 import { broadcastForm, signAttempt, type TransactionSigner } from "./envelope";
 import type { FeeMarket } from "./fees/feeMarket";
 import { bumpedFees, priceCap, raisedFees, type FeePolicy, type Fees } from "./fees/gasPrice";
 import type { SenderEvent } from "./senderEvents";
 import { GAS_PER_BLOB } from "./sidecar";
-import type { MinedOutcome, TransactionAttempt, TransactionRow, TransactionStore } from "./transactionStore";
+import type { TransactionAttempt, TransactionRow, TransactionStore } from "./transactionStore";
 
 export interface SendingLimits {
   readonly pollMs: number;
@@ -17,7 +17,6 @@ export interface SendingLimits {
   readonly rebroadcastMs: number;
   readonly displacedMs: number;
   readonly maxBumps: number;
-  readonly maxGap: number;
 }
 
 export interface SendingDeps {
@@ -119,7 +118,7 @@ export class OpenTransaction {
     this.start();
   }
 
-  async settleMined(mined: MinedOutcome): Promise<void> {
+  async settleMined(mined: TransactionOutcome): Promise<void> {
     await this.deps.store.settleMined(this.current, mined);
     this.close();
     this.resolve(mined);

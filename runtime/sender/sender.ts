@@ -1,8 +1,9 @@
-import { RelayerError } from "../errors";
+import { Turns } from "../../sdk/turns";
+import { describeError } from "../errors";
 import type { Clock, GasMarket, GasPrices, TransactionCall, TransactionOutcome, TransactionSender } from "../ports";
 import { orAborted } from "../async/abort";
 import { AccountNonces } from "./nonces/accountNonces";
-import { EndpointPool, describeError, type EndpointPoolOptions } from "../chain/endpoints/endpointPool";
+import { EndpointPool, type EndpointPoolOptions } from "../chain/endpoints/endpointPool";
 import { FeeMarket } from "./fees/feeMarket";
 import type { FeePolicy } from "./fees/gasPrice";
 import { NonceGaps, gapKey } from "./nonces/nonceGaps";
@@ -30,8 +31,6 @@ export interface SenderOptions extends Omit<EndpointPoolOptions, "observe"> {
   readonly displacedMs?: number;
   /** Replacements of one call before a no-op takes its nonce. Default 5. */
   readonly maxBumps?: number;
-  /** Most missing nonces that are filled. Default 16. */
-  readonly maxGap?: number;
   readonly observe?: (event: SenderEvent) => void;
 }
 
@@ -50,13 +49,11 @@ export class NonceSender implements TransactionSender, GasMarket {
   private waiters = 0;
   private pumping = false;
   private wake: (() => void) | undefined;
-  private assigning: Promise<unknown> = Promise.resolve();
+  /** Nonces are assigned in the order of the calls. */
+  private readonly assigning = new Turns();
   private recovered: Promise<void> | undefined;
 
   constructor(options: SenderOptions) {
-    if ((options.fees.bumpBps ?? 1_250n) < 1_250n) {
-      throw new RelayerError("CONFIG_INVALID", `bumpBps ${options.fees.bumpBps} is below 1250`);
-    }
     const { observe = () => undefined, ...endpoints } = options;
     const { signer, store, clock, fees, chainId } = options;
     const pool = new EndpointPool(endpoints);
@@ -93,7 +90,7 @@ export class NonceSender implements TransactionSender, GasMarket {
     const affordable = request.blobs === undefined ? market.fees(signal) : market.requireBlobs(signal);
     const [next] = await Promise.all([this.nonces.next(signal), affordable]);
     const transaction = await orAborted(
-      this.exclusively(() => this.assign(request, next, signal)),
+      this.assigning.next(() => this.assign(request, next, signal)),
       signal,
     );
     return this.waitFor(transaction.outcome, signal);
@@ -104,13 +101,6 @@ export class NonceSender implements TransactionSender, GasMarket {
     const left = rows.map((row) => this.track(row));
     for (const transaction of left) transaction.start();
     await this.waitFor(Promise.allSettled(left.map(({ outcome }) => outcome)), signal);
-  }
-
-  /** Runs tasks one at a time in call order, so that nonces are assigned in order. */
-  private exclusively<Result>(task: () => Promise<Result>): Promise<Result> {
-    const result = this.assigning.then(task);
-    this.assigning = result.catch(() => undefined);
-    return result;
   }
 
   private async assign(request: TransactionCall, next: bigint, signal: AbortSignal): Promise<OpenTransaction> {
@@ -218,7 +208,7 @@ export class NonceSender implements TransactionSender, GasMarket {
       const reason = `nonce ${nonce} was used by a transaction that this relayer did not send: use ${this.address} for nothing else`;
       observe({ kind: "displaced", alert: true, key, nonce, reason });
     }
-    await this.exclusively(async () => {
+    await this.assigning.next(async () => {
       await transaction.restart(await store.reassign(row, nonce, next > nonce ? next : nonce + 1n));
     });
   }
@@ -238,6 +228,5 @@ function limitsOf(options: SenderOptions): SendingLimits {
     rebroadcastMs: options.rebroadcastMs ?? 3_000,
     displacedMs: options.displacedMs ?? 10_000,
     maxBumps: options.maxBumps ?? 5,
-    maxGap: options.maxGap ?? 16,
   };
 }

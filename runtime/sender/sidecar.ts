@@ -1,11 +1,11 @@
 import { RLP } from "@ethereumjs/rlp";
+import { BLOB_BYTES } from "../../protocol/layer2/batches/blobs";
 import type { SidecarBlob } from "../ports";
 
 /** Type byte of blob transactions (EIP-4844). */
 const TYPE = "03";
 /** Blob gas per blob. */
 export const GAS_PER_BLOB = 131_072n;
-const BLOB_BYTES = 131_072;
 
 /** Compressed point at infinity: commitment and proof of an all-zero blob. */
 const INFINITY = Uint8Array.from({ length: 48 }, (_, at) => (at === 0 ? 0xc0 : 0));

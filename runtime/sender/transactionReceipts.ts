@@ -1,13 +1,14 @@
 import type { Endpoint, EndpointPool } from "../chain/endpoints/endpointPool";
 import { bytes, fields, list, quantity, toQuantity } from "../chain/endpoints/quantity";
-import type { MinedOutcome, TransactionAttempt, TransactionRow } from "./transactionStore";
+import type { TransactionOutcome } from "../ports";
+import type { TransactionAttempt, TransactionRow } from "./transactionStore";
 
 /** Recent blocks whose state nodes keep (BSC: 128), searched for the block that used a nonce. */
 const KEPT_STATES = 120n;
 
 export interface Receipt {
   readonly kind: TransactionAttempt["kind"];
-  readonly mined: MinedOutcome;
+  readonly mined: TransactionOutcome;
   /** True if most endpoints returned the same receipt. */
   readonly isAgreed: boolean;
 }
@@ -83,7 +84,11 @@ export class Receipts {
   }
 }
 
-async function receiptOf(endpoint: Endpoint, hash: string, signal: AbortSignal): Promise<MinedOutcome | undefined> {
+async function receiptOf(
+  endpoint: Endpoint,
+  hash: string,
+  signal: AbortSignal,
+): Promise<TransactionOutcome | undefined> {
   const receipt = await endpoint.ask("eth_getTransactionReceipt", [hash], signal);
   if (receipt === null) return undefined;
   const { status, blockNumber, gasUsed, transactionHash } = fields(receipt, "receipt");
@@ -96,7 +101,7 @@ async function receiptOf(endpoint: Endpoint, hash: string, signal: AbortSignal):
   };
 }
 
-const wordingOf = (outcome: MinedOutcome | undefined): string =>
+const wordingOf = (outcome: TransactionOutcome | undefined): string =>
   outcome === undefined ? "" : Object.values(outcome).join();
 
 /** Distinct answers with their counts, most frequent first. */

@@ -1,4 +1,4 @@
-import type { SidecarBlob } from "../ports";
+import type { SidecarBlob, TransactionOutcome } from "../ports";
 
 /**
  * Persistent state of a sender. A row is the transaction of one key, with its current nonce and every signed attempt.
@@ -53,14 +53,6 @@ export interface TransactionAttempt {
   readonly createdAt: number;
 }
 
-/** Receipt of a mined attempt. */
-export interface MinedOutcome {
-  readonly hash: string;
-  readonly succeeded: boolean;
-  readonly blockNumber: bigint;
-  readonly gasUsed: bigint;
-}
-
 /** A stored transaction. Its `blobs` are kept while it is open. */
 export interface TransactionRow extends TransactionRequest {
   readonly nonce: bigint;
@@ -68,7 +60,7 @@ export interface TransactionRow extends TransactionRequest {
   /** Oldest first, including those of earlier nonces. */
   readonly attempts: readonly TransactionAttempt[];
   /** Present exactly if the status is `mined`. */
-  readonly outcome: MinedOutcome | undefined;
+  readonly outcome: TransactionOutcome | undefined;
 }
 
 export const isOpen = ({ status }: Pick<TransactionRow, "status">): boolean =>
@@ -101,7 +93,7 @@ export interface TransactionStore {
   /** Stores the blobs of a settled row again before it is reopened. Returns the row afterwards. */
   keepBlobs(id: TransactionId, blobs: readonly SidecarBlob[]): Promise<TransactionRow>;
   /** Marks an open or mined row as `mined` with this outcome and drops its blobs. */
-  settleMined(id: TransactionId, outcome: MinedOutcome): Promise<void>;
+  settleMined(id: TransactionId, outcome: TransactionOutcome): Promise<void>;
   /** Marks an open row as `abandoned` and drops its blobs; other rows stay unchanged. */
   settleAbandoned(id: TransactionId): Promise<void>;
   /**

@@ -1,5 +1,6 @@
 import type { MessagePort } from "node:worker_threads";
 import { orAborted } from "../async/abort";
+import { describeError } from "../errors";
 import { packError, unpackError, type PackedError } from "./packedError";
 
 /** Functions that one end of a link offers, by name. Arguments and results are copied. */
@@ -15,7 +16,7 @@ type Message =
 /** The other end of a link has ended; a call that it did not answer may or may not have had its effect. */
 export class ThreadEnded extends Error {
   constructor(cause: unknown) {
-    super(`the thread has ended: ${cause instanceof Error ? cause.message : String(cause)}`, { cause });
+    super(`the thread has ended: ${describeError(cause)}`, { cause });
     this.name = "ThreadEnded";
   }
 }

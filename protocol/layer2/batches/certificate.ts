@@ -14,7 +14,7 @@ export interface RollupTarget {
   readonly rollup: string;
 }
 
-export const CERTIFICATE_TYPES = {
+const CERTIFICATE_TYPES = {
   BatchCertificate: [
     { name: "batchHash", type: "bytes32" },
     { name: "number", type: "uint64" },

@@ -1,4 +1,5 @@
 import { withoutCredentials } from "../../../runtime/log/log";
+import { describeError } from "../../../runtime/errors";
 
 /** Result of one check; failed checks have a `remedy`. */
 export interface Finding {
@@ -16,7 +17,7 @@ export async function find(subject: string, check: string, remedy: string, run: 
   try {
     return { subject, check, ok: true, detail: await run() };
   } catch (error) {
-    const detail = withoutCredentials(error instanceof Error ? error.message : String(error));
+    const detail = withoutCredentials(describeError(error));
     return { subject, check, ok: false, detail, remedy };
   }
 }

@@ -1,11 +1,10 @@
 import { formatEther } from "ethers";
-import { decodeMessage, messageId, type Message } from "../../../protocol/crosschain/message";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import { quorumOf } from "../../../protocol/crosschain/quorum";
-import { opposite } from "../../cassini/lane";
 import { ChainAccess, FIRST_EPOCH, renewedBeforeSeconds } from "../chainAccess";
 import { chainOf, type ChainConfig, type RelayerConfig, type RollupConfig } from "../../config/config";
 import { isoTime } from "../../../runtime/isoTime";
+import { describeError } from "../../../runtime/errors";
 import { RESERVE_GAS, staleFinality } from "../monitor";
 import { endpointTrust } from "../endpointTrust";
 import { RESTORE_RESERVE, quorumReserve } from "../quorumReserve";
@@ -16,10 +15,10 @@ import type { Store } from "../../store/store";
 /** Recent headers of a lane whose signers are counted. */
 const LATELY = 20;
 
-const nameOf = (config: RelayerConfig, lane: LaneEnds): string =>
+export const laneName = (config: RelayerConfig, lane: LaneEnds): string =>
   `${chainOf(config, lane.sourceChainId).name} → ${chainOf(config, lane.targetChainId).name}`;
 
-const unknownDueTo = (error: unknown): string => `unknown (${error instanceof Error ? error.message : String(error)})`;
+const unknownDueTo = (error: unknown): string => `unknown (${describeError(error)})`;
 
 /** Age at which an open transaction needs the operator. */
 const STUCK_MS = 900_000;
@@ -83,7 +82,7 @@ interface Status {
 }
 
 async function describeLane({ config, access, signal, lines, needs }: Status, lane: LaneEnds): Promise<void> {
-  const name = nameOf(config, lane);
+  const name = laneName(config, lane);
   try {
     const source = await (access.get(lane.sourceChainId) as ChainAccess).lane(lane.targetChainId, signal);
     const target = await (access.get(lane.targetChainId) as ChainAccess).lane(lane.sourceChainId, signal);
@@ -191,62 +190,4 @@ async function describeLayer2(status: Status, rollup: RollupConfig, process: Own
   } catch (error) {
     needs.push(`the rollup's state is ${unknownDueTo(error)}: relayer doctor checks endpoints and record`);
   }
-}
-
-/** Finds a message by its id, or by source, target (names or chain ids) and sequence. */
-export function findMessage(
-  config: RelayerConfig,
-  words: readonly string[],
-): { readonly lane: LaneEnds; readonly seq: bigint } | undefined {
-  const [first, second, third] = words;
-  if (first !== undefined && second === undefined && /^0x[0-9a-fA-F]{64}$/.test(first)) {
-    const seq = BigInt(`0x${first.slice(50)}`);
-    const lane = config.lanes.find((each) => messageId({ ...each, seq }) === first.toLowerCase());
-    return lane && { lane, seq };
-  }
-  if (third === undefined || !/^[0-9]{1,18}$/.test(third)) return undefined;
-  const named = (word: string | undefined, chainId: bigint): boolean =>
-    word === chainId.toString() || word === chainOf(config, chainId).name;
-  const lane = config.lanes.find((each) => named(first, each.sourceChainId) && named(second, each.targetChainId));
-  return lane && { lane, seq: BigInt(third) };
-}
-
-function describeContent(message: Message): readonly string[] {
-  return [
-    `sender      ${message.sender}`,
-    `recipient   ${message.recipient}`,
-    `gas limit   ${message.gasLimit}`,
-    `deadline    ${message.deadline === 0n ? "never" : new Date(Number(message.deadline) * 1000).toISOString()}`,
-    `reclaimable ${message.reclaimable ? "yes" : "no"}`,
-    `payload     ${message.payload}`,
-  ];
-}
-
-/** Describes everything that the store has about one message. */
-export async function describeMessage(
-  config: RelayerConfig,
-  store: Store,
-  lane: LaneEnds,
-  seq: bigint,
-): Promise<readonly string[]> {
-  const id = messageId({ ...lane, seq });
-  const lines = [`message     ${id}`, `lane        ${nameOf(config, lane)}, sequence ${seq}`];
-  const [message] = await store.blocks.messages(lane, seq, seq);
-  if (message === undefined) return [...lines, "status      not seen in a finalized block of the source"];
-  lines.push(...describeContent(decodeMessage(message.packed)));
-  lines.push(`sent        block ${message.block}, transaction ${message.transactionHash}`);
-
-  const header = await store.blocks.headerOfMessage(lane, seq);
-  if (header === undefined) return [...lines, "status      no header yet"];
-  lines.push(`header      block ${header.header.sourceBlock}, epoch ${header.header.epoch}, digest ${header.digest}`);
-  for (const signer of (await store.attestations.signaturesOf(lane, header.digest)).keys())
-    lines.push(`  signed by ${signer}`);
-  for (const delivery of await store.deliveries.ofMessage(lane, seq)) {
-    lines.push(`own delivery ${delivery.status}, transaction ${delivery.transactionHash ?? "none"}`);
-  }
-  const result = await store.blocks.resultOf(opposite(lane), seq);
-  if (result === undefined) return [...lines, "status      no result in a finalized block of the target yet"];
-  const failed = ((result.failures >> (seq - result.first)) & 1n) === 1n;
-  lines.push(`delivered   block ${result.block}, transaction ${result.transactionHash}, paid to ${result.payout}`);
-  return [...lines, `status      ${failed ? "failed" : "executed"}`];
 }

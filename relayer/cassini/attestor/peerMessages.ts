@@ -17,7 +17,7 @@ const [bytes32, signature] = [lowercaseHex(32), lowercaseHex(64)];
 
 const target = z.object({ chainId: uint64, gateway: address });
 
-export const attestationCodec = z.object({
+const attestationCodec = z.object({
   header: z.object({
     source: uint64,
     sourceBlock: uint64,
@@ -32,15 +32,15 @@ export const attestationCodec = z.object({
   signature,
 });
 
-export const rotationAttestationCodec = z.object({
+const rotationAttestationCodec = z.object({
   rotation: z.object({ epoch: uint64, validUntil: uint64, signers: z.array(address).max(SIGNERS_LIMIT) }),
   target,
   signer: address,
   signature,
 });
 
-export const attestationsPage = z.object({ attestations: z.array(attestationCodec).max(PAGE_LIMIT) });
-export const rotationsPage = z.object({ rotations: z.array(rotationAttestationCodec).max(PAGE_LIMIT) });
+const attestationsPage = z.object({ attestations: z.array(attestationCodec).max(PAGE_LIMIT) });
+const rotationsPage = z.object({ rotations: z.array(rotationAttestationCodec).max(PAGE_LIMIT) });
 
 /** Parses an answer to `/attestations`; throws a ZodError if invalid. */
 export function parseAttestations(body: unknown): readonly Attestation[] {

@@ -8,7 +8,7 @@ import { laneId } from "../../store/repositories/laneRepository";
 import type { Store } from "../../store/store";
 import type { Emit } from "../cassiniEvents";
 import { GATEWAY } from "../../../protocol/abi/gateway";
-import { gatewayErrorName, isOvertaken } from "./gatewayErrors";
+import { contractAnswer, revertName } from "../../../runtime/chain/contractAnswer";
 import { targetOf } from "../lane";
 import {
   batchesOf,
@@ -168,8 +168,7 @@ export class Deliverer {
       if ((this.refusedEpochs.get(epoch) ?? 0) > this.deps.clock.monotonic()) continue;
       const call = GATEWAY.encodeFunctionData("epochValidUntil", [epoch]);
       const data = await this.deps.target.call(this.lane.targetGateway, call, signal);
-      const [validUntil] = GATEWAY.decodeFunctionResult("epochValidUntil", data) as unknown as [bigint];
-      if (validUntil === 0n) continue;
+      if (contractAnswer<bigint>(GATEWAY, "epochValidUntil", data) === 0n) continue;
       sets.set(epoch, await this.deps.sets.of(targetOf(this.lane), epoch, signal));
     }
     return provenHeaders(view, candidates, sets);
@@ -268,8 +267,8 @@ export class Deliverer {
       return true;
     } catch (error) {
       if (!(error instanceof ContractRevert)) throw error;
-      const reason = gatewayErrorName(error.data) ?? error.data;
-      if (isOvertaken(error.data)) {
+      const reason = revertName(GATEWAY, error);
+      if (reason === "NothingToDeliver") {
         emit({ kind: "overtaken", lane: this.lane, reason });
         return false;
       }

@@ -5,6 +5,7 @@ import { resultLeaf, type ResultRecord } from "../../../protocol/crosschain/hash
 import type { Header } from "../../../protocol/crosschain/header";
 import { MAX_BATCH, gasLimitOf } from "../../../protocol/crosschain/message";
 import { quorumProof, type QuorumProof } from "../../../protocol/crosschain/quorum";
+import { wordToHex } from "../../../protocol/hex";
 import type { AttestedHeader } from "../../store/repositories/attestationRepository";
 
 /** Limits of one transaction on the target and of its contents. */
@@ -205,13 +206,9 @@ export function deliveryOf(backlog: Backlog, { messages, results }: Batch, payou
  * computes the same one. Non-members come last.
  */
 export function turnOf(lane: string, target: TargetState, operators: readonly string[], self: string): number {
-  const turn = keccak256(concat([lane, word(target.inSeq), word(target.ackSeq)]));
+  const turn = keccak256(concat([lane, wordToHex(target.inSeq), wordToHex(target.ackSeq)]));
   const ticket = (operator: string): string => keccak256(concat([turn, operator]));
   const own = ticket(self);
   if (!operators.some((operator) => operator.toLowerCase() === self.toLowerCase())) return operators.length;
   return operators.filter((operator) => ticket(operator) < own).length;
-}
-
-function word(value: bigint): string {
-  return `0x${value.toString(16).padStart(64, "0")}`;
 }

@@ -1,8 +1,7 @@
 import type { Rotation, Target } from "../../../protocol/crosschain/header";
 import type { ChainReader, EpochReader, ProvenEpoch } from "../../../runtime/ports";
-import { GATEWAY } from "../../../protocol/abi/gateway";
 import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
-import type { SignerSets } from "../signerSets";
+import { type SignerSets, calledEpoch } from "../signerSets";
 
 /**
  * Epochs that a gateway may be behind with a signer set that is still valid: rotations are hours apart, sets are valid
@@ -34,8 +33,7 @@ export class AuthorityEpochs {
    */
   async current(signal: AbortSignal): Promise<ProvenEpoch> {
     const { gateway } = this.authority;
-    const data = await this.reader.cachedCall(gateway, GATEWAY.encodeFunctionData("currentEpoch"), signal);
-    const [epoch] = GATEWAY.decodeFunctionResult("currentEpoch", data) as unknown as [bigint];
+    const epoch = await calledEpoch(this.reader, this.authority, signal);
     if (this.proven?.epoch === epoch) return this.proven;
     const rotation = await this.reader.currentEpoch(gateway, await this.reader.finalized(signal), signal);
     this.proven = rotation;

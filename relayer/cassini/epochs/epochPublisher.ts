@@ -8,7 +8,7 @@ import type { Emit } from "../cassiniEvents";
 import { turnOf } from "../deliverer/deliveryPlan";
 import { gasLimitFor } from "../../../runtime/sender/fees/gasLimit";
 import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
-import { registryErrorName } from "../operatorStatus";
+import { contractAnswer, revertName, revertOf } from "../../../runtime/chain/contractAnswer";
 import type { SignerSets } from "../signerSets";
 
 /** Seed of the turn order for publishing epochs. */
@@ -69,7 +69,7 @@ export class EpochPublisher {
   private async view<T = bigint>(name: string, signal: AbortSignal): Promise<T> {
     const { reader } = this.deps;
     const data = await reader.cachedCall(this.authority.registry, VALIDATOR_REGISTRY.encodeFunctionData(name), signal);
-    return VALIDATOR_REGISTRY.decodeFunctionResult(name, data)[0] as T;
+    return contractAnswer(VALIDATOR_REGISTRY, name, data);
   }
 
   /**
@@ -93,15 +93,9 @@ export class EpochPublisher {
     const { reader, sender, store, emit } = this.deps;
     const { registry, chainId } = this.authority;
     const data = VALIDATOR_REGISTRY.encodeFunctionData("takeSeat", [operator]);
+    const gas = await reader.estimateGas({ from: sender.address, to: registry, data }, signal).catch(revertOf);
     this.tried?.operators.add(operator);
-    let gas: bigint;
-    try {
-      gas = await reader.estimateGas({ from: sender.address, to: registry, data }, signal);
-    } catch (error) {
-      if (error instanceof ContractRevert) return;
-      this.tried?.operators.delete(operator);
-      throw error;
-    }
+    if (gas instanceof ContractRevert) return;
     const key = `seat:${registry.toLowerCase()}:${latest}:${operator.toLowerCase()}`;
     const outcome = await submitAttempt(
       store,
@@ -117,12 +111,9 @@ export class EpochPublisher {
     const { reader, sender, store, clock, emit } = this.deps;
     const { registry, chainId } = this.authority;
     const data = VALIDATOR_REGISTRY.encodeFunctionData("publishEpoch");
-    let gas: bigint;
-    try {
-      gas = await reader.estimateGas({ from: sender.address, to: registry, data }, signal);
-    } catch (error) {
-      if (!(error instanceof ContractRevert)) throw error;
-      const reason = registryErrorName(error.data) ?? error.data;
+    const gas = await reader.estimateGas({ from: sender.address, to: registry, data }, signal).catch(revertOf);
+    if (gas instanceof ContractRevert) {
+      const reason = revertName(VALIDATOR_REGISTRY, gas);
       // Another operator was faster, the set changed back, or the chain's clock is behind: wait for the next turn.
       this.since = undefined;
       if (reason !== "PublishedTooEarly") this.refuse(latest, reason);

@@ -16,9 +16,9 @@ import { submitAttempt } from "../../store/submitAttempt";
 import { EPOCHS_BACK, type AuthorityEpochs } from "./authorityEpochs";
 import type { Emit } from "../cassiniEvents";
 import { GATEWAY } from "../../../protocol/abi/gateway";
-import { gatewayError, isOvertaken } from "../deliverer/gatewayErrors";
+import { contractError, revertOf } from "../../../runtime/chain/contractAnswer";
 import { turnOf } from "../deliverer/deliveryPlan";
-import type { SignerSets } from "../signerSets";
+import { type SignerSets, calledEpoch } from "../signerSets";
 
 /** Seed of the turn order for rotations. */
 const ROTATION_TURN = "0x726f746174696f6e";
@@ -73,7 +73,7 @@ export class RotationRelay {
 
   private async advance(newest: bigint, signal: AbortSignal): Promise<void> {
     const { sets, clock } = this.deps;
-    const current = await this.currentEpoch(signal);
+    const current = await calledEpoch(this.deps.reader, this.target, signal);
     this.known = current;
     if (current >= newest) {
       this.since = this.behindSince = undefined;
@@ -84,13 +84,6 @@ export class RotationRelay {
     const next = await this.provable(current, await this.missing(current, newest, signal), set);
     if (next !== undefined) await this.deliver(next.rotation, next.proof, current, set, signal);
     else if (clock.monotonic() > this.behindSince.time + SIGNING_MS) this.stuck(current, "NO_QUORUM");
-  }
-
-  /** Reads the epoch by call; the gateway checks the rotation itself. */
-  private async currentEpoch(signal: AbortSignal): Promise<bigint> {
-    const call = GATEWAY.encodeFunctionData("currentEpoch");
-    const data = await this.deps.reader.cachedCall(this.target.gateway, call, signal);
-    return (GATEWAY.decodeFunctionResult("currentEpoch", data) as unknown as [bigint])[0];
   }
 
   /** Rotations after `current`, newest first. */
@@ -187,13 +180,11 @@ export class RotationRelay {
 
     const to = this.target.gateway;
     const data = GATEWAY.encodeFunctionData("rotate", [rotation, proof.signers, proof.signatures]);
-    let gas: bigint;
-    try {
-      gas = await reader.estimateGas({ from: sender.address, to, data }, signal);
-    } catch (error) {
-      if (!(error instanceof ContractRevert)) throw error;
-      if (isOvertaken(error.data)) return;
-      const refusal = gatewayError(error.data);
+    const gas = await reader.estimateGas({ from: sender.address, to, data }, signal).catch(revertOf);
+    if (gas instanceof ContractRevert) {
+      const refusal = contractError(GATEWAY, gas);
+      // Another operator was faster.
+      if (refusal?.name === "EpochNotNewer") return;
       if (refusal?.name === "RotationTooEarly" || refusal?.name === "ValidityOutOfRange") {
         const [first, second] = refusal.args as unknown as [bigint, bigint];
         const seconds = refusal.name === "RotationTooEarly" ? second - first : first - second;
@@ -203,7 +194,7 @@ export class RotationRelay {
         return;
       }
       sets.forget(this.target, current);
-      if (refusal?.name !== "EpochNotAccepted") throw error;
+      if (refusal?.name !== "EpochNotAccepted") throw gas;
       this.stuck(current, "SET_EXPIRED");
       return;
     }

@@ -8,12 +8,11 @@ import type { AttestedHeader } from "../../store/repositories/attestationReposit
 import type { Store } from "../../store/store";
 import { submitAttempt } from "../../store/submitAttempt";
 import type { Emit, LivenessCall } from "../cassiniEvents";
-import { GATEWAY } from "../../../protocol/abi/gateway";
 import { LIVENESS } from "../../../protocol/abi/liveness";
-import { livenessRefusal } from "./livenessErrors";
 import { gasLimitFor } from "../../../runtime/sender/fees/gasLimit";
+import { contractAnswer, revertName, revertOf } from "../../../runtime/chain/contractAnswer";
 import { turnOf } from "../deliverer/deliveryPlan";
-import type { SignerSets } from "../signerSets";
+import { type SignerSets, calledEpoch } from "../signerSets";
 
 /** Seed of the turn order for liveness transactions. */
 const LIVENESS_TURN = "0x6c6976656e657373";
@@ -30,6 +29,15 @@ const RECHECK_MS = 600_000;
 const MOST_SLOTS = 256n;
 /** Most transactions that this operator sends per slot. */
 const TRANSACTIONS_PER_SLOT = 4;
+
+/** Reverts that mean that another operator was faster or the chain's clock is behind. */
+const OVERTAKEN: ReadonlySet<string> = new Set([
+  "SampleExists",
+  "NoSample",
+  "SourceBlockOutOfRange",
+  "PeriodStillOpen",
+  "PeriodAlreadyClosed",
+]);
 
 interface Sample {
   readonly digest: string;
@@ -86,9 +94,7 @@ export class LivenessKeeper {
     }
     const before = this.due;
     this.due = new Map();
-    const { gateway } = this.target;
-    const data = await this.deps.reader.cachedCall(gateway, GATEWAY.encodeFunctionData("currentEpoch"), signal);
-    const [epoch] = GATEWAY.decodeFunctionResult("currentEpoch", data) as unknown as [bigint];
+    const epoch = await calledEpoch(this.deps.reader, this.target, signal);
     const set = await this.deps.sets.of(this.target, epoch, signal);
 
     /** Operators take turns at each transaction, starting when they see that it is due. */
@@ -110,10 +116,7 @@ export class LivenessKeeper {
 
   private async view<T>(name: string, args: readonly unknown[], signal: AbortSignal): Promise<T> {
     const data = LIVENESS.encodeFunctionData(name, args);
-    return LIVENESS.decodeFunctionResult(
-      name,
-      await this.deps.reader.cachedCall(this.target.liveness, data, signal),
-    )[0] as T;
+    return contractAnswer(LIVENESS, name, await this.deps.reader.cachedCall(this.target.liveness, data, signal));
   }
 
   private number(name: string, signal: AbortSignal): Promise<bigint> {
@@ -224,13 +227,10 @@ export class LivenessKeeper {
     const { keys } = this.spent;
     if (keys.has(key) || keys.size >= TRANSACTIONS_PER_SLOT) return;
     const data = LIVENESS.encodeFunctionData(call, args);
-    let gas: bigint;
-    try {
-      gas = await reader.estimateGas({ from: sender.address, to, data }, signal);
-    } catch (error) {
-      if (!(error instanceof ContractRevert)) throw error;
-      const reason = livenessRefusal(error.data);
-      if (reason !== undefined) this.refuse(call, subject, reason);
+    const gas = await reader.estimateGas({ from: sender.address, to, data }, signal).catch(revertOf);
+    if (gas instanceof ContractRevert) {
+      const reason = revertName(LIVENESS, gas);
+      if (!OVERTAKEN.has(reason)) this.refuse(call, subject, reason);
       return;
     }
     keys.add(key);

@@ -1,11 +1,11 @@
 import type { RollupTarget } from "../../../protocol/layer2/batches/certificate";
-import { submitAttempt } from "../../store/submitAttempt";
+import { lastAttempt } from "../../store/submitAttempt";
 import { gasLimitFor } from "../../../runtime/sender/fees/gasLimit";
-import type { TransactionRow } from "../../../runtime/sender/transactionStore";
 import { ContractRevert } from "../../../runtime/errors";
 import type { ChainReader, TransactionCall, TransactionOutcome, TransactionSender } from "../../../runtime/ports";
 import type { Layer2Store } from "../layer2Store";
 import { ROLLUP } from "../../../protocol/abi/rollup";
+import { revertName, revertOf } from "../../../runtime/chain/contractAnswer";
 
 /**
  * Result of a call. `known`: it had already succeeded before. A string is the name of the error with which it would
@@ -31,48 +31,18 @@ export type Call = Pick<TransactionCall, "to" | "data" | "value"> & {
  * @param wanted A call, or the data of one to the rollup.
  */
 export async function sendOnce(deps: SendDeps, key: string, wanted: string | Call, signal: AbortSignal): Promise<Sent> {
-  const { store, sender } = deps;
+  const { store, sender, reader } = deps;
   const { chainId, rollup } = deps.rollup;
   const { mostGas, ...call }: Call = typeof wanted === "string" ? { to: rollup, data: wanted } : wanted;
-  const row = await lastAttempt(deps, key);
+  const { key: attempt, row } = await lastAttempt(store, { chainId, sender: sender.address, key });
   const known = row?.outcome?.succeeded === true;
+  const submit = async (gasLimit: bigint): Promise<Sent> => ({
+    outcome: await sender.submit({ key: attempt, ...call, gasLimit }, signal),
+    known,
+  });
   // Skip the estimate if a transaction is open: it could fail because of that one.
-  if (row === undefined || row.status === "abandoned") {
-    const gas = await estimate(deps, call, signal);
-    if (typeof gas === "string") return gas;
-    if (mostGas !== undefined && gas > mostGas) return "TooMuchGas";
-    const request = { chainId, key, ...call, gasLimit: gasLimitFor(gas) };
-    return { outcome: await submitAttempt(store, sender, request, signal), known };
-  }
-  const { gasLimit } = row;
-  return { outcome: await submitAttempt(store, sender, { chainId, key, ...call, gasLimit }, signal), known };
-}
-
-/** Latest attempt that has not reverted on chain; undefined if there is none. */
-async function lastAttempt(
-  { store, sender, rollup: { chainId } }: SendDeps,
-  key: string,
-): Promise<TransactionRow | undefined> {
-  for (let attempt = 0; ; attempt++) {
-    const row = await store.transactions.find({ chainId, sender: sender.address, key: `${key}:${attempt}` });
-    if (row?.outcome?.succeeded !== false) return row;
-  }
-}
-
-/** Gas estimate, or the name of the error with which the call would revert. */
-async function estimate({ reader, sender }: SendDeps, call: Call, signal: AbortSignal): Promise<bigint | string> {
-  try {
-    return await reader.estimateGas({ from: sender.address, ...call }, signal);
-  } catch (error) {
-    if (error instanceof ContractRevert) return errorName(error.data);
-    throw error;
-  }
-}
-
-function errorName(data: string): string {
-  try {
-    return ROLLUP.parseError(data)?.name ?? data;
-  } catch {
-    return data;
-  }
+  if (row !== undefined && row.status !== "abandoned") return submit(row.gasLimit);
+  const gas = await reader.estimateGas({ from: sender.address, ...call }, signal).catch(revertOf);
+  if (gas instanceof ContractRevert) return revertName(ROLLUP, gas);
+  return mostGas !== undefined && gas > mostGas ? "TooMuchGas" : submit(gasLimitFor(gas));
 }

@@ -8,6 +8,7 @@ import { ROLLUP } from "../../../protocol/abi/rollup";
 import { type QueuedEntry } from "../contract/rollupCalls";
 import type { RollupView } from "../contract/rollupView";
 import { EMPTY_QUEUE_HASH, nextQueueHash } from "../../../protocol/layer2/batches/queueHash";
+import { wordToHex } from "../../../protocol/hex";
 
 /** Another node, for entries whose logs no endpoint has any more. */
 export interface EntryPeer {
@@ -139,7 +140,7 @@ export class QueueReader {
   ): Promise<Uint8Array | undefined> {
     const [first, last] = [blocks[0], blocks.at(-1)];
     if (first === undefined || last === undefined) return undefined;
-    const topics = [ENTRY_QUEUED, `0x${number.toString(16).padStart(64, "0")}`];
+    const topics = [ENTRY_QUEUED, wordToHex(number)];
     for (let attempt = 1; attempt <= LOG_ATTEMPTS; attempt++) {
       for (let from = first; from <= last;) {
         const query = { address: this.rollup.rollup, topics, from, to: last, attempt };

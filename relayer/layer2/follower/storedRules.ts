@@ -10,7 +10,7 @@ import { requirePure, type CodeSource } from "../../../sdk/rules/ruleBook";
 import type { Rules } from "../../../sdk/rules/rules";
 import type { Layer2Store } from "../layer2Store";
 import type { RulesSource } from "../../../sdk/rules/rulesAnswers";
-import { Turns } from "../../../runtime/async/turns";
+import { TimeSlices } from "../../../runtime/async/timeSlices";
 import type { Ledger } from "../../../protocol/layer2/ledger/ledger";
 
 /** Codes in memory: at most 50 MB. */
@@ -43,7 +43,7 @@ export class StoredRules implements RulesSource {
 
   /** Stores the code of all games in a ledger, whose listings this store may never have seen. */
   async keepAll(ledger: Ledger, signal: AbortSignal): Promise<void> {
-    const turns = new Turns();
+    const slices = new TimeSlices();
     const listed: string[] = [];
     for (let index = 1; index < ledger.nextLeaf; index++) {
       const leaf = ledger.committedLeaf(index);
@@ -51,7 +51,7 @@ export class StoredRules implements RulesSource {
       if (listed.length === CONCURRENT) await this.keep(listed.splice(0));
       if (index % LEAVES_IN_TURN !== 0) continue;
       signal.throwIfAborted();
-      await turns.next();
+      await slices.next();
     }
     await this.keep(listed);
   }

@@ -35,7 +35,7 @@ export interface SequencerRunDeps {
   readonly recovery: SignatureRecovery;
   readonly store: Pick<Layer2Store, "transactions">;
   /** Node that re-executes the same rollup in this process. */
-  readonly runner: Pick<RollupRunner, "node" | "batches" | "readers">;
+  readonly runner: Pick<RollupRunner, "node" | "between" | "batches" | "readers">;
   readonly clock: Clock;
   readonly emit: EmitSequencer;
 }

@@ -1,122 +1,18 @@
 import { getAddress } from "ethers";
 import { sql, type Kysely, type Transaction } from "kysely";
-import { headerPositions, rotationPosition, type SignedPosition } from "../../../protocol/crosschain/equivocation";
+import { rotationPosition } from "../../../protocol/crosschain/equivocation";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
-import {
-  headerDigest,
-  rotationDigest,
-  type Header,
-  type Rotation,
-  type Target,
-} from "../../../protocol/crosschain/header";
-import { RelayerError } from "../../../runtime/errors";
+import { rotationDigest, type Header, type Rotation, type Target } from "../../../protocol/crosschain/header";
 import type { Attestation, AttestationSigner, RotationAttestation } from "../../../runtime/ports";
 import { atomically } from "../atomically";
 import { headerRow, readHeader, type StoredHeader, verifiedHeaders } from "./blockRepository";
 import { ensureLane, laneId } from "./laneRepository";
 import type { Schema } from "../schema";
+import { claim, claimHeader, contradictions, isSignedBy, lanesBetween, laneTarget } from "./signingGuard";
 
 /** A verified header with its known signatures, by checksummed signer. */
 export interface AttestedHeader extends StoredHeader {
   readonly signatures: ReadonlyMap<string, string>;
-}
-
-const laneTarget = (lane: LaneEnds): Target => ({ chainId: lane.targetChainId, gateway: lane.targetGateway });
-
-/** Records the content that `signer` signs for a position; throws SIGNING_CONFLICT if it has signed another one. */
-async function claim(
-  tx: Transaction<Schema>,
-  signer: string,
-  { scope, kind, position, content }: SignedPosition,
-): Promise<void> {
-  await tx
-    .insertInto("signed")
-    .values({ signer, scope, kind, key: position, content })
-    .onConflict((conflict) => conflict.doNothing())
-    .execute();
-  const stored = await tx
-    .selectFrom("signed")
-    .select("content")
-    .where("signer", "=", signer)
-    .where("scope", "=", scope)
-    .where("kind", "=", kind)
-    .where("key", "=", position)
-    .executeTakeFirstOrThrow();
-  if (stored.content !== content) {
-    throw new RelayerError("SIGNING_CONFLICT", ANOTHER_CONTENT, {
-      alert: true,
-      context: { signer, scope, kind, key: position, signed: stored.content, refused: content },
-    });
-  }
-}
-
-const ANOTHER_CONTENT =
-  "this key has signed another content for the same position, and signing a second one would forfeit the deposit: run `relayer doctor`, " +
-  "and compare the chain's endpoints; either one of them lied, or a final block has changed";
-
-const ANOTHER_GATEWAY =
-  "this key has signed for another gateway of the source chain, and signing another content would forfeit the deposit: name the record of that gateway " +
-  "(signedGateway) in chains[].deployment again; one that replaces it needs a new gateway at the lane's other end too";
-
-/**
- * Records the positions of a signed header; the error names the conflicting gateway if it was signed for another
- * gateway of the source chain.
- */
-async function claimHeader(tx: Transaction<Schema>, lane: LaneEnds, signer: string, header: Header): Promise<void> {
-  try {
-    for (const position of headerPositions(header, laneTarget(lane))) await claim(tx, signer, position);
-  } catch (error) {
-    if (!(error instanceof RelayerError)) throw error;
-    const signed = await contradictions(tx, lane, signer, header);
-    const other = signed.find((row) => row.lane !== laneId(lane));
-    if (other === undefined) throw error;
-    const context = { ...error.context, signedGateway: getAddress(other.source_gateway), gateway: lane.sourceGateway };
-    throw new RelayerError("SIGNING_CONFLICT", ANOTHER_GATEWAY, { alert: true, context });
-  }
-}
-
-/** Condition for rows of `headers` that have a signature of `signer`. */
-const isSignedBy = (signer: string) => sql<boolean>`exists (
-  select 1 from attestations where lane = headers.lane and digest = headers.digest and signer = ${signer}
-)`;
-
-/** Up to two headers that `signer` attested for the same position as `header`, with another content. */
-async function contradictions(db: Kysely<Schema>, lane: LaneEnds, signer: string, header: Header) {
-  const headers = db
-    .selectFrom("headers")
-    .selectAll()
-    .where("lane", "in", await lanesBetween(db, lane));
-  const ofSeq = headers.where("to_seq", "=", header.toSeq);
-  const ofAck = headers.where("ack_seq", "=", header.ackSeq);
-  // Each part is a range of an index. With `or` and `!=`, each signature would read all headers of its lane.
-  const others = headers
-    .where("source_block", "=", header.sourceBlock)
-    .union([ofSeq.where("acc", "<", header.acc), ofSeq.where("acc", ">", header.acc)])
-    .union([ofAck.where("res_acc", "<", header.resAcc), ofAck.where("res_acc", ">", header.resAcc)]);
-  return db
-    .selectFrom(others.as("headers"))
-    .innerJoin("lanes", "lanes.id", "headers.lane")
-    .selectAll("headers")
-    .select("lanes.source_gateway")
-    .where("headers.digest", "!=", headerDigest(header, laneTarget(lane)))
-    .where(isSignedBy(signer))
-    .limit(2)
-    .execute();
-}
-
-/**
- * Ids of all lanes with the same signing scope as `lane`, whatever the source's gateway. More than one only if the
- * configuration named another gateway before.
- */
-async function lanesBetween(db: Kysely<Schema>, lane: LaneEnds): Promise<readonly string[]> {
-  const rows = await db
-    .selectFrom("lanes")
-    .select("id")
-    .where("source_chain_id", "=", lane.sourceChainId)
-    .where("target_chain_id", "=", lane.targetChainId)
-    .where("target_gateway", "=", lane.targetGateway.toLowerCase())
-    .execute();
-  return rows.length === 0 ? [laneId(lane)] : rows.map(({ id }) => id);
 }
 
 /** Signatures: this operator's own, which never conflict, and those collected from peers. */

@@ -265,11 +265,6 @@ export class BlockRepository {
     return rows.map((row) => readHeader(lane, row));
   }
 
-  async lastHeader(lane: LaneEnds): Promise<StoredHeader | undefined> {
-    const row = await verifiedHeaders(this.db, lane).orderBy("source_block", "desc").limit(1).executeTakeFirst();
-    return row && readHeader(lane, row);
-  }
-
   /** Block of the last verified header that a target in this state has fully processed; undefined if none. */
   async lastPassed(lane: LaneEnds, inSeq: bigint, ackSeq: bigint): Promise<bigint | undefined> {
     const row = await verifiedHeaders(this.db, lane)

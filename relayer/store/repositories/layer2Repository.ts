@@ -1,5 +1,5 @@
 import { getAddress, getBytes, hexlify } from "ethers";
-import type { Kysely, Transaction } from "kysely";
+import { type Kysely, type Transaction, sql } from "kysely";
 import type { Certificate, RollupTarget } from "../../../protocol/layer2/batches/certificate";
 import { RelayerError } from "../../../runtime/errors";
 import type { CertificateSigner, SignedCertificate } from "../../../runtime/ports";
@@ -19,6 +19,10 @@ export interface StoredProof {
 const ROWS = 256;
 
 const columns = ({ chainId, rollup }: RollupTarget) => ({ chain_id: chainId, rollup: rollup.toLowerCase() });
+
+/** Condition for the rows of one rollup, in any table. */
+const isOf = ({ chainId, rollup }: RollupTarget) =>
+  sql<boolean>`chain_id = ${chainId} and rollup = ${rollup.toLowerCase()}`;
 
 /** Data of rollup nodes: queue entries, code of games, certificates and salts of fraud proofs. */
 export class Layer2Repository {
@@ -53,35 +57,21 @@ export class Layer2Repository {
 
   /** Deletes an entry that does not match layer 1's. */
   async dropEntry(rollup: RollupTarget, number: bigint): Promise<void> {
-    const { chain_id, rollup: address } = columns(rollup);
-    await this.db
-      .deleteFrom("rollup_entries")
-      .where("chain_id", "=", chain_id)
-      .where("rollup", "=", address)
-      .where("number", "=", number)
-      .execute();
+    await this.db.deleteFrom("rollup_entries").where(isOf(rollup)).where("number", "=", number).execute();
   }
 
   /** Block up to which all entries are stored; undefined if none. */
   async queueBlock(rollup: RollupTarget): Promise<bigint | undefined> {
-    const { chain_id, rollup: address } = columns(rollup);
-    const row = await this.db
-      .selectFrom("rollup_queues")
-      .select("block")
-      .where("chain_id", "=", chain_id)
-      .where("rollup", "=", address)
-      .executeTakeFirst();
+    const row = await this.db.selectFrom("rollup_queues").select("block").where(isOf(rollup)).executeTakeFirst();
     return row?.block;
   }
 
   /** Stored entries `from` (inclusive) to `to` (exclusive); there may be gaps. */
   async entries(rollup: RollupTarget, from: bigint, to: bigint): Promise<ReadonlyMap<bigint, Uint8Array>> {
-    const { chain_id, rollup: address } = columns(rollup);
     const rows = await this.db
       .selectFrom("rollup_entries")
       .select(["number", "entry"])
-      .where("chain_id", "=", chain_id)
-      .where("rollup", "=", address)
+      .where(isOf(rollup))
       .where("number", ">=", from)
       .where("number", "<", to)
       .orderBy("number")
@@ -99,12 +89,11 @@ export class Layer2Repository {
   }
 
   /** Stored code at a lowercase address; undefined if none. */
-  async code({ chainId, rollup }: RollupTarget, address: string): Promise<Uint8Array | undefined> {
+  async code(rollup: RollupTarget, address: string): Promise<Uint8Array | undefined> {
     const row = await this.db
       .selectFrom("rollup_codes")
       .select("code")
-      .where("chain_id", "=", chainId)
-      .where("rollup", "=", rollup.toLowerCase())
+      .where(isOf(rollup))
       .where("address", "=", address)
       .executeTakeFirst();
     return row && Buffer.from(row.code, "base64");
@@ -137,12 +126,11 @@ export class Layer2Repository {
   }
 
   /** Highest batch that `signer` has certified; undefined if none. */
-  async lastSigned({ chainId, rollup }: RollupTarget, signer: string): Promise<bigint | undefined> {
+  async lastSigned(rollup: RollupTarget, signer: string): Promise<bigint | undefined> {
     const row = await this.db
       .selectFrom("rollup_signed")
       .select((select) => select.fn.max("number").as("number"))
-      .where("chain_id", "=", chainId)
-      .where("rollup", "=", rollup.toLowerCase())
+      .where(isOf(rollup))
       .where("signer", "=", signer.toLowerCase())
       .executeTakeFirst();
     return row?.number ?? undefined;
@@ -184,12 +172,10 @@ export class Layer2Repository {
         .values({ ...columns(rollup), batch_hash: batchHash, prover, segment: BigInt(segment), salt })
         .onConflict((conflict) => conflict.doNothing())
         .execute();
-      const { chain_id, rollup: address } = columns(rollup);
       const row = await tx
         .selectFrom("rollup_proofs")
         .selectAll()
-        .where("chain_id", "=", chain_id)
-        .where("rollup", "=", address)
+        .where(isOf(rollup))
         .where("batch_hash", "=", batchHash)
         .where("prover", "=", prover)
         .executeTakeFirstOrThrow();
@@ -199,12 +185,7 @@ export class Layer2Repository {
 }
 
 function certificates(db: Kysely<Schema>, rollup: RollupTarget) {
-  const { chain_id, rollup: address } = columns(rollup);
-  return db
-    .selectFrom("rollup_certificates")
-    .selectAll()
-    .where("chain_id", "=", chain_id)
-    .where("rollup", "=", address);
+  return db.selectFrom("rollup_certificates").selectAll().where(isOf(rollup));
 }
 
 function readCertificate(row: Schema["rollup_certificates"]): SignedCertificate {
@@ -234,8 +215,7 @@ async function claim(
   const { batch_hash: signed } = await tx
     .selectFrom("rollup_signed")
     .select("batch_hash")
-    .where("chain_id", "=", chain_id)
-    .where("rollup", "=", address)
+    .where(isOf(rollup))
     .where("signer", "=", signer)
     .where("number", "=", number)
     .executeTakeFirstOrThrow();

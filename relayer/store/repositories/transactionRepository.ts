@@ -3,7 +3,6 @@ import { hexToBytes } from "../../../protocol/hex";
 import { sql, type Kysely, type Selectable, type Transaction } from "kysely";
 import type { SenderLease } from "../../../runtime/sender/senderLease";
 import type {
-  MinedOutcome,
   TransactionAccount,
   TransactionAttempt,
   TransactionId,
@@ -12,7 +11,7 @@ import type {
   TransactionStatus,
   TransactionStore,
 } from "../../../runtime/sender/transactionStore";
-import type { SidecarBlob } from "../../../runtime/ports";
+import type { SidecarBlob, TransactionOutcome } from "../../../runtime/ports";
 import { lockAccount, lockUnder, senderOf } from "../accountLock";
 import { atomically } from "../atomically";
 import type { Schema } from "../schema";
@@ -58,7 +57,7 @@ function readAttempt(row: Selectable<Schema["transaction_attempts"]>): Transacti
   };
 }
 
-function readOutcome(row: Selectable<Schema["transactions"]>): MinedOutcome | undefined {
+function readOutcome(row: Selectable<Schema["transactions"]>): TransactionOutcome | undefined {
   if (row.status !== "mined") return undefined;
   return {
     hash: row.mined_hash as string,
@@ -257,7 +256,7 @@ export class TransactionRepository implements TransactionStore {
     });
   }
 
-  async settleMined(id: TransactionId, outcome: MinedOutcome): Promise<void> {
+  async settleMined(id: TransactionId, outcome: TransactionOutcome): Promise<void> {
     await this.locked(id, async (tx) => {
       await updateRow(tx, id)
         .set({

@@ -1,9 +1,9 @@
 import { hexToBytes } from "../../../protocol/hex";
+import { BLOB_BYTES } from "../../../protocol/layer2/batches/blobs";
 import type { ServedBlob } from "../../ports";
 import { bytes, fields, list } from "../endpoints/quantity";
 import { RpcError, type Ask } from "../endpoints/rpc";
 
-const BLOB_BYTES = 131_072;
 /** Length of a commitment and of a proof. */
 const POINT_BYTES = 48;
 

@@ -1,13 +1,6 @@
 import { linkAbort } from "../../async/abort";
-import { RelayerError, type RelayerErrorCode } from "../../errors";
-import {
-  NoAnswer,
-  countOperators,
-  describeError,
-  type Endpoint,
-  type EndpointPool,
-  type Statement,
-} from "./endpointPool";
+import { RelayerError, type RelayerErrorCode, describeError } from "../../errors";
+import { NoAnswer, countOperators, type Endpoint, type EndpointPool, type Statement } from "./endpointPool";
 
 /** Requests that a quorum of endpoint operators must answer alike. */
 export class Agreement {

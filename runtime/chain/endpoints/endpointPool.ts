@@ -1,4 +1,4 @@
-import { ContractRevert, RelayerError } from "../../errors";
+import { ContractRevert, RelayerError, describeError } from "../../errors";
 import { linkAbort } from "../../async/abort";
 import { RpcClient } from "./rpc";
 import { quantity } from "./quantity";
@@ -116,8 +116,6 @@ export interface Statement {
   readonly endpoint: string;
   readonly said: string;
 }
-
-export const describeError = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** Number of operators behind these endpoints; endpoints of one operator count as one. */
 export const countOperators = (endpoints: Iterable<Endpoint>): number =>

@@ -4,32 +4,23 @@ import type { Agreement } from "../endpoints/agreement";
 import type { VerifiedHeader } from "./verifyHeader";
 import { endpointHeader } from "./endpointHeader";
 import type { Endpoint } from "../endpoints/endpointPool";
-import { notFinalYet, type FinalBlocks } from "./finalBlocks";
-import { quantity, toQuantity } from "../endpoints/quantity";
+import { notFinalYet, type FinalBlocks, CACHED_BLOCKS } from "./finalBlocks";
+import { toQuantity } from "../endpoints/quantity";
 
-/** A block tag, or a number of confirmations on chains without finality. */
-export type Finality = "finalized" | "safe" | "latest" | { readonly confirmations: number };
-
-interface Head {
-  readonly number: bigint;
-  /** Header of the block, if the finality is a tag. */
-  readonly header: VerifiedHeader | undefined;
-}
+/** Tag of the newest block that counts as final. */
+export type Finality = "finalized" | "safe" | "latest";
 
 /** Final blocks according to a quorum of endpoints, for chains whose finality cannot be verified. */
 export class AgreedBlocks implements FinalBlocks {
-  private readonly blocks: LRUCache<bigint, VerifiedHeader>;
-  private readonly heads = new Map<Endpoint, Head>();
-  private readonly asked = new Map<Endpoint, Promise<Head>>();
+  private readonly blocks = new LRUCache<bigint, VerifiedHeader>({ max: CACHED_BLOCKS });
+  private readonly heads = new Map<Endpoint, VerifiedHeader>();
+  private readonly asked = new Map<Endpoint, Promise<VerifiedHeader>>();
   private last: VerifiedHeader | undefined;
 
   constructor(
     private readonly agreement: Agreement,
     private readonly finality: Finality,
-    cachedBlocks: number,
-  ) {
-    this.blocks = new LRUCache({ max: cachedBlocks });
-  }
+  ) {}
 
   async newest(signal: AbortSignal): Promise<VerifiedHeader> {
     const { quorum } = this.agreement;
@@ -78,7 +69,7 @@ export class AgreedBlocks implements FinalBlocks {
    * Newest final block of an endpoint. One request at a time; it survives the call that started it, and its answer
    * counts whenever it arrives.
    */
-  private head(endpoint: Endpoint): Promise<Head> {
+  private head(endpoint: Endpoint): Promise<VerifiedHeader> {
     const asked = this.asked.get(endpoint);
     if (asked !== undefined) return asked;
     const asking = this.askHead(endpoint)
@@ -91,26 +82,17 @@ export class AgreedBlocks implements FinalBlocks {
     return asking;
   }
 
-  private async askHead(endpoint: Endpoint): Promise<Head> {
+  private async askHead(endpoint: Endpoint): Promise<VerifiedHeader> {
     const { signal } = new AbortController();
-    if (typeof this.finality === "string") {
-      const header = endpointHeader(
-        endpoint,
-        await endpoint.ask("eth_getBlockByNumber", [this.finality, false], signal),
-      );
-      return { number: header.number, header };
-    }
-    const number = quantity(await endpoint.ask("eth_blockNumber", [], signal), "block number");
-    const final = number - BigInt(this.finality.confirmations);
-    return { number: final > 0n ? final : 0n, header: undefined };
+    return endpointHeader(endpoint, await endpoint.ask("eth_getBlockByNumber", [this.finality, false], signal));
   }
 
   /** Header with this number that a quorum returned along with its heads. */
   private agreedHead(number: bigint): VerifiedHeader | undefined {
-    const found = [...this.heads].filter(([, { header }]) => header?.number === number);
-    const saying = (hash: string | undefined): readonly Endpoint[] =>
-      found.flatMap(([endpoint, { header }]) => (header?.hash === hash ? [endpoint] : []));
-    return found.find(([, { header }]) => this.agreement.reached(saying(header?.hash)))?.[1].header;
+    const found = [...this.heads].filter(([, header]) => header.number === number);
+    const saying = (hash: string): readonly Endpoint[] =>
+      found.flatMap(([endpoint, header]) => (header.hash === hash ? [endpoint] : []));
+    return found.find(([, header]) => this.agreement.reached(saying(header.hash)))?.[1];
   }
 
   /** Throws if a final block has changed: nothing is certain then until an operator has investigated. */

@@ -1,5 +1,6 @@
+import { describeError } from "../../errors";
 import { verifyHeader, type VerifiedHeader } from "./verifyHeader";
-import { describeError, type Endpoint } from "../endpoints/endpointPool";
+import { type Endpoint } from "../endpoints/endpointPool";
 
 /** Parses and verifies a header from an endpoint; a wrong hash counts as a failure of the endpoint. */
 export function endpointHeader(endpoint: Endpoint, raw: unknown): VerifiedHeader {

@@ -1,6 +1,9 @@
 import { RelayerError } from "../../errors";
 import type { VerifiedHeader } from "./verifyHeader";
 
+/** Final blocks that a source keeps in memory. */
+export const CACHED_BLOCKS = 1_024;
+
 /** Source of final blocks. */
 export interface FinalBlocks {
   /** The newest final block; its number never decreases. */

@@ -6,15 +6,15 @@ import { byLaterVotes } from "../../../sdk/chain/laterVotes";
 import { FinalityError, provesNothing } from "../../../protocol/bsc/finalityError";
 import type { Checkpoint } from "../../../protocol/bsc/extraData";
 import { orAborted } from "../../async/abort";
-import { RelayerError } from "../../errors";
+import { RelayerError, describeError } from "../../errors";
 import type { Clock } from "../../ports";
 import { changedBlock } from "./agreedBlocks";
 import { endpointsFailed, type Agreement } from "../endpoints/agreement";
 import { verifyHeader, type VerifiedHeader } from "./verifyHeader";
 import { parseBlsKeys } from "./compiledBlsKeys";
 import { endpointHeader } from "./endpointHeader";
-import { describeError, type Endpoint } from "../endpoints/endpointPool";
-import { notFinalYet, type FinalBlocks } from "./finalBlocks";
+import { type Endpoint } from "../endpoints/endpointPool";
+import { notFinalYet, type FinalBlocks, CACHED_BLOCKS } from "./finalBlocks";
 import { fields, quantity, toQuantity } from "../endpoints/quantity";
 
 /** An epoch header with known validators, reached from a block that the operator trusted. */
@@ -62,7 +62,7 @@ type Shown = readonly [header: RpcHeader, twoLater: RpcHeader];
  * blocks but not forge any: one honest endpoint is enough.
  */
 export class VotedBlocks implements FinalBlocks {
-  private readonly blocks: LRUCache<bigint, VerifiedHeader>;
+  private readonly blocks = new LRUCache<bigint, VerifiedHeader>({ max: CACHED_BLOCKS });
   private readonly votes = new LRUCache<string, Checkpoint>({ max: KEPT_VOTES });
   private readonly heads = new Map<Endpoint, Promise<void>>();
   private followed: BscFinality | undefined;
@@ -76,10 +76,7 @@ export class VotedBlocks implements FinalBlocks {
   constructor(
     private readonly agreement: Agreement,
     private readonly options: VotesOptions,
-    cachedBlocks: number,
-  ) {
-    this.blocks = new LRUCache({ max: cachedBlocks });
-  }
+  ) {}
 
   /** Asks one endpoint while its blocks are recent, otherwise all. Votes cover a block's time, so none can feign that. */
   async newest(signal: AbortSignal): Promise<VerifiedHeader> {

@@ -1,9 +1,9 @@
 import { LRUCache } from "lru-cache";
-import { RelayerError } from "../../errors";
+import { RelayerError, describeError } from "../../errors";
 import type { ChainLog, LogFilter, LogPage } from "../../ports";
 import type { VerifiedHeader } from "../finality/verifyHeader";
 import { endpointHeader } from "../finality/endpointHeader";
-import { NoAnswer, describeError, type Endpoint, type EndpointPool } from "../endpoints/endpointPool";
+import { NoAnswer, type Endpoint, type EndpointPool } from "../endpoints/endpointPool";
 import { parseLogs, refusalOf, sortLogs, valuesOf } from "./logQuery";
 import { bloomAdmits } from "./logsBloom";
 import { receiptLogs } from "./receiptLogs";

@@ -4,8 +4,6 @@ export interface FeePolicy {
   readonly maxGasPrice: bigint;
   /** Lowest gas price offered, as a tip on chains with a base fee. Default 0. */
   readonly minGasPrice?: bigint;
-  /** Price increase of a replacement in basis points, at least 1,250. Default 1,250; at least 10,000 with blobs. */
-  readonly bumpBps?: bigint;
   /** Highest price of blob gas. Without it no blobs are sent. */
   readonly maxBlobGasPrice?: bigint;
 }
@@ -28,9 +26,9 @@ export interface MarketPrices {
 }
 
 /** Minimum price increase that nodes require of a replacement (geth 10 %, others 12.5 %). */
-export const MIN_BUMP_BPS = 1_250n;
+const MIN_BUMP_BPS = 1_250n;
 /** Minimum increase with blobs: all three fees must double (geth, BSC, Erigon). */
-export const MIN_BLOB_BUMP_BPS = 10_000n;
+const MIN_BLOB_BUMP_BPS = 10_000n;
 /** Factor above the blob base fee, which is all that a block charges: enough for two dozen full blocks. */
 const BLOB_HEADROOM = 16n;
 
@@ -48,19 +46,16 @@ function capOf(highest: bigint, bps: bigint, kind: "call" | "noop"): bigint {
   return (oneBelow * BPS) / (BPS + bps);
 }
 
-function bumpOf(policy: FeePolicy, hasBlobs: boolean): bigint {
-  const bps = policy.bumpBps ?? MIN_BUMP_BPS;
-  return hasBlobs ? most(bps, MIN_BLOB_BUMP_BPS) : bps;
-}
+const bumpOf = (hasBlobs: boolean): bigint => (hasBlobs ? MIN_BLOB_BUMP_BPS : MIN_BUMP_BPS);
 
 /** Highest gas price for this kind of transaction. A call leaves headroom for two bumps of a no-op. */
 export function priceCap(policy: FeePolicy, kind: "call" | "noop", hasBlobs = false): bigint {
-  return capOf(policy.maxGasPrice, bumpOf(policy, hasBlobs), kind);
+  return capOf(policy.maxGasPrice, bumpOf(hasBlobs), kind);
 }
 
 /** Highest blob gas price for this kind of transaction; 0 if no blobs are sent. */
 export function blobPriceCap(policy: FeePolicy, kind: "call" | "noop"): bigint {
-  return capOf(policy.maxBlobGasPrice ?? 0n, bumpOf(policy, true), kind);
+  return capOf(policy.maxBlobGasPrice ?? 0n, bumpOf(true), kind);
 }
 
 /** Fees at current prices. Twice the base fee covers several full blocks. */
@@ -94,7 +89,7 @@ export function bumpedFees(
   kind: "call" | "noop",
 ): Fees | undefined {
   const hasBlobs = previous.maxFeePerBlobGas !== undefined;
-  const bps = bumpOf(policy, hasBlobs);
+  const bps = bumpOf(hasBlobs);
   const maxFeePerGas = bumped(previous.maxFeePerGas, market.maxFeePerGas, bps, priceCap(policy, kind, hasBlobs));
   if (maxFeePerGas === undefined) return undefined;
   const tip = market.legacy

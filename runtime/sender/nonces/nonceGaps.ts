@@ -9,6 +9,8 @@ export const gapKey = (nonce: bigint): string => `gap:${nonce}`;
 
 /** Multiple of `stuckMs` after which a missing nonce is reported to the operator. */
 const PATIENCE = 4;
+/** Most missing nonces that are filled. */
+const MAX_GAP = 16n;
 
 /** Closes gaps in an account's nonces: no transaction is mined while a lower nonce is missing. */
 export class NonceGaps {
@@ -33,10 +35,9 @@ export class NonceGaps {
     waiting: readonly OpenTransaction[],
     signal: AbortSignal,
   ): Promise<readonly OpenTransaction[]> {
-    const { maxGap } = this.deps.limits;
     const firstFar = waiting.findIndex(({ row }, at) => {
       const before = waiting[at - 1];
-      return row.nonce - (before === undefined ? next : before.row.nonce + 1n) > BigInt(maxGap);
+      return row.nonce - (before === undefined ? next : before.row.nonce + 1n) > MAX_GAP;
     });
     const near = firstFar < 0 ? waiting : waiting.slice(0, firstFar);
     const lowest = waiting[0]?.row.nonce;

@@ -5,7 +5,7 @@ import { closingSignal } from "../../../runtime/http/closingSignal";
 import { HttpError } from "../../../runtime/http/httpError";
 import type { Log } from "../../../runtime/log/log";
 import { repeat } from "../../../runtime/async/loop";
-import { Turns } from "../../../runtime/async/turns";
+import { TimeSlices } from "../../../runtime/async/timeSlices";
 import { LAYER2 } from "../facts";
 import { newestEvent } from "./queries/events";
 import type { Index } from "./route";
@@ -83,7 +83,7 @@ async function send(
   const text = `select key, body from index_events where chain = ? and key > ? order by key limit ${EVENTS_AT_ONCE}`;
   // Listeners that are up to date share one query.
   const last = new Map<number, { readonly after: string; readonly rows: readonly Record<"key" | "body", string>[] }>();
-  const turns = new Turns();
+  const slices = new TimeSlices();
   let isBehind = false;
   for (const listener of listeners) {
     const { response, keys } = listener;
@@ -105,7 +105,7 @@ async function send(
       }
     }
     if (clock.monotonic() - listener.wroteAt >= HEARTBEAT_MS) write(":\n\n");
-    await turns.next();
+    await slices.next();
   }
   return isBehind;
 }

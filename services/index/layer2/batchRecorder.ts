@@ -9,7 +9,7 @@ import type { ExecutedStep } from "../../../protocol/layer2/batches/segment";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import { RelayerError } from "../../../runtime/errors";
 import type { Clock } from "../../../runtime/ports";
-import { Turns } from "../../../runtime/async/turns";
+import { TimeSlices } from "../../../runtime/async/timeSlices";
 import type { BlobProver } from "../../../relayer/layer2/kzg/blobProver";
 import type { ReadyBatch } from "../../../relayer/layer2/follower/readAhead";
 import type { Replica } from "../../../relayer/layer2/follower/replica/replica";
@@ -153,7 +153,7 @@ async function execute(
     const result = resultOf(replay, name, args, shares);
     if (result !== undefined) endings.push({ ...result, time, key: place.key });
   };
-  const turns = new Turns();
+  const slices = new TimeSlices();
   for (const segment of posted.segments) {
     const steps = replay.execute(segment, entries, context, observe);
     for (let step = steps.next(); step.done !== true;) {
@@ -161,7 +161,7 @@ async function execute(
       if (answer !== undefined && "over" in answer) shares = answer.shareBps;
       step = steps.next(answer);
     }
-    await turns.next();
+    await slices.next();
     signal.throwIfAborted();
   }
   for (const index of replay.written) {

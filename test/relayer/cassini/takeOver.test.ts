@@ -54,7 +54,7 @@ describe("a deliverer that takes over from another process of its operator", () 
     const emit = (): void => undefined;
     const logs = new SharedLogs(THERE.sourceGateway, here);
     await new Watcher(THERE, { reader: here, logs, store, emit, startBlock: 0n, logAttempts: 1 }).step(signal);
-    const last = await store.blocks.lastHeader(THERE);
+    const last = (await store.blocks.headers(THERE, 0n, 10_000)).at(-1);
     if (last === undefined) throw new Error("there is no header");
     await store.attestations.sign(THERE, last.header, attestationSigner("alice"));
   }

@@ -173,7 +173,10 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): vo
       expect(await again.blocks.leaves(LANE, 1n, 2n)).to.deep.equal([id("leaf 1"), id("leaf 2")]);
       expect(await again.blocks.lastMessage(LANE)).to.deep.equal(messagesUpTo(3n).at(-1));
       expect(await again.blocks.results(LANE, 0n, 5n)).to.deep.equal([resultAt(1n, 1n, 5n, (1n << 255n) | 1n)]);
-      expect(await again.blocks.lastHeader(LANE)).to.deep.equal({ header, digest: headerDigest(header, TARGET) });
+      expect((await again.blocks.headers(LANE, 0n, 10_000)).at(-1)).to.deep.equal({
+        header,
+        digest: headerDigest(header, TARGET),
+      });
     });
 
     it("keeps lanes apart, whatever the case of their addresses", async () => {
@@ -200,7 +203,7 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): vo
       await store.blocks.record(LANE, record).catch(() => (failed = true));
       expect(failed).to.equal(true);
       expect(await store.lanes.cursor(LANE)).to.equal(10n);
-      expect(await store.blocks.lastHeader(LANE)).to.equal(undefined);
+      expect((await store.blocks.headers(LANE, 0n, 10_000)).at(-1)).to.equal(undefined);
       expect(await store.blocks.lastMessage(LANE)).to.deep.equal(messagesUpTo(1n)[0]);
     });
 

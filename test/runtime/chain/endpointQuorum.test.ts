@@ -112,8 +112,7 @@ describe("EndpointQuorum", () => {
     expect((await reader().finalized(signal)).hash).to.equal(expected.hash);
   });
 
-  it("counts confirmations where the chain has no finality", async () => {
-    expect((await reader({ finality: { confirmations: 3 } }).finalized(signal)).number).to.equal(2n);
+  it("reads the latest block where the chain has no finality", async () => {
     expect((await reader({ finality: "latest" }).finalized(signal)).number).to.equal(5n);
   });
 

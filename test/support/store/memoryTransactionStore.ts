@@ -1,6 +1,5 @@
 import {
   isOpen,
-  type MinedOutcome,
   type TransactionAccount,
   type TransactionAttempt,
   type TransactionId,
@@ -8,7 +7,7 @@ import {
   type TransactionRow,
   type TransactionStore,
 } from "../../../runtime/sender/transactionStore";
-import type { SidecarBlob } from "../../../runtime/ports";
+import type { SidecarBlob, TransactionOutcome } from "../../../runtime/ports";
 
 /** In-memory {@link TransactionStore} for unit tests; atomic, because it runs in one thread. */
 export class MemoryTransactionStore implements TransactionStore {
@@ -41,7 +40,7 @@ export class MemoryTransactionStore implements TransactionStore {
     return this.put({ ...this.row(id), blobs });
   }
 
-  async settleMined(id: TransactionId, outcome: MinedOutcome): Promise<void> {
+  async settleMined(id: TransactionId, outcome: TransactionOutcome): Promise<void> {
     const { blobs: _, ...row } = this.row(id);
     if (isOpen(row) || row.status === "mined") this.put({ ...row, status: "mined", outcome });
   }

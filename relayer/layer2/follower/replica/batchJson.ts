@@ -1,13 +1,13 @@
-import { getBytes, hexlify } from "ethers";
+import { getBytes } from "ethers";
 import { z } from "zod";
-import type { Batch, DataMode } from "../../../../protocol/layer2/batches/batch";
-import { toJson, uint64, lowercaseHex } from "../../../../runtime/json";
+import type { DataMode } from "../../../../protocol/layer2/batches/batch";
+import { uint64, lowercaseHex } from "../../../../runtime/json";
 
 const bytesOf = (length: number) => lowercaseHex(length).transform((value) => getBytes(value));
 
 export const uint32 = z.int().min(0).max(0xffffffff);
 
-/** A batch in JSON. */
+/** A batch as `toJson` writes it. */
 export const batchCodec = z.strictObject({
   number: uint64,
   parent: bytesOf(32),
@@ -21,10 +21,3 @@ export const batchCodec = z.strictObject({
   segments: uint32,
   data: bytesOf(32),
 });
-
-/** Returns the JSON that `batchCodec` reads. */
-export function batchJson(batch: Batch): unknown {
-  const { parent, poster, data, state, ...rest } = batch;
-  const hex = { parent: hexlify(parent), poster: hexlify(poster), data: hexlify(data) };
-  return toJson({ ...rest, ...hex, state: { ...state, root: hexlify(state.root) } });
-}

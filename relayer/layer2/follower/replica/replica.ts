@@ -1,12 +1,12 @@
 import { hexlify } from "ethers";
-import type { BatchContext } from "../../../../protocol/layer2/transition/authority";
+import { type BatchContext, same } from "../../../../protocol/layer2/transition/authority";
 import type { Batch, PostedSegment, StateHeader } from "../../../../protocol/layer2/batches/batch";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
 import type { Ledger, Undo, Witness } from "../../../../protocol/layer2/ledger/ledger";
 import type { SegmentResult } from "../../../../protocol/layer2/batches/segment";
 import type { TransactionDigests } from "../../../../protocol/layer2/transactions/transactions";
 import { rootOf } from "../../../../protocol/layer2/ledger/tree";
-import { Turns } from "../../../../runtime/async/turns";
+import { TimeSlices } from "../../../../runtime/async/timeSlices";
 import { damagedState } from "./damagedState";
 import { redoBatch, undoBatch, type Journal } from "./journal";
 import type { KnownBatch } from "./knownBatch";
@@ -68,7 +68,7 @@ const wrongRoot = (ledger: string): Error => damagedState(`the ledger of the ${l
  * `apply` before any other call.
  */
 export class Replica {
-  private readonly turns = new Turns();
+  private readonly slices = new TimeSlices();
   private readonly signers: KnownSigners;
   private readonly rules: RulesAnswers;
 
@@ -90,7 +90,7 @@ export class Replica {
     this.rules = {
       answer: async (call) => {
         const answer = await deps.rules.answer(call);
-        await this.turns.next();
+        await this.slices.next();
         return answer;
       },
     };
@@ -147,7 +147,7 @@ export class Replica {
     try {
       for (const [segment, { body, claimed }] of posted.segments.entries()) {
         await signersOf(segment);
-        await this.turns.next();
+        await this.slices.next();
         const before = headerOf(this.ledger);
         const run = await runSegment(this.ledger, body, entryAt, context, this.rules);
         undos.push(this.ledger.commit(run.queue));
@@ -287,8 +287,4 @@ function earliest(undos: readonly Undo[]): Undo["leaves"] {
     for (const [index, bytes] of undo.leaves) if (!leaves.has(index)) leaves.set(index, bytes);
   }
   return leaves;
-}
-
-function same(a: Uint8Array, b: Uint8Array): boolean {
-  return Buffer.compare(a, b) === 0;
 }

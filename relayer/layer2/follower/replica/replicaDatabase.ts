@@ -6,7 +6,8 @@ import type { RollupTarget } from "../../../../protocol/layer2/batches/certifica
 import { RelayerError } from "../../../../runtime/errors";
 import { FileLock } from "../../../../runtime/files/fileLock";
 import { unusableFile } from "../../../../runtime/files/unusableFile";
-import { batchCodec, batchJson } from "./batchJson";
+import { toJson } from "../../../../runtime/json";
+import { batchCodec } from "./batchJson";
 import type { Checkpoints } from "./checkpoints";
 import { damagedState } from "./damagedState";
 import type { PageRows } from "./pageCache";
@@ -155,7 +156,7 @@ export class ReplicaDatabase implements PageRows {
   }
 
   putBatch({ batch, hash }: KnownBatch, changes: Uint8Array): void {
-    this.run(() => this.statements.putBatch.run(batch.number, hash, JSON.stringify(batchJson(batch)), changes));
+    this.run(() => this.statements.putBatch.run(batch.number, hash, JSON.stringify(toJson(batch)), changes));
   }
 
   deleteBatch(number: bigint): void {

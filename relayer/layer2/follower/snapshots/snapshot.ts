@@ -9,7 +9,7 @@ import { MAX_PLAYERS } from "../../../../protocol/layer2/transition/seats";
 import { MAX_STATE_BYTES } from "../../../../protocol/game/gameAnswer";
 import { toJson, uint64 } from "../../../../runtime/json";
 import { RelayerError } from "../../../../runtime/errors";
-import { batchCodec, batchJson, uint32 } from "../replica/batchJson";
+import { batchCodec, uint32 } from "../replica/batchJson";
 import type { KnownBatch } from "../replica/knownBatch";
 import { MAX_ENTRY_BYTES } from "../peers/nodeMessages";
 
@@ -65,7 +65,7 @@ const refuse = (reason: string, cause?: unknown): RelayerError =>
   new RelayerError("SNAPSHOT_REFUSED", `the snapshot is refused: ${reason}`, { retriable: true, cause });
 
 /** Encodes a snapshot in pieces. The ledger must not change until the last one. */
-export function* snapshotBytes(
+function* snapshotBytes(
   header: Omit<SnapshotHeader, "leaves" | "entries">,
   ledger: Ledger,
   entries: readonly Uint8Array[],
@@ -74,10 +74,7 @@ export function* snapshotBytes(
   let leaves = 0;
   for (let index = 1; index < batch.state.nextLeaf; index++) if (ledger.bytes(index) !== undefined) leaves++;
   const counts = { leaves, entries: entries.length };
-  const json = JSON.stringify({
-    ...(toJson({ chainId, rollup, hash, queueBlock, ...counts }) as object),
-    batch: batchJson(batch),
-  });
+  const json = JSON.stringify(toJson({ chainId, rollup, hash, queueBlock, ...counts, batch }));
   const head = Buffer.alloc(MAGIC.length + 4);
   MAGIC.copy(head);
   head.writeUInt32BE(Buffer.byteLength(json), MAGIC.length);

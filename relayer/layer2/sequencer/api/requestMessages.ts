@@ -36,7 +36,7 @@ const transactions = z
 
 export const submission = z.strictObject({ transactions });
 
-export const leafIndex = wholeNumber(2 ** 32 - 1);
+const leafIndex = wholeNumber(2 ** 32 - 1);
 export const indexParams = z.strictObject({ index: leafIndex });
 export const hashParams = z.strictObject({ hash });
 export const addressParams = z.strictObject({ address: addressBytes });

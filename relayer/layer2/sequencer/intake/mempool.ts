@@ -26,7 +26,7 @@ interface Line<W> {
 }
 
 /** Lines of one class, served by deficit round robin. */
-class Turns<W extends Waiting> {
+class RoundRobin<W extends Waiting> {
   readonly lines = new Map<string, Line<W>>();
 
   add(item: W): void {
@@ -82,8 +82,8 @@ class Turns<W extends Waiting> {
  * dropped.
  */
 export class Mempool<W extends Waiting> {
-  private readonly favoured = new Turns<W>();
-  private readonly others = new Turns<W>();
+  private readonly favoured = new RoundRobin<W>();
+  private readonly others = new RoundRobin<W>();
   /** Transfers that the favoured class has had more than the other one since both wait. */
   private lead = 0;
   private count = 0;

@@ -7,10 +7,11 @@ import { GAS_PER_BLOB } from "../../../../runtime/sender/sidecar";
 import { versionedHash } from "../../../../protocol/layer2/batches/versionedHash";
 import { whileSending } from "../../../../runtime/sender/whileSending";
 import type { DataRoute } from "../../../config/config";
-import { ContractRevert, RelayerError } from "../../../../runtime/errors";
+import { RelayerError } from "../../../../runtime/errors";
 import type { ChainReader, GasMarket, GasPrices, SidecarBlob, TransactionSender } from "../../../../runtime/ports";
 import type { Layer2Store } from "../../layer2Store";
 import { ROLLUP } from "../../../../protocol/abi/rollup";
+import { contractError, revertOf } from "../../../../runtime/chain/contractAnswer";
 import type { SealedBatch } from "../execution/engine";
 import { fitsIn } from "../batches/batchLimits";
 import type { ChainHead, PostingOutcome } from "../sequencerPorts";
@@ -145,12 +146,11 @@ export class Poster {
 
   private async estimate(data: string, signal: AbortSignal): Promise<bigint | Refused> {
     const { reader, sender, rollup: to } = this.deps;
-    try {
-      return await reader.estimateGas({ from: sender.address, to, data }, signal);
-    } catch (error) {
-      if (!(error instanceof ContractRevert)) throw error;
-      return { kind: "refused", ...describeRevert(error.data) };
-    }
+    const gas = await reader.estimateGas({ from: sender.address, to, data }, signal).catch(revertOf);
+    if (typeof gas === "bigint") return gas;
+    const error = contractError(ROLLUP, gas);
+    const message = error === undefined ? gas.data : `${error.name}(${error.args.map(String).join(", ")})`;
+    return { kind: "refused", error: error?.name, message };
   }
 
   /**
@@ -176,15 +176,4 @@ function areBlobsCheaper(
   if (blobGas === undefined || blobGas > mostBlobGas) return false;
   const blobs = BigInt(Math.ceil(segments.length / SLOTS_PER_BLOB));
   return BLOB_POST_GAS * gas + blobs * GAS_PER_BLOB * blobGas < byCalldata * gas;
-}
-
-function describeRevert(data: string): { readonly error: string | undefined; readonly message: string } {
-  try {
-    const parsed = ROLLUP.parseError(data);
-    if (parsed !== null)
-      return { error: parsed.name, message: `${parsed.name}(${parsed.args.map(String).join(", ")})` };
-  } catch {
-    // Reported below.
-  }
-  return { error: undefined, message: data };
 }

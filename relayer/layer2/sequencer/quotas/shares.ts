@@ -3,6 +3,7 @@ import { join } from "node:path";
 import type { Loan } from "../../../../protocol/layer2/loan";
 import { HttpError } from "../../../../runtime/http/httpError";
 import type { Clock } from "../../../../runtime/ports";
+import { Turns } from "../../../../sdk/turns";
 import type { StakeSource } from "../sequencerPorts";
 import { STAKED_CLOCK, type Quota } from "./quotas";
 
@@ -30,7 +31,7 @@ export class Shares {
   /** Loans by `from` and their lender, and by their borrower. */
   private readonly parties = new Map<string, readonly Lent[]>();
   /** Loans are stored one at a time. */
-  private writing: Promise<unknown> = Promise.resolve();
+  private readonly writing = new Turns();
 
   constructor(
     private readonly directory: string,
@@ -64,9 +65,7 @@ export class Shares {
     const to = gameId === 0n ? borrower.toLowerCase() : `game-${gameId}`;
     const name = `${lender}-${to}-${shareBps}-${until}.json`;
     const loan = { name, lender, to, shareBps, until: Number(until), size: (share * shareBps) / BPS };
-    const stored = this.writing.then(() => this.store(loan));
-    this.writing = stored.catch(() => undefined);
-    return stored;
+    return this.writing.next(() => this.store(loan));
   }
 
   private async store(loan: Lent): Promise<void> {

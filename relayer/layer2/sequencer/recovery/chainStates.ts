@@ -4,28 +4,35 @@ import { join } from "node:path";
 import { hexlify } from "ethers";
 import { claimedState } from "../../../../protocol/layer2/batches/batch";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
-import { RelayerError } from "../../../../runtime/errors";
+import { RelayerError, retriableError } from "../../../../runtime/errors";
 import type { RollupRunner } from "../../runFollower";
+import type { Follower } from "../../follower/follower";
 import type { ChainState, StateSource } from "../sequencerPorts";
 import { readState, writeState } from "./stateFile";
 
 /** States of the node that re-executes posted batches, copied through a file. */
 export class ChainStates implements StateSource {
   constructor(
-    private readonly runner: Pick<RollupRunner, "node">,
+    private readonly runner: Pick<RollupRunner, "between">,
     private readonly crypto: LedgerCrypto,
   ) {}
 
   async latest(): Promise<ChainState> {
-    const { node } = this.runner;
-    if (node?.fraud !== undefined) {
+    // The node waits meanwhile: a ledger that changes during the copy would read as a damaged file.
+    const state = await this.runner.between((node) => this.copy(node));
+    if (state === undefined) throw behind();
+    return state;
+  }
+
+  private async copy(node: Follower): Promise<ChainState> {
+    if (node.fraud !== undefined) {
       throw new RelayerError("POSTING_REFUSED", "the latest batch on layer 1 is false: no batch may follow it", {
         retriable: true,
         alert: true,
         context: { number: node.fraud.batch.batch.number },
       });
     }
-    if (node === undefined || !node.isCurrent) throw behind();
+    if (!node.isCurrent) throw behind();
     const { batch } = node.replica.at;
     const directory = await mkdtemp(join(tmpdir(), "layer2-"));
     try {
@@ -34,7 +41,6 @@ export class ChainStates implements StateSource {
       const passed = new Set(Array.from(batches, (known) => hexlify(claimedState(this.crypto, known.batch))));
       await writeState(path, { ledger, number: batch.number, time: batch.time });
       const stored = await readState(path, this.crypto);
-      // The node may have executed a part of the next batch, or all of it.
       if (Buffer.compare(stored.ledger.state().root, batch.state.root) !== 0) throw behind();
       return { ...stored, poster: batch.poster, passed };
     } finally {
@@ -43,8 +49,4 @@ export class ChainStates implements StateSource {
   }
 }
 
-function behind(): RelayerError {
-  return new RelayerError("ENDPOINT_UNAVAILABLE", "the chain is not re-executed up to its latest batch yet", {
-    retriable: true,
-  });
-}
+const behind = (): Error => retriableError("the chain is not re-executed up to its latest batch yet");

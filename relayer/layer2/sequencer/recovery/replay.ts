@@ -36,7 +36,7 @@ export interface Replayed {
 }
 
 /** Newest checkpoint at or before a batch. */
-export function checkpointFor(log: WriteAheadLog, number: bigint): Checkpoint {
+function checkpointFor(log: WriteAheadLog, number: bigint): Checkpoint {
   const found = log.checkpoints.findLast((each) => each.batch <= number);
   if (found !== undefined) return found;
   throw new RelayerError(

@@ -4,7 +4,7 @@ import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
 import { decodeLeaf, type Leaf } from "../../../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../../../protocol/layer2/ledger/ledger";
 import { RelayerError } from "../../../../runtime/errors";
-import { Turns } from "../../../../runtime/async/turns";
+import { TimeSlices } from "../../../../runtime/async/timeSlices";
 
 /** State after a batch. */
 export interface StoredState {
@@ -74,7 +74,7 @@ export async function readState(path: string, crypto: LedgerCrypto): Promise<Sto
   const queue = bytes.readBigUInt64BE(8);
   const root = bytes.subarray(32, 64);
   const ledger = new Ledger(crypto);
-  const turns = new Turns();
+  const slices = new TimeSlices();
   let offset = HEAD_BYTES;
   for (let index = 1; index < nextLeaf; index++) {
     const length = bytes.readUInt16BE(offset);
@@ -86,7 +86,7 @@ export async function readState(path: string, crypto: LedgerCrypto): Promise<Sto
     if (length === 0) ledger.put(index, undefined);
     if (index % LEAVES_IN_COMMIT !== 0) continue;
     ledger.commit(queue);
-    await turns.next();
+    await slices.next();
   }
   ledger.commit(queue);
   ledger.revert({ leaves: new Map(), nextLeaf, queue, gas: bytes.readBigUInt64BE(64) });

@@ -211,14 +211,6 @@ describe("runCassini over anvil and hardhat node", function () {
     await expectEachOnce({ away: [6n] });
   });
 
-  it("goes on without the fourth operator", async () => {
-    await operators[3]?.stop();
-    await Promise.all([home.send(away, 2), away.send(home, 2)]);
-    await untilRelayed();
-    await expectEachOnce({ away: [6n] });
-    await start(operators[3] as Operator);
-  });
-
   it("replaces a lost signing key by rotation while the lane goes on", async () => {
     await operators[3]?.close();
     const successor = new Operator("dave", "dave's new key");

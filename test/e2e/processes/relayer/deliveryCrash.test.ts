@@ -117,7 +117,7 @@ describe("a relayer that is killed at every await of the delivery path", functio
         all.map((seq) => [seq, seq, 0n]),
       );
       for (const each of [lane, opposite(lane)]) {
-        const last = await store.blocks.lastHeader(each);
+        const last = (await store.blocks.headers(each, 0n, 10_000)).at(-1);
         expect((await store.lanes.cursor(each)) ?? 0n).to.be.at.least(last?.header.sourceBlock);
         expect(await store.deliveries.planned(each)).to.deep.equal([]);
       }

@@ -58,7 +58,7 @@ describe("Watcher of a lane that is far behind", () => {
     const { toSeq, acc } = await lane.laneState();
     const messages = await store.blocks.messages(LANE, 1n, toSeq);
     expect([messages.length, messages.at(-1)?.acc]).to.deep.equal([Number(toSeq), acc]);
-    expect((await store.blocks.lastHeader(LANE))?.header).to.include({ toSeq, acc });
+    expect((await store.blocks.headers(LANE, 0n, 10_000)).at(-1)?.header).to.include({ toSeq, acc });
     expect(await store.lanes.cursor(LANE)).to.equal(lane.length);
     expect(await store.unprovenLogs.next(LANE, 0n)).to.equal(undefined);
   }

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { Turns } from "../../../runtime/async/turns";
+import { TimeSlices } from "../../../runtime/async/timeSlices";
 
 /** Longer than a turn. */
 const STEP_MS = 12;
@@ -12,12 +12,12 @@ function work(milliseconds: number): void {
 describe("long work in turns", () => {
   it("lets a timer and a request go between two steps, and takes no turn for a short one", async () => {
     const order: string[] = [];
-    const turns = new Turns();
+    const slices = new TimeSlices();
     setTimeout(() => order.push("timer"), 1);
     for (const step of ["first", "second", "third"]) {
       setImmediate(() => order.push(`request at ${step}`));
       work(STEP_MS);
-      await turns.next();
+      await slices.next();
       order.push(step);
     }
     expect(order.filter((each) => each.startsWith("request"))).to.have.length(3);
@@ -26,7 +26,7 @@ describe("long work in turns", () => {
 
     let others = 0;
     setImmediate(() => (others += 1));
-    for (let i = 0; i < 10; i++) await new Turns().next();
+    for (let i = 0; i < 10; i++) await new TimeSlices().next();
     expect(others).to.equal(0);
   });
 });

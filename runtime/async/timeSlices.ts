@@ -4,7 +4,7 @@ import { setImmediate } from "node:timers/promises";
 const LONGEST_TURN_MS = 10;
 
 /** Divides long work into turns, so that timers and requests of the same thread do not wait until its end. */
-export class Turns {
+export class TimeSlices {
   private began = performance.now();
 
   /** Call between two steps of the work: resolves after other work had its turn, if this one was long enough. */

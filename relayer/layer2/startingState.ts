@@ -1,0 +1,155 @@
+import { createReadStream } from "node:fs";
+import { hexlify } from "ethers";
+import type { RollupTarget } from "../../protocol/layer2/batches/certificate";
+import { batchHash } from "../../protocol/layer2/batches/batch";
+import type { LedgerCrypto } from "../../protocol/layer2/crypto";
+import type { Ledger } from "../../protocol/layer2/ledger/ledger";
+import { within } from "../../runtime/async/abort";
+import { RelayerError, describeError } from "../../runtime/errors";
+import type { VerifiedBlock } from "../../runtime/ports";
+import type { Layer2Store } from "./layer2Store";
+import { BatchReader } from "./follower/batchReader";
+import type { EmitRollup } from "./follower/followerEvents";
+import type { NodePeer } from "./follower/peers/nodePeer";
+import type { Journal } from "./follower/replica/journal";
+import { type Ledgers, type ReplicaStorage } from "./follower/replica/replicaStorage";
+import type { RollupConstants, RollupView } from "./contract/rollupView";
+import { NODE_PAGE } from "./follower/peers/nodeMessages";
+import { readSnapshot, type Snapshot, type SnapshotHeader } from "./follower/snapshots/snapshot";
+import type { SnapshotFiles } from "./follower/snapshots/snapshotFiles";
+
+/** Timeout for one snapshot. Peers are asked in turn, and nothing is challenged until one succeeds. */
+const SNAPSHOT_MS = 30 * 60_000;
+
+/** A rollup, and the places that may have its state. */
+export interface StateSources {
+  readonly rollup: RollupTarget;
+  /** Block of the rollup's deployment. */
+  readonly startBlock: bigint;
+  readonly store: Layer2Store;
+  readonly crypto: LedgerCrypto;
+  readonly emit: EmitRollup;
+  readonly peers: () => readonly NodePeer[];
+  /** Absent: no snapshots are read from disk or written. */
+  readonly snapshots?: SnapshotFiles;
+  /** Timeout for one snapshot; default: half an hour. */
+  readonly snapshotMs?: number;
+}
+
+type Begun = Ledgers & { readonly journal: Journal };
+
+/** Finds the state from which a follower starts. */
+export class StartingState {
+  constructor(
+    private readonly deps: StateSources & {
+      readonly storage: ReplicaStorage;
+      readonly view: RollupView;
+      readonly constants: RollupConstants;
+      readonly batches: BatchReader;
+      /** Final block with which states are compared. */
+      readonly block: VerifiedBlock;
+    },
+  ) {}
+
+  /**
+   * Continues from the state that was saved. If there is none, or all of it is final by now, it starts from a newer
+   * snapshot that is final on chain, from disk or a peer; without one from the initial batch.
+   */
+  async open(signal: AbortSignal): Promise<Begun> {
+    const { storage, view, batches, block, startBlock } = this.deps;
+    const saved = await this.saved(signal);
+    if (saved !== undefined && !this.isFinal(saved.journal.last.batch)) return saved;
+    const least = saved?.journal.last.batch.number ?? 0n;
+    const trusts = async (header: SnapshotHeader, limited: AbortSignal): Promise<boolean> => {
+      if (header.batch.number > least) return this.trusts(header, limited);
+      throw new RelayerError("SNAPSHOT_REFUSED", `the snapshot is not newer than batch ${least}, which is known`);
+    };
+    const begun = await this.beginFromSnapshot(trusts, signal);
+    if (begun !== undefined) return begun;
+    const again = saved && storage.open();
+    if (again !== undefined) return again;
+    const hash = await view.batchHash(0n, block, signal);
+    const first = await batches.first({ number: 0n, hash, blockNumber: startBlock }, signal);
+    return { ...storage.clear(), journal: storage.begin({ batch: first.batch, hash }) };
+  }
+
+  /** Opens the saved state; undefined if there is none, or if its first batch is not the chain's. */
+  private async saved(signal: AbortSignal): Promise<Begun | undefined> {
+    const { storage, view, block } = this.deps;
+    const saved = storage.open();
+    if (saved === undefined) return undefined;
+    const { batch, hash } = saved.journal.first;
+    if ((await view.batchHash(batch.number, block, signal)) === hash) return saved;
+    const reason = `its batch ${batch.number} is not the one on chain`;
+    this.deps.emit({ kind: "snapshot_refused", source: "the saved state", reason });
+    return undefined;
+  }
+
+  private async beginFromSnapshot(
+    trusts: (header: SnapshotHeader, signal: AbortSignal) => Promise<boolean>,
+    signal: AbortSignal,
+  ): Promise<Begun | undefined> {
+    const { snapshots, snapshotMs = SNAPSHOT_MS, peers, emit } = this.deps;
+    const sources: {
+      readonly name: string;
+      readonly open: (limited: AbortSignal) => Promise<AsyncIterable<Uint8Array>>;
+    }[] = [
+      ...((await snapshots?.paths()) ?? []).map((path) => ({ name: path, open: async () => createReadStream(path) })),
+      ...peers().map((peer) => ({ name: peer.endpoint, open: (limited: AbortSignal) => peer.snapshot(limited) })),
+    ];
+    for (const { name, open } of sources) {
+      try {
+        const { snapshot, ledgers } = await within(snapshotMs, signal, async (limited) =>
+          this.read(await open(limited), (header) => trusts(header, limited)),
+        );
+        await this.keepQueue(snapshot);
+        return { ...ledgers, journal: this.deps.storage.begin({ batch: snapshot.batch, hash: snapshot.hash }) };
+      } catch (error) {
+        signal.throwIfAborted();
+        const reason = describeError(error);
+        emit({ kind: "snapshot_refused", source: name, reason });
+      }
+    }
+    return undefined;
+  }
+
+  /** Reads a snapshot in the place of the present state, which is cleared only for one that is trusted. */
+  private async read(
+    pieces: AsyncIterable<Uint8Array>,
+    isTrusted: (header: SnapshotHeader) => Promise<boolean>,
+  ): Promise<{ readonly snapshot: Snapshot; readonly ledgers: Ledgers }> {
+    const into: Ledger[] = [];
+    const snapshot = await readSnapshot(pieces, into, async (header) => {
+      if (!(await isTrusted(header))) return false;
+      const { ledger, settled } = this.deps.storage.clear();
+      into.push(ledger, ...(settled === undefined ? [] : [settled]));
+      return true;
+    });
+    const [ledger, settled] = into as [Ledger, Ledger | undefined];
+    return { snapshot, ledgers: { ledger, ...(settled !== undefined && { settled }) } };
+  }
+
+  private isFinal({ postedAt }: { readonly postedAt: bigint }): boolean {
+    return postedAt + this.deps.constants.challengeSeconds <= this.deps.block.timestamp;
+  }
+
+  private async trusts({ chainId, rollup, hash, batch }: SnapshotHeader, signal: AbortSignal): Promise<boolean> {
+    const { rollup: own, view, block } = this.deps;
+    if (chainId !== own.chainId || rollup.toLowerCase() !== own.rollup) return false;
+    if (hexlify(batchHash(this.deps.crypto, batch)) !== hash) return false;
+    if (!this.isFinal(batch)) return false;
+    return (await view.batchHash(batch.number, block, signal)) === hash;
+  }
+
+  /** Stores a snapshot's queue entries; they are verified when needed. */
+  private async keepQueue({ queued, queueBlock }: Snapshot): Promise<void> {
+    const { store, rollup, block } = this.deps;
+    const known = await store.rollup.queueBlock(rollup);
+    const read = queueBlock < block.number ? queueBlock : block.number;
+    const entries = [...queued];
+    for (let from = 0; from < entries.length; from += NODE_PAGE) {
+      await store.rollup.keepEntries(rollup, new Map(entries.slice(from, from + NODE_PAGE)), undefined);
+    }
+    await store.rollup.keepEntries(rollup, new Map(), known === undefined || known < read ? read : undefined);
+  }
+}

@@ -1,0 +1,29 @@
+import { expect } from "chai";
+import { setImmediate } from "node:timers/promises";
+import { Ledger } from "../../../../../protocol/layer2/ledger/ledger";
+import { firstBatch } from "../../../../../relayer/layer2/contract/rollupCalls";
+import { ChainStates } from "../../../../../relayer/layer2/sequencer/recovery/chainStates";
+import { Turns } from "../../../../../sdk/turns";
+import { crypto } from "../../../../support/layer2/ledger";
+
+describe("the state that a sequencer takes from its follower", () => {
+  it("is that of one batch, though the follower has further ones to execute", async () => {
+    const ledger = new Ledger(crypto);
+    const balance = { kind: "Balance", account: 1, asset: 0, amount: 0n } as const;
+    const index = ledger.append(balance);
+    ledger.commit(0n);
+    const at = { batch: { ...firstBatch({ number: 1n, timestamp: 1n }), state: ledger.state() } };
+    const [node, steps] = [{ isCurrent: true, replica: { ledger, at, batches: [at] } }, new Turns()];
+    const runner = { node, between: (read: (follower: unknown) => Promise<unknown>) => steps.next(() => read(node)) };
+    let isCopying = true;
+    const copied = new ChainStates(runner as never, crypto).latest().finally(() => (isCopying = false));
+    for (let amount = 1n; isCopying; amount++) {
+      await steps.next(async () => {
+        ledger.put(index, { ...balance, amount });
+        ledger.commit(0n);
+      });
+      await setImmediate();
+    }
+    expect((await copied).ledger.state()).to.deep.equal(at.batch.state);
+  });
+});
