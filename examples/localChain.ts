@@ -4,7 +4,7 @@ import {
   Contract,
   ContractFactory,
   HDNodeWallet,
-  JsonRpcProvider,
+  type JsonRpcProvider,
   Mnemonic,
   ZeroAddress,
   type InterfaceAbi,
@@ -15,6 +15,7 @@ import { anvilInstalled, nodeRpc, startAnvil, startHardhatNode } from "../devnet
 import { DeploymentRecord } from "../sdk/deploymentRecord";
 import { deployLocally, type SessionContracts } from "./localGame";
 import { SAMPLE_CALL_GAS } from "../protocol/game/sampleCallGas";
+import { ReceiptProvider } from "../sdk/chain/receiptProvider";
 
 /** The usual test mnemonic, whose accounts have coins on local nodes only. */
 const MNEMONIC = Mnemonic.fromPhrase("test test test test test test test test test test test junk");
@@ -45,7 +46,7 @@ export function secretOf(account: number): string {
 }
 
 export function providerOf(rpc: string): JsonRpcProvider {
-  return new JsonRpcProvider(rpc, undefined, { batchMaxCount: 1, cacheTimeout: -1, pollingInterval: 50 });
+  return new ReceiptProvider(rpc, undefined, { batchMaxCount: 1, cacheTimeout: -1, pollingInterval: 50 });
 }
 
 /** Uses the local node at `EXAMPLE_RPC`, or starts one: anvil where it is installed, else Hardhat's. */

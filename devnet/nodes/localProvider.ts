@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { JsonRpcProvider, Transaction, type Subscriber, type Subscription } from "ethers";
+import { Transaction } from "ethers";
+import { ReceiptProvider } from "../../sdk/chain/receiptProvider";
 import type { LocalNode } from "./nodes";
 
 const CLOSED: readonly unknown[] = ["ECONNRESET", "EPIPE"];
@@ -12,7 +13,7 @@ const NOTICE_MS = 50;
 type CallParameters = unknown[] | Record<string, unknown>;
 
 /** Provider of a local node. */
-export class LocalProvider extends JsonRpcProvider {
+export class LocalProvider extends ReceiptProvider {
   /** True while each transaction sent here is mined at once, in addition to the timed blocks. */
   minesAtOnce = true;
 
@@ -44,43 +45,4 @@ export class LocalProvider extends JsonRpcProvider {
     if (hash !== null && (await super.send("eth_getTransactionByHash", [hash])) !== null) return hash;
     return super.send(method, params);
   }
-
-  override _getSubscriber(subscription: Subscription): Subscriber {
-    if (subscription.type !== "transaction") return super._getSubscriber(subscription);
-    return new ReceiptSubscriber(this, subscription.hash);
-  }
-}
-
-/**
- * Waits for a transaction's receipt, also while the node does not answer, as after a machine has slept. In ethers' own
- * subscriber a failed poll is an unhandled rejection, which ends the process.
- */
-class ReceiptSubscriber implements Subscriber {
-  constructor(
-    private readonly provider: LocalProvider,
-    private readonly hash: string,
-  ) {}
-
-  start(): void {
-    void this.poll();
-    void this.provider.on("block", this.poll);
-  }
-
-  stop(): void {
-    void this.provider.off("block", this.poll);
-  }
-
-  pause(): void {
-    this.stop();
-  }
-
-  resume(): void {
-    this.start();
-  }
-
-  private readonly poll = async (): Promise<void> => {
-    // Polled again at the next block.
-    const receipt = await this.provider.getTransactionReceipt(this.hash).catch(() => null);
-    if (receipt !== null) await this.provider.emit(this.hash, receipt);
-  };
 }

@@ -1,11 +1,12 @@
 import { mkdirSync, rmSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { JsonRpcProvider, Wallet, getAddress, isAddress, parseEther, toQuantity } from "ethers";
+import { Wallet, getAddress, isAddress, parseEther, toQuantity } from "ethers";
 import { networkSettings } from "../../deploy/parameters/networkFile";
 import { startBscNode } from "../bsc/bscNode";
 import { writeEnvironment } from "../environmentFile";
 import { placeSafeContracts } from "../safeContracts";
+import { ReceiptProvider } from "../../sdk/chain/receiptProvider";
 import { rehearseSafe } from "./rehearsalSafe";
 import { createSafe } from "./safe";
 
@@ -39,7 +40,7 @@ async function main(): Promise<void> {
     await node.rpc("anvil_setBalance", [getAddress(account), toQuantity(COINS)]);
   }
   await placeSafeContracts((method, params) => node.rpc(method, params));
-  const provider = new JsonRpcProvider(node.url, chainId, { staticNetwork: true });
+  const provider = new ReceiptProvider(node.url, chainId, { staticNetwork: true });
   const safe = await createSafe(await provider.getSigner(0));
   provider.destroy();
 

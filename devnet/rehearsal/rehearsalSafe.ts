@@ -1,5 +1,5 @@
 import { parseArgs } from "node:util";
-import { JsonRpcProvider } from "ethers";
+import { ReceiptProvider } from "../../sdk/chain/receiptProvider";
 import { executeBatch } from "./safe";
 
 const USAGE = "usage: npm run rehearsal -- safe [--days 2] batch.json";
@@ -16,7 +16,7 @@ export async function rehearseSafe(args: string[]): Promise<void> {
   const [url, days] = [process.env.REHEARSAL_NODE, Number(values.days)];
   if (path === undefined || others.length > 0 || !Number.isInteger(days)) throw new Error(USAGE);
   if (url === undefined) throw new Error("REHEARSAL_NODE is not set: . .data/rehearsal/environment.sh");
-  const provider = new JsonRpcProvider(url, undefined, { staticNetwork: true });
+  const provider = new ReceiptProvider(url, undefined, { staticNetwork: true });
   try {
     if (days > 0) await provider.send("evm_increaseTime", [days * DAY]);
     await executeBatch(await provider.getSigner(0), path);

@@ -2,7 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import {
-  JsonRpcProvider,
+  type JsonRpcProvider,
   MaxUint256,
   Wallet,
   formatEther,
@@ -20,6 +20,7 @@ import { ContractClient } from "../chain/contractClient";
 import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
 import { ask, type Server } from "../site/server";
+import { ReceiptProvider } from "../chain/receiptProvider";
 import { CommandError } from "./commandError";
 
 const KEY_FILE = "studio.key";
@@ -132,7 +133,7 @@ export async function withStudio<Result>(
   } = network.holders as HolderNetwork;
   const isLocal = isLocalChain(BigInt(network.chainId));
   if (!isLocal) pinContracts(folder, network, contracts);
-  const provider = new JsonRpcProvider(rpc ?? home?.walletRpc, BigInt(network.chainId), {
+  const provider = new ReceiptProvider(rpc ?? home?.walletRpc, BigInt(network.chainId), {
     pollingInterval: POLL_MS,
     cacheTimeout: -1,
     staticNetwork: true,

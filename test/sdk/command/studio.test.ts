@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { json } from "node:stream/consumers";
+import { setImmediate } from "node:timers/promises";
 import { expect } from "chai";
 import { Transaction, id, parseEther, toBeHex } from "ethers";
 import { CommandError } from "../../../sdk/command/commandError";
@@ -65,6 +66,16 @@ describe("A studio's key at a hostile site", () => {
     expect(await run(list)).to.be.instanceOf(CommandError);
     await run(list, { spend: "1.1" });
     expect(signed).to.deep.equal([parseEther("0.04"), 2n]);
+  });
+
+  it("leaves no unhandled rejection if its work ends during a poll for a receipt", async () => {
+    const unhandled: unknown[] = [];
+    const hear = (error: unknown): number => unhandled.push(error);
+    process.prependListener("unhandledRejection", hear);
+    await run(({ provider }) => provider.once(id("transaction"), () => undefined));
+    await setImmediate();
+    process.off("unhandledRejection", hear);
+    expect(unhandled).to.deep.equal([]);
   });
 
   it("works with no other contracts on a chain than at its first use, and not for every chain at once", async () => {

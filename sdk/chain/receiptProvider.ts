@@ -1,0 +1,42 @@
+import { JsonRpcProvider, type Subscriber, type Subscription } from "ethers";
+
+/**
+ * A provider that survives a failed poll for a receipt, as when the node is silent or `destroy` cancels the poll. In
+ * ethers' own subscriber that is an unhandled rejection, which ends the process.
+ */
+export class ReceiptProvider extends JsonRpcProvider {
+  override _getSubscriber(subscription: Subscription): Subscriber {
+    if (subscription.type !== "transaction") return super._getSubscriber(subscription);
+    return new ReceiptSubscriber(this, subscription.hash);
+  }
+}
+
+class ReceiptSubscriber implements Subscriber {
+  constructor(
+    private readonly provider: JsonRpcProvider,
+    private readonly hash: string,
+  ) {}
+
+  start(): void {
+    void this.poll();
+    void this.provider.on("block", this.poll);
+  }
+
+  stop(): void {
+    void this.provider.off("block", this.poll);
+  }
+
+  pause(): void {
+    this.stop();
+  }
+
+  resume(): void {
+    this.start();
+  }
+
+  private readonly poll = async (): Promise<void> => {
+    // Polled again at the next block.
+    const receipt = await this.provider.getTransactionReceipt(this.hash).catch(() => null);
+    if (receipt !== null) await this.provider.emit(this.hash, receipt);
+  };
+}
