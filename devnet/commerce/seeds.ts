@@ -5,13 +5,14 @@ import { seedItems } from "./seedItems";
 import { seedPools } from "./seedPools";
 import { seedRecords } from "./seedRecords";
 
-/** The examples that `npm start` makes once players can play. */
+/** The examples that `npm start` makes in this order, once players can play. */
 export const COMMERCE_SEEDS = {
+  pools: seedPools,
   distribution: seedDistribution,
   club: seedClub,
-  items: seedItems,
-  pools: seedPools,
   records: seedRecords,
   mining: seedMining,
+  // Last, because it waits for the whole town.
+  items: seedItems,
 } as const;
 export type CommerceSeed = keyof typeof COMMERCE_SEEDS;
