@@ -1,23 +1,27 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import type { Page } from "playwright-core";
+import type { Frame, Page } from "playwright-core";
 
 const AXE = readFileSync(require.resolve("axe-core/axe.min.js"), "utf8");
-/** Script that runs in the page and returns axe's violations. */
+/** Script that runs in the page and returns axe's violations. Axe takes long to describe the elements that pass, unless it is told not to. */
 const violations = (
   options: object,
-): string => `axe.run(${JSON.stringify({ iframes: false, ...options })}).then(({ violations }) =>
+): string => `axe.run(${JSON.stringify({ iframes: false, resultTypes: ["violations"], ...options })}).then(({ violations }) =>
   violations.map(({ id, nodes }) => id + ": " + nodes.map(({ target }) => target).join(", ")))`;
+
+/** Injects axe once per document, by the debugger, because the page's policy forbids foreign scripts. */
+async function injectAxe(into: Page | Frame): Promise<void> {
+  if (await into.evaluate<boolean>("typeof axe === 'undefined'")) await into.evaluate(AXE);
+}
 
 /** Expects that axe finds no accessibility violations in a page. */
 export async function expectAccessible(page: Page): Promise<void> {
-  // Injected by the debugger, because the page's policy forbids foreign scripts.
-  await page.evaluate(AXE);
+  await injectAxe(page);
   expect(await page.evaluate(violations({})), page.url()).to.deep.equal([]);
   // A board is a part of its page, and has no landmarks of its own.
   const board = await (await page.$(".board iframe"))?.contentFrame();
-  await board?.evaluate(AXE);
+  if (board) await injectAxe(board);
   const inBoard = await board?.evaluate(violations({ runOnly: ["wcag2a", "wcag2aa"] }));
   expect(inBoard ?? [], `the board of ${page.url()}`).to.deep.equal([]);
 }

@@ -18,7 +18,27 @@ export const DEVICES = {
 /** `prf`: passkeys with a PRF, which gives a key; `plain`: passkeys without; `none`: a browser without passkeys. */
 export type Passkeys = "prf" | "plain" | "none";
 
+/** Chromium renders its address bar's popups for each context, also headless. That takes most of a new context's time. */
+const UNSEEN_FEATURES = "WebUIOmniboxPopup,WebUIOmniboxAimPopup";
+let disabledFeatures: Promise<string> | undefined;
+
+/** Reads the flag by which Playwright disables features: a second flag replaces it, and so must repeat it. */
+async function readDisabledFeatures(): Promise<string> {
+  const browser = await launch([]);
+  try {
+    const { commandLine } = await (await browser.newBrowserCDPSession()).send("SystemInfo.getInfo");
+    return /--disable-features=\S+/.exec(commandLine)?.[0] ?? "--disable-features=";
+  } finally {
+    await browser.close();
+  }
+}
+
 export async function startBrowser(flags: readonly string[] = []): Promise<Browser> {
+  disabledFeatures ??= readDisabledFeatures();
+  return launch([...flags, `${await disabledFeatures},${UNSEEN_FEATURES}`]);
+}
+
+async function launch(flags: readonly string[]): Promise<Browser> {
   const executablePath = findChromium();
   if (executablePath === undefined)
     throw new Error("no browser: install Chromium or Chrome, or name one in the variable CHROMIUM");
