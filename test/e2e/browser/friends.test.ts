@@ -23,7 +23,7 @@ async function sharePrivately(owner: Page, friend: Page): Promise<void> {
   await act(button(owner, /^(Lock|Pledge) \d/));
   await owner.goto("/files");
   await owner.getByLabel("File, up to").setInputFiles({ name, mimeType: "text/html", buffer });
-  await owner.getByRole("switch", { name: "Private" }).check();
+  await owner.getByRole("checkbox", { name: "Private" }).check();
   await act(button(owner, "Upload"));
   await button(owner, "Share with a friend").waitFor(SLOW);
   await expectAccessible(owner);

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { calendarFile } from "../../../web/src/ui/calendar";
-import { exactAmount, figure, parseAmount } from "../../../web/src/ui/text";
+import { exactAmount, figure, parseAmount, parseAmountOrZero } from "../../../web/src/ui/text";
 
 const COS = { symbol: "COS", decimals: 18 };
 
@@ -36,6 +36,11 @@ describe("A holder's amount", () => {
         .to.throw()
         .with.property("code", "BAD_AMOUNT");
     }
+  });
+
+  it("is 0 in each spelling, where a field allows 0", () => {
+    const read = ["", " 0 ", "0.0", "0,00", "０", "0.05"].map((text) => parseAmountOrZero(text, COS));
+    expect(read).to.deep.equal([0n, 0n, 0n, 0n, 0n, 5n * 10n ** 16n]);
   });
 
   it("is shown rounded down, and as 0 only if it is 0", () => {

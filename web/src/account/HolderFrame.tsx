@@ -45,7 +45,7 @@ export function HolderFrame({ Content, ...frame }: FrameProps & { readonly Conte
     <SiteFrame {...frame}>
       {holder === undefined ? (
         <Empty text={t("Nobody is signed in here. If you have been here before, your coins are waiting.")}>
-          <ActionForm look="primary" label={t("Sign in, or begin")} action={async () => void (await requireHolder())} />
+          <SignInButton />
         </Empty>
       ) : (
         <Content key={holder.address} holder={holder} />
@@ -53,3 +53,7 @@ export function HolderFrame({ Content, ...frame }: FrameProps & { readonly Conte
     </SiteFrame>
   );
 }
+
+export const SignInButton = () => (
+  <ActionForm look="primary" label={t("Sign in, or begin")} action={async () => void (await requireHolder())} />
+);

@@ -4,7 +4,7 @@ import { wordsOfEntropy } from "../../../sdk/keys/recoveryWords";
 import { currentSite } from "../chain/currentSite";
 import { HolderError } from "../chain/holderError";
 import { requireNetwork } from "../shell/networkState";
-import { TextField } from "../ui/fields";
+import { TextArea, TextField } from "../ui/fields";
 import { showSheet } from "../ui/Sheet";
 import { ActionForm, Failure, useAction } from "../ui/useAction";
 import { signInByPasskey, signInByWords } from "./owner";
@@ -80,17 +80,7 @@ function KnownWords() {
   const words = useSignal("");
   return (
     <ActionForm look="primary" label={t("Find my coins")} action={() => signInByWords(words.value)}>
-      <label>
-        {t("Your twelve words")}
-        <textarea
-          rows={3}
-          autocomplete="off"
-          autocapitalize="none"
-          spellcheck={false}
-          value={words.value}
-          onInput={({ currentTarget }) => (words.value = currentTarget.value)}
-        />
-      </label>
+      <TextArea label={t("Your twelve words")} value={words} />
     </ActionForm>
   );
 }

@@ -64,3 +64,11 @@ export function asReverted(error: unknown): Reverted {
   if (error instanceof Reverted) return error;
   throw error;
 }
+
+/** Returns a handler that throws an error again: as HolderError if `sentences` has one for its code. */
+export const reworded =
+  (sentences: Readonly<Record<string, string>>) =>
+  (cause: { readonly code?: string }): never => {
+    const sentence = sentences[cause.code ?? ""];
+    throw sentence === undefined ? cause : new HolderError(cause.code as string, sentence, { cause });
+  };

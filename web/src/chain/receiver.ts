@@ -69,3 +69,13 @@ export function payingTo(holder: Holder, account: Account): Holder {
   };
   return { ...holder, review };
 }
+
+/** Resolves names and addresses to different addresses. Throws a HolderError that names the wrong entry. */
+export async function resolveAddresses(site: Site, texts: readonly string[]): Promise<readonly string[]> {
+  const resolve = (text: string) =>
+    resolveAccount(site, text).catch((cause: unknown): never => {
+      throw cause instanceof HolderError ? new HolderError(cause.code, `${text}: ${cause.message}`, { cause }) : cause;
+    });
+  const accounts = await Promise.all([...new Set(texts)].map(resolve));
+  return [...new Set(accounts.map(({ address }) => address))];
+}

@@ -6,7 +6,7 @@ import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { Contract, type Chain } from "./chain";
 import { HolderError } from "./holderError";
 import { batchingRpc } from "./rpc";
-import type { Unit } from "../ui/text";
+import { isSameAddress, type Unit } from "../ui/text";
 import { t } from "../ui/language";
 
 /** A token on one chain; the zero address is the chain's coin. */
@@ -62,6 +62,11 @@ export class Site {
 
   tokensOn(chain: Chain): readonly Token[] {
     return this.tokens.filter((token) => token.chain === chain);
+  }
+
+  /** Returns the token or coin that the site lists at an address of the home chain. */
+  listedAt(address: unknown): Token | undefined {
+    return this.tokensOn(this.home).find((token) => isSameAddress(address, token.address));
   }
 
   get cos(): Token {

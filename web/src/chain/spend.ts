@@ -3,10 +3,9 @@ import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { Contract, coinBalance, isContract, simulate, timeOf, type Call } from "./chain";
 import { HolderError, asReverted } from "./holderError";
 import type { Entry } from "./journal";
-import type { Reviewer } from "./review";
 import { coinOf, type Token } from "./site";
 import { amountText, exactText } from "../ui/text";
-import { requireFunds, transact, type Action, type Holder } from "./transact";
+import { requireFunds, reviewSteps, transact, type Action, type Holder } from "./transact";
 import { signTyped, typedFields } from "./wallet";
 import { t } from "../ui/language";
 
@@ -59,11 +58,12 @@ export async function spend(holder: Holder, given: Spending): Promise<Entry> {
   if (needsNone || (await erc20(token).read("allowance", [holder.address, call.to])) >= amount)
     return transact(holder, spending);
 
-  let left = SPENDING_GAS * BigInt(await token.chain.rpc("eth_gasPrice"));
-  await holder.review({ title: label, ...spending.terms, gas: { wei: left, coin: coinOf(token.chain) } });
-  // A step is reviewed again only if it costs more than was shown.
-  const review: Reviewer = async (step) => ((left -= step.gas?.wei ?? 0n) < 0n ? holder.review(step) : undefined);
-  const reviewed = { ...holder, review };
+  const wei = SPENDING_GAS * BigInt(await token.chain.rpc("eth_gasPrice"));
+  const reviewed = await reviewSteps(holder, {
+    title: label,
+    ...spending.terms,
+    gas: { wei, coin: coinOf(token.chain) },
+  });
   const permit = withPermit && (await signPermit(holder, token, call.to, amount));
   if (permit && withPermit) return transact(reviewed, { ...spending, call: withPermit(permit) });
   const approval = erc20(token).call("approve", [call.to, amount]);

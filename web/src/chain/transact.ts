@@ -96,6 +96,16 @@ export async function transact(holder: Holder, { label, call, terms }: Action): 
   throw new HolderError(...(UNFINISHED[entry?.state ?? ""] ?? REPLACED));
 }
 
+/**
+ * Shows one review for several transactions. Returns the holder to send them with: a step is reviewed again only if
+ * the steps cost more gas than was shown.
+ */
+export async function reviewSteps(holder: Holder, terms: Review): Promise<Holder> {
+  await holder.review(terms);
+  let left = terms.gas?.wei ?? 0n;
+  return { ...holder, review: async (step) => ((left -= step.gas?.wei ?? 0n) < 0n ? holder.review(step) : undefined) };
+}
+
 const REPLACED = [
   "REPLACED",
   t(

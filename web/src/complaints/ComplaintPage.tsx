@@ -5,13 +5,15 @@ import { BLOCK_BYTES, fileAt } from "../../../protocol/files/cid";
 import { requireHolder } from "../account/holder";
 import { transact } from "../chain/transact";
 import { NoSuchPage } from "../shell/NoSuchPage";
+import { StatementField } from "../ui/StatementField";
 import { Terms } from "../ui/fields";
 import { rich, t } from "../ui/language";
-import { Age, Empty, Section, Skeleton } from "../ui/parts";
+import { ListState, NextPage, usePageQuery } from "../ui/lists";
+import { Age, Empty, Pending, Section } from "../ui/parts";
 import { amountText, momentText } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { blockText, filesOf, stageOf, statementOf, subjectName, useFiles, type Stage } from "./arbitration";
-import { ComplaintsFrame, NextPage, StageBadge, StatementField, usePageQuery, type Arbitration } from "./parts";
+import { ComplaintsFrame, StageBadge, type Arbitration } from "./parts";
 import { RulingForm } from "./RulingForm";
 import { accountText } from "../names/knownNames";
 
@@ -40,9 +42,8 @@ function Complaint({ id, ...arbitration }: Arbitration & { readonly id: string }
   const { site, rules } = arbitration;
   const reading = useFiles<IndexedComplaint>(site, `/complaints/${id}`);
   const { value: complaint, failure } = reading;
-  const age = <Age of={reading} source={t("This site’s server")} />;
   if (failure === "UNKNOWN") return <Empty text={t("There is no such complaint. A new one appears here by itself.")} />;
-  if (complaint === undefined) return failure === undefined ? <Skeleton /> : age;
+  if (complaint === undefined) return <Pending of={reading} />;
   const { opened, closed, plaintiff, reason } = complaint;
   const [stage, props] = [stageOf(complaint, rules), { ...arbitration, complaint }];
   const dates = closed
@@ -53,7 +54,7 @@ function Complaint({ id, ...arbitration }: Arbitration & { readonly id: string }
       };
   return (
     <>
-      {age}
+      <Age of={reading} />
       <p>
         <StageBadge stage={stage} /> {MEANINGS[stage]}
       </p>
@@ -121,8 +122,7 @@ function Answers({ site, rules, complaint: { id, closed } }: Props) {
   };
   return (
     <Section title={t("Answers")}>
-      <Age of={page} source={t("This site’s server")} />
-      {page.value?.rows.length === 0 && <p class="muted">{t("None so far.")}</p>}
+      <ListState of={page} />
       {page.value?.rows.map((each, at) => (
         <Statement key={at} {...each} />
       ))}

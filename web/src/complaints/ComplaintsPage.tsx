@@ -7,13 +7,15 @@ import { requireHolder } from "../account/holder";
 import { HolderError } from "../chain/holderError";
 import { spend } from "../chain/spend";
 import { useReading } from "../shell/readings";
+import { StatementField } from "../ui/StatementField";
 import { Terms, TextField } from "../ui/fields";
 import { t } from "../ui/language";
-import { Age, Row, Section, Skeleton } from "../ui/parts";
+import { ListState, NextPage, usePageQuery } from "../ui/lists";
+import { Row, Section } from "../ui/parts";
 import { amountText, dayText, durationText } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { blockText, filesOf, stageOf, statementOf, subjectName, useFiles } from "./arbitration";
-import { ComplaintsFrame, NextPage, StageBadge, StatementField, usePageQuery, type Arbitration } from "./parts";
+import { ComplaintsFrame, StageBadge, type Arbitration } from "./parts";
 
 /** The form for a complaint or an appeal, which `?subject=` fills in, and all complaints. */
 export function ComplaintsPage() {
@@ -83,9 +85,7 @@ function AllComplaints({ site, rules }: Arbitration) {
   const page = useFiles<Page<IndexedComplaint>>(site, `/complaints${usePageQuery()}`);
   return (
     <Section title={t("All complaints")}>
-      <Age of={page} source={t("This site’s server")} />
-      {page.value === undefined && page.failure === undefined && <Skeleton />}
-      {page.value?.rows.length === 0 && <p class="muted">{t("None so far.")}</p>}
+      <ListState of={page} />
       <ul class="rows">
         {page.value?.rows.map((complaint) => (
           <Row

@@ -1,11 +1,7 @@
-import "./complaints.css";
-import type { Signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { useLocation } from "preact-iso/router";
 import { SiteFrame } from "../account/HolderFrame";
 import { currentSite } from "../chain/currentSite";
 import type { Site } from "../chain/site";
-import { t } from "../ui/language";
 import { Age, Badge, Skeleton } from "../ui/parts";
 import { STAGE_NAMES, useRules, type Rules, type Stage } from "./arbitration";
 
@@ -26,7 +22,7 @@ export function ComplaintsFrame({ children, ...frame }: { title: string; back?: 
 function WithRules({ site, content }: { readonly site: Site; readonly content: Content }) {
   const rules = useRules(site);
   return (
-    <div class="column complaints">
+    <div class="column">
       <Age of={rules} source={site.home.name} />
       {rules.value ? content({ site, rules: rules.value }) : rules.failure === undefined && <Skeleton />}
     </div>
@@ -39,22 +35,3 @@ const COLOURS: Partial<Record<Stage, string>> = { answers: "open", ruling: "sent
 export const StageBadge = ({ stage }: { readonly stage: Stage }) => (
   <Badge word={COLOURS[stage] ?? stage} text={STAGE_NAMES[stage]} />
 );
-
-export const StatementField = ({ label, value }: { readonly label: string; readonly value: Signal<string> }) => (
-  <>
-    <label>
-      {label}
-      <textarea rows={4} value={value.value} onInput={({ currentTarget }) => (value.value = currentTarget.value)} />
-    </label>
-    <p class="muted">{t("This text is public for ever. Write no personal data.")}</p>
-  </>
-);
-
-/** Returns the query for the page of a list that the URL names. */
-export function usePageQuery(): string {
-  const { before } = useLocation().query;
-  return before ? `?before=${encodeURIComponent(before)}` : "";
-}
-
-export const NextPage = ({ next }: { readonly next: string | undefined }) =>
-  next === undefined ? null : <a href={`${location.pathname}?before=${next}`}>{t("Next page")}</a>;

@@ -1,14 +1,16 @@
-import { useSignal } from "@preact/signals";
+import { useSignal, useSignalEffect } from "@preact/signals";
+import { CalendarButton } from "../account/wallets/Positions";
+import { hashFile } from "../files/hashFile";
 import { AccountName } from "../names/AccountName";
 import { accountText } from "../names/knownNames";
-import { AmountField, Terms } from "../ui/fields";
+import { AmountField, FileField, Terms } from "../ui/fields";
 import { t } from "../ui/language";
 import { Row } from "../ui/parts";
 import { amountText, isSameAddress, momentText } from "../ui/text";
-import { ActionForm } from "../ui/useAction";
+import { ActionForm, Failure } from "../ui/useAction";
 import { settle, shortRoomText, vote } from "./acts";
 import type { OpenClaim } from "./clubs";
-import { DocumentField, Reminder, type ClubProps } from "./parts";
+import type { ClubProps } from "./parts";
 
 type ClaimProps = ClubProps & { readonly claim: OpenClaim };
 
@@ -50,7 +52,13 @@ export function ClaimCard(props: ClaimProps) {
         <ActionForm look="primary" label={t("Settle the claim")} action={() => settle(me.holder, club, claim)} />
       )}
       {isVoting && (own || me?.claimId === id) && (
-        <Reminder club={club} at={claim.endsAt} text={t("Settle the claim")} />
+        <CalendarButton
+          name="club"
+          id={`club-${club.id}-${claim.endsAt}`}
+          text={t("Settle the claim")}
+          times={{ from: club.now, until: claim.endsAt }}
+          label={t("Remind me: {text}", { text: t("Settle the claim") })}
+        />
       )}
       <Evidence {...props} />
     </section>
@@ -58,12 +66,23 @@ export function ClaimCard(props: ClaimProps) {
 }
 
 function Evidence({ club, claim }: ClaimProps) {
-  const hash = useSignal("");
+  const file = useSignal<File | undefined>(undefined);
+  const [hash, problem] = [useSignal(""), useSignal<string | undefined>(undefined)];
+  useSignalEffect(() => {
+    const chosen = file.value;
+    [hash.value, problem.value] = ["", undefined];
+    if (chosen === undefined) return;
+    hashFile(chosen).then(
+      (hashed) => chosen === file.value && (hash.value = hashed.hash),
+      (error: Error) => (problem.value = error.message),
+    );
+  });
   const isSame = hash.value === claim.document;
   return (
     <details>
       <summary>{t("The document and the votes")}</summary>
-      <DocumentField label={t("Check the file that the claimant sent you")} hash={hash} />
+      <FileField label={t("Check the file that the claimant sent you")} value={file} />
+      <Failure problem={problem.value} />
       {hash.value && (
         <p key={hash.value} role="status" class={isSame ? undefined : "problem"}>
           {isSame ? t("This is the claim’s document.") : t("This is not the claim’s document.")}

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
-import { currentHolder, requireHolder } from "../account/holder";
-import { SiteFrame } from "../account/HolderFrame";
+import { currentHolder } from "../account/holder";
+import { SignInButton, SiteFrame } from "../account/HolderFrame";
 import { currentSite } from "../chain/currentSite";
 import type { Site } from "../chain/site";
 import { sentenceOf } from "../explorer/sentence";
@@ -9,15 +9,15 @@ import { NoSuchPage } from "../shell/NoSuchPage";
 import { MINUTE_MS, useReading } from "../shell/readings";
 import { SelectField, Terms } from "../ui/fields";
 import { t, withoutGaps } from "../ui/language";
-import { Age, Row, Section, Skeleton } from "../ui/parts";
+import { ListState, Pager } from "../ui/lists";
+import { Age, Pending, Row, Section } from "../ui/parts";
 import { amountText, exactText, isSameAddress, momentText } from "../ui/text";
-import { ActionForm } from "../ui/useAction";
 import { riskOf, tokenWarning } from "./acts";
 import { ClaimCard } from "./ClaimCard";
 import { lockedOf, readClaims, readClub, readEvents, readPerson } from "./clubs";
 import { Members } from "./Members";
 import { OwnPart } from "./OwnPart";
-import { Pager, type ClubProps } from "./parts";
+import type { ClubProps } from "./parts";
 
 export function ClubPage({ id }: { readonly id: string }) {
   if (!/^[1-9]\d{0,15}$/.test(id)) return <NoSuchPage />;
@@ -42,15 +42,14 @@ function Shown({ site, id }: { readonly site: Site; readonly id: bigint }) {
   };
   // No event tells that a time is over.
   const reading = useReading(key, read, { topics: ["index", holder?.address], everyMs: () => MINUTE_MS });
-  const age = <Age of={reading} source={t("This site")} />;
-  if (reading.value === undefined) return reading.failure === undefined ? <Skeleton /> : age;
+  if (reading.value === undefined) return <Pending of={reading} />;
   if (reading.value === null) return <p>{t("There is no such club on this network.")}</p>;
   const { club, claims, person } = reading.value;
   const [me, { warning }] = [holder && person && { ...person, holder }, tokenWarning(site, club)];
   const props = { site, club, me };
   return (
     <div class="column cover" key={key}>
-      {age}
+      <Age of={reading} />
       {warning && <p class="problem">{warning}</p>}
       {claims.map((claim) => (
         <ClaimCard key={`${claim.id}`} {...props} claim={claim} />
@@ -62,7 +61,7 @@ function Shown({ site, id }: { readonly site: Site; readonly id: bigint }) {
         {me ? (
           <OwnPart club={club} me={me} hasClaim={claims.some((claim) => claim.id === me.claimId)} />
         ) : (
-          <ActionForm look="primary" label={t("Sign in, or begin")} action={async () => void (await requireHolder())} />
+          <SignInButton />
         )}
       </div>
       <Risk {...props} />
@@ -108,8 +107,7 @@ function History({ site, club, me }: ClubProps) {
           ["club", t("Also claims, votes and members")],
         ]}
       />
-      <Age of={reading} source={t("This site")} />
-      {reading.value?.rows.length === 0 && <p class="muted">{t("None so far.")}</p>}
+      <ListState of={reading} />
       <ul class="rows books">
         {reading.value?.rows.map((event) => (
           <Row

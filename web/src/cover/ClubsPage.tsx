@@ -5,10 +5,11 @@ import { currentSite } from "../chain/currentSite";
 import type { Site } from "../chain/site";
 import { MINUTE_MS, useReading } from "../shell/readings";
 import { t } from "../ui/language";
-import { Age, Row, Section, Skeleton } from "../ui/parts";
+import { ListState, Pager } from "../ui/lists";
+import { Row, Section } from "../ui/parts";
 import { amountText } from "../ui/text";
 import { readClaims, readClub, readEvents, readPerson } from "./clubs";
-import { Pager, StandingBadge } from "./parts";
+import { StandingBadge } from "./parts";
 
 export function ClubsPage() {
   const [site, account] = [currentSite.value, currentHolder.value?.address];
@@ -73,9 +74,7 @@ function List(props: ListProps) {
   const page = reading.value;
   return (
     <Section title={title}>
-      <Age of={reading} source={t("This site")} />
-      {page === undefined && reading.failure === undefined && <Skeleton />}
-      {page?.rows.length === 0 && !page.next && <p class="muted">{t("None so far.")}</p>}
+      <ListState of={reading} />
       <ul class="rows">
         {page?.rows.map(({ id, me, name, detail }) => (
           <Row

@@ -36,7 +36,7 @@ export function Members({ site, club, me }: ClubProps) {
           </Row>
         ))}
       </ul>
-      <Age of={reading} source={t("This site")} />
+      <Age of={reading} />
       {people.map((person) => (
         <Motion key={person.address} site={site} club={club} me={me} person={person} />
       ))}

@@ -3,7 +3,7 @@ import { useSignal } from "@preact/signals";
 import { ZeroAddress } from "ethers";
 import { useLocation } from "preact-iso/router";
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
-import { SelectField, TextField } from "../ui/fields";
+import { SelectField, TextArea, TextField } from "../ui/fields";
 import { t } from "../ui/language";
 import { ActionForm } from "../ui/useAction";
 import { found } from "./acts";
@@ -17,7 +17,7 @@ function NewClub({ holder }: HolderProps) {
   const tokens = site.tokensOn(site.home).filter(({ address }) => address !== ZeroAddress);
   const [name, cap, friends, chosen] = [useSignal(""), useSignal(""), useSignal(""), useSignal(site.cos.address)];
   const action = async (): Promise<void> => {
-    const token = tokens.find(({ address }) => address === chosen.value) ?? site.cos;
+    const token = site.listedAt(chosen.value) ?? site.cos;
     const id = await found(holder, token, { name: name.value, cap: cap.value, friends: friends.value });
     route(id === undefined ? "/cover" : `/cover/${id}`, true);
   };
@@ -31,14 +31,7 @@ function NewClub({ holder }: HolderProps) {
           options={tokens.map(({ address, symbol }) => [address, symbol])}
         />
         <TextField label={t("Cap: the most that one pays in 30 days")} value={cap} />
-        <label>
-          {t("Friends: 2 to 63 names or addresses")}
-          <textarea
-            rows={3}
-            spellcheck={false}
-            onInput={({ currentTarget }) => (friends.value = currentTarget.value)}
-          />
-        </label>
+        <TextArea label={t("Friends: 2 to 63 names or addresses")} value={friends} />
       </ActionForm>
       <p class="muted">{t("The token and the cap never change. Members, balances and votes are public.")}</p>
     </div>

@@ -1,14 +1,15 @@
 import { useSignal } from "@preact/signals";
 import { isStaying, refillsUntil } from "../../../protocol/cover/club";
 import { balanceOf } from "../chain/spend";
+import { hashFile } from "../files/hashFile";
 import { useReading } from "../shell/readings";
-import { AmountField, Terms } from "../ui/fields";
+import { AmountField, FileField, Terms } from "../ui/fields";
 import { t } from "../ui/language";
 import { amountText, exactText, momentText } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { deposit, giveNotice, join, openClaim, withdraw } from "./acts";
 import { lockedOf, type Club } from "./clubs";
-import { DocumentField, type Me } from "./parts";
+import type { Me } from "./parts";
 
 interface OwnProps {
   readonly club: Club;
@@ -86,7 +87,7 @@ function Deposit({ club, me: { holder, address, standing } }: OwnProps) {
 }
 
 function NewClaim({ club, me }: OwnProps) {
-  const [amount, hash] = [useSignal(""), useSignal("")];
+  const [amount, file] = [useSignal(""), useSignal<File | undefined>(undefined)];
   const count = club.members.filter(({ standing }) => standing === "covered").length - 1;
   return (
     <details>
@@ -99,9 +100,11 @@ function NewClaim({ club, me }: OwnProps) {
       <ActionForm
         look="primary"
         label={t("Open the claim")}
-        action={() => openClaim(me.holder, club, amount.value, hash.value)}
+        action={async () =>
+          openClaim(me.holder, club, amount.value, file.value ? (await hashFile(file.value)).hash : "")
+        }
       >
-        <DocumentField label={t("File that shows the loss")} hash={hash} />
+        <FileField label={t("File that shows the loss")} value={file} />
         <AmountField
           label={t("Amount to ask of each")}
           value={amount}

@@ -1,12 +1,12 @@
 import { MUTUAL } from "../../../protocol/abi/mutual";
 import { emittedIn } from "../chain/emitted";
-import { HolderError } from "../chain/holderError";
-import { resolveAccount } from "../chain/receiver";
+import { HolderError, reworded } from "../chain/holderError";
+import { resolveAddresses } from "../chain/receiver";
 import type { Site, Token } from "../chain/site";
 import { spend } from "../chain/spend";
 import { transact, type Action, type Holder } from "../chain/transact";
 import { t } from "../ui/language";
-import { exactText, isSameAddress, parseAmount } from "../ui/text";
+import { exactText, isSameAddress, parseAmount, parseAmountOrZero } from "../ui/text";
 import { lesser, mutualOf, type Club, type OpenClaim } from "./clubs";
 
 /* Each act shows a review, returns the words of its button, and throws HolderError. */
@@ -23,13 +23,8 @@ const REFUSALS: Readonly<Record<string, string>> = {
   ClaimNotOpen: t("This claim is settled, or has lapsed."),
 };
 
-function inWords(error: HolderError): never {
-  const sentence = REFUSALS[error.code];
-  throw sentence === undefined ? error : new HolderError(error.code, sentence, { cause: error });
-}
-
 async function send(holder: Holder, label: string, method: string, args: unknown[], terms: Action["terms"] = {}) {
-  await transact(holder, { label, call: mutualOf(holder.site).call(method, args), terms }).catch(inWords);
+  await transact(holder, { label, call: mutualOf(holder.site).call(method, args), terms }).catch(reworded(REFUSALS));
   return label;
 }
 
@@ -46,8 +41,8 @@ export const riskOf = ({ cap, token }: Pick<Club, "cap" | "token">): string =>
     { cap: exactText(cap, token) },
   );
 
-export const tokenWarning = ({ tokens }: Site, { token }: Club): { readonly warning?: string } =>
-  tokens.some(({ chain, address }) => chain.chainId === token.chain.chainId && address === token.address)
+export const tokenWarning = (site: Site, { token }: Club): { readonly warning?: string } =>
+  site.listedAt(token.address)
     ? {}
     : {
         warning: t(
@@ -63,22 +58,13 @@ export async function found(
   typed: Readonly<Record<"name" | "cap" | "friends", string>>,
 ): Promise<bigint | undefined> {
   const [{ site }, cap] = [holder, upTo(2n ** 96n - 1n, typed.cap, token)];
-  const resolve = (text: string) =>
-    resolveAccount(site, text).catch((cause: unknown): never => {
-      throw cause instanceof HolderError ? new HolderError(cause.code, `${text}: ${cause.message}`, { cause }) : cause;
-    });
-  const accounts = await Promise.all(
-    typed.friends
-      .split(/[\s,，]+/)
-      .filter(Boolean)
-      .map(resolve),
-  );
-  const friends = [...new Set(accounts.map(({ address }) => address))].filter(
-    (each) => !isSameAddress(each, holder.address),
-  );
+  const addresses = await resolveAddresses(site, typed.friends.split(/[\s,，]+/).filter(Boolean));
+  const friends = addresses.filter((each) => !isSameAddress(each, holder.address));
   const call = mutualOf(site).call("found", [token.address, cap, typed.name.trim(), friends]);
   const effect = `${t("Invites {count} friends for 14 days.", { count: friends.length })} ${riskOf({ cap, token })}`;
-  const entry = await transact(holder, { label: t("Found the club"), call, terms: { effect } }).catch(inWords);
+  const entry = await transact(holder, { label: t("Found the club"), call, terms: { effect } }).catch(
+    reworded(REFUSALS),
+  );
   return emittedIn(entry, [call.to], MUTUAL, "ClubFounded")[0]?.args.clubId;
 }
 
@@ -116,7 +102,7 @@ export async function deposit(holder: Holder, club: Club, text: string): Promise
     amount,
     terms,
     call: mutualOf(holder.site).call("deposit", [club.id, amount]),
-  }).catch(inWords);
+  }).catch(reworded(REFUSALS));
   return label;
 }
 
@@ -144,7 +130,7 @@ export async function openClaim(
 }
 
 export async function vote(holder: Holder, { token }: Club, claim: OpenClaim, text: string): Promise<string> {
-  const amount = /^0*([.,]0*)?$/.test(text.normalize("NFKC").trim()) ? 0n : upTo(claim.asked, text, token);
+  const amount = parseAmountOrZero(text, token) === 0n ? 0n : upTo(claim.asked, text, token);
   return send(holder, t("Vote"), "vote", [claim.id, amount], {
     effect: t("You vote that each pays {amount} to {claimant}. You pay what the majority reaches: at most {asked}.", {
       amount: exactText(amount, token),

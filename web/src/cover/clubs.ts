@@ -52,7 +52,7 @@ function personOf(address: string, state: Result, { cap, now }: Pick<Club, "cap"
 
 /** A token that the site does not list goes by its address: its symbol could be that of another. */
 async function tokenAt(site: Site, address: string): Promise<Token> {
-  const listed = site.tokensOn(site.home).find((token) => isSameAddress(token.address, address));
+  const listed = site.listedAt(address);
   if (listed !== undefined) return listed;
   const decimals = await site
     .constant(new Contract(site.home, address, QSC), "decimals")

@@ -10,7 +10,7 @@ import { coinOf, type Site } from "../chain/site";
 import { spend } from "../chain/spend";
 import { useApi, useReading } from "../shell/readings";
 import { AmountField, SelectField, Terms } from "../ui/fields";
-import { Age, Section, Skeleton, Tabs } from "../ui/parts";
+import { Age, Pending, Section, Tabs } from "../ui/parts";
 import {
   amountText,
   dayText,
@@ -60,13 +60,12 @@ function Earn({ site, Offer }: { readonly site: Site; readonly Offer: ComponentT
   const read = async () => ({ ...(await readPledges(site, address)), address });
   const reading = useReading(`pledges ${address}`, read, { topics: [address], keepsLast: true });
   const view = reading.value;
-  const age = <Age of={reading} source={site.home.name} />;
-  if (view === undefined) return reading.failure === undefined ? <Skeleton /> : age;
+  if (view === undefined) return <Pending of={reading} source={site.home.name} />;
   const { rows, isComplete } = view.positions;
   const update = view.nodePool.update ?? view.cos.pool.update;
   return (
     <>
-      {age}
+      <Age of={reading} source={site.home.name} />
       {update && (
         <section class="note">
           <p>
@@ -101,11 +100,10 @@ function Earn({ site, Offer }: { readonly site: Site; readonly Offer: ComponentT
 }
 
 function Totals({ site, view }: ViewProps) {
-  const revenue = useApi<Revenue[]>("/revenue").value?.flatMap(({ token, amount }) =>
-    site
-      .tokensOn(site.home)
-      .flatMap((each) => (isSameAddress(token, each.address) ? [amountText(BigInt(amount), each)] : [])),
-  );
+  const revenue = useApi<Revenue[]>("/revenue").value?.flatMap(({ token, amount }) => {
+    const unit = site.listedAt(token);
+    return unit ? [amountText(BigInt(amount), unit)] : [];
+  });
   const bonds = view.delegation.validators.reduce((sum, { bond }) => sum + bond, 0n);
   return (
     <Section title={t("Everybody together")}>

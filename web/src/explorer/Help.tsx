@@ -11,6 +11,7 @@ import { server } from "../shell/networkState";
 import { ServerError, ask } from "../../../sdk/site/server";
 import { currentSite } from "../chain/currentSite";
 import { WalletAction } from "../account/wallets/WalletAction";
+import { DecimalField } from "../ui/fields";
 import { t } from "../ui/language";
 import { carriedItem } from "./carriedItem";
 
@@ -58,8 +59,8 @@ export function Help({ remedy, message }: { readonly remedy: Remedy; readonly me
       return { chainId: source, to: sender, data: LOCKBOX.encodeFunctionData("qcpReclaim", [id]), errors: [LOCKBOX] };
     if (remedy === "retry") return toGateway(target, "retry", source, packMessage(message));
     if (remedy === "topUp") {
-      if (!AMOUNT.test(amount.value)) throw new ServerError("NOT_A_FEE");
-      return { ...toGateway(source, "topUp", id), value: parseUnits(amount.value, 18) };
+      if (!AMOUNT.test(amount.value.trim())) throw new ServerError("NOT_A_FEE");
+      return { ...toGateway(source, "topUp", id), value: parseUnits(amount.value.trim(), 18) };
     }
     const { chainId, data } = await ask<DeliveryCall>(server, `/api/messages/${id}/delivery?payout=${account}`);
     // Encoded again, so that the index cannot have the wallet sign anything but a delivery that pays its sender.
@@ -70,16 +71,7 @@ export function Help({ remedy, message }: { readonly remedy: Remedy; readonly me
   return (
     <>
       <p>{explanation}</p>
-      {remedy === "topUp" && (
-        <label>
-          {t("Coins to add")}
-          <input
-            inputMode="decimal"
-            value={amount.value}
-            onInput={({ currentTarget }) => (amount.value = currentTarget.value.trim())}
-          />
-        </label>
-      )}
+      {remedy === "topUp" && <DecimalField label={t("Coins to add")} value={amount} />}
       <WalletAction label={label} call={call} />
     </>
   );

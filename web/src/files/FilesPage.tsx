@@ -7,8 +7,9 @@ import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import { HolderError } from "../chain/holderError";
 import { server } from "../shell/networkState";
 import { useReading } from "../shell/readings";
+import { CheckField, FileField } from "../ui/fields";
 import { t } from "../ui/language";
-import { Age, Empty, Section, Skeleton } from "../ui/parts";
+import { Age, Empty, Pending, Section } from "../ui/parts";
 import { ActionForm } from "../ui/useAction";
 import { dropFile, keepFile, readStorage, sizeText, type Storage } from "./listedFiles";
 import "./files.css";
@@ -23,11 +24,11 @@ export const FilesPage = () => <HolderFrame title={t("Files")} Content={Files} /
 function Files({ holder }: HolderProps) {
   const topics = [holder.address.toLowerCase()];
   const reading = useReading(`files ${holder.address}`, () => readStorage(holder), { topics });
-  const [storage, age] = [reading.value, <Age of={reading} source={t("This site")} />];
-  if (storage === undefined) return reading.failure === undefined ? <Skeleton /> : age;
+  const storage = reading.value;
+  if (storage === undefined) return <Pending of={reading} />;
   return (
     <div class="column files">
-      {age}
+      <Age of={reading} />
       {storage.space === 0 ? (
         <Empty text={t("Each COS that you pledge gives you 1 MiB for files. It earns and returns as any pledge does.")}>
           <a class="button primary" href="/earn">
@@ -63,18 +64,8 @@ function Upload({ holder, storage }: HolderProps & { readonly storage: Storage }
   return (
     <ActionForm look="primary" label={t("Upload")} action={action}>
       <p key={used + space}>{t("You use {used} of the {space} that your pledge gives.", { used, space })}</p>
-      <label>
-        {t("File, up to 64 MiB")}
-        <input type="file" onChange={({ currentTarget }) => (chosen.value = currentTarget.files?.[0])} />
-      </label>
-      <label class="switch">
-        <input
-          type="checkbox"
-          role="switch"
-          onChange={({ currentTarget }) => (isSecret.value = currentTarget.checked)}
-        />
-        {t("Private")}
-      </label>
+      <FileField label={t("File, up to 64 MiB")} value={chosen} />
+      <CheckField label={t("Private")} value={isSecret} />
       <p key={isSecret.value} class="muted">
         {isSecret.value
           ? t("This browser encrypts it and its name. Everybody sees its size. Hosts may lose it, so keep a copy.")
@@ -129,7 +120,7 @@ function Hosts({ holder, file }: FileProps) {
   const { cid } = file;
   const reading = useReading(`hosts ${cid}`, () => ask<FileHosts>(server, `/files/${cid}/hosts`));
   if (reading.failure === "BLOCKED") return <p class="problem">{t("This file is blocked here.")}</p>;
-  if (reading.value === undefined) return reading.failure ? <Age of={reading} source={t("This site")} /> : <Skeleton />;
+  if (reading.value === undefined) return <Pending of={reading} />;
   const { isHere, peers, magnet } = reading.value;
   const hosts = [...(isHere ? [location.origin] : []), ...peers].map((at) => at.replace(/^\w+:\/\//, "")).join(", ");
   if (hosts === "") return <p>{t("No known host has it. Upload it again: that costs nothing.")}</p>;

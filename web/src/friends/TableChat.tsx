@@ -114,7 +114,7 @@ function Talk({ chat, talk, revision, done }: TalkProps) {
         ))}
       </div>
       {keys.some((key) => !chat.lists.trusts(key)) && (
-        <label class="chat-allow">
+        <label class="check">
           <input type="checkbox" checked={talk.allows} onChange={({ currentTarget }) => allow(currentTarget.checked)} />
           {t("Allow text from players who allow it too")}
         </label>

@@ -1,5 +1,4 @@
 import { effect } from "@preact/signals";
-import { Signature } from "ethers";
 import { bytesToHex } from "../../../protocol/hex";
 import { secretData } from "../../../protocol/people/chat";
 import type { Chat, SignBinding } from "../../../sdk/chat/chat";
@@ -11,10 +10,8 @@ import { openedAccount } from "../../../sdk/site/guest";
 import { ownWords } from "../account/owner";
 import type { Remembered } from "../account/remembered";
 import { signIn } from "../account/SignInSheet";
-import { HolderError } from "../chain/holderError";
 import type { TypedData } from "../chain/wallet";
 import { requireNetwork, server } from "../shell/networkState";
-import { t } from "../ui/language";
 import { chatName, chatNote, keepChatNote } from "./chatAccount";
 import { currentChat, secrets } from "./session";
 
@@ -52,15 +49,11 @@ function keyOwner(account: Remembered): Owner {
 const walletOwner: Owner = { material: () => signByWallet(secretData(requireNetwork())), sign: signByWallet };
 
 async function signByWallet(data: TypedData): Promise<string> {
-  const [{ requireHolder }, { signTyped }] = await Promise.all([
+  const [{ requireHolder }, { walletSecret }] = await Promise.all([
     import("../account/holder"),
-    import("../chain/wallet"),
+    import("../account/ownerSecret"),
   ]);
-  const holder = await requireHolder();
-  const signature = await signTyped(holder, holder.site.home, data);
-  if (!/^0x\w{128,130}$/.test(signature))
-    throw new HolderError("NO_KEY", t("An account that is a contract cannot chat. Sign in with a key."));
-  return Signature.from(signature).compactSerialized;
+  return walletSecret(await requireHolder()).material(data);
 }
 
 function connected(): Promise<Chat> {

@@ -8,14 +8,14 @@ import { askLists } from "../chain/events";
 import { payingTo } from "../chain/receiver";
 import type { Site } from "../chain/site";
 import { transact, type Holder } from "../chain/transact";
-import { NextPage, usePageQuery } from "../complaints/parts";
 import { ROLE_WORDS } from "../explorer/roleWords";
 import { AccountField, useTypedAccount } from "../names/AccountField";
 import { accountText } from "../names/knownNames";
 import { MINUTE_MS, useReading } from "../shell/readings";
 import { Terms } from "../ui/fields";
 import { t } from "../ui/language";
-import { Age, Row, Section, Skeleton } from "../ui/parts";
+import { ListState, NextPage, usePageQuery } from "../ui/lists";
+import { Row, Section, Skeleton } from "../ui/parts";
 import { amountText, dayText, durationText, isSameAddress } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { pathOf, rulesOf, stateOf, weightOf } from "./governor";
@@ -52,9 +52,7 @@ function Overview({ site }: SiteProps) {
     <>
       <p>{t("Those who have pledged or bonded COS decide. COS in a wallet does not vote.")}</p>
       <Section title={t("Proposals")}>
-        <Age of={lists} source={t("This site’s server")} />
-        {rows === undefined && lists.failure === undefined && <Skeleton />}
-        {rows?.length === 0 && <p class="muted">{t("None so far.")}</p>}
+        <ListState of={lists} />
         {more > 0 && (
           <p class="problem">
             {t("{more} more proposals are open, on the next pages. A flood can hide a harmful one.", { more })}

@@ -5,9 +5,9 @@ import { Contract } from "../chain/chain";
 import { askLists } from "../chain/events";
 import type { Site } from "../chain/site";
 import { balanceOf } from "../chain/spend";
-import { NextPage, usePageQuery } from "../complaints/parts";
 import { accountText } from "../names/knownNames";
 import { t } from "../ui/language";
+import { NextPage, usePageQuery } from "../ui/lists";
 import { Age, Row, Section, Skeleton } from "../ui/parts";
 import { amountText, dayText } from "../ui/text";
 import { GovernFrame, useGoverned, type SiteProps } from "./parts";
@@ -39,7 +39,7 @@ function Grants({ site }: SiteProps) {
   const cos = (amount: bigint | string): string => amountText(BigInt(amount), site.cos);
   return (
     <>
-      <Age of={reading} source={t("This site’s server")} />
+      <Age of={reading} />
       <Section title={t("The budget")}>
         {budget === undefined ? <Skeleton /> : <p class="price">{cos(budget)}</p>}
         <p>

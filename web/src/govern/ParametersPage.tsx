@@ -61,7 +61,7 @@ function History({ site, parameter }: Props) {
   const rows = reading.value?.rows.filter(({ contract }) => contract === action.contract);
   return (
     <>
-      <Age of={reading} source={t("This site’s server")} />
+      <Age of={reading} />
       {rows?.length === 0 && <p class="muted">{t("None so far.")}</p>}
       <ul class="rows">
         {rows?.map(({ key, time, transaction, args }) => (

@@ -12,13 +12,13 @@ import { ask } from "../../../sdk/site/server";
 import { currentHolder, requireHolder } from "../account/holder";
 import { Send } from "../account/wallets/Positions";
 import type { Site } from "../chain/site";
-import { NextPage, usePageQuery } from "../complaints/parts";
 import { accountText } from "../names/knownNames";
 import { NoSuchPage } from "../shell/NoSuchPage";
 import { MINUTE_MS, SOON_MS } from "../shell/readings";
 import { Terms, TextField } from "../ui/fields";
 import { t } from "../ui/language";
-import { Age, Empty, Row, Section, Skeleton } from "../ui/parts";
+import { NextPage, usePageQuery } from "../ui/lists";
+import { Age, Empty, Pending, Row, Section } from "../ui/parts";
 import { amountText, durationText, momentText } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import {
@@ -104,15 +104,14 @@ function Details({ site, governor, id }: SiteProps & Pick<Proposal, "governor" |
         : undefined;
     },
   );
-  const age = <Age of={reading} source={t("This site’s server")} />;
   if (reading.failure === "UNKNOWN")
     return <Empty text={t("There is no such proposal. A new one appears here by itself.")} />;
-  if (reading.value === undefined) return reading.failure === undefined ? <Skeleton /> : age;
+  if (reading.value === undefined) return <Pending of={reading} />;
   const { proposal, weight, steps } = reading.value;
   const { state, content, proposer } = proposal;
   return (
     <>
-      {age}
+      <Age of={reading} />
       <p key={meaningOf(proposal)}>
         <StateBadge state={state} /> {meaningOf(proposal)}
       </p>

@@ -7,7 +7,7 @@ import { timeOf } from "../chain/chain";
 import { HolderError } from "../chain/holderError";
 import { parseReceiver } from "../chain/receiver";
 import type { Site } from "../chain/site";
-import { StatementField } from "../complaints/parts";
+import { StatementField } from "../ui/StatementField";
 import { SelectField, TextField } from "../ui/fields";
 import { t } from "../ui/language";
 import { Section } from "../ui/parts";

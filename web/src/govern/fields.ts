@@ -3,7 +3,16 @@ import { HolderError } from "../chain/holderError";
 import { resolveAccount } from "../chain/receiver";
 import type { Site } from "../chain/site";
 import { t } from "../ui/language";
-import { DAY_SECONDS, durationText, exactText, isSameAddress, momentText, parseAmount, percentText } from "../ui/text";
+import {
+  DAY_SECONDS,
+  durationText,
+  exactText,
+  isSameAddress,
+  momentText,
+  parseAmount,
+  parseAmountOrZero,
+  percentText,
+} from "../ui/text";
 
 /** The roles of `deploy/roles/roles.ts`, by their numbers. */
 export const ROLE_NAMES: Readonly<Record<string, string>> = {
@@ -31,9 +40,7 @@ function matching(typed: string, pattern: RegExp, remedy: string): string {
 
 /** Like `parseAmount`, and takes 0. */
 const units = (typed: string, decimals: number): bigint =>
-  typed === "0" ? 0n : parseAmount(typed, { symbol: "", decimals });
-const tokenOf = (site: Site, address: unknown) =>
-  site.tokensOn(site.home).find((each) => isSameAddress(address, each.address));
+  (typed === "" ? parseAmount : parseAmountOrZero)(typed, { symbol: "", decimals });
 const whole: Kind = { text: String, parse: (typed) => matching(typed, /^\d{1,9}$/, t("Give a whole number.")) };
 const percent: Kind = {
   text: (value) => percentText(BigInt(value)),
@@ -78,15 +85,15 @@ const account: Kind = {
   parse: async (typed, site) =>
     typed.startsWith("0x") && isAddress(typed) ? typed : (await resolveAccount(site, typed)).address,
 };
-const token: Kind = { ...account, text: (value, site) => tokenOf(site, value)?.symbol ?? getAddress(value) };
+const token: Kind = { ...account, text: (value, site) => site.listedAt(value)?.symbol ?? getAddress(value) };
 const amount: Kind = {
   text(value, site, others) {
-    const unit = tokenOf(site, others.token);
+    const unit = site.listedAt(others.token);
     return unit
       ? exactText(BigInt(value), unit)
       : t("{value} smallest units of {token}", { value, token: others.token });
   },
-  parse: (typed, site, others) => units(typed, tokenOf(site, others.token)?.decimals ?? 0),
+  parse: (typed, site, others) => units(typed, site.listedAt(others.token)?.decimals ?? 0),
 };
 const text: Kind = {
   text: (value) => `“${value.replace(/\p{C}/gu, " ")}”`,

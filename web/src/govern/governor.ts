@@ -43,7 +43,7 @@ export type Rules = Readonly<
 >;
 type Key = Pick<IndexedProposal, "governor" | "id">;
 
-export const governorOf = (site: Site, kind: GovernorKind): Contract =>
+const governorOf = (site: Site, kind: GovernorKind): Contract =>
   site.contract(GOVERNORS[kind], STAKE_GOVERNOR, MANAGER, COS_TOKEN);
 export const rulesOf = (site: Site, kind: GovernorKind): Promise<Rules> =>
   site.constant(governorOf(site, kind), "rules");

@@ -14,8 +14,8 @@ import { coin } from "../shell/networkState";
 import { useReading } from "../shell/readings";
 import { AmountField, Terms } from "../ui/fields";
 import { t } from "../ui/language";
-import { Age, Skeleton } from "../ui/parts";
-import { durationText, exactAmount, exactText, momentText, parseAmount } from "../ui/text";
+import { Pending } from "../ui/parts";
+import { durationText, exactAmount, exactText, momentText, parseAmountOrZero } from "../ui/text";
 import { ActionForm, Failure } from "../ui/useAction";
 import { PROVIDER_NAMES, askIdentity, finishLogin, prove, rethrow, visitProvider, wayBack } from "./identity";
 
@@ -43,8 +43,7 @@ function Checked() {
   const [id, redirect, key] = [asked.get("client_id") ?? "0", asked.get("redirect_uri") ?? "", asked.get("key")];
   const reading = useGame(id);
   const { value: game, failure } = reading;
-  if (game === undefined && failure !== "UNKNOWN")
-    return failure ? <Age of={reading} source={t("The server")} /> : <Skeleton />;
+  if (game === undefined && failure !== "UNKNOWN") return <Pending of={reading} />;
   if (
     `${game?.id}` !== id ||
     !game?.manifest.redirects?.includes(redirect) ||
@@ -114,7 +113,7 @@ function ByKey({ request: { game, query, origin, key, budget: asked } }: { reado
   const logIn = async (): Promise<void> => {
     if (holder === undefined) return void (await requireHolder());
     const { site, review } = holder;
-    const budget = /^0?$/.test(typed.value.trim()) ? 0n : parseAmount(typed.value, coin());
+    const budget = parseAmountOrZero(typed.value, coin());
     const expiry = key === null ? 0n : await after(site.server, GAME_KEY_SECONDS);
     if (budget > 0n) {
       await review({

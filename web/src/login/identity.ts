@@ -11,7 +11,7 @@ import { keyOwner, type Owner } from "../../../sdk/site/guest";
 import { ask } from "../../../sdk/site/server";
 import { ownWords } from "../account/owner";
 import { remembered, type Remembered } from "../account/remembered";
-import { HolderError } from "../chain/holderError";
+import { reworded } from "../chain/holderError";
 import type { Holder } from "../chain/transact";
 import { askWallet, prepareWallet } from "../chain/wallet";
 import { server } from "../shell/networkState";
@@ -32,10 +32,7 @@ const SENTENCES: Readonly<Record<string, string>> = {
 };
 
 /** Throws an error of a login in a player's words, and any other as it is. */
-export function rethrow(cause: { readonly code?: string }): never {
-  const sentence = SENTENCES[cause.code ?? ""];
-  throw sentence === undefined ? cause : new HolderError(cause.code as string, sentence, { cause });
-}
+export const rethrow = reworded(SENTENCES);
 
 export const askIdentity = <Value>(name: string, body: object): Promise<Value> =>
   ask<Value>(server, `${IDENTITY_PATH}/${name}`, body).catch(rethrow);

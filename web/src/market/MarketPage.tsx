@@ -11,7 +11,7 @@ import { useItems, type HeldItem } from "../play/items";
 import { requireNetwork, server } from "../shell/networkState";
 import { useApi, useReading } from "../shell/readings";
 import { t } from "../ui/language";
-import { Age, Empty, Section, Skeleton } from "../ui/parts";
+import { Empty, Pending, Section, Skeleton } from "../ui/parts";
 import { isSameAddress } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { waresOf, type Ware } from "./catalogue";
@@ -32,13 +32,7 @@ export const MarketPage = ({ id }: { readonly id: string }) => (
 
 function Listed() {
   const games = useGames();
-  return games.value ? (
-    <Market games={games.value} />
-  ) : games.failure ? (
-    <Age of={games} source={t("This site’s server")} />
-  ) : (
-    <Skeleton />
-  );
+  return games.value ? <Market games={games.value} /> : <Pending of={games} />;
 }
 
 function OneGame({ path }: { readonly path: string }) {

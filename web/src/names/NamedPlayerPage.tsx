@@ -7,7 +7,7 @@ import { PlayerPage } from "../play/pages/PlayerPage";
 import { NoSuchPage } from "../shell/NoSuchPage";
 import { useReading } from "../shell/readings";
 import { t } from "../ui/language";
-import { Age, Empty, Skeleton, Title } from "../ui/parts";
+import { Empty, Pending, Skeleton, Title } from "../ui/parts";
 
 /** The page of the player who holds a name, by the chain's word. */
 export function NamedPlayerPage({ id }: { readonly id: string }) {
@@ -18,7 +18,7 @@ export function NamedPlayerPage({ id }: { readonly id: string }) {
 
 function Found({ site, name }: { readonly site: Site; readonly name: string }) {
   const reading = useReading(`holder ${name}`, () => Promise.all([holderOfName(site, name), likenessOf(site, name)]));
-  if (reading.value === undefined) return reading.failure ? <Age of={reading} source={site.home.name} /> : <Skeleton />;
+  if (reading.value === undefined) return <Pending of={reading} source={site.home.name} />;
   const [holder, likeness] = reading.value;
   if (holder !== undefined) {
     return (

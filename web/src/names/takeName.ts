@@ -5,9 +5,9 @@ import type { NameWish } from "../../../protocol/api/siteNetwork";
 import { nameCommitment, nameConsent } from "../../../protocol/people/nameClaims";
 import { labelsOf, nodeOf } from "../../../protocol/people/names";
 import { shownName } from "../../../protocol/people/shownName";
-import { ask, type ServerError } from "../../../sdk/site/server";
+import { ask } from "../../../sdk/site/server";
 import { timeOf } from "../chain/chain";
-import { HolderError } from "../chain/holderError";
+import { HolderError, reworded } from "../chain/holderError";
 import { holderOfName } from "../chain/names";
 import type { Site } from "../chain/site";
 import { balanceOf, spend } from "../chain/spend";
@@ -106,10 +106,7 @@ export async function takeFreeName(holder: Holder, name: string): Promise<void> 
   const typed = nameConsent(site.home.chainId, site.contracts.Names, nodeOf(name), deadline);
   const consent = await signTyped(holder, site.home, typed);
   const wish: NameWish = { label: labelsOf(name)[0] as string, address, deadline, consent };
-  await ask(site.server, "/sponsor/names", wish).catch((error: ServerError) => {
-    const sentence = REFUSALS[error.code];
-    throw sentence === undefined ? error : new HolderError(error.code, sentence);
-  });
+  await ask(site.server, "/sponsor/names", wish).catch(reworded(REFUSALS));
   await until(async () => {
     const found = await holderOfName(site, name);
     if (found !== undefined && found !== address) throw new HolderError("NAME_TAKEN", TAKEN);

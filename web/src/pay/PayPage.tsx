@@ -5,14 +5,14 @@ import { SiteFrame } from "../account/HolderFrame";
 import { currentSite } from "../chain/currentSite";
 import type { Site } from "../chain/site";
 import { useReading } from "../shell/readings";
-import { Terms } from "../ui/fields";
+import { CheckField, DecimalField, Terms } from "../ui/fields";
 import { Identity } from "../ui/Identity";
 import { t } from "../ui/language";
-import { Age, Empty, Skeleton } from "../ui/parts";
+import { Age, Empty, Pending } from "../ui/parts";
 import { exactText, ifValid, percentText } from "../ui/text";
 import { ActionForm, Failure } from "../ui/useAction";
 import { parseBill, parsePayment, payBill, quoteOf, readCheckout, type Bill, type Checkout } from "./bill";
-import { CosField, DamagedLink, WashNote, useQueryText } from "./parts";
+import { DamagedLink, WashNote, useQueryText } from "./parts";
 
 /** The page that a shop's link opens. @param id The shop's address. */
 export function PayPage({ id }: { readonly id: string }) {
@@ -28,8 +28,8 @@ export function PayPage({ id }: { readonly id: string }) {
 function Shop({ site, bill }: { readonly site: Site; readonly bill: Bill }) {
   const { payee, amount } = bill;
   const reading = useReading(`checkout ${Object.values(bill)}`, () => readCheckout(site, bill), { topics: [payee] });
-  const [checkout, age] = [reading.value, <Age of={reading} source={site.home.name} />];
-  if (checkout === undefined) return reading.failure ? age : <Skeleton />;
+  const checkout = reading.value;
+  if (checkout === undefined) return <Pending of={reading} source={site.home.name} />;
   return (
     <div class="column payments">
       <div class="payee">
@@ -45,7 +45,7 @@ function Shop({ site, bill }: { readonly site: Site; readonly bill: Bill }) {
       ) : (
         <Payment site={site} offered={checkout} />
       )}
-      {age}
+      <Age of={reading} source={site.home.name} />
       {checkout.mining && (
         <>
           <p>
@@ -82,13 +82,13 @@ function Payment({ site, offered }: { readonly site: Site; readonly offered: Che
       label={label}
       action={async () => payBill(await requireHolder(), checkout, due())}
     >
-      {asked === undefined && <CosField value={typed} placeholder="0" />}
+      {asked === undefined && <DecimalField label={t("Amount in COS")} value={typed} />}
       <Terms of={terms} />
       {offered.mining ? (
-        <label class="mines">
-          <input type="checkbox" checked={mines.value} onChange={() => (mines.value = !mines.value)} />
-          {t("Mine {symbol} with this payment", { symbol: offered.mining.token.symbol })}
-        </label>
+        <CheckField
+          label={t("Mine {symbol} with this payment", { symbol: offered.mining.token.symbol })}
+          value={mines}
+        />
       ) : (
         offered.token && (
           <p class="muted">

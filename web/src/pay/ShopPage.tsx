@@ -7,7 +7,7 @@ import type { Site } from "../chain/site";
 import type { Holder } from "../chain/transact";
 import { AccountName } from "../names/AccountName";
 import { MINUTE_MS, useApi, useReading } from "../shell/readings";
-import { SelectField } from "../ui/fields";
+import { DecimalField, SelectField } from "../ui/fields";
 import { t } from "../ui/language";
 import { Age, Row, Section, Skeleton } from "../ui/parts";
 import { QrCode } from "../ui/QrCode";
@@ -15,7 +15,7 @@ import { exactText, momentText } from "../ui/text";
 import { ActionForm, Failure } from "../ui/useAction";
 import { newBill, paidOf, parseBill, type Bill } from "./bill";
 import { readMinings } from "./mining";
-import { CosField, DamagedLink, PayTabs, useQueryText } from "./parts";
+import { DamagedLink, PayTabs, useQueryText } from "./parts";
 
 const KEPT_BILLS = 10;
 /** Interval at which an open bill is read, in case the index does not tell its payment. */
@@ -59,7 +59,7 @@ function Shop({ holder }: HolderProps) {
       <PayTabs />
       <p class="muted">{t("To pay a shop, scan its code with your camera. To be paid, make a code here.")}</p>
       <ActionForm look="primary" label={t("Show the code")} action={make}>
-        <CosField value={typed} placeholder={t("Empty: each payer types it")} />
+        <DecimalField label={t("Amount in COS")} value={typed} placeholder={t("Empty: each payer types it")} />
         <SelectField
           label={t("Token that you both mine")}
           value={token}

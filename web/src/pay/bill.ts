@@ -1,6 +1,6 @@
 import { Interface, ZeroAddress, hexlify, isHexString, randomBytes } from "ethers";
 import { BILL_BYTES, MOST_PAYMENT, STANDING_BILL } from "../../../protocol/bills";
-import { HolderError, Reverted } from "../chain/holderError";
+import { HolderError, reworded } from "../chain/holderError";
 import { likenessOf } from "../chain/names";
 import { parseReceiver, payingTo } from "../chain/receiver";
 import type { Reviewer } from "../chain/review";
@@ -100,12 +100,10 @@ export async function payBill(holder: Holder, checkout: Checkout, amount: bigint
     ...{ label, token: site.cos, amount: amount + commission, call: contract.call("pay", args) },
     withPermit: (permit) => contract.call("payWithPermit", [...args, permit]),
     terms: { arrives: exactText(amount, site.cos), to: payee, ...(mining && { fee: exactText(commission, site.cos) }) },
-  }).catch((error: unknown) => {
-    if (!(error instanceof Reverted && error.code === "NothingToMine")) throw error;
-    throw new HolderError(
-      error.code,
-      t("The last tokens have just been mined. Nothing was paid: pay again, without a commission."),
-    );
-  });
+  }).catch(
+    reworded({
+      NothingToMine: t("The last tokens have just been mined. Nothing was paid: pay again, without a commission."),
+    }),
+  );
   return label;
 }

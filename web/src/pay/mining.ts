@@ -2,7 +2,7 @@ import { ZeroAddress } from "ethers";
 import { CONSUMPTION_MINING } from "../../../protocol/abi/consumptionMining";
 import { QSC } from "../../../protocol/abi/qsc";
 import { Contract } from "../chain/chain";
-import { HolderError, Reverted, asReverted } from "../chain/holderError";
+import { HolderError, Reverted, asReverted, reworded } from "../chain/holderError";
 import type { Site, Token } from "../chain/site";
 import { spend } from "../chain/spend";
 import { transact, type Holder } from "../chain/transact";
@@ -52,13 +52,9 @@ export async function lock(holder: Holder, token: Token, amount: bigint): Promis
   const label = t("Lock {amount}", { amount: exactText(amount, token) });
   const call = miningOn(holder.site).call("lock", [token.address, amount]);
   const effect = t("You share the commission. You can unlock at any time, unless the token’s issuer stops transfers.");
-  await spend(holder, { label, call, token, amount, terms: { effect } }).catch((error: unknown) => {
-    if (!isRefusal(error, "TokenTookFee")) throw error;
-    throw new HolderError(
-      error.code,
-      t("This token takes a fee on transfers, so it cannot be locked. You still have it."),
-    );
-  });
+  await spend(holder, { label, call, token, amount, terms: { effect } }).catch(
+    reworded({ TokenTookFee: t("This token takes a fee on transfers, so it cannot be locked. You still have it.") }),
+  );
   return label;
 }
 

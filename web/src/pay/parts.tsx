@@ -1,5 +1,4 @@
 import "./pay.css";
-import type { Signal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import { t } from "../ui/language";
 import { Tabs } from "../ui/parts";
@@ -17,18 +16,4 @@ export const WashNote = () => (
       "Nobody can tell a purchase from a payment to oneself. Such wash trades buy the day’s tokens, and leave you fewer. They cost the operator and large lockers almost nothing. What you mine may be worth less than the commission.",
     )}
   </p>
-);
-
-/** A field for a price, which has no balance and no Max. */
-export const CosField = ({ value, placeholder }: { readonly value: Signal<string>; readonly placeholder: string }) => (
-  <label>
-    {t("Amount in COS")}
-    <input
-      inputMode="decimal"
-      autocomplete="off"
-      placeholder={placeholder}
-      value={value.value}
-      onInput={({ currentTarget }) => (value.value = currentTarget.value)}
-    />
-  </label>
 );

@@ -1,6 +1,7 @@
-import { useSignal, type Signal } from "@preact/signals";
+import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import { TextArea } from "../ui/fields";
 import { t } from "../ui/language";
 import { ActionForm } from "../ui/useAction";
 import { Secrecy } from "./parts";
@@ -26,26 +27,14 @@ function NewPoll({ holder }: HolderProps) {
   return (
     <div class="column polls">
       <ActionForm look="primary" label={t("Start the poll")} action={action}>
-        <Lines label={t("Your question")} value={question} rows={2} />
-        <Lines label={t("Choices, one in each line")} value={choices} rows={3} />
-        <Lines label={t("Members: 5 to 128 names or addresses")} value={members} rows={5} />
+        <TextArea label={t("Your question")} value={question} rows={2} />
+        <TextArea label={t("Choices, one in each line")} value={choices} />
+        <TextArea label={t("Members: 5 to 128 names or addresses")} value={members} rows={5} />
       </ActionForm>
       <Secrecy />
     </div>
   );
 }
-
-const Lines = (props: { readonly label: string; readonly value: Signal<string>; readonly rows: number }) => (
-  <label>
-    {props.label}
-    <textarea
-      rows={props.rows}
-      spellcheck={false}
-      value={props.value.value}
-      onInput={({ currentTarget }) => (props.value.value = currentTarget.value)}
-    />
-  </label>
-);
 
 async function tellTeam(team: string, link: string): Promise<void> {
   const chat = (await import("../friends/session")).currentChat();

@@ -1,8 +1,8 @@
 import { useSignal } from "@preact/signals";
 import { POLL_LIMITS } from "../../../protocol/polls/polls";
 import { currentSecret } from "../account/currentSecret";
-import { currentHolder, requireHolder } from "../account/holder";
-import { SiteFrame, type HolderProps } from "../account/HolderFrame";
+import { currentHolder } from "../account/holder";
+import { SignInButton, SiteFrame, type HolderProps } from "../account/HolderFrame";
 import { currentSite } from "../chain/currentSite";
 import { HolderError } from "../chain/holderError";
 import type { Site } from "../chain/site";
@@ -12,7 +12,7 @@ import { accountText } from "../names/knownNames";
 import { NoSuchPage } from "../shell/NoSuchPage";
 import { MINUTE_MS, useReading } from "../shell/readings";
 import { t } from "../ui/language";
-import { Age, Section, Skeleton } from "../ui/parts";
+import { Age, Pending, Section } from "../ui/parts";
 import { isSameAddress, momentText } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { IN_WORKER } from "./inWorker";
@@ -39,12 +39,12 @@ function Shown({ site, pollId }: { readonly site: Site; readonly pollId: string 
   // No event tells that a stage's time is over.
   const everyMs = (poll?: Poll | null) => (poll?.stage === "ended" ? undefined : MINUTE_MS);
   const reading = useReading(`poll ${pollId}`, () => readPoll(site, pollId), { topics: [pollId], everyMs });
-  const [poll, holder, age] = [reading.value, currentHolder.value, <Age of={reading} source={t("This site")} />];
-  if (poll === undefined) return reading.failure === undefined ? <Skeleton /> : age;
+  const [poll, holder] = [reading.value, currentHolder.value];
+  if (poll === undefined) return <Pending of={reading} />;
   if (poll === null) return <p>{t("There is no such poll on this network.")}</p>;
   return (
     <div class="column polls">
-      {age}
+      <Age of={reading} />
       <div class="panel">
         <h2>
           <bdi>{poll.question}</bdi>
@@ -54,13 +54,7 @@ function Shown({ site, pollId }: { readonly site: Site; readonly pollId: string 
           <small>{t("A poll by {creator}", { creator: accountText(poll.creator) })}</small>
         </p>
         {holder === undefined ? (
-          poll.stage !== "ended" && (
-            <ActionForm
-              look="primary"
-              label={t("Sign in, or begin")}
-              action={async () => void (await requireHolder())}
-            />
-          )
+          poll.stage !== "ended" && <SignInButton />
         ) : (
           <Acts key={holder.address} holder={holder} poll={poll} />
         )}

@@ -6,7 +6,8 @@ import { askLists } from "../chain/events";
 import { accountText } from "../names/knownNames";
 import { useReading } from "../shell/readings";
 import { t } from "../ui/language";
-import { Age, Badge, Row, Section, Skeleton } from "../ui/parts";
+import { ListState, Pager } from "../ui/lists";
+import { Badge, Row, Section } from "../ui/parts";
 import { Secrecy, StageBadge } from "./parts";
 import { readStage } from "./polls";
 import { hasVoted } from "./voting";
@@ -34,8 +35,8 @@ const Polls = ({ holder }: HolderProps) => (
 );
 
 function List({ holder, list }: HolderProps & { readonly list: PollList }) {
-  const [{ site, address }, before] = [holder, useSignal<string | undefined>(undefined)];
-  const path = `/api/polls?account=${address}&list=${list}&limit=10${before.value ? `&before=${before.value}` : ""}`;
+  const [{ site, address }, before] = [holder, useSignal("")];
+  const path = `/api/polls?account=${address}&list=${list}&limit=10${before.value}`;
   const read = async () => {
     const { rows, next } = await askLists<Page<ListedPoll>>(site, path);
     const staged = rows.map(async (row) => ({ ...row, stage: await readStage(site, row.pollId) }));
@@ -46,9 +47,7 @@ function List({ holder, list }: HolderProps & { readonly list: PollList }) {
   if (!isOwn && !page?.rows.length && !before.value && !reading.failure) return null;
   return (
     <Section title={TITLES[list]}>
-      <Age of={reading} source={t("This site")} />
-      {page === undefined && reading.failure === undefined && <Skeleton />}
-      {page?.rows.length === 0 && <p class="muted">{t("None so far.")}</p>}
+      <ListState of={reading} />
       <ul class="rows">
         {page?.rows.map(({ pollId, creator, question, stage }) => {
           const by = t("A poll by {creator}", { creator: accountText(creator) });
@@ -70,9 +69,7 @@ function List({ holder, list }: HolderProps & { readonly list: PollList }) {
           );
         })}
       </ul>
-      {(page?.next ?? before.value) && (
-        <button onClick={() => (before.value = page?.next)}>{page?.next ? t("Older polls") : t("Newest polls")}</button>
-      )}
+      <Pager before={before} next={page?.next} />
     </Section>
   );
 }

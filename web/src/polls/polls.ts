@@ -2,7 +2,7 @@ import { ZeroAddress, hexlify, randomBytes, toUtf8Bytes, type Result } from "eth
 import { POLLS } from "../../../protocol/abi/polls";
 import * as format from "../../../protocol/polls/polls";
 import { HolderError } from "../chain/holderError";
-import { resolveAccount } from "../chain/receiver";
+import { resolveAddresses } from "../chain/receiver";
 import { coinOf, type Site } from "../chain/site";
 import { transact, type Holder } from "../chain/transact";
 import { t } from "../ui/language";
@@ -105,11 +105,7 @@ async function membersOf(site: Site, typed: readonly string[]): Promise<string[]
   const { leastMembers, mostMembers } = format.POLL_LIMITS;
   const wrong = new HolderError("BAD_MEMBERS", t("Give 5 to 128 different members. Among fewer, a vote is no secret."));
   if (new Set(typed).size > mostMembers) throw wrong;
-  const resolve = (text: string) =>
-    resolveAccount(site, text).catch((cause: unknown): never => {
-      throw cause instanceof HolderError ? new HolderError(cause.code, `${text}: ${cause.message}`, { cause }) : cause;
-    });
-  const members = format.seated((await Promise.all([...new Set(typed)].map(resolve))).map(({ address }) => address));
+  const members = format.seated(await resolveAddresses(site, typed));
   if (members.length < leastMembers) throw wrong;
   return members;
 }

@@ -1,36 +1,11 @@
-import { signal, useSignal, type Signal } from "@preact/signals";
+import { signal, useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import type { NamedFile } from "../../../sdk/files/privateFile";
-import { HolderError } from "../chain/holderError";
+import { hashFile, type HashedFile } from "../files/hashFile";
 import { t } from "../ui/language";
 import { Failure } from "../ui/useAction";
-import { hashOf } from "./records";
-
-/** Browsers hash a file only as a whole, in memory. */
-const MOST_BYTES = 256 * 2 ** 20;
-
-export interface HashedFile extends NamedFile {
-  readonly hash: string;
-}
 
 /** The file that is being checked. It stays on the way from a search to a record. */
 export const dropped = signal<HashedFile | undefined>(undefined);
-
-/** Throws HolderError. */
-export async function hashFile(file: File): Promise<HashedFile> {
-  const bytes = file.size > MOST_BYTES ? undefined : await file.arrayBuffer().catch(() => undefined);
-  if (bytes === undefined)
-    throw new HolderError("BAD_FILE", t("This cannot be read. Choose one file of at most 256 MB."));
-  const content = new Uint8Array(bytes);
-  return { name: file.name, content, hash: await hashOf(content) };
-}
-
-export const FileField = ({ label, value }: { readonly label: string; readonly value: Signal<File | undefined> }) => (
-  <label>
-    {label}
-    <input type="file" onChange={({ currentTarget }) => (value.value = currentTarget.files?.[0])} />
-  </label>
-);
 
 /** Takes a file that is chosen, or dropped anywhere on the page but on a form's field. */
 export function FileDrop() {

@@ -4,13 +4,14 @@ import { currentHolder } from "../account/holder";
 import { SiteFrame } from "../account/HolderFrame";
 import type { Site } from "../chain/site";
 import { Address, Details } from "../explorer/parts";
+import type { HashedFile } from "../files/hashFile";
 import { save } from "../files/saveFile";
 import { MINUTE_MS, SOON_MS, useReading } from "../shell/readings";
 import { rich, t } from "../ui/language";
 import { Age, Badge, Section, Skeleton } from "../ui/parts";
 import { QrCode } from "../ui/QrCode";
 import { momentText, shortHex } from "../ui/text";
-import { FileDrop, dropped, type HashedFile } from "./FileDrop";
+import { FileDrop, dropped } from "./FileDrop";
 import { PersonalActions, StepForm } from "./forms";
 import { Byline, Caution, KINDS } from "./parts";
 import { noConsentText, readRecord, type ReadRecord } from "./records";
@@ -44,7 +45,7 @@ export function RecordView({ site, uid }: { readonly site: Site; readonly uid: s
   return (
     <SiteFrame title={title} back="/records">
       <div class="column">
-        <Age of={reading} source={t("This site")} />
+        <Age of={reading} />
         {found === undefined ? (
           <Skeleton />
         ) : typeof found === "string" ? (

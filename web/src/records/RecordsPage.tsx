@@ -9,6 +9,7 @@ import type { Site } from "../chain/site";
 import { useKnown } from "../explorer/known";
 import { List } from "../explorer/List";
 import { Ago, type WithId } from "../explorer/parts";
+import type { HashedFile } from "../files/hashFile";
 import { accountText } from "../names/knownNames";
 import { NoSuchPage } from "../shell/NoSuchPage";
 import { MINUTE_MS, SOON_MS, useReading } from "../shell/readings";
@@ -16,7 +17,7 @@ import { TextField } from "../ui/fields";
 import { t } from "../ui/language";
 import { Age, Skeleton } from "../ui/parts";
 import { ActionForm } from "../ui/useAction";
-import { FileDrop, dropped, type HashedFile } from "./FileDrop";
+import { FileDrop, dropped } from "./FileDrop";
 import { NewRecord } from "./forms";
 import { Byline, Caution, Ended, RecordLink, Writer } from "./parts";
 import { RecordView } from "./RecordView";
@@ -103,7 +104,7 @@ function Matches({ site, file: { name, hash } }: { readonly site: Site; readonly
   const found = reading.value;
   return (
     <div class="card">
-      <Age of={reading} source={t("This site")} />
+      <Age of={reading} />
       {found === undefined ? (
         <Skeleton />
       ) : found.matches.length === 0 ? (

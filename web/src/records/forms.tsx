@@ -6,14 +6,15 @@ import { SALTED_ENDING, salted, unsalted } from "../../../protocol/records/salte
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import { HolderError } from "../chain/holderError";
 import { resolveAccount } from "../chain/receiver";
+import { hashFile, sha256Of, type HashedFile } from "../files/hashFile";
 import { save } from "../files/saveFile";
-import { SelectField, TextField } from "../ui/fields";
+import { DayField, FileField, SelectField, TextField } from "../ui/fields";
 import { t } from "../ui/language";
 import { isSameAddress } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
-import { FileField, dropped, hashFile, type HashedFile } from "./FileDrop";
+import { dropped } from "./FileDrop";
 import { KINDS } from "./parts";
-import { forkWarning, hashOf, revoke, writeRecord, type ReadRecord } from "./records";
+import { forkWarning, revoke, writeRecord, type ReadRecord } from "./records";
 
 const useFile = () => useSignal<File | undefined>(undefined);
 const documentOf = async ({ value }: Signal<File | undefined>) => value && (await hashFile(value)).hash;
@@ -21,13 +22,6 @@ const documentOf = async ({ value }: Signal<File | undefined>) => value && (awai
 /** Returns a time of the chosen day, in this device's time zone. */
 const secondsOf = ({ value }: Signal<string>, time: string) =>
   value ? Date.parse(`${value}T${time}`) / 1_000 : undefined;
-
-const DayField = ({ label, value }: { readonly label: string; readonly value: Signal<string> }) => (
-  <label>
-    {label}
-    <input type="date" value={value.value} onInput={({ currentTarget }) => (value.value = currentTarget.value)} />
-  </label>
-);
 
 /** Returns a function that writes a record and opens its page. */
 function useWriting() {
@@ -117,7 +111,7 @@ function NoticeForm({ holder }: HolderProps) {
 async function saltedCopy(file: HashedFile): Promise<HashedFile> {
   if (unsalted(file.content) !== undefined) return file;
   const content = salted(file.content, hexlify(randomBytes(32)));
-  return { name: file.name + SALTED_ENDING, content, hash: await hashOf(content) };
+  return { name: file.name + SALTED_ENDING, content, hash: await sha256Of(content) };
 }
 
 function PersonalForm({ holder, kind }: HolderProps & { readonly kind: RecordKind }) {

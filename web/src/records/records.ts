@@ -1,4 +1,3 @@
-import { hexlify } from "ethers";
 import type { RecordPage } from "../../../protocol/api/recordsApi";
 import { attestedIn } from "../../../protocol/records/eas";
 import * as format from "../../../protocol/records/records";
@@ -30,9 +29,6 @@ interface Draft {
 }
 
 const easOf = ({ home }: Site): string => home.optional?.EAS ?? "";
-
-export const hashOf = async (content: Uint8Array): Promise<string> =>
-  hexlify(new Uint8Array(await crypto.subtle.digest("SHA-256", content as Uint8Array<ArrayBuffer>)));
 
 const listRecords = (site: Site, query: string) => askLists<RecordPage>(site, `/api/records?${query}`);
 

@@ -3,7 +3,7 @@ import { useMemo } from "preact/hooks";
 import { coinOf, type Site } from "../chain/site";
 import { AccountField, useTypedAccount } from "../names/AccountField";
 import { SelectField, TextField } from "../ui/fields";
-import { exactAmount, parseAmount } from "../ui/text";
+import { exactAmount, parseAmountOrZero } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { exactDuration, type Change } from "./joint";
 import type { Savings } from "./savings";
@@ -44,9 +44,7 @@ export function RulesForm({ site, of, label, submit }: RulesProps) {
     await requireKeys(site, addresses);
     return submit({
       ...{ partners: addresses, delaySeconds: Number(delay.value), idleSeconds: Number(idle.value) },
-      allowances: allowances.map(({ token, typed }) => {
-        return { token, perDay: /^[\s0.]*$/.test(typed.value) ? 0n : parseAmount(typed.value, token) };
-      }),
+      allowances: allowances.map(({ token, typed }) => ({ token, perDay: parseAmountOrZero(typed.value, token) })),
     });
   };
   return (

@@ -8,7 +8,7 @@ import { HolderError } from "../chain/holderError";
 import type { Holder } from "../chain/transact";
 import { AccountName } from "../names/AccountName";
 import { MINUTE_MS, useReading } from "../shell/readings";
-import { Age, Empty, Row, Section, Skeleton } from "../ui/parts";
+import { Age, Empty, Pending, Row, Section } from "../ui/parts";
 import { amountText } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { Folded, Forms, type SavingsProps } from "./forms";
@@ -45,8 +45,7 @@ function Safe({ holder, safe }: HolderProps & { readonly safe: string }) {
     // No event tells that a plan or a recovery has become due.
     everyMs: (last) => (last?.savings?.plans.length || last?.savings?.readyAt ? 2 * MINUTE_MS : undefined),
   });
-  const age = <Age of={reading} source={site.home.name} />;
-  if (reading.value === undefined) return reading.failure ? age : <Skeleton />;
+  if (reading.value === undefined) return <Pending of={reading} source={site.home.name} />;
   const { savings, watched, isAccepted, isLocalOnly } = reading.value;
   const isWatched = watched.includes(safe);
   const ignore = isWatched && (
@@ -56,7 +55,7 @@ function Safe({ holder, safe }: HolderProps & { readonly safe: string }) {
   const [props, isOwner] = [{ holder, savings }, savings.owners.includes(address)];
   return (
     <div class="column savings">
-      {age}
+      <Age of={reading} source={site.home.name} />
       {new URLSearchParams(query).has("nonce") && <JointCard {...props} query={query} />}
       {isOwner && !isAccepted && <Accept {...props} count={watched.length - Number(isWatched)} />}
       {savings.threshold < savings.owners.length && (

@@ -5,7 +5,7 @@ import { HolderError } from "../chain/holderError";
 import { gather } from "../chain/position";
 import type { Holder } from "../chain/transact";
 import { useReading } from "../shell/readings";
-import { Age, Row, Section, Skeleton } from "../ui/parts";
+import { Pending, Row, Section } from "../ui/parts";
 import { shortHex } from "../ui/text";
 import { titleOf } from "./Banner";
 import type { Change } from "./joint";
@@ -45,7 +45,7 @@ function List({ holder }: HolderProps) {
   const reading = useReading(`savings of ${address}`, read);
   const { value } = reading;
   if (typeof value === "string") return <p class="problem">{value}</p>;
-  if (value === undefined) return reading.failure ? <Age of={reading} source={site.home.name} /> : <Skeleton />;
+  if (value === undefined) return <Pending of={reading} source={site.home.name} />;
   const submit = async (change: Change): Promise<void> => {
     const safe = await setUp(holder, change);
     note(address, safe, []);

@@ -3,15 +3,14 @@ import { ZeroAddress } from "ethers";
 import type { ComponentChildren } from "preact";
 import { useLocation } from "preact-iso/router";
 import type { HolderProps } from "../account/HolderFrame";
-import { Send, download } from "../account/wallets/Positions";
+import { CalendarButton, Send } from "../account/wallets/Positions";
 import { HolderError } from "../chain/holderError";
 import { payingTo } from "../chain/receiver";
 import { balanceOf } from "../chain/spend";
 import { requireFunds, transact } from "../chain/transact";
 import { AccountField, useTypedAccount } from "../names/AccountField";
 import { useReading } from "../shell/readings";
-import { calendarFile } from "../ui/calendar";
-import { AmountField, SelectField, TextField } from "../ui/fields";
+import { AmountField, DayField, SelectField, TextField } from "../ui/fields";
 import { amountText, dayText, exactText, parseAmount } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { queryOf, stepsOf, type Change } from "./joint";
@@ -143,10 +142,7 @@ function Pay(props: SavingsProps) {
         <AccountField label={t("Receiver")} of={receiver} placeholder={t("Your own account")} />
         <AmountField label={t("Amount to pay")} value={typed} unit={token} held={held} />
         <div class="pair">
-          <label>
-            {t("Not before")}
-            <input type="date" value={day.value} onInput={({ currentTarget }) => (day.value = currentTarget.value)} />
-          </label>
+          <DayField label={t("Not before")} value={day} />
           <SelectField label={t("Repeat after")} value={every} options={repeats} />
         </div>
         {every.value !== "" && <TextField label={t("Number of payments")} value={times} />}
@@ -185,9 +181,6 @@ function Stolen(props: SavingsProps) {
 
 function Alive({ holder: { site }, savings: { safe, activeAt, idleSeconds, now } }: SavingsProps) {
   const times = { from: BigInt(now), until: BigInt(Math.max(now, activeAt + idleSeconds - REMINDER_SECONDS)) };
-  const [uid, url] = [`${safe}-${activeAt}@${location.host}`, `${location.origin}/wallet/savings/${safe}`];
-  const remind = (): void =>
-    download(calendarFile(t("Give your savings a sign of life"), times, uid, url), "savings.ics");
   return (
     <Folded title={t("Sign of life")}>
       <p>
@@ -197,9 +190,12 @@ function Alive({ holder: { site }, savings: { safe, activeAt, idleSeconds, now }
       </p>
       <div class="row">
         <Send action={{ label: t("Give a sign of life"), call: moduleOf(site).call("prove", [safe]) }} />
-        <button class="plain" onClick={remind}>
-          {t("Add to calendar")}
-        </button>
+        <CalendarButton
+          name="savings"
+          id={`${safe}-${activeAt}`}
+          text={t("Give your savings a sign of life")}
+          times={times}
+        />
       </div>
     </Folded>
   );

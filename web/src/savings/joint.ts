@@ -5,7 +5,7 @@ import { HolderError } from "../chain/holderError";
 import type { Site, Token } from "../chain/site";
 import { transact, type Holder } from "../chain/transact";
 import { signTyped, typedFields } from "../chain/wallet";
-import { durationText, exactText, ifValid, isSameAddress } from "../ui/text";
+import { durationText, exactText, ifValid } from "../ui/text";
 import { callOf, type Payment } from "./plans";
 import type { Savings } from "./savings";
 import { t } from "../ui/language";
@@ -117,8 +117,7 @@ function changeIn(site: Site, query: URLSearchParams): Change {
     return value;
   };
   const whole = (text = ""): bigint => BigInt(demand(/^\d{1,40}$/.exec(text)?.[0]));
-  const tokenAt = (text = ""): Token =>
-    demand(site.tokensOn(site.home).find(({ address }) => isSameAddress(address, text)));
+  const tokenAt = (text = ""): Token => demand(site.listedAt(text));
   const field = <Value>(name: string, parse: (parts: string[]) => Value): Value | undefined =>
     query.has(name) ? parse(`${query.get(name)}`.split("-").filter(Boolean)) : undefined;
   const allowances = query.getAll("allow").map((text) => {

@@ -101,7 +101,7 @@ export function planText(site: Site, safe: string, { call, administers }: Plan, 
   if (call === undefined || administers === true) return t("A change of the Safe itself, which can take everything");
   const [coin, value] = [coinOf(site.home), BigInt(call.value)];
   if (call.data === "0x") return t("Pay {amount} to {to}", { amount: exactText(value, coin), to: who(call.to) });
-  const token = site.tokensOn(site.home).find(({ address }) => isSameAddress(address, call.to));
+  const token = site.listedAt(call.to);
   const [to, amount] = ifValid(() => [...COS_TOKEN.decodeFunctionData("transfer", call.data)]) ?? [];
   if (token !== undefined && to !== undefined && value === 0n)
     return t("Pay {amount} to {to}", { amount: exactText(amount as bigint, token), to: who(to as string) });

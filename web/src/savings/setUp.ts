@@ -2,9 +2,8 @@ import { ZeroAddress, concat, getCreate2Address, id, keccak256, toBeHex } from "
 import { SAFE, SAFE_CONTRACTS, executionOf, safeTransaction } from "../../../protocol/people/safe";
 import { coinBalance, isContract } from "../chain/chain";
 import { HolderError } from "../chain/holderError";
-import type { Reviewer } from "../chain/review";
 import { coinOf, type Site } from "../chain/site";
-import { requireFunds, transact, type Holder } from "../chain/transact";
+import { requireFunds, reviewSteps, transact, type Holder } from "../chain/transact";
 import { effectOf, stepsOf, type Change } from "./joint";
 import { moduleOf, safeAt } from "./savings";
 import { t } from "../ui/language";
@@ -66,23 +65,21 @@ export async function setUp(holder: Holder, change: Change): Promise<string> {
   const data = executionOf(safeTransaction([enabling, ...steps], 0n), [key], new Map());
 
   const [label, coin] = [t("Set up savings"), coinOf(home)];
-  let left = SETUP_GAS * BigInt(await home.rpc("eth_gasPrice"));
-  requireFunds(await coinBalance(home, key), left, coin, home.name, t("for gas"));
+  const wei = SETUP_GAS * BigInt(await home.rpc("eth_gasPrice"));
+  requireFunds(await coinBalance(home, key), wei, coin, home.name, t("for gas"));
   const alone = !change.partners?.length && {
     warning: t(
       "Without a partner, a thief with your key can take everything at once, and nobody can replace a lost key.",
     ),
   };
-  await holder.review({ title: label, effect: effectOf(steps), gas: { wei: left, coin }, ...alone });
-  // A step is reviewed again only if it costs more than was shown.
-  const review: Reviewer = async (step) => ((left -= step.gas?.wei ?? 0n) < 0n ? holder.review(step) : undefined);
+  const reviewed = await reviewSteps(holder, { title: label, effect: effectOf(steps), gas: { wei, coin }, ...alone });
   if (!exists) {
     const factory = safeAt(site, SAFE_CONTRACTS.SafeProxyFactory);
     const call = factory.call("createProxyWithNonce", [SAFE_CONTRACTS.SafeL2, initializerOf(key), salt]);
-    await transact({ ...holder, review }, { label, call });
+    await transact(reviewed, { label, call });
   }
-  await transact({ ...holder, review }, { label, call: { chainId: home.chainId, to: safe, data } });
+  await transact(reviewed, { label, call: { chainId: home.chainId, to: safe, data } });
   // The key's first call makes the index warn it on every device. The savings stand without it, and their page offers it again.
-  await transact({ ...holder, review }, { label, call: moduleOf(site).call("prove", [safe]) }).catch(() => undefined);
+  await transact(reviewed, { label, call: moduleOf(site).call("prove", [safe]) }).catch(() => undefined);
   return safe;
 }

@@ -2,10 +2,17 @@ import type { Signal } from "@preact/signals";
 import { amountText, exactAmount, type Unit } from "./text";
 import { t } from "./language";
 
-interface FieldProps {
+interface FieldProps<Value = string> {
   readonly label: string;
-  readonly value: Signal<string>;
+  readonly value: Signal<Value>;
 }
+
+/** The attributes that keep a field's text in a signal. */
+const boundTo = (value: Signal<string>) => ({
+  value: value.value,
+  onInput: ({ currentTarget }: { readonly currentTarget: { readonly value: string } }) =>
+    (value.value = currentTarget.value),
+});
 
 export function TextField({ label, value, placeholder }: FieldProps & { readonly placeholder?: string }) {
   return (
@@ -16,12 +23,51 @@ export function TextField({ label, value, placeholder }: FieldProps & { readonly
         autocapitalize="none"
         spellcheck={false}
         placeholder={placeholder}
-        value={value.value}
-        onInput={({ currentTarget }) => (value.value = currentTarget.value)}
+        {...boundTo(value)}
       />
     </label>
   );
 }
+
+/** A field for several lines. The browser neither remembers its text nor sends it to a spelling service. */
+export const TextArea = ({ label, value, rows = 3 }: FieldProps & { readonly rows?: number }) => (
+  <label>
+    {label}
+    <textarea rows={rows} autocomplete="off" autocapitalize="none" spellcheck={false} {...boundTo(value)} />
+  </label>
+);
+
+export const DecimalField = ({ label, value, placeholder = "0" }: FieldProps & { readonly placeholder?: string }) => (
+  <label>
+    {label}
+    <input inputMode="decimal" autocomplete="off" placeholder={placeholder} {...boundTo(value)} />
+  </label>
+);
+
+export const DayField = ({ label, value }: FieldProps) => (
+  <label>
+    {label}
+    <input type="date" {...boundTo(value)} />
+  </label>
+);
+
+export const FileField = ({ label, value }: FieldProps<File | undefined>) => (
+  <label>
+    {label}
+    <input type="file" onChange={({ currentTarget }) => (value.value = currentTarget.files?.[0])} />
+  </label>
+);
+
+export const CheckField = ({ label, value }: FieldProps<boolean>) => (
+  <label class="check">
+    <input
+      type="checkbox"
+      checked={value.value}
+      onChange={({ currentTarget }) => (value.value = currentTarget.checked)}
+    />
+    {label}
+  </label>
+);
 
 interface AmountProps extends FieldProps {
   readonly unit: Unit;
@@ -36,16 +82,7 @@ export function AmountField({ label, value, unit, held, most = held }: AmountPro
   const amount = held === undefined ? undefined : amountText(held, unit);
   return (
     <div class="amount-field">
-      <label>
-        {label}
-        <input
-          inputMode="decimal"
-          autocomplete="off"
-          placeholder="0"
-          value={value.value}
-          onInput={({ currentTarget }) => (value.value = currentTarget.value)}
-        />
-      </label>
+      <DecimalField label={label} value={value} />
       <small key={amount}>{amount && t("You have {amount}", { amount })}</small>
       <button type="button" disabled={!most} onClick={() => (value.value = exactAmount(most ?? 0n, unit))}>
         {t("Max")}

@@ -126,8 +126,17 @@ export function Table<Value>({ rows, columns }: { readonly rows: readonly Value[
   );
 }
 
+interface AgeProps {
+  readonly of: Reading<unknown>;
+  /** Name of the server or chain that is read. Default: this site's server. */
+  readonly source?: string;
+}
+
+/** Stands in for a reading that has no value yet: a skeleton, or its failure. */
+export const Pending = (props: AgeProps) => (props.of.failure === undefined ? <Skeleton /> : <Age {...props} />);
+
 /** Says that a reading has failed, and how old its figures are; empty otherwise. */
-export function Age({ of: { at, failure }, source }: { readonly of: Reading<unknown>; readonly source: string }) {
+export function Age({ of: { at, failure }, source = t("This site’s server") }: AgeProps) {
   if (failure === undefined) return null;
   const time = at && timeText(at);
   return (

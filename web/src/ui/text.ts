@@ -55,6 +55,10 @@ export function parseAmount(text: string, { decimals }: Unit): bigint {
   return amount;
 }
 
+/** Parses an amount like `parseAmount`, but reads an empty text and each spelling of zero as 0. */
+export const parseAmountOrZero = (text: string, unit: Unit): bigint =>
+  /^0*([.,。]0*)?$/.test(text.normalize("NFKC").trim()) ? 0n : parseAmount(text, unit);
+
 /** Unix seconds, or a duration. */
 type Seconds = bigint | number;
 

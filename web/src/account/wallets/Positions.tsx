@@ -58,21 +58,12 @@ export function Positions({ rows, now = 0n }: PositionsProps) {
             {action && <Send action={action} />}
             {option && <Send action={option} look="plain" />}
             {lock && now < lock.until && (
-              <button
-                class="plain"
-                onClick={() =>
-                  download(
-                    calendarFile(
-                      t("{title} is unlocked", { title }),
-                      lock,
-                      `${key}-${lock.from}@${location.host}`,
-                      location.href,
-                    ),
-                  )
-                }
-              >
-                {t("Add to calendar")}
-              </button>
+              <CalendarButton
+                name="unlock"
+                id={`${key}-${lock.from}`}
+                text={t("{title} is unlocked", { title })}
+                times={lock}
+              />
             )}
           </div>
         </li>
@@ -81,8 +72,26 @@ export function Positions({ rows, now = 0n }: PositionsProps) {
   );
 }
 
-/** Lets the browser save a calendar file. */
-export function download(calendar: string, name = "unlock.ics"): void {
-  const href = URL.createObjectURL(new Blob([calendar], { type: "text/calendar" }));
-  Object.assign(document.createElement("a"), { href, download: name }).click();
+interface CalendarProps {
+  /** Name of the file, without its ending. */
+  readonly name: string;
+  /** A calendar replaces an entry that has the same id. */
+  readonly id: string;
+  readonly text: string;
+  readonly times: NonNullable<Position["lock"]>;
+  readonly label?: string;
+}
+
+/** The button that saves a calendar's entry for `times.until`, with a link to this page. */
+export function CalendarButton({ name, id, text, times, label = t("Add to calendar") }: CalendarProps) {
+  const save = (): void => {
+    const file = calendarFile(text, times, `${id}@${location.host}`, location.origin + location.pathname);
+    const href = URL.createObjectURL(new Blob([file], { type: "text/calendar" }));
+    Object.assign(document.createElement("a"), { href, download: `${name}.ics` }).click();
+  };
+  return (
+    <button class="plain" onClick={save}>
+      {label}
+    </button>
+  );
 }

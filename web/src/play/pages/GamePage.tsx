@@ -6,7 +6,7 @@ import { NoSuchPage } from "../../shell/NoSuchPage";
 import { readyNetwork } from "../../shell/networkState";
 import { useApi } from "../../shell/readings";
 import { t } from "../../ui/language";
-import { Age, Row, Section, Skeleton, Title } from "../../ui/parts";
+import { Pending, Row, Section, Title } from "../../ui/parts";
 import { Practice } from "../board/Practice";
 import { fileUrl, useGame, wordsOf } from "../games";
 import { SeatCard } from "../lobby/SeatCard";
@@ -20,7 +20,7 @@ export function GamePage({ id }: { readonly id: string }) {
   const reading = useGame(id);
   const game = reading.value;
   if (reading.failure === "UNKNOWN") return <NoSuchPage />;
-  if (game === undefined) return reading.failure ? <Age of={reading} source={t("This site’s server")} /> : <Skeleton />;
+  if (game === undefined) return <Pending of={reading} />;
   const { manifest } = game;
   return (
     <>
@@ -29,7 +29,11 @@ export function GamePage({ id }: { readonly id: string }) {
         <section class="seat-card" aria-label={t("Play a person")}>
           <SeatCard game={game} />
         </section>
-        {manifest.practice ? <Practice game={game} /> : <img class="cover" src={fileUrl(manifest.picture)} alt="" />}
+        {manifest.practice ? (
+          <Practice game={game} />
+        ) : (
+          <img class="game-picture" src={fileUrl(manifest.picture)} alt="" />
+        )}
         <Section title={t("Rules")}>
           <RulesList manifest={manifest} />
         </Section>

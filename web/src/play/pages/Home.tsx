@@ -11,7 +11,7 @@ export function Home() {
     <>
       <h1>{t("Play for fun, or for coins")}</h1>
       <p class="lead">{t("No gas, and nothing to install. Each game’s rules are a contract that nobody can bend.")}</p>
-      <Age of={games} source={t("This site’s server")} />
+      <Age of={games} />
       <ul class="games">
         {games.value?.map(({ id, path, manifest }) => {
           const count = waiting.reduce((sum, each) => sum + (each.gameId === id ? each.count : 0), 0);

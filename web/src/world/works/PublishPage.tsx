@@ -1,11 +1,11 @@
 import "../world.css";
-import { useSignal, type Signal } from "@preact/signals";
+import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import { MOST, type Work } from "../../../../protocol/world/scene";
 import { HolderFrame, type HolderProps } from "../../account/HolderFrame";
 import { HolderError } from "../../chain/holderError";
 import { useReading } from "../../shell/readings";
-import { SelectField, TextField } from "../../ui/fields";
+import { CheckField, SelectField, TextField } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { parseAmount } from "../../ui/text";
 import { ActionForm, Failure, useAction } from "../../ui/useAction";
@@ -106,19 +106,10 @@ function Form({ holder }: HolderProps) {
         value={royalty}
         options={[0, 250, 500, 1_000].map((bps) => [`${bps}`, `${bps / 100} %`])}
       />
-      <Check label={t("A buyer cannot pass it on")} value={bound} />
-      {kind === "model" && <Check label={t("Only buyers get the file. They can still copy it.")} value={isLocked} />}
+      <CheckField label={t("A buyer cannot pass it on")} value={bound} />
+      {kind === "model" && (
+        <CheckField label={t("Only buyers get the file. They can still copy it.")} value={isLocked} />
+      )}
     </ActionForm>
   );
 }
-
-const Check = ({ label, value }: { readonly label: string; readonly value: Signal<boolean> }) => (
-  <label class="check">
-    <input
-      type="checkbox"
-      checked={value.value}
-      onChange={({ currentTarget }) => (value.value = currentTarget.checked)}
-    />
-    {label}
-  </label>
-);

@@ -73,7 +73,7 @@ function Lists({ site }: { readonly site: Site }) {
         </Section>
       )}
       <Section title={t("For sale")}>
-        <Age of={reading} source={t("This site’s server")} />
+        <Age of={reading} />
         {rows === undefined ? (
           <Skeleton />
         ) : rows.length === 0 ? (
