@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Log } from "./log/log";
 
@@ -19,6 +20,9 @@ const SIGNALS = ["SIGTERM", "SIGINT"] as const;
 
 /** Works until `signal` aborts. */
 export type Work = (signal: AbortSignal) => Promise<unknown>;
+
+/** The work of a program that only answers requests. */
+export const untilAborted: Work = async (signal) => signal.aborted || once(signal, "abort");
 
 /** A program that has started: its server listens. */
 export interface Started {
@@ -58,7 +62,7 @@ export async function runUntilStopped(
     }
   };
   const working = Promise.all(parts.map(run));
-  await Promise.race([working, aborted(controller.signal)]);
+  await Promise.race([working, untilAborted(controller.signal)]);
   controller.abort();
 
   const late = new AbortController();
@@ -80,8 +84,4 @@ export async function runUntilStopped(
   for (const signal of SIGNALS) signals.removeListener(signal, stop);
   log.info({ exitCode }, "stopped");
   return exitCode;
-}
-
-function aborted(signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => signal.addEventListener("abort", () => resolve(), { once: true }));
 }

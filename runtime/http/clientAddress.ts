@@ -32,3 +32,9 @@ export const subscriberOf = (client: string): string => client.replace(/ part \d
 export function keepAllHeaders(server: Server): void {
   server.maxHeadersCount = 0;
 }
+
+/** Returns a `fetch` for reading from another service in a visitor's name, so that its limits count against that address. */
+export const fetchFor =
+  (address: string) =>
+  (url: string, init: RequestInit): Promise<Response> =>
+    fetch(url, { ...init, headers: { "x-forwarded-for": address } });

@@ -14,6 +14,9 @@ export class HttpError extends Error {
 
 export const notFound = (code: string, message: string): HttpError => new HttpError(404, code, message);
 
+export const rateLimited = (): HttpError =>
+  new HttpError(429, "RATE_LIMITED", "too many requests from one address: wait");
+
 /** Parses a part of a request; throws an HttpError that names the invalid parameter. */
 export function parseRequest<T extends z.ZodType>(schema: T, given: unknown): z.output<T> {
   const parsed = schema.safeParse(given);

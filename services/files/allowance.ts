@@ -1,4 +1,4 @@
-import { HttpError } from "../../runtime/http/httpError";
+import { HttpError, rateLimited } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Clock } from "../../runtime/ports";
 
@@ -25,8 +25,7 @@ export class Allowance {
 
   /** Counts requests, and the bytes that are about to be sent. Throws RATE_LIMITED, also while earlier bytes are unpaid. */
   require(client: string, requests: number, bytes = 0): void {
-    if (!this.allows(client, requests))
-      throw new HttpError(429, "RATE_LIMITED", "too many requests from one address: wait");
+    if (!this.allows(client, requests)) throw rateLimited();
     this.charge(client, bytes);
   }
 

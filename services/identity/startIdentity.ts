@@ -1,17 +1,17 @@
-import { once } from "node:events";
 import type { FastifyRequest } from "fastify";
 import { LRUCache } from "lru-cache";
 import type { HostedGame } from "../../protocol/api/hostedGames";
+import { fetchFor } from "../../runtime/http/clientAddress";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { HttpError } from "../../runtime/http/httpError";
 import { listen, type Listening } from "../../runtime/http/listen";
 import { RateLimit } from "../../runtime/http/rateLimit";
-import type { Started } from "../../runtime/lifecycle";
+import { untilAborted, type Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
 import { openEngine } from "../../runtime/sql/openEngine";
 import { systemClock } from "../../runtime/systemClock";
-import { ask, type Server, type ServerError } from "../../sdk/site/server";
+import { ask, type ServerError } from "../../sdk/site/server";
 import type { IdentityConfig } from "./identityConfig";
 import { addIdentityRoutes, type RouteDeps } from "./identityRoutes";
 import { Logins } from "./logins";
@@ -61,7 +61,7 @@ export async function startIdentity(
       beforeWrite: async () => (sweeps.allows("") ? sweep(engine.db, clock.now(), MOST_ENTRIES) : undefined),
     });
     const address = await listen(app, config, "identity.port");
-    return { address, parts: [async (signal) => signal.aborted || once(signal, "abort")], closables };
+    return { address, parts: [untilAborted], closables };
   } catch (error) {
     for (const { close } of closables) await close();
     throw error;
@@ -78,10 +78,8 @@ function originOf({ host, protocol }: FastifyRequest): string {
 
 const redirectsAt =
   (origin: string) =>
-  (game: number, visitor: string): Promise<readonly string[]> => {
-    const fetcher: Server["fetcher"] = (url, init) => fetch(url, { ...init, headers: { "x-forwarded-for": visitor } });
-    return ask<HostedGame>({ origin, fetcher }, `/games/${game}`).then(
+  (game: number, visitor: string): Promise<readonly string[]> =>
+    ask<HostedGame>({ origin, fetcher: fetchFor(visitor) }, `/games/${game}`).then(
       ({ manifest }) => manifest.redirects ?? [],
       (error: ServerError) => (error.code === "UNKNOWN" ? [] : Promise.reject(error)),
     );
-  };

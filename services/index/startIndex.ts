@@ -1,7 +1,6 @@
-import { once } from "node:events";
 import { id } from "ethers";
 import { listen } from "../../runtime/http/listen";
-import type { Closable, Started, Work } from "../../runtime/lifecycle";
+import { untilAborted, type Closable, type Started, type Work } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import { repeat } from "../../runtime/async/loop";
 import { untilNextPoll } from "../../runtime/async/polls";
@@ -67,7 +66,7 @@ export async function startIndex(config: IndexConfig, log: Log, clock: Clock = s
     const app = buildIndexApi({ config, store, chains, home, clock, seen, crypto: await createLedgerCrypto() }, log);
     closables.unshift({ name: "api", close: () => app.close() });
     const address = await listen(app, config, "index.port");
-    return { address, parts: [...parts, async (signal) => signal.aborted || once(signal, "abort")], closables };
+    return { address, parts: [...parts, untilAborted], closables };
   } catch (cause) {
     for (const closable of closables) await closable.close();
     throw cause;

@@ -6,7 +6,7 @@ import { KEEPER_PATH, POLL_LIMITS, REGISTRATION_GAS, voteGas } from "../../proto
 import { revertData } from "../../protocol/revertData";
 import { FairLine } from "../../runtime/async/fairLine";
 import { clientAddress } from "../../runtime/http/clientAddress";
-import { HttpError, parseRequest } from "../../runtime/http/httpError";
+import { HttpError, parseRequest, rateLimited } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { TransactionCall } from "../../runtime/ports";
 import type { KeeperDeps } from "./keeper";
@@ -38,8 +38,7 @@ export function addBallotRoutes(api: FastifyInstance, deps: BallotDeps, signal: 
   api.post(`${KEEPER_PATH}/polls`, { bodyLimit: BODY_BYTES }, async (request) => {
     const client = clientAddress(request.ip);
     const count = waiting.get(client) ?? 0;
-    if (count === CLIENT.waiting || !rates.allows(client))
-      throw new HttpError(429, "RATE_LIMITED", "too many requests from this address: wait a moment");
+    if (count === CLIENT.waiting || !rates.allows(client)) throw rateLimited();
     const call = callOf(deps, parseRequest(body, request.body).data);
     waiting.set(client, count + 1);
     try {

@@ -1,11 +1,10 @@
-import { once } from "node:events";
 import type { FastifyInstance } from "fastify";
 import { CHAT_LIMITS } from "../../protocol/people/chat";
 import { MOST_FRAME_BYTES, RELAY_PATH } from "../../protocol/world/relay";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { listen, type Listening } from "../../runtime/http/listen";
 import { SocketServer } from "../../runtime/http/socketServer";
-import type { Started } from "../../runtime/lifecycle";
+import { untilAborted, type Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
 import { systemClock } from "../../runtime/systemClock";
@@ -33,7 +32,7 @@ export async function startRelay(config: RelayConfig & MailConfig & Listening, l
   try {
     addRelay(app, config, log, { mail });
     const address = await listen(app, config, "relay.port");
-    return { address, parts: [async (signal) => signal.aborted || once(signal, "abort")], closables };
+    return { address, parts: [untilAborted], closables };
   } catch (error) {
     for (const part of closables) await part.close();
     throw error;

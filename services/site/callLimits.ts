@@ -1,4 +1,4 @@
-import { HttpError } from "../../runtime/http/httpError";
+import { HttpError, rateLimited } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Clock } from "../../runtime/ports";
 import type { WebConfig } from "./webConfig";
@@ -26,7 +26,7 @@ export class CallLimits {
   /** Counts a visitor's calls, cached or not. Throws RATE_LIMITED. */
   countAsked(visitor: string, calls: number): void {
     if (this.visitors.allows(visitor, calls)) return;
-    throw new HttpError(429, "RATE_LIMITED", "too many requests from one address: wait");
+    throw rateLimited();
   }
 
   /** Counts calls that go to an endpoint. Throws RATE_LIMITED. */

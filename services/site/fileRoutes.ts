@@ -14,6 +14,7 @@ import { fetchBlock } from "../../sdk/files/fetchFile";
 import { squareQuery } from "../files/filesServer";
 import { Bans } from "../files/keeping/bans";
 import { gridAt } from "../files/keeping/sources";
+import { acceptsGzip } from "./forward";
 import type { WebConfig } from "./webConfig";
 
 const SILENT_MS = 30_000;
@@ -87,8 +88,6 @@ export async function addFileRoutes(
     app.get("/announce", forward(CHANGING));
   });
 }
-
-const acceptsGzip = ({ headers }: FastifyRequest): boolean => /\bgzip\b(?!;)/.test(`${headers["accept-encoding"]}`);
 
 /** Passes a request to the files service, and its answer on under headers that are made here. */
 async function pass(request: FastifyRequest, reply: FastifyReply, files: string, own: object): Promise<FastifyReply> {

@@ -99,9 +99,9 @@ export async function forward(
 }
 
 /** True for the index's JSON, whose lists shrink to a fifth. The other servers' answers are short. */
-const isCompressed = ({ url, headers }: FastifyRequest, built: Record<string, string>): boolean =>
-  /^\/(api|openapi)\b/.test(url) &&
-  /\bgzip\b(?!;)/.test(`${headers["accept-encoding"]}`) &&
+const isCompressed = (request: FastifyRequest, built: Record<string, string>): boolean =>
+  /^\/(api|openapi)\b/.test(request.url) &&
+  acceptsGzip(request) &&
   built["content-type"]?.startsWith("application/json") === true;
 
 /** Builds the headers of an answer to a request for `url`; undefined if its status or type is not allowed. */
@@ -124,3 +124,6 @@ function headersOf(status: number, given: IncomingHttpHeaders, url: string): Rec
     "content-disposition": `${shown.disposition}; filename="${name}.${shown.extension}"`,
   };
 }
+
+export const acceptsGzip = ({ headers }: FastifyRequest): boolean =>
+  /\bgzip\b(?!;)/.test(`${headers["accept-encoding"]}`);

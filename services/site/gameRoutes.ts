@@ -5,6 +5,7 @@ import { SAMPLES_FILE, type GameWithRules, type HostedGame, type Sample } from "
 import { withGameId } from "../../protocol/game/ownItems";
 import { SAMPLE_CALL_GAS } from "../../protocol/game/sampleCallGas";
 import { SAMPLE_RULES } from "../../protocol/game/sampleRules";
+import { fetchFor } from "../../runtime/http/clientAddress";
 import { HttpError } from "../../runtime/http/httpError";
 import { ServerError, ask } from "../../sdk/site/server";
 import { addFileRoutes, filesSilent } from "./fileRoutes";
@@ -30,10 +31,7 @@ export async function addGameRoutes(
     });
   };
   const askFiles = <Value>({ ip }: FastifyRequest, path: string): Promise<Value> =>
-    ask(
-      { origin: config.files, fetcher: (url, init) => fetch(url, { ...init, headers: { "x-forwarded-for": ip } }) },
-      path,
-    );
+    ask({ origin: config.files, fetcher: fetchFor(ip) }, path);
   let listed: readonly HostedGame[] = [];
   app.get("/games", async (request) => {
     const told = await askFiles(request, "/games").catch(() => undefined);

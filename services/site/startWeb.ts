@@ -1,6 +1,5 @@
-import { once } from "node:events";
 import { listen } from "../../runtime/http/listen";
-import type { Started } from "../../runtime/lifecycle";
+import { untilAborted, type Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import { systemClock } from "../../runtime/systemClock";
 import type { WebConfig } from "./webConfig";
@@ -12,7 +11,7 @@ export async function startWeb(config: WebConfig, log: Log): Promise<Started> {
   const address = await listen(app, config, "web.port");
   return {
     address,
-    parts: [async (signal) => signal.aborted || once(signal, "abort")],
+    parts: [untilAborted],
     closables: [{ name: "web", close: () => app.close() }],
   };
 }

@@ -3,7 +3,7 @@ import { z } from "zod";
 import type { SponsorAdvances } from "../../protocol/api/siteNetwork";
 import { clientAddress, subscriberOf } from "../../runtime/http/clientAddress";
 import { closingSignal } from "../../runtime/http/closingSignal";
-import { HttpError, parseRequest } from "../../runtime/http/httpError";
+import { parseRequest, rateLimited } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import { address } from "../../runtime/json";
 import type { Clock } from "../../runtime/ports";
@@ -49,7 +49,7 @@ export function sponsorRoutes(
   const clientOf = ({ ip }: FastifyRequest): string => {
     const client = clientAddress(ip);
     if (rate.allows(client)) return subscriberOf(client);
-    throw new HttpError(429, "RATE_LIMITED", "too many requests from one address: wait");
+    throw rateLimited();
   };
   app.post("/sponsor/coins", async (request) => {
     const given = await guests.welcome(parseRequest(guestBody, request.body).address, clientOf(request));

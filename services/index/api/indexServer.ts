@@ -4,7 +4,14 @@ import type { Page } from "../../../protocol/api/indexApi";
 import { clientAddress, keepAllHeaders } from "../../../runtime/http/clientAddress";
 import { closingSignal } from "../../../runtime/http/closingSignal";
 import { isRetriable } from "../../../runtime/errors";
-import { HttpError, answerErrors, answerHttpError, notFound, parseRequest } from "../../../runtime/http/httpError";
+import {
+  HttpError,
+  answerErrors,
+  answerHttpError,
+  notFound,
+  parseRequest,
+  rateLimited,
+} from "../../../runtime/http/httpError";
 import type { Log } from "../../../runtime/log/log";
 import { RateLimit } from "../../../runtime/http/rateLimit";
 import { WITHOUT_SCHEMAS } from "../../../runtime/http/withoutSchemas";
@@ -14,7 +21,7 @@ import { addEventStream } from "./eventStream";
 import { isList, openApiOf } from "./openApi";
 import { addOrder } from "./queries/orders";
 import { PARAMETER, chainOf, type Index, type Route } from "./route";
-import { ROUTES } from "./routes";
+import { ROUTES } from "./routes/routes";
 
 const BURST_SECONDS = 10;
 /** Time by which the index may be behind a final block. */
@@ -51,7 +58,7 @@ export function buildIndexApi(index: Index, log: Log): FastifyInstance {
     });
     if (request.url === "/health" || rate.allows(clientAddress(request.ip))) return;
     reply.header("retry-after", 1);
-    throw new HttpError(429, "RATE_LIMITED", "too many requests from one address: wait");
+    throw rateLimited();
   });
   app.addHook("onSend", async (request, _reply, body) => {
     if (typeof body === "string") charge(clientAddress(request.ip), body);

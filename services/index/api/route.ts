@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { Page, WholeMessage } from "../../../protocol/api/indexApi";
 import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
-import { notFound, parseRequest } from "../../../runtime/http/httpError";
+import { HttpError, notFound, parseRequest } from "../../../runtime/http/httpError";
 import type { Clock } from "../../../runtime/ports";
 import type { ChainSource } from "../chains/chainSource";
 import type { IndexConfig } from "../indexConfig";
@@ -62,6 +62,7 @@ export const PARAMETER = {
   whole,
   hash: matching(/^0x[0-9a-fA-F]{64}$/, "give 0x and 64 hex digits"),
   address: matching(/^0x[0-9a-fA-F]{40}$/, "give an address"),
+  item: matching(/^[1-9]\d{0,77}$/, "give an item's id, decimal"),
   lane: matching(/^\d{1,20}-\d{1,20}$/, "give the chain ids of source and target, such as 56-204"),
   key: matching(/^[0-9a-fA-F]{1,27}$/, "give the key of an event"),
   batch: matching(/^(\d{1,15}|0x[0-9a-fA-F]{64})$/, "give a batch's number or hash"),
@@ -97,3 +98,17 @@ export const chainOf = ({ chains }: Index, chainId: number): ChainSource =>
     chains.find(({ config }) => config.chainId === chainId),
     `chain ${chainId}`,
   );
+
+/** Returns the time of the home chain's last block that was read; blocks end and orders expire by it. */
+export async function chainTime({ store, home }: Index): Promise<number> {
+  return (await store.fact("cursor", home?.config.chainId ?? ""))?.time ?? 0;
+}
+
+/** Refuses filters that no index of the database serves together. */
+export function requireOne(filters: Readonly<Record<string, unknown>>): void {
+  const given = Object.keys(filters).filter((name) => filters[name] !== undefined);
+  if (given.length > 1) throw new HttpError(400, "BAD_REQUEST", `${given.join(", ")}: give only one of these`);
+}
+
+/** Paging of a list whose keys are numbers. */
+export const BY_NUMBER = { ...PAGING, before: whole.prefault("999999999999999") };

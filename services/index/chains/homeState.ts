@@ -180,7 +180,7 @@ async function spreadsOf(store: IndexStore, validators: readonly IndexedValidato
 }
 
 /** Measures how few parties have how much of something. */
-export function spreadOf(subject: string, weights: readonly bigint[]): Spread {
+function spreadOf(subject: string, weights: readonly bigint[]): Spread {
   const sorted = weights.filter((weight) => weight > 0n).sort((a, b) => Number(b - a));
   let total = 0n;
   const sums = sorted.map((weight) => (total += weight));

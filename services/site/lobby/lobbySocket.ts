@@ -5,7 +5,7 @@ import { z } from "zod";
 import type { Player } from "../../../protocol/api/indexApi";
 import { LOBBY_PATH, wishText, type FromLobby, type ToLobby } from "../../../protocol/api/lobby";
 import { FIRST_RATING } from "../../../protocol/game/rating";
-import { addressWithin } from "../../../runtime/http/clientAddress";
+import { addressWithin, fetchFor } from "../../../runtime/http/clientAddress";
 import { parseRequest } from "../../../runtime/http/httpError";
 import { RateLimit } from "../../../runtime/http/rateLimit";
 import { SocketServer } from "../../../runtime/http/socketServer";
@@ -13,7 +13,6 @@ import type { Clock } from "../../../runtime/ports";
 import { nodeSignatures } from "../../../sdk/keys/nativeSignatures";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { ask } from "../../../sdk/site/server";
-import type { Fetch } from "../../../sdk/transport/fetch";
 import type { WebConfig } from "../webConfig";
 import { Lobby, type Wisher } from "./lobby";
 
@@ -50,12 +49,6 @@ const query = z.strictObject({ game: z.coerce.number().optional(), room: z.strin
 type Upstreams = Pick<WebConfig, "sequencer" | "index">;
 type WishError = Extract<FromLobby, { type: "refused" }>["error"];
 
-/** Asks in a client's name, so that nobody uses up limits that others share. */
-const fetchFor =
-  (source: string): Fetch =>
-  (url, init) =>
-    fetch(url, { ...init, headers: { "x-forwarded-for": addressWithin(source) } });
-
 /** Serves `LOBBY_PATH`. */
 export function addLobby(
   app: FastifyInstance,
@@ -65,7 +58,7 @@ export function addLobby(
   const [challenges, rate] = [new Map<number, string | undefined>(), new RateLimit(...RATE, clock)];
   const send = (client: number, answer: FromLobby): void => sockets.send([client], JSON.stringify(answer));
   const session = (index: number, source: string) =>
-    new SequencerApi(config.sequencer, fetchFor(source)).session(index);
+    new SequencerApi(config.sequencer, fetchFor(addressWithin(source))).session(index);
   const lobby = new Lobby({ clock, send, session, draw: (bound) => randomInt(bound) });
   const received = async (client: number, source: string, text: string): Promise<void> => {
     if (!rate.allows(source)) throw new RangeError("too many messages");
@@ -120,7 +113,10 @@ async function check(
   { wish, account, signature }: Extract<ToLobby, { type: "wish" }>,
   nowSeconds: number,
 ): Promise<Wisher | WishError> {
-  const [signer, fetcher] = [SIGNATURES.recover(hashMessage(wishText(challenge, wish)), signature), fetchFor(source)];
+  const [signer, fetcher] = [
+    SIGNATURES.recover(hashMessage(wishText(challenge, wish)), signature),
+    fetchFor(addressWithin(source)),
+  ];
   const holder = await new SequencerApi(sequencer, fetcher).account(account);
   const key = holder?.keys.find(({ address }) => address === signer);
   if (holder === undefined || key === undefined || wish.players?.includes(holder.owner) === false) return "FORGED";

@@ -6,7 +6,7 @@ import { encodeDelivery } from "../../../protocol/crosschain/delivery";
 import { certificateDigest } from "../../../protocol/layer2/batches/certificate";
 import type * as api from "../../../protocol/api/indexApi";
 import { packMessage } from "../../../protocol/api/indexedMessage";
-import { ROUTES } from "../../../services/index/api/routes";
+import { ROUTES } from "../../../services/index/api/routes/routes";
 import { ATTRIBUTE, LIMITS, PAYLOAD, RemoteChain, proveQuorum, signRotation } from "../../support/contracts/crosschain";
 import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
 import {

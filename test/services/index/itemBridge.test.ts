@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { ZeroAddress, ZeroHash } from "ethers";
 import { bridgedItemsSchema } from "../../../protocol/api/itemBridgeApi";
-import { ITEM_BRIDGE_ROUTES } from "../../../services/index/api/itemBridgeRoutes";
+import { ITEM_BRIDGE_ROUTES } from "../../../services/index/api/routes/itemBridgeRoutes";
 import type { Index } from "../../../services/index/api/route";
 import { Changes } from "../../../services/index/changes";
 import type { Occurrence } from "../../../services/index/handlers/handler";

@@ -6,7 +6,7 @@ import { ZeroHash } from "ethers";
 import type { IndexedChain } from "../../../protocol/api/indexApi";
 import { createLog } from "../../../runtime/log/log";
 import type { Clock } from "../../../runtime/ports";
-import { ROUTES } from "../../../services/index/api/routes";
+import { ROUTES } from "../../../services/index/api/routes/routes";
 import { indexChainOf, indexSettings, type IndexConfig } from "../../../services/index/indexConfig";
 import { startIndex } from "../../../services/index/startIndex";
 import { siteChainOf, siteChainSchema } from "../../../services/supervisor/siteConfig";

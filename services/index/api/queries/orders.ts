@@ -6,7 +6,7 @@ import { ContractRevert } from "../../../../runtime/errors";
 import { HttpError } from "../../../../runtime/http/httpError";
 import { Changes } from "../../changes";
 import type { Facts } from "../../facts";
-import { known, type Index } from "../route";
+import { chainTime, known, type Index } from "../route";
 
 /** Orders that are kept for one maker, and shown for one item. */
 export const MOST_ORDERS = { maker: 20, item: 10 } as const;
@@ -30,7 +30,7 @@ export async function addOrder(index: Index, file: unknown, signal: AbortSignal)
   if (given === undefined) throw bad("give an order's file, as the task market:list writes it");
   if (given.order.side !== SIDE.ask || given.order.token !== ZeroAddress) throw bad("only asks for coins are kept");
   if (given.order.taker !== ZeroAddress) throw bad("only orders that anybody may take are kept");
-  if (given.order.expiry < (await timeOf(index)) + LEAST_SECONDS) throw bad("it expires too soon");
+  if (given.order.expiry < (await chainTime(index)) + LEAST_SECONDS) throw bad("it expires too soon");
   const fields = Object.entries(given.order).map(([name, value]) => [name, `${value}`.toLowerCase()]);
   const order = { ...Object.fromEntries(fields), side: SIDE.ask } as IndexedOrder["order"];
   const signed = { hash: orderHash(given.order, venueOf(index)), order, signature: given.signature.toLowerCase() };
@@ -71,7 +71,7 @@ export async function ordersBy(index: Index, maker: string, signal: AbortSignal)
  * it. The chain is asked only after a `lastChange`.
  */
 async function current(index: Index, orders: readonly Stored[], signal: AbortSignal): Promise<Stored[]> {
-  const now = await timeOf(index);
+  const now = await chainTime(index);
   const [changes, kept] = [new Changes(), [] as Stored[]];
   let isChanged = false;
   for (const stored of orders) {
@@ -94,9 +94,6 @@ async function current(index: Index, orders: readonly Stored[], signal: AbortSig
 }
 
 const shown = ({ hash, order, signature }: Stored): IndexedOrder => ({ hash, order, signature });
-
-const timeOf = async (index: Index): Promise<number> =>
-  (await index.store.fact("cursor", `${venueOf(index).chainId}`))?.time ?? 0;
 
 /** Returns the key of the last event that can end an order: one that names its maker, or a new fee. */
 async function lastChange({ store }: Index, maker: string): Promise<string> {

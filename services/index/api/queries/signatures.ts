@@ -1,5 +1,6 @@
 import { GATEWAY } from "../../../../protocol/abi/gateway";
 import { ROLLUP } from "../../../../protocol/abi/rollup";
+import { quorumOf } from "../../../../protocol/crosschain/quorum";
 import { certificateDigest } from "../../../../protocol/layer2/batches/certificate";
 import { decodeDelivery } from "../../../../protocol/crosschain/delivery";
 import { headerDigest, type Header } from "../../../../protocol/crosschain/header";
@@ -35,7 +36,7 @@ export interface Leg {
   readonly block: number;
 }
 
-export const outwardLeg = ({ source, target, seq, sent }: IndexedMessage): Leg => ({
+const outwardLeg = ({ source, target, seq, sent }: IndexedMessage): Leg => ({
   leg: "message",
   from: source,
   to: target,
@@ -149,7 +150,7 @@ export async function signaturesOf(
     const input = await inputOf(chainOf(index, leg.to), transaction, signal);
     const { header, signatures } = decodeDelivery(GATEWAY.decodeFunctionData("deliver", input)[0] as string);
     const signed = await signedHeader(index, leg, header, split(signatures));
-    return covers(leg, header) && 3 * signed.signatures.length >= 2 * Math.max(1, signed.members.length)
+    return covers(leg, header) && signed.signatures.length >= quorumOf(Math.max(1, signed.members.length))
       ? signed
       : undefined;
   };

@@ -3,15 +3,10 @@ import type { IndexedComplaint, IndexedParcel, IndexedWork } from "../../../../p
 import { cidIn, digestOf } from "../../../../protocol/files/cid";
 import { workId, type Facts } from "../../facts";
 import { chunksOf } from "../../indexStore";
-import type { Index } from "../route";
+import { chainTime, type Index } from "../route";
 
 /** Parcels whose orders one statement finds. */
 const PARCELS_AT_ONCE = 100;
-
-/** Returns the time of the home chain's last block that was read; blocks end and orders expire by it. */
-export async function chainTime({ store, home }: Index): Promise<number> {
-  return (await store.fact("cursor", home?.config.chainId ?? ""))?.time ?? 0;
-}
 
 /** Returns the end of the block of each subject that is blocked now. */
 async function blocksOf(index: Index, subjects: readonly string[]): Promise<ReadonlyMap<string, number>> {

@@ -1,7 +1,6 @@
-import { pageOf } from "../../../protocol/api/indexApi";
-import { listedPollSchema, pollListSchema } from "../../../protocol/api/pollsApi";
-import { chainTime } from "./queries/world";
-import { PAGING, PARAMETER, paged, route, type Route } from "./route";
+import { pageOf } from "../../../../protocol/api/indexApi";
+import { listedPollSchema, pollListSchema } from "../../../../protocol/api/pollsApi";
+import { PAGING, PARAMETER, chainTime, paged, route, type Route } from "../route";
 
 const IS_KNOWN = "exists (select 1 from index_voters where member = it.member and own = 1 and creator = it.creator)";
 const CONDITIONS = { own: "own = 1", known: `own = 0 and ${IS_KNOWN}`, strangers: `own = 0 and not ${IS_KNOWN}` };

@@ -1,8 +1,7 @@
 import { z } from "zod";
-import { recordPageSchema, recordSchema, type IndexedRecord } from "../../../protocol/api/recordsApi";
-import { RECORD_KINDS, RECORD_LIMITS, tidyText } from "../../../protocol/records/records";
-import { chainTime } from "./queries/world";
-import { PAGING, PARAMETER, known, paged, route, type Index, type Route } from "./route";
+import { recordPageSchema, recordSchema, type IndexedRecord } from "../../../../protocol/api/recordsApi";
+import { RECORD_KINDS, RECORD_LIMITS, tidyText } from "../../../../protocol/records/records";
+import { PAGING, PARAMETER, chainTime, known, paged, route, type Index, type Route } from "../route";
 
 const MOST_WITHHELD = 5;
 /** Failed calls after which an attestation no longer counts as being read: it may never be. */

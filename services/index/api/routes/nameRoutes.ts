@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { pageOf } from "../../../protocol/api/indexApi";
-import { indexedNameSchema, shownNamesSchema } from "../../../protocol/api/namesApi";
-import { findName, shownNames } from "./queries/names";
-import { PAGING, PARAMETER, known, paged, route, type Route } from "./route";
+import { pageOf } from "../../../../protocol/api/indexApi";
+import { indexedNameSchema, shownNamesSchema } from "../../../../protocol/api/namesApi";
+import { findName, shownNames } from "../queries/names";
+import { PAGING, PARAMETER, known, paged, route, type Route } from "../route";
 
 const accounts = z
   .string()

@@ -1,27 +1,17 @@
 import { z } from "zod";
-import { GRID_RADIUS } from "../../../protocol/api/grid";
-import { pageOf, type Page } from "../../../protocol/api/indexApi";
-import * as api from "../../../protocol/api/worldApi";
-import { ALL, complaintId, parcelId, workId, type Facts } from "../facts";
-import { chainTime, shownComplaints, shownParcels, shownWorks } from "./queries/world";
-import { PAGING, PARAMETER, known, paged, route, type Index, type Paging, type Route } from "./route";
+import { GRID_RADIUS } from "../../../../protocol/api/grid";
+import { pageOf, type Page } from "../../../../protocol/api/indexApi";
+import * as api from "../../../../protocol/api/worldApi";
+import { ALL, complaintId, parcelId, workId, type Facts } from "../../facts";
+import { ascending, valuesOf } from "../queries/factPages";
+import { shownComplaints, shownParcels, shownWorks } from "../queries/world";
+import { PAGING, PARAMETER, chainTime, known, paged, route, type Index, type Paging, type Route } from "../route";
 
 const { whole, address, hash } = PARAMETER;
 const coordinate = z
   .string()
   .regex(/^-?\d{1,3}$/, "give a coordinate, such as -3")
   .transform(Number);
-
-/** Returns a page of the facts under a prefix, ascending by their ids. */
-async function ascending<Kind extends keyof Facts>({ store }: Index, kind: Kind, prefix: string, paging: Paging) {
-  const found = await store.factsAfter(kind, prefix, paging.before ?? "", paging.limit + 1);
-  return paged([...found], paging.limit, ([id]) => id);
-}
-
-const valuesOf = <Value>({ rows, next }: Page<[string, Value]>): Page<Value> => ({
-  rows: rows.map(([, value]) => value),
-  next,
-});
 
 /** Returns a page of facts, newest first: all, or those whose ids stand under `owner` in a fact of the kind `by`. */
 async function newest<Kind extends "work" | "complaint">(
@@ -83,7 +73,7 @@ export const WORLD_ROUTES: readonly Route[] = [
     path: "/works/:id",
     summary: "A work",
     cost: "stored",
-    input: { id: z.string().regex(/^[1-9]\d{0,77}$/, "give an item's id, decimal") },
+    input: { id: PARAMETER.item },
     output: api.indexedWorkSchema,
     async answer(index, { id }) {
       const work = await index.store.fact("work", workId(id));

@@ -1,12 +1,11 @@
 import { AbiCoder, Interface, keccak256, toBeHex, toQuantity } from "ethers";
 import { z } from "zod";
-import * as api from "../../../protocol/api/governanceApi";
-import { pageOf } from "../../../protocol/api/indexApi";
-import { GOVERNORS } from "../../../protocol/governance/proposal";
-import { ContractRevert } from "../../../runtime/errors";
-import { CONTRACTS } from "../chains/contracts";
-import { chainTime } from "./queries/world";
-import { PAGING, PARAMETER, known, paged, route, type Index, type Route } from "./route";
+import * as api from "../../../../protocol/api/governanceApi";
+import { pageOf } from "../../../../protocol/api/indexApi";
+import { GOVERNORS } from "../../../../protocol/governance/proposal";
+import { ContractRevert } from "../../../../runtime/errors";
+import { CONTRACTS } from "../../chains/contracts";
+import { PAGING, PARAMETER, chainTime, known, paged, route, type Index, type Route } from "../route";
 
 const MOST_OPEN = 20;
 /** Gas of a simulated call; the heaviest governed one takes a third of it. */

@@ -1,9 +1,10 @@
 import { z } from "zod";
-import * as api from "../../../protocol/api/indexApi";
-import { LAYER2, sortable, type Facts } from "../facts";
-import { DAY_SECONDS, LEAST_OPPONENTS, withoutOpponents } from "../layer2/results";
-import { MOST_ORDERS, ordersBy, ordersFor } from "./queries/orders";
-import { PAGING, PARAMETER, known, paged, route, type Route } from "./route";
+import * as api from "../../../../protocol/api/indexApi";
+import { LAYER2, sortable, type Facts } from "../../facts";
+import { DAY_SECONDS, LEAST_OPPONENTS, withoutOpponents } from "../../layer2/results";
+import { descending, valuesOf } from "../queries/factPages";
+import { MOST_ORDERS, ordersBy, ordersFor } from "../queries/orders";
+import { PAGING, PARAMETER, known, route, type Route } from "../route";
 
 const { whole, address } = PARAMETER;
 /** Ratings in a player's answer. Strangers cannot add one: it takes the player's seat. */
@@ -41,17 +42,10 @@ export const PLAY_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { address, ...PAGING },
     output: api.pageOf(api.resultSchema),
-    async answer({ store }, { address, before, limit }) {
-      const { rows, next } = paged(
-        [...(await store.factsUnder("played", `${address}:`, before, limit + 1))],
-        limit,
-        ([id]) => id,
-      );
-      const results = await store.facts(
-        "result",
-        rows.map(([, table]) => table),
-      );
-      return { rows: rows.flatMap(([, table]) => results.get(table) ?? []), next };
+    async answer(index, { address, ...paging }) {
+      const { rows: tables, next } = valuesOf(await descending(index, "played", `${address}:`, paging));
+      const results = await index.store.facts("result", tables);
+      return { rows: tables.flatMap((table) => results.get(table) ?? []), next };
     },
   }),
   route({
@@ -60,14 +54,7 @@ export const PLAY_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { gameId: whole, ...PAGING },
     output: api.pageOf(api.ratingSchema),
-    async answer({ store }, { gameId, before, limit }) {
-      const { rows, next } = paged(
-        [...(await store.factsUnder("rank", `${gameId}:`, before, limit + 1))],
-        limit,
-        ([id]) => id,
-      );
-      return { rows: rows.map(([, rating]) => rating), next };
-    },
+    answer: async (index, { gameId, ...paging }) => valuesOf(await descending(index, "rank", `${gameId}:`, paging)),
   }),
   route({
     path: "/games/:gameId/points",
@@ -108,7 +95,7 @@ export const PLAY_ROUTES: readonly Route[] = [
     path: "/items/:id/orders",
     summary: `The ${MOST_ORDERS.item} cheapest signed orders for an item on layer 1`,
     cost: "remote",
-    input: { id: z.string().regex(/^[1-9]\d{0,77}$/, "give an item's id, decimal") },
+    input: { id: PARAMETER.item },
     output: z.array(api.orderSchema),
     answer: (index, { id }, signal) => ordersFor(index, id, signal),
   }),

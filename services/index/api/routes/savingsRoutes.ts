@@ -1,7 +1,6 @@
-import { pageOf } from "../../../protocol/api/indexApi";
-import { openPlansSchema, planSchema, saverSchema, type IndexedPlan } from "../../../protocol/api/savingsApi";
-import { chainTime } from "./queries/world";
-import { PAGING, PARAMETER, paged, route, type Index, type Route } from "./route";
+import { pageOf } from "../../../../protocol/api/indexApi";
+import { openPlansSchema, planSchema, saverSchema, type IndexedPlan } from "../../../../protocol/api/savingsApi";
+import { PAGING, PARAMETER, chainTime, paged, route, type Index, type Route } from "../route";
 
 const MOST_SAFES = 8;
 const MOST_PLANS = 20;

@@ -1,5 +1,5 @@
-import { bridgedItemsSchema } from "../../../protocol/api/itemBridgeApi";
-import { PARAMETER, route, type Route } from "./route";
+import { bridgedItemsSchema } from "../../../../protocol/api/itemBridgeApi";
+import { PARAMETER, route, type Route } from "../route";
 
 const MOST_ROWS = 100;
 

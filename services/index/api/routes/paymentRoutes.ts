@@ -1,8 +1,8 @@
-import { pageOf } from "../../../protocol/api/indexApi";
-import { leastPaymentSchema, paymentSchema } from "../../../protocol/api/paymentsApi";
-import { paymentsTo } from "../handlers/paymentHandlers";
-import { eventsOf } from "./queries/events";
-import { PAGING, PARAMETER, route, type Route } from "./route";
+import { pageOf } from "../../../../protocol/api/indexApi";
+import { leastPaymentSchema, paymentSchema } from "../../../../protocol/api/paymentsApi";
+import { paymentsTo } from "../../handlers/paymentHandlers";
+import { eventsOf } from "../queries/events";
+import { PAGING, PARAMETER, route, type Route } from "../route";
 
 /** The GET routes of payments in shops. */
 export const PAYMENT_ROUTES: readonly Route[] = [

@@ -1,0 +1,83 @@
+import * as api from "../../../../protocol/api/indexApi";
+import { replayId } from "../../facts";
+import { batchesOf, findBatch, leavesWhere } from "../queries/batches";
+import { eventsOf } from "../queries/events";
+import { anchorOf } from "../queries/evidence";
+import { BY_NUMBER, PAGING, PARAMETER, known, paged, route, type Index, type Route } from "../route";
+import { certifiersOf } from "../queries/signatures";
+
+const { whole, address, batch } = PARAMETER;
+
+const batchOf = async ({ store }: Index, id: string) => known(await findBatch(store, id), `batch ${id}`);
+
+export const LAYER2_ROUTES: readonly Route[] = [
+  route({
+    path: "/batches",
+    summary: "Batches of layer 2, newest first",
+    cost: "live",
+    input: PAGING,
+    output: api.pageOf(api.batchSchema),
+    async answer({ store }, paging) {
+      const { rows, next } = await eventsOf(store, { name: "BatchPosted" }, paging);
+      return { rows: await batchesOf(store, rows), next };
+    },
+  }),
+  route({
+    path: "/batches/:id",
+    summary: "A batch by its number or hash",
+    cost: "live",
+    input: { id: batch },
+    output: api.batchSchema,
+    answer: (index, { id }) => batchOf(index, id),
+  }),
+  route({
+    path: "/batches/:id/certifiers",
+    summary: "The signers of a batch's certificate",
+    cost: "remote",
+    input: { id: batch },
+    output: api.certifiersSchema,
+    answer: async (index, { id }, signal) => certifiersOf(index, await batchOf(index, id), signal),
+  }),
+  route({
+    path: "/batches/:id/replay",
+    summary: "A recent batch with the leaves that it reads, for executing it again",
+    cost: "remote",
+    input: { id: batch },
+    output: api.replaySchema,
+    async answer(index, { id }, signal) {
+      const { posted, hash } = await batchOf(index, id);
+      const data = known(
+        await index.store.fact("replay", replayId(posted.time, hash)),
+        `data of this batch: it keeps them for ${index.config.replayDays} days`,
+      );
+      const home = known(index.home, "rollup");
+      return {
+        ...data,
+        anchor: await anchorOf(index, home, signal),
+        rollup: known(home.config.contracts.Rollup, "rollup").address,
+      };
+    },
+  }),
+  route({
+    path: "/leaves/:leaf",
+    summary: "An account, balance, item, session or exit of layer 2",
+    cost: "stored",
+    input: { leaf: whole },
+    output: api.leafSchema,
+    answer: async ({ store }, { leaf }) => known((await leavesWhere(store, "leaf = ?", [leaf]))[0], `leaf ${leaf}`),
+  }),
+  route({
+    path: "/addresses/:address/leaves",
+    summary: "Accounts, balances, items and exits of an address on layer 2",
+    cost: "stored",
+    input: { address, ...BY_NUMBER },
+    output: api.pageOf(api.leafSchema),
+    async answer({ store }, { address, before, limit }) {
+      const leaves = await leavesWhere(store, `owner = ? and leaf < ? order by leaf desc limit ${limit + 1}`, [
+        address,
+        before,
+      ]);
+      return paged(leaves, limit, ({ index }) => `${index}`);
+    },
+  }),
+];

@@ -1,0 +1,47 @@
+import * as api from "../../../../protocol/api/indexApi";
+import { ONLY } from "../../facts";
+import { eventsOf } from "../queries/events";
+import { PAGING, PARAMETER, known, route, type Index, type Route } from "../route";
+import { findSlashing, slashingOf, statementsOf } from "../queries/slashings";
+
+const { key } = PARAMETER;
+
+const slashingAt = async ({ store }: Index, at: string) => known(await findSlashing(store, at), `slashing ${at}`);
+
+export const VALIDATOR_ROUTES: readonly Route[] = [
+  route({
+    path: "/validators",
+    summary: "Validators, and the spread of nodes and signers",
+    cost: "live",
+    input: {},
+    output: api.validatorsSchema,
+    answer: async ({ store }) => known(await store.fact("validators", ONLY), "validators yet"),
+  }),
+  route({
+    path: "/slashings",
+    summary: "Proven offences of validators with their cost, newest first",
+    cost: "stored",
+    input: PAGING,
+    output: api.pageOf(api.slashingSchema),
+    async answer({ store }, paging) {
+      const { rows, next } = await eventsOf(store, { name: "OperatorSlashed" }, paging);
+      return { rows: await Promise.all(rows.map((event) => slashingOf(store, event))), next };
+    },
+  }),
+  route({
+    path: "/slashings/:key",
+    summary: "A proven offence",
+    cost: "stored",
+    input: { key },
+    output: api.slashingSchema,
+    answer: (index, query) => slashingAt(index, query.key),
+  }),
+  route({
+    path: "/slashings/:key/statements",
+    summary: "The signed statements that proved an offence",
+    cost: "remote",
+    input: { key },
+    output: api.statementsSchema,
+    answer: async (index, query, signal) => statementsOf(index, await slashingAt(index, query.key), signal),
+  }),
+];
