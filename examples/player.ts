@@ -14,7 +14,7 @@ import { WebSocketTransport } from "../sdk/transport/webSocketTransport";
 import { providerOf } from "./localChain";
 
 /** Configuration of a player's process, which `channel.ts` starts. */
-export const playerConfig = z.object({
+const playerConfig = z.object({
   name: z.string(),
   me: z.int().min(0).max(1),
   rpc: z.string(),

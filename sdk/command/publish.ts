@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
 import { creationOf, withGameId } from "../../protocol/game/ownItems";
 import { ContractClient } from "../chain/contractClient";
+import { uploadFiles } from "../files/uploadFiles";
 import { ASSET, RollupClient } from "../layer2/rollupClient";
 import { rulesOfCode } from "../rules/ruleBook";
 import { apiOf } from "../site/guest";
@@ -9,8 +10,6 @@ import { checkRules, readRules } from "./checkRules";
 import { CommandError } from "./commandError";
 import { GAME_FILE, packGame, type PackedGame } from "./packGame";
 import { notePublished, publishedIn, waitFor, type Studio } from "./studio";
-
-const UPLOAD_MS = 120_000;
 
 /** A game as the registry is to have it. */
 interface Rules {
@@ -46,7 +45,9 @@ export async function publish(studio: Studio, folder: string): Promise<number> {
       gameId,
       ASSET.BNB,
     );
-  for (const [cid, body] of game.files) await upload(`${server.origin}/files/${cid}?game=${id}`, body);
+  await uploadFiles(server.origin, [...game.files.values()], { game: id }).catch((cause: Error) => {
+    throw new CommandError(`the files were not stored (${cause.message}): ${cause.cause}. Run this again`, { cause });
+  });
   say("files uploaded; waiting for layer 2");
   await waitFor("the game on layer 2", async () =>
     (await apiOf(server).games()).some((each) => each.gameId === gameId),
@@ -93,15 +94,4 @@ async function isRegistered(
   throw new CommandError(
     `game ${id} belongs to ${developer}: use that key, or delete published.json to publish a game of your own`,
   );
-}
-
-async function upload(url: string, body: Uint8Array): Promise<void> {
-  const init = {
-    method: "PUT",
-    body: body as Uint8Array<ArrayBuffer>,
-    headers: { "content-type": "application/octet-stream" },
-  };
-  const answer = await fetch(url, { ...init, signal: AbortSignal.timeout(UPLOAD_MS) }).catch(() => undefined);
-  if (answer?.ok !== true)
-    throw new CommandError(`${url} was not stored: ${(await answer?.text()) ?? "no answer"}. Run this again`);
 }

@@ -1,8 +1,8 @@
 import * as z from "zod/mini";
 import { RELAY_PATH, parseJson, relayInfoSchema } from "../../protocol/world/relay";
+import { readAtMost } from "../files/fetchFile";
 import { RelayError } from "./relayError";
 
-const TIMEOUT_MS = 10_000;
 const MOST_BYTES = 4_096;
 const wornSchema = z.object({ uri: z.nullable(z.string()) });
 
@@ -18,18 +18,11 @@ export async function wornUri(origin: string, account: string, item: string): Pr
 }
 
 async function read<Value>(origin: string, path: string, schema: z.ZodMiniType<Value>): Promise<Value> {
-  const signal = AbortSignal.timeout(TIMEOUT_MS);
-  try {
-    const reader = (await fetch(new URL(RELAY_PATH + path, origin), { signal })).body?.getReader();
-    const bytes: number[] = [];
-    for (let part = await reader?.read(); part?.done === false; part = await reader?.read()) {
-      if (bytes.length + part.value.length <= MOST_BYTES) bytes.push(...part.value);
-      else await reader?.cancel();
-    }
-    const value = parseJson(schema, new TextDecoder().decode(new Uint8Array(bytes)));
-    if (value !== undefined) return value;
-  } catch (cause) {
+  const url = new URL(RELAY_PATH + path, origin).href;
+  const bytes = await readAtMost(url, MOST_BYTES, {}).catch((cause: unknown): never => {
     throw new RelayError("RELAY_SILENT", { cause });
-  }
-  throw new RelayError("RELAY_SILENT");
+  });
+  const value = bytes instanceof Uint8Array ? parseJson(schema, new TextDecoder().decode(bytes)) : undefined;
+  if (value === undefined) throw new RelayError("RELAY_SILENT");
+  return value;
 }

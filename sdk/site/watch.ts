@@ -54,10 +54,19 @@ function listen(server: Server, table: Table, { index, opening }: SessionId, sig
     socket.addEventListener("message", ({ data }) => {
       clearTimeout(silence);
       silence = setTimeout(end, SILENT_MS);
-      for (const change of JSON.parse(String(data)) as readonly Change[]) {
+      for (const change of changesIn(String(data))) {
         if (change === posted) table.compare();
         else table.poll(typeof change === "string" ? undefined : change[1]);
       }
     });
   });
+}
+
+/** Leaves out what is malformed: an error in a socket's listener would end a Node program in the middle of its game. */
+function changesIn(text: string): readonly Change[] {
+  try {
+    return (JSON.parse(text) as Change[]).filter(Boolean);
+  } catch {
+    return [];
+  }
 }

@@ -11,7 +11,7 @@ import type { ChannelClient } from "../../../sdk/channel/channelClient";
 import { messageDigest, toWire, type UnsignedMessage } from "../../../sdk/channel/messages/channelMessages";
 import { MemoryStore } from "../../../sdk/store/memoryStore";
 import type { StateStore } from "../../../sdk/store/stateStore";
-import { memoryTransports } from "../../../sdk/transport/memoryTransport";
+import { memoryTransports } from "../../support/games/memoryTransport";
 import { PeerLink } from "../../../sdk/transport/peerLink";
 import type { Transport } from "../../../sdk/transport/transport";
 import { heapOf, take } from "../../support/games/countdown";

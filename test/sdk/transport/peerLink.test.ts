@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { parseMessage } from "../../../sdk/channel/messages/channelMessages";
-import { memoryTransports } from "../../../sdk/transport/memoryTransport";
+import { memoryTransports } from "../../support/games/memoryTransport";
 import { MAX_MESSAGE_CHARACTERS } from "../../../sdk/transport/messageText";
 import { PeerLink, type ChannelEnd } from "../../../sdk/transport/peerLink";
 import type { Transport } from "../../../sdk/transport/transport";
@@ -110,34 +110,5 @@ describe("PeerLink", () => {
     say("0x01", { ...REFUSAL, version: "0" });
     await arrived();
     expect(answers).to.deep.equal([]);
-  });
-});
-
-describe("memoryTransports", () => {
-  it("deliver later, in order, and keep what comes before there is a listener", async () => {
-    const [one, two] = memoryTransports();
-    const heard: string[] = [];
-    one.send("a");
-    await arrived();
-    two.onText((text) => heard.push(text));
-    one.send("b");
-    one.send("c");
-    expect(heard).to.deep.equal(["a"]);
-    await arrived();
-    expect(heard).to.deep.equal(["a", "b", "c"]);
-  });
-
-  it("deliver nothing once either end is closed", async () => {
-    for (const closing of [0, 1]) {
-      const ends = memoryTransports();
-      const heard: string[] = [];
-      ends[1].onText((text) => heard.push(text));
-      ends[closing]?.close();
-      ends[0].send("late");
-      let opened = 0;
-      ends[closing]?.onOpen(() => (opened += 1));
-      await arrived();
-      expect([heard, opened]).to.deep.equal([[], 0]);
-    }
   });
 });

@@ -6,7 +6,7 @@ import type { ChannelOptions } from "../../../sdk/channel/channelOptions";
 import { nodeSignatures } from "../../../sdk/keys/nativeSignatures";
 import { MemoryStore } from "../../../sdk/store/memoryStore";
 import type { StateStore } from "../../../sdk/store/stateStore";
-import { memoryTransports } from "../../../sdk/transport/memoryTransport";
+import { memoryTransports } from "./memoryTransport";
 import { PeerLink } from "../../../sdk/transport/peerLink";
 import type { Transport } from "../../../sdk/transport/transport";
 import { CountdownRules } from "./countdown";

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import type { ChannelClient } from "../../../../sdk/channel/channelClient";
 import { SdkError } from "../../../../sdk/errors";
 import type { Rules } from "../../../../sdk/rules/rules";
-import { memoryTransports } from "../../../../sdk/transport/memoryTransport";
+import { memoryTransports } from "../../../support/games/memoryTransport";
 import { PeerLink } from "../../../../sdk/transport/peerLink";
 import type { Transport } from "../../../../sdk/transport/transport";
 import { channelOf, join, type Party } from "../../../support/games/channelPlayers";

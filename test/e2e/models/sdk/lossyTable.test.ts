@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { SdkError } from "../../../../sdk/errors";
-import { memoryTransports } from "../../../../sdk/transport/memoryTransport";
+import { memoryTransports } from "../../../support/games/memoryTransport";
 import { PeerLink } from "../../../../sdk/transport/peerLink";
 import type { Transport } from "../../../../sdk/transport/transport";
 import { heapOf, take } from "../../../support/games/countdown";

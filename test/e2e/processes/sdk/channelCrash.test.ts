@@ -10,7 +10,7 @@ import { ChannelClient } from "../../../../sdk/channel/channelClient";
 import { decodeRecord } from "../../../../sdk/channel/record";
 import { FileStore } from "../../../../sdk/store/fileStore";
 import { PeerLink } from "../../../../sdk/transport/peerLink";
-import { ProcessTransport } from "../../../../sdk/transport/processTransport";
+import { ProcessTransport } from "../../../support/games/processTransport";
 import type { Transport } from "../../../../sdk/transport/transport";
 import { heapOf, take } from "../../../support/games/countdown";
 import { VENUE, channelOf, optionsOf } from "../../../support/games/channelPlayers";

@@ -3,7 +3,7 @@ import { ChannelClient } from "../../../../sdk/channel/channelClient";
 import { FileStore } from "../../../../sdk/store/fileStore";
 import type { StateStore } from "../../../../sdk/store/stateStore";
 import { PeerLink } from "../../../../sdk/transport/peerLink";
-import { ProcessTransport } from "../../../../sdk/transport/processTransport";
+import { ProcessTransport } from "../../../support/games/processTransport";
 import type { Transport } from "../../../../sdk/transport/transport";
 import { CountdownRules, take } from "../../../support/games/countdown";
 import { channelOf, keyOf, signatures, VENUE } from "../../../support/games/channelPlayers";

@@ -18,7 +18,7 @@ import { Dispute, type DisputeStep } from "../../../../sdk/channel/disputes/disp
 import { RuleBook } from "../../../../sdk/rules/ruleBook";
 import type { Rules } from "../../../../sdk/rules/rules";
 import { MemoryStore } from "../../../../sdk/store/memoryStore";
-import { memoryTransports } from "../../../../sdk/transport/memoryTransport";
+import { memoryTransports } from "../../../support/games/memoryTransport";
 import { PeerLink } from "../../../../sdk/transport/peerLink";
 import type { Transport } from "../../../../sdk/transport/transport";
 import { keyOf, signatures } from "../../../support/games/channelPlayers";

@@ -10,7 +10,7 @@ import {
 } from "../../../../protocol/game/channel";
 import { messageDigest, toWire, type UnsignedMessage } from "../../../../sdk/channel/messages/channelMessages";
 import type { ChannelClient } from "../../../../sdk/channel/channelClient";
-import { memoryTransports } from "../../../../sdk/transport/memoryTransport";
+import { memoryTransports } from "../../../support/games/memoryTransport";
 import { PeerLink } from "../../../../sdk/transport/peerLink";
 import { take } from "../../../support/games/countdown";
 import {

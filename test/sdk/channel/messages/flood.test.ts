@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { channelId } from "../../../../protocol/game/channel";
 import { messageDigest, toWire } from "../../../../sdk/channel/messages/channelMessages";
-import { memoryTransports } from "../../../../sdk/transport/memoryTransport";
+import { memoryTransports } from "../../../support/games/memoryTransport";
 import { PeerLink } from "../../../../sdk/transport/peerLink";
 import { CountdownRules } from "../../../support/games/countdown";
 import { VENUE, channelOf, join, keyOf, stranger } from "../../../support/games/channelPlayers";

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import type { ChannelOptions } from "../../../../sdk/channel/channelOptions";
 import { SdkError } from "../../../../sdk/errors";
-import { memoryTransports } from "../../../../sdk/transport/memoryTransport";
+import { memoryTransports } from "../../../support/games/memoryTransport";
 import { PeerLink } from "../../../../sdk/transport/peerLink";
 import type { Transport } from "../../../../sdk/transport/transport";
 import { CountdownRules, SimultaneousRules, heapOf, take } from "../../../support/games/countdown";

@@ -1,4 +1,4 @@
-import type { Transport } from "./transport";
+import type { Transport } from "../../../sdk/transport/transport";
 
 /** One end of a connection within a process. Texts arrive asynchronously, never during `send`. */
 class MemoryTransport implements Transport {

@@ -1,5 +1,5 @@
 import type { ChildProcess } from "node:child_process";
-import type { Transport } from "./transport";
+import type { Transport } from "../../../sdk/transport/transport";
 
 /**
  * Connects a Node process with its forked child: `new ProcessTransport(child)` in the parent, `new

@@ -1,0 +1,29 @@
+import { EventEmitter, once } from "node:events";
+import { expect } from "chai";
+import type { Table } from "../../../sdk/site/table";
+import { watch } from "../../../sdk/site/watch";
+
+describe("Watching a table", () => {
+  it("goes on after a site's malformed messages", async () => {
+    const [events, ended, pushed] = [new EventEmitter(), new AbortController(), [] as unknown[]];
+    const socket = {
+      readyState: 1,
+      send: () => undefined,
+      close: () => undefined,
+      addEventListener: (type: string, listener: (event: never) => void) => events.on(type, listener as () => void),
+    };
+    const table = {
+      follow: (signal: AbortSignal) => once(signal, "abort"),
+      poll: (each: unknown) => pushed.push(each),
+    };
+    const server = { origin: "http://site", fetcher: fetch, connect: () => socket };
+    const watching = watch(server, table as unknown as Table, { index: 7, opening: 1n }, ended.signal);
+    try {
+      for (const data of ["<html>", "null", "{}", "[null]", '[["table:7", "state"]]']) events.emit("message", { data });
+      expect(pushed).to.deep.equal(["state"]);
+    } finally {
+      ended.abort();
+      await watching;
+    }
+  });
+});
