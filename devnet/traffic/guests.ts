@@ -19,9 +19,10 @@ import {
   ticTacToe,
 } from "../../sdk/exports/games";
 import { rulesOfCode } from "../../sdk/rules/ruleBook";
-import { askForCoins, enter, keyOwner, memoryKeyStore, type Guest } from "../../sdk/site/guest";
+import { enter, keyOwner, memoryKeyStore, type Guest } from "../../sdk/site/guest";
 import { findTable } from "../../sdk/site/lobby";
 import { ask, type Server } from "../../sdk/site/server";
+import { askForCoins } from "../../sdk/site/sponsor";
 import { Table, type TableView } from "../../sdk/site/table";
 import { tablesOffered } from "../../sdk/site/tableTerms";
 import { watch } from "../../sdk/site/watch";

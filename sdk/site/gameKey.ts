@@ -2,8 +2,9 @@ import { ZeroAddress } from "ethers";
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { SCOPE } from "../../protocol/layer2/transactions/transactions";
 import { LedgerAccount } from "../layer2/ledgerAccount";
-import { apiOf, openedAccount, type Owner } from "./guest";
+import { openedAccount, type Owner } from "./guest";
 import { ServerError, type Server } from "./server";
+import { apiOf } from "./siteLedger";
 
 /** Life of a key that the portal grants to a game. */
 export const GAME_KEY_SECONDS = 7 * 86_400;

@@ -4,13 +4,14 @@ import { SdkError } from "../errors";
 import type { Signatures } from "../keys/channelKey";
 import { nobleSignatures } from "../keys/nobleSignatures";
 import { LedgerAccount } from "../layer2/ledgerAccount";
-import type { LedgerVenue } from "../layer2/ledgerDomain";
 import { SequencerApi, type LeafNamed, type LedgerHolder, type LedgerSession } from "../layer2/sequencerApi";
 import { keySigner, type LedgerSigner } from "../layer2/ledgerSigner";
 import type { SessionId } from "../layer2/terms";
 import { after } from "./layer1";
-import { ServerError, ask, chainSeconds, type Server } from "./server";
+import { ServerError, chainSeconds, type Server } from "./server";
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
+import { apiOf, venueOf } from "./siteLedger";
+import { askForCoins } from "./sponsor";
 
 /** Asset number of BNB on layer 2. */
 const ASSET = 0;
@@ -64,10 +65,6 @@ export function memoryKeyStore(): KeyStore {
     remove: async (name) => void kept.delete(name),
   };
 }
-
-export const apiOf = ({ origin, fetcher }: Server): SequencerApi => new SequencerApi(origin, fetcher);
-
-export const venueOf = ({ chainId, rollup }: ReadyNetwork): LedgerVenue => ({ chainId: BigInt(chainId), rollup });
 
 type KeySigner = LedgerSigner & Pick<Guest, "signText">;
 
@@ -202,26 +199,6 @@ export async function tablesOf(guest: Guest): Promise<readonly LedgerSession[]> 
 
 export function ignoreRefusal(error: unknown): void {
   if (!(error instanceof SdkError) || error.code !== "LEDGER_REFUSED") throw error;
-}
-
-/** Requests an account, on a test network with coins. The sponsor gives none to a player with enough. */
-export async function askForCoins(server: Server, address: string): Promise<void> {
-  await askSponsor(server, "coins", { address }).catch((error: ServerError) => {
-    // The answer to an earlier request was lost.
-    if (error.code !== "ENOUGH_COINS") throw error;
-  });
-}
-
-/** Sends a request to the site's sponsor. Throws ServerError, `SPONSOR_SILENT` without an answer. */
-export function askSponsor<Value>(server: Server, name: string, body?: object): Promise<Value> {
-  return ask<Value>(server, `/sponsor/${name}`, body).catch((error: ServerError): never => {
-    throw error.code === "UPSTREAM_SILENT" ? new ServerError("SPONSOR_SILENT") : error;
-  });
-}
-
-/** Asks the sponsor to queue a signed move or withdrawal, in hex, on layer 1. Throws ServerError. */
-export async function askToForce(server: Server, signed: string): Promise<void> {
-  await askSponsor(server, "forces", { signed });
 }
 
 /** Grants this browser's key a budget. @param account The account, signed for by its owner at `address`. */

@@ -2,9 +2,9 @@ import { CHANGES_PATH, type Change, type ReadyNetwork } from "../../protocol/api
 import { wordToHex } from "../../protocol/hex";
 import { pause } from "../chain/pause";
 import type { SessionId } from "../layer2/terms";
-import { askToForce } from "./guest";
 import { PostedApi } from "./postedApi";
 import { chainSeconds, socketAt, type Server } from "./server";
+import { askToForce } from "./sponsor";
 import type { Forcing, Table } from "./table";
 
 const RETRY_MS = 1_000;

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { Wallet } from "ethers";
 import { build } from "esbuild";
 import type { Browser } from "playwright-core";
-import { askForCoins } from "../../../sdk/site/guest";
+import { askForCoins } from "../../../sdk/site/sponsor";
 import { startBrowser } from "./person";
 import { playground } from "./playground";
 import type { StudioOptions } from "./studioPage";

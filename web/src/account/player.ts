@@ -1,15 +1,15 @@
 import { computed } from "@preact/signals";
 import type { TableTerms } from "../../../protocol/api/lobby";
 import { paidOf } from "../../../protocol/layer2/transition/turns";
+import { apiOf } from "../../../sdk/site/siteLedger";
+import { askForCoins } from "../../../sdk/site/sponsor";
 import { ownWords, signOut, store } from "./owner";
 import { remembered, type Remembered } from "./remembered";
 import { signIn } from "./SignInSheet";
-import { coin, requireNetwork, server } from "../shell/networkState";
+import { coin, money, requireNetwork, server } from "../shell/networkState";
 import type { SessionId } from "../../../sdk/layer2/terms";
 import {
   BUDGET_STAKES,
-  apiOf,
-  askForCoins,
   richestBalance,
   enter,
   leaveBrowser,
@@ -25,7 +25,7 @@ import {
 import { ServerError } from "../../../sdk/site/server";
 import { HolderError } from "../chain/holderError";
 import { review } from "../ui/ReviewSheet";
-import { amountText, exactText, percentText } from "../ui/text";
+import { exactText, percentText } from "../ui/text";
 import { t } from "../ui/language";
 
 /** The player who is signed in. */
@@ -83,9 +83,6 @@ export async function playOnHere(session: SessionId): Promise<void> {
   if (owner === undefined || found === undefined || seat === undefined) throw new ServerError("UNKNOWN_LEAF");
   await takeOverSeat(server, requireNetwork(), owner, store, found, seat);
 }
-
-/** Formats an amount of layer 1's coin. */
-export const money = (wei: bigint): string => amountText(wei, coin());
 
 /** Returns the player by the session key in this browser, without a prompt. */
 export async function knownGuest(choosing?: Choosing): Promise<Guest | undefined> {

@@ -1,14 +1,13 @@
 import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
 import type { HostedGame } from "../../../protocol/api/hostedGames";
 import type { IndexedOrder } from "../../../protocol/api/indexApi";
-import { apiOf } from "../../../sdk/site/guest";
 import { chainSeconds } from "../../../sdk/site/server";
+import { apiOf } from "../../../sdk/site/siteLedger";
 import { currentHolder, requireHolder } from "../account/holder";
 import { SiteFrame, type HolderProps } from "../account/HolderFrame";
-import { money } from "../account/player";
 import { useGame, useGames } from "../play/games";
 import { useItems, type HeldItem } from "../play/items";
-import { requireNetwork, server } from "../shell/networkState";
+import { money, requireNetwork, server } from "../shell/networkState";
 import { useApi, useReading } from "../shell/readings";
 import { t } from "../ui/language";
 import { Empty, Pending, Section, Skeleton } from "../ui/parts";

@@ -1,9 +1,9 @@
 import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
 import { TOTAL_BPS } from "../../../protocol/game/gameAnswer";
 import type { LeafNamed, SequencerApi } from "../../../sdk/layer2/sequencerApi";
-import { askForCoins } from "../../../sdk/site/guest";
 import { after } from "../../../sdk/site/layer1";
 import { ServerError } from "../../../sdk/site/server";
+import { askForCoins } from "../../../sdk/site/sponsor";
 import { HolderError } from "../chain/holderError";
 import { coinOf } from "../chain/site";
 import { requireFunds, transact, type Holder } from "../chain/transact";

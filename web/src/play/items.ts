@@ -1,7 +1,8 @@
 import type { ItemId } from "../../../sdk/layer2/terms";
 import type { LeafNamed, SequencerApi } from "../../../sdk/layer2/sequencerApi";
-import { apiOf, type Guest } from "../../../sdk/site/guest";
+import type { Guest } from "../../../sdk/site/guest";
 import { ServerError } from "../../../sdk/site/server";
+import { apiOf } from "../../../sdk/site/siteLedger";
 import { remembered } from "../account/remembered";
 import { readyNetwork, server } from "../shell/networkState";
 import { useReading, type Reading } from "../shell/readings";

@@ -1,6 +1,7 @@
 import { signal } from "@preact/signals";
 import { ServerError, ask, coinSymbol, type Server } from "../../../sdk/site/server";
 import type { ReadyNetwork, Network } from "../../../protocol/api/siteNetwork";
+import { amountText } from "../ui/text";
 
 /**
  * The pages' server. POST requests use `keepalive`, so that they arrive even if the page is being closed;
@@ -22,6 +23,9 @@ export const readyNetwork = (): ReadyNetwork | undefined =>
 
 /** Returns layer 1's coin, in which games are played. */
 export const coin = () => ({ symbol: coinSymbol(readyNetwork()), decimals: 18 });
+
+/** Formats an amount of layer 1's coin. */
+export const money = (wei: bigint): string => amountText(wei, coin());
 
 /** Returns the network. Throws ServerError `BUSY` until it is ready for players. */
 export function requireNetwork(): ReadyNetwork {

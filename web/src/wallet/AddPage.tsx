@@ -1,5 +1,6 @@
 import "./wallet.css";
 import { useSignal } from "@preact/signals";
+import { askForCoins } from "../../../sdk/site/sponsor";
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import { remembered } from "../account/remembered";
 import { Unfinished } from "../account/wallets/Unfinished";
@@ -7,7 +8,6 @@ import { WalletPicker } from "../account/wallets/WalletPicker";
 import { coinBalance } from "../chain/chain";
 import { askFaucet } from "../chain/localNetwork";
 import { holderOf, type Holder } from "../chain/transact";
-import { askForCoins } from "../../../sdk/site/guest";
 import { useReading } from "../shell/readings";
 import { Section, Skeleton } from "../ui/parts";
 import { QrCode } from "../ui/QrCode";

@@ -62,7 +62,7 @@ function useWaiting(holder: Holder) {
   const { site, address } = holder;
   const whole = async (rows: Promise<readonly Position[]>) => ({ rows: await rows, isComplete: true });
   const sources: readonly (readonly [string, () => Promise<Found<Position>>])[] = [
-    [t("Layer 2"), () => whole(import("./exits").then(({ inTransit }) => inTransit(holder)))],
+    [t("Layer 2"), () => whole(import("./inTransit").then(({ inTransit }) => inTransit(holder)))],
     [t("The bridge"), () => crossingsOf(holder)],
     [t("The bridge for items"), () => whole(itemsInTransit(holder))],
     ...site.chains.map((chain) => [chain.name, () => whole(owedOn(site, chain, address))] as const),

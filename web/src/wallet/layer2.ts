@@ -7,7 +7,7 @@ import { SdkError } from "../../../sdk/errors";
 import type { LeafNamed, LedgerHolder, SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
 import { walletSigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigner";
-import { apiOf, venueOf } from "../../../sdk/site/guest";
+import { apiOf, venueOf } from "../../../sdk/site/siteLedger";
 import { Contract, isContract } from "../chain/chain";
 import type { Found } from "../chain/events";
 import { HolderError, Reverted } from "../chain/holderError";

@@ -1,9 +1,8 @@
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import type { TableTerms } from "../../../../protocol/api/lobby";
-import { apiOf } from "../../../../sdk/site/guest";
+import { apiOf } from "../../../../sdk/site/siteLedger";
 import { fastStake, isFast, tablesOffered } from "../../../../sdk/site/tableTerms";
-import { money } from "../../account/player";
-import { network, readyNetwork, server } from "../../shell/networkState";
+import { money, network, readyNetwork, server } from "../../shell/networkState";
 import { useReading } from "../../shell/readings";
 import { t } from "../../ui/language";
 

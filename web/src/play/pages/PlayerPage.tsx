@@ -1,10 +1,10 @@
 import "../play.css";
 import type { GameResult, Page, Player } from "../../../../protocol/api/indexApi";
-import { money } from "../../account/player";
 import { Shelf } from "../../market/Shelf";
 import { knownName } from "../../names/knownNames";
 import { Lazy } from "../../shell/Lazy";
 import { NoSuchPage } from "../../shell/NoSuchPage";
+import { money } from "../../shell/networkState";
 import { useApi } from "../../shell/readings";
 import { Identity } from "../../ui/Identity";
 import { t } from "../../ui/language";

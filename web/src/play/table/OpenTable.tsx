@@ -1,8 +1,9 @@
 import type { GameWithRules } from "../../../../protocol/api/hostedGames";
 import { tableName } from "../../../../protocol/layer2/tableName";
 import type { LedgerSession } from "../../../../sdk/layer2/sequencerApi";
-import { apiOf, seatOf } from "../../../../sdk/site/guest";
+import { seatOf } from "../../../../sdk/site/guest";
 import { PostedApi } from "../../../../sdk/site/postedApi";
+import { apiOf } from "../../../../sdk/site/siteLedger";
 import { remembered } from "../../account/remembered";
 import { server } from "../../shell/networkState";
 import { MINUTE_MS, useReading } from "../../shell/readings";

@@ -1,9 +1,9 @@
 import { WORLD_FILE } from "../../../../protocol/api/siteNetwork";
 import { currentHolder, requireHolder } from "../../account/holder";
-import { money } from "../../account/player";
 import type { Holder } from "../../chain/transact";
 import { cancel, list } from "../../market/orders";
 import { Sell } from "../../market/Sell";
+import { money } from "../../shell/networkState";
 import { queries, useReading } from "../../shell/readings";
 import { QueryClientProvider } from "@tanstack/preact-query";
 import { t } from "../../ui/language";

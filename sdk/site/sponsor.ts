@@ -1,0 +1,21 @@
+import { ServerError, ask, type Server } from "./server";
+
+/** Sends a request to the site's sponsor. Throws ServerError, `SPONSOR_SILENT` without an answer. */
+export function askSponsor<Value>(server: Server, name: string, body?: object): Promise<Value> {
+  return ask<Value>(server, `/sponsor/${name}`, body).catch((error: ServerError): never => {
+    throw error.code === "UPSTREAM_SILENT" ? new ServerError("SPONSOR_SILENT") : error;
+  });
+}
+
+/** Requests an account, on a test network with coins. The sponsor gives none to a player with enough. */
+export async function askForCoins(server: Server, address: string): Promise<void> {
+  await askSponsor(server, "coins", { address }).catch((error: ServerError) => {
+    // The answer to an earlier request was lost.
+    if (error.code !== "ENOUGH_COINS") throw error;
+  });
+}
+
+/** Asks the sponsor to queue a signed move or withdrawal, in hex, on layer 1. Throws ServerError. */
+export async function askToForce(server: Server, signed: string): Promise<void> {
+  await askSponsor(server, "forces", { signed });
+}
