@@ -10,7 +10,7 @@ import { NoSuchPage } from "../shell/NoSuchPage";
 import { AmountField, Terms } from "../ui/fields";
 import { t } from "../ui/language";
 import { Skeleton } from "../ui/parts";
-import { exactText, momentText, parseAmount } from "../ui/text";
+import { exactText, momentText, parseAmountOrZero } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { ledgerSigner } from "../wallet/layer2";
 import { HolderFrame, type HolderProps } from "./HolderFrame";
@@ -31,7 +31,7 @@ function Grant({ holder }: HolderProps) {
   if (game === undefined) return <Skeleton />;
   const { name } = wordsOf(game.manifest);
   const action = async (): Promise<string> => {
-    const budget = /^0?$/.test(typed.value.trim()) ? 0n : parseAmount(typed.value, coin());
+    const budget = parseAmountOrZero(typed.value, coin());
     const expiry = await after(site.server, DAY_SECONDS);
     await review({
       ...{

@@ -2,7 +2,8 @@ import { toQuantity, type Interface } from "ethers";
 import type { ListedChain } from "../../../protocol/api/holderNetwork";
 import { revertData } from "../../../protocol/revertData";
 import { t } from "../ui/language";
-import { HolderError, Reverted } from "./holderError";
+import { HolderError } from "./holderError";
+import { Reverted } from "./reverted";
 import { RpcError, type Rpc } from "./rpc";
 
 export interface Chain extends ListedChain {

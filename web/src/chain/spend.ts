@@ -1,8 +1,9 @@
 import { ZeroAddress, concat, dataSlice, id, keccak256, toBeHex } from "ethers";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { Contract, coinBalance, isContract, simulate, timeOf, type Call } from "./chain";
-import { HolderError, asReverted } from "./holderError";
+import { HolderError } from "./holderError";
 import type { Entry } from "./journal";
+import { asReverted } from "./reverted";
 import { coinOf, type Token } from "./site";
 import { amountText, exactText } from "../ui/text";
 import { requireFunds, reviewSteps, transact, type Action, type Holder } from "./transact";

@@ -1,9 +1,10 @@
 import { isHexString, toQuantity } from "ethers";
 import { withGasMargin } from "../../../protocol/gasMargin";
 import { coinBalance, isContract, simulate, type Call, type Chain } from "./chain";
-import { HolderError, Reverted } from "./holderError";
+import { HolderError } from "./holderError";
 import { Journal, type Entry, type TextStore } from "./journal";
 import { askedOf, type RpcTransaction } from "./outcome";
+import { Reverted } from "./reverted";
 import type { Review, Reviewer } from "./review";
 import { coinOf, type Site } from "./site";
 import { amountText, exactText, type Unit } from "../ui/text";

@@ -5,7 +5,7 @@ import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
 import { claimTimes, hasSeat, standingOf, type Member, type Standing } from "../../../protocol/cover/club";
 import { Contract, timeOf } from "../chain/chain";
 import { askLists } from "../chain/events";
-import { asReverted } from "../chain/holderError";
+import { asReverted } from "../chain/reverted";
 import type { Site, Token } from "../chain/site";
 import { ifValid, isSameAddress, shortHex } from "../ui/text";
 

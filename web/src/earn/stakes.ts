@@ -1,6 +1,6 @@
 import { REVENUE_SPLITTER } from "../../../protocol/abi/revenueSplitter";
 import { eventsOf, type Found } from "../chain/events";
-import { asReverted } from "../chain/holderError";
+import { asReverted } from "../chain/reverted";
 import { NODE_NAMES, type Pool } from "./pools";
 import { amountOf, gather, upTo, type Position } from "../chain/position";
 import { coinOf, type Site } from "../chain/site";

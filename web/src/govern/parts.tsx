@@ -5,7 +5,7 @@ import type { GovernorKind, ProposalCall, ProposalState } from "../../../protoco
 import { ask } from "../../../sdk/site/server";
 import { SiteFrame } from "../account/HolderFrame";
 import { currentSite } from "../chain/currentSite";
-import { Reverted } from "../chain/holderError";
+import { Reverted } from "../chain/reverted";
 import type { Site } from "../chain/site";
 import { accountText } from "../names/knownNames";
 import { explain } from "../shell/explain";

@@ -1,4 +1,4 @@
-import { HolderError, Reverted } from "../chain/holderError";
+import { HolderError } from "../chain/holderError";
 import { RpcError } from "../chain/rpc";
 import { t } from "../ui/language";
 
@@ -6,7 +6,7 @@ const SILENT = t("The server does not answer. Nothing is lost: try again in a mo
 
 /** Explains an error in a sentence for holders. The words of rare errors are loaded only now. */
 export async function explain(error: unknown): Promise<string> {
-  if (error instanceof Reverted && !error.isExplained) {
+  if (error instanceof HolderError && !error.isExplained) {
     const catalogue = await import("../../../protocol/contractErrors/all").catch(() => undefined);
     const [means] = catalogue?.CONTRACT_ERRORS[error.code] ?? [];
     if (means !== undefined) return t("The contract refuses this: {means}.", { means });

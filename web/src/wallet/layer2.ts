@@ -10,8 +10,9 @@ import { walletSigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigne
 import { apiOf, venueOf } from "../../../sdk/site/siteLedger";
 import { Contract, isContract } from "../chain/chain";
 import type { Found } from "../chain/events";
-import { HolderError, Reverted } from "../chain/holderError";
+import { HolderError } from "../chain/holderError";
 import { Journal } from "../chain/journal";
+import { Reverted } from "../chain/reverted";
 import { coinOf, type Site, type Token } from "../chain/site";
 import { balanceOf, spend } from "../chain/spend";
 import { amountText, durationText, exactText, type Unit } from "../ui/text";

@@ -1,7 +1,8 @@
 import { EXCHANGE_GAS, gasSteps, receiveArguments } from "../../../../protocol/crosschain/exchange";
 import { interoperableAddress } from "../../../../protocol/crosschain/message";
 import { simulate, timeOf, requireOnBoth, type Chain } from "../../chain/chain";
-import { HolderError, Reverted, asReverted } from "../../chain/holderError";
+import { HolderError } from "../../chain/holderError";
+import { Reverted, asReverted } from "../../chain/reverted";
 import { coinOf } from "../../chain/site";
 import { checkSpending, spend, type Spending } from "../../chain/spend";
 import { amountText, exactText, momentText } from "../../ui/text";
