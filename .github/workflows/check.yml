@@ -23,8 +23,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The oldest that package.json allows, and the long-term release.
-        node: ["20.19.0", "26"]
+        # The oldest that package.json allows, the container's, and the latest long-term release.
+        node: ["20.19.0", "24", "26"]
     env:
       # Random tests run all their operations, not a fifth of them.
       DEEP: 1

@@ -65,7 +65,7 @@ describe("The workflows of hosted CI", () => {
   it("check on the oldest Node.js that package.json allows, and on the long-term release", async () => {
     const { engines } = packageSchema.parse(JSON.parse(await readFile("package.json", "utf8")));
     const [check] = (await workflows()).flatMap(({ jobs }) => jobs.check ?? []);
-    expect(check?.strategy?.matrix.node).to.deep.equal([`${engines.node.replace(">=", "")}.0`, "26"]);
+    expect(check?.strategy?.matrix.node).to.deep.equal([`${engines.node.replace(">=", "")}.0`, "24", "26"]);
     expect(check?.steps.map((step) => step.with?.["node-version"])).to.include("${{ matrix.node }}");
   });
 });
