@@ -13,8 +13,8 @@ import { Changes } from "../changes";
 import { LEAST_SIGNERS, ONLY, countActive, type RollupState } from "../facts";
 import type { IndexStore } from "../indexStore";
 
-/** Gas that a sequencer should be able to pay for: about a hundred full batches. */
-const SEQUENCER_RESERVE_GAS = 500_000_000n;
+/** Gas that a sequencer should be able to pay for: about fifty full batches. `site init` funds twice that or more. */
+const SEQUENCER_RESERVE_GAS = 250_000_000n;
 /** Chain time after which validators and rewards are read again without an event: each validator takes five calls. */
 const STAKES_SECONDS = 300n;
 /** Contracts whose events are frequent, and change nothing of a validator but its attendance. */

@@ -1,9 +1,12 @@
 import { expect } from "chai";
-import { ZeroAddress, ZeroHash } from "ethers";
+import { ZeroAddress, ZeroHash, parseEther, toQuantity } from "ethers";
+import { leastGasPrice } from "../../../protocol/chains";
 import { HomeState, type HomeChain } from "../../../services/index/chains/homeState";
 import { Changes } from "../../../services/index/changes";
 import { ONLY } from "../../../services/index/facts";
 import { IndexStore } from "../../../services/index/indexStore";
+
+const block = { number: 9n, timestamp: 0n, hash: ZeroHash, parentHash: ZeroHash, stateRoot: ZeroHash };
 
 describe("The index's reading of validators", () => {
   it("follows an event with all calls, attendance with one, and a delivery with none", async () => {
@@ -15,7 +18,6 @@ describe("The index's reading of validators", () => {
       return ({ ...answers, attendanceOf: { sampled: BigInt(events), missed: 0n } }[name] ?? 0n) as Value;
     };
     const names = ["ValidatorRegistry", "Delegation", "Liveness", "NodeStaking"];
-    const block = { number: 9n, timestamp: 0n, hash: ZeroHash, parentHash: ZeroHash, stateRoot: ZeroHash };
     const chain: HomeChain = {
       config: { chainId: 1, contracts: Object.fromEntries(names.map((name) => [name, { address: name }])) },
       reader: { finalized: async () => block },
@@ -39,6 +41,29 @@ describe("The index's reading of validators", () => {
     expect([await callsAfter("Gateway"), await callsAfter("Liveness")]).to.deep.equal([[], ["attendanceOf"]]);
     expect((await store.fact("validators", ONLY))?.validators[0]).to.include({ sampled: 3 });
     expect(await callsAfter("Delegation")).to.include("poolOf");
+    await store.close();
+  });
+});
+
+describe("The index's reading of sequencers", () => {
+  it("calls one poor once it has spent half of the 0.05 tBNB of a launch, and not before", async () => {
+    const store = await IndexStore.open({ sqlite: ":memory:" }, "", () => undefined);
+    const balances: Record<string, bigint> = { "0xa": parseEther("0.025"), "0xb": parseEther("0.025") - 1n };
+    const changes = new Changes();
+    changes.set("cursor", 97, { block: 9, time: 0, at: 0 });
+    for (const sequencer of Object.keys(balances)) changes.set("sequencer", sequencer, true);
+    await store.write((inner) => changes.write(inner));
+    const view = async <Value>(name: string) =>
+      (name === "head" ? { number: 1n, queue: 0n, queueLength: 0n } : 0n) as Value;
+    const chain: HomeChain = {
+      config: { chainId: 97, contracts: { Rollup: { address: ZeroAddress } } },
+      reader: { finalized: async () => block },
+      ask: async (method, [account]) =>
+        toQuantity(method === "eth_gasPrice" ? leastGasPrice(97n) : balances[`${account}`]!),
+      views: () => view,
+    };
+    await new HomeState(chain, store).read(new AbortController().signal);
+    expect((await store.fact("rollup", ONLY))?.poorSequencers).to.deep.equal(["0xb"]);
     await store.close();
   });
 });
