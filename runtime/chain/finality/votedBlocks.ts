@@ -94,7 +94,7 @@ export class VotedBlocks implements FinalBlocks {
       async (endpoint) => {
         await this.refresh(endpoint);
         answered = true;
-        return `block ${this.last?.number}`;
+        return this.last === undefined ? "that the latest votes make no block final" : `block ${this.last.number}`;
       },
       () => (answered && this.last !== undefined ? true : undefined),
       signal,

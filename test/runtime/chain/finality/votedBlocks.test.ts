@@ -183,6 +183,11 @@ describe("Final blocks by the votes of BSC's validators", () => {
     expect(await chain.logs({ ...header, from: 1n, to: number }, signal)).to.deep.equal({ logs: [], to: 8n });
   });
 
+  it("names missing votes as the reason that it has no final block", async () => {
+    const error = await (await reader()).finalized(signal).catch((thrown: unknown) => thrown);
+    expect(error).to.have.nested.property("context.statements[0].said").that.contains("votes");
+  });
+
   it("needs one honest endpoint of three", async () => {
     await mine(10);
     const chain = await reader();
