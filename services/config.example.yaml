@@ -38,7 +38,7 @@ chains:
 # Its page shows the next one, and the last one for a day.
 # e.g. tournaments: [{ game: Heist, from: "2027-01-31T18:00:00Z", minutes: 60 }]
 
-# Address that may define and sell the samples' items, by `cos-gamenet items`. It is admitted at the first start.
+# Address that may define and sell the samples' items, by `cos-gamenet items`. Only the first start admits it.
 # e.g. shopkeeper: "0x1111111111111111111111111111111111111111"
 
 # Tokens of the holders' pages, beside COS and those of the record's lockboxes. Each has symbol, decimals, asset (its number on
