@@ -1,3 +1,4 @@
+import { MAX_IN_SEGMENT } from "../../../protocol/layer2/batches/meter";
 import type { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { leafContextOf } from "../../../protocol/layer2/transactions/leafContext";
 import { signingOf } from "../../../protocol/layer2/transactions/signing";
@@ -32,7 +33,10 @@ export class SignersAhead {
     const reader = new WireReader(body, 1);
     const items: SignatureItem[] = [];
     const leaves = { leaf: (index: number) => this.ledger.committedLeaf(index) };
-    for (let signed = readSigned(reader); signed !== undefined; signed = readSigned(reader)) {
+    // A body can hold five times as many, which are neither executed nor charged by the work clock.
+    for (let count = 0; count < MAX_IN_SEGMENT; count++) {
+      const signed = readSigned(reader);
+      if (signed === undefined) break;
       const { transaction, signature } = signed;
       const [signing, leafContext] = [signingOf(leaves, transaction), leafContextOf(leaves, transaction)];
       if (signature === undefined || signing === undefined || leafContext === undefined) continue;

@@ -98,6 +98,18 @@ describe("signatures of the ledger", () => {
     expect(readable(found)).to.deep.equal([0, 7, 0, 7].map((who) => hexlify(player(who).address)));
   });
 
+  it("recovers no signers ahead beyond a segment's sixteenth transaction", async () => {
+    const ledger = new Ledger(slow);
+    const to = player(0).address;
+    run(ledger, segmentOf(1), [{ kind: "Deposit", queuedAt: 0n, to, balance: 0, asset: 0, amount: 9n }]);
+    const signed = [{ kind: "RevokeKey", account: 1, slot: 1 }, itemOf(0).signature] as const;
+    // The longest body that layer 1 accepts holds 85 of them.
+    const body = segmentOf(0, ...Array.from({ length: 85 }, () => signed));
+    const signers = new KnownSigners(slow);
+    await new SignersAhead(ledger, digests, { recover: async (items) => items.map(() => to) }, signers).ask([body]);
+    expect(signers.size).to.equal(16);
+  });
+
   it("hashes what ethers hashes", async () => {
     const { keccak256: fast } = await createLedgerCrypto();
     for (const length of [0, 1, 64, 135, 136, 137, 1_000]) {
