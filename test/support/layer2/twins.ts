@@ -23,6 +23,8 @@ export interface Comparison {
   readonly difference: string | undefined;
   /** Reverts the segment. */
   readonly undo: Undo;
+  /** Arguments that the verifier got. */
+  readonly call: ReturnType<typeof verifierCall>;
 }
 
 /**
@@ -60,11 +62,12 @@ export class Twins {
     return new Twins(verifier, await verifier.getAddress(), answers, games);
   }
 
-  /** Executes a segment in both, and commits TypeScript's result. */
+  /** Executes a segment in both, and commits TypeScript's result. The witness also has the `surplus` leaves. */
   async execute(
     ledger: Ledger,
     segment: GeneratedSegment,
     common: Pick<BatchContext, "digests" | "crypto">,
+    surplus: readonly number[] = [],
   ): Promise<Comparison> {
     ledger.discard();
     const { entries, leftBehind, time, queueTime, movesHalt } = segment;
@@ -75,6 +78,7 @@ export class Twins {
     const body = bodyOf(segment);
     const entryAt = (number: bigint): Uint8Array => entries[Number(number - from)] as Uint8Array;
     const run = await runSegment(ledger, body, entryAt, context, this.answers);
+    for (const index of surplus) ledger.leaf(index);
     const { leaves, siblings } = ledger.witness();
     const applied = variantsOf(body, run, context, (index) => ledger.committedLeaf(index));
     const undo = ledger.commit(run.queue);
@@ -93,11 +97,13 @@ export class Twins {
       results,
       applied,
       undo,
+      call,
       difference: found === expected ? undefined : `TypeScript ${expected}; Solidity ${found}`,
     };
   }
 
-  private async verify(call: ReturnType<typeof verifierCall>): Promise<string> {
+  /** Describes the verifier's answer; a revert begins with "failed". */
+  async verify(call: ReturnType<typeof verifierCall>): Promise<string> {
     const { interface: abi } = this.verifier;
     const data = abi.encodeFunctionData("execute", call);
     try {
