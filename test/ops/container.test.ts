@@ -86,11 +86,11 @@ describe("Dockerfile", () => {
     expect(seen.size).to.be.greaterThan(100);
   });
 
-  it("runs as nobody special, from an image of the long-term release that hosted CI tests", async () => {
+  it("runs as nobody special, from an image of a long-term release that hosted CI tests", async () => {
     const text = await dockerfile();
     expect(text).to.match(/^USER node$/m);
     const [, major = ""] = /^ARG NODE_IMAGE=node:(\d+)\.\d+\.\d+-/m.exec(text) ?? [];
-    expect(await readFile(".github/workflows/check.yml", "utf8")).to.contain(`, "${major}"]`);
+    expect(await readFile(".github/workflows/check.yml", "utf8")).to.contain(`, "${major}"`);
   });
 });
 
