@@ -7,7 +7,7 @@ import { requireCoins, type KeeperDeps } from "./keeper";
 
 /** Highest estimate of a step, which nobody repays. Only a vote that has passed causes one. */
 const MOST_GAS = 2_000_000n;
-/** Pause after a step that could not be made. */
+/** Pause after a step that could not be made, and after one that was sent: a reorg may undo it. */
 const PAUSE_MS = 600_000;
 
 export interface ProposalDeps extends Pick<KeeperDeps, "request" | "sender" | "clock" | "log"> {
@@ -34,15 +34,16 @@ export class ProposalKeeper {
       const name = `${step} ${governor} ${id}`;
       let until = this.pauses.get(name) ?? 0;
       if (now > Math.max(deadline, eta) && clock.monotonic() >= until) {
-        until = (await this.attempt(name, step, proposal, signal)) ? Infinity : clock.monotonic() + PAUSE_MS;
-        if (until !== Infinity) log.warn({ governor, id, step }, "proposal passed over: its step would fail");
+        const result = await this.attempt(name, step, proposal, signal);
+        until = result === "over" ? Infinity : clock.monotonic() + PAUSE_MS;
+        if (result === "fails") log.warn({ governor, id, step }, "proposal passed over: its step would fail");
       }
       for (const each of [pauses, this.pauses]) each.set(name, until);
     }
     this.pauses = pauses;
   }
 
-  /** Takes a step. Resolves to false if that is worth another attempt. */
+  /** Takes a step. Resolves to `over` if the chain has no use for it. */
   private async attempt(key: string, step: string, { governor, id }: IndexedProposal, signal: AbortSignal) {
     const { governors, ask, request, sender, log } = this.deps;
     const to = governors[governor];
@@ -52,8 +53,8 @@ export class ProposalKeeper {
       signal,
     );
     // The endpoint may be behind the index.
-    if (PROPOSAL_STATES[Number(state)] === "active") return false;
-    if (PROPOSAL_STATES[Number(state)] !== (step === "queue" ? "succeeded" : "queued")) return true;
+    if (PROPOSAL_STATES[Number(state)] === "active") return "fails";
+    if (PROPOSAL_STATES[Number(state)] !== (step === "queue" ? "succeeded" : "queued")) return "over";
     const { calls, descriptionHash } = await ask<WholeProposal>(`/proposals/${governor}-${id}`, signal);
     const data = STAKE_GOVERNOR.encodeFunctionData(step, [...callArguments(calls), descriptionHash]);
     const simulated = { from: sender.address, to, data, gas: toQuantity(MOST_GAS) };
@@ -61,11 +62,11 @@ export class ProposalKeeper {
       (hex) => BigInt(`${hex}`),
       () => undefined,
     );
-    if (gas === undefined || gas > MOST_GAS) return false;
+    if (gas === undefined || gas > MOST_GAS) return "fails";
     const gasLimit = gasLimitFor(gas);
     await requireCoins(this.deps, gasLimit * (await sender.prices(signal)).gas, signal);
     const { hash, succeeded } = await sender.submit({ key, to, data, gasLimit }, signal);
     log.info({ governor, id, step, hash, succeeded }, "proposal sent");
-    return true;
+    return "sent";
   }
 }

@@ -106,13 +106,16 @@ export class Forces {
     if (!applies) return this.forget(row);
     // The row stays until the entry is executed, so that no other transaction for its nonce is paid for.
     let isQueued = row.queued === 1n;
-    if (!isQueued) {
-      const { price, cost } = await this.priceOf(signed, signal);
+    const { price, cost } = await this.priceOf(signed, signal);
+    const call = { to: rollup, data: ROLLUP.encodeFunctionData("force", [signed]), value: PRICE_MARGIN * price };
+    const send = () => account.send(`force ${keccak256(signed)}`, call, signal);
+    // The sender repeats a mined call only if a reorg has dropped it.
+    if (isQueued) await send();
+    else {
       // The queue's price may have risen since. That is no client's doing.
       const rise = cost - row.gwei * GWEI;
       if (rise <= 0n || (await budget.covers("forces", EVERYBODY, rise))) {
-        const call = { to: rollup, data: ROLLUP.encodeFunctionData("force", [signed]), value: PRICE_MARGIN * price };
-        isQueued = succeeded(await account.send(`force ${keccak256(signed)}`, call, signal));
+        isQueued = succeeded(await send());
         if (isQueued && rise > 0n) await budget.spend("forces", EVERYBODY, rise);
       }
       log.warn({ subject }, isQueued ? "transaction forced" : "transaction not forced: check budget and balance");

@@ -12,7 +12,7 @@ import type { LeafNamed } from "../../sdk/layer2/sequencerApi";
 import { Turns } from "../../sdk/turns";
 import { UNAFFORDABLE, succeeded } from "./sponsorAccount";
 import type { SponsorDeps } from "./sponsorDeps";
-import { GWEI } from "./sponsorTables";
+import { GWEI, gweiOf } from "./sponsorTables";
 
 /** Accounts that are opened in a day where there are no gifts. Each counts as this part of `dailyGifts`. */
 const DAILY_ACCOUNTS = 10_000n;
@@ -34,7 +34,8 @@ export class Guests {
   private purse: { readonly balance: Balance | undefined; readonly readAt: number } | undefined;
   private readonly unlisted: Set<number>;
   private waiting = 0;
-  private refilledOn: bigint | undefined;
+  /** Day of the last deposit, and the monotonic time at which it is checked once: a reorg may have dropped it. */
+  private refill: { readonly day: bigint; readonly checkAt: number } | undefined;
 
   constructor(
     private readonly deps: SponsorDeps,
@@ -73,12 +74,11 @@ export class Guests {
       await budget.demand("gifts", client, charge);
       let refusal: string | undefined = "NONCE_USED";
       for (let attempt = 0; attempt < ATTEMPTS && (refusal === "NONCE_USED" || refusal === "FORGED"); attempt++) {
-        refusal = await this.give(guest.toLowerCase()).catch((error: unknown) => {
+        refusal = await this.give(guest.toLowerCase(), client).catch((error: unknown) => {
           throw error instanceof SdkError ? new HttpError(503, "BUSY", "the sequencer does not answer") : error;
         });
       }
       if (refusal !== undefined) throw new HttpError(503, "BUSY", `the sequencer refuses the gift: ${refusal}`);
-      await budget.spend("gifts", client, charge);
       return gift;
     });
     return given.finally(() => this.waiting--);
@@ -93,7 +93,7 @@ export class Guests {
 
   /** Lists the games that are missing, and fills a purse that is half empty, at most once a day. */
   async step(signal: AbortSignal): Promise<void> {
-    const { runner, account, budget, config, log } = this.deps;
+    const { runner, account, budget, config, clock, log } = this.deps;
     if ((await runner.between(({ at }) => at !== undefined && at.head.number > 0n && !at.head.frozen)) !== true) return;
     const listings = [...this.unlisted].map(async (game) => {
       const args = [game, ASSET.BNB];
@@ -103,13 +103,14 @@ export class Guests {
     await Promise.all(listings);
     // The deposit comes last: with a purse the sponsor is ready, and so are the games.
     const { day } = budget;
-    if (this.purse === undefined || this.unlisted.size > 0 || this.refilledOn === day) return;
+    if (this.purse === undefined || this.unlisted.size > 0) return;
+    if (this.refill?.day === day && clock.monotonic() < this.refill.checkAt) return;
     const { index = 0, amount: held = 0n } = this.purse.balance ?? {};
     const amount = this.terms.purse - held;
     if (amount <= held || amount > (await account.spare(signal))) return;
     const deposit = [ASSET.BNB, amount, account.address, index];
     if (!(await this.enqueue(`purse ${day}`, "deposit", deposit, amount, signal))) return;
-    this.refilledOn = day;
+    this.refill = { day, checkAt: this.refill?.day === day ? Infinity : clock.monotonic() + PURSE_MS };
     log.info({ day }, "purse filled");
   }
 
@@ -124,7 +125,7 @@ export class Guests {
   }
 
   /** Signs and submits a gift; returns the sequencer's code if it refuses it. */
-  private async give(guest: string): Promise<string | undefined> {
+  private async give(guest: string, client: string): Promise<string | undefined> {
     const { sequencer } = this.deps;
     const { gift: amount } = this.terms;
     const held = await this.needy(guest);
@@ -139,8 +140,21 @@ export class Guests {
       : own.signOnly({ kind: "Transfer", from, to: held.index, amount }, { receiver: to, asset: ASSET.BNB }));
     // Another process's gift has either arrived by now, or competes for the same nonce.
     if ((await this.needy(guest))?.amount !== held?.amount) return "NONCE_USED";
-    const [result] = await sequencer.submit([signed]);
-    return result !== undefined && "status" in result ? undefined : (result?.error ?? "no answer");
+    return this.submit(signed, client);
+  }
+
+  /** Charges a gift before it is submitted: it may be executed although its answer is lost, or this process ends. */
+  private async submit(signed: Uint8Array, client: string): Promise<string | undefined> {
+    const { sequencer, budget } = this.deps;
+    const [{ day }, { charge }] = [budget, this.terms];
+    await budget.spend("gifts", client, charge);
+    const refusal = await sequencer.submit([signed]).then(
+      ([result]) => (result !== undefined && "status" in result ? undefined : (result?.error ?? "no answer")),
+      (error: SdkError) =>
+        error.code === "SEQUENCER_REFUSED" && Number(error.context?.status) < 500 ? error.code : Promise.reject(error),
+    );
+    if (refusal !== undefined) await budget.refund("gifts", client, gweiOf(charge), day);
+    return refusal;
   }
 
   /** Returns a guest's largest balance, if any. Throws ENOUGH_COINS if the guest needs nothing. */

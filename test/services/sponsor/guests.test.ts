@@ -3,6 +3,8 @@ import { Wallet } from "ethers";
 import type { HttpError } from "../../../runtime/http/httpError";
 import { openSqlite } from "../../../runtime/sql/sqlite";
 import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
+import type { SequencerApi } from "../../../sdk/layer2/sequencerApi";
+import { SdkError } from "../../../sdk/errors";
 import { Budget } from "../../../services/sponsor/budget";
 import { Guests } from "../../../services/sponsor/guests";
 import { sponsorSettings } from "../../../services/sponsor/sponsorConfig";
@@ -18,12 +20,12 @@ describe("The sponsor's guests", () => {
   let now = 0;
 
   /** Returns the guests' duties of two processes with one database and one purse. */
-  async function twoProcesses({ api }: Scene, chainId: bigint) {
+  async function twoProcesses({ api }: Pick<Scene, "api">, chainId: bigint) {
     const clock = { now: () => now, monotonic: () => now };
     const budget = new Budget(await openTables(openSqlite(":memory:")), config, clock);
     const deps = { config, budget, clock, sequencer: api } as unknown as SponsorDeps;
     const signer = await walletSigner(walletOf(0), VENUE);
-    return [new Guests(deps, signer, chainId), new Guests(deps, signer, chainId)] as const;
+    return [new Guests(deps, signer, chainId), new Guests(deps, signer, chainId), budget] as const;
   }
   const amountsOf = async ({ api }: Scene, owner: string) =>
     (await api.accountsOf(owner.toLowerCase())).flatMap(({ balances }) => balances.map(({ amount }) => amount));
@@ -52,6 +54,47 @@ describe("The sponsor's guests", () => {
         for (const guest of [ada, bob, eve]) expect(await amountsOf(scene, guest)).to.deep.equal([config.gift]);
       },
     ));
+
+  it("are charged for a gift whose answer is lost, and not for one that is refused", () =>
+    withScene(
+      () => undefined,
+      FUNDS,
+      async ({ api }) => {
+        const submits: SequencerApi["submit"][] = [
+          (signed) => api.submit(signed).then(() => Promise.reject(new SdkError("SEQUENCER_SILENT"))),
+          ([signed]) => api.submit([signed!.fill(0, -8)]),
+          () => api.submit([Uint8Array.of(0)]),
+        ];
+        const charged: bigint[] = [];
+        for (const submit of submits) {
+          const [guests, , budget] = await twoProcesses({ api: Object.assign(Object.create(api), { submit }) }, 97n);
+          expect(await outcomeOf(guests.welcome(Wallet.createRandom().address, "a"))).to.equal("BUSY");
+          charged.push(budget.limit("gifts", "a") - (await budget.left("gifts", "a")));
+        }
+        expect(charged).to.deep.equal([config.gift, 0n, 0n]);
+      },
+    ));
+
+  it("get a purse whose deposit a reorg has dropped: its key goes to the sender once more", async () => {
+    const keys: string[] = [];
+    const send = async (key: string) => ({ known: keys.push(key) > 1, outcome: { succeeded: true } });
+    const deps = {
+      ...{ config, budget: { day: 3n }, clock: { monotonic: () => now }, log: { info() {} } },
+      ...{ runner: { between: async () => true }, sequencer: { accountsOf: async () => [] } },
+      account: { address: walletOf(0).address, send, spare: async () => FUNDS, view: async () => 1n },
+    };
+    const guests = new Guests(deps as unknown as SponsorDeps, await walletSigner(walletOf(0), VENUE), 97n);
+    await guests.watch();
+    const sent: number[] = [];
+    for (now of [0, 1_000, 30_000, 90_000]) {
+      await guests.step(new AbortController().signal);
+      sent.push(keys.length);
+    }
+    expect([sent, keys]).to.deep.equal([
+      [1, 1, 2, 2],
+      ["purse 3", "purse 3"],
+    ]);
+  });
 
   it("have a new limit on the next day", async () => {
     const db = await openTables(openSqlite(":memory:"));

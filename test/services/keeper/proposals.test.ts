@@ -1,0 +1,23 @@
+import { expect } from "chai";
+import { ZeroAddress, ZeroHash } from "ethers";
+import { PROPOSAL_STATES } from "../../../protocol/governance/proposal";
+import { ProposalKeeper, type ProposalDeps } from "../../../services/keeper/proposals";
+
+describe("The keeper of proposals", () => {
+  it("sends a step again after its pause if a reorg has undone it", async () => {
+    const rows = [{ governor: "ordinary", id: "7", deadline: 1, eta: 0 }];
+    let now = 0;
+    const keys: string[] = [];
+    const keeper = new ProposalKeeper({
+      ...{ governors: { ordinary: ZeroAddress }, clock: { monotonic: () => now }, log: { info() {} } },
+      ask: async () => ({ rows, now: 2, calls: [], descriptionHash: ZeroHash }),
+      request: async (method: string) => (method === "eth_call" ? PROPOSAL_STATES.indexOf("succeeded") : 100_000),
+      sender: {
+        prices: async () => ({ gas: 0n }),
+        submit: async ({ key }: { key: string }) => (keys.push(key), { succeeded: true }),
+      },
+    } as unknown as ProposalDeps);
+    for (now of [0, 599_999, 600_000]) await keeper.round(new AbortController().signal);
+    expect(keys).to.deep.equal(["queue ordinary 7", "queue ordinary 7"]);
+  });
+});
