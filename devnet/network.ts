@@ -67,8 +67,6 @@ export interface LocalNetworkOptions extends ChainOptions {
   readonly layer2?: boolean;
   /** Games whose players the sequencer sponsors. Default none. */
   readonly sponsored?: readonly number[];
-  /** Number of operators that challenge batches. Default 1. */
-  readonly challengers?: number;
   /** Challenge window of a batch. Default 60. */
   readonly challengeSeconds?: number;
   /** Interval at which processes poll a chain. Default: the time between two blocks, as on BSC. */
@@ -283,7 +281,7 @@ async function startSequencer(
   home: LocalChain,
   operators: readonly LocalOperator[],
 ): Promise<RelayerProcess> {
-  const { directory, preload, sponsored = [] } = options;
+  const { directory, sponsored = [] } = options;
   const port = await freePort();
   const folder = join(directory, "sequencer");
   mkdirSync(folder, { recursive: true });
@@ -296,7 +294,7 @@ async function startSequencer(
     peers: operators.map(({ url }) => url),
   });
   const url = `http://127.0.0.1:${port}`;
-  return startRelayerProcess(stringify(yaml), { name: "sequencer", url, directory: folder, preload });
+  return startRelayerProcess(stringify(yaml), { name: "sequencer", url, directory: folder });
 }
 
 /** So that tasks find the home chain and layer 2 by `--network localhost`, and the other chain by `--network custom`. */
@@ -351,8 +349,8 @@ async function configure(
   away: LocalChain,
   options: LocalNetworkOptions,
 ): Promise<string> {
-  const { layer2 = false, challengers = 1, postgres } = options;
-  const challenger = layer2 && operator.index < ACCOUNTS.operators + challengers;
+  const { layer2 = false, postgres } = options;
+  const challenger = layer2 && operator.index === ACCOUNTS.operators;
   const chains = await Promise.all([home, away].map((chain) => chainFile(place.name, chain, options)));
   const isShared = postgres !== undefined && operator.index === ACCOUNTS.operators;
   const common = {

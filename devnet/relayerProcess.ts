@@ -43,6 +43,7 @@ export async function startRelayerProcess(
   yaml: string,
   operator: ProcessPlace,
   program: keyof typeof COMMANDS = "relayer",
+  command: readonly string[] = COMMANDS[program],
 ): Promise<RelayerProcess> {
   const { name, url, directory } = operator;
   const config = join(directory, `${program}.yaml`);
@@ -61,7 +62,7 @@ export async function startRelayerProcess(
     url,
     config,
     start: async () => {
-      running ??= await run(operator, [...COMMANDS[program], "--config", config], died);
+      running ??= await run(operator, [...command, "--config", config], died);
     },
     stop: () => end("SIGTERM"),
     kill: () => end("SIGKILL"),

@@ -116,7 +116,8 @@ function tunnel({ url, headers }: IncomingMessage, socket: Duplex, site: string)
   pipeline(socket, upstream, socket, () => undefined);
 }
 
-async function buildPages(): Promise<void> {
+/** Runs `npm run build:web`. */
+export async function buildPages(): Promise<void> {
   const cwd = resolve(__dirname, "../..");
   const child = spawn(process.execPath, ["--import", "tsx", "web/build.ts"], { cwd, stdio: "inherit" });
   const [code] = (await once(child, "exit")) as [number | null];

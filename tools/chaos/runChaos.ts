@@ -1,12 +1,12 @@
 import { setMaxListeners } from "node:events";
-import { mkdirSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { Wallet } from "ethers";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
-import { ACCOUNTS, startLocalNetwork, type LocalChain, type LocalNetwork } from "../../devnet/network";
-import { createLinkedToken } from "../../devnet/tokens";
+import { ACCOUNTS, type LocalChain, type LocalNetwork } from "../../devnet/network";
+import { until } from "../../devnet/site/passTime";
 import { useFastKeccak } from "../../runtime/fastKeccak";
+import { urlOf } from "../../services/supervisor/siteConfig";
 import { Actor } from "./actors/actor";
 import { auditAll } from "./audit/all";
 import { Burners } from "./actors/burners";
@@ -18,37 +18,38 @@ import { Forger } from "./actors/forger";
 import { Gamers } from "./actors/gamers";
 import { Journal } from "./journal";
 import { LaneFiller } from "./actors/laneFiller";
-import { Messenger, deployReceivers, type Tokens } from "./actors/messenger";
+import { Messenger, deployReceivers } from "./actors/messenger";
+import { startChaosNetwork } from "./network";
 import { readOptions, type ChaosOptions } from "./options";
 import { scheduleOf } from "./schedule";
 import { settle } from "./settle";
+import { Promises } from "./site/promises";
+import { SERVED, Visitors } from "./site/visitors";
 import { Stranger } from "./actors/stranger";
 import { Supervisor } from "./supervisor";
 
 /**
- * Entry point of `npm run chaos`: two chains, four relayers, a sequencer and traffic, disturbed by killed processes,
+ * Entry point of `npm run chaos`: two chains, four relayers, a site and traffic, disturbed by killed processes,
  * lying endpoints and reorgs. Afterwards all work is settled, and both chains are audited. `--minutes` sets the
  * duration, `--seed` repeats a run.
  */
 const DIRECTORY = resolve(__dirname, "../../.data/chaos");
 const OPERATORS = 4;
-const CHALLENGERS = 2;
-/** Challenge window. A long run gets up to twice as much: its backlog stalls a slow machine's chains for minutes. */
 const CHALLENGE_SECONDS = 300;
-const POLL_MS = 400;
+const POLL_MS = 1_000;
 /** Block time during deployment. */
-const SETTING_UP_SECONDS = 0.2;
+const SETTING_UP_SECONDS = 0.5;
 const PROGRESS_MS = 5_000;
 const MINUTE_MS = 60_000;
 const RESTART_MS = 120_000;
 /** Indices of otherwise unused accounts of the node's mnemonic. */
-const PAYER = 7;
-const RECLAIMER = 8;
 const FORGER = 9;
 const FILLER = 14;
 const STRANGER = 15;
 const FLOODER = 16;
 const FORCER = 17;
+const PAYER = 18;
+const RECLAIMER = 19;
 /** Exit code after Ctrl-C. */
 const INTERRUPTED = 130;
 
@@ -74,33 +75,32 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
   const quit = (): never => process.exit(INTERRUPTED);
   signal.addEventListener("abort", quit);
   const endpoints = new Endpoints();
-  const network = await startLocalNetwork({
-    directory: DIRECTORY,
-    operators: OPERATORS,
-    challengers: CHALLENGERS,
-    challengeSeconds: Math.min(Math.max(CHALLENGE_SECONDS, Math.round(60 * minutes)), 2 * CHALLENGE_SECONDS),
-    blockTime: SETTING_UP_SECONDS,
-    pollMs: POLL_MS,
-    layer2: true,
-    endpointsOf: (name, chain) => endpoints.make(name, chain),
-    preload: resolve(__dirname, "preload.ts"),
-    onProgress: say,
-  }).catch(async (error: unknown) => {
-    await endpoints.stop();
-    throw error;
-  });
+  const network = await startChaosNetwork(
+    {
+      directory: DIRECTORY,
+      operators: OPERATORS,
+      challengeSeconds: CHALLENGE_SECONDS,
+      blockTime: SETTING_UP_SECONDS,
+      pollMs: POLL_MS,
+      endpointsOf: (name, chain) => endpoints.make(name, chain),
+      preload: resolve(__dirname, "preload.ts"),
+      onProgress: say,
+    },
+    signal,
+  );
   const ending = new AbortController();
   try {
     signal.removeEventListener("abort", quit);
-    const { sequencer, relayers, home, away } = network;
-    if (sequencer === undefined) throw new Error("the local network has no layer 2");
-    const tokens = await createTokens(network);
+    const { sequencer, relayers, services, tokens, home, away } = network;
+    await until("the site", async () => (await fetch(`${urlOf(network.site.sponsor.relayer.api)}/ready`)).ok);
+    say(`site: ${network.origin}`);
     const created = await Promise.all([tokens.gold, tokens.frost].map(({ home: qsc }) => qsc.totalSupply()));
     const receivers = await deployReceivers(network);
-    mkdirSync(DIRECTORY, { recursive: true });
     const journal = new Journal(join(DIRECTORY, "acknowledged.jsonl"));
-    const gamers = await Gamers.start(network, journal, actorOf(home, PAYER), seed, signal);
-    const burners = await Burners.start(network, "one", seed, signal);
+    const [gamers, burners] = await Promise.all([
+      Gamers.start(network, journal, actorOf(home, PAYER), seed, signal),
+      Burners.start(network, "one", seed, signal),
+    ]);
     const duelists = await Duelists.start(network, gamers.game, actorOf(home, FORCER));
     const flooder = new Flooder(
       actorOf(home, FLOODER),
@@ -114,15 +114,19 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
     };
     const messenger = new Messenger(network, tokens, receivers, actors, seed);
     const forger = new Forger(network, actorOf(home, FORGER), burners.session);
-    const supervisor = new Supervisor([...relayers, sequencer]);
+    const supervisor = new Supervisor([...relayers, ...services]);
     const fillers = { home: actorOf(home, FILLER), away: actorOf(away, FILLER) };
     const stranger = new Stranger(actorOf(home, STRANGER), relayers);
     const filler = await LaneFiller.prepare(network, fillers, endpoints, stranger);
+    const promises = new Promises();
+    const users = { developer: actorOf(home, ACCOUNTS.issuer), saver: actorOf(home, ACCOUNTS.bob) };
+    const visitors = await Visitors.start({ network, promises, signal: ending.signal }, users, burners.gameId);
     const disturber = new Disturber(network, endpoints, supervisor, forger, filler, flooder);
     await disturber.calm();
     const schedule = scheduleOf(seed, minutes * MINUTE_MS, {
       relayers: relayers.map(({ name }) => name),
       sequencer: sequencer.name,
+      services: services.filter((service) => service !== sequencer).map(({ name }) => name),
     });
     say(`${schedule.length} disturbances in ${minutes} minutes`);
 
@@ -139,9 +143,12 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
       messenger.run(busy),
       gamers.run(busy),
       burners.run(busy),
+      visitors.run(busy),
       duelists.run(busy, traffic),
     ]);
     const telling = tell({ network, messenger, journal, disturber, forger }, traffic);
+    // Later exits would only be waited for, until their challenge window ends.
+    setTimeout(() => (gamers.withdraws = false), (minutes * MINUTE_MS) / 2).unref();
     await disturber.run(schedule, minutes * MINUTE_MS, signal);
     say("disturbances ended; waiting until everything is settled");
     calm.abort();
@@ -150,7 +157,8 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
     await talking;
     await supervisor.allRun(RESTART_MS);
     await admitting;
-    const settled = await settle({ network, messenger, gamers, say }, signal);
+    for (const exit of gamers.offered) promises.add("exit", `${exit.index}, payments`, 1, () => gamers.timesPaid(exit));
+    const settled = await settle({ network, messenger, gamers, promises, say }, signal);
     ending.abort();
     await Promise.all([watching, telling]);
 
@@ -161,14 +169,14 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
         { token: tokens.frost, created: created[1] as bigint },
       ],
       receivers,
-      acknowledged: journal.acknowledged.map(({ hash }) => hash),
+      acknowledged: journal.acknowledged,
       forger: forger.address,
       tables: duelists.tables,
       deaths: supervisor.deaths,
       suffered: disturber.suffered,
       processes: supervisor.processes,
     });
-    const problems = [...settled, ...audit.problems];
+    const problems = [...settled, ...promises.missing(SERVED), ...audit.problems];
     for (const [what, count] of audit.errors) say(`error lines: ${count} × ${what}`);
     for (const problem of problems) say(`PROBLEM: ${problem}`);
     if (problems.length > 0) {
@@ -189,6 +197,8 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
       calls: endpoints.calls,
       ...audit.summary,
       refusals: { layer1: messenger.refused, ...Object.fromEntries(gamers.refusals) },
+      promises: Object.fromEntries(promises.made),
+      unserved: Object.fromEntries(visitors.refusals),
       burners: Object.fromEntries(burners.moves),
       duelists: duelists.summary,
       flooded: flooder.queued,
@@ -201,13 +211,6 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
     await network.stop();
     await endpoints.stop();
   }
-}
-
-async function createTokens(network: LocalNetwork): Promise<Tokens> {
-  const gold = await createLinkedToken(network, "GOLD", "Game Gold");
-  const frost = await createLinkedToken(network, "FROST", "Frozen Gold");
-  await (await frost.away.pause()).wait();
-  return { gold, frost };
 }
 
 function actorOf(chain: LocalChain, index: number): Actor {
@@ -262,5 +265,6 @@ function say(line: string): void {
 
 main().catch((error: unknown) => {
   process.stderr.write(`${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`);
-  process.exitCode = 1;
+  // This also ends the processes of a start that has failed.
+  process.exit(1);
 });

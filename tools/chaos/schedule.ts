@@ -15,6 +15,8 @@ export type Disturbance =
   | { readonly kind: "kill"; readonly victim: string; readonly downMs: number; readonly early: boolean }
   /** Kills the sequencer for longer than a turn of a fast table. */
   | { readonly kind: "outage"; readonly victim: string; readonly downMs: number }
+  /** Kills the host of files while it writes the blocks of an upload. */
+  | { readonly kind: "cutUpload"; readonly victim: string; readonly downMs: number }
   /** Floods layer 2's queue with forced transactions. */
   | { readonly kind: "flood" }
   /** Crashes layer 2's thread of a process. */
@@ -58,6 +60,8 @@ export interface Planned {
 export interface Cast {
   readonly relayers: readonly string[];
   readonly sequencer: string;
+  /** The other services of the site. */
+  readonly services: readonly string[];
 }
 
 /** Endpoints per process and chain; two of them are a quorum. */
@@ -141,7 +145,24 @@ interface Track {
 const between = (random: Random, least: number, most: number): number => least + random.below(most - least + 1);
 
 function tracksOf(cast: Cast): readonly Track[] {
-  return [...processTracks(cast), ...chainTracks(), ...endpointTracks(cast), threadTrack(cast), ...layer2Tracks(cast)];
+  const nodes = [...cast.relayers, cast.sequencer];
+  return [
+    ...processTracks(cast),
+    ...chainTracks(),
+    ...endpointTracks({ all: nodes, ofBothChains: cast.relayers, checkingVotes: nodes }),
+    threadTrack(cast),
+    ...layer2Tracks(cast),
+    ...siteTracks(cast),
+  ];
+}
+
+function siteTracks({ services }: Cast): readonly Track[] {
+  const all = ["index", "sponsor", "keeper", "files"];
+  return [
+    ...services.map((victim): Track => ({ everyMs: [60_000, 130_000], draw: (random) => down(random, victim) })),
+    { everyMs: [90_000, 150_000], fromMs: 10_000, draw: () => ({ kind: "cutUpload", victim: "files", downMs: 0 }) },
+    ...endpointTracks({ all, ofBothChains: ["index"], checkingVotes: ["sponsor"] }),
+  ];
 }
 
 function layer2Tracks({ sequencer: victim }: Cast): readonly Track[] {
@@ -160,11 +181,12 @@ function threadTrack({ relayers, sequencer }: Cast): Track {
   return { everyMs: [20_000, 40_000], draw: (random) => ({ kind: "threadCrash", victim: victim(random) }) };
 }
 
+const down = (random: Random, victim: string): Disturbance =>
+  random.below(3) === 0
+    ? { kind: "halt", victim, forMs: between(random, 1_000, 12_000) }
+    : { kind: "kill", victim, downMs: random.below(6_000), early: random.below(4) === 0 };
+
 function processTracks({ relayers, sequencer }: Cast): readonly Track[] {
-  const down = (random: Random, victim: string): Disturbance =>
-    random.below(3) === 0
-      ? { kind: "halt", victim, forMs: between(random, 1_000, 12_000) }
-      : { kind: "kill", victim, downMs: random.below(6_000), early: random.below(4) === 0 };
   return [
     { everyMs: [8_000, 20_000], draw: (random) => down(random, random.pick(relayers)) },
     { everyMs: [15_000, 35_000], draw: (random) => down(random, sequencer) },
@@ -213,13 +235,15 @@ function chainTracks(): readonly Track[] {
   ];
 }
 
-function endpointTracks({ relayers, sequencer }: Cast): readonly Track[] {
-  const everybody = [...relayers, sequencer];
+/** Processes that read the home chain, and those among them that do more. */
+type Readers = Readonly<Record<"all" | "ofBothChains" | "checkingVotes", readonly string[]>>;
+
+function endpointTracks({ all, ofBothChains, checkingVotes }: Readers): readonly Track[] {
   const chains = [["home"], ["away"]] as const;
-  /** Draws a process and one of the sets of chains; the sequencer reads only the home chain. */
-  const placed = (random: Random, sets: readonly (readonly ChainName[])[] = chains) => {
-    const victim = random.pick(everybody);
-    return { victim, chains: victim === sequencer ? chains[0] : random.pick(sets) };
+  /** Draws a process, and one of the sets of chains if it reads both. */
+  const placed = (random: Random, sets: readonly (readonly ChainName[])[] = chains, among = all) => {
+    const victim = random.pick(among);
+    return { victim, chains: ofBothChains.includes(victim) ? random.pick(sets) : chains[0] };
   };
   const each = (faults: (index: number) => readonly PlannedFault[]): readonly (readonly PlannedFault[])[] =>
     Array.from({ length: ENDPOINTS }, (_, index) => faults(index));
@@ -297,7 +321,7 @@ function endpointTracks({ relayers, sequencer }: Cast): readonly Track[] {
         const faults = random.pick(CONSPIRACIES);
         return {
           kind: "conspiracy",
-          ...placed(random, [chains[0]]),
+          ...placed(random, [chains[0]], checkingVotes),
           faults: each((index) => (index === honest ? [] : faults)),
           forMs: between(random, 2_000, 12_000),
         };
@@ -326,6 +350,7 @@ export function nameOf(disturbance: Disturbance): string {
     case "halt":
     case "threadCrash":
     case "outage":
+    case "cutUpload":
       return `${disturbance.kind} ${disturbance.victim}`;
     case "clockStep":
       return `clock ${Math.round(disturbance.byMs / 1_000)} s ${disturbance.victim}`;

@@ -3,32 +3,36 @@ import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import type { LocalNetwork } from "../../devnet/network";
 import type { Gamers } from "./actors/gamers";
 import type { Messenger } from "./actors/messenger";
+import type { Promises } from "./site/promises";
 
 /** Time limit for settling: a challenge window of layer 2, and the backlog after it. */
 const PATIENCE_MS = 900_000;
-const POLL_MS = 1_000;
+const POLL_MS = 3_000;
 /** Time until the last blocks are final. */
 const FINAL_MS = 10_000;
 
-/** Waits until all messages, exits and transactions are settled; after the time limit, returns the unsettled ones. */
+/** Waits until all messages, exits, transactions and promises are settled; after the time limit, returns the unsettled ones. */
 export async function settle(
   {
     network,
     messenger,
     gamers,
+    promises,
     say,
   }: {
     readonly network: LocalNetwork;
     readonly messenger: Messenger;
     readonly gamers: Gamers;
+    readonly promises: Promises;
     readonly say: (line: string) => void;
   },
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const deadline = performance.now() + PATIENCE_MS;
   let asked = false;
+  let told: string | undefined;
   for (;;) {
-    const left = await onTheWay(network, messenger, gamers, signal).catch((error: unknown) => [String(error)]);
+    let left = await onTheWay(network, messenger, gamers, signal).catch((error: unknown) => [String(error)]);
     if (left.length === 0 && !asked) {
       asked = true;
       const taken = await gamers.clearUp();
@@ -36,7 +40,9 @@ export async function settle(
       await delay(FINAL_MS, undefined, { signal });
       continue;
     }
+    if (left.length === 0) left = await promises.broken();
     if (left.length === 0) return [];
+    if (left[0] !== told) say(`waiting for ${left.length}, such as: ${(told = left[0])}`);
     if (performance.now() > deadline) return left.map((what) => `not settled after ${PATIENCE_MS / 1_000} s: ${what}`);
     signal.throwIfAborted();
     await delay(POLL_MS, undefined, { signal });

@@ -1,14 +1,5 @@
-import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { RelayerProcess } from "../../devnet/relayerProcess";
-
-/** An unexpected end of a process. */
-export interface Death {
-  readonly name: string;
-  /** Code of its last error; undefined if it logged none. */
-  readonly code: string | undefined;
-}
 
 const POLL_MS = 500;
 /** Delay before a restart, as in service managers. */
@@ -16,10 +7,10 @@ const RESTART_MS = 2_000;
 
 /** Restarts processes that end, and records unexpected ends. */
 export class Supervisor {
-  readonly deaths: Death[] = [];
+  /** Names of the processes that ended unexpectedly. */
+  readonly deaths: string[] = [];
   /** Processes being killed or started. */
   private readonly busy = new Set<string>();
-  private readonly fatals = new Map<string, number>();
 
   constructor(readonly processes: readonly RelayerProcess[]) {}
 
@@ -64,24 +55,9 @@ export class Supervisor {
 
   private async revive(process: RelayerProcess, signal: AbortSignal): Promise<void> {
     await this.alone(process.name, async () => {
-      const fatals = fatalsOf(process);
-      const before = this.fatals.get(process.name) ?? 0;
-      this.fatals.set(process.name, fatals.length);
-      this.deaths.push({ name: process.name, code: fatals.length > before ? fatals.at(-1) : undefined });
+      this.deaths.push(process.name);
       await delay(RESTART_MS, undefined, { signal });
       await this.start(process);
     });
   }
-}
-
-/** Returns the codes of a process's fatal errors, from its log. */
-function fatalsOf({ directory }: RelayerProcess): readonly string[] {
-  const log = join(directory, "relayer.log");
-  if (!existsSync(log)) return [];
-  const fatal = readFileSync(log, "utf8")
-    .split("\n")
-    .filter((line) => line.includes('"level":"fatal"'));
-  return fatal.map(
-    (line) => (JSON.parse(line) as { error?: { code?: string; type?: string } }).error?.code ?? "UNEXPECTED",
-  );
 }

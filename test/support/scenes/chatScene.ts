@@ -2,6 +2,7 @@ import { EventEmitter, once } from "node:events";
 import { join } from "node:path";
 import { Signature, Wallet } from "ethers";
 import { WebSocket } from "ws";
+import type { ChatRealm } from "../../../protocol/people/chat";
 import { createHttpApi } from "../../../runtime/http/httpApi";
 import { createLog } from "../../../runtime/log/log";
 import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
@@ -34,12 +35,16 @@ export async function startChatRelay(folder: string, store: StoreLocation = { sq
 }
 
 /** Opens an owner's chat on a device that has nothing stored. */
-export async function openChat(origin: string, ownerKey = Wallet.createRandom().privateKey) {
+export async function openChat(
+  origin: string,
+  ownerKey = Wallet.createRandom().privateKey,
+  realm: ChatRealm = CHAT_REALM,
+) {
   const [wallet, secret, news] = [new Wallet(ownerKey), await chatSecretOf(ownerKey), new EventEmitter()];
   const account = wallet.address.toLowerCase();
   const onChange = (): void => void news.emit("change");
   const onLine = (from: string, text: string): void => void news.emit("line", from, text);
-  const chat = new Chat({ ...CHAT_REALM, origin, account, secret, connect, onChange, onLine });
+  const chat = new Chat({ ...realm, origin, account, secret, connect, onChange, onLine });
   const until = async (holds: () => unknown): Promise<void> => {
     while (!holds()) await once(news, "change");
   };

@@ -325,8 +325,8 @@ describe("the audit of processes", () => {
   });
 
   it("finds whoever ended for another reason, an alert, and a transaction that hangs", () => {
-    const deaths = [{ name: "sequencer", code: undefined }];
-    expect(processes({ deaths, falseBatches: 1 })).to.deep.equal(["sequencer ended by itself: it did not say why"]);
+    const deaths = ["sequencer"];
+    expect(processes({ deaths, falseBatches: 1 })).to.deep.equal(["sequencer ended by itself"]);
     const errors = new Map([["operator-1: header not signed: this key signed another content SIGNING_CONFLICT", 2]]);
     expect(processes({ errors })).to.deep.equal([
       "unexplained, 2 times: operator-1: header not signed: this key signed another content SIGNING_CONFLICT",

@@ -18,7 +18,8 @@ type OfKind<Kind, One = Disturbance> = One extends { readonly kind: infer Own }
     : never
   : never;
 
-const CAST = { relayers: ["one", "two", "three", "four"], sequencer: "sequencer" };
+const SERVICES = ["sponsor", "index", "keeper", "files", "relay", "identity", "web"];
+const CAST = { relayers: ["one", "two", "three", "four"], sequencer: "sequencer", services: SERVICES };
 const LENGTH_MS = 600_000;
 
 describe("the schedule of a chaos run", () => {
@@ -47,12 +48,15 @@ describe("the schedule of a chaos run", () => {
 
   it("has every kind of disturbance in ten minutes, against everybody", () => {
     const kinds = new Set(schedule.map(({ disturbance }) => disturbance.kind));
-    const ofProcesses = ["kill", "halt", "threadCrash", "clockStep", "outage"];
+    const ofProcesses = ["kill", "halt", "threadCrash", "clockStep", "outage", "cutUpload"];
     const ofChains = ["reorg", "noBlocks", "nodeHalts", "feeSpike", "dearPools", "falseBatch", "fullLanes", "flood"];
     const ofEndpoints = ["lie", "slow", "wrongNonce", "lowPrice", "refuse", "lateReceipts", "conspiracy"];
     expect([...kinds]).to.have.members([...ofProcesses, ...ofChains, ...ofEndpoints]);
-    for (const kind of ["kill", "lie", "wrongNonce", "refuse", "conspiracy"] as const) {
-      expect(new Set(ofKind(kind).map(({ victim }) => victim))).to.deep.equal(new Set([...CAST.relayers, "sequencer"]));
+    const readers = SERVICES.slice(0, 4);
+    const hit = { kill: SERVICES, lie: readers, wrongNonce: readers, refuse: readers, conspiracy: ["sponsor"] };
+    for (const kind of Object.keys(hit) as (keyof typeof hit)[]) {
+      const victims = new Set(ofKind(kind).map(({ victim }) => victim));
+      expect(victims, kind).to.deep.equal(new Set([...CAST.relayers, "sequencer", ...hit[kind]]));
     }
     expect(new Set(schedule.map(({ disturbance }) => nameOf(disturbance).split(" ")[0]))).to.include("reorg");
   });

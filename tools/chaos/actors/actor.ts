@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { Wallet, type JsonRpcProvider, type TransactionReceipt } from "ethers";
+import type { Fetch } from "../../../sdk/transport/fetch";
 
 /** A call that an actor sends to a chain. */
 export interface Call {
@@ -19,8 +20,14 @@ const GAS_LIMIT = 900_000n;
 const FEE = 1_000_000_000_000n;
 const TIP = 1_000_000_000n;
 
+/** Returns a `fetch` from another network address, for servers that trust a proxy on this machine. */
+export const fetchFrom =
+  (address: string): Fetch =>
+  (url, init) =>
+    fetch(url, { ...init, headers: { ...init?.headers, "x-forwarded-for": address } });
+
 /** Thrown if a transaction reverted or is in no block. */
-export class NotDone extends Error {
+class NotDone extends Error {
   constructor(what: string) {
     super(what);
     this.name = "NotDone";

@@ -8,6 +8,7 @@ import { walletSigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigne
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { ACCOUNTS, type LocalNetwork } from "../../../devnet/network";
 import { Random } from "../../../test/support/random";
+import { fetchFrom } from "./actor";
 import { deployMock } from "../mocks";
 import type { SessionId } from "../../../sdk/layer2/terms";
 import { MAX_CALL_GAS } from "../../../protocol/game/gameAnswer";
@@ -43,6 +44,8 @@ export class Burners {
   private constructor(
     private readonly burners: readonly Burner[],
     private readonly seed: number,
+    /** Number of their game, whose developer is `ACCOUNTS.issuer`. */
+    readonly gameId: number,
   ) {}
 
   /**
@@ -68,11 +71,7 @@ export class Burners {
     const domain = { chainId: BigInt(home.node.chainId), rollup };
     const client = new RollupClient({ ...domain, vault }, home.provider);
     const api = new SequencerApi(sequencer.url, fetch);
-    // The sequencer trusts a proxy on this machine.
-    const apiFrom = (number: number): SequencerApi =>
-      new SequencerApi(sequencer.url, (url, init) => {
-        return fetch(url, { ...init, headers: { ...init?.headers, "x-forwarded-for": `198.51.100.${number}` } });
-      });
+    const apiFrom = (number: number) => new SequencerApi(sequencer.url, fetchFrom(`198.51.100.${number}`));
     const until = async <Value>(ask: () => Promise<Value | undefined>): Promise<Value> => {
       for (;;) {
         const found = await ask();
@@ -123,7 +122,7 @@ export class Burners {
         burners.push({ api: own, signer, account, session, player });
       }
     }
-    return new Burners(burners, seed);
+    return new Burners(burners, seed, Number(gameId));
   }
 
   /** Leaf of one of their sessions, which never ends. */

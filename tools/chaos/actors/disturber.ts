@@ -1,7 +1,9 @@
-import { existsSync, rmSync, writeFileSync } from "node:fs";
+import { on } from "node:events";
+import { existsSync, mkdirSync, rmSync, statSync, watch, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { toQuantity, parseUnits } from "ethers";
+import { BLOCK_BYTES } from "../../../protocol/files/cid";
 import { Random } from "../../../test/support/random";
 import { commandValidators, rosterOf } from "../../../devnet/bsc/roster";
 import type { LocalChain, LocalNetwork } from "../../../devnet/network";
@@ -20,9 +22,10 @@ import { nameOf, type ChainName, type Disturbance, type Planned, type PlannedFau
 import type { Supervisor } from "../supervisor";
 
 /** Seconds between blocks of both chains. */
-export const BLOCK_SECONDS = 1;
+const BLOCK_SECONDS = 1;
 
 const READY_MS = 2_000;
+const UPLOAD_MS = 45_000;
 const POLL_MS = 200;
 /** Number of silent validators, half of the home chain's: without them no block becomes final. */
 const SILENT = 2;
@@ -39,10 +42,24 @@ interface ReplacedBlock {
   readonly transactions: readonly { readonly from: string; readonly hash: string }[];
 }
 
-/** True if a sequencer accepts transactions, or a relayer's store and chains answer. */
+/** True if a process says that it works. Services without that route work as soon as they answer. */
 async function isReady({ url }: RelayerProcess): Promise<boolean> {
-  const { ok } = await fetch(`${url}/ready`, { signal: AbortSignal.timeout(READY_MS) });
-  return ok;
+  const { ok, status } = await fetch(`${url}/ready`, { signal: AbortSignal.timeout(READY_MS) });
+  return ok || status === 404;
+}
+
+/** Resolves when the host of files has stored a block of a large file; throws if none comes. */
+async function blockStored({ directory }: RelayerProcess): Promise<void> {
+  const blocks = join(directory, "blocks");
+  mkdirSync(blocks, { recursive: true });
+  const watcher = watch(blocks);
+  try {
+    for await (const [, name] of on(watcher, "change", { signal: AbortSignal.timeout(UPLOAD_MS) })) {
+      if (statSync(join(blocks, name)).size === BLOCK_BYTES) return;
+    }
+  } finally {
+    watcher.close();
+  }
 }
 
 /** Carries out a schedule of disturbances. */
@@ -115,6 +132,7 @@ export class Disturber {
       case "halt":
         return this.bringDown(disturbance, wait, count, signal);
       case "outage":
+      case "cutUpload":
         return this.keepDown(disturbance, wait, count, signal);
       case "flood":
         count();
@@ -197,14 +215,15 @@ export class Disturber {
     if (!alone) throw new Error(`${disturbance.victim} is being killed or started`);
   }
 
-  /** Waits for the end of other disturbances of the process: outages are too rare to be skipped. */
+  /** Waits for the end of other disturbances of the process: these kinds are too rare to be skipped. */
   private async keepDown(
-    { victim, downMs }: Extract<Disturbance, { readonly kind: "outage" }>,
+    { kind, victim, downMs }: Extract<Disturbance, { readonly kind: "outage" | "cutUpload" }>,
     wait: (ms: number) => Promise<void>,
     count: () => void,
     signal: AbortSignal,
   ): Promise<void> {
     const outage = async (process: RelayerProcess): Promise<void> => {
+      if (kind === "cutUpload") await blockStored(process);
       count();
       if (process.isRunning()) await process.kill();
       await wait(downMs);

@@ -10,7 +10,7 @@ import { walletSigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigne
 import { ASSET, RollupClient } from "../../../sdk/layer2/rollupClient";
 import { SequencerApi, type LedgerSession } from "../../../sdk/layer2/sequencerApi";
 import type { GameTerms } from "../../../sdk/layer2/terms";
-import type { Actor } from "./actor";
+import { fetchFrom, type Actor } from "./actor";
 import { forcing } from "./flooder";
 
 interface Duelist {
@@ -86,9 +86,7 @@ export class Duelists {
       });
     }
     const pairs = Array.from({ length: PAIRS }, (_, number): Pair => {
-      const api = new SequencerApi(sequencer.url, (url, init) => {
-        return fetch(url, { ...init, headers: { ...init?.headers, "x-forwarded-for": `203.0.113.${number + 1}` } });
-      });
+      const api = new SequencerApi(sequencer.url, fetchFrom(`203.0.113.${number + 1}`));
       const two = players.slice(2 * number, 2 * number + 2) as [Duelist, Duelist];
       return { api, players: two, forces: number % 2 === 0, table: undefined, forceAt: 0 };
     });

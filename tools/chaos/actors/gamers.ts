@@ -1,15 +1,18 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { Wallet, parseEther } from "ethers";
+import { Wallet, hexlify, parseEther, randomBytes } from "ethers";
 import { within } from "../../../runtime/async/abort";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import { SdkError } from "../../../sdk/errors";
+import type { Exit } from "../../../sdk/layer2/exit";
 import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
 import { ASSET, RollupClient } from "../../../sdk/layer2/rollupClient";
 import { SequencerApi, type Receipt } from "../../../sdk/layer2/sequencerApi";
 import { walletSigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigner";
 import { Random } from "../../../test/support/random";
-import { ACCOUNTS, type LocalNetwork } from "../../../devnet/network";
+import { ACCOUNTS } from "../../../devnet/network";
 import { AMPLE_PRICE, type Actor } from "./actor";
+import { siteFacts } from "../../../services/supervisor/siteFacts";
+import type { ChaosNetwork } from "../network";
 import type { Journal } from "../journal";
 import type { GameTerms } from "../../../sdk/layer2/terms";
 
@@ -21,8 +24,7 @@ interface Gamer {
 }
 
 const PLAYERS = 6;
-/** Number of the first sample game; the first player wins it with the upper row. */
-const TIC_TAC_TOE = 1n;
+/** A game of tic-tac-toe, which the first player wins with the upper row. */
 const MOVES: readonly (readonly [player: 0 | 1, cell: number])[] = [
   [0, 0],
   [1, 3],
@@ -39,6 +41,8 @@ const TOP_UP = parseEther("0.01");
 const LARGEST_PAYMENT = 1_000;
 const PAYMENT_UNIT = parseEther("0.000001");
 const EXIT = parseEther("0.002");
+/** An exit for the sponsor to advance. Its fee covers the gas at any price that the sponsor pays. */
+const OFFERED = { amount: parseEther("0.05"), fee: parseEther("0.04") };
 const PACE_MS = 350;
 const POLL_MS = 250;
 const SILENCE_MS = 700;
@@ -52,6 +56,10 @@ export class Gamers {
   readonly unanswered = new Set<string>();
   /** Leaves of acknowledged exits. */
   readonly exits: number[] = [];
+  /** False: they withdraw no more. */
+  withdraws = true;
+  /** Acknowledged exits that are left to the sponsor, each for a new receiver. */
+  readonly offered: Exit[] = [];
   private players: readonly Gamer[] = [];
   /** Tic-tac-toe in BNB. */
   game!: GameTerms;
@@ -59,7 +67,7 @@ export class Gamers {
   private readonly api: SequencerApi;
 
   private constructor(
-    private readonly network: LocalNetwork,
+    private readonly network: ChaosNetwork,
     private readonly journal: Journal,
     private readonly payer: Actor,
     private readonly venue: { readonly chainId: bigint; readonly rollup: string; readonly vault: string },
@@ -70,9 +78,9 @@ export class Gamers {
     this.api = new SequencerApi(sequencer, fetch);
   }
 
-  /** Lists the game and deposits for all players; resolves when they can play. */
+  /** Deposits for all players; resolves when they can play. */
   static async start(
-    network: LocalNetwork,
+    network: ChaosNetwork,
     journal: Journal,
     payer: Actor,
     seed: number,
@@ -80,7 +88,7 @@ export class Gamers {
   ): Promise<Gamers> {
     const { home, sequencer } = network;
     const { rollup: contracts } = home.deployment;
-    if (contracts === undefined || sequencer === undefined) throw new Error("the local network has no layer 2");
+    if (contracts === undefined) throw new Error("the local network has no layer 2");
     const venue = {
       chainId: BigInt(home.node.chainId),
       rollup: await contracts.rollup.getAddress(),
@@ -93,7 +101,6 @@ export class Gamers {
 
   private async open(signal: AbortSignal): Promise<void> {
     const alice = this.network.home.account(ACCOUNTS.alice);
-    await this.client.listGame(alice, TIC_TAC_TOE, ASSET.BNB);
     const wallets = Array.from({ length: PLAYERS }, () => Wallet.createRandom());
     for (const { address } of wallets) await this.client.deposit(alice, ASSET.BNB, FUNDS, address);
     const { rollup, chainId } = this.venue;
@@ -110,7 +117,8 @@ export class Gamers {
         await delay(POLL_MS, undefined, { signal });
       }
     }
-    const game = (await this.api.games()).find(({ gameId, asset }) => gameId === TIC_TAC_TOE && asset === ASSET.BNB);
+    const ticTacToe = BigInt((await siteFacts(this.network.site, signal)).games.TicTacToe);
+    const game = (await this.api.games()).find(({ gameId, asset }) => gameId === ticTacToe && asset === ASSET.BNB);
     if (game === undefined) throw new Error("the game is not on layer 2");
     this.game = game;
     this.players = players;
@@ -138,17 +146,28 @@ export class Gamers {
     const other = this.player((index + 1 + random.below(PLAYERS - 1)) % PLAYERS);
     const action = random.below(20);
     if (action === 0) return this.payIn(me, signal);
-    if (action === 1) {
-      const receipt = await this.keep("Withdraw", me.account.withdraw({ index: me.balance, asset: ASSET.BNB }, EXIT));
-      this.exits.push(receipt.exit.index);
-      return;
-    }
+    if (action === 1 && this.withdraws) return this.withdraw(me, random.below(2) === 0);
     if (action < 5) return this.play(me, other);
     const amount = BigInt(1 + random.below(LARGEST_PAYMENT)) * PAYMENT_UNIT;
     await this.keep(
       "Transfer",
       me.account.transfer(me.balance, other.balance, amount, { receiver: other.address, asset: ASSET.BNB }),
     );
+  }
+
+  private async withdraw({ account, balance }: Gamer, isOffered: boolean): Promise<void> {
+    const { amount, fee } = isOffered ? OFFERED : { amount: EXIT, fee: 0n };
+    const sent = account.withdraw({ index: balance, asset: ASSET.BNB }, amount, hexlify(randomBytes(20)), fee);
+    const { exit } = await this.keep("Withdraw", sent);
+    if (isOffered) this.offered.push(exit);
+    else this.exits.push(exit.index);
+  }
+
+  /** Returns the number of payments that an exit's receiver got, once the vault has paid the exit; 0 before. */
+  async timesPaid(exit: Exit): Promise<number> {
+    const { payer, claimed } = await this.client.advanceOf(exit);
+    const due = payer === undefined ? exit.amount : exit.amount - exit.fee;
+    return claimed ? Number(await this.network.home.provider.getBalance(exit.receiver)) / Number(due) : 0;
   }
 
   private async play(me: Gamer, other: Gamer): Promise<void> {

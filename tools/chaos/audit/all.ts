@@ -1,8 +1,8 @@
-import type { LocalNetwork } from "../../../devnet/network";
 import type { RelayerProcess } from "../../../devnet/relayerProcess";
 import type { LinkedToken } from "../../../devnet/tokens";
 import type { Receivers } from "../actors/messenger";
-import type { Death } from "../supervisor";
+import type { ChaosNetwork } from "../network";
+import { auditIndex, readIndex } from "./indexed";
 import { auditLane } from "./lane";
 import { auditLedger } from "./ledger";
 import { auditProcesses, type ProcessFacts } from "./processes";
@@ -13,7 +13,7 @@ import { auditSignatures } from "./signatures";
 import { auditToken } from "./token";
 
 export interface AuditInputs {
-  readonly network: LocalNetwork;
+  readonly network: ChaosNetwork;
   readonly tokens: readonly { readonly token: LinkedToken; readonly created: bigint }[];
   readonly receivers: Receivers;
   readonly acknowledged: readonly string[];
@@ -21,7 +21,7 @@ export interface AuditInputs {
   readonly forger: string;
   /** Leaves of the duelists' tables. */
   readonly tables: ReadonlySet<number>;
-  readonly deaths: readonly Death[];
+  readonly deaths: readonly string[];
   readonly suffered: ProcessFacts["suffered"];
   readonly processes: readonly RelayerProcess[];
 }
@@ -32,11 +32,12 @@ export interface Audit {
   readonly summary: Readonly<Record<string, unknown>>;
 }
 
-/** Stops the relayers and the sequencer, and audits both chains and all databases. */
+/** Stops all processes, and audits both chains, the index and all databases. */
 export async function auditAll(inputs: AuditInputs): Promise<Audit> {
   const { network, tokens, receivers, acknowledged, forger, deaths, suffered, processes } = inputs;
   const { home, away } = network;
   const ledger = await readLedger(network, acknowledged, forger, inputs.tables);
+  const index = await readIndex(network, ledger);
   await Promise.all(processes.map((process) => process.stop()));
   const lanes = [await readLane(home, away, network, receivers), await readLane(away, home, network, receivers)];
   const tokenFacts = await Promise.all(tokens.map(({ token, created }) => readToken(token, created, network)));
@@ -47,6 +48,7 @@ export async function auditAll(inputs: AuditInputs): Promise<Audit> {
     ...lanes.flatMap(auditLane),
     ...tokenFacts.flatMap(auditToken),
     ...auditLedger(ledger),
+    ...index.flatMap(auditIndex),
     ...auditSignatures({ rows, headers, accumulators, falseBatches: [...ledger.forged, ...ledger.provenFalse] }),
     ...auditProcesses({ deaths, errors, open, suffered, falseBatches: ledger.forged.length }),
   ];
@@ -60,6 +62,7 @@ export async function auditAll(inputs: AuditInputs): Promise<Audit> {
       failed: tokenFacts.reduce((sum, { reclaimed }) => sum + reclaimed.length, 0),
       duplicateDeliveries: reverted,
       signatures: rows.length,
+      indexed: index.reduce((sum, { indexed }) => sum + indexed.length, 0),
       l2: {
         acknowledged: new Set(acknowledged).size,
         transactions,

@@ -1,11 +1,11 @@
 import type { Disturbance } from "../schedule";
-import type { Death } from "../supervisor";
 
 type Kind = Disturbance["kind"];
 
 /** Logs and transactions of the processes. */
 export interface ProcessFacts {
-  readonly deaths: readonly Death[];
+  /** Names of the processes that ended unexpectedly. */
+  readonly deaths: readonly string[];
   /** Counts of log lines of level error and fatal, by process, message and error code. */
   readonly errors: ReadonlyMap<string, number>;
   /** Unsettled transactions of all senders. */
@@ -55,10 +55,7 @@ const BY_FALSE_BATCH = [
 ];
 
 export function auditProcesses({ deaths, errors, open, suffered, falseBatches }: ProcessFacts): readonly string[] {
-  const problems: string[] = [];
-  for (const { name, code } of deaths) {
-    problems.push(`${name} ended by itself: ${code ?? "it did not say why"}`);
-  }
+  const problems = deaths.map((name) => `${name} ended by itself`);
   const isExplained = (what: string): boolean => {
     if (falseBatches > 0 && BY_FALSE_BATCH.some((error) => error.test(what))) return true;
     const [name = "", said = ""] = what.split(/: (.*)/s);

@@ -15,7 +15,7 @@ export async function readDatabases(processes: readonly RelayerProcess[]): Promi
   const headers: SignedHeader[] = [];
   const open: string[] = [];
   for (const { name: operator, directory } of processes) {
-    const path = ["relayer.sqlite", "sequencer.sqlite"]
+    const path = ["relayer.sqlite", "store.sqlite"]
       .map((file) => join(directory, file))
       .find((file) => existsSync(file));
     if (path === undefined) continue;

@@ -85,9 +85,9 @@ export async function readLedger(
     const bytes = ledger.bytes(index);
     leaves.push(bytes && decodeLeaf(bytes));
   }
-  const claimed = new Set((await vault.queryFilter(vault.filters.ExitClaimed())).map(({ args }) => Number(args.leaf)));
   const deposits = await vault.queryFilter(vault.filters.Deposited());
   const exits = await vault.queryFilter(vault.filters.ExitClaimed());
+  const claimed = new Set(exits.map(({ args }) => Number(args.leaf)));
   const inBnb = <Row extends { readonly args: { readonly asset: bigint; readonly amount: bigint } }>(
     rows: readonly Row[],
   ): bigint =>

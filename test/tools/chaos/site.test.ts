@@ -1,0 +1,29 @@
+import { expect } from "chai";
+import { auditIndex } from "../../../tools/chaos/audit/indexed";
+import { Promises } from "../../../tools/chaos/site/promises";
+
+describe("the audit of a site", () => {
+  it("finds a promise that is broken or cannot be read, until it is kept", async () => {
+    const promises = new Promises();
+    let coins = 0n;
+    promises.add("gift", "for Ada", 5n, async () => coins);
+    promises.add("upload", "of a board", "cid", () => Promise.reject(new Error("cut")));
+    const unread = "upload of a board: found [Error: cut], expected [cid]";
+    for (coins of [0n, 10n]) {
+      expect(await promises.broken()).to.deep.equal([`gift for Ada: found [${coins}], expected [5]`, unread]);
+    }
+    coins = 5n;
+    expect(await promises.broken()).to.deep.equal([unread]);
+  });
+
+  it("finds a service that has served nobody", () => {
+    const promises = new Promises();
+    promises.add("gift", "for Ada", 5n, async () => 5n);
+    expect(promises.missing(["gift", "login"])).to.deep.equal(["no login was acknowledged"]);
+  });
+
+  it("finds an event that the index lacks, has twice, has invented or has out of order", () => {
+    const found = (indexed: string) => auditIndex({ name: "home", actual: [..."abc"], indexed: [...indexed] }).length;
+    expect(["abc", "", "ab", "ac", "abbc", "abcd", "acb"].map(found)).to.deep.equal([0, 1, 1, 1, 1, 1, 1]);
+  });
+});

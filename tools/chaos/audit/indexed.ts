@@ -1,0 +1,68 @@
+import type { LocalChain } from "../../../devnet/network";
+import { until } from "../../../devnet/site/passTime";
+import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
+import { ask } from "../../../sdk/site/server";
+import { CONTRACTS } from "../../../services/index/chains/contracts";
+import { LAYER2 } from "../../../services/index/facts";
+import type { ChaosNetwork } from "../network";
+import { serverFor } from "../site/visit";
+import type { LedgerFacts } from "./ledger";
+
+/** The events of a chain or of layer 2 in their order: the true ones, and the index's. */
+export interface IndexFacts {
+  readonly name: string;
+  readonly actual: readonly string[];
+  readonly indexed: readonly string[];
+}
+
+/** Returns the first place at which the index differs. */
+export function auditIndex({ name, actual, indexed }: IndexFacts): readonly string[] {
+  const at = (actual.length > indexed.length ? actual : indexed).findIndex((_, i) => actual[i] !== indexed[i]);
+  return at < 0
+    ? []
+    : [`event ${at} of ${name} is ${actual[at] ?? "none"}, and the index has ${indexed[at] ?? "none"}`];
+}
+
+/** Reads all events from the nodes and from the site's API. */
+export async function readIndex(network: ChaosNetwork, { batches }: LedgerFacts): Promise<readonly IndexFacts[]> {
+  const { home, away, tokens } = network;
+  const ofChain = async ({ name, node, provider, deployment }: LocalChain): Promise<IndexFacts> => {
+    const address = [
+      ...Object.entries(deployment.record.contracts).flatMap(([key, each]) => (key in CONTRACTS ? each.address : [])),
+      ...[tokens.gold, tokens.frost].map((token) => `${(name === "home" ? token.home : token.away).target}`),
+    ];
+    const logs = await provider.getLogs({ address, fromBlock: 0 });
+    const events = await eventsUpTo(network, node.chainId, logs.at(-1)?.blockNumber ?? 0);
+    return {
+      name,
+      actual: logs.map((log) => `${log.blockNumber} ${log.transactionHash} ${log.address.toLowerCase()}`),
+      indexed: events.map(({ block, transaction, emitter }) => `${block} ${transaction} ${emitter}`),
+    };
+  };
+  const filled = batches.filter(({ transactions }) => transactions.length > 0);
+  const steps = await eventsUpTo(network, LAYER2, Number(filled.at(-1)?.number ?? 0));
+  const layer2 = {
+    name: "layer 2",
+    actual: filled.flatMap(({ number, transactions }) => transactions.map(({ hash }) => `${number} ${hash}`)),
+    indexed: steps.filter((step) => !isEntry(step)).map(({ block, transaction }) => `${block} ${transaction}`),
+  };
+  return [await ofChain(home), await ofChain(away), layer2];
+}
+
+/** True for an entry of the queue, of the kinds that a run makes. */
+const isEntry = ({ name, args }: IndexedEvent): boolean => "forcedBy" in args || ["Deposit", "ListGame"].includes(name);
+
+/** Returns a chain's events up to a block, oldest first. The index gets some time to reach that block. */
+async function eventsUpTo(network: ChaosNetwork, chainId: number, last: number): Promise<readonly IndexedEvent[]> {
+  let visitor = 0;
+  const page = (query: string) =>
+    ask<Page<IndexedEvent>>(serverFor(network, visitor++), `/api/events?chainId=${chainId}&${query}`);
+  await until("the index", async () => ((await page("limit=1")).rows[0]?.block ?? 0) >= last).catch(() => undefined);
+  const events: IndexedEvent[] = [];
+  for (let query = "limit=100"; ;) {
+    const { rows, next } = await page(query);
+    events.push(...rows.filter(({ block }) => block <= last));
+    if (next === undefined) return events.reverse();
+    query = `limit=100&before=${next}`;
+  }
+}

@@ -1,0 +1,75 @@
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Wallet } from "ethers";
+import { stringify } from "yaml";
+import { ACCOUNTS, chainFile, deployLocalNetwork } from "../../devnet/network";
+import type { LocalChains, LocalNetwork, LocalNetworkOptions } from "../../devnet/network";
+import { freePort } from "../../devnet/nodes/nodes";
+import { startRelayerProcess, type RelayerProcess } from "../../devnet/relayerProcess";
+import { placeSafeContracts } from "../../devnet/safeContracts";
+import { buildPages } from "../../devnet/site/front";
+import { createLinkedToken } from "../../devnet/tokens";
+import { BUILT_PAGES } from "../../services/site/webConfig";
+import { launch } from "../../services/supervisor/launch";
+import { SERVICES, servicesOf } from "../../services/supervisor/services";
+import { loadSiteConfig, urlOf, type SiteConfig } from "../../services/supervisor/siteConfig";
+import type { Tokens } from "./actors/messenger";
+
+/** A local network with a site. Each service runs alone, so that it has its own endpoints, log and restarts. */
+export interface ChaosNetwork extends LocalNetwork {
+  readonly sequencer: RelayerProcess;
+  /** All services, also the sequencer. */
+  readonly services: readonly RelayerProcess[];
+  readonly site: SiteConfig;
+  /** URL of the web process. */
+  readonly origin: string;
+  readonly tokens: Tokens;
+}
+
+type Options = LocalNetworkOptions & { readonly sitePort: number };
+
+/** Starts chains, relayers and a site; resolves when all answer. After a failure they end with this process. */
+export async function startChaosNetwork(given: LocalNetworkOptions, signal: AbortSignal): Promise<ChaosNetwork> {
+  if (!existsSync(BUILT_PAGES)) await buildPages();
+  const options = { ...given, sitePort: await freePort() };
+  const deployed = await deployLocalNetwork(options);
+  const gold = await createLinkedToken(deployed, "GOLD", "Game Gold");
+  const frost = await createLinkedToken(deployed, "FROST", "Frozen Gold");
+  await (await frost.away.pause()).wait();
+  await placeSafeContracts((method, params) => deployed.home.node.rpc(method, params));
+  const [network, { site, services }] = await Promise.all([deployed.start(), startSite(deployed, options, signal)]);
+  return {
+    ...{ ...network, site, services, origin: urlOf(site.web), tokens: { gold, frost } },
+    sequencer: services.find(({ name }) => name === "sequencer") as RelayerProcess,
+    async stop() {
+      await Promise.all(services.map((service) => service.stop()));
+      await network.stop();
+    },
+  };
+}
+
+/** Its file has chains, keys, ports and a proxy; every limit and time is the default of a public site. */
+async function startSite({ home, away }: LocalChains, options: Options, signal: AbortSignal) {
+  const { directory, preload, onProgress } = options;
+  const parts: Record<string, object> = { web: { proxies: ["127.0.0.1"] } };
+  for (const name of ["sequencer", "sponsor", "keeper"] as const) {
+    parts[name] = { sender: { privateKey: (home.account(ACCOUNTS[name]).signer as Wallet).privateKey } };
+  }
+  for (const name of Object.keys(SERVICES)) {
+    parts[name] = { ...parts[name], port: name === "sequencer" ? options.sitePort : await freePort() };
+  }
+  const fileOf = async (name: string): Promise<string> => {
+    const chains = [await chainFile(name, home, options), await chainFile(name, away, options)];
+    return stringify({ directory, chains, ...parts });
+  };
+  const path = join(directory, "site.yaml");
+  writeFileSync(path, await fileOf("site"));
+  const site = loadSiteConfig(path);
+  await launch(site, onProgress, signal);
+  const starting = servicesOf(site).map(async ({ name, ...server }) => {
+    const place = { name, url: urlOf(server), directory: join(directory, name), preload };
+    mkdirSync(place.directory, { recursive: true });
+    return startRelayerProcess(await fileOf(name), place, "site", ["services/cli.ts", name]);
+  });
+  return { site, services: await Promise.all(starting) };
+}

@@ -1,0 +1,41 @@
+import { CHAT_LIMITS } from "../../../protocol/people/chat";
+import { orAborted } from "../../../runtime/async/abort";
+import { relayInfo } from "../../../sdk/relay/relayInfo";
+import { askForCoins } from "../../../sdk/site/guest";
+import { openChat } from "../../../test/support/scenes/chatScene";
+import { serverFor, type Step, type Visit } from "./visit";
+
+const VISITOR = 100;
+const CONNECT_MS = 60_000;
+
+/** Ann writes to Bob. Each message that the relay took reaches his open page and a new device, once. Its key stays. */
+export async function friends({ network, promises, signal }: Visit): Promise<Step> {
+  const { origin, site } = network;
+  const keyHost = async () => (await relayInfo(origin)).keyHost;
+  promises.add("key", "of the relay", await keyHost(), keyHost);
+  const open = async (ownerKey?: string) => {
+    const device = await orAborted(openChat(origin, ownerKey, site.relay), AbortSignal.timeout(CONNECT_MS));
+    signal.addEventListener("abort", device.close);
+    return device;
+  };
+  const [ann, bob] = [await open(), await open()];
+  for (const { account, chat, sign } of [ann, bob]) {
+    await askForCoins(serverFor(network, VISITOR), account);
+    await chat.bind(sign);
+  }
+  await ann.chat.befriend(bob.account);
+  await bob.chat.befriend(ann.account);
+  let newDevice: ReturnType<typeof open> | undefined;
+  let count = 0;
+  return async () => {
+    // The relay keeps only so many.
+    if (count >= CHAT_LIMITS.ofFriends / 2) return;
+    const text = `number ${++count}`;
+    await ann.chat.send(bob.key, text);
+    promises.add("message", text, [1, 1], async () => {
+      const other = await (newDevice ??= open(bob.ownerKey));
+      while (other.chat.state === "ready" && other.chat.hasEarlier) await other.chat.loadEarlier();
+      return [bob, other].map(({ texts }) => texts().filter((each) => each === text).length);
+    });
+  };
+}
