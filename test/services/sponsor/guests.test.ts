@@ -63,7 +63,7 @@ describe("The sponsor's guests", () => {
         const submits: SequencerApi["submit"][] = [
           (signed) => api.submit(signed).then(() => Promise.reject(new SdkError("SEQUENCER_SILENT"))),
           ([signed]) => api.submit([signed!.fill(0, -8)]),
-          () => api.submit([Uint8Array.of(0)]),
+          () => api.submit([]),
         ];
         const charged: bigint[] = [];
         for (const submit of submits) {
