@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Wallet } from "ethers";
 import { stringify } from "yaml";
+import { LOCAL } from "../../devnet/differences";
 import { ACCOUNTS, chainFile, deployLocalNetwork } from "../../devnet/network";
 import type { LocalChains, LocalNetwork, LocalNetworkOptions } from "../../devnet/network";
 import { freePort } from "../../devnet/nodes/nodes";
@@ -49,18 +50,21 @@ export async function startChaosNetwork(given: LocalNetworkOptions, signal: Abor
 }
 
 /** Its file has chains, keys, ports and a proxy; every limit and time is the default of a public site. */
-async function startSite({ home, away }: LocalChains, options: Options, signal: AbortSignal) {
+async function startSite(deployed: LocalChains, options: Options, signal: AbortSignal) {
   const { directory, preload, onProgress } = options;
   const parts: Record<string, object> = { web: { proxies: ["127.0.0.1"] } };
   for (const name of ["sequencer", "sponsor", "keeper"] as const) {
-    parts[name] = { sender: { privateKey: (home.account(ACCOUNTS[name]).signer as Wallet).privateKey } };
+    parts[name] = { sender: { privateKey: (deployed.home.account(ACCOUNTS[name]).signer as Wallet).privateKey } };
   }
   for (const name of Object.keys(SERVICES)) {
     parts[name] = { ...parts[name], port: name === "sequencer" ? options.sitePort : await freePort() };
   }
   const fileOf = async (name: string): Promise<string> => {
-    const chains = [await chainFile(name, home, options), await chainFile(name, away, options)];
-    return stringify({ directory, chains, ...parts });
+    const chains = (["home", "away"] as const).map(async (key) => ({
+      ...(await chainFile(name, deployed[key], options)),
+      ...{ ...LOCAL.chains.names[key], walletRpc: deployed[key].node.url },
+    }));
+    return stringify({ directory, chains: await Promise.all(chains), ...parts });
   };
   const path = join(directory, "site.yaml");
   writeFileSync(path, await fileOf("site"));
