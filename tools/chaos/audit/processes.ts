@@ -54,9 +54,13 @@ const BY_FALSE_BATCH = [
   new RegExp(`^sequencer: ${MESSAGES.failed} POSTING_REFUSED$`),
 ];
 
+/** A library says this at each start on Node 20. */
+const OLD_RUNTIME = "identity: oidc-provider WARNING: Unsupported runtime.";
+
 export function auditProcesses({ deaths, errors, open, suffered, falseBatches }: ProcessFacts): readonly string[] {
   const problems = deaths.map((name) => `${name} ended by itself`);
   const isExplained = (what: string): boolean => {
+    if (what.startsWith(OLD_RUNTIME)) return true;
     if (falseBatches > 0 && BY_FALSE_BATCH.some((error) => error.test(what))) return true;
     const [name = "", said = ""] = what.split(/: (.*)/s);
     return EXPLAINED.some(({ error, by }) => error.test(said) && by.some((kind) => suffered.get(name)?.has(kind)));

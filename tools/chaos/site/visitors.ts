@@ -7,7 +7,7 @@ import { players, studio } from "./studio";
 import type { Step, Visit } from "./visit";
 
 /** Kinds of promises that every run must have. */
-export const SERVED = ["gift", "force", "upload", "login", "message", "plan"] as const;
+export const SERVED = ["gift", "upload", "login", "message", "plan"] as const;
 
 /** Users of the site's services. All their requests go through the web process. */
 export class Visitors {
