@@ -304,6 +304,12 @@ describe("the audit of processes", () => {
     expect(processes({ errors, suffered })).to.deep.equal([`unexplained, 1 times: ${line("operator-1")}`]);
   });
 
+  it("explains a failed login only by a disturbed host of files", () => {
+    const errors = new Map([["identity: request failed SERVER_SILENT", 1]]);
+    const found = (name: string) => processes({ errors, suffered: new Map([[name, new Set(["kill"] as const)]]) });
+    expect([found("files").length, found("identity").length]).to.deep.equal([0, 1]);
+  });
+
   it("explains a sequencer that may not post by a false batch alone", () => {
     expect(auditProcesses(QUIET)).to.deep.equal([]);
     const errors = new Map([["sequencer: part failed, retrying POSTING_REFUSED", 1]]);

@@ -19,6 +19,8 @@ interface Explanation {
   readonly error: RegExp;
   /** The process must have suffered one of these disturbances. */
   readonly by: readonly Kind[];
+  /** Another process that must have suffered it instead. */
+  readonly of?: string;
 }
 
 /** Messages of the relayer's log that the explanations below name. */
@@ -28,6 +30,7 @@ export const MESSAGES = {
   needsOperator: "transaction needs the operator",
   falseBatch: "false batch found",
   threadEnded: "layer 2 thread ended, replacing it",
+  requestFailed: "request failed",
 } as const;
 
 /**
@@ -44,6 +47,13 @@ const EXPLAINED: readonly Explanation[] = [
   },
   { error: new RegExp(`^${MESSAGES.failed} (LOGS_INCOMPLETE|PROOF_UNAVAILABLE)$`), by: ["refuse"] },
   { error: new RegExp(`^${MESSAGES.threadEnded} ThreadEnded$`), by: ["threadCrash"] },
+  { error: new RegExp(`^${MESSAGES.requestFailed} ENDPOINT_UNAVAILABLE$`), by: ["refuse"] },
+  // Identity asks the host of files for a game's redirects.
+  {
+    error: new RegExp(`^${MESSAGES.requestFailed} (SERVER|CHAIN)_SILENT$`),
+    by: ["kill", "halt", "cutUpload", "refuse"],
+    of: "files",
+  },
   // A base fee or a pool above what the configuration allows to offer.
   { error: new RegExp(`^${MESSAGES.needsOperator} underpriced$`), by: ["feeSpike", "dearPools"] },
 ];
@@ -63,7 +73,9 @@ export function auditProcesses({ deaths, errors, open, suffered, falseBatches }:
     if (what.startsWith(OLD_RUNTIME)) return true;
     if (falseBatches > 0 && BY_FALSE_BATCH.some((error) => error.test(what))) return true;
     const [name = "", said = ""] = what.split(/: (.*)/s);
-    return EXPLAINED.some(({ error, by }) => error.test(said) && by.some((kind) => suffered.get(name)?.has(kind)));
+    return EXPLAINED.some(
+      ({ error, by, of = name }) => error.test(said) && by.some((kind) => suffered.get(of)?.has(kind)),
+    );
   };
   for (const [what, count] of errors) {
     if (!isExplained(what)) problems.push(`unexplained, ${count} times: ${what}`);

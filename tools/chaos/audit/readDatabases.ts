@@ -60,6 +60,8 @@ export async function readDatabases(processes: readonly RelayerProcess[]): Promi
 
 /** Transactions begun so shortly before the end may be open, since relayers send liveness transactions all the time. */
 const RECENT_MS = 60_000n;
+/** The SDK's errors are logged with their code as the message. */
+const CODE = /^[A-Z_]+$/;
 const FINAL_CHANGED = /^final block \d+ changed/;
 
 interface LogLine {
@@ -84,7 +86,7 @@ export function readErrors(processes: readonly RelayerProcess[]): ReadonlyMap<st
       }
       const { level, msg = "", error, alert, kind, reason } = parse(line);
       if (level !== "error" && level !== "fatal") continue;
-      const said = error?.code ?? (alert === true ? kind : reason);
+      const said = error?.code ?? CODE.exec(error?.message ?? "")?.[0] ?? (alert === true ? kind : reason);
       const detail = said ?? (error === undefined ? "" : (error.type ?? "UNEXPECTED"));
       const rewritten = FINAL_CHANGED.test(error?.message ?? "") ? ": a final block changed" : "";
       add(found, `${name}: ${msg}${detail === "" ? "" : ` ${detail}`}${rewritten}`);
