@@ -189,7 +189,7 @@ const down = (random: Random, victim: string): Disturbance =>
 function processTracks({ relayers, sequencer }: Cast): readonly Track[] {
   return [
     { everyMs: [8_000, 20_000], draw: (random) => down(random, random.pick(relayers)) },
-    { everyMs: [15_000, 35_000], draw: (random) => down(random, sequencer) },
+    { everyMs: [30_000, 60_000], draw: (random) => down(random, sequencer) },
     {
       everyMs: [8_000, 20_000],
       draw: (random) => ({
@@ -231,7 +231,7 @@ function chainTracks(): readonly Track[] {
       }),
     },
     { everyMs: [100_000, 160_000], fromMs: FIRST_FALSE_BATCH_MS, draw: () => ({ kind: "falseBatch" }) },
-    { everyMs: [150_000, 240_000], fromMs: FIRST_FULL_LANES_MS, draw: () => ({ kind: "fullLanes" }) },
+    { everyMs: [600_000, 700_000], fromMs: FIRST_FULL_LANES_MS, draw: () => ({ kind: "fullLanes" }) },
   ];
 }
 

@@ -72,8 +72,6 @@ export class Disturber {
   passedOver = 0;
   private latest: string[] = [];
   private readonly running = new Set<Promise<void>>();
-  /** Halted chains. */
-  private readonly still = new Set<ChainName>();
 
   constructor(
     private readonly network: LocalNetwork,
@@ -149,16 +147,17 @@ export class Disturber {
           stepClock(victim.directory, 0);
         });
       case "reorg":
-        await this.alone("blocks", () => this.reorg(disturbance.depth, new Random(disturbance.dice), signal));
+        await this.alone("blocks of home", () => this.reorg(disturbance.depth, new Random(disturbance.dice), signal));
         return count();
       case "noBlocks":
-        count();
-        this.still.add(disturbance.chain);
-        await this.mine(this.chain(disturbance.chain), false);
-        await wait(disturbance.forMs);
-        await this.mine(this.chain(disturbance.chain), true);
-        this.still.delete(disturbance.chain);
-        return;
+        // Never during a reorg: the timer would start while the validators are silent.
+        return this.alone(`blocks of ${disturbance.chain}`, async () => {
+          const chain = this.chain(disturbance.chain);
+          count();
+          await this.mine(chain, false);
+          await wait(disturbance.forMs);
+          await this.mine(chain, true);
+        });
       case "nodeHalts": {
         const { pid } = this.chain(disturbance.chain).node;
         count();
@@ -298,7 +297,6 @@ export class Disturber {
       const wanted = (await head()) + count;
       while ((await head()) < wanted) await delay(POLL_MS, undefined, { signal });
     };
-    if (this.still.has("home")) throw new Error("the home chain makes no blocks");
     try {
       // Silent blocks are mined one by one. By its timer the node would go on while this process is held up, and a
       // silence over a whole change of the validators needs a new trusted block from each operator.
