@@ -42,6 +42,10 @@ function Publish({ holder }: HolderProps) {
   );
 }
 
+function refuse(words: string): never {
+  throw new HolderError("BAD_WORK", words);
+}
+
 function Form({ holder }: HolderProps) {
   const [chosen, name, description, price, cap] = [
     useSignal("model"),
@@ -63,9 +67,6 @@ function Form({ holder }: HolderProps) {
       model.value = bytes && { bytes, picture: await pictureOf(readModels([{ bytes }], limitsOf(kind))) };
     });
   const publish = async (): Promise<void> => {
-    const refuse = (words: string): never => {
-      throw new HolderError("BAD_WORK", words);
-    };
     const [title, own] = [
       name.value.trim(),
       kind === "ticket" ? undefined : (model.value ?? refuse(t("Choose a GLB file."))),
