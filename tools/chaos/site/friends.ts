@@ -1,7 +1,7 @@
 import { CHAT_LIMITS } from "../../../protocol/people/chat";
 import { orAborted } from "../../../runtime/async/abort";
 import { relayInfo } from "../../../sdk/relay/relayInfo";
-import { askForCoins } from "../../../sdk/site/guest";
+import { askForCoins } from "../../../sdk/site/sponsor";
 import { openChat } from "../../../test/support/scenes/chatScene";
 import { serverFor, type Step, type Visit } from "./visit";
 
