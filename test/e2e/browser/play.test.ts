@@ -55,6 +55,8 @@ describe("Two people without a wallet", () => {
     const [first, second] = await bySeats(ada.page, bob.page);
     const [spectator, table] = [await newPerson(browser, local.pages.url), first.url()];
     await spectator.page.goto(table);
+    const session = `/rollup/sessions/${/table\/(\d+)/.exec(table)?.[1]}`;
+    const running: unknown = await (await first.request.get(session)).json();
     for (const [at, cell] of [0, 4, 1, 8, 2].entries()) await mark(at % 2 === 0 ? first : second, cell);
     await expectEnd(first, "You staked 0.1 BNB, and got 0.2 BNB.");
     await boardOf(spectator.page).getByRole("button", { name: "Row 1, column 3: cross" }).waitFor();
@@ -66,6 +68,8 @@ describe("Two people without a wallet", () => {
     await button(first, "Resign").click();
     await button(first, "I resign").click();
     await see(second, "You won.");
+    // The page finds the table running, as the posted batches have it for a while, and then gone.
+    await spectator.page.route(session, (route) => route.fulfill({ json: running }), { times: 1 });
     await spectator.page.reload();
     await spectator.page.getByText("0.2 BNB was paid, for a stake of 0.1 BNB.").waitFor(SLOW);
     await spectator.leave();

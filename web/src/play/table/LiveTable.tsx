@@ -23,6 +23,7 @@ import { useCounting } from "../quests";
 import { keepSeat, signedSeat } from "../signedSeats";
 import { sound, useTurnAlert } from "./attention";
 import { Ending } from "./Ending";
+import { FinishedTable } from "./FinishedTable";
 import { TableFrame } from "./TableFrame";
 import { showMenu } from "./tableMenu";
 import { useTable } from "./useTable";
@@ -50,6 +51,8 @@ export function LiveTable({ game, session: first, guest }: LiveTableProps) {
   hasRun.current ||= phase === "playing";
   useEffect(() => guest && sound("begin"), []);
   useTurnAlert(isArmed && position?.canPlay === true && due.includes(seat ?? -1), wordsOf(game.manifest).name);
+  // A paid table opens as a running one until its last batch is posted.
+  if (phase === "gone") return <FinishedTable name={tableName(first)} />;
   const others = session.players
     .filter(({ account }) => account !== guest?.account.index)
     .map(({ owner }) => nameOf(owner));
@@ -96,11 +99,7 @@ export function LiveTable({ game, session: first, guest }: LiveTableProps) {
           <p class="turn" role="status">
             {isArmed &&
               view &&
-              (phase === "playing"
-                ? !view.isElsewhere && turnOf(view)
-                : phase === "gone"
-                  ? t("This table is over.")
-                  : t("Waiting for the other players…"))}
+              (phase === "playing" ? !view.isElsewhere && turnOf(view) : t("Waiting for the other players…"))}
           </p>
           {table && view?.canResign && phase === "playing" && (
             <button onClick={() => resign(table)}>{t("Resign")}</button>
