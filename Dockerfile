@@ -9,7 +9,7 @@ RUN npm ci --omit=dev && rm -rf node_modules/@foundry-rs node_modules/.bin/anvil
 
 FROM ${NODE_IMAGE} AS pages
 WORKDIR /relayer
-COPY package.json package-lock.json .npmrc tsconfig.json ./
+COPY package.json package-lock.json .npmrc tsconfig.json LICENSE ./
 RUN npm ci
 COPY protocol protocol
 COPY sdk sdk
