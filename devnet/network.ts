@@ -73,7 +73,7 @@ export interface LocalNetworkOptions extends ChainOptions {
   readonly pollMs?: number;
   /** Returns a process's endpoints of a chain. Default: the chain's node itself. */
   readonly endpointsOf?: (process: string, chain: Pick<LocalChain, "name" | "node">) => Promise<readonly string[]>;
-  /** Module that every process loads first, see `ProcessPlace`. Default none. */
+  /** Module that every relayer loads first, see `ProcessPlace`. Default none. */
   readonly preload?: string;
   /** URL of a PostgreSQL database, with which the first operator runs two relayers and an API-only process. */
   readonly postgres?: string;

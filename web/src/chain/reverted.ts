@@ -11,6 +11,7 @@ const SENTENCES: Readonly<Record<string, string>> = {
   ERC7943InsufficientUnfrozenBalance: t("The token’s issuer has frozen this much of your balance. Ask the issuer."),
   EnforcedPause: t("The token’s issuer has paused it."),
   InboundLimitExceeded: t("That is more than may cross now. Send less, or wait: the limit refills steadily."),
+  ItemLimitExceeded: t("This item’s limit is used up for now. Your items are safe: try again later."),
   ExchangeAmountOutOfRange: t("That is more than one transfer can carry. Send it in parts."),
   LanePaused: t("Messages between these chains are paused. Try again when they are resumed."),
   PokeFirst: t("Many positions have just ended. Update the pool first."),
