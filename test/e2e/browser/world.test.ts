@@ -33,6 +33,9 @@ describe("The world", () => {
   before(async () => {
     [browser, local] = await Promise.all([startBrowser(WEBGL), playground()]);
     await local.seedTown();
+    // The grid follows the chain a moment later. A page that finds no building near loads the relay's code at once.
+    const grid = async () => (await fetch(`${local.pages.url}/grid?x=0&y=0&radius=2`)).text();
+    await until("the town's buildings", async () => (await grid()).includes('"scene"'));
     people = [await newPerson(browser, local.pages.url), await newPerson(browser, local.pages.url, "phone")];
     [ada, bob] = [people[0].page, people[1].page];
     for (const page of [ada, bob]) await page.addInitScript(COUNT_DRAWING);
