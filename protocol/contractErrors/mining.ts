@@ -3,7 +3,10 @@ import type { ErrorCatalogue } from "./words";
 /** Errors of `ConsumptionMining`. */
 export const MINING_ERRORS: ErrorCatalogue = {
   MiningCommissionOutOfRange: ["the commission is zero or too high", "give 1 to 1,000 basis points"],
-  NotTokenOwner: ["only the token's owner creates its programme", "send from its owner(), which for a QSC is its admin"],
+  NotTokenOwner: [
+    "only the token's owner creates its programme",
+    "send from its owner(), which for a QSC is its admin",
+  ],
   ProgrammeExists: ["the token has its programme, whose terms never change", "see mining:show"],
   IncompleteProgramme: ["the operator, the daily issue or the ceiling is zero", "give all three"],
   UnknownProgramme: ["the token has no programme", "check its address, or ask its owner to run mining:create"],
