@@ -321,6 +321,15 @@ describe("ItemBridge", () => {
       }
     });
 
+    it("lets a send refill the smallest rest of a piece", async () => {
+      // One second refills all but 1/86,400 of a piece.
+      await f.lockbox.raiseLimit(REMOTE, f.potion, 86_399n);
+      for (const move of [leave, comeBack]) await move(f.potion, 1n);
+      await time.setNextBlockTimestamp((await time.latest()) + 1);
+      await sendOut(f.potion, 1n);
+      expect(await roomAtHome(f.potion)).to.equal(86_399n);
+    });
+
     it("lets the role raise a limit, and nobody lower it", async () => {
       const { lockbox, hero } = f;
       await expect(lockbox.connect(f.bob).raiseLimit(REMOTE, hero, 21n)).to.be.revertedWithCustomError(
