@@ -32,7 +32,7 @@ export async function verifyToken(
   const { airdrop, releaseSchedule, cos } = token;
   const { budget, start } = parameters.token.release;
   const allowance = await cos.allowance(token.ecosystemVault, releaseSchedule);
-  // What was approved anew falls with each release.
+  // A renewed allowance falls with each release.
   const approved = BigInt(decided.get(RELEASE_APPROVAL) ?? 0);
   const open = decided.has(RELEASE_APPROVAL)
     ? allowance <= approved

@@ -21,8 +21,10 @@ export const forcingAt = (server: Server, network: ReadyNetwork, session: Sessio
   certifiedAbove: network.certifiedAbove === undefined ? undefined : BigInt(network.certifiedAbove),
 });
 
+type Watched = Pick<Table, "follow" | "poll" | "isTold">;
+
 /** Follows a table until it has ended, by the changes that a site pushes. Without the socket it polls, and reconnects. */
-export async function watch(server: Server, table: Table, session: SessionId, signal: AbortSignal): Promise<void> {
+export async function watch(server: Server, table: Watched, session: SessionId, signal: AbortSignal): Promise<void> {
   const ended = new AbortController();
   const listening = async (): Promise<void> => {
     while (!ended.signal.aborted) {
@@ -35,7 +37,7 @@ export async function watch(server: Server, table: Table, session: SessionId, si
   await Promise.all([table.follow(signal).finally(() => ended.abort()), listening()]);
 }
 
-function listen(server: Server, table: Table, { index, opening }: SessionId, signal: AbortSignal): Promise<void> {
+function listen(server: Server, table: Watched, { index, opening }: SessionId, signal: AbortSignal): Promise<void> {
   const [socket, posted] = [socketAt(server, CHANGES_PATH), wordToHex(opening)];
   return new Promise((resolve) => {
     let silence = setTimeout(end, SILENT_MS);

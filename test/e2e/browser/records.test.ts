@@ -42,8 +42,8 @@ async function audit(page: Page, name: string): Promise<void> {
 }
 
 describe("Three firms", () => {
-  let [browser, people] = [] as unknown as [Browser, Person[]];
-  let [farm, mill, shop, buyer] = [] as unknown as [Page, Page, Page, Page];
+  let browser: Browser, people: Person[];
+  let farm: Page, mill: Page, shop: Page, buyer: Page;
   let [millAddress, shopAddress] = ["", ""];
 
   before(async () => {

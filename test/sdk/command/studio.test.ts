@@ -18,7 +18,7 @@ const BLOCK = {
 };
 
 describe("A studio's key at a hostile site", () => {
-  let [server, site, folder] = [] as unknown as [Server, string, string];
+  let server: Server, site: string, folder: string;
   let told: { chainId: number; contracts: object; price: bigint; gasPrice: bigint };
   /** Values of the transactions that the site has got signed. */
   let signed: bigint[];

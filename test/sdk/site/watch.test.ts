@@ -1,6 +1,5 @@
 import { EventEmitter, once } from "node:events";
 import { expect } from "chai";
-import type { Table } from "../../../sdk/site/table";
 import { watch } from "../../../sdk/site/watch";
 
 describe("Watching a table", () => {
@@ -13,11 +12,12 @@ describe("Watching a table", () => {
       addEventListener: (type: string, listener: (event: never) => void) => events.on(type, listener as () => void),
     };
     const table = {
-      follow: (signal: AbortSignal) => once(signal, "abort"),
+      isTold: false,
+      follow: async (signal: AbortSignal) => void (await once(signal, "abort")),
       poll: (each: unknown) => pushed.push(each),
     };
     const server = { origin: "http://site", fetcher: fetch, connect: () => socket };
-    const watching = watch(server, table as unknown as Table, { index: 7, opening: 1n }, ended.signal);
+    const watching = watch(server, table, { index: 7, opening: 1n }, ended.signal);
     try {
       for (const data of ["<html>", "null", "{}", "[null]", '[["table:7", "state"]]']) events.emit("message", { data });
       expect(pushed).to.deep.equal(["state"]);
