@@ -77,8 +77,6 @@ export interface LocalNetworkOptions extends ChainOptions {
   readonly preload?: string;
   /** URL of a PostgreSQL database, with which the first operator runs two relayers and an API-only process. */
   readonly postgres?: string;
-  /** Lets relayers check the votes of the home chain's validators instead of trusting endpoints. Default true. */
-  readonly checksVotes?: boolean;
   /** The compiled contracts. Default: the last build. */
   readonly artifacts?: ArtifactSource;
   /**
@@ -326,13 +324,13 @@ async function launched(url: string, { deployment }: LocalChain): Promise<void> 
 export async function chainFile(
   process: string,
   local: LocalChain,
-  { directory, blockTime, pollMs = 1_000 * blockTime, endpointsOf, checksVotes = true }: LocalNetworkOptions,
+  { directory, blockTime, pollMs = 1_000 * blockTime, endpointsOf }: LocalNetworkOptions,
 ): Promise<Record<string, unknown>> {
   return {
     name: local.name,
     deployment: recordOf(directory, local),
     endpoints: endpointsOf === undefined ? [local.node.url] : await endpointsOf(process, local),
-    ...(checksVotes && local.votes !== undefined && { votes: local.votes }),
+    ...(local.votes !== undefined && { votes: local.votes }),
     pollMs,
     maxGasPriceGwei: LOCAL.chains.maxGasPriceGwei,
   };

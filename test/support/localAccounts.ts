@@ -1,8 +1,16 @@
-import { HDNodeWallet, Mnemonic } from "ethers";
+import { HDNodeWallet, type JsonRpcProvider, type Provider } from "ethers";
+import { DEV_MNEMONIC } from "../../deploy/parameters/accounts";
+import { ReceiptProvider } from "../../sdk/chain/receiptProvider";
 
-const MNEMONIC = "test test test test test test test test test test test junk";
+const ROOT = HDNodeWallet.fromPhrase(DEV_MNEMONIC, undefined, "m/44'/60'/0'/0");
 
 /** Key of account `index` of a local node. */
-export function accountOf(index: number): HDNodeWallet {
-  return HDNodeWallet.fromMnemonic(Mnemonic.fromPhrase(MNEMONIC), `m/44'/60'/0'/0/${index}`);
-}
+export const accountOf = (index: number): HDNodeWallet => ROOT.deriveChild(index);
+
+/** The first accounts of a local node. */
+export const accountsOn = (provider: Provider, count: number): HDNodeWallet[] =>
+  Array.from({ length: count }, (_, index) => accountOf(index).connect(provider));
+
+/** A provider that neither caches nor batches. */
+export const providerAt = (url: string, chainId: number | bigint = 31_337): JsonRpcProvider =>
+  new ReceiptProvider(url, chainId, { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1, pollingInterval: 100 });

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { format, resolveConfig } from "prettier";
 import { COMMANDS, runNode } from "../commands";
 import { provenance } from "../provenance";
+import { record, recorded } from "./record";
 
 // Runs every benchmark, one at a time. If all pass, records the machine and rewrites the table of the repository's README.
 
@@ -11,7 +12,7 @@ const TABLE = /(?<=<!-- table of npm run bench -- all -->\n)[\s\S]*?(?=<!-- end 
 
 /** Reads a recorded figure by its file and path. */
 function figure(file: string, path: string): string {
-  const results: unknown = JSON.parse(readFileSync(join(__dirname, `results/${file}.json`), "utf8"));
+  const results: unknown = recorded(file);
   const value = path.split(".").reduce((outer, key) => (outer as Record<string, unknown> | undefined)?.[key], results);
   if (typeof value !== "number") throw new Error(`results/${file}.json has no number at ${path}`);
   return value.toLocaleString("en", { maximumFractionDigits: value < 10 ? 2 : 0 });
@@ -43,7 +44,7 @@ async function main(): Promise<void> {
     seconds[name] = Math.round(process.uptime() - started);
   }
   if (failed.length > 0) throw new Error(`failed, see above: ${failed.join(", ")}`);
-  writeFileSync(join(__dirname, "results/all.json"), `${JSON.stringify({ ...origin, seconds }, null, 2)}\n`);
+  record("all", { ...origin, seconds });
 
   const rows = ROWS.map(
     ([words, unit, file, ...paths]) => `| ${words} | ${paths.map((path) => figure(file, path)).join("; ")} ${unit} |`,

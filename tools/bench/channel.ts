@@ -1,8 +1,8 @@
 import { fork, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { ZeroAddress, getBytes, id, toBeHex } from "ethers";
 import type { Channel } from "../../protocol/game/channel";
 import { useFastKeccak } from "../../runtime/fastKeccak";
@@ -14,6 +14,8 @@ import { FileStore, type Durability } from "../../sdk/store/fileStore";
 import { PeerLink } from "../../sdk/transport/peerLink";
 import { connectPeer, servePeers } from "../../sdk/transport/webSocketServer";
 import { WebSocketTransport } from "../../sdk/transport/webSocketTransport";
+import { buildArtifacts } from "../../deploy/contracts";
+import { record } from "./record";
 
 /**
  * Measures moves per second between two processes over a WebSocket. Each move is checked by the rules' bytecode, signed
@@ -54,8 +56,7 @@ function channelOf(nonce: bigint): Channel {
 }
 
 async function ticTacToe(): Promise<Rules> {
-  const path = resolve(__dirname, "../../artifacts/contracts/game/samples/TicTacToe.sol/TicTacToe.json");
-  const { deployedBytecode } = JSON.parse(readFileSync(path, "utf8")) as { deployedBytecode: string };
+  const { deployedBytecode = "0x" } = await buildArtifacts()("TicTacToe");
   return new EvmRules(await createRulesEvm(), getBytes(deployedBytecode));
 }
 
@@ -157,13 +158,8 @@ async function main(): Promise<void> {
     movesPerSecondManyPower: await measure({ channels: MANY_CHANNELS, games: GAMES_MANY, durability: "power" }),
     channels: MANY_CHANNELS,
   };
-  const folder = resolve(__dirname, "results");
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, "channel.json"), `${JSON.stringify(result, undefined, 2)}\n`);
-  console.log(JSON.stringify(result, undefined, 2));
+  record("channel", result);
+  console.log(result);
 }
 
-main().catch((error: unknown) => {
-  console.error(error);
-  process.exitCode = 1;
-});
+void main();

@@ -1,7 +1,5 @@
-import { mkdirSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { ethers } from "hardhat";
-import { concat, hexlify, parseEther, type ContractTransactionResponse } from "ethers";
+import { concat, hexlify, parseEther } from "ethers";
 import { encodeDelivery } from "../../protocol/crosschain/delivery";
 import {
   REMOTE_CHAIN,
@@ -13,6 +11,8 @@ import {
 import { lockboxRolesOf } from "../../test/support/contracts/lockbox";
 import { UNLIMITED, actors } from "../../test/support/contracts/qsc";
 import { deployCOS } from "../../test/support/contracts/token";
+import { gasOf } from "./receipts";
+import { record } from "./record";
 
 /**
  * Measures gas of sends and deliveries from receipts, on Hardhat's prague rules. Payloads have no zero byte; storage
@@ -23,12 +23,6 @@ const PAYLOADS = [32, 256];
 const BATCHES = [1, 10, 100];
 
 const payload = (length: number): string => hexlify(Uint8Array.from({ length }, (_, index) => (index % 255) + 1));
-
-async function gasOf(sent: Promise<ContractTransactionResponse>): Promise<number> {
-  const receipt = await (await sent).wait();
-  if (receipt?.status !== 1) throw new Error("the transaction did not succeed");
-  return Number(receipt.gasUsed);
-}
 
 async function measureSend(fixture: GatewayFixture, length: number): Promise<{ first: number; warm: number }> {
   const recipient = onRemote("0x1111111111111111111111111111111111111111");
@@ -111,13 +105,7 @@ async function main(): Promise<void> {
   for (const atOnce of [64n, 1n]) {
     console.log(`results of 64 messages, delivered ${atOnce} at a time: ${await measureResults(atOnce)}`);
   }
-  const folder = join(__dirname, "results");
-  mkdirSync(folder, { recursive: true });
-  const figures = { send, lockAndSend: lockAndSend.warm, deliver };
-  writeFileSync(join(folder, "crosschain-gas.json"), `${JSON.stringify(figures, null, 2)}\n`);
+  record("crosschain-gas", { send, lockAndSend: lockAndSend.warm, deliver });
 }
 
-main().catch((error: unknown) => {
-  console.error(error);
-  process.exitCode = 1;
-});
+void main();

@@ -1,4 +1,4 @@
-import { readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { buildArtifacts } from "../../deploy/contracts";
@@ -8,6 +8,7 @@ import { percentile } from "../../devnet/traffic/observer";
 import { exchange } from "../../devnet/traffic/traffic";
 import { useFastKeccak } from "../../runtime/fastKeccak";
 import { FaultyEndpoint } from "../../test/support/endpoints/faultyEndpoint";
+import { record } from "./record";
 
 /**
  * Measures the network of `npm start` without players and traffic: calls of each process to each chain, with two
@@ -117,14 +118,11 @@ async function main(): Promise<void> {
     const { home, away } = playground.network;
     const fromHome = await measureLatency(playground, home, away);
     const results = { ...idle, latencyMs: { fromHome, fromAway: await measureLatency(playground, away, home) } };
-    writeFileSync(join(__dirname, "results/idle.json"), `${JSON.stringify(results, null, 2)}\n`);
+    record("idle", results);
   } finally {
     await playground?.stop();
     await Promise.all(meters.map((meter) => meter.stop()));
   }
 }
 
-main().catch((error: unknown) => {
-  console.error(error);
-  process.exitCode = 1;
-});
+void main();

@@ -1,25 +1,21 @@
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { AbiCoder, Contract, ContractFactory, concat, hexlify, id, type InterfaceAbi } from "ethers";
 import { interoperableAddress } from "../../protocol/crosschain/message";
 import { ACCOUNTS, startLocalNetwork, type LocalChain, type LocalNetwork } from "../../devnet/network";
 import { measureHeader } from "./relay/bscHeader";
 import { percentile } from "../../devnet/traffic/observer";
+import { record } from "./record";
 
 /**
  * Measures messages per second and latency end to end: two node processes, four relayer processes, their databases, 450
- * ms blocks. Throughput counts from the first send to the acknowledgement of the last message on its source. The same
- * loads run with and without the relayers' check of the home chain's validator votes.
+ * ms blocks. Throughput counts from the first send to the acknowledgement of the last message on its source.
  */
 const MESSAGES = 2_000;
-/** Runs with and without the check, in an order that favours neither. */
-const NETWORKS = [true, false, false, true] as const;
-const LOADS_OF_A_NETWORK = 3;
+const LOADS = 3;
 const PER_TRANSACTION = 50;
 const LOW_LOAD_MESSAGES = 30;
-/** Only the first network's latency is recorded. On the others a few messages put the lane into use. */
-const WARM_UP_MESSAGES = 3;
 const BLOCK_SECONDS = 0.45;
 const GAS_LIMIT = 30_000n;
 const TIMEOUT_MS = 120_000;
@@ -35,9 +31,9 @@ function artifact(name: string): { readonly abi: InterfaceAbi; readonly bytecode
   return JSON.parse(readFileSync(path, "utf8")) as { abi: InterfaceAbi; bytecode: string };
 }
 
-async function deployMock(chain: LocalChain, name: string, args: readonly unknown[] = []): Promise<Contract> {
+async function deployMock(chain: LocalChain, name: string): Promise<Contract> {
   const { abi, bytecode } = artifact(name);
-  const contract = await new ContractFactory(abi, bytecode, chain.account(ACCOUNTS.alice)).deploy(...args);
+  const contract = await new ContractFactory(abi, bytecode, chain.account(ACCOUNTS.alice)).deploy();
   await contract.waitForDeployment();
   return contract as Contract;
 }
@@ -107,12 +103,12 @@ interface Latency {
 }
 
 /** Measures latency with one message at a time. */
-async function measureLatency(network: LocalNetwork, recipient: string, messages: number): Promise<Latency> {
+async function measureLatency(network: LocalNetwork, recipient: string): Promise<Latency> {
   const { home, away } = network;
   const gateway = home.deployment.gateway;
   const inclusionMs = BLOCK_SECONDS * 1000;
   const samples: number[] = [];
-  for (let count = 0; count < messages; count++) {
+  for (let count = 0; count < LOW_LOAD_MESSAGES; count++) {
     const sent = await gateway.connect(home.account(ACCOUNTS.bob)).sendMessage(recipient, payload, attributes, {
       gasLimit: 300_000n,
     });
@@ -143,70 +139,33 @@ async function until(done: () => Promise<boolean>): Promise<void> {
   }
 }
 
-interface Measured {
-  readonly latency: Latency;
-  readonly loads: readonly Load[];
-}
-
-/** Measures latency and throughput on a new network. */
-async function measure(checksVotes: boolean, singleMessages: number): Promise<Measured> {
+async function main(): Promise<void> {
+  const bscHeaderMs = measureHeader();
+  console.log(`one header of BSC with the votes of 21 validators: ${bscHeaderMs} ms`);
   const network = await startLocalNetwork({
     directory: resolve(__dirname, "../../.data/bench"),
     operators: 4,
     blockTime: BLOCK_SECONDS,
     pollMs: 100,
-    checksVotes,
     onProgress: (line) => console.log(line),
   });
   try {
     const target = await deployMock(network.away, "RecipientMock");
     const recipient = interoperableAddress(BigInt(network.away.node.chainId), await target.getAddress());
-    const latency = await measureLatency(network, recipient, singleMessages);
+    const latency = await measureLatency(network, recipient);
     console.log(`latency at low load: ${JSON.stringify(latency)}`);
     const loads: Load[] = [];
-    for (let count = 0; count < LOADS_OF_A_NETWORK; count++) {
+    for (let count = 0; count < LOADS; count++) {
       const load = await measureLoad(network, recipient);
       console.log(`load: ${JSON.stringify(load)}`);
       if (load.executed !== MESSAGES) throw new Error(`${load.executed} of ${MESSAGES} messages executed`);
       loads.push(load);
     }
-    return { latency, loads };
+    const median = loads.sort((a, b) => a.seconds - b.seconds)[Math.floor(LOADS / 2)];
+    record("crosschain-relay", { latency, load: median, bscHeaderMs });
   } finally {
     await network.stop();
   }
 }
 
-const medianRate = (loads: readonly Load[]): number =>
-  percentile(
-    loads.map(({ messagesPerSecond }) => messagesPerSecond),
-    50,
-  );
-
-async function main(): Promise<void> {
-  const bscHeaderMs = measureHeader();
-  console.log(`one header of BSC with the votes of 21 validators: ${bscHeaderMs} ms`);
-  const measured: (Measured & { readonly checksVotes: boolean })[] = [];
-  for (const checksVotes of NETWORKS) {
-    console.log(checksVotes ? "votes are checked" : "endpoints are trusted");
-    measured.push({
-      checksVotes,
-      ...(await measure(checksVotes, measured.length === 0 ? LOW_LOAD_MESSAGES : WARM_UP_MESSAGES)),
-    });
-  }
-  const loadsOf = (checked: boolean): readonly Load[] =>
-    measured.flatMap(({ checksVotes, loads }) => (checksVotes === checked ? loads : []));
-  const [checked, believed] = [loadsOf(true), loadsOf(false)];
-  const rate = medianRate(checked);
-  const load = checked.find(({ messagesPerSecond }) => messagesPerSecond === rate);
-  const votesCheckedShare = Number((rate / medianRate(believed)).toFixed(3));
-  const results = { latency: measured[0]?.latency, load, votesCheckedShare, bscHeaderMs };
-  console.log(`with the votes checked ÷ without: ${votesCheckedShare}`);
-  const folder = join(__dirname, "results");
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(join(folder, "crosschain-relay.json"), `${JSON.stringify(results, null, 2)}\n`);
-}
-
-main().catch((error: unknown) => {
-  console.error(error);
-  process.exitCode = 1;
-});
+void main();

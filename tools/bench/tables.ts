@@ -1,7 +1,6 @@
 import { setMaxListeners } from "node:events";
-import { writeFileSync } from "node:fs";
 import { Agent, request } from "node:http";
-import { join, resolve } from "node:path";
+import { resolve } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { computeAddress, hexlify, randomBytes, toBeHex } from "ethers";
@@ -25,6 +24,7 @@ import { ask, type Server } from "../../sdk/site/server";
 import { Table, type TableView } from "../../sdk/site/table";
 import { tablesOffered } from "../../sdk/site/tableTerms";
 import { forcingAt, watch } from "../../sdk/site/watch";
+import { record } from "./record";
 
 /**
  * Plays free tables of tic-tac-toe at once through a site's web process, by the pages' code: lobby, push and moves.
@@ -205,15 +205,9 @@ async function main(): Promise<void> {
     artifacts: async () => buildArtifacts(),
     onProgress: console.log,
   });
-  const results = `${JSON.stringify(await measure(local).finally(local.stop), null, 2)}\n`;
+  const results = await measure(local).finally(local.stop);
   console.log(results);
-  if (process.argv[2] === undefined) writeFileSync(join(__dirname, "results/tables.json"), results);
+  if (process.argv[2] === undefined) record("tables", results);
 }
 
-main().then(
-  () => process.exit(0),
-  (error: unknown) => {
-    console.error(error);
-    process.exit(1);
-  },
-);
+void main().then(() => process.exit(0));

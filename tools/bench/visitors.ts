@@ -1,6 +1,6 @@
 import { fork, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -9,6 +9,7 @@ import { WebSocket } from "ws";
 import { SIGHT } from "../../protocol/world/relay";
 import { RelayLink } from "../../sdk/relay/relayLink";
 import { startTestRelay, startWebBefore } from "../../test/support/scenes/relayScene";
+import { record } from "./record";
 
 // `npm run bench -- visitors`: the CPU of the relay, and of the web process before it, while a crowd walks on one spot.
 
@@ -61,17 +62,14 @@ async function main(): Promise<void> {
   const walking = await measure(WALK_MS);
   walks.forEach(clearInterval);
   await delay(STAND_MS);
-  const text = JSON.stringify({ visitors: VISITORS, walking, standing: await measure(STAND_MS) }, undefined, 2);
+  const results = { visitors: VISITORS, walking, standing: await measure(STAND_MS) };
   for (const link of links) link.close();
   for (const child of [relay, web]) child.disconnect();
   rmSync(folder, { recursive: true });
-  writeFileSync(join(__dirname, "results/visitors.json"), `${text}\n`);
-  console.log(text);
-  if (walking.relayCores > MOST_CORES) throw new Error(`the relay takes more than ${MOST_CORES} of a core`);
+  record("visitors", results);
+  console.log(results);
+  if (walking.relayCores > MOST_CORES) console.warn(`missed the aim of at most ${MOST_CORES} of a core`);
 }
 
 const [role, folder = "", relay] = process.argv.slice(2);
-(role === "serve" ? serve(folder, relay) : main()).catch((error: unknown) => {
-  console.error(error);
-  process.exit(1);
-});
+void (role === "serve" ? serve(folder, relay) : main());

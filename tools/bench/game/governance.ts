@@ -1,12 +1,12 @@
 import { signedDescription } from "../../../protocol/governance/proposal";
 import type { Account } from "../../../test/support/contracts/delegation";
 import { callTo, deployGovernors, millions, propose } from "../../../test/support/contracts/governance";
-import { gasOf, type EconomyGas } from "../economy/receipts";
+import { gasOf, type GasFigures } from "../receipts";
 
 const DESCRIPTION = "x".repeat(300);
 
 /** Measures whole transactions. Each vote is its proposal's first, and reaches the quorum: the dearest case. */
-export async function governanceGas(): Promise<EconomyGas> {
+export async function governanceGas(): Promise<GasFigures> {
   const { ordinary, delegation, pledges, validators, delegators } = await deployGovernors();
   const [[validator], [voter], three] = [validators as [Account], delegators as [Account], validators.slice(1)];
   for (const { address } of three) await delegation.connect(voter.signer).delegate(address, millions(2));

@@ -8,6 +8,7 @@ import { AMPLE_GAS } from "../../../devnet/economy";
 import { ACCOUNTS, startLocalNetwork, type LocalNetwork } from "../../../devnet/network";
 import { Burners } from "../../chaos/actors/burners";
 import { TRANSFERS, transferTimes, type Payer } from "./payer";
+import { percentile } from "../../../devnet/traffic/observer";
 
 const OPERATORS = 4;
 /** Time until the attackers have used what a quota allows at once. */
@@ -15,6 +16,7 @@ const WARM_UP_MS = 5_000;
 const STAKE = parseEther("100000");
 const FUNDS = parseEther("1");
 
+const p95 = (times: readonly number[]): number => Math.round(percentile(times, 95));
 const progress = (line: string): void => console.log(`  ${line}`);
 
 /**
@@ -70,9 +72,4 @@ async function staker({ home, sequencer }: LocalNetwork): Promise<Payer> {
   const client = new RollupClient({ ...domain, vault: await contracts.vault.getAddress() }, home.provider);
   await client.deposit(payer, ASSET.BNB, FUNDS, owner.address);
   return { sequencer: sequencer.url, chainId: home.node.chainId, rollup: domain.rollup, privateKey: owner.privateKey };
-}
-
-function p95(times: readonly number[]): number {
-  const sorted = [...times].sort((a, b) => a - b);
-  return Math.round(sorted[Math.floor(0.95 * sorted.length)] as number);
 }

@@ -1,14 +1,5 @@
 import { setCode, time } from "@nomicfoundation/hardhat-network-helpers";
-import {
-  AbiCoder,
-  HDNodeWallet,
-  JsonRpcProvider,
-  Mnemonic,
-  ZeroAddress,
-  formatEther,
-  hexlify,
-  randomBytes,
-} from "ethers";
+import { AbiCoder, ZeroAddress, formatEther, hexlify, randomBytes } from "ethers";
 import { ethers } from "hardhat";
 import { LIVE_RATES, localRollup } from "../../../deploy/parameters/layer2";
 import { stateHash, encodeSegments, type PostedSegment } from "../../../protocol/layer2/batches/batch";
@@ -40,13 +31,13 @@ import {
   type RollupFixture,
 } from "../../../test/support/layer2/rollup";
 import { Random } from "../../../test/support/random";
+import { accountsOn, providerAt } from "../../../test/support/localAccounts";
 
 const LEAVES = 1_000_000;
 const PER_SEGMENT = 16;
 const SEGMENTS = 64;
 /** Index of the false segment, in the middle of a batch of 64. */
 const AT = 32;
-const PHRASE = "test test test test test test test test test test test junk";
 const GAS_LIMIT = 16_000_000;
 
 type Curve = Readonly<Record<string, number>>;
@@ -247,12 +238,9 @@ interface BlobGas {
 async function blobGas(kzg: BlobKzg, { ledger, balances }: World): Promise<BlobGas> {
   // Mines on a timer: without new blocks, ethers may wait for ever for a receipt that it just missed.
   const node = await startAnvil({ chainId: 31_337, blockTime: 0.2 });
-  const provider = new JsonRpcProvider(node.url, 31_337, { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 });
-  provider.pollingInterval = 100;
+  const provider = providerAt(node.url);
   try {
-    const seed = HDNodeWallet.fromMnemonic(Mnemonic.fromPhrase(PHRASE), "m/44'/60'/0'/0");
-    const wallets = Array.from({ length: 5 }, (_, i) => seed.deriveChild(i).connect(provider));
-    const layer2 = new Layer2(await deployRollupFrom(wallets), ledger);
+    const layer2 = new Layer2(await deployRollupFrom(accountsOn(provider, 5)), ledger);
     await claimLedger(layer2);
     const proofs: Record<string, number> = {};
     for (const count of [1, 8, 16]) {

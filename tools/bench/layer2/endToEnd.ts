@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { JsonRpcProvider, TypedDataEncoder, getBytes } from "ethers";
+import { TypedDataEncoder, getBytes } from "ethers";
 import { stringify } from "yaml";
 import { TransactionDigests, encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import { useFastKeccak } from "../../../runtime/fastKeccak";
@@ -10,7 +10,7 @@ import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCry
 import { startBscNode } from "../../../devnet/bsc/bscNode";
 import { freePort } from "../../../devnet/nodes/nodes";
 import { startRelayerProcess, type RelayerProcess } from "../../../devnet/relayerProcess";
-import { accountOf } from "../../../test/support/localAccounts";
+import { accountOf, accountsOn, providerAt } from "../../../test/support/localAccounts";
 import { player } from "../../../test/support/layer2/ledger";
 import { Layer2, PARAMS, deployRollupFrom, type RollupFixture } from "../../../test/support/layer2/rollup";
 import { nativeSigner } from "./transfers";
@@ -45,12 +45,10 @@ export async function endToEnd(): Promise<Record<string, number>> {
 async function transfersPerSecond(mode: Mode): Promise<number> {
   const chain = await startBscNode({ blockTime: BLOCK_SECONDS, chainId: CHAIN_ID });
   const directory = mkdtempSync(join(tmpdir(), "end-to-end-"));
-  const options = { staticNetwork: true, pollingInterval: POLL_MS, batchMaxCount: 1, cacheTimeout: -1 };
-  const provider = new JsonRpcProvider(chain.endpoint.url, CHAIN_ID, options);
+  const provider = providerAt(chain.endpoint.url);
   let sequencer: RelayerProcess | undefined;
   try {
-    const wallets = Array.from({ length: 5 }, (_, i) => accountOf(i).connect(provider));
-    const fixture = await deployRollupFrom(wallets, PARAMS);
+    const fixture = await deployRollupFrom(accountsOn(provider, 5), PARAMS);
     const layer2 = new Layer2(fixture);
     for (let i = 0; i < PLAYERS; i++) await layer2.deposit(i, 10n ** 12n);
     const requests = await signedRequests(getBytes(TypedDataEncoder.hashDomain(fixture.domain)));

@@ -1,7 +1,6 @@
+import { fail } from "node:assert";
 import { spawnSync } from "node:child_process";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
-import { RESULT } from "../../../protocol/layer2/transition/result";
-import { executeSegment, type SegmentResult } from "../../../protocol/layer2/batches/segment";
 import type { BatchContext } from "../../../protocol/layer2/transition/authority";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
 import { KnownSigners } from "../../../relayer/layer2/signatures/knownSigners";
@@ -9,8 +8,7 @@ import { runSegment } from "../../../relayer/layer2/follower/replica/segmentRun"
 import { SignersAhead } from "../../../relayer/layer2/signatures/signersAhead";
 import { SignatureWorkers } from "../../../relayer/layer2/signatures/signatureWorkers";
 import { MOVES_IN_SEGMENT, makeMoves } from "./moves";
-import { peerErc20 } from "./peer";
-import { IN_SEGMENT, contextOf, makeAccounts, makeLoad, openAccounts, type Load } from "./transfers";
+import { IN_SEGMENT, contextOf, makeAccounts, makeLoad, openAccounts, commit, execute, type Load } from "./transfers";
 
 /**
  * Measures transfers per second of the ledger's engine: it recovers signatures, executes transactions, and computes a
@@ -41,22 +39,6 @@ const MEASURES = {
 } as const;
 type Measure = keyof typeof MEASURES;
 
-/** Executes a segment of transfers and commits it; all have to be valid. */
-function execute(ledger: Ledger, body: Uint8Array, context: BatchContext): void {
-  const step = executeSegment(ledger, body, 0n, () => fail("no entry was queued"), context).next();
-  if (step.done !== true) return fail("a transfer asked for rules");
-  commit(ledger, step.value);
-}
-
-function commit(ledger: Ledger, { transactions, queue }: SegmentResult): void {
-  if (transactions.some((result) => result !== RESULT.Applied)) fail("a transaction was refused");
-  ledger.commit(queue);
-}
-
-function fail(message: string): never {
-  throw new Error(message);
-}
-
 /** Executes all bodies, of `inSegment` transactions each, without a pause, and calls `executed` after each. */
 type Work = (bodies: readonly Uint8Array[], executed: () => void) => Promise<void>;
 
@@ -74,7 +56,7 @@ async function rates(bodies: readonly Uint8Array[], work: Work, inSegment = IN_S
 }
 
 /** Measures libsecp256k1 and nothing else: no thread executes more signed transactions than this. */
-export async function recoveriesPerSecond(): Promise<readonly number[]> {
+async function recoveriesPerSecond(): Promise<readonly number[]> {
   const { crypto, secrets, sign } = await makeAccounts(0, 1);
   const digests = Array.from({ length: IN_SEGMENT }, (_, i) => crypto.keccak256(Uint8Array.of(i)));
   const signatures = digests.map((digest) => sign(secrets[0] as Uint8Array, digest));
@@ -88,7 +70,7 @@ export async function recoveriesPerSecond(): Promise<readonly number[]> {
 }
 
 /** Measures execution with a single thread. */
-export async function engineTps(): Promise<readonly number[]> {
+async function engineTps(): Promise<readonly number[]> {
   const { ledger, crypto, digests, bodies } = await makeLoad(ACCOUNTS, SENDERS, WINDOWS * WINDOW);
   const context = contextOf(crypto, digests);
   return rates(bodies, async (all, executed) => {
@@ -101,12 +83,12 @@ export async function engineTps(): Promise<readonly number[]> {
 }
 
 /** Measures execution with signatures recovered ahead by worker threads. */
-export async function engineTpsWorkers(): Promise<readonly number[]> {
+async function engineTpsWorkers(): Promise<readonly number[]> {
   return withWorkers(await makeLoad(ACCOUNTS, SENDERS, WINDOWS * WINDOW), 1, execute);
 }
 
 /** Measures moves of a small game with signatures recovered ahead by worker threads. */
-export async function movesPerSecond(): Promise<readonly number[]> {
+async function movesPerSecond(): Promise<readonly number[]> {
   const { rules, ...load } = await makeMoves(SESSIONS, SENDERS);
   const run = async (ledger: Ledger, body: Uint8Array, context: BatchContext): Promise<void> =>
     commit(ledger, await runSegment(ledger, body, () => fail("no entry was queued"), context, rules));
@@ -114,7 +96,7 @@ export async function movesPerSecond(): Promise<readonly number[]> {
 }
 
 /** Measures a node that follows the chain and needs only one root per batch. */
-export async function rebuildTps(): Promise<readonly number[]> {
+async function rebuildTps(): Promise<readonly number[]> {
   return withWorkers(await makeLoad(ACCOUNTS, SENDERS, WINDOWS * WINDOW), IN_BATCH, execute);
 }
 
@@ -153,7 +135,7 @@ async function withWorkers(
 }
 
 /** Measures the process's memory per account with one balance, leaves and tree included. */
-export async function memoryBytesPerAccount(): Promise<readonly number[]> {
+async function memoryBytesPerAccount(): Promise<readonly number[]> {
   const crypto = await createLedgerCrypto();
   const memory = (): number => {
     (globalThis as { gc?: () => void }).gc?.();
@@ -168,7 +150,7 @@ export async function memoryBytesPerAccount(): Promise<readonly number[]> {
   return ledger.nextLeaf > 2 * MANY_ACCOUNTS ? [Math.round(used / MANY_ACCOUNTS)] : fail("leaves are missing");
 }
 
-/** Measures all figures of the engine and of the node it is compared with, each in a process of its own. */
+/** Measures all figures of the engine, each in a process of its own. */
 export async function engineRates(): Promise<Record<string, unknown>> {
   const results: Record<string, number> = {};
   const windows: Record<string, readonly number[]> = {};
@@ -180,17 +162,10 @@ export async function engineRates(): Promise<Record<string, unknown>> {
     results[measure] = Math.max(...measured);
     if (measured.length > 1) windows[measure] = measured;
   }
-  const { peer, transfersPerSecond } = await peerErc20();
-  return { ...results, windows, peerErc20Tps: transfersPerSecond, peerErc20: peer };
+  return { ...results, windows };
 }
 
 if (require.main === module) {
   const measure = process.argv[2] as Measure;
-  MEASURES[measure]().then(
-    (figures) => console.log(JSON.stringify(figures)),
-    (error: unknown) => {
-      console.error(error);
-      process.exitCode = 1;
-    },
-  );
+  void MEASURES[measure]().then((figures) => console.log(JSON.stringify(figures)));
 }

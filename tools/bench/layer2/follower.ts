@@ -1,3 +1,4 @@
+import { fail } from "node:assert";
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -6,8 +7,6 @@ import { deserialize, serialize } from "node:v8";
 import { getBytes, hexlify } from "ethers";
 import { LIVE_RATES } from "../../../deploy/parameters/layer2";
 import { batchHash, type PostedSegment } from "../../../protocol/layer2/batches/batch";
-import { RESULT } from "../../../protocol/layer2/transition/result";
-import { executeSegment } from "../../../protocol/layer2/batches/segment";
 import { systemClock } from "../../../runtime/systemClock";
 import { KnownSigners } from "../../../relayer/layer2/signatures/knownSigners";
 import { Replica, type PostedBatch } from "../../../relayer/layer2/follower/replica/replica";
@@ -15,7 +14,7 @@ import { ReplicaFile } from "../../../relayer/layer2/follower/replica/replicaFil
 import { firstBatch } from "../../../relayer/layer2/contract/rollupCalls";
 import type { SignatureRecovery } from "../../../relayer/layer2/signatures/signatureBatch";
 import { SignatureWorkers } from "../../../relayer/layer2/signatures/signatureWorkers";
-import { IN_SEGMENT, contextOf, makeAccounts, openAccounts, transferSegments } from "./transfers";
+import { IN_SEGMENT, contextOf, makeAccounts, openAccounts, transferSegments, execute } from "./transfers";
 
 /**
  * Measures a follower with its state in a file, over ten challenge windows that are as full of transfers as layer 1's
@@ -32,10 +31,6 @@ const BATCHES_IN_WINDOW = Math.ceil((WINDOW_SECONDS * 1e6) / Number(BATCH_MICROS
 /** Default of `rollup.cacheMegabytes`. */
 const CACHE_BYTES = 512_000_000;
 
-function fail(message: string): never {
-  throw new Error(message);
-}
-
 /** Writes all batches into files, named by their numbers. */
 async function post(folder: string): Promise<void> {
   const accounts = await makeAccounts(ACCOUNTS, SENDERS);
@@ -45,10 +40,7 @@ async function post(folder: string): Promise<void> {
   const nextBody = transferSegments(accounts, signers);
   const nextSegment = (): PostedSegment => {
     const body = nextBody();
-    const step = executeSegment(ledger, body, 0n, () => fail("no entry was queued"), context).next();
-    if (step.done !== true) return fail("a transfer asked for rules");
-    if (step.value.transactions.some((result) => result !== RESULT.Applied)) fail("a transfer was refused");
-    ledger.commit(0n);
+    execute(ledger, body, context);
     return { body, claimed: ledger.state().hash };
   };
   const first = firstBatch({ number: 1n, timestamp: context.time });

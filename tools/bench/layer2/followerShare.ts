@@ -1,4 +1,3 @@
-import { HDNodeWallet, JsonRpcProvider, Mnemonic } from "ethers";
 import { startAnvil } from "../../../devnet/nodes/nodes";
 import { encodeBlobs } from "../../../protocol/layer2/batches/blobs";
 import { systemClock } from "../../../runtime/systemClock";
@@ -12,8 +11,8 @@ import { Layer2, PARAMS, deployRollupFrom } from "../../../test/support/layer2/r
 import { segmentOf } from "../../../test/support/layer2/ledger";
 import { followerShares } from "../../../deploy/parameters/followerShare";
 import { LIVE_RATES } from "../../../deploy/parameters/layer2";
+import { accountsOn, providerAt } from "../../../test/support/localAccounts";
 
-const PHRASE = "test test test test test test test test test test test junk";
 const CHAIN_ID = 31_337;
 const BATCHES = 100;
 const BLOBS = 20;
@@ -26,14 +25,12 @@ export async function followerParts(): Promise<Record<string, number>> {
 /** Reads and executes batches with one empty segment each, from a chain as a process. */
 async function batchMs(): Promise<number> {
   const node = await startAnvil({ chainId: CHAIN_ID });
-  const provider = new JsonRpcProvider(node.url, CHAIN_ID, { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 });
+  const provider = providerAt(node.url);
   const store = await Store.open({ sqlite: ":memory:" });
   const blobProver = new KzgThreads(1);
   const ended = new AbortController();
   try {
-    const seed = HDNodeWallet.fromMnemonic(Mnemonic.fromPhrase(PHRASE), "m/44'/60'/0'/0");
-    const wallets = Array.from({ length: 5 }, (_, i) => seed.deriveChild(i).connect(provider));
-    const fixture = await deployRollupFrom(wallets, PARAMS);
+    const fixture = await deployRollupFrom(accountsOn(provider, 5), PARAMS);
     const layer2 = new Layer2(fixture);
     for (let i = 0; i < BATCHES; i++) await layer2.run([segmentOf(0)]);
     await node.rpc("anvil_mine", ["0x2"]);

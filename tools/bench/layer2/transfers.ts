@@ -1,3 +1,4 @@
+import { fail } from "node:assert";
 import { createRequire } from "node:module";
 import { TypedDataEncoder, getBytes } from "ethers";
 import type { BatchContext } from "../../../protocol/layer2/transition/authority";
@@ -11,6 +12,8 @@ import {
 import type { KnownSigners } from "../../../relayer/layer2/signatures/knownSigners";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
 import { NO_HALT } from "../../../protocol/layer2/transition/gameClock";
+import { executeSegment, type SegmentResult } from "../../../protocol/layer2/batches/segment";
+import { RESULT } from "../../../protocol/layer2/transition/result";
 
 /** The part of the package `secp256k1` that is used here. */
 interface Secp256k1 {
@@ -116,4 +119,16 @@ export function transferSegments(
 
 export function contextOf(crypto: LedgerCrypto, digests: TransactionDigests): BatchContext {
   return { time: TIME, queueTime: TIME, queueTo: 0n, movesHalt: NO_HALT, digests, crypto };
+}
+
+/** Executes a segment of transfers and commits it; all have to be valid. */
+export function execute(ledger: Ledger, body: Uint8Array, context: BatchContext): void {
+  const step = executeSegment(ledger, body, 0n, () => fail("no entry was queued"), context).next();
+  if (step.done !== true) return fail("a transfer asked for rules");
+  commit(ledger, step.value);
+}
+
+export function commit(ledger: Ledger, { transactions, queue }: SegmentResult): void {
+  if (transactions.some((result) => result !== RESULT.Applied)) fail("a transaction was refused");
+  ledger.commit(queue);
 }

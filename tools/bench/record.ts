@@ -1,0 +1,25 @@
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+
+const fileOf = (name: string): string => join(__dirname, "results", `${name}.json`);
+
+/** Writes a benchmark's figures to `results/<name>.json`. */
+export function record(name: string, figures: object): void {
+  writeFileSync(fileOf(name), `${JSON.stringify(figures, null, 2)}\n`);
+}
+
+export function recorded(name: string): Record<string, unknown> {
+  return JSON.parse(readFileSync(fileOf(name), "utf8")) as Record<string, unknown>;
+}
+
+/** Measures one part after the other, prints each figure, and returns them all. */
+export async function measureParts(parts: readonly (() => Promise<object>)[]): Promise<object> {
+  const figures: Record<string, unknown> = {};
+  for (const part of parts) {
+    for (const [key, value] of Object.entries(await part())) {
+      figures[key] = value;
+      console.log(`${key}: ${JSON.stringify(value)}`);
+    }
+  }
+  return figures;
+}
