@@ -49,7 +49,8 @@ export function answerErrors(app: FastifyInstance, log: ErrorLog): void {
     if (status !== undefined && status < 500) {
       return answerHttpError(reply, new HttpError(status, "BAD_REQUEST", (error as Error).message));
     }
-    log.error({ error }, "request failed");
+    // A caller that leaves ends the stream of its answer, which is no fault of this process.
+    if (!reply.raw.destroyed || (error as Error).name !== "AbortError") log.error({ error }, "request failed");
     return answerHttpError(reply, new HttpError(500, "INTERNAL", "the request failed; see this process's log"));
   });
 }

@@ -32,11 +32,15 @@ export class Judge {
     );
   }
 
-  /** @throws if a file fails without any mutant. */
-  async verdictOf(mutant: Mutant): Promise<Verdict> {
+  /**
+   * @param hasSurvived Whether the mutant is recorded as a survivor: then a reason for its equivalence needs no new run.
+   * @throws if a file fails without any mutant.
+   */
+  async verdictOf(mutant: Mutant, hasSurvived: boolean): Promise<Verdict> {
     const { source, before, after } = mutant;
     const compiled = new Map<Target, Codes>();
     const isEquivalent = EQUIVALENT[source]?.some((each) => each[0] === before && each[1] === after) === true;
+    if (isEquivalent && hasSurvived) return "equivalent";
     for (const trial of this.#trials(isEquivalent)) {
       const codes = compiled.get(trial.target) ?? compile(trial.target, mutant);
       if (codes === undefined) return "stillborn";

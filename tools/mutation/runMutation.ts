@@ -11,8 +11,9 @@ async function mutate(source: string, fresh: boolean, run: TestRun): Promise<num
   const judge = new Judge(source, run);
   let results = earlier;
   for (const [index, mutant] of mutants.entries()) {
-    if (index < triedOf(earlier) && !earlier.survivors.includes(index)) continue;
-    const verdict = await judge.verdictOf(mutant);
+    const hasSurvived = earlier.survivors.includes(index);
+    if (index < triedOf(earlier) && !hasSurvived) continue;
+    const verdict = await judge.verdictOf(mutant, hasSurvived);
     const survivors = results.survivors.filter((each) => each !== index);
     if (verdict === "survived") results = { ...results, survivors: [...survivors, index] };
     else results = { ...results, survivors, [verdict]: results[verdict] + 1 };

@@ -1,0 +1,31 @@
+import { EventEmitter, once } from "node:events";
+import { request } from "node:http";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { expect } from "chai";
+import fastify from "fastify";
+import { answerErrors } from "../../../runtime/http/httpError";
+
+describe("errors of routes", () => {
+  for (const [name, leaves, logged] of [
+    ["AbortError", true, 0],
+    ["AbortError", false, 1],
+    ["TypeError", true, 1],
+  ] as const) {
+    it(`leave ${logged} log entries for ${name} if the caller ${leaves ? "has left" : "waits"}`, async () => {
+      const [app, route, entries] = [fastify(), new EventEmitter(), [] as unknown[]];
+      answerErrors(app, { error: (entry) => entries.push(entry) });
+      app.get("/", async (_request, reply) => {
+        if (leaves) await Promise.all([once(reply.raw, "close"), caller.destroy()]);
+        route.emit("fails");
+        throw Object.assign(new Error(), { name });
+      });
+      const caller = request(await app.listen({ host: "127.0.0.1" })).on("error", () => undefined);
+      caller.end();
+      await once(route, "fails");
+      await nextTurn();
+      caller.destroy();
+      await app.close();
+      expect(entries).to.have.length(logged);
+    });
+  }
+});
