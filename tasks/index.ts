@@ -46,6 +46,7 @@ import "./validator/vote";
 import "./validator/revoke";
 import "./validator/unjail";
 import "./validator/close";
+import "./validator/slashing/slash";
 import "./validator/rotateKey";
 import "./validator/status";
 import "./validator/delegate";

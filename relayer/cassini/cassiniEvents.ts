@@ -1,6 +1,7 @@
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
 import type { Header, Rotation, Target } from "../../protocol/crosschain/header";
 import type { Disagreement } from "./watcher/headers";
+import type { Attestation } from "../../runtime/ports";
 
 /** Loops that are retried after a failure. */
 export type Part =
@@ -60,13 +61,12 @@ export type CassiniEvent =
       readonly peer: string;
       readonly reason: "wrong_lane" | "wrong_signature" | "malformed";
     }
-  /** One key signed two different headers. Both signatures are kept as evidence. */
+  /** One key signed two different headers. Its line in the log is evidence for `validator:slash`. */
   | {
       readonly kind: "equivocation";
       readonly lane: LaneEnds;
       readonly signer: string;
-      readonly first: Header;
-      readonly second: Header;
+      readonly attestations: readonly Attestation[];
     }
   | {
       readonly kind: "delivering";

@@ -21,7 +21,7 @@ export const STATUS_WORDS = [
 /** By the contract's `Absence`. */
 export const ABSENCE_WORDS = ["", "it revoked", "it missed attestations", "the guardian jailed it"] as const;
 /** `OperatorStatus` values that tasks ask for. */
-export const STATUS = { none: 0n, candidate: 1n, active: 2n, standby: 3n, inactive: 4n } as const;
+export const STATUS = { none: 0n, candidate: 1n, active: 2n, standby: 3n, inactive: 4n, slashed: 6n } as const;
 
 /** The contracts that validators are in. */
 export interface Validators {

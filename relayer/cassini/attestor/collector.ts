@@ -1,8 +1,10 @@
+import { isDeepStrictEqual } from "node:util";
 import { getAddress } from "ethers";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import type { Attestation, AttestationPeer, ChainReader, Clock } from "../../../runtime/ports";
 import type { Store } from "../../store/store";
 import { signedBy } from "./attestor";
+import { PAGE_LIMIT } from "./peerMessages";
 import type { Emit } from "../cassiniEvents";
 import { sourceOf, targetOf } from "../lane";
 import type { SignerSets } from "../signerSets";
@@ -131,7 +133,9 @@ export class Collector {
         fresh.push(attestation);
         continue;
       }
-      emit({ kind: "equivocation", lane: this.lane, signer, first: first.header, second: header });
+      const stored = await store.attestations.bySigner(this.lane, signer, first.header.sourceBlock - 1n, PAGE_LIMIT);
+      const earlier = stored.filter((each) => isDeepStrictEqual(each.header, first.header));
+      emit({ kind: "equivocation", lane: this.lane, signer, attestations: [...earlier, attestation] });
       evidence.push(attestation);
     }
     return (

@@ -387,6 +387,8 @@ describe("runCassini over two model chains", () => {
       () => alice.count("equivocation") > 0,
       () => kinds(alice),
     );
+    const reported = alice.events.find((event) => event.kind === "equivocation");
+    expect(reported?.attestations).to.have.deep.members([signedBy(header), signedBy(twin)]);
     const kept = await alice.store.attestations.bySigner(THERE, mallory.address, -1n, 10);
     expect(kept.map((attestation) => headerDigest(attestation.header, target))).to.have.members([
       headerDigest(header, target),

@@ -1,0 +1,61 @@
+import { ZeroHash } from "ethers";
+import { headerPositions } from "../../../protocol/crosschain/equivocation";
+import type { Target } from "../../../protocol/crosschain/header";
+import type { Attestation } from "../../../runtime/ports";
+import type { LaneHistory } from "./laneHistory";
+import type { Statement } from "./statements";
+
+/** A function of `Slashing` or `CertificateSlashing`, and its arguments. */
+export type Proof = readonly [name: string, ...args: unknown[]];
+
+const EQUIVOCATIONS = {
+  block: "proveBlock",
+  to_seq: "proveMessages",
+  ack_seq: "proveResults",
+  rotation: "proveRotations",
+};
+/** Suffices for a header beyond the lane's end. */
+const NO_EVIDENCE = { acc: ZeroHash, resAcc: ZeroHash, next: "0x", leavesAfter: "0x", checkpoint: 0n };
+
+/** Yields the proofs that one key's statements may give; the contracts judge them. Those that need logs come last. */
+export async function* proofsOf(
+  statements: readonly Statement[],
+  homeChainId: bigint,
+  historyOf: (target: Target) => LaneHistory,
+): AsyncGenerator<Proof> {
+  for (const statement of statements) {
+    if ("rotation" in statement) yield ["proveFalseRotation", statement.target, statement];
+    if ("certificate" in statement) {
+      const { batchHash, number, epoch } = statement.certificate;
+      yield ["proveFalseCertificate", batchHash, number, epoch, statement.signature];
+    }
+  }
+  const headers = statements.filter((statement) => "header" in statement);
+  yield* equivocations(headers);
+  const ofHome = headers.filter(({ header }) => header.source === homeChainId);
+  for (const statement of ofHome) {
+    yield ["proveFalseHead", statement.target, statement, NO_EVIDENCE];
+    yield ["proveFalseResult", statement.target, statement, NO_EVIDENCE];
+  }
+  for (const statement of ofHome) {
+    const { header, target } = statement;
+    const history = historyOf(target);
+    // The first reading may take so long that the lane has moved on.
+    await history.catchUp();
+    await history.catchUp();
+    yield ["proveFalseHead", target, statement, history.head(header.toSeq)];
+    yield ["proveFalseResult", target, statement, history.result(header.ackSeq) ?? NO_EVIDENCE];
+  }
+}
+
+function* equivocations(headers: readonly Attestation[]): Generator<Proof> {
+  const seen = new Map<string, { readonly content: string; readonly statement: Attestation }>();
+  for (const statement of headers) {
+    for (const { scope, kind, position, content } of headerPositions(statement.header, statement.target)) {
+      const key = `${scope} ${kind} ${position}`;
+      const first = seen.get(key);
+      if (first === undefined) seen.set(key, { content, statement });
+      else if (first.content !== content) yield [EQUIVOCATIONS[kind], statement.target, first.statement, statement];
+    }
+  }
+}

@@ -1,0 +1,102 @@
+import { ZeroAddress, dataSlice, isHexString, keccak256, type Provider } from "ethers";
+import type { DeployedContracts } from "../../../deploy/record/deployedContracts";
+import { GATEWAY } from "../../../protocol/abi/gateway";
+import { ROLLUP } from "../../../protocol/abi/rollup";
+import { decodeDelivery } from "../../../protocol/crosschain/delivery";
+import {
+  headerDigest,
+  recoverSigner,
+  rotationDigest,
+  type Rotation,
+  type Target,
+} from "../../../protocol/crosschain/header";
+import { certificateDigest, type Certificate } from "../../../protocol/layer2/batches/certificate";
+import { parseAttestations } from "../../../relayer/cassini/attestor/peerMessages";
+import type { Attestation, RotationAttestation } from "../../../runtime/ports";
+import { networkOf, onOtherChain } from "../../otherChain";
+import { fileAt, parseChainId } from "../../parseValues";
+import type { Session } from "../../session";
+import { TaskError } from "../../taskError";
+
+/** Length of the first argument of `certify`, whose hash is the batch's. */
+const BATCH_BYTES = 14 * 32;
+
+/** A header, rotation or certificate with one signature, and the key that it recovers to. */
+export type Statement =
+  | Attestation
+  | RotationAttestation
+  | { readonly certificate: Certificate; readonly signer: string; readonly signature: string };
+
+export interface EvidenceArgs {
+  readonly transaction?: string;
+  readonly file?: string;
+  readonly chain?: string;
+  readonly rpc?: string;
+}
+
+/** Reads the signed statements of a transaction, and of each line of a file. */
+export async function readStatements(
+  session: Session,
+  deployment: DeployedContracts,
+  args: EvidenceArgs,
+): Promise<Statement[]> {
+  const { gateway, rollup } = deployment;
+  const chainId = args.chain === undefined ? session.chainId : parseChainId("chain", args.chain);
+  const address =
+    chainId === session.chainId ? await gateway.getAddress() : (await gateway.laneState(chainId)).remoteGateway;
+  const target = { chainId, gateway: address, rollup: (await rollup?.rollup.getAddress()) ?? ZeroAddress };
+  const lines = args.file === undefined ? [] : ((await fileAt("file", args.file)).toString().match(/\S.*\S/g) ?? []);
+  const inputs = args.transaction === undefined ? [] : [await inputOf(session, chainId, args.transaction, args.rpc)];
+  return [...inputs, ...lines].flatMap((line) => {
+    try {
+      return isHexString(line) ? ofCall(line, target) : ofJson(line);
+    } catch (error) {
+      throw new TaskError(
+        `${line.slice(0, 40)}…: neither a call of deliver, rotate or certify, nor JSON with attestations. If a contract ` +
+          "has made the call, copy its input from the transaction's trace into --file",
+        error,
+      );
+    }
+  });
+}
+
+async function inputOf(session: Session, chainId: bigint, hash: string, rpc: string | undefined): Promise<string> {
+  const read = async (provider: Provider): Promise<string> => {
+    const found = isHexString(hash, 32) ? await provider.getTransaction(hash) : null;
+    if (found === null) throw new TaskError(`--transaction ${hash}: chain ${chainId} has none; name its --chain`);
+    return found.data;
+  };
+  if (chainId === session.chainId) return read(session.provider);
+  const named = rpc ?? networkOf(session, chainId);
+  if (named === undefined) throw new TaskError(`--rpc is missing: name an endpoint of chain ${chainId}`);
+  return onOtherChain(session, { key: "rpc", named, chainId }, read);
+}
+
+/** Splits a quorum's 64-byte signatures. */
+const signed = <Content>(content: Content, digest: string, signatures: string) =>
+  (signatures.slice(2).match(/.{128}/g) ?? []).map((hex) => ({
+    ...content,
+    signature: `0x${hex}`,
+    signer: recoverSigner(digest, `0x${hex}`),
+  }));
+
+const ofJson = (line: string): Statement[] =>
+  parseAttestations(JSON.parse(line)).flatMap(({ header, target, signature }) =>
+    signed({ header, target }, headerDigest(header, target), signature),
+  );
+
+function ofCall(data: string, target: Target & { readonly rollup: string }): Statement[] {
+  const call = GATEWAY.parseTransaction({ data });
+  if (call?.name === "deliver") {
+    const { header, signatures } = decodeDelivery(call.args[0] as string);
+    return signed({ header, target }, headerDigest(header, target), signatures);
+  }
+  if (call?.name === "rotate") {
+    const rotation = call.args.rotation as Rotation;
+    return signed({ rotation, target }, rotationDigest(rotation, target), call.args.signatures as string);
+  }
+  const { batch, epoch, signatures } = ROLLUP.decodeFunctionData("certify", data);
+  const batchHash = keccak256(dataSlice(data, 4, 4 + BATCH_BYTES));
+  const certificate = { batchHash, number: (batch as { readonly number: bigint }).number, epoch: epoch as bigint };
+  return signed({ certificate }, certificateDigest(certificate, target), signatures as string);
+}

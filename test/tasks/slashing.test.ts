@@ -1,0 +1,110 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { loadFixture, mine } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { id } from "ethers";
+import { GATEWAY } from "../../protocol/abi/gateway";
+import { encodeDelivery } from "../../protocol/crosschain/delivery";
+import { headerDigest, type Header, type Target } from "../../protocol/crosschain/header";
+import { createLog } from "../../runtime/log/log";
+import { RemoteChain, proveQuorum, sendBurst, signDigest, signRotation } from "../support/contracts/crosschain";
+import { OFFENCE } from "../support/contracts/validators";
+import { Layer2, bodyOf, commitmentOf } from "../support/layer2/rollup";
+import { REMOTE_CHAIN, REMOTE_GATEWAY, attesters } from "../support/scenes/deployment";
+import { temporaryFolder } from "../support/temporaryFolder";
+import { postedLayer2 } from "./layer2/postedLayer2";
+import { refusal, run } from "./support";
+
+const AWAY = { chainId: REMOTE_CHAIN, gateway: REMOTE_GATEWAY };
+const FALSE = id("false");
+
+/** A lane past its first checkpoint both ways, with true headers from before and after that. */
+async function busyLane() {
+  const posted = await postedLayer2();
+  const { gateway } = posted.deployment;
+  const remote = new RemoteChain({ chainId: 31_337n, gateway: await gateway.getAddress() });
+  const headers: Header[] = [];
+  for (const count of [2, 128, 128, 1]) {
+    await sendBurst(gateway, count);
+    const from = BigInt(remote.messages.length + 1);
+    for (let sent = 0; sent < count; sent++)
+      remote.send({ recipient: REMOTE_GATEWAY, reclaimable: true, deadline: 1n });
+    await gateway.deliver(encodeDelivery(remote.delivery(attesters(), { from })), { gasLimit: 16_000_000 });
+    const { outSeq: toSeq, outAcc: acc, inSeq: ackSeq, resAcc } = await gateway.laneState(REMOTE_CHAIN);
+    headers.push({ source: 31_337n, sourceBlock: toSeq, epoch: 1n, toSeq, acc, ackSeq, resAcc });
+  }
+  return { ...posted, gateway, remote, early: headers[0]!, late: headers[2]! };
+}
+
+/** Returns the line of a log that has these headers, signed by one validator. */
+function logged(target: Target, ...headers: readonly Header[]): string {
+  const key = attesters()[0]!;
+  const attestations = headers.map((header) => ({
+    header,
+    target,
+    signer: key.address,
+    signature: signDigest(key, headerDigest(header, target)),
+  }));
+  let line = "";
+  createLog({ operator: "one", level: "error" }, { write: (text) => void (line = text) }).error({ attestations });
+  return line;
+}
+
+describe("validator:slash", () => {
+  let lane: Awaited<ReturnType<typeof busyLane>>;
+  beforeEach(async () => (lane = await loadFixture(busyLane)));
+
+  /** Runs the task on a file with this text, and returns all offences that the registry has punished. */
+  async function slash(text: string, args = {}): Promise<readonly bigint[]> {
+    const file = join(temporaryFolder("evidence-"), "evidence");
+    writeFileSync(file, text);
+    await run(lane.file, "validator:slash", { file, ...args });
+    const registry = lane.deployment.validatorRegistry!;
+    return (await registry.queryFilter(registry.filters.OperatorSlashed())).map((event) => event.args.offence);
+  }
+
+  it("slashes each signer of a forged delivery once, and leaves the lanes paused", async () => {
+    const delivery = new RemoteChain(AWAY).delivery(attesters(), { header: { ...lane.late, toSeq: 999n } });
+    const input = GATEWAY.encodeFunctionData("deliver", [encodeDelivery(delivery)]);
+    await refusal(slash(input));
+    await refusal(run(lane.file, "validator:pause-lanes", {}));
+    await slash(input, { chain: "56" });
+    expect(await slash(input, { chain: "56" })).to.deep.equal(Array(3).fill(OFFENCE.falseHead));
+    expect((await lane.gateway.laneState(REMOTE_CHAIN)).paused).to.equal(true);
+  });
+
+  for (const when of ["early", "late"] as const) {
+    it(`proves false messages ${when} in a lane by its logs`, async () => {
+      expect(await slash(logged(AWAY, { ...lane[when], acc: FALSE }))).to.deep.equal([OFFENCE.falseHead]);
+    });
+
+    it(`proves false results ${when} in a lane by its logs`, async () => {
+      expect(await slash(logged(AWAY, { ...lane[when], resAcc: FALSE }))).to.deep.equal([OFFENCE.falseResult]);
+    });
+  }
+
+  it("proves an equivocation about another chain, and nothing by true headers or by a single one of there", async () => {
+    const [{ target }, header] = [lane.remote, lane.remote.header()];
+    for (const text of [logged(AWAY, lane.early), logged(target, header), "0x1234", ""]) await refusal(slash(text));
+    expect(await slash(logged(target, header, lane.remote.header({ acc: FALSE })))).to.deep.equal([OFFENCE.messages]);
+  });
+
+  it("slashes the signers of a rotation that the registry has not published", async () => {
+    const rotation = { epoch: 2n, validUntil: 2n ** 40n, signers: [REMOTE_GATEWAY] };
+    const { signers, signatures } = signRotation(attesters(), rotation, AWAY);
+    const input = GATEWAY.encodeFunctionData("rotate", [rotation, signers, signatures]);
+    expect(await slash(input, { chain: "56" })).to.deep.equal(Array(3).fill(OFFENCE.falseRotation));
+  });
+
+  it("slashes the certifiers of a batch by their transaction, once it is refuted", async () => {
+    const [{ rollup }, layer2] = [lane, await lane.layer2.copy()];
+    const lie = await layer2.post(Layer2.lie(await layer2.draft([bodyOf(layer2, 0)]), 0));
+    const { signers, signatures } = proveQuorum(attesters(), await rollup.certificateDigest(lie.hash, 3, 1));
+    const { hash: transaction, from } = await rollup.certify(lie.batch, 1, signers, signatures);
+    await refusal(slash("", { transaction }));
+    await rollup.commitProof(commitmentOf(lie.hash, 0, from));
+    await mine();
+    await rollup.proveFraud(layer2.proofOf(lie, 0, from));
+    expect(await slash("", { transaction })).to.deep.equal(Array(3).fill(OFFENCE.falseCertificate));
+  });
+});
