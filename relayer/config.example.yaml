@@ -174,6 +174,7 @@ api:
   # proxies: [10.0.0.2]
 
 # Attestation endpoints of other operators: a list, or those announced in the registry, or both.
+# An announced one with a private address is asked only if `static` or api.publicEndpoint names its host.
 peers:
   # static: [https://relayer.other.example]
   fromRegistry: true

@@ -168,6 +168,7 @@ identity:
 # pollMs: 2000
 
 # Relayers that are asked for snapshots and signatures. With fromRegistry, validators choose which URLs this machine requests.
+# Those must be public, or on a host of `static`.
 # peers: { static: [], fromRegistry: true }
 
 # trace | debug | info | warn | error

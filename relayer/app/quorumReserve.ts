@@ -1,7 +1,7 @@
 import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
 import { quorumOf } from "../../protocol/crosschain/quorum";
 import { operatorView } from "../cassini/operatorStatus";
-import { answersOk } from "../role/peerRequest";
+import { answersOk, peerRequest, type PeerSettings } from "../role/peerRequest";
 import type { ChainAccess } from "./chainAccess";
 
 /** Remedy for a quorum without reserve. */
@@ -18,6 +18,7 @@ export interface QuorumReserve {
  * @param own This operator's signer, which counts as ready: its process has checks of its own.
  */
 export async function quorumReserve(
+  config: PeerSettings,
   access: ChainAccess,
   registry: string,
   own: string,
@@ -30,7 +31,7 @@ export async function quorumReserve(
       if (signer === own) return [];
       const { operator } = (await view("keyOf", signer)) as { readonly operator: string };
       const { endpoint } = operatorView(await view("operatorOf", operator));
-      return (await answersOk(endpoint, "ready", signal)) ? [] : [operator];
+      return (await answersOk(peerRequest(config), endpoint, "ready", signal)) ? [] : [operator];
     }),
   );
   const absent = found.flat();

@@ -1,8 +1,10 @@
 import * as http from "node:http";
 import * as https from "node:https";
+import { isIP } from "node:net";
 import { Transform, pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { proxyFor, tunnelling, type Tunnelled } from "./outboundProxy";
+import { PrivateAddress, isPublicAddress, publicLookup } from "./publicAddress";
 
 /** An answer exceeds the caller's size limit. */
 export class AnswerTooLarge extends Error {
@@ -20,8 +22,13 @@ export interface HttpAnswer {
 
 /** Idle connections are closed before a server does so, which many do after five seconds. */
 const CONNECTIONS = { keepAlive: true, timeout: 4_000 };
-const PLAIN = { request: http.request, agent: tunnelling(new http.Agent(CONNECTIONS)) };
-const SECURE = { request: https.request, agent: tunnelling(new https.Agent(CONNECTIONS)) };
+const clientsWith = (options: http.AgentOptions) => ({
+  plain: { request: http.request, agent: tunnelling(new http.Agent(options)) },
+  secure: { request: https.request, agent: tunnelling(new https.Agent(options)) },
+});
+const ANYWHERE = clientsWith(CONNECTIONS);
+/** Has its own connections: one that is reused is not looked up again. */
+const PUBLIC = clientsWith({ ...CONNECTIONS, lookup: publicLookup });
 /** Hosts on this machine. Compression would only cost both ends time: BSC's node compresses each answer if asked. */
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
 /** Most bytes by which a compressed body may be longer than its content. */
@@ -40,7 +47,21 @@ const PIECE_CHUNKS = 1_024;
  * `signal` also ends the reading of the body. Node's `fetch` takes several times the CPU, and a relayer polls all day.
  */
 export function httpRequest(url: URL, signal: AbortSignal, json?: string): Promise<HttpAnswer> {
-  const { request, agent } = url.protocol === "https:" ? SECURE : PLAIN;
+  return send(ANYWHERE, url, signal, json);
+}
+
+/**
+ * Like {@link httpRequest}, for a URL that a stranger has chosen: rejects with PrivateAddress unless it leads to the
+ * public internet. A proxy resolves names by itself, and must refuse private ones.
+ */
+export async function publicRequest(url: URL, signal: AbortSignal): Promise<HttpAnswer> {
+  const host = url.hostname.replace(/^\[|\]$/g, "");
+  if (isIP(host) !== 0 && !isPublicAddress(host)) throw new PrivateAddress(host);
+  return send(PUBLIC, url, signal);
+}
+
+function send({ plain, secure }: typeof ANYWHERE, url: URL, signal: AbortSignal, json?: string): Promise<HttpAnswer> {
+  const { request, agent } = url.protocol === "https:" ? secure : plain;
   const isLocal = LOOPBACK.test(url.hostname);
   // Some providers' firewalls refuse requests without a user agent. A site's services name themselves in it.
   const agentName = /^cos-gamenet-\w+$/.test(process.title) ? process.title : "cos-gamenet-relayer";

@@ -82,8 +82,8 @@ function naming(service: string, findings: readonly Finding[]): readonly Finding
 }
 
 /** Checks that the operators' quorum survives one more failure. */
-function quorumFinding({ chains: [home] }: SiteConfig, signal: AbortSignal): Promise<Finding> {
-  return reserveFinding(new ChainAccess(home), home.registry as string, "", signal);
+function quorumFinding({ chains: [home], sponsor }: SiteConfig, signal: AbortSignal): Promise<Finding> {
+  return reserveFinding(sponsor.relayer, new ChainAccess(home), home.registry as string, "", signal);
 }
 
 /** Asks the site's supervisor; undefined if none answers. */

@@ -12,7 +12,8 @@ import { layer2Findings } from "./layer2Findings";
 import { endpointTrust } from "../endpointTrust";
 import { RESTORE_RESERVE, quorumReserve } from "../quorumReserve";
 import type { KeyOptions } from "../../../runtime/config/keystore";
-import { requireOk } from "../../role/peerRequest";
+import { httpRequest } from "../../../runtime/http/httpRequest";
+import { requireOk, type PeerSettings } from "../../role/peerRequest";
 
 /** Lists the endpoint operators that are trusted for a chain. Informational, never fails. */
 function trustFindings(chain: ChainConfig): readonly Finding[] {
@@ -34,20 +35,21 @@ function storeFinding({ store }: RelayerConfig): Promise<Finding> {
 function publicEndpointFinding(endpoint: string, signal: AbortSignal): Promise<Finding> {
   const remedy = "start the relayer, and let api.publicEndpoint lead to it from outside";
   return find("api", "is reachable at its public endpoint", remedy, async () => {
-    await requireOk(endpoint, "health", signal);
+    await requireOk(httpRequest, endpoint, "health", signal);
     return endpoint;
   });
 }
 
 /** Checks that the quorum survives one more failure. @param own A signer that counts as ready. */
 export function reserveFinding(
+  config: PeerSettings,
   home: ChainAccess,
   registry: string,
   own: string,
   signal: AbortSignal,
 ): Promise<Finding> {
   return find("quorum", "has a reserve", RESTORE_RESERVE, async () => {
-    const { hasReserve, words } = await quorumReserve(home, registry, own, signal);
+    const { hasReserve, words } = await quorumReserve(config, home, registry, own, signal);
     return hasReserve ? words : fail(words);
   });
 }
@@ -69,7 +71,7 @@ async function operatorFindings(config: RelayerConfig, signal: AbortSignal): Pro
             { signer: own, publicEndpoint: api.publicEndpoint },
             signal,
           ),
-          reserveFinding(new ChainAccess(home), home.registry, own, signal),
+          reserveFinding(config, new ChainAccess(home), home.registry, own, signal),
         ];
   return Promise.all([...registered, ...(roles.attestor ? [peersFinding(config, access, own, signal)] : [])]);
 }

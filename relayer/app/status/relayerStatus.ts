@@ -150,6 +150,7 @@ async function describeReserve(status: Status, { chainId, registry }: ChainConfi
   if (registry === undefined || accounts.signer === undefined) return;
   try {
     const { hasReserve, words } = await quorumReserve(
+      status.config,
       access.get(chainId) as ChainAccess,
       registry,
       accounts.signer,

@@ -2,7 +2,7 @@ import { answerText, httpRequest } from "../../../runtime/http/httpRequest";
 import { within } from "../../../runtime/async/abort";
 import { RelayerError } from "../../../runtime/errors";
 import type { Attestation, AttestationPeer, RotationAttestation } from "../../../runtime/ports";
-import { peerUrl, PEER_TIMEOUT_MS } from "../../role/peerRequest";
+import { peerUrl, PEER_TIMEOUT_MS, type PeerRequest } from "../../role/peerRequest";
 import { WAIT_LIMIT_MS, parseAttestations, parseRotations } from "./peerMessages";
 
 /** Largest answer that is read, in bytes; a full page is smaller. */
@@ -15,7 +15,11 @@ type Query = Readonly<Record<string, bigint | number | string | undefined>>;
  * signatures.
  */
 export class HttpPeer implements AttestationPeer {
-  constructor(readonly endpoint: string) {}
+  /** @param request The default reaches any host: give `peerRequest` for an endpoint of the registry. */
+  constructor(
+    readonly endpoint: string,
+    private readonly request: PeerRequest = httpRequest,
+  ) {}
 
   async attestations(
     query: Parameters<AttestationPeer["attestations"]>[0],
@@ -39,7 +43,7 @@ export class HttpPeer implements AttestationPeer {
     }
     try {
       return await within(waitMs + PEER_TIMEOUT_MS, signal, async (limited) => {
-        const response = await httpRequest(url, limited);
+        const response = await this.request(url, limited);
         const text = await answerText(response, ANSWER_BYTES);
         if (response.status !== 200) throw new Error(`HTTP status ${response.status}: ${text.slice(0, 200)}`);
         return JSON.parse(text) as unknown;

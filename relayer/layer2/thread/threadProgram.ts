@@ -10,7 +10,7 @@ import { threadPorts } from "./threadPorts";
 // The program of layer 2's thread; `Layer2Thread` starts it.
 
 const settings = workerData as Layer2Settings;
-const peers = new PeerList(settings);
+const peers = new PeerList({ ...settings, chains: [settings.chain] });
 let roles: OpenRoles | undefined;
 const sequencer = (): ServedSequencer => roles?.sequencer as ServedSequencer;
 

@@ -6,7 +6,7 @@ describe("PeerList", () => {
   const peers = { static: ["https://one"], fromRegistry: true };
 
   it("makes one peer for each endpoint but its own, and keeps it while the endpoint is listed", () => {
-    const list = new PeerList({ api, peers });
+    const list = new PeerList({ api, peers, chains: [] });
     let made = 0;
     const present = list.madeBy((endpoint) => ({ endpoint, number: ++made }), ["https://more"]);
     const [one, more] = [

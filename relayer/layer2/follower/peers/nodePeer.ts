@@ -4,7 +4,7 @@ import { AnswerTooLarge, answerText, httpRequest, type HttpAnswer } from "../../
 import { within } from "../../../../runtime/async/abort";
 import { RelayerError } from "../../../../runtime/errors";
 import type { SignedCertificate } from "../../../../runtime/ports";
-import { PEER_TIMEOUT_MS, peerUrl } from "../../../role/peerRequest";
+import { PEER_TIMEOUT_MS, peerUrl, type PeerRequest } from "../../../role/peerRequest";
 import type { CertificatePeer } from "../../certifier/certificateCollector";
 import type { EntryPeer } from "../queueReader";
 import { certificatesPage, entriesPage } from "./nodeMessages";
@@ -14,7 +14,11 @@ const ANSWER_BYTES = 1_048_576;
 
 /** Another rollup node over HTTP. Only the format of answers is checked here; callers verify the content. */
 export class NodePeer implements CertificatePeer, EntryPeer {
-  constructor(readonly endpoint: string) {}
+  /** @param request The default reaches any host: give `peerRequest` for an endpoint of the registry. */
+  constructor(
+    readonly endpoint: string,
+    private readonly request: PeerRequest = httpRequest,
+  ) {}
 
   async certificates(
     { after }: { readonly after: bigint },
@@ -53,7 +57,7 @@ export class NodePeer implements CertificatePeer, EntryPeer {
   private async get(path: string, signal: AbortSignal): Promise<HttpAnswer> {
     const url = peerUrl(this.endpoint, path);
     try {
-      const response = await httpRequest(url, signal);
+      const response = await this.request(url, signal);
       if (response.status === 200) return response;
       response.body.destroy();
       throw new Error(`HTTP status ${response.status}`);

@@ -15,6 +15,7 @@ import type {
 import { within } from "../../../../runtime/async/abort";
 import { toJson } from "../../../../runtime/json";
 import { HttpPeer } from "../../../../relayer/cassini/attestor/httpPeer";
+import { peerRequest } from "../../../../relayer/role/peerRequest";
 import { bytes, fields } from "../../../../runtime/chain/endpoints/quantity";
 import type { ChainSource } from "../../chains/chainSource";
 import { ONLY } from "../../facts";
@@ -61,7 +62,10 @@ async function askPeers<Answer>(
 ): Promise<Answer[]> {
   const validators = config.peers.fromRegistry ? ((await store.fact("validators", ONLY))?.validators ?? []) : [];
   const registered = validators.filter(({ status }) => status === "active").map(({ endpoint }) => endpoint);
-  const peers = [...new Set([...config.peers.static, ...registered])].map((endpoint) => new HttpPeer(endpoint));
+  const request = peerRequest(config);
+  const peers = [...new Set([...config.peers.static, ...registered])].map(
+    (endpoint) => new HttpPeer(endpoint, request),
+  );
   const answers = await Promise.allSettled(
     peers.map((peer) => within(PEER_MS, signal, (limited) => ask(peer, limited))),
   );
