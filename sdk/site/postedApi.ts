@@ -30,7 +30,11 @@ export const progressOf = (seats: readonly { readonly nonce: bigint }[]): bigint
 
 /** Reads layer 2 from the batches that the site's index has executed, so that signing needs no sequencer. */
 export class PostedApi extends SequencerApi {
-  constructor(private readonly server: Server) {
+  /** @param from The server of single leaves: the index, or the sponsor, which knows no certificates. */
+  constructor(
+    private readonly server: Server,
+    private readonly from: "api" | "sponsor" = "api",
+  ) {
     super(server.origin, server.fetcher);
   }
 
@@ -100,7 +104,7 @@ export class PostedApi extends SequencerApi {
   }
 
   private async read(index: number) {
-    const found = await ask<IndexedLeaf>(this.server, `/api/leaves/${index}`).catch((error: ServerError) => {
+    const found = await ask<IndexedLeaf>(this.server, `/${this.from}/leaves/${index}`).catch((error: ServerError) => {
       if (error.code !== "UNKNOWN") throw error;
     });
     return found ? { batch: found.batch, leaf: decodeLeaf(getBytes(found.bytes)) } : undefined;

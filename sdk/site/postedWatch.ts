@@ -12,6 +12,14 @@ export const PATIENCE_SECONDS = 600;
 /** Interval at which a running table is compared although no batch was told. */
 const COMPARE_MS = 30_000;
 
+/** Two servers that execute the posted batches, each by itself. */
+export interface PostedSources {
+  /** Reads the table from the index; undefined if it does not run in the posted batches. */
+  readonly posted?: () => Promise<PostedTable | undefined>;
+  /** Reads it from the sponsor, which decides where sequencer and index differ. */
+  readonly witness?: () => Promise<PostedTable | undefined>;
+}
+
 /** Compares what the sequencer shows of a table with the posted batches. */
 export class PostedWatch {
   /** Undefined if the table does not run in the posted batches. */
@@ -19,6 +27,7 @@ export class PostedWatch {
   isOld = true;
   /** True once the table is known to be fast. No forced move would be in time there, so comparing ends. */
   isFast = false;
+  private source: keyof PostedSources = "posted";
   private readAt = 0;
   /** The states that the sequencer has shown, by the number of moves. A time-out gives a second one. */
   private readonly history = new Map<bigint, string[]>();
@@ -30,7 +39,7 @@ export class PostedWatch {
   /** @param now Returns the chain's Unix seconds. */
   constructor(
     private readonly rules: Rules,
-    private readonly source: (() => Promise<PostedTable | undefined>) | undefined,
+    private readonly sources: PostedSources,
     private readonly now: () => number,
   ) {}
 
@@ -40,12 +49,29 @@ export class PostedWatch {
     if (!this.isOld && !isUrgent && (!hasBegun || performance.now() < this.readAt + COMPARE_MS)) return false;
     const before = this.table;
     [this.isOld, this.readAt] = [false, performance.now()];
-    this.table = await this.source?.().catch(() => {
+    this.table = await this.sources[this.source]?.().catch(() => {
       this.isOld = true;
       return before;
     });
     if (this.table !== undefined && isFast(this.table)) [this.isFast, this.table] = [true, undefined];
     return this.table !== undefined && !this.history.get(this.table.progress)?.includes(this.table.state);
+  }
+
+  /**
+   * Replaces the index by the witness for good, after sequencer and index have differed: one of those two is at fault.
+   * False if that was done before, or the witness is silent.
+   */
+  async callWitness(): Promise<boolean> {
+    if (this.source === "witness" || this.sources.witness === undefined) return false;
+    const table = await this.sources.witness().catch(() => null);
+    if (table !== null) [this.source, this.table] = ["witness", table];
+    return table !== null;
+  }
+
+  /** True if the index has this table in a certified batch. */
+  async isCertified(table: PostedTable): Promise<boolean> {
+    const indexed = this.source === "posted" ? table : await this.sources.posted?.();
+    return indexed?.state === table.state && indexed.progress === table.progress && indexed.isCertified();
   }
 
   /**
@@ -60,7 +86,9 @@ export class PostedWatch {
       history.set(progress, [...(history.get(progress) ?? []), found.state]);
     if (table === undefined) return false;
     if (found === undefined && !hasEnded) return true;
-    const turn = await this.rules.turn(getBytes(table.state));
+    const turn = await this.rules.turn(getBytes(table.state)).catch(() => undefined);
+    // An invented state may make the rules fail.
+    if (turn === undefined) return true;
     const isDue =
       (found === undefined || progress > table.progress) && (turn === ANYONE || turn === BigInt(seat ?? -1));
     if (!isDue) this.behind = undefined;

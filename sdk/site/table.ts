@@ -11,8 +11,8 @@ import { Turns } from "../turns";
 import { ignoreRefusal, playsAt, type Guest, type KeyStore } from "./guest";
 import { noteAfter, withMove, type Kept } from "./keptMoves";
 import { isFast } from "./tableTerms";
-import { PATIENCE_SECONDS, PostedWatch } from "./postedWatch";
-import { progressOf, type PostedTable } from "./postedApi";
+import { PATIENCE_SECONDS, PostedWatch, type PostedSources } from "./postedWatch";
+import { progressOf } from "./postedApi";
 
 const POLL_MS = 500;
 /** Pause while changes are told; it only catches one that was lost. */
@@ -56,13 +56,11 @@ export interface TableView {
 }
 
 /** The way around the sequencer. */
-export interface Forcing {
+export interface Forcing extends PostedSources {
   /** Hands a signed move, in hex, to the sponsor. */
   readonly ask: (signed: string) => Promise<void>;
   /** Time for which the sequencer is tried alone. */
   readonly afterMs: number;
-  /** Reads the table from the posted batches; undefined if it does not run there. */
-  readonly posted?: () => Promise<PostedTable | undefined>;
   /** Returns the chain's Unix seconds. */
   readonly now?: () => number;
   /** Highest stake, in wei, at which a secret is revealed in a state that is not certified. */
@@ -106,7 +104,7 @@ export class Table {
   private endPause: () => void = () => undefined;
 
   constructor(private readonly options: TableOptions) {
-    this.posted = new PostedWatch(options.rules, options.forcing?.posted, () => this.now());
+    this.posted = new PostedWatch(options.rules, options.forcing ?? {}, () => this.now());
     this.posted.isFast = options.agreed !== undefined && isFast(options.agreed);
   }
 
@@ -215,6 +213,10 @@ export class Table {
     const isOther =
       (await this.posted.contradicts(found, finished !== undefined || phase === "over", this.view.seat)) ||
       (await this.posted.shutsOut(found, (each) => this.playsIn(each)));
+    if (isOther && (await this.posted.callWitness())) {
+      this.isOld = true;
+      return true;
+    }
     if (isOther !== differs) this.show({ differs: isOther });
     if (isOther) {
       await this.goByPosted();
@@ -301,10 +303,15 @@ export class Table {
     const { table } = this.posted;
     const stake = BigInt((this.options.agreed ?? table ?? session).stake);
     if (this.posted.isFast || stake <= (this.options.forcing?.certifiedAbove ?? stake)) return true;
+    const isNear = (deadline: bigint): boolean => this.now() > Number(deadline) - PATIENCE_SECONDS;
+    if (table !== undefined && isNear(table.deadline)) return true;
+    // An index that tells too late a deadline would have the secret held until the turn is lost.
+    if (isNear(session.deadline) && (await this.posted.callWitness())) return this.mayReveal(session, seat, move);
     if (table === undefined) return this.now() > (this.heldSince ??= this.now()) + PATIENCE_SECONDS;
-    if (this.now() > Number(table.deadline) - PATIENCE_SECONDS) return true;
     const isDue = table.nonces[seat] === BigInt(this.pending?.nonce ?? -1);
-    return isDue && (await this.after(table, seat, move)) !== undefined && table.isCertified().catch(() => false);
+    return (
+      isDue && (await this.after(table, seat, move)) !== undefined && this.posted.isCertified(table).catch(() => false)
+    );
   }
 
   private async send(): Promise<void> {

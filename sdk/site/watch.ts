@@ -17,6 +17,7 @@ export const forcingAt = (server: Server, network: ReadyNetwork, session: Sessio
   // A restart of the sequencer takes less time.
   afterMs: 30_000,
   posted: () => new PostedApi(server).table(session),
+  witness: () => new PostedApi(server, "sponsor").table(session),
   now: () => chainSeconds(network),
   certifiedAbove: network.certifiedAbove === undefined ? undefined : BigInt(network.certifiedAbove),
 });

@@ -3,13 +3,28 @@ import { ChainAccess } from "../../relayer/app/chainAccess";
 import { RESERVE_GAS } from "../../relayer/app/monitor";
 import type { ChainConfig } from "../../relayer/config/config";
 import { sendOnce, type Call, type SendDeps, type Sent } from "../../relayer/layer2/contract/sendOnce";
-import type { Clock, GasMarket } from "../../runtime/ports";
+import { lastAttempt } from "../../relayer/store/submitAttempt";
+import type { ChainReader, Clock, GasMarket } from "../../runtime/ports";
 
 /** Time for which a balance and a gas price are reused: strangers' requests ask for both. */
 const KEPT_MS = 10_000;
 
 /** Refusal of a call whose value would touch the reserve. */
 export const UNAFFORDABLE = "the sponsor cannot afford it";
+
+interface AccountDeps extends SendDeps {
+  readonly sender: SendDeps["sender"] & GasMarket;
+  readonly reader: Pick<ChainReader, "estimateGas" | "finalized">;
+  readonly clock: Clock;
+}
+
+/** A call that has succeeded in a block which may not be final. */
+interface Mined {
+  readonly call: Call;
+  readonly block: bigint;
+  /** Ends with the lease under which it was sent. */
+  readonly term: AbortSignal;
+}
 
 /** The sponsor's account on layer 1. */
 export class SponsorAccount {
@@ -18,12 +33,13 @@ export class SponsorAccount {
   readonly reserve: bigint;
   /** Wei of the calls that are not mined yet. */
   private inFlight = 0n;
+  private readonly mined = new Map<string, Mined>();
   private readonly access: ChainAccess;
   private readonly kept = new Map<string, { readonly wei: Promise<bigint>; readonly until: number }>();
 
   constructor(
     chain: ChainConfig,
-    private readonly deps: SendDeps & { readonly sender: GasMarket; readonly clock: Clock },
+    private readonly deps: AccountDeps,
   ) {
     this.address = deps.sender.address;
     this.reserve = RESERVE_GAS * chain.maxGasPrice;
@@ -65,10 +81,33 @@ export class SponsorAccount {
     const { value = 0n } = call;
     if (value > 0n && value > this.spareOf(await this.balance(signal))) return UNAFFORDABLE;
     this.inFlight += value;
-    return sendOnce(this.deps, key, call, signal).finally(() => {
+    return this.sendWatched(key, call, signal).finally(() => {
       this.inFlight -= value;
       this.kept.delete("balance");
     });
+  }
+
+  /** Checks each call once its block's height is final. The sender repeats one that a reorg has dropped, with its nonce. */
+  async step(signal: AbortSignal): Promise<void> {
+    if (this.mined.size === 0) return;
+    const { reader, store, rollup } = this.deps;
+    const { number: final } = await reader.finalized(signal);
+    for (const [key, { call, block, term }] of [...this.mined]) {
+      if (block > final) continue;
+      const { row } = await lastAttempt(store, { chainId: rollup.chainId, sender: this.address, key });
+      // A new transaction would need the checks of its duty again.
+      if (term.aborted || row === undefined || row.status === "abandoned") this.mined.delete(key);
+      else await this.sendWatched(key, call, signal, final);
+    }
+  }
+
+  /** Sends a call, and keeps it for `step` if it has succeeded after the block `final`. */
+  private async sendWatched(key: string, call: Call, term: AbortSignal, final = 0n): Promise<Sent> {
+    const sent = await sendOnce(this.deps, key, call, term);
+    const block = typeof sent !== "string" && sent.outcome.succeeded ? sent.outcome.blockNumber : 0n;
+    if (block > final) this.mined.set(key, { call, block, term });
+    else this.mined.delete(key);
+    return sent;
   }
 
   private balance(signal: AbortSignal): Promise<bigint> {

@@ -16,10 +16,13 @@ import { nameLabel } from "./sponsorConfig";
 
 /** Requests of one network address: a second, and at once. */
 const RATE = [5, 50] as const;
+/** Leaves have their own limit: reading a table takes several, and must not keep its move from being forced. */
+const LEAF_RATE = [20, 100] as const;
 const MAX_BODY_BYTES = 2_048;
 
 const guestBody = z.strictObject({ address });
 const claimBody = z.strictObject({ leaf: z.int().positive().max(0xffff_ffff) });
+const leafParams = z.object({ leaf: z.coerce.number().pipe(claimBody.shape.leaf) });
 const questBody = claimBody.extend({ quest: z.int().positive(), seat: z.int().min(0).max(15) });
 /** At most `Rollup.MAX_FORCED_BYTES`. */
 const forceBody = z.strictObject({ signed: z.string().regex(/^0x([0-9a-f]{2}){1,512}$/, "give lowercase hex") });
@@ -36,15 +39,17 @@ export interface Duties {
   readonly forces: Forces;
   readonly quests: Quests;
   readonly names: FreeNames;
+  readonly leaf: (index: number, signal: AbortSignal) => Promise<string>;
 }
 
 /** Adds the sponsor's routes; `README.md` lists them. */
 export function sponsorRoutes(
   app: FastifyInstance,
-  { guests, exits, forces, quests, names }: Duties,
+  { guests, exits, forces, quests, names, leaf }: Duties,
   clock: Clock,
 ): void {
   const rate = new RateLimit(...RATE, clock);
+  const leafRate = new RateLimit(...LEAF_RATE, clock);
   const closing = closingSignal(app);
   const clientOf = ({ ip }: FastifyRequest): string => {
     const client = clientAddress(ip);
@@ -66,6 +71,10 @@ export function sponsorRoutes(
   app.post("/sponsor/forces", { bodyLimit: MAX_BODY_BYTES }, async (request) => {
     await forces.request(parseRequest(forceBody, request.body).signed, clientOf(request), closing);
     return {};
+  });
+  app.get("/sponsor/leaves/:leaf", async ({ ip, params }) => {
+    if (!leafRate.allows(clientAddress(ip))) throw rateLimited();
+    return { bytes: await leaf(parseRequest(leafParams, params).leaf, closing) };
   });
   app.post("/sponsor/quests", async (request) => {
     const { quest, leaf, seat } = parseRequest(questBody, request.body);

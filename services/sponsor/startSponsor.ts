@@ -25,11 +25,12 @@ import { Exits } from "./exits";
 import { Forces } from "./forces";
 import { FreeNames } from "./freeNames";
 import { Guests } from "./guests";
+import { postedLeaf } from "./postedLeaf";
 import { Quests } from "./quests";
 import { SponsorAccount } from "./sponsorAccount";
 import type { SponsorConfig } from "./sponsorConfig";
 import type { SponsorDeps } from "./sponsorDeps";
-import { sponsorRoutes, type Duties } from "./sponsorRoutes";
+import { sponsorRoutes } from "./sponsorRoutes";
 import { openTables } from "./sponsorTables";
 
 const MAX_BACKOFF_MS = 10_000;
@@ -70,7 +71,7 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
   };
   const key = await loadPrivateKey(config.relayer.sender as KeySource, { prompt: undefined, warn: () => undefined });
   const guests = new Guests(deps, await walletSigner(new Wallet(key), { chainId, rollup }), chainId);
-  const duties: Duties = {
+  const duties = {
     guests,
     exits: new Exits(deps),
     forces: new Forces(deps),
@@ -93,14 +94,14 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
       runner.run(signal),
       loop("purse", pollMs, () => guests.watch()),
       loop("metrics", COUNT_MS, () => count(deps, context)),
-      ...Object.entries({ ...duties }).map(([part, duty]) =>
+      ...Object.entries({ ...duties, reorgs: deps.account }).map(([part, duty]) =>
         loop(part, pollMs, () => whileSending(sender, (term) => duty.step(term), signal)),
       ),
     ]);
   };
   return {
     ...{ name: "sponsor", run },
-    routes: (api) => sponsorRoutes(api, duties, clock),
+    routes: (api) => sponsorRoutes(api, { ...duties, leaf: (index, signal) => postedLeaf(deps, index, signal) }, clock),
     check: () => check(deps, runner, guests, ending),
   } satisfies Role;
 }
@@ -121,7 +122,7 @@ async function openFollower(context: Context, reader: Reader, sender: LeasedSend
     ...{ rollup, startBlock, pollMs, clock, crypto, reader, store, storage, blobProver },
     gateway: chainOf(config, chainId).gateway,
     emit: rollupObserver({ ...context, chainId }),
-    peers: peers.madeBy((endpoint) => new NodePeer(endpoint)),
+    peers: peers.madeBy((endpoint, request) => new NodePeer(endpoint, request)),
     challenger: { sender, payout: sender.address, freezes: false },
   });
 }

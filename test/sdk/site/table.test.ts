@@ -258,7 +258,7 @@ describe("A seat at a table", () => {
           url.includes("/sessions/")
             ? Response.json(told, { status: lie === "no table" ? 404 : 200 })
             : fetch(url, init);
-        const table = await game.open({ posted: () => game.post() });
+        const table = await game.open({ posted: () => game.post(), witness: () => game.post() });
         await until(() => table.view.differs && markAt(table, 0) === 1);
         await table.play({ move: "0x08" });
         await until(() => game.handed.length > 0);
@@ -270,11 +270,46 @@ describe("A seat at a table", () => {
     );
   }
 
+  for (const [lie, change] of Object.entries({
+    "an invented move": { progress: 99n },
+    "a state that the rules cannot read": { state: "0x" },
+    "a move that is never posted": {},
+  })) {
+    it(
+      `shows the player's turn and takes its move, if the index alone tells of ${lie}`,
+      withGame(async (game) => {
+        const told = { ...(await game.post()), ...change };
+        await game.mark(0, 4, 0);
+        const table = await game.open({ posted: async () => told, witness: () => game.post() });
+        game.late = 700;
+        await table.play({ move: "0x08" });
+        await until(() => markAt(table, 8) === 0 || table.view.differs);
+        expect([table.view.differs, game.handed]).to.deep.equal([false, []]);
+      }),
+    );
+  }
+
+  it(
+    "reveals a secret in time, if the index hides its certificate and its deadline",
+    withGame(async (game) => {
+      const posted = async () => ({ ...(await game.post()), deadline: 2n ** 40n });
+      const table = await game.open({ certifiedAbove: STAKE - 1n, posted, witness: () => game.post() });
+      await table.play({ move: "0x04", reveals: true });
+      await until(() => table.view.awaitsCertificate);
+      game.late = Number(table.view.session!.deadline - now()) - 300;
+      await until(() => markAt(table, 4) === 0);
+    }),
+  );
+
   it(
     "forces a move that the sequencer refuses, or shows and does not post",
     withGame(async (game) => {
       const first = await game.post();
-      const table = await game.open({ afterMs: 0, posted: async () => first });
+      const table = await game.open({
+        afterMs: 0,
+        posted: async () => first,
+        witness: () => Promise.reject(new Error("silent")),
+      });
       game.fetcher = refusing("RULES_REFUSED");
       await table.play({ move: "0x04" });
       await until(() => game.handed.length > 0);

@@ -18,6 +18,7 @@ import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
 import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
 import { RollupClient } from "../../../sdk/layer2/rollupClient";
 import { SequencerApi, type LedgerSession } from "../../../sdk/layer2/sequencerApi";
+import { PostedApi } from "../../../sdk/site/postedApi";
 import { openTables } from "../../../services/sponsor/sponsorTables";
 import { startSponsor } from "../../../services/sponsor/startSponsor";
 import type { SiteConfig } from "../../../services/supervisor/siteConfig";
@@ -261,6 +262,9 @@ describe("The sponsor", () => {
 
     isDown = true;
     await until(async () => (await post("forces", await move(ada, 0, 4))) === "OK");
+    const witness = new PostedApi({ origin: sponsor.url, fetcher: fetch }, "sponsor");
+    expect((await (await witness.table(session))?.whole())?.players[1]).to.deep.equal(seen.players[1]);
+    expect(await witness.table(999_999)).to.equal(undefined);
     const forged = `${hexlify(leaving).slice(0, -8)}00000000`;
     const answers = [
       await move(ada, 0, 5),

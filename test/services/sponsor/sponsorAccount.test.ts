@@ -1,0 +1,48 @@
+import { mine, setBalance, takeSnapshot } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { Wallet, ZeroAddress, parseEther } from "ethers";
+import { ethers } from "hardhat";
+import type { ChainConfig } from "../../../relayer/config/config";
+import { Store } from "../../../relayer/store/store";
+import type { VerifiedBlock } from "../../../runtime/ports";
+import { NonceSender } from "../../../runtime/sender/sender";
+import { systemClock as clock } from "../../../runtime/systemClock";
+import { SponsorAccount } from "../../../services/sponsor/sponsorAccount";
+import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
+
+describe("The sponsor's account", () => {
+  const { signal } = new AbortController();
+  let endpoint: InProcessEndpoint;
+  let store: Store;
+  before(async () => ([endpoint, store] = [await startInProcessEndpoint(), await Store.open({ sqlite: ":memory:" })]));
+  after(() => Promise.all([endpoint.stop(), store.close()]));
+
+  it("repeats a call after each reorg that drops it, pays once, and rests when it is final", async () => {
+    const [signer, { address: to }] = [Wallet.createRandom(), Wallet.createRandom()];
+    await setBalance(signer.address, parseEther("100"));
+    const endpoints: ChainConfig["endpoints"] = [{ url: endpoint.url, operator: "one", own: true }];
+    const chain = { chainId: 31_337n, endpoints, maxGasPrice: 10n ** 12n, requestTimeoutMs: 30_000, pollMs: 10 };
+    let polls = 0;
+    const finalized = async () => {
+      polls++;
+      return { number: BigInt(await ethers.provider.getBlockNumber()) } as VerifiedBlock;
+    };
+    const account = new SponsorAccount(chain as ChainConfig, {
+      ...{ store, clock, rollup: { chainId: chain.chainId, rollup: ZeroAddress } },
+      sender: new NonceSender({ ...chain, signer, clock, store: store.transactions, fees: chain }),
+      reader: { estimateGas: async () => 21_000n, finalized },
+    });
+    const fork = await takeSnapshot();
+    await account.send("advance", { to, data: "0x", value: 7n }, signal);
+    for (const blocks of [1, 2]) {
+      await fork.restore();
+      await mine(blocks);
+      expect(await ethers.provider.getBalance(to)).to.equal(0n);
+      await account.step(signal);
+      expect(await ethers.provider.getBalance(to)).to.equal(7n);
+    }
+    await account.step(signal);
+    await account.step(signal);
+    expect([await ethers.provider.getBalance(to), polls]).to.deep.equal([7n, 3]);
+  });
+});
