@@ -22,7 +22,7 @@ export const forcingAt = (server: Server, network: ReadyNetwork, session: Sessio
   certifiedAbove: network.certifiedAbove === undefined ? undefined : BigInt(network.certifiedAbove),
 });
 
-type Watched = Pick<Table, "follow" | "poll" | "isTold">;
+type Watched = Pick<Table, "follow" | "poll" | "compare" | "isTold">;
 
 /** Follows a table until it has ended, by the changes that a site pushes. Without the socket it polls, and reconnects. */
 export async function watch(server: Server, table: Watched, session: SessionId, signal: AbortSignal): Promise<void> {
