@@ -281,7 +281,10 @@ describe("A seat at a table", () => {
         const told = { ...(await game.post()), ...change };
         await game.mark(0, 4, 0);
         const table = await game.open({ posted: async () => told, witness: () => game.post() });
-        game.late = 700;
+        game.fetcher = (url, init) => {
+          if (init.method === "POST") game.late = 700;
+          return fetch(url, init);
+        };
         await table.play({ move: "0x08" });
         await until(() => markAt(table, 8) === 0 || table.view.differs);
         expect([table.view.differs, game.handed]).to.deep.equal([false, []]);
