@@ -13,6 +13,7 @@ describe("Watching a table", () => {
     };
     const table = {
       isTold: false,
+      compare: () => undefined,
       follow: async (signal: AbortSignal) => void (await once(signal, "abort")),
       poll: (each: unknown) => pushed.push(each),
     };
