@@ -19,7 +19,7 @@ describe("errors of routes", () => {
         route.emit("fails");
         throw Object.assign(new Error(), { name });
       });
-      const caller = request(await app.listen({ host: "127.0.0.1" })).on("error", () => undefined);
+      const caller = request(await app.listen({ host: "127.0.0.1", port: 0 })).on("error", () => undefined);
       caller.end();
       await once(route, "fails");
       await nextTurn();
