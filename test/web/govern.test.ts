@@ -20,6 +20,7 @@ import { FIELDS, ROLE_NAMES, parseFields } from "../../web/src/govern/fields";
 import { propose, readProposal, stepsOf, vote, weightOf } from "../../web/src/govern/governor";
 import { PARAMETERS } from "../../web/src/govern/parameters";
 import { startInProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
+import { codeOf } from "../support/failures";
 import { recordFile } from "../support/recordFile";
 import { parts, testArtifacts } from "../support/scenes/deployment";
 import { deployForHolder, holderScene, signerAs } from "../support/scenes/holderScene";
@@ -91,7 +92,6 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
   });
 
   const call = (name: string, ...values: unknown[]): ProposalCall => callOf(scene.site, actionNamed(name)!, values);
-  const codeOf = (attempt: Promise<unknown>) => attempt.then(String, ({ code }: { code: string }) => code);
   const due = async (account: string) =>
     (await scene.settle().then(() => scene.index.get<DueVotes>(`/voters/${account}`))).due;
 

@@ -18,6 +18,7 @@ import { parseReceiver } from "../../web/src/chain/receiver";
 import { RpcError } from "../../web/src/chain/rpc";
 import { spend } from "../../web/src/chain/spend";
 import { holderOf, transact, type Action, type Holder } from "../../web/src/chain/transact";
+import { codeOf } from "../support/failures";
 import { parts } from "../support/scenes/deployment";
 import { deployForHolder, holderScene, signerAs } from "../support/scenes/holderScene";
 
@@ -42,11 +43,6 @@ describe("A holder, by the pages' code", () => {
   const node = async (kind = 0): Promise<Action> => (await view()).nodes[kind]?.action as Action;
   const next = async (key: string, which: "action" | "option" = "action") =>
     transact(holder, (await position(key))?.[which] as Action);
-  const codeOf = (attempt: Promise<unknown>) =>
-    attempt.then(
-      () => "none",
-      ({ code }: { code: string }) => code,
-    );
   const coins = (account = holder.address) => ethers.provider.getBalance(account);
   const cos = (account = holder.address) => home.token.cos.balanceOf(account);
   const become = (address: string): void =>
@@ -226,7 +222,7 @@ describe("A holder, by the pages' code", () => {
   it("sends once from two tabs at the same moment", async () => {
     const action = await node();
     const tabs = [holder, holderOf(scene.site, holder, holder.store, holder.review)];
-    expect(await Promise.all(tabs.map((tab) => codeOf(transact(tab, action))))).to.have.members(["none", "STILL_OPEN"]);
+    expect(await Promise.all(tabs.map((tab) => codeOf(transact(tab, action))))).to.have.members(["done", "STILL_OPEN"]);
   });
 
   it("does not send again while it is unknown whether the wallet did, and learns it from the nonce", async () => {
@@ -327,7 +323,7 @@ describe("A holder, by the pages' code", () => {
         await setBalance(holder.address, 1n);
         return (await execute()).hash;
       });
-      expect(await codeOf(transact(holder, await node()))).not.to.equal("none");
+      expect(await codeOf(transact(holder, await node()))).not.to.equal("done");
       expect(holder.journal.entries()[0]?.state).to.equal("failed");
     });
 

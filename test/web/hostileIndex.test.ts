@@ -54,6 +54,19 @@ describe("The pages, with an index that lies or is silent", () => {
     expect((await eventsOf(site, holder.address, undefined, 1)).rows).to.have.length(100);
   });
 
+  it("take neither a hash, a writer, a certificate nor a consent from the index", async () => {
+    const [{ farm, stranger, write }, document] = [records, id("file")];
+    const uids = [
+      await write(farm, { kind: "notice", text: "Another file", document: id("other") }),
+      await write(stranger, { kind: "credit", subject: farm, document }),
+      id("never written"),
+    ];
+    told = { rows: uids.map((uid) => ({ uid, kind: "notice", document, writer: farm, isCertified: true })) };
+    const { matches, marks } = await findByFile(site, document);
+    expect(matches.map((each) => [each.record.writer, each.isWithheld])).to.deep.equal([[stranger, true]]);
+    expect(marks.certified).to.deep.equal([]);
+  });
+
   it("tell an unknown consent from none, and take a hidden one by its own link", async () => {
     const [{ farm, shop, write }, document] = [records, id("credit")];
     const uid = await write(farm, { kind: "credit", subject: shop, document });

@@ -7,14 +7,9 @@ import { HolderError } from "../../web/src/chain/holderError";
 import { payingTo, resolveAccount } from "../../web/src/chain/receiver";
 import { transact } from "../../web/src/chain/transact";
 import { begunPurchase, buyName, primaryOf } from "../../web/src/names/takeName";
+import { codeOf } from "../support/failures";
 import { buyName as boughtFor } from "../support/scenes/buyName";
 import { deployForHolder, holderScene } from "../support/scenes/holderScene";
-
-const codeOf = (action: Promise<unknown>): Promise<string> =>
-  action.then(
-    () => "OK",
-    (error: HolderError) => error.code ?? Promise.reject(error),
-  );
 
 describe("Names, by the pages' code", () => {
   let home: Awaited<ReturnType<typeof deployForHolder>>;
@@ -47,7 +42,7 @@ describe("Names, by the pages' code", () => {
     const account = await resolveAccount(site, "@Ada-L");
     const call = { chainId: site.home.chainId, to: account.address, data: "0x", value: 1n };
     const pay = () => codeOf(transact(payingTo(holder, account), { label: "Pay", call, terms: { to: call.to } }));
-    expect(await pay()).to.equal("OK");
+    expect(await pay()).to.equal("done");
     expect(reviews[0]).to.include({ name: "@ada-l", to: ada.address });
     script.review = () => home.names!.connect(ada).transferFrom(ada, thief, nodeOf("ada-l.cos"));
     expect([await pay(), prompts.length]).to.deep.equal(["NAME_MOVED", 1]);

@@ -9,17 +9,13 @@ import { newBill, paidOf, parseBill, payBill, quoteOf, readCheckout } from "../.
 import { claim, lock, readMinings, unlock } from "../../web/src/pay/mining";
 import { DAY, actors } from "../support/contracts/token";
 import { startInProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
+import { codeOf } from "../support/failures";
 import { buyName } from "../support/scenes/buyName";
 import { deployForHolder, holderScene, signerAs } from "../support/scenes/holderScene";
 import { runIndex } from "../support/scenes/runningIndex";
 
 const SHOP = new Wallet(id("shop")).address;
 const HUNDRED = parseEther("100");
-const codeOf = (action: Promise<unknown>) =>
-  action.then(
-    () => "none",
-    ({ code }: { code: string }) => code,
-  );
 
 /** A site that lists one of two alike tokens. Each has one token to mine. */
 async function shopScene() {

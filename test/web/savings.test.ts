@@ -10,6 +10,7 @@ import { typedFields } from "../../web/src/chain/wallet";
 import { jointOf, queryOf, sendJoint, signJoint, type Change } from "../../web/src/savings/joint";
 import { callOf, goingAlone, paying, planText } from "../../web/src/savings/plans";
 import { moduleOf, readWaiting, warningsOf, type Plan } from "../../web/src/savings/savings";
+import { codeOf } from "../support/failures";
 import { DAY, ONE, startSavingsScene, type SavingsScene } from "../support/scenes/savingsScene";
 import JUDGED from "../vectors/safeTransaction.json";
 
@@ -33,11 +34,6 @@ describe("Savings, by the pages' code and the index", () => {
     transact(ada, await paying(scene.site, await read(), { token, to: FRIEND, amount }));
   const run = ({ planId, call, administers }: Plan) => act(administers ? ada : eve, "run", planId, call);
   const joint = async (query: string) => jointOf(scene.site, await read(), query);
-  const codeOf = (attempt: Promise<unknown>) =>
-    attempt.then(
-      () => "none",
-      ({ code }: { code: string }) => code,
-    );
   const saver = ({ address }: Holder, isWanted: (found: Saver) => unknown) =>
     scene.index.until<Saver>(`/savers/${address}`, isWanted);
   async function signedBy(change: Change, ...owners: Holder[]): Promise<string> {

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import type { Browser } from "playwright-core";
-import { expectAccessible, picture } from "./audit";
+import { audit } from "./audit";
 import { accountOf, button, see } from "./holder";
 import { newPerson, startBrowser, writeWordsDown, type Passkeys, type Person } from "./person";
 import { playground } from "./playground";
@@ -40,8 +40,7 @@ describe("An account", () => {
   it("is found by its passkey after the browser has forgotten everything, and no second one is made", async () => {
     const { page, passkeys } = await someone("prf");
     await button(page, "I am new here").waitFor();
-    await expectAccessible(page);
-    await picture(page, "sign-in-phone");
+    await audit(page, "sign-in-phone");
     await button(page, "I am new here").click();
     const account = await accountOf(page);
     await page.evaluate(async () => {
@@ -110,8 +109,7 @@ describe("An account", () => {
     await see(page, "You closed the passkey’s window");
     await button(page, "Begin without a passkey").click();
     expect(await page.locator(".word-list").getAttribute("translate")).to.equal("no");
-    await expectAccessible(page);
-    await picture(page, "words-phone");
+    await audit(page, "words-phone");
     await button(page, "I have written them down").click();
     for (const field of await page.getByLabel(/^Word/).all()) await field.fill("other");
     await button(page, "Finish").click();

@@ -31,3 +31,26 @@ export async function picture(page: Page, name: string): Promise<void> {
   if (process.env.PICTURES !== undefined)
     await page.screenshot({ path: join(process.env.PICTURES, `explorer-${name}.png`) });
 }
+
+/** Checks a page's accessibility, and keeps its picture. */
+export async function audit(page: Page, name: string): Promise<void> {
+  await expectAccessible(page);
+  await picture(page, name);
+}
+
+/** Sums the layout shifts of a page so far. */
+export const SHIFT = `{
+  const observer = new PerformanceObserver(() => {});
+  observer.observe({ type: "layout-shift", buffered: true });
+  observer.takeRecords().reduce((sum, { value }) => sum + value, 0);
+}`;
+
+/** Returns the gzipped kilobytes of each script that a page has loaded. */
+export async function scriptsOf(page: Page): Promise<ReadonlyMap<string, number>> {
+  const paths = await page.evaluate<string[]>(
+    "performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname)",
+  );
+  const weigh = (path: string): number =>
+    readFileSync(join(__dirname, "../../../web/dist", `${path}.gz`)).length / 1_024;
+  return new Map(paths.filter((path) => path.endsWith(".js")).map((path) => [path, weigh(path)]));
+}

@@ -1,9 +1,7 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
-import type { Browser, Page } from "playwright-core";
-import { expectAccessible, picture } from "./audit";
+import type { Browser } from "playwright-core";
+import { SHIFT, expectAccessible, picture, scriptsOf } from "./audit";
 import { accountOf, useWallet } from "./holder";
 import { DEVICES, newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
@@ -23,21 +21,6 @@ const PAGES = [
   ["/wallet/bridge", "form .primary", 60],
   ["/wallet/cash-out", "form .primary", 140],
 ] as const;
-/** Sums the layout shifts of a page so far. */
-const SHIFT = `{
-  const observer = new PerformanceObserver(() => {});
-  observer.observe({ type: "layout-shift", buffered: true });
-  observer.takeRecords().reduce((sum, { value }) => sum + value, 0);
-}`;
-
-/** Returns the gzipped kilobytes of each script that a page has loaded. */
-async function scriptsOf(page: Page): Promise<ReadonlyMap<string, number>> {
-  const paths = await page.evaluate<string[]>(
-    "performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname)",
-  );
-  const weigh = (path: string): number => readFileSync(join(__dirname, "../../../web/dist", `${path}.gz`)).length / KB;
-  return new Map(paths.filter((path) => path.endsWith(".js")).map((path) => [path, weigh(path)]));
-}
 
 describe("The budgets of a phone that is signed in", () => {
   let browser: Browser;

@@ -17,7 +17,7 @@ import type { IndexedChain, IndexedEvent, Page as Rows, Replay } from "../../../
 import { interoperableAddress } from "../../../protocol/crosschain/message";
 import { keystoreAddress } from "../../../runtime/config/keystore";
 import { ROLE_WORDS } from "../../../web/src/explorer/roleWords";
-import { expectAccessible, picture } from "./audit";
+import { SHIFT, expectAccessible, picture } from "./audit";
 import { button, pay, region, see, useWallet, whileWatching } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
@@ -26,12 +26,6 @@ import { boardOf } from "./table";
 const MARKUP = "<img src=x onerror=alert(1)>";
 const RECIPIENT = `0x${"e1".repeat(20)}`;
 const PATIENCE_MS = 60_000;
-/** Script that returns the sum of a page's layout shifts. */
-const SHIFT = `(() => {
-  const observer = new PerformanceObserver(() => {});
-  observer.observe({ type: "layout-shift", buffered: true });
-  return observer.takeRecords().reduce((sum, { value }) => sum + value, 0);
-})()`;
 
 /** Script that returns the milliseconds until a page's largest paint. */
 const LARGEST_PAINT = `new Promise((resolve) =>

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { fileIdOf } from "../../../protocol/files/blocks";
-import { expectAccessible, picture } from "./audit";
+import { audit } from "./audit";
 import { act, button, link, see, useWallet } from "./holder";
 import { newPerson, startBrowser } from "./person";
 import { playground } from "./playground";
@@ -24,8 +24,7 @@ describe("The page Files", () => {
       const [download] = await Promise.all([page.waitForEvent("download"), link(page, "Download").click()]);
       expect(buffer.equals(readFileSync(await download.path()))).to.equal(true);
       expect(await link(page, "Magnet link").getAttribute("href")).to.include(encodeURIComponent(pages.url));
-      await expectAccessible(page);
-      await picture(page, "files");
+      await audit(page, "files");
       await page.reload();
       await act(button(page, "Drop the file"));
       await see(page, "You use 0 B");

@@ -1,19 +1,13 @@
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
-import { expectAccessible, picture } from "./audit";
+import { audit, picture, scriptsOf } from "./audit";
 import { SLOW, accountOf, act, button, link, pay, see, useWallet } from "./holder";
 import { newPerson, pressAsPlayer, startBrowser } from "./person";
 import { playground } from "./playground";
 import { bySeats, mark } from "./table";
 
 const MARKUP = '<img src="x" onerror="alert(1)"><b>hello</b>';
-
-const scriptsOf = async (page: Page): Promise<readonly string[]> =>
-  (await page.evaluate<string[]>("performance.getEntriesByType('resource').map(({ name }) => name)"))
-    .map((url) => new URL(url).pathname)
-    .filter((path) => path.endsWith(".js"));
 
 /** Uploads a private file, and shares it with the only friend, who saves it. */
 async function sharePrivately(owner: Page, friend: Page): Promise<void> {
@@ -26,8 +20,7 @@ async function sharePrivately(owner: Page, friend: Page): Promise<void> {
   await owner.getByRole("checkbox", { name: "Private" }).check();
   await act(button(owner, "Upload"));
   await button(owner, "Share with a friend").waitFor(SLOW);
-  await expectAccessible(owner);
-  await picture(owner, "files-private");
+  await audit(owner, "files-private");
   const stored = await fetch(new URL(`${await link(owner, "Download").getAttribute("href")}`, owner.url()));
   expect(await stored.text())
     .to.match(/^COSPRIV1/)
@@ -85,8 +78,7 @@ describe("A guest and the owner of a wallet", () => {
     await ada.getByLabel("A friend’s name or address").fill("bobby@guest");
     await button(ada, "Add friend").click();
     await button(bob, "Accept").waitFor();
-    await expectAccessible(bob);
-    await picture(bob, "friends");
+    await audit(bob, "friends");
     await button(bob, "Accept").click();
     await see(ada, "Online");
 
@@ -101,8 +93,7 @@ describe("A guest and the owner of a wallet", () => {
     await button(ada, "Invite to a table").click();
     await button(ada.getByRole("dialog"), /^Tic.tac.toe, for 2$/i).click();
     await link(bob, "Come to my table").waitFor();
-    await expectAccessible(bob);
-    await picture(bob, "conversation");
+    await audit(bob, "conversation");
     await link(bob, "Come to my table").click();
     for (const page of [ada, bob]) await pressAsPlayer(page, "Take the seat", false);
     for (const [cell, page] of (await bySeats(ada, bob)).entries()) await mark(page, cell);
@@ -131,9 +122,7 @@ describe("A guest and the owner of a wallet", () => {
     const known = await scriptsOf(page);
     await page.goto(`/friends/0x${"1".repeat(40)}`);
     await button(page, "Turn chat on").waitFor();
-    const added = (await scriptsOf(page)).filter((path) => !known.includes(path));
-    const sizes = added.map((path) => readFileSync(join(__dirname, "../../../web/dist", `${path}.gz`)).length);
-    const kB = sizes.reduce((sum, bytes) => sum + bytes, 0) / 1_024;
+    const kB = [...(await scriptsOf(page))].reduce((sum, [path, size]) => sum + (known.has(path) ? 0 : size), 0);
     console.log(`      ${kB.toFixed(1)} kB gz of chat`);
     expect(kB).to.be.at.most(40);
     await leave();

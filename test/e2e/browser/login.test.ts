@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { Wallet } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import { serveExample } from "../../../examples/login/serve";
-import { expectAccessible, picture } from "./audit";
+import { audit } from "./audit";
 import { SLOW, accountOf, button, confirm, link, region, see, useWallet } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
@@ -40,8 +40,7 @@ describe("One login", () => {
       other.page.goto(example.url, { waitUntil: "commit" }),
     ]);
     await see(page, new URL(example.url).origin);
-    await expectAccessible(page);
-    await picture(page, "portal");
+    await audit(page, "portal");
     for (const each of [page, other.page]) {
       await button(each, /^Log in$/).click();
       await see(each.getByRole("dialog"), "at most 0.03 BNB");
@@ -105,8 +104,7 @@ describe("One login", () => {
     await link(page, /^My logins/).click();
     await button(page, "Show my logins").click();
     await see(page, "with Apple");
-    await expectAccessible(page);
-    await picture(page, "logins");
+    await audit(page, "logins");
     const [download] = await Promise.all([page.waitForEvent("download"), link(page, "Export the whole log").click()]);
     expect(download.suggestedFilename()).to.equal("logins.json");
     const ends = {

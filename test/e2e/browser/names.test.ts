@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { parseEther } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import { waitFor } from "../../../sdk/command/studio";
-import { expectAccessible, picture } from "./audit";
+import { audit, picture } from "./audit";
 import { SLOW, accountOf, act, button, confirm, link, pay, region, see, useWallet } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
@@ -29,8 +29,7 @@ describe("Names", () => {
     await wish(page, "Ada");
     await button(page, /^Buy for/).waitFor();
     await button(page, "Take it for free").waitFor();
-    await expectAccessible(page);
-    await picture(page, "names-offers");
+    await audit(page, "names-offers");
     await button(page, "Take it for free").click();
     await button(page, "I am new here").click();
     await link(region(page, "Your names"), "ada@guest").click(SLOW);
@@ -57,8 +56,7 @@ describe("Names", () => {
     await see(page, "You have begun to buy it.");
     await act(button(page, "Buy for 50 COS"));
     await see(region(page, "Your names"), "@grace");
-    await expectAccessible(page);
-    await picture(page, "names-own");
+    await audit(page, "names-own");
   });
 
   it("are paid to, after a review of name and address", async () => {

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import type { Browser } from "playwright-core";
-import { expectAccessible, picture } from "./audit";
+import { audit } from "./audit";
 import { DEVICES, newPerson, startBrowser } from "./person";
 import { playground } from "./playground";
 import { boardOf } from "./table";
@@ -34,8 +34,7 @@ describe("The pages", () => {
         await person.page.goto(path);
         await person.page.getByRole("heading", { level: 1 }).waitFor();
         if (path.startsWith("/play")) await boardOf(person.page).getByRole("button").first().waitFor();
-        await expectAccessible(person.page);
-        await picture(person.page, `${path.split("/").at(-1)}-${device}`);
+        await audit(person.page, `${path.split("/").at(-1)}-${device}`);
       }
       await person.leave();
     });

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { Wallet, parseEther } from "ethers";
 import type { Browser, Page } from "playwright-core";
 import type { Playground } from "../../../devnet/site/playground";
-import { expectAccessible, picture } from "./audit";
+import { audit, expectAccessible, picture } from "./audit";
 import {
   SLOW,
   accountOf,
@@ -98,8 +98,7 @@ describe("Two people without a wallet", () => {
         .waitFor();
       expect(await boardOf(page).locator(".cups .die:not(.hidden)").count()).to.equal(10);
     }
-    await expectAccessible(bob.page);
-    await picture(bob.page, "showdown-phone");
+    await audit(bob.page, "showdown-phone");
     await playDice([first, second]);
     await linkTo(bob.page, "Replay").waitFor();
   });
@@ -163,8 +162,7 @@ describe("Two people without a wallet", () => {
     await page.goto(`/players/${await accountOf(page)}`);
     await see(region(page, "Ratings").locator("li", { hasText: "Rock, paper" }), "1516");
     await linkTo(page, "Won: Rock, paper, scissors").waitFor();
-    await expectAccessible(page);
-    await picture(page, "player-phone");
+    await audit(page, "player-phone");
     await page.close();
   });
 
@@ -204,8 +202,7 @@ describe("Two people without a wallet", () => {
       await confirm(page);
     }
     await button(region(page, "On Home"), "End the offer of 0.003 BNB").waitFor();
-    await expectAccessible(page);
-    await picture(page, "market-phone");
+    await audit(page, "market-phone");
     const buyer = await newPerson(browser, local.pages.url);
     await useWallet(buyer.page);
     await buyer.page.goto("/market");

@@ -35,6 +35,16 @@ function start(): Promise<Playground> {
   });
 }
 
+/** Moves the clocks of both chains and of the pages. */
+export async function passSeconds(seconds: number | bigint): Promise<void> {
+  const { network, pages } = await playground();
+  for (const { node } of [network.away, network.home]) {
+    await node.rpc("evm_increaseTime", [Number(seconds)]);
+    await node.rpc("evm_mine");
+  }
+  pages.moved(Number(seconds));
+}
+
 /** Prints the latest warnings and errors of each process of the network, whose logs are deleted after the run. */
 function printWarnings(): void {
   for (const log of readdirSync(directory, { recursive: true, encoding: "utf8" })) {

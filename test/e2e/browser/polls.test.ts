@@ -12,7 +12,7 @@ import { holderOf } from "../../../web/src/chain/transact";
 import { readPoll, type Poll } from "../../../web/src/polls/polls";
 import { RING_WORK } from "../../../web/src/polls/ringWork";
 import { takePart, vote, type Voter } from "../../../web/src/polls/voting";
-import { expectAccessible, picture } from "./audit";
+import { audit, picture } from "./audit";
 import { SLOW, accountOf, act, button, link, pay, region, useWallet } from "./holder";
 import { newPerson, pressAsPlayer, startBrowser } from "./person";
 import { playground } from "./playground";
@@ -51,14 +51,12 @@ describe("Five people", () => {
       await creator.getByLabel("Your question").fill("Who leads the next heist?");
       await creator.getByLabel("Choices").fill("Ada\nBob\nNobody");
       await creator.getByLabel("Members").fill(members.join("\n"));
-      await expectAccessible(creator);
-      await picture(creator, "polls-new");
+      await audit(creator, "polls-new");
       await pay(button(creator, "Start the poll"));
       await creator.waitForURL(/polls\/0x/, SLOW);
       const poll = (await readPoll(site, creator.url().slice(-66))) as Poll;
       await link(guest, /^A poll by/).waitFor(SLOW);
-      await expectAccessible(guest);
-      await picture(guest, "polls");
+      await audit(guest, "polls");
       await link(guest, /^A poll by/).click();
       await Promise.all([
         ...[creator, guest].map((page) => act(button(page, "Take part"))),
@@ -66,8 +64,7 @@ describe("Five people", () => {
       ]);
 
       for (const page of [creator, guest]) await page.getByRole("radio", { name: "Bob" }).check(SLOW);
-      await expectAccessible(guest);
-      await picture(guest, "poll");
+      await audit(guest, "poll");
       await Promise.all([
         ...[creator, guest].map(async (page) => {
           await button(page, "Vote in secret").click();

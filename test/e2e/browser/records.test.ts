@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
-import { expectAccessible, picture } from "./audit";
+import { audit } from "./audit";
 import { SLOW, button, confirm, link, pay, useWallet, whileWatching } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
@@ -34,11 +34,6 @@ async function write(page: Page, label: string, warning?: string): Promise<strin
   await confirm(page);
   await page.waitForURL(({ href }) => href !== before, SLOW);
   return page.url();
-}
-
-async function audit(page: Page, name: string): Promise<void> {
-  await expectAccessible(page);
-  await picture(page, name);
 }
 
 describe("Three firms", () => {

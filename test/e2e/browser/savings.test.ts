@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import type { Page } from "playwright-core";
-import { expectAccessible, picture } from "./audit";
+import { audit, expectAccessible, picture } from "./audit";
 import { SLOW, act, button, link, open, pay, region, see, useWallet } from "./holder";
 import { newPerson, startBrowser } from "./person";
 import { playground } from "./playground";
@@ -19,8 +19,7 @@ describe("Savings", () => {
       const partnerAddress = await useWallet(partner);
       await open(holder, "Wallet", "Savings");
       await holder.getByLabel("Partner 1").fill(partnerAddress);
-      await expectAccessible(holder);
-      await picture(holder, "savings-set-up");
+      await audit(holder, "savings-set-up");
       await pay(button(holder, "Set up savings"));
       await holder.waitForURL(/savings\/0x/, SLOW);
       await unfold(holder, "Put in");
@@ -39,8 +38,7 @@ describe("Savings", () => {
       await act(button(holder, "Pay from the savings"));
       const banner = partner.locator(".savings-banner");
       await banner.getByText(`Pay 50 BNB to ${thief.slice(0, 8)}`).waitFor(SLOW);
-      await expectAccessible(partner);
-      await picture(partner, "savings-banner");
+      await audit(partner, "savings-banner");
 
       // On a new device the index's word brings the warning, but no form that takes money.
       await holder.evaluate(

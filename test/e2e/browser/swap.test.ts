@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { parseEther } from "ethers";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
-import { expectAccessible, picture } from "./audit";
+import { audit, picture } from "./audit";
 import { SLOW, button, link, open, pay, position, region, see, sendAcross, useWallet } from "./holder";
 import { newPerson, startBrowser } from "./person";
 import { playground } from "./playground";
@@ -19,8 +19,7 @@ describe("A holder of BNB", () => {
       await choose("You buy", "GOLD");
       await page.getByLabel("Amount").fill("50");
       await see(page, "The pools are small for this amount");
-      await expectAccessible(page);
-      await picture(page, "swap");
+      await audit(page, "swap");
       await page.getByLabel("Amount").fill("1");
       await choose("After the swap", "Bridge to Away");
       const before = await tokens.gold.home.balanceOf(account);

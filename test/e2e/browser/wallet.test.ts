@@ -6,7 +6,7 @@ import { AMPLE_GAS } from "../../../devnet/economy";
 import { ACCOUNTS } from "../../../devnet/network";
 import { until } from "../../../devnet/site/passTime";
 import type { Playground } from "../../../devnet/site/playground";
-import { expectAccessible, picture } from "./audit";
+import { audit, expectAccessible } from "./audit";
 import {
   SLOW,
   accountOf,
@@ -80,13 +80,7 @@ describe("A holder with an installed wallet", () => {
     wallet.prompts.length = 0;
   });
 
-  after(async () => {
-    try {
-      await person.leave();
-    } finally {
-      await browser.close();
-    }
-  });
+  after(() => person.leave().finally(() => browser.close()));
 
   const signings = (): string[] => wallet.prompts.filter((method) => method === SIGN || method === SEND);
   const during = (wanted: string, happen: () => unknown): void => {
@@ -230,8 +224,7 @@ describe("A holder with an installed wallet", () => {
     await page.getByRole("dialog").waitFor();
     await page.evaluate(TRANSLATE);
     expect(await page.locator('dialog dd[translate="no"]').first().innerText()).to.equal("900 COS");
-    await expectAccessible(page);
-    await picture(page, "review-desktop");
+    await audit(page, "review-desktop");
     await page.keyboard.press("Escape");
     await page.getByRole("dialog").waitFor({ state: "detached" });
     expect([signings(), await page.getByLabel("COS to lock").inputValue()]).to.deep.equal([[], "900"]);

@@ -4,7 +4,7 @@ import type { Page } from "playwright-core";
 import { AMPLE_GAS } from "../../../devnet/economy";
 import { ACCOUNTS, type LocalChain } from "../../../devnet/network";
 import { KIND, assetId } from "../../../protocol/game/assetId";
-import { expectAccessible, picture } from "./audit";
+import { audit, picture } from "./audit";
 import {
   SLOW,
   act,
@@ -76,8 +76,7 @@ describe("An item", () => {
       const [holder, stranger] = await Promise.all([useWallet(page), newAccountOn(network.away)]);
       const id = await giveItems(network.home, holder);
       const send = await fill(page, "Home", "Away", "2");
-      await expectAccessible(page);
-      await picture(page, "items-bridge");
+      await audit(page, "items-bridge");
       await pay(send);
       await see(page.getByRole("dialog"), /2 item 2 of game \d+ on Away/);
       await picture(page, "items-review");
@@ -98,8 +97,7 @@ describe("An item", () => {
       await whileWatching(page, balance(page, "On Away").getByText("2 item 2").waitFor(SLOW));
       await sendAcross(await fill(page, "Away", "Home", "2"));
       await whileWatching(page, button(page, /^Reclaim 1 item/).waitFor(SLOW));
-      await expectAccessible(page);
-      await picture(page, "items-wallet");
+      await audit(page, "items-wallet");
       await link(page.locator(".positions"), /^1 item/).click();
       await link(page, "1 pieces of an item").waitFor(SLOW);
       await whileWatching(page, button(page, "Reclaim the tokens").waitFor(SLOW));

@@ -11,7 +11,7 @@ import { fileIdOf } from "../../../protocol/files/blocks";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { stack } from "../../support/world/models";
 import { PlainHost } from "../../support/world/plainHost";
-import { expectAccessible, picture } from "./audit";
+import { audit, picture } from "./audit";
 import { act, button, confirm, link, pay, region, see, useWallet } from "./holder";
 import { DEVICES, newPerson, startBrowser, type Person } from "./person";
 import { playground } from "./playground";
@@ -61,8 +61,7 @@ describe("The world", () => {
     await bob.unrouteAll({ behavior: "wait" });
     expect(kB).to.be.at.most(200);
     await bob.getByPlaceholder("Nobody is near").waitFor();
-    await expectAccessible(bob);
-    await picture(bob, "world-plaza");
+    await audit(bob, "world-plaza");
   });
 
   it("lets a maker publish a ticket, and a locked model that only its buyer can build with", async () => {
@@ -77,8 +76,7 @@ describe("The world", () => {
       if (kind === "model") await ada.getByAltText("Picture of the model").waitFor();
       await ada.getByLabel("Name").fill(name);
       await ada.getByLabel("Price in COS").fill("7");
-      await expectAccessible(ada);
-      await picture(ada, "world-publish");
+      await audit(ada, "world-publish");
       await pay(button(ada, "Publish"));
       await see(region(ada, "Your works"), name);
     }
@@ -88,8 +86,7 @@ describe("The world", () => {
       await act(button(region(bob, "For sale").locator("li", { hasText: name }), /^Buy for/));
       await see(region(bob, "Your works"), name);
     }
-    await expectAccessible(bob);
-    await picture(bob, "world-works");
+    await audit(bob, "world-works");
   });
 
   it("lets two visitors meet, show what they wear, talk, and mute", async () => {
@@ -131,8 +128,7 @@ describe("The world", () => {
     await button(ada, "Lock with Ada’s ticket").click();
     await piece.getByText("🔒").waitFor({ state: "attached" });
     await ada.getByLabel("Name of the place").fill("Ada’s garden");
-    await expectAccessible(ada);
-    await picture(ada, "world-builder");
+    await audit(ada, "world-builder");
     await act(button(ada, "Publish"));
 
     await see(bob, "Ada’s garden");

@@ -11,7 +11,7 @@ import { headerDigest } from "../../../protocol/crosschain/header";
 import { interoperableAddress } from "../../../protocol/crosschain/message";
 import { fileIdOf } from "../../../protocol/files/blocks";
 import { accountOf } from "../../support/localAccounts";
-import { expectAccessible, picture } from "./audit";
+import { audit, expectAccessible, picture } from "./audit";
 import {
   SLOW,
   act,
@@ -49,13 +49,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
     page = person.page;
   });
 
-  after(async () => {
-    try {
-      await person.leave();
-    } finally {
-      await browser.close();
-    }
-  });
+  after(() => person.leave().finally(() => browser.close()));
 
   it("gets links to wallets, and no test wallet where a chain is public", async () => {
     await page.route("**/network", async (route) =>
@@ -221,8 +215,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
     await see(page, id("other"));
     const differing = page.locator(".details > div").filter({ hasText: "differs" });
     expect(await differing.locator("code").allInnerTexts()).to.deep.equal([id("one"), id("other")]);
-    await expectAccessible(page);
-    await picture(page, "slashing-phone");
+    await audit(page, "slashing-phone");
   });
 });
 

@@ -12,7 +12,7 @@ async function run(program: string): Promise<{ readonly code: number | null; rea
   const child = spawn(process.execPath, args, {
     cwd: REPOSITORY,
     // Without the test runner's TypeScript loader.
-    env: { ...process.env, NODE_OPTIONS: "", EXAMPLE_RPC: undefined },
+    env: { ...process.env, NODE_OPTIONS: "" },
     stdio: ["ignore", "pipe", "pipe"],
   });
   let said = "";

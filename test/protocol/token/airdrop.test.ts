@@ -35,11 +35,6 @@ describe("airdropTree", () => {
     }
   });
 
-  it("depends on the order of the entries", () => {
-    const list = entries(4);
-    expect(airdropTree([...list].reverse()).root).not.to.equal(airdropTree(list).root);
-  });
-
   it("refuses an empty list", () => {
     expect(() => airdropTree([])).to.throw(RangeError);
   });

@@ -1,18 +1,11 @@
 import { expect } from "chai";
 import { Condition } from "../../../sdk/channel/condition";
-import { SdkError } from "../../../sdk/errors";
-
-async function outcomeOf(waited: Promise<void>): Promise<string> {
-  return waited.then(
-    () => "met",
-    (error: unknown) => (error instanceof SdkError ? error.code : "other"),
-  );
-}
+import { codeOf } from "../../support/failures";
 
 describe("Condition", () => {
   it("is met at once where it holds, whatever the signal says", async () => {
-    expect(await outcomeOf(new Condition().until(() => true))).to.equal("met");
-    expect(await outcomeOf(new Condition().until(() => true, AbortSignal.abort()))).to.equal("met");
+    expect(await codeOf(new Condition().until(() => true))).to.equal("done");
+    expect(await codeOf(new Condition().until(() => true, AbortSignal.abort()))).to.equal("done");
   });
 
   it("wakes those for whom it holds, and no others", async () => {
@@ -36,8 +29,8 @@ describe("Condition", () => {
   it("gives up with its signal, before or while it waits", async () => {
     const condition = new Condition();
     const aborted = new AbortController();
-    const waited = outcomeOf(condition.until(() => false, aborted.signal));
-    expect(await outcomeOf(condition.until(() => false, AbortSignal.abort()))).to.equal("PEER_SILENT");
+    const waited = codeOf(condition.until(() => false, aborted.signal));
+    expect(await codeOf(condition.until(() => false, AbortSignal.abort()))).to.equal("PEER_SILENT");
     aborted.abort();
     expect(await waited).to.equal("PEER_SILENT");
   });
@@ -47,7 +40,7 @@ describe("Condition", () => {
     let asked = 0;
     const aborted = new AbortController();
     const isMet = (): boolean => ++asked > 2;
-    const waited = outcomeOf(condition.until(isMet, aborted.signal));
+    const waited = codeOf(condition.until(isMet, aborted.signal));
     aborted.abort();
     await waited;
     condition.notify();

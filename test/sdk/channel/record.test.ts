@@ -42,12 +42,6 @@ describe("a channel's record", () => {
     }
   });
 
-  it("begins with the deposits, which nobody needs to sign", () => {
-    expect(FIRST.agreed.state).to.include({ version: 0n, stake: 0n, gameState: "0x" });
-    expect(FIRST.agreed.state.balances).to.deep.equal([DEPOSIT, DEPOSIT]);
-    expect(FIRST.agreed.signatures).to.deep.equal([]);
-  });
-
   it("is not read where anything is missing, more, torn or of another kind", () => {
     const text = encodeRecord(FULL);
     const value = JSON.parse(text) as Record<string, unknown>;

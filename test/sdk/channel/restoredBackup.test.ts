@@ -13,18 +13,20 @@ import { MemoryStore } from "../../../sdk/store/memoryStore";
 import type { StateStore } from "../../../sdk/store/stateStore";
 import { memoryTransports } from "../../support/games/memoryTransport";
 import { PeerLink } from "../../../sdk/transport/peerLink";
-import type { Transport } from "../../../sdk/transport/transport";
 import { heapOf, take } from "../../support/games/countdown";
 import {
   DEPOSIT,
   VENUE,
+  atVersion,
   channelOf,
   join,
   keyOf,
+  sendingBy,
   stranger,
   type Party,
   type Stranger,
 } from "../../support/games/channelPlayers";
+import { Witness } from "../../support/games/witness";
 
 const DOMAIN = channelDomain(VENUE);
 const STAKE = 10n;
@@ -46,58 +48,6 @@ async function restored(id: string, backup: string | undefined): Promise<StateSt
   return store;
 }
 
-interface Said {
-  readonly type: string;
-  readonly version?: string;
-  readonly signature?: string;
-  readonly state?: { readonly version: string };
-  readonly agreed?: { readonly state: { readonly version: string }; readonly signatures: readonly string[] };
-  readonly pending?: { readonly state: { readonly version: string }; readonly signatures: readonly (string | null)[] };
-}
-
-/** Records a participant's sent signatures by version. Signatures are deterministic. */
-class Witness {
-  readonly seen = new Map<string, Set<string>>();
-
-  constructor(private readonly participant: number) {}
-
-  over(transport: Transport): Transport {
-    return {
-      send: (text) => {
-        this.note((JSON.parse(text) as { readonly body: Said }).body);
-        transport.send(text);
-      },
-      onText: (listener) => transport.onText(listener),
-      onOpen: (listener) => transport.onOpen(listener),
-      close: () => transport.close(),
-    };
-  }
-
-  /** Fails if two states of one version were signed. */
-  check(): void {
-    for (const [version, signatures] of this.seen)
-      expect(signatures.size, `contents of version ${version}`).to.equal(1);
-  }
-
-  private note({ type, version, signature, state, agreed, pending }: Said): void {
-    const signed = [
-      type === "signed" ? [version, signature] : [],
-      type === "propose" ? [state?.version, signature] : [],
-      [agreed?.state.version, agreed?.signatures[this.participant]],
-      [pending?.state.version, pending?.signatures[this.participant]],
-    ];
-    for (const [of, by] of signed) {
-      if (typeof of === "string" && typeof by === "string") this.seen.set(of, (this.seen.get(of) ?? new Set()).add(by));
-    }
-  }
-}
-
-async function version(clients: readonly ChannelClient[], newest: bigint): Promise<void> {
-  for (const client of clients) {
-    while (client.state.version < newest) await new Promise((resolve) => setImmediate(resolve));
-  }
-}
-
 /** Plays a round to its end, from the current agreed state. */
 async function playRound(clients: readonly [ChannelClient, ChannelClient], setup: string): Promise<void> {
   for (;;) {
@@ -105,7 +55,7 @@ async function playRound(clients: readonly [ChannelClient, ChannelClient], setup
     if (gameState === "0x") await clients[0].begin({ stake: STAKE, setup });
     else if (heapOf(gameState) === 0) await clients[1].settle();
     else await clients[gameState.startsWith("00", 4) || heapOf(gameState) === 4 ? 0 : 1].play(take(1));
-    await version(clients, before + 1n);
+    await atVersion(clients, before + 1n);
     if (heapOf(gameState === "0x" ? "0x01" : gameState) === 0) return;
   }
 }
@@ -118,7 +68,9 @@ describe("ChannelClient: a store that is put back to a backup", () => {
         const store = new BackedUpStore();
         const witness = new Witness(me);
         const ends = memoryTransports();
-        const links = ends.map((end, at) => new PeerLink(at === me ? witness.over(end) : end));
+        const links = ends.map(
+          (end, at) => new PeerLink(at === me ? sendingBy(end, (text) => end.send(witness.note(text))) : end),
+        );
         const seat = (at: number, given: StateStore): Promise<Party> =>
           join(channel, at, new Map([[1 - at, links[at] as PeerLink]]), { store: given });
         const peer = await seat(1 - me, new MemoryStore());
@@ -337,7 +289,7 @@ describe("ChannelClient: messages that overtake each other among three", () => {
     const [zero, , two] = peers as [Stranger, Stranger, Stranger];
     two.say(await hello(BEGUN, { proposer: 0, step: moveOf(2, 3), state: taken(3), by: [0] }));
     two.say(await hello(taken(3)));
-    while (client.state.version < 2n) await new Promise((resolve) => setImmediate(resolve));
+    await atVersion([client], 2n);
     zero.say(await hello(BEGUN));
     expect(await zero.next("request")).to.deep.include({ version: "2", step: moveOf(1, 1) });
   });

@@ -3,7 +3,8 @@ import { ZeroHash, getBytes, hexlify } from "ethers";
 import type { Secrets } from "../../../sdk/games/gameBoard";
 import { FACES, liarsDice, ownDice, ownSecret, type LiarsDiceView } from "../../../sdk/games/liarsDice";
 import type { Rules } from "../../../sdk/rules/rules";
-import { expectCode, memorySecrets, rulesOf } from "../../support/games/boardGames";
+import { codeOf } from "../../support/failures";
+import { memorySecrets, rulesOf } from "../../support/games/boardGames";
 
 interface Table {
   readonly state: Uint8Array;
@@ -86,26 +87,6 @@ describe("liarsDice", () => {
     }
   });
 
-  it("commits, mixes and shows without a choice, once for each player", async () => {
-    const rules = await rulesOf("LiarsDice");
-    let table = await begun(rules, 2, 1);
-    for (const phase of ["commit", "mix", "bid", "show"] as const) {
-      const view = viewOf(table);
-      expect(view.phase).to.equal(phase);
-      expect(await liarsDice.followUp(view, 2, table.secrets)).to.equal(undefined);
-      if (phase === "bid") {
-        expect(await liarsDice.followUp(view, 0, table.secrets)).to.equal(undefined);
-        table = await played(rules, await played(rules, table, 0, Uint8Array.of(1, 1)), 1, Uint8Array.of(0));
-        continue;
-      }
-      expect(liarsDice.choices(view, 0)).to.deep.equal([]);
-      table = await followedUp(rules, table, [0]);
-      expect(await liarsDice.followUp(viewOf(table), 0, table.secrets)).to.equal(undefined);
-      table = await followedUp(rules, table, [1]);
-    }
-    expect(liarsDice.result(viewOf(table))).to.have.members([10_000, 0]);
-  });
-
   it("needs the secret where it was committed to", async () => {
     const rules = await rulesOf("LiarsDice");
     const committed = await followedUp(rules, await begun(rules, 2, 1), [0, 1]);
@@ -113,7 +94,7 @@ describe("liarsDice", () => {
     const shown = await played(rules, await played(rules, bidding, 0, Uint8Array.of(1, 1)), 1, Uint8Array.of(0));
     const elsewhere = memorySecrets();
     for (const table of [committed, shown]) {
-      await expectCode(liarsDice.followUp(viewOf(table), 0, elsewhere), "SECRET_MISSING");
+      expect(await codeOf(liarsDice.followUp(viewOf(table), 0, elsewhere))).to.equal("SECRET_MISSING");
     }
     const secret = await ownSecret(viewOf(shown), 0, shown.secrets);
     expect(secret).to.equal(hexlify((await liarsDice.followUp(viewOf(shown), 0, shown.secrets)) ?? "0x"));

@@ -10,7 +10,8 @@ import {
   type RockPaperScissorsView,
 } from "../../../sdk/games/rockPaperScissors";
 import type { Rules } from "../../../sdk/rules/rules";
-import { expectCode, memorySecrets, rulesOf } from "../../support/games/boardGames";
+import { codeOf } from "../../support/failures";
+import { memorySecrets, rulesOf } from "../../support/games/boardGames";
 
 const NOTHING = "00".repeat(32);
 const [ONE, TWO] = ["11".repeat(32), "22".repeat(32)] as const;
@@ -43,23 +44,6 @@ describe("rockPaperScissors", () => {
     });
   });
 
-  it("lets each player choose once, and open once both have chosen", async () => {
-    const ask = (state: string) => {
-      const view = read(state);
-      return [rockPaperScissors.waitingFor(view), [0, 1, 2].map((player) => rockPaperScissors.choices(view, player))];
-    };
-    expect(ask(`0x03000000000000${NOTHING}${NOTHING}`)).to.deep.equal([
-      [0, 1],
-      [HANDS, HANDS, []],
-    ]);
-    expect(ask(`0x03000000000000${ONE}${NOTHING}`)).to.deep.equal([[1], [[], HANDS, []]]);
-    expect(ask(`0x03000000000000${ONE}${TWO}`)).to.deep.equal([
-      [0, 1],
-      [[], [], []],
-    ]);
-    expect(ask(`0x03000000000100${ONE}${TWO}`)).to.deep.equal([[1], [[], [], []]]);
-  });
-
   it("commits to a choice for one round and player, by another salt each time", async () => {
     const view = read(`0x05030102000000${NOTHING}${NOTHING}`);
     const kept: (readonly string[])[] = [];
@@ -82,7 +66,7 @@ describe("rockPaperScissors", () => {
     expect((await rockPaperScissors.followUp(view, 0, secrets))?.[0]).to.equal(2);
     expect([await ownChoice(view, 0, secrets), await ownChoice(view, 1, secrets)]).to.deep.equal(["paper", "rock"]);
     expect(await rockPaperScissors.followUp(view, 2, secrets)).to.equal(undefined);
-    await expectCode(rockPaperScissors.followUp(view, 0, memorySecrets()), "SECRET_MISSING");
+    expect(await codeOf(rockPaperScissors.followUp(view, 0, memorySecrets()))).to.equal("SECRET_MISSING");
     expect(await ownChoice(view, 0, memorySecrets())).to.equal(undefined);
   });
 

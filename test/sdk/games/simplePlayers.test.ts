@@ -4,7 +4,8 @@ import { liarsDice, ownDice, type LiarsDiceView } from "../../../sdk/games/liars
 import { rockPaperScissors } from "../../../sdk/games/rockPaperScissors";
 import { simpleLiarsDice, simpleRockPaperScissors, simpleTicTacToe } from "../../../sdk/games/simplePlayers";
 import type { TicTacToeView } from "../../../sdk/games/ticTacToe";
-import { expectCode, memorySecrets } from "../../support/games/boardGames";
+import { codeOf } from "../../support/failures";
+import { memorySecrets } from "../../support/games/boardGames";
 
 const RANDOMS = [0, 0.2, 0.4, 0.6, 0.8, 0.999_999];
 const secrets = memorySecrets();
@@ -32,7 +33,9 @@ describe("simpleTicTacToe", () => {
   }
 
   it("does not move out of turn", async () => {
-    await expectCode(simpleTicTacToe(boardOf("X........"), 0, { secrets, random: () => 0 }), "NOT_YOUR_TURN");
+    expect(await codeOf(simpleTicTacToe(boardOf("X........"), 0, { secrets, random: () => 0 }))).to.equal(
+      "NOT_YOUR_TURN",
+    );
   });
 });
 
@@ -45,7 +48,7 @@ describe("simpleRockPaperScissors", () => {
   });
 
   it("does not move out of turn", async () => {
-    await expectCode(simpleRockPaperScissors(view, 2, { secrets, random: () => 0 }), "NOT_YOUR_TURN");
+    expect(await codeOf(simpleRockPaperScissors(view, 2, { secrets, random: () => 0 }))).to.equal("NOT_YOUR_TURN");
   });
 });
 
@@ -91,8 +94,8 @@ describe("simpleLiarsDice", () => {
 
   it("does not move out of turn", async () => {
     const raised = { ...first, bid: { quantity: 2, face: 6, bidder: 1 } };
-    await expectCode(simpleLiarsDice(raised, 1, { secrets, random: () => 0 }), "NOT_YOUR_TURN");
+    expect(await codeOf(simpleLiarsDice(raised, 1, { secrets, random: () => 0 }))).to.equal("NOT_YOUR_TURN");
     const committing: LiarsDiceView = { ...first, phase: "commit", hashes: [ZeroHash, ZeroHash] };
-    await expectCode(simpleLiarsDice(committing, 0, { secrets, random: () => 0 }), "NOT_YOUR_TURN");
+    expect(await codeOf(simpleLiarsDice(committing, 0, { secrets, random: () => 0 }))).to.equal("NOT_YOUR_TURN");
   });
 });

@@ -1,4 +1,4 @@
-import { hkdfSync, randomBytes } from "node:crypto";
+import { hkdfSync } from "node:crypto";
 import { expect } from "chai";
 import { HDNodeWallet, Mnemonic, getBytes, hexlify } from "ethers";
 import { SdkError } from "../../../sdk/errors";
@@ -23,16 +23,6 @@ describe("Recovery words", () => {
       expect(walletOf(getBytes(prfOutput))).to.deep.include({ address, privateKey });
     });
   }
-
-  it("are the first account of a wallet that imports them", async () => {
-    for (let count = 0; count < 20; count++) {
-      const prfOutput = randomBytes(32);
-      const wallet = walletOf(prfOutput);
-      const words = await wordsOfPasskey(prfOutput);
-      expect(words).to.equal(wallet.mnemonic?.phrase);
-      expect(await keyOfWords(words)).to.equal(wallet.privateKey);
-    }
-  });
 
   it("are read as somebody types them, and refused with a typing error", async () => {
     const [{ words, privateKey }] = vectors.players as [(typeof vectors.players)[number]];

@@ -2,10 +2,10 @@ import { expect } from "chai";
 import { getBytes, keccak256 } from "ethers";
 import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
 import type { RulesAnswer } from "../../../protocol/layer2/transition/rulesCall";
-import type { SdkError } from "../../../sdk/errors";
 import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
 import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
 import { SequencerApi, type LeafNamed, type Submitted } from "../../../sdk/layer2/sequencerApi";
+import { codeOf } from "../../support/failures";
 import { NEVER } from "../../support/layer2/ledger";
 import { accountOf, balanceOf, now, player, until } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
@@ -35,8 +35,6 @@ async function deceived({ endpoint, account, game }: Scene) {
   const open = async (number: number) => (await (await account(number)).openSession(balanceOf(number), terms)).session;
   return { liar, terms, open, client: () => new LedgerAccount(liar, accountOf(0), signer) };
 }
-
-const codeOf = (sent: Promise<unknown>): Promise<unknown> => sent.catch((error: SdkError) => error.code ?? error);
 
 describe("LedgerAccount, with a sequencer that denies what it has taken", () => {
   it("stops after any transaction that was executed all the same, and signs no other", () =>

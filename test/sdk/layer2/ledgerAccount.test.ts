@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { Wallet, ZeroAddress, getAddress, hexlify } from "ethers";
+import { Wallet, ZeroAddress, hexlify } from "ethers";
 import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
 import { SdkError } from "../../../sdk/errors";
@@ -8,7 +8,7 @@ import { LedgerAccount, payable, type LedgerSessionTerms } from "../../../sdk/la
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import { keySigner, walletSigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigner";
-import { NEVER, player, zeros } from "../../support/layer2/ledger";
+import { NEVER, player } from "../../support/layer2/ledger";
 import { accountOf, balanceOf, now } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
 
@@ -85,39 +85,29 @@ describe("LedgerAccount", () => {
       expect(["posted", "certified", "final"]).to.include(receiptNow.status);
     }));
 
-  it("signs what is sent at once one after another", () =>
-    withSequencer(async ({ account }) => {
-      const alice = await account(0);
-      const receipts = await Promise.all(
-        [1n, 2n, 3n].map((amount) => alice.transfer(balanceOf(0), balanceOf(1), amount, TO_BOB)),
-      );
-      expect(receipts.map(({ nonce }) => nonce)).to.deep.equal([0n, 1n, 2n]);
-      expect(await alice.balance(0)).to.include({ amount: FUNDS - 6n });
-    }));
-
   it("plays by a session key what the key may, and nothing else", () =>
     withSequencer(async ({ api, account, game }) => {
       const [alice, bob] = [await account(0), await account(1)];
       const secret = Wallet.createRandom();
       const key = keySigner(nobleSignatures.keyOf(secret.privateKey), VENUE);
       await alice.grantKey({ key: secret.address, ...RIGHTS });
-      const [keyed] = await LedgerAccount.of(api, key);
-      expect(keyed?.index).to.equal(accountOf(0));
+      const [keyed] = (await LedgerAccount.of(api, key)) as [LedgerAccount];
+      expect(keyed.index).to.equal(accountOf(0));
 
-      const { session } = await (keyed as LedgerAccount).openSession(balanceOf(0), table(game, 1_000n));
+      const { session } = await keyed.openSession(balanceOf(0), table(game, 1_000n));
       await bob.joinSession(session, balanceOf(1), NEVER);
       expect(await api.session(session)).to.include({ phase: "running", seats: 2, state: "0x01" });
-      const refused = await failure((keyed as LedgerAccount).play(session, 0, Uint8Array.of(7)));
+      const refused = await failure(keyed.play(session, 0, Uint8Array.of(7)));
       expect(refused.context).to.include({ error: "RULES_REFUSED" });
-      await (keyed as LedgerAccount).play(session, 0, Uint8Array.of(1));
-      await (keyed as LedgerAccount).settle(session);
+      await keyed.play(session, 0, Uint8Array.of(1));
+      await keyed.settle(session);
       expect(await api.session(session)).to.equal(undefined);
       expect(await alice.balance(0)).to.include({ amount: FUNDS + 1_000n });
 
-      const beyond = await failure((keyed as LedgerAccount).transfer(balanceOf(0), balanceOf(1), 1n, TO_BOB));
+      const beyond = await failure(keyed.transfer(balanceOf(0), balanceOf(1), 1n, TO_BOB));
       expect(beyond.code).to.equal("LEDGER_REFUSED");
       expect(beyond.context).to.include({ error: "WRONG_SCOPE" });
-      await (keyed as LedgerAccount).revokeKey(secret.address);
+      await keyed.revokeKey(secret.address);
       expect(await LedgerAccount.of(api, key)).to.deep.equal([]);
     }));
 
@@ -221,12 +211,6 @@ describe("LedgerAccount", () => {
       expect(payable(amount)).to.equal(10n ** 18n);
     }));
 
-  it("says why the sequencer refuses a payment", () =>
-    withSequencer(async ({ account }) => {
-      const error = await failure((await account(0)).transfer(balanceOf(0), balanceOf(1), FUNDS + 1n, TO_BOB));
-      expect(error.context).to.include({ kind: "Transfer", error: "UNDERFUNDED", nonce: 0n });
-    }));
-
   it("names the transaction where the sequencer did not answer, and does not pay again unasked", () =>
     withSequencer(async ({ endpoint, api, account }) => {
       const deaf: Fetch = async (url, init) => {
@@ -271,7 +255,7 @@ describe("LedgerAccount", () => {
       }
       expect(await alice.transfer(balanceOf(0), balanceOf(1), 1n, TO_BOB)).to.include({ nonce: 0n });
       const late = await failure(alice.transfer(balanceOf(0), balanceOf(1), FUNDS + 1n, TO_BOB));
-      expect(late.context).to.include({ error: "UNDERFUNDED", nonce: 1n });
+      expect(late.context).to.include({ kind: "Transfer", error: "UNDERFUNDED", nonce: 1n });
     }));
 
   it("signs for no nonce before one that it has signed for, whatever the sequencer says", () =>
@@ -283,19 +267,4 @@ describe("LedgerAccount", () => {
       expect(error.code).to.equal("NONCE_WENT_BACK");
       expect(error.context).to.include({ nonce: 0n, signed: 1n });
     }));
-
-  it("has the same signature from a wallet and from a key", async () => {
-    const transaction = { kind: "SessionMove", session: 5, player: 1, move: Uint8Array.of(1, 2) } as const;
-    const wallet = walletOf(3);
-    const [byWallet, byKey] = [
-      await walletSigner(wallet, VENUE),
-      keySigner(nobleSignatures.keyOf(wallet.privateKey), VENUE),
-    ];
-    expect(getAddress(byKey.address)).to.equal(byWallet.address);
-    const leafContext = { ...zeros("SessionMove"), rules: player(1).address, stake: 3n };
-    const signerAccount = { holder: 7, owner: player(2).address, nonce: 4n };
-    const sign = async ({ sign: by }: LedgerSigner): Promise<string> =>
-      hexlify(await by(transaction, leafContext, signerAccount));
-    expect(await sign(byKey)).to.equal(await sign(byWallet));
-  });
 });

@@ -8,6 +8,7 @@ import type { SdkError } from "../../../sdk/errors";
 import { Layer2 } from "../../../sdk/layer2/layer2";
 import { NO_STAKES } from "../../../relayer/layer2/sequencer/quotas/stakes";
 import type { LeafNamed } from "../../../sdk/layer2/sequencerApi";
+import { codeOf } from "../../support/failures";
 import { NEVER, OPEN_TABLE } from "../../support/layer2/ledger";
 import { VENUE, walletOf, withScene } from "../../support/scenes/layer2Scene";
 import { accountOf, balanceOf, now, player, until } from "../../support/layer2/sequencer";
@@ -28,8 +29,6 @@ function rules(call: RulesCall): RulesAnswer {
   if (call.call === "outcome") return { over: call.state[0] === 2, shareBps: [0n, 10_000n] };
   return { state: Uint8Array.of(call.call === "start" ? 1 : 2) };
 }
-
-const codeOf = (sent: Promise<unknown>): Promise<unknown> => sent.catch(({ code }: SdkError) => code);
 
 describe("play on layer 2, through the SDK and a sequencer", () => {
   it("signs for no other game, rules, rake, asset, item or receiver than the caller names", () =>

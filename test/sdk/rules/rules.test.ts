@@ -2,11 +2,11 @@ import { loadFixture, setCode } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { getBytes, hexlify } from "ethers";
 import { ethers } from "hardhat";
-import { SdkError } from "../../../sdk/errors";
 import { EvmRules, createRulesEvm } from "../../../sdk/rules/evmRules";
 import { RuleBook } from "../../../sdk/rules/ruleBook";
 import type { Rules } from "../../../sdk/rules/rules";
 import type { GameCallMock } from "../../../typechain-types";
+import { codeOf } from "../../support/failures";
 import { OUTCOMES, STATES, TURNS } from "../../support/games/gameAnswers";
 import { HOSTILE_CODES, SAMPLES, answeringCode, dice } from "../../support/games/gameRules";
 
@@ -113,13 +113,6 @@ describe("EvmRules", () => {
 });
 
 describe("RuleBook", () => {
-  async function codeOf(work: Promise<unknown>): Promise<string> {
-    return work.then(
-      () => "done",
-      (error: unknown) => (error instanceof SdkError ? error.code : "other"),
-    );
-  }
-
   it("fetches rules once", async () => {
     let asked = 0;
     const book = new RuleBook({

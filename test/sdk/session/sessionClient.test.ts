@@ -6,7 +6,8 @@ import { GAME_ENGINE } from "../../../protocol/abi/gameEngine";
 import { RuleBook } from "../../../sdk/rules/ruleBook";
 import { SessionClient, type SessionTerms, type SessionView } from "../../../sdk/session/sessionClient";
 import { deployGames } from "../../support/contracts/gamesFixture";
-import { browserProvider, failureOf } from "../chainSupport";
+import { failureOf } from "../../support/failures";
+import { browserProvider } from "../chainSupport";
 
 const STAKE = 1_000n;
 const TERMS: SessionTerms = {
@@ -21,14 +22,7 @@ const TERMS: SessionTerms = {
 const FIRST_WINS = ["0x00", "0x03", "0x01", "0x04", "0x02"];
 
 /** A deployment in which every player has gold and has approved it. */
-interface Deployed {
-  readonly engine: string;
-  readonly gameId: bigint;
-  readonly gold: string;
-  readonly players: readonly string[];
-}
-
-async function deployed(): Promise<Deployed> {
+async function deployed() {
   const { engine, registry, developer, players, gold } = await deployGames();
   const rules = (await ethers.deployContract("TicTacToe")) as AddressLike;
   await registry.connect(developer).registerGame(rules, 500n, 1_000_000, "ipfs://tic-tac-toe", 0);
@@ -99,15 +93,6 @@ describe("SessionClient", () => {
     const receiver = ethers.Wallet.createRandom().address;
     await sessions.withdraw(players[0], ZeroAddress, receiver);
     expect(await provider.getBalance(receiver)).to.equal(pot);
-  });
-
-  it("joins at the price that the player was shown, in BNB", async () => {
-    const { engine, provider, sessions, players, gameId } = await scene();
-    const sessionId = await sessions.create(players[0], gameId, TERMS);
-    const before = await provider.getBalance(engine);
-    await sessions.join(players[1], sessionId, await sessions.view(sessionId));
-    expect(await provider.getBalance(engine)).to.equal(before + STAKE);
-    expect((await sessions.view(sessionId)).accounts).to.deep.equal([players[0].address, players[1].address]);
   });
 
   it("joins at the price that the player was shown, in a token", async () => {

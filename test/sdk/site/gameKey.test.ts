@@ -2,12 +2,12 @@ import { expect } from "chai";
 import { Wallet, type BaseWallet } from "ethers";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
-import type { SdkError } from "../../../sdk/errors";
 import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
 import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
 import type { GameTerms } from "../../../sdk/layer2/terms";
 import { grantGameKey } from "../../../sdk/site/gameKey";
 import { keyOwner } from "../../../sdk/site/guest";
+import { failureOf } from "../../support/failures";
 import { accountOf, balanceOf, now, until } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
 
@@ -15,13 +15,6 @@ const STAKE = 10n ** 17n;
 const FUNDS = 100n * STAKE;
 const NETWORK = { chainId: Number(VENUE.chainId), rollup: VENUE.rollup } as ReadyNetwork;
 const rules = () => ({ state: new Uint8Array(3) });
-
-/** The sequencer's code for a refusal, else the SDK's. */
-const failureOf = (attempt: Promise<unknown>): Promise<unknown> =>
-  attempt.then(
-    () => "none",
-    ({ code, context }: Partial<SdkError>) => context?.error ?? code,
-  );
 
 /** Lists a second game, and returns the portal's grant and a key's way to stake. */
 async function portalOf({ api, chain, endpoint }: Scene) {
@@ -87,6 +80,6 @@ describe("The key that the portal grants to a game", () => {
       expect(await failureOf(grant(first, 2, 0n))).to.equal("FOREIGN_KEY");
       for (let slot = 2; slot <= 4; slot++) await grant(Wallet.createRandom(), 2);
       expect(await failureOf(grant(Wallet.createRandom(), 2))).to.equal("NO_FREE_SLOT");
-      expect(await failureOf(stake(first, 1n, 3n))).to.equal("none");
+      expect(await failureOf(stake(first, 1n, 3n))).to.equal("done");
     }));
 });

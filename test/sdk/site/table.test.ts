@@ -12,7 +12,7 @@ import { memoryKeyStore } from "../../../sdk/site/guest";
 import { progressOf, type PostedTable } from "../../../sdk/site/postedApi";
 import { Table, type Forcing, type TableOptions } from "../../../sdk/site/table";
 import type { Fetch } from "../../../sdk/transport/fetch";
-import { accountOf, balanceOf, now } from "../../support/layer2/sequencer";
+import { accountOf, balanceOf, now, until } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
 
 const FUNDS = 1_000n;
@@ -30,13 +30,6 @@ function rules(call: RulesCall): RulesAnswer {
   const cell = call.move[0] ?? 9;
   if (!ticTacToe.choices(view, call.player).includes(cell)) return undefined;
   return { state: getBytes(toBeHex(BigInt(hexlify(call.state)) | (1n << BigInt(cell + 9 * call.player)), 3)) };
-}
-
-async function until(isSo: () => boolean): Promise<void> {
-  for (let polls = 0; !isSo(); polls++) {
-    if (polls === 3_000) throw new Error(`not seen: ${String(isSo)}`);
-    await new Promise((resolve) => setTimeout(resolve, 10));
-  }
 }
 
 /** A running game of Ada, whose requests go through `fetcher`, and Bob. */

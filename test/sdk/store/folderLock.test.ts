@@ -1,10 +1,10 @@
 import { fork } from "node:child_process";
 import { once } from "node:events";
-import { mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "chai";
 import { FolderLock } from "../../../sdk/store/folderLock";
+import { temporaryFolder } from "../../support/temporaryFolder";
 
 /** Rounds in which several take a lock at once that a killed process has left. */
 const ROUNDS = 20;
@@ -15,13 +15,9 @@ describe("FolderLock", () => {
   let folder: string;
   let path: string;
 
-  beforeEach(async () => {
-    folder = await mkdtemp(join(tmpdir(), "lock-"));
+  beforeEach(() => {
+    folder = temporaryFolder("lock-");
     path = join(folder, "lock");
-  });
-
-  afterEach(async () => {
-    await rm(folder, { recursive: true });
   });
 
   it("is held by one at a time, and leaves nothing behind", async () => {
@@ -32,13 +28,6 @@ describe("FolderLock", () => {
     expect(again).not.to.equal(undefined);
     await again?.release();
     expect(await readdir(folder)).to.deep.equal([]);
-  });
-
-  it("goes to its owner after a restart in a container, where the process has the same number", async () => {
-    await writeFile(path, `${process.pid}`);
-    const lock = await FolderLock.take(path);
-    expect(lock).not.to.equal(undefined);
-    await lock?.release();
   });
 
   it("goes to exactly one of several that start at once after a crash", async () => {

@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { Watchtower } from "../../../sdk/channel/disputes/watchtower";
-import { SdkError } from "../../../sdk/errors";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import type { Fetch } from "../../../sdk/transport/fetch";
+import { codeOf } from "../../support/failures";
 import { VENUE, channelOf } from "../../support/games/channelPlayers";
 
 const CHANNEL = channelOf(2);
@@ -15,29 +15,22 @@ function browserFetch(this: unknown, ..._request: Parameters<Fetch>): ReturnType
   return Promise.resolve({ ok: false, status: 404, text: async () => body });
 }
 
-async function failure(work: Promise<unknown>): Promise<unknown> {
-  return work.then(
-    (value) => value,
-    (error: unknown) => (error instanceof SdkError ? error.code : error),
-  );
-}
-
 describe("A browser's fetch", () => {
   it("is called on its own by the sequencer's client", async () => {
-    expect(await failure(new SequencerApi("https://layer2.example", browserFetch).receipt(HASH))).to.equal(undefined);
+    expect(await new SequencerApi("https://layer2.example", browserFetch).receipt(HASH)).to.equal(undefined);
   });
 
   it("is called on its own by the watchtower's client", async () => {
     const tower = new Watchtower("https://tower.example", browserFetch);
-    expect(await failure(tower.newest(CHANNEL, VENUE))).to.equal(undefined);
+    expect(await tower.newest(CHANNEL, VENUE)).to.equal(undefined);
   });
 
   it("has met silence where only a proxy answers", async () => {
     for (const status of [502, 504]) {
       const proxy: Fetch = async () => ({ ok: false, status, text: async () => "<html>" });
-      expect(await failure(new SequencerApi("https://layer2.example", proxy).info())).to.equal("SEQUENCER_SILENT");
+      expect(await codeOf(new SequencerApi("https://layer2.example", proxy).info())).to.equal("SEQUENCER_SILENT");
       const tower = new Watchtower("https://tower.example", proxy);
-      expect(await failure(tower.newest(CHANNEL, VENUE))).to.equal("WATCHTOWER_SILENT");
+      expect(await codeOf(tower.newest(CHANNEL, VENUE))).to.equal("WATCHTOWER_SILENT");
     }
   });
 });

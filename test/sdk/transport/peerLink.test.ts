@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { parseMessage } from "../../../sdk/channel/messages/channelMessages";
+import { sendingBy } from "../../support/games/channelPlayers";
 import { memoryTransports } from "../../support/games/memoryTransport";
 import { MAX_MESSAGE_CHARACTERS } from "../../../sdk/transport/messageText";
 import { PeerLink, type ChannelEnd } from "../../../sdk/transport/peerLink";
@@ -94,15 +95,10 @@ describe("PeerLink", () => {
   it("refuses no refusal, so that two links that know nothing of each other come to an end", async () => {
     const [one, two] = memoryTransports();
     let texts = 0;
-    const counting: Transport = {
-      send: (text) => {
-        texts += 1;
-        one.send(text);
-      },
-      onText: (listener) => one.onText(listener),
-      onOpen: (listener) => one.onOpen(listener),
-      close: () => one.close(),
-    };
+    const counting = sendingBy(one, (text) => {
+      texts += 1;
+      one.send(text);
+    });
     new PeerLink(two);
     new PeerLink(counting).send("0x01", { ...REFUSAL, type: "signed", signature: `0x${"00".repeat(64)}` });
     await arrived();

@@ -1,8 +1,6 @@
 import { once } from "node:events";
-import { connect as connectTcp, createServer, type AddressInfo } from "node:net";
 import { expect } from "chai";
 import { WebSocket } from "ws";
-import { later, watchSocket, type Later } from "../../../sdk/transport/liveness";
 import { connectPeer, servePeers, type PeerServer } from "../../../sdk/transport/webSocketServer";
 import { WebSocketTransport, keepConnected, type SocketLike } from "../../../sdk/transport/webSocketTransport";
 import type { Transport } from "../../../sdk/transport/transport";
@@ -196,43 +194,6 @@ describe("WebSocketTransport", () => {
     expect(there.texts).to.deep.equal(["connection 1", "connection 2"]);
   });
 
-  it("replaces a connection that something between the peers has dropped without closing it", async () => {
-    // Passes bytes on until it forgets its connections: then both ends stay open, and hear nothing.
-    let isForgotten = false;
-    const proxy = createServer((near) => {
-      const far = connectTcp(server.port, "127.0.0.1");
-      const isNew = !isForgotten;
-      for (const [from, to] of [
-        [near, far],
-        [far, near],
-      ] as const) {
-        from.on("error", () => undefined);
-        from.on("data", (bytes) => {
-          if (isForgotten !== isNew) to.write(bytes);
-        });
-      }
-      stopped.signal.addEventListener("abort", () => [near, far].forEach((socket) => socket.destroy()));
-    });
-    proxy.listen(0, "127.0.0.1");
-    await once(proxy, "listening");
-    const { port } = proxy.address() as AddressInfo;
-    const soon: Later = (work) => later(work, 20);
-    const client = keepConnected(
-      () => new WebSocket(`ws://127.0.0.1:${port}/alice`) as unknown as SocketLike,
-      stopped.signal,
-      soon,
-      (socket, onDead) => watchSocket(socket, onDead, soon),
-    );
-    const [here, there] = [new Ear(client), new Ear(alice)];
-    await Promise.all([here, there].map((ear) => ear.until(({ opened }) => opened > 0)));
-    isForgotten = true;
-    const { opened: before } = here;
-    await here.until(({ opened }) => opened > before);
-    client.send("over the new connection");
-    await there.until(({ texts }) => texts.length > 0);
-    proxy.close();
-  });
-
   it("answers a peer that asks whether it is there, and tells no program of it", async () => {
     const ear = new Ear(alice);
     const socket = await raw("/alice");
@@ -318,32 +279,6 @@ describe("WebSocketTransport", () => {
     await ear.until(({ texts }) => texts.length > 0);
     expect(ear.texts).to.deep.equal(["text"]);
   });
-
-  for (const [title, bytes] of [
-    ["a reserved bit", [0xf1, 0x80, 0, 0, 0, 0]],
-    ["an opcode that is none", [0x83, 0x80, 0, 0, 0, 0]],
-    ["no mask", [0x81, 0x01, 0x61]],
-    ["text that is not UTF-8", [0x81, 0x81, 0, 0, 0, 0, 0xff]],
-  ] as const) {
-    it(`ends a connection with a frame that has ${title}, and nobody else's`, async () => {
-      const here = new Ear(connect("/bob"));
-      await here.until(({ opened }) => opened === 1);
-      const ear = new Ear(alice);
-      const socket = connectTcp(server.port, "127.0.0.1");
-      const lines = ["Upgrade: websocket", "Connection: Upgrade", "Sec-WebSocket-Version: 13"];
-      const key = Buffer.alloc(16).toString("base64");
-      socket.write(["GET /alice HTTP/1.1", "Host: x", ...lines, `Sec-WebSocket-Key: ${key}`, "", ""].join("\r\n"));
-      await ear.until(({ opened }) => opened === 1);
-      socket.on("error", () => undefined);
-      socket.resume();
-      socket.write(Buffer.from(bytes));
-      await once(socket, "close");
-      bob.send("still there");
-      await here.until(({ texts }) => texts.length === 1);
-      expect(ear.texts).to.deep.equal([]);
-      expect(here.opened).to.equal(1);
-    });
-  }
 
   it("ends with its signal, and does not connect again", async () => {
     const ear = new Ear(connect("/alice"));

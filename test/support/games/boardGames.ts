@@ -1,7 +1,5 @@
-import { expect } from "chai";
 import { getBytes } from "ethers";
 import { artifacts } from "hardhat";
-import { SdkError } from "../../../sdk/errors";
 import type { Secrets } from "../../../sdk/games/gameBoard";
 import { EvmRules, createRulesEvm } from "../../../sdk/rules/evmRules";
 import type { Rules } from "../../../sdk/rules/rules";
@@ -22,12 +20,4 @@ export function memorySecrets(): Secrets {
       return kept.get(publicValue);
     },
   };
-}
-
-export async function expectCode(work: Promise<unknown>, code: string): Promise<void> {
-  const error = await work.then(
-    () => undefined,
-    (reason: unknown) => reason,
-  );
-  expect(error).to.be.instanceOf(SdkError).with.property("code", code);
 }

@@ -41,17 +41,16 @@ export interface Party {
   readonly client: ChannelClient;
   readonly events: ChannelEvent[];
   readonly store: StateStore;
-  readonly options: ChannelOptions;
 }
 
-export function optionsOf(
+export async function join(
   channel: Channel,
   me: number,
   peers: ReadonlyMap<number, PeerLink>,
   given: Partial<ChannelOptions> = {},
-): { readonly options: ChannelOptions; readonly events: ChannelEvent[] } {
+): Promise<Party> {
   const events: ChannelEvent[] = [];
-  const options = {
+  const options: ChannelOptions = {
     channel,
     venue: VENUE,
     key: keyOf(me),
@@ -61,20 +60,10 @@ export function optionsOf(
     peers,
     guard: undefined,
     acceptTerms: () => true,
-    onEvent: (event: ChannelEvent) => void events.push(event),
+    onEvent: (event) => void events.push(event),
     ...given,
   };
-  return { options, events };
-}
-
-export async function join(
-  channel: Channel,
-  me: number,
-  peers: ReadonlyMap<number, PeerLink>,
-  given: Partial<ChannelOptions> = {},
-): Promise<Party> {
-  const { options, events } = optionsOf(channel, me, peers, given);
-  return { client: await ChannelClient.open(options), events, store: options.store, options };
+  return { client: await ChannelClient.open(options), events, store: options.store };
 }
 
 /** Returns links between all participants: `links[a].get(b)`. */
@@ -99,6 +88,25 @@ export async function table(
   const links = mesh(players);
   return Promise.all(links.map((peers, me) => join(channel, me, peers, given(me))));
 }
+
+export const clientsOf = (parties: readonly Party[]) =>
+  parties.map(({ client }) => client) as [ChannelClient, ChannelClient];
+
+export async function until(isMet: () => boolean): Promise<void> {
+  while (!isMet()) await new Promise((resolve) => setImmediate(resolve));
+}
+
+/** Waits until each client has agreed on this version. */
+export const atVersion = (clients: readonly ChannelClient[], version: bigint): Promise<void> =>
+  until(() => clients.every(({ state }) => state.version >= version));
+
+/** Returns a transport that gives its outgoing texts to `send`. */
+export const sendingBy = (end: Transport, send: Transport["send"]): Transport => ({
+  send,
+  onText: (listener) => end.onText(listener),
+  onOpen: (listener) => end.onOpen(listener),
+  close: () => end.close(),
+});
 
 /** A simulated participant that sends arbitrary messages over a raw transport. */
 export interface Stranger {

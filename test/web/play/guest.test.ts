@@ -2,17 +2,16 @@ import { expect } from "chai";
 import { Wallet, ZeroAddress, getBytes, hexlify, keccak256, toQuantity } from "ethers";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import type { RulesAnswer } from "../../../protocol/layer2/transition/rulesCall";
-import type { SdkError } from "../../../sdk/errors";
 import { exitBytes, type Exit } from "../../../sdk/layer2/exit";
 import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import {
   enter,
   keyOwner,
+  memoryKeyStore,
   returning,
   takeOverSeat,
   type Guest,
-  type KeyStore,
   type Owner,
 } from "../../../sdk/site/guest";
 import { findTable } from "../../../sdk/site/lobby";
@@ -30,6 +29,7 @@ import { holderOf } from "../../../web/src/chain/transact";
 import { cashOut, forceOut } from "../../../web/src/wallet/exits";
 import { inTransit } from "../../../web/src/wallet/inTransit";
 import { belongingsOnLayer2 } from "../../../web/src/wallet/layer2Belongings";
+import { failureOf } from "../../support/failures";
 import { accountOf, balanceOf, now } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/layer2Scene";
 
@@ -128,12 +128,7 @@ function lobbySaying(messages: readonly FromLobby[]): SocketLike {
 /** A browser of a funded player, which counts the uses of the owner's key. */
 function deviceOf(scene: Scene, number: number, script: Script = {}) {
   const { address, privateKey } = walletOf(number);
-  const kept = new Map<string, string>();
-  const keys: KeyStore = {
-    get: async (name) => kept.get(name),
-    put: async (name, value) => void kept.set(name, value),
-    remove: async (name) => void kept.delete(name),
-  };
+  const keys = memoryKeyStore();
   const unlock = async (): Promise<string> => {
     owner.prompts++;
     return privateKey;
@@ -180,13 +175,6 @@ function holderAt(scene: Scene, script: Script) {
   const holder = holderOf(site, { address, wallet }, memoryTextStore(), async (shown) => void reviews.push(shown));
   return { holder, reviews, coin: site.tokens[0] as Token };
 }
-
-/** The sequencer's code for a refusal, else the SDK's. */
-const failureOf = (attempt: Promise<unknown>): Promise<unknown> =>
-  attempt.then(
-    () => "none",
-    ({ code, context }: Partial<SdkError>) => context?.error ?? code,
-  );
 
 describe("A guest of the pages", () => {
   it("loses one stake, and is told, if the sequencer executes each join and denies it", () =>
@@ -287,7 +275,7 @@ describe("A guest of the pages", () => {
         player: 0,
       });
       const move = async ({ signIn }: typeof first) => (await signIn()).account.play(session, 0, Uint8Array.of(1));
-      expect(await failureOf(move(first))).not.to.equal("none");
+      expect(await failureOf(move(first))).not.to.equal("done");
       await move(second);
       expect([first.owner.prompts, second.owner.prompts]).to.deep.equal([1, 1]);
     }));

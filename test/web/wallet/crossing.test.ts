@@ -11,6 +11,7 @@ import type { Holder } from "../../../web/src/chain/transact";
 import { REMOTE_CHAIN, deployGateway, onRemote } from "../../support/contracts/crosschain";
 import { lockboxRolesOf } from "../../support/contracts/lockbox";
 import { UNLIMITED, actors, paramsOf, rolesOf } from "../../support/contracts/qsc";
+import { codeOf } from "../../support/failures";
 
 const WEI_PER_GAS = 1_000_000n;
 
@@ -57,8 +58,6 @@ async function wayBack() {
 }
 
 describe("A crossing, by the pages' code", () => {
-  const codeOf = (attempt: Promise<unknown>) => attempt.catch(({ code }: { code: string }) => code);
-
   it("names the gas that the token needs, and is not sent at a price that was not shown", async () => {
     const { token, crossing, sender } = await loadFixture(wayBack);
     expect(await checkCrossing(sender, crossing)).to.deep.equal({ gasLimit: 250_000n, fee: 250_000n * WEI_PER_GAS });

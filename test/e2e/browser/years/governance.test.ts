@@ -5,10 +5,10 @@ import { AMPLE_GAS } from "../../../../devnet/economy";
 import { ACCOUNTS } from "../../../../devnet/network";
 import { until } from "../../../../devnet/site/passTime";
 import type { Playground } from "../../../../devnet/site/playground";
-import { expectAccessible, picture } from "../audit";
+import { audit } from "../audit";
 import { SLOW, act, button, delegate, link, open, pay, region, see, useWallet } from "../holder";
 import { newPerson, startBrowser, type Person } from "../person";
-import { playground } from "../playground";
+import { passSeconds, playground } from "../playground";
 
 const STUDIO = Wallet.createRandom().address;
 
@@ -19,19 +19,10 @@ describe("A holder who governs", () => {
   let person: Person;
   let page: Page;
 
-  async function pass(seconds: bigint): Promise<void> {
-    for (const { node } of [local.network.away, local.network.home]) {
-      await node.rpc("evm_increaseTime", [Number(seconds)]);
-      await node.rpc("evm_mine");
-    }
-    local.pages.moved(Number(seconds));
-  }
-  const look = (name: string) => expectAccessible(page).then(() => picture(page, `govern-${name}`));
-
   before(async () => {
     [browser, local] = await Promise.all([startBrowser(), playground()]);
     ({ page } = person = await newPerson(browser, local.pages.url, "phone"));
-    await Promise.all([local.seedGovernance(pass), useWallet(page)]);
+    await Promise.all([local.seedGovernance(passSeconds), useWallet(page)]);
   });
   after(() => person.leave().finally(() => browser.close()));
 
@@ -45,14 +36,14 @@ describe("A holder who governs", () => {
     await link(page.getByRole("main"), "Pledge COS").click();
     await page.getByLabel("COS to lock").fill("1000");
     await act(button(page, /^Lock/));
-    await pass(2n);
+    await passSeconds(2n);
 
     await open(page, "Earn", "Vote");
     await see(region(page, "Your weight"), "10,000 COS");
-    await look("overview");
+    await audit(page, "govern-overview");
     await link(page, "Parameters").click();
     await see(region(page, "The market’s fee"), "2.5 %");
-    await look("parameters");
+    await audit(page, "govern-parameters");
     await link(region(page, "The market’s fee"), "Propose").click();
     await page.getByLabel("Fee in %").fill("1.5");
     await button(page, "Add this call").click();
@@ -67,17 +58,17 @@ describe("A holder who governs", () => {
     await button(page, "Add this call").click();
     await page.getByText("it works").nth(1).waitFor(SLOW);
     await page.getByLabel("Title").fill("A lower fee, and a grant");
-    await look("propose");
+    await audit(page, "govern-propose");
     await pay(button(page, "Propose"));
     await region(page, "What it does").getByText("Set the market’s fee to 1.5 %").waitFor(SLOW);
 
     const id = page.url().split("-").at(-1) ?? "";
-    await pass(rules.waitSeconds + 1n);
+    await passSeconds(rules.waitSeconds + 1n);
     validator.reset();
     await (await governors!.ordinary.connect(validator).castVote(id, 0, AMPLE_GAS)).wait();
     await region(page, "Your vote").getByText("It has voted “Against”").waitFor(SLOW);
     await page.locator("header .count").waitFor(SLOW);
-    await look("ballot");
+    await audit(page, "govern-ballot");
     await act(button(page, "For"));
     await see(page, "You have voted “For”.");
     expect([...(await governors!.ordinary.proposalVotes(id))]).to.deep.equal([
@@ -86,17 +77,17 @@ describe("A holder who governs", () => {
       0n,
     ]);
 
-    await pass(rules.voteSeconds + rules.answerSeconds);
+    await passSeconds(rules.voteSeconds + rules.answerSeconds);
     await until("the keeper's queueing", async () => (await governors!.ordinary.proposalEta(id)) !== 0n);
-    await pass(rules.delaySeconds + 1n);
+    await passSeconds(rules.delaySeconds + 1n);
     await page.getByText("Its calls were made.").waitFor(SLOW);
-    await look("executed");
+    await audit(page, "govern-executed");
     expect([await games!.marketplace.feeBps(), await token!.cos.balanceOf(STUDIO)]).to.deep.equal([
       150n,
       parseEther("700"),
     ]);
     await page.goto("/govern/grants");
     await region(page, "Paid grants").getByText("<b>A game</b>").waitFor(SLOW);
-    await look("grants");
+    await audit(page, "govern-grants");
   });
 });

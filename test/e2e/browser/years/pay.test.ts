@@ -1,14 +1,12 @@
 import { expect } from "chai";
 import { parseEther } from "ethers";
-import type { Page } from "playwright-core";
 import { ACCOUNTS } from "../../../../devnet/network";
-import { expectAccessible, picture } from "../audit";
+import { audit } from "../audit";
 import { SLOW, accountOf, act, button, link, open, region, see, useWallet } from "../holder";
 import { newPerson, pressAsPlayer, startBrowser } from "../person";
-import { playground } from "../playground";
+import { passSeconds, playground } from "../playground";
 
 const DAY_SECONDS = 86_400;
-const look = (page: Page, name: string) => expectAccessible(page).then(() => picture(page, `pay-${name}`));
 
 /** It moves the shared network's clocks by a day without a batch, which freezes layer 2 for the tests after it. */
 describe("A customer", () => {
@@ -40,10 +38,10 @@ describe("A customer", () => {
       expect(await payer.getByRole("main").innerText())
         .to.contain(payee)
         .and.not.contain("bakery");
-      await look(payer, "link");
+      await audit(payer, "pay-link");
       await act(button(payer, "Pay 101 COS"));
       await shop.getByText("Not paid: only 100 COS arrived. 400 COS are missing.").waitFor(SLOW);
-      await look(shop, "bill");
+      await audit(shop, "pay-bill");
       await payer.goto(url);
       await act(button(payer, "Pay 404 COS"));
       await see(payer, "This bill is paid: 500 COS.");
@@ -51,7 +49,7 @@ describe("A customer", () => {
       expect(await tokens.cos.home.balanceOf(payee)).to.equal(parseEther("500"));
       await link(shop, "Back").click();
       await link(region(shop, "Payments to you"), "400 COS").waitFor(SLOW);
-      await look(shop, "shop");
+      await audit(shop, "pay-shop");
       await shop.goto(`/pay/bill${new URL(url).search.replace("amount=500", "amount=499")}`);
       await see(shop, "A link from a payer proves no payment.");
 
@@ -59,14 +57,10 @@ describe("A customer", () => {
       const before = await tokens.gold.home.balanceOf(customer);
       await payer.getByLabel("GOLD to lock").fill("10");
       await act(button(payer, "Lock GOLD"));
-      for (const { node } of [network.away, network.home]) {
-        await node.rpc("evm_increaseTime", [DAY_SECONDS]);
-        await node.rpc("evm_mine");
-      }
-      pages.moved(DAY_SECONDS);
+      await passSeconds(DAY_SECONDS);
       await act(button(payer, "Unlock"));
       await button(payer, "Claim").waitFor(SLOW);
-      await look(payer, "mining");
+      await audit(payer, "pay-mining");
       for (const name of ["Claim", "Collect"]) await act(button(payer, name));
       expect(await tokens.gold.home.balanceOf(customer)).to.equal(before + parseEther("0.05"));
       for (const person of people) await person.leave();

@@ -5,13 +5,12 @@ import { AMPLE_GAS } from "../../../../devnet/economy";
 import { giveTestCoins } from "../../../../devnet/site/faucet";
 import { until } from "../../../../devnet/site/passTime";
 import type { Playground } from "../../../../devnet/site/playground";
-import { expectAccessible, picture } from "../audit";
+import { audit } from "../audit";
 import { SLOW, act, button, link, open, pay, region, useWallet, whileWatching } from "../holder";
 import { newPerson, startBrowser, type Person } from "../person";
-import { playground } from "../playground";
+import { passSeconds, playground } from "../playground";
 
 const fileOf = (text: string) => ({ name: "bill.txt", mimeType: "text/plain", buffer: Buffer.from(text) });
-const look = (page: Page, name: string) => expectAccessible(page).then(() => picture(page, `cover-${name}`));
 const watch = (page: Page, text: string | RegExp) => whileWatching(page, page.getByText(text).first().waitFor(SLOW));
 
 /** Loads a page again until it shows something: the site keeps the chain's answers for a moment. */
@@ -36,13 +35,7 @@ describe("Five friends with mutual cover", () => {
   let local: Playground;
   let people: readonly [Person, Person];
 
-  async function passDays(days: number): Promise<void> {
-    for (const { node } of [local.network.away, local.network.home]) {
-      await node.rpc("evm_increaseTime", [days * 86_400]);
-      await node.rpc("evm_mine");
-    }
-    local.pages.moved(days * 86_400);
-  }
+  const passDays = (days: number) => passSeconds(days * 86_400);
 
   async function friendWithKey() {
     const { provider, deployment } = local.network.home;
@@ -76,13 +69,13 @@ describe("Five friends with mutual cover", () => {
     await ada.getByLabel("The club’s name").fill("Stolen bikes");
     await ada.getByLabel("Cap:").fill("20");
     await ada.getByLabel("Friends:").fill([bobs, cy.address, di.address].join("\n"));
-    await look(ada, "new");
+    await audit(ada, "cover-new");
     await pay(button(ada, "Found the club"));
     await ada.waitForURL(/cover\/\d+$/, SLOW);
     const clubId = ada.url().split("/").at(-1) as string;
 
     await link(region(bob, "Invitations to clubs"), `Club ${clubId}`).waitFor(SLOW);
-    await look(bob, "list");
+    await audit(bob, "cover-list");
     await link(region(bob, "Invitations to clubs"), `Club ${clubId}`).click();
     await watch(bob, "After you give notice, they can take at most 20 COS more.");
     await Promise.all([act(button(bob, "Join the club")), cy.enter(clubId), di.enter(clubId)]);
@@ -103,7 +96,7 @@ describe("Five friends with mutual cover", () => {
     await (await reloadFor(ada.getByText("Claim for a loss"))).click();
     await ada.getByLabel("File that shows the loss").setInputFiles(fileOf("A bike: 40 COS"));
     await ada.getByLabel("Amount to ask of each").fill("10");
-    await look(ada, "claim");
+    await audit(ada, "cover-claim");
     await act(button(ada, "Open the claim"));
     const { claimId } = await local.network.home.deployment.mutual!.memberOf(clubId, adas);
     await Promise.all([
@@ -118,7 +111,7 @@ describe("Five friends with mutual cover", () => {
     await bob.getByLabel("Each shall pay").fill("0");
     await act(button(bob, "Vote"));
     await watch(bob, "You have named");
-    await look(bob, "vote");
+    await audit(bob, "cover-vote");
     await act(button(bob, "Leave the club"));
 
     await passDays(8);
@@ -136,6 +129,6 @@ describe("Five friends with mutual cover", () => {
     await ada.evaluate('localStorage.language = "zh-Hans"');
     await ada.reload();
     await watch(ada, "取出 35 COS");
-    await look(ada, "zh");
+    await audit(ada, "cover-zh");
   });
 });

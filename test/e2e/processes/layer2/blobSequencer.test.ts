@@ -42,7 +42,7 @@ describe("a sequencer that posts by blobs, over a chain as a process", function 
     const account = await sequencer.player(0);
     const receipt = await account.transfer(leafOf.balance(0), leafOf.balance(1), PAYMENT, EXPECTED);
     expect(receipt.nonce).to.equal(0n);
-    await until(() => endpoint.count("eth_sendRawTransaction") > 0, sequencer.said, PATIENCE_MS);
+    await until(() => endpoint.count("eth_sendRawTransaction") > 0, sequencer.said);
     await sequencer.kill();
     expect((await rollup.head()).number).to.equal(2n);
     endpoint.set();
@@ -59,7 +59,7 @@ describe("a sequencer that posts by blobs, over a chain as a process", function 
       keys.sequencer.address,
       1,
     ]);
-    await until(async () => (await sequencer.api.info()).posted === 3n, sequencer.said, PATIENCE_MS);
+    await until(async () => (await sequencer.api.info()).posted === 3n, sequencer.said);
     expect((await account.transfer(leafOf.balance(0), leafOf.balance(1), 1n, EXPECTED)).nonce).to.equal(1n);
   });
 });

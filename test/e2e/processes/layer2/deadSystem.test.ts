@@ -34,8 +34,6 @@ import {
   type VaultFixture,
 } from "../../../support/layer2/vault";
 
-/** Longer than any step takes on a busy machine. */
-const PATIENCE_MS = 240_000;
 const [alice, bob, carol, dave, erin] = [somebody(10), somebody(11), somebody(12), somebody(13), somebody(14)];
 const FUNDS = 10_000_000n;
 /** Stake of a game that is over; its rake is 5 % of both stakes. */
@@ -121,7 +119,6 @@ class Anybody {
     await until(
       () => runner.node?.at?.head.frozen === true,
       () => events.map((event) => `${event.kind} ${"error" in event ? String(event.error) : ""}`).join(),
-      PATIENCE_MS,
     );
     return node;
   }

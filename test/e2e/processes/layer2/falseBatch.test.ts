@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { JsonRpcProvider, Wallet } from "ethers";
+import { JsonRpcProvider } from "ethers";
 import { mkdtempSync, readFileSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -64,18 +64,7 @@ describe("a challenger process over anvil", function () {
       store: { sqlite: "relayer.sqlite" },
       api: { host: "127.0.0.1", port },
     });
-    const nobody = Wallet.createRandom();
-    const operator = {
-      name: "challenger",
-      directory,
-      index: 0,
-      attester: nobody,
-      sender: nobody,
-      url,
-      port,
-      peers: [],
-    };
-    relayer = await startRelayerProcess(yaml, operator);
+    relayer = await startRelayerProcess(yaml, { name: "challenger", directory, url });
   });
 
   after(async () => {
@@ -97,13 +86,13 @@ describe("a challenger process over anvil", function () {
     const { rollup, sequencer } = fixture;
     // Waits for the log: anvil shows the state of a block that it is mining before it has its logs.
     const logs = () => rollup.queryFilter(rollup.filters.FraudProven(posted.batch.number, posted.hash));
-    await until(async () => (await logs()).length > 0, said, PATIENCE_MS);
+    await until(async () => (await logs()).length > 0, said);
     const [log] = await logs();
     expect(await rollup.isProvenFalse(posted.hash)).to.equal(true);
     expect(log?.args.slice(2)).to.deep.equal([await sequencer.getAddress(), prover.address, PARAMS.bond / 2n]);
     expect((await rollup.head()).number).to.equal(posted.batch.number - 1n);
     const isPaid = async (): Promise<boolean> => (await provider.getBalance(PAYOUT)) === (rewards * PARAMS.bond) / 2n;
-    await until(isPaid, said, PATIENCE_MS);
+    await until(isPaid, said);
     layer2.forgetFrom(posted);
   }
 

@@ -91,7 +91,7 @@ describe("a sequencer process that is killed, or started twice", function () {
         "while its batch waits for a block",
         async () => {
           await node.rpc("evm_setIntervalMining", [0]);
-          await until(posting, () => "no batch was sent", PATIENCE_MS);
+          await until(posting, () => "no batch was sent");
         },
       ],
       [
@@ -101,7 +101,6 @@ describe("a sequencer process that is killed, or started twice", function () {
           await until(
             async () => (await head()) > before,
             () => "no batch was mined",
-            PATIENCE_MS,
           );
         },
       ],
@@ -116,7 +115,6 @@ describe("a sequencer process that is killed, or started twice", function () {
         until(
           () => payments.total > before + 10n,
           () => `nothing was taken ${when}`,
-          PATIENCE_MS,
         ),
         sending,
       ]);
@@ -145,18 +143,18 @@ describe("a sequencer process that is killed, or started twice", function () {
       await layer1.taking(sequencer);
       const [ending, before] = [new AbortController(), payments.total];
       const sending = payments.send(sequencer, SENDERS, ending.signal);
-      await Promise.race([until(() => payments.total > before + 10n, sequencer.said, PATIENCE_MS), sending]);
+      await Promise.race([until(() => payments.total > before + 10n, sequencer.said), sending]);
       await happens().finally(() => ending.abort());
       await sending;
     };
 
     await payWhile(async () => {
       writeFileSync(fileOf(FAULT.block), "");
-      await until(() => existsSync(fileOf(FAULT.blocked)), sequencer.said, PATIENCE_MS);
+      await until(() => existsSync(fileOf(FAULT.blocked)), sequencer.said);
       for (const path of ["/health", "/metrics", "/rollup/certificates?after=0", "/rollup/entries?from=0&limit=1"]) {
         expect((await get(path)).status, path).to.equal(200);
       }
-      await until(async () => (await (await get("/ready")).text()).includes("layer 2:"), sequencer.said, PATIENCE_MS);
+      await until(async () => (await (await get("/ready")).text()).includes("layer 2:"), sequencer.said);
       expect((await get("/rollup/progress")).status).to.equal(503);
       writeFileSync(fileOf(FAULT.crash), "");
       rmSync(fileOf(FAULT.block));
@@ -166,18 +164,18 @@ describe("a sequencer process that is killed, or started twice", function () {
         .said()
         .split("\n")
         .filter((line) => line.includes("by a test")).length;
-    await until(() => crashes() === 1, sequencer.said, PATIENCE_MS);
+    await until(() => crashes() === 1, sequencer.said);
     await payWhile(async () => {
       const socket = new WebSocket(`${sequencer.url.replace("http", "ws")}${SOCKET.path}`);
       const news: { readonly event?: string }[] = [];
       socket.on("message", (text) => news.push(JSON.parse(String(text)) as object));
       await once(socket, "open");
       socket.send(JSON.stringify({ id: 1, subscribe: { batches: true } }));
-      await until(() => news.some(({ event }) => event === "batch"), sequencer.said, PATIENCE_MS);
+      await until(() => news.some(({ event }) => event === "batch"), sequencer.said);
       writeFileSync(fileOf(FAULT.crash), "");
       // Its subscription is lost with the thread: it is told to connect again.
       expect((await once(socket, "close"))[0]).to.equal(1_012);
-      await until(() => crashes() === 2, sequencer.said, PATIENCE_MS);
+      await until(() => crashes() === 2, sequencer.said);
     });
     await payWhile(async () => undefined);
 
@@ -185,7 +183,7 @@ describe("a sequencer process that is killed, or started twice", function () {
     expect(sequencer.isRunning()).to.equal(true);
     expect(await (await get("/metrics")).text()).to.match(/relayer_refusals_total\{part="layer 2 thread".*\} 2\n/);
     await sequencer.stop();
-    await until(() => sequencer.said().includes('"exitCode":0'), sequencer.said, PATIENCE_MS);
+    await until(() => sequencer.said().includes('"exitCode":0'), sequencer.said);
   });
 
   it("posts nothing in the place of another one that was started by mistake, whichever comes first", async () => {
@@ -196,12 +194,12 @@ describe("a sequencer process that is killed, or started twice", function () {
       const ending = new AbortController();
       const before = payments.count(sender);
       const sending = payments.send(sequencer, [sender], ending.signal);
-      await Promise.race([until(() => payments.count(sender) > before, sequencer.said, PATIENCE_MS), sending]);
+      await Promise.race([until(() => payments.count(sender) > before, sequencer.said), sending]);
       ending.abort();
       await sending;
     };
     const stopped = (sequencer: SequencerProcess): Promise<void> =>
-      until(() => sequencer.said().includes("FOREIGN_BATCH"), sequencer.said, PATIENCE_MS);
+      until(() => sequencer.said().includes("FOREIGN_BATCH"), sequencer.said);
 
     const slow = await layer1.sequencer({ name: "slow", key: keys.sequencer, ageMs: NEVER_MS });
     await layer1.taking(slow);
@@ -211,7 +209,7 @@ describe("a sequencer process that is killed, or started twice", function () {
       .sequencer({ name: "twin", folder: "slow", key: keys.sequencer, ageMs: 50 })
       .catch((error: Error) => error);
     const refused = (): string => (twin instanceof Error ? twin.message : twin.said());
-    await until(() => refused().includes("LOG_LOCKED"), refused, PATIENCE_MS);
+    await until(() => refused().includes("LOG_LOCKED"), refused);
     const quick = await layer1.sequencer({ name: "quick", key: keys.sequencer, ageMs: 50 });
     await layer1.taking(quick);
     await pay(quick, 1);

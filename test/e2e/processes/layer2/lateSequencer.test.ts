@@ -17,11 +17,10 @@ describe("a sequencer that starts long after the deployment", function () {
     await until(
       () => challenger.runner.node?.isCurrent === true,
       () => "the challenger has not polled",
-      PATIENCE_MS,
     );
 
     const sequencer = await layer1.sequencer({ name: "late", key: keys.sequencer, ageMs: 50 });
-    await until(async () => (await fixture.rollup.head()).number > 0n, sequencer.said, PATIENCE_MS);
+    await until(async () => (await fixture.rollup.head()).number > 0n, sequencer.said);
     await layer2.deposit(0, 1_000n);
     await challenger.sees(leafOf.balance(0), "Balance", ({ amount }) => amount === 1_000n);
     expect(challenger.events.filter(({ kind }) => kind === "freeze_sent")).to.deep.equal([]);

@@ -10,7 +10,6 @@ export const FUNDS = 10n ** 9n;
 export interface Found {
   readonly nonces: readonly string[];
   readonly balances: readonly string[];
-  readonly root: string;
 }
 
 const tell = (line: string): number => writeSync(1, `${line}\n`);
@@ -31,7 +30,6 @@ async function main(): Promise<void> {
     balances: players.map((number) =>
       (sequencer.state?.leaf(balanceOf(number)) as LeafOf<"Balance">).amount.toString(),
     ),
-    root: Buffer.from(sequencer.state?.engine.ledger.state().root ?? []).toString("hex"),
   };
   tell(`found ${JSON.stringify(found)}`);
   await Promise.all(

@@ -61,13 +61,13 @@ describe("a sequencer that starves the forced queue", function () {
 
     // Another account has a bond, but is not a sequencer: it cannot post yet.
     const anybody = await layer1.sequencer({ name: "anybody", key: keys.other, ageMs: 50 });
-    await until(() => anybody.said().includes("PostingNotOpen"), anybody.said, PATIENCE_MS);
+    await until(() => anybody.said().includes("PostingNotOpen"), anybody.said);
     expect((await rollup.head()).queue).to.equal(entry);
 
     await layer1.pass(queuedAt + PARAMS.openSeconds - (await layer2.now()));
     const { postedAt } = await rollup.head();
     expect(postedAt + PARAMS.openSeconds > (await layer2.now())).to.equal(true);
-    await until(async () => (await rollup.head()).queue > entry, anybody.said, PATIENCE_MS);
+    await until(async () => (await rollup.head()).queue > entry, anybody.said);
     const posters = [keys.sequencer, keys.sequencer, keys.sequencer, keys.other].map(({ address }) => address);
     expect((await layer1.posters()).slice(0, 4)).to.deep.equal(posters);
     await nodes.sees(EXIT, "Exit", ({ amount, owner }) => {

@@ -152,7 +152,7 @@ export class Layer1Process {
   /** Waits until a sequencer accepts transactions. */
   async taking({ url, said }: SequencerProcess): Promise<void> {
     const isReady = async (): Promise<boolean> => (await fetch(`${url}/ready`)).ok;
-    await until(() => isReady().catch(() => false), said, PATIENCE_MS);
+    await until(() => isReady().catch(() => false), said);
   }
 
   /** A node that re-executes posted batches and trusts no other node. @param challenger With it, it proves and freezes. */
@@ -229,7 +229,7 @@ export class Observer {
       const leaf = node?.isCurrent === true ? this.leaf(index) : undefined;
       return leaf?.kind === kind && isSo(leaf as Extract<Leaf, { readonly kind: Kind }>);
     };
-    await until(holds, () => `leaf ${index}: ${JSON.stringify(this.leaf(index), replacer)}; ${this.told}`, PATIENCE_MS);
+    await until(holds, () => `leaf ${index}: ${JSON.stringify(this.leaf(index), replacer)}; ${this.told}`);
   }
 
   leaf(index: number): Leaf | undefined {

@@ -124,7 +124,7 @@ describe("runCassini over anvil and hardhat node", function () {
           event.header.toSeq === outSeq &&
           event.header.ackSeq === inSeq,
       );
-    await until(upToDate, explain, PATIENCE_MS);
+    await until(upToDate, explain);
   }
 
   async function untilRelayed(): Promise<void> {
@@ -132,7 +132,7 @@ describe("runCassini over anvil and hardhat node", function () {
       const sent = await from.lane(to);
       return sent.ackSeq === sent.outSeq && (await to.lane(from)).inSeq === sent.outSeq;
     };
-    await until(async () => (await through(home, away)) && (await through(away, home)), explain, PATIENCE_MS);
+    await until(async () => (await through(home, away)) && (await through(away, home)), explain);
   }
 
   async function expectEachOnce(failed: { readonly [chain: string]: readonly bigint[] } = {}): Promise<void> {
@@ -178,7 +178,7 @@ describe("runCassini over anvil and hardhat node", function () {
       await home.send(away, 2);
       const { outSeq } = await home.lane(away);
       // The other three continue without it.
-      await until(async () => (await away.lane(home)).inSeq === outSeq, explain, PATIENCE_MS);
+      await until(async () => (await away.lane(home)).inSeq === outSeq, explain);
       const signedThere = alice.events
         .slice(before)
         .filter((event) => event.kind === "signed" && event.lane.sourceChainId === home.chainId);
@@ -186,7 +186,7 @@ describe("runCassini over anvil and hardhat node", function () {
       if (fault.kind !== "lag") {
         const said = (): boolean =>
           alice.events.slice(before).some((event) => event.kind === "failed" && event.error instanceof RelayerError);
-        await until(said, explain, PATIENCE_MS);
+        await until(said, explain);
       }
       for (const endpoint of endpoints) endpoint.set();
       if (fault.kind === "forgedHeader") {
@@ -220,7 +220,7 @@ describe("runCassini over anvil and hardhat node", function () {
     await home.setEpoch(epochOf(2n, ["alice", "bob", "carol", "dave's new key"], now + 6n * 86_400n));
     await start(successor);
     await Promise.all([home.send(away, 2), away.send(home, 2)]);
-    await until(async () => (await away.gateway.getFunction("currentEpoch")()) === 2n, explain, PATIENCE_MS);
+    await until(async () => (await away.gateway.getFunction("currentEpoch")()) === 2n, explain);
     await untilRelayed();
     await operators[0]?.stop();
     await Promise.all([home.send(away, 2), away.send(home, 2)]);

@@ -16,12 +16,11 @@ import { ACCOUNTS, startLocalNetwork, type LocalChain, type LocalNetwork } from 
 import { betweenBlocks } from "../../../../devnet/nodes/nodes";
 import { createLinkedToken, type LinkedToken } from "../../../../devnet/tokens";
 import { until } from "../../../support/scenes/operators";
+import { expectEachOnce } from "./eachOnce";
 
 const REPOSITORY = resolve(__dirname, "../../../..");
 const UNDONE_BLOCKS = 6;
 const GAS_LIMIT = 500_000n;
-/** Time limit of a wait; generous, for a busy machine. */
-const PATIENCE_MS = 240_000;
 
 describe("four relayer processes over anvil and hardhat node", () => {
   const { signal } = new AbortController();
@@ -76,7 +75,6 @@ describe("four relayer processes over anvil and hardhat node", () => {
     await until(
       async () => (await lane(chain)).outSeq >= seq,
       () => `${chain.name} sent fewer than ${seq}`,
-      PATIENCE_MS,
     );
   }
 
@@ -92,7 +90,7 @@ describe("four relayer processes over anvil and hardhat node", () => {
         from.outSeq === sent && to.inSeq === sent && from.ackSeq === sent;
       return through(atHome, atAway, newHome.outSeq) && through(atAway, atHome, newAway.outSeq);
     };
-    await until(settled, () => `out, in, ack at home and away: ${String(seen)}`, PATIENCE_MS);
+    await until(settled, () => `out, in, ack at home and away: ${String(seen)}`);
   }
 
   /** The attestations of the lane from `source` that a relayer serves. */
@@ -107,7 +105,7 @@ describe("four relayer processes over anvil and hardhat node", () => {
         page = await peer.attestations({ ...ends, after, waitMs: 0 }, signal).catch(() => undefined);
         return page !== undefined;
       };
-      await until(answers, () => `${url} does not answer`, PATIENCE_MS);
+      await until(answers, () => `${url} does not answer`);
       if (page === undefined || page.length === 0) return found;
       found.push(...page);
     }
@@ -129,7 +127,7 @@ describe("four relayer processes over anvil and hardhat node", () => {
       const after = await network.home.provider.getBlock(before?.number ?? 0);
       return after?.hash !== before?.hash && (await lane(network.home)).outSeq < outSeq + 2n;
     };
-    await until(undone, () => "no message was ever undone", PATIENCE_MS);
+    await until(undone, () => "no message was ever undone");
     await commandValidators(node, { silent: 0 });
   }
 
@@ -141,13 +139,11 @@ describe("four relayer processes over anvil and hardhat node", () => {
     await until(
       async () => (await lane(network.away)).inSeq === 12n,
       () => "nothing arrived",
-      PATIENCE_MS,
     );
     await send(network.away, 3);
     await until(
       async () => (await lane(network.home)).ackSeq > 0n && (await lane(network.away)).ackSeq > 0n,
       () => "nothing was acknowledged",
-      PATIENCE_MS,
     );
 
     const before = new Map<string, readonly string[]>();
@@ -168,7 +164,6 @@ describe("four relayer processes over anvil and hardhat node", () => {
     await until(
       async () => (await signedBy(victim.url, network.home)).some(({ header }) => header.sourceBlock > number),
       () => "the relayer that was killed does not sign",
-      PATIENCE_MS,
     );
     await untilSettled();
 
@@ -189,25 +184,8 @@ describe("four relayer processes over anvil and hardhat node", () => {
         }
       }
     }
-    for (const source of both()) await expectEachOnce(source);
+    await expectEachOnce(network, gold);
   });
-
-  /** Expects that every exchange in the source's chain arrived exactly once, and no other did. */
-  async function expectEachOnce(source: LocalChain): Promise<void> {
-    const target = other(source);
-    const { gateway } = target.deployment;
-    const sent = await tokenOn(source).queryFilter(tokenOn(source).filters.Exchanged());
-    const received = await tokenOn(target).queryFilter(tokenOn(target).filters.ExchangeReceived());
-    expect(
-      received.map(({ args }) => args.receiveId),
-      source.name,
-    ).to.deep.equal(sent.map(({ args }) => args.sendId));
-    const batches = (await gateway.queryFilter(gateway.filters.BatchDelivered())).map(({ args }) => args);
-    const delivered = batches.flatMap(({ first, last }) =>
-      Array.from({ length: Number(last - first) + 1 }, (_, index) => Number(first) + index),
-    );
-    expect(delivered, source.name).to.deep.equal(sent.map((_, index) => index + 1));
-  }
 
   /** Output and exit code of a command of the relayer. */
   async function relayerCommand(

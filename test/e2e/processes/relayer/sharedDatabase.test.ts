@@ -24,6 +24,7 @@ import { startPostgres, type LocalPostgres } from "../../../support/store/postgr
 import { Random } from "../../../support/random";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 import { until } from "../../../support/scenes/operators";
+import { expectEachOnce } from "./eachOnce";
 
 const GAS_LIMIT = 500_000n;
 /** Time limit of a wait; generous, for a busy machine. */
@@ -83,8 +84,6 @@ describe("two relayers of one operator and a process that only answers, over one
   const both = (): readonly LocalChain[] => [network.home, network.away];
   const tokenOn = (chain: LocalChain) => (chain === network.home ? gold.home : gold.away);
   const holderOn = (chain: LocalChain) => chain.account(chain === network.home ? ACCOUNTS.alice : ACCOUNTS.bob);
-  const patiently = (condition: () => Promise<boolean>, explain: () => string): Promise<void> =>
-    until(condition, explain, PATIENCE_MS);
 
   async function lane(chain: LocalChain) {
     return chain.deployment.gateway.laneState(other(chain).node.chainId);
@@ -106,7 +105,7 @@ describe("two relayers of one operator and a process that only answers, over one
 
   async function untilSettled(): Promise<void> {
     let seen: unknown;
-    await patiently(
+    await until(
       async () => {
         const [home, away] = await Promise.all(both().map((chain) => lane(chain)));
         if (home === undefined || away === undefined) return false;
@@ -129,7 +128,7 @@ describe("two relayers of one operator and a process that only answers, over one
   }
 
   const untilSends = (relayer: RelayerProcess): Promise<void> =>
-    patiently(
+    until(
       async () => (await sendsOn(relayer)) === both().length,
       () => `${relayer.name} does not send, ${lastWords(relayer)}`,
     );
@@ -172,7 +171,7 @@ describe("two relayers of one operator and a process that only answers, over one
   it("sign and send everything once while either is killed, paused and left without its database", async () => {
     // Bob learns of these only through deliveries.
     await send(network.home, 12);
-    await patiently(
+    await until(
       async () => (await lane(network.away)).inSeq === 12n,
       () => "nothing arrived",
     );
@@ -195,7 +194,7 @@ describe("two relayers of one operator and a process that only answers, over one
         await sendBothWays(1);
         await delay(random.below(500));
         two.signal("SIGCONT");
-        await patiently(
+        await until(
           async () => (await sendsOn(two)) === 0,
           () => "one that was replaced believes that it sends",
         );
@@ -210,7 +209,7 @@ describe("two relayers of one operator and a process that only answers, over one
       },
       () =>
         server.restart(async () => {
-          await patiently(
+          await until(
             async () => !(await Promise.all([one, two, answering].map(isReady))).some(Boolean),
             () => "one is ready without a database",
           );
@@ -223,13 +222,13 @@ describe("two relayers of one operator and a process that only answers, over one
       await fault();
       await sendBothWays(1);
     }
-    await patiently(
+    await until(
       async () => (await Promise.all([one, two, answering].map(isReady))).every(Boolean),
       () => "one does not come back to its database",
     );
     await untilSettled();
     await untilItHasDelivered();
-    for (const source of both()) await expectEachOnce(source);
+    await expectEachOnce(network, gold);
     await expectNothingSentTwice();
   });
 
@@ -248,21 +247,7 @@ describe("two relayers of one operator and a process that only answers, over one
       await untilSettled();
       return false;
     };
-    await patiently(hasDelivered, () => "the operator never has its turn").finally(() => engine.close());
-  }
-
-  /** Expects that every exchange arrived once, in order. */
-  async function expectEachOnce(source: LocalChain): Promise<void> {
-    const target = other(source);
-    const { gateway } = target.deployment;
-    const sent = await tokenOn(source).queryFilter(tokenOn(source).filters.Exchanged());
-    const received = await tokenOn(target).queryFilter(tokenOn(target).filters.ExchangeReceived());
-    expect(received.map(({ args }) => args.receiveId)).to.deep.equal(sent.map(({ args }) => args.sendId));
-    const batches = (await gateway.queryFilter(gateway.filters.BatchDelivered())).map(({ args }) => args);
-    const delivered = batches.flatMap(({ first, last }) =>
-      Array.from({ length: Number(last - first) + 1 }, (_, index) => Number(first) + index),
-    );
-    expect(delivered).to.deep.equal(sent.map((_, index) => index + 1));
+    await until(hasDelivered, () => "the operator never has its turn").finally(() => engine.close());
   }
 
   /** Checks on the chains that no nonce is missing, the store knows each transaction, and no two deliver the same. */
@@ -270,7 +255,7 @@ describe("two relayers of one operator and a process that only answers, over one
     const engine = openPostgres<Schema>(database, () => undefined);
     try {
       let open: readonly unknown[] = [];
-      await patiently(
+      await until(
         async () => {
           open = await engine.db
             .selectFrom("transactions")

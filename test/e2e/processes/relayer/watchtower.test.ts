@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { JsonRpcProvider, SigningKey, Wallet, concat, id, type BaseContract, type HDNodeWallet } from "ethers";
+import { JsonRpcProvider, SigningKey, concat, id, type BaseContract, type HDNodeWallet } from "ethers";
 import { ethers } from "hardhat";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -74,18 +74,7 @@ describe("a watchtower process over anvil", function () {
       store: { sqlite: "relayer.sqlite" },
       api: { host: "127.0.0.1", port },
     });
-    const nobody = Wallet.createRandom();
-    const operator = {
-      name: "watchtower",
-      directory,
-      index: 0,
-      attester: nobody,
-      sender: nobody,
-      url,
-      port,
-      peers: [],
-    };
-    relayer = await startRelayerProcess(yaml, operator);
+    relayer = await startRelayerProcess(yaml, { name: "watchtower", directory, url });
   });
 
   after(async () => {
@@ -150,13 +139,11 @@ describe("a watchtower process over anvil", function () {
     await until(
       async () => (await disputedVersion(channel)) === 7n,
       () => "nobody answered",
-      PATIENCE_MS,
     );
     const metrics = async (): Promise<string> => (await fetch(`${relayer.url}/metrics`)).text();
     await until(
       async () => /relayer_challenges_answered_total\{chain="31337"\} 1/.test(await metrics()),
       () => "the answer is not counted",
-      PATIENCE_MS,
     );
   });
 
@@ -170,7 +157,6 @@ describe("a watchtower process over anvil", function () {
     await until(
       async () => (await disputedVersion(channel)) === 9n,
       () => "nobody answered",
-      PATIENCE_MS,
     );
     await node.rpc("evm_increaseTime", [Number(CHALLENGE_SECONDS) + 1]);
     const before = await provider.getBalance(alice.address);

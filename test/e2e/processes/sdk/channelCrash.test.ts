@@ -6,14 +6,15 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { buildSync } from "esbuild";
 import { channelId } from "../../../../protocol/game/channel";
-import { ChannelClient } from "../../../../sdk/channel/channelClient";
+import type { ChannelClient } from "../../../../sdk/channel/channelClient";
 import { decodeRecord } from "../../../../sdk/channel/record";
 import { FileStore } from "../../../../sdk/store/fileStore";
 import { PeerLink } from "../../../../sdk/transport/peerLink";
 import { ProcessTransport } from "../../../support/games/processTransport";
 import type { Transport } from "../../../../sdk/transport/transport";
 import { heapOf, take } from "../../../support/games/countdown";
-import { VENUE, channelOf, optionsOf } from "../../../support/games/channelPlayers";
+import { VENUE, channelOf, join as joinChannel } from "../../../support/games/channelPlayers";
+import { Witness } from "../../../support/games/witness";
 
 const CHILD = join(__dirname, "mortalPlayer.ts");
 const channel = channelOf(2);
@@ -23,20 +24,15 @@ const LIVES = 28;
 const SETUPS = ["0x03", "0x0301"] as const;
 
 /** Wraps the current connection, and records the child's signatures by version. */
-class Witness implements Transport {
+class ChildWitness extends Witness implements Transport {
   private current: ProcessTransport | undefined;
   private textListener: (text: string) => void = () => undefined;
   private openListener: () => void = () => undefined;
 
-  constructor(readonly seen: Map<string, Set<string>>) {}
-
   connect(child: ChildProcess): void {
     const transport = new ProcessTransport(child);
     this.current = transport;
-    transport.onText((text) => {
-      this.note((JSON.parse(text) as { body: Said }).body);
-      this.textListener(text);
-    });
+    transport.onText((text) => this.textListener(this.note(text)));
     transport.onOpen(() => this.openListener());
   }
 
@@ -55,31 +51,6 @@ class Witness implements Transport {
   close(): void {
     this.current?.close();
   }
-
-  private note(body: Said): void {
-    const states = [
-      body.type === "signed" ? [body.version, body.signature] : [],
-      body.type === "propose" ? [body.state?.version, body.signature] : [],
-      [body.agreed?.state.version, body.agreed?.signatures[1]],
-      [body.pending?.state.version, body.pending?.signatures[1]],
-    ];
-    for (const [version, signature] of states) {
-      if (typeof version !== "string" || typeof signature !== "string") continue;
-      this.seen.set(version, (this.seen.get(version) ?? new Set()).add(signature));
-    }
-  }
-}
-
-interface Said {
-  readonly type: string;
-  readonly version?: string;
-  readonly signature?: string;
-  readonly state?: { readonly version: string };
-  readonly agreed?: { readonly state: { readonly version: string }; readonly signatures: readonly string[] };
-  readonly pending?: {
-    readonly state: { readonly version: string };
-    readonly signatures: readonly (string | null)[];
-  } | null;
 }
 
 describe("a participant that is killed at every point of storing and sending", () => {
@@ -100,10 +71,9 @@ describe("a participant that is killed at every point of storing and sending", (
   });
 
   it("never signs two states of one version, has stored all that anyone saw, and plays on", async () => {
-    const seen = new Map<string, Set<string>>();
-    const witness = new Witness(seen);
-    const { options } = optionsOf(channel, 0, new Map([[1, new PeerLink(witness)]]));
-    const client = await ChannelClient.open(options);
+    const witness = new ChildWitness(1);
+    const { seen } = witness;
+    const { client } = await joinChannel(channel, 0, new Map([[1, new PeerLink(witness)]]));
     const stopped = new AbortController();
     const played = playOn(client, stopped.signal);
     let survived = 0;
@@ -121,7 +91,7 @@ describe("a participant that is killed at every point of storing and sending", (
       const record = text === undefined ? undefined : decodeRecord(text);
       const stored = [record?.agreed, record?.pending].map((each) => [each?.state.version, each?.signatures[1]]);
       const newest = [...seen.keys()].map(BigInt).sort((a, b) => (a < b ? 1 : -1))[0];
-      for (const [version, signed] of seen) expect(signed.size, `signatures of version ${version}`).to.equal(1);
+      witness.check();
       if (newest !== undefined) {
         const [signature] = [...(seen.get(`${newest}`) as Set<string>)];
         const known = stored.some(([version, own]) => version !== undefined && version === newest && own === signature);

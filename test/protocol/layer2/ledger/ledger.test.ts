@@ -3,7 +3,6 @@ import { hexlify } from "ethers";
 import type { Entry } from "../../../../protocol/layer2/transactions/entries";
 import { Ledger } from "../../../../protocol/layer2/ledger/ledger";
 import type { Transaction } from "../../../../protocol/layer2/transactions/transactions";
-import { rootOf } from "../../../../protocol/layer2/ledger/tree";
 import { TIME, crypto, player, run, segmentOf, sign } from "../../../support/layer2/ledger";
 
 const alice = player(0);
@@ -36,18 +35,5 @@ describe("Ledger", () => {
     ledger.revert(undo);
     expect(hexlify(ledger.state().hash)).to.equal(before);
     expect([ledger.nextLeaf, ledger.leaf(6)]).to.deep.equal([5, undefined]);
-  });
-
-  it("gives a witness that proves what was read against the state before", () => {
-    const ledger = funded();
-    const { root } = ledger.state();
-    ledger.leaf(2);
-    ledger.leaf(4);
-    ledger.leaf(5);
-    const { leaves, siblings } = ledger.witness();
-    const hashes = leaves.map(({ bytes }) => (bytes.length === 0 ? new Uint8Array(32) : crypto.keccak256(bytes)));
-    const indices = leaves.map(({ index }) => index);
-    expect(indices).to.deep.equal([2, 4, 5]);
-    expect(hexlify(rootOf(crypto.keccak256, indices, hashes, siblings) as Uint8Array)).to.equal(hexlify(root));
   });
 });

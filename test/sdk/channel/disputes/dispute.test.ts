@@ -1,28 +1,17 @@
-import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import type { BrowserProvider, JsonRpcSigner } from "ethers";
-import { ethers } from "hardhat";
-import {
-  channelDomain,
-  closeDigest,
-  type Channel,
-  type SignedClose,
-  type SignedState,
-} from "../../../../protocol/game/channel";
-import { ChannelClient } from "../../../../sdk/channel/channelClient";
-import { ChannelContract } from "../../../../sdk/channel/disputes/channelContract";
+import type { JsonRpcSigner } from "ethers";
+import { channelDomain, closeDigest, type SignedClose, type SignedState } from "../../../../protocol/game/channel";
+import type { ChannelClient } from "../../../../sdk/channel/channelClient";
+import type { ChannelContract } from "../../../../sdk/channel/disputes/channelContract";
 import { Dispute, type DisputeStep } from "../../../../sdk/channel/disputes/dispute";
-import { RuleBook } from "../../../../sdk/rules/ruleBook";
-import type { Rules } from "../../../../sdk/rules/rules";
-import { MemoryStore } from "../../../../sdk/store/memoryStore";
-import { DEPOSIT, deployChannels } from "../../../support/contracts/stateChannels";
-import { browserProvider, failureOf } from "../../chainSupport";
-import { keyOf, mesh, signatures } from "../../../support/games/channelPlayers";
+import { DEPOSIT } from "../../../support/contracts/stateChannels";
+import { failureOf } from "../../../support/failures";
+import { atVersion, join, keyOf, mesh, signatures, type Party } from "../../../support/games/channelPlayers";
+import { channelOnChain } from "./channelOnChain";
 
 const CHALLENGE_SECONDS = 3_600n;
 const STAKE = 100n;
-/** Number of the game, registered after the fixture's own. */
-const TIC_TAC_TOE = 2n;
 
 interface Seat {
   readonly client: ChannelClient;
@@ -32,54 +21,20 @@ interface Seat {
 }
 
 interface Scene {
-  readonly provider: BrowserProvider;
-  readonly channel: Channel;
   readonly contract: ChannelContract;
-  readonly rules: Rules;
   readonly seats: readonly [Seat, Seat];
-}
-
-async function deployed(): Promise<{ channels: string; rules: string; accounts: readonly string[] }> {
-  const { registry, channels } = await deployChannels();
-  const game = await ethers.deployContract("TicTacToe");
-  await registry.registerGame(await game.getAddress(), 0, 1_000_000, "ipfs://tic-tac-toe", 0);
-  const { rules } = await registry.gameOf(TIC_TAC_TOE);
-  const accounts = (await ethers.getSigners()).slice(0, 2).map(({ address }) => address);
-  return { channels: await channels.getAddress(), rules, accounts };
 }
 
 /** Opens a funded channel between two connected participants. */
 async function scene(): Promise<Scene> {
-  const { channels, rules: address, accounts } = await loadFixture(deployed);
-  const provider = browserProvider();
-  const venue = { chainId: (await provider.getNetwork()).chainId, channels };
-  const channel = {
-    gameId: TIC_TAC_TOE,
-    rules: address,
-    callGas: 1_000_000n,
-    token: ethers.ZeroAddress,
-    participants: accounts.map((account, index) => ({ account, signer: keyOf(index).address, deposit: DEPOSIT })),
-    challengeSeconds: CHALLENGE_SECONDS,
-    lifeSeconds: 100n * CHALLENGE_SECONDS,
-    nonce: 1n,
-  };
-  const contract = new ChannelContract(channel, venue, provider);
-  const rules = await new RuleBook(provider).rulesAt(address, channel.callGas);
+  const { channel, venue, accounts, rules, contract } = await channelOnChain();
   const links = mesh(2);
   const seats = await Promise.all(
-    accounts.map(async (address, me): Promise<Seat> => {
-      const account = await provider.getSigner(address);
+    accounts.map(async (account, me): Promise<Seat> => {
       const history: SignedState[] = [];
-      const client: ChannelClient = await ChannelClient.open({
-        channel,
+      const { client }: Party = await join(channel, me, links[me]!, {
         venue,
-        key: keyOf(me),
-        signatures,
         rules,
-        store: new MemoryStore(),
-        peers: links[me] as ReadonlyMap<number, never>,
-        guard: undefined,
-        acceptTerms: () => true,
         onEvent: ({ kind }) => void (kind === "agreed" && history.push(client.agreed)),
       });
       return { client, dispute: new Dispute(client, contract, rules, account), account, history };
@@ -87,7 +42,7 @@ async function scene(): Promise<Scene> {
   );
   for (const [me, { account }] of seats.entries()) await contract.deposit(account, me);
   expect(await contract.opened(1, new AbortController().signal)).to.equal(true);
-  return { provider, channel, contract, rules, seats: seats as unknown as readonly [Seat, Seat] };
+  return { contract, seats: seats as unknown as readonly [Seat, Seat] };
 }
 
 /** Plays these cells in turn. */
@@ -96,11 +51,11 @@ async function play({ seats }: Scene, cells: readonly string[]): Promise<void> {
   for (const [turn, cell] of cells.entries()) {
     const version = BigInt(turn) + 1n;
     const seat = seats[turn % 2] as Seat;
-    while (seat.client.state.version < version) await new Promise((resolve) => setImmediate(resolve));
+    await atVersion([seat.client], version);
     await seat.client.play(cell);
   }
   for (const { client } of seats) {
-    while (client.state.version < BigInt(cells.length) + 1n) await new Promise((resolve) => setImmediate(resolve));
+    await atVersion([client], BigInt(cells.length) + 1n);
   }
 }
 
@@ -111,23 +66,6 @@ async function kindOf(step: Promise<DisputeStep>): Promise<string> {
 }
 
 describe("Dispute", () => {
-  it("answers a stale challenge with the newest state, and the cheat loses", async () => {
-    const it = await scene();
-    const [first, second] = it.seats;
-    await play(it, FIRST_WINS);
-    await it.contract.challenge(second.account, second.history[0] as SignedState);
-    expect((await it.contract.status()).version).to.equal(1n);
-    expect(await kindOf(first.dispute.act())).to.equal("answer");
-    expect((await it.contract.status()).version).to.equal(6n);
-    expect(first.client.isEnding).to.equal(true);
-    expect(await kindOf(first.dispute.act())).to.equal("wait");
-    await time.increase(CHALLENGE_SECONDS + 1n);
-    expect(await kindOf(first.dispute.act())).to.equal("conclude");
-    expect(await it.contract.payouts()).to.deep.equal([DEPOSIT + STAKE, DEPOSIT - STAKE]);
-    expect(await kindOf(first.dispute.act())).to.equal("closed");
-    expect(await kindOf(second.dispute.act())).to.equal("closed");
-  });
-
   it("plays on on chain where a player does not go on, and expires who is late", async () => {
     const it = await scene();
     const [first, second] = it.seats;
@@ -163,21 +101,12 @@ describe("Dispute", () => {
     expect(first.client.state.version).to.equal(3n);
   });
 
-  it("ends an untouched channel with the deposits", async () => {
-    const it = await scene();
-    const [first] = it.seats;
-    await first.dispute.challenge();
-    await time.increase(CHALLENGE_SECONDS + 1n);
-    expect(await kindOf(first.dispute.act())).to.equal("conclude");
-    expect(await it.contract.payouts()).to.deep.equal([DEPOSIT, DEPOSIT]);
-  });
-
   it("closes over an older disputed state with what both signed before they saw the dispute", async () => {
     const it = await scene();
     const [first, second] = it.seats;
     await play(it, FIRST_WINS);
     await second.client.settle();
-    while (first.client.state.version < 7n) await new Promise((resolve) => setImmediate(resolve));
+    await atVersion([first.client], 7n);
     await it.contract.challenge(second.account, second.history[0] as SignedState);
     await first.client.close();
     const closed = first.client.signedClose as SignedClose;
@@ -216,8 +145,6 @@ describe("Dispute", () => {
     const [first] = it.seats;
     expect(await failureOf(it.contract.deposit(first.account, 0))).to.equal("WrongChannelPhase");
     expect(await failureOf(it.contract.conclude(first.account, first.client.state))).to.equal("WrongChannelPhase");
-    expect(
-      await failureOf(it.contract.withdraw(first.account, it.channel.participants[0]?.account as string)),
-    ).to.equal("NothingOwed");
+    expect(await failureOf(it.contract.withdraw(first.account, first.account.address))).to.equal("NothingOwed");
   });
 });

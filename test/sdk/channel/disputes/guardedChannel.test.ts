@@ -1,4 +1,4 @@
-import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
+import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import type { BrowserProvider, JsonRpcSigner, Provider, Signer } from "ethers";
 import { ethers } from "hardhat";
@@ -15,20 +15,19 @@ import { ChannelClient } from "../../../../sdk/channel/channelClient";
 import { messageDigest, toWire } from "../../../../sdk/channel/messages/channelMessages";
 import { ChannelContract } from "../../../../sdk/channel/disputes/channelContract";
 import { Dispute, type DisputeStep } from "../../../../sdk/channel/disputes/dispute";
-import { RuleBook } from "../../../../sdk/rules/ruleBook";
 import type { Rules } from "../../../../sdk/rules/rules";
 import { MemoryStore } from "../../../../sdk/store/memoryStore";
+import { failureOf } from "../../../support/failures";
 import { memoryTransports } from "../../../support/games/memoryTransport";
 import { PeerLink } from "../../../../sdk/transport/peerLink";
 import type { Transport } from "../../../../sdk/transport/transport";
-import { keyOf, signatures } from "../../../support/games/channelPlayers";
-import { DEPOSIT, deployChannels } from "../../../support/contracts/stateChannels";
-import { browserProvider, failureOf } from "../../chainSupport";
+import { atVersion, keyOf, signatures } from "../../../support/games/channelPlayers";
+import { DEPOSIT } from "../../../support/contracts/stateChannels";
+import { channelOnChain } from "./channelOnChain";
 
 const HOUR = 3_600n;
 /** Everything that a player has. */
 const TERMS = { stake: DEPOSIT, setup: "0x" };
-const TIC_TAC_TOE = 2n;
 const ALICE_WINS = ["0x00", "0x03", "0x01", "0x04", "0x02"];
 /** A setup with which Alice's copy of the rules never ends. */
 const ENDLESS = "0xee";
@@ -65,15 +64,6 @@ const HOSTILE: Readonly<Record<string, Methods>> = {
   "invents another dispute": { call: tells("disputed") },
 };
 
-async function deployed(): Promise<{ channels: string; rules: string; accounts: readonly string[] }> {
-  const { registry, channels } = await deployChannels();
-  const game = await ethers.deployContract("TicTacToe");
-  await registry.registerGame(await game.getAddress(), 0, 1_000_000, "ipfs://tic-tac-toe", 0);
-  const { rules } = await registry.gameOf(TIC_TAC_TOE);
-  const accounts = (await ethers.getSigners()).slice(0, 2).map(({ address }) => address);
-  return { channels: await channels.getAddress(), rules, accounts };
-}
-
 /** Alice runs her guard over an endpoint without logs, and over one that becomes hostile. Mallory cheats. */
 class Scene {
   /** Cells that Alice plays on chain, in turn. */
@@ -106,26 +96,8 @@ class Scene {
   ) {}
 
   static async open(hostile: Methods = {}): Promise<Scene> {
-    const { channels, rules: address, accounts } = await loadFixture(deployed);
-    const provider = browserProvider();
-    const venue = { chainId: (await provider.getNetwork()).chainId, channels };
-    const channel = {
-      gameId: TIC_TAC_TOE,
-      rules: address,
-      callGas: 1_000_000n,
-      token: ethers.ZeroAddress,
-      participants: accounts.map((account, me) => ({ account, signer: keyOf(me).address, deposit: DEPOSIT })),
-      challengeSeconds: HOUR,
-      lifeSeconds: 100n * HOUR,
-      nonce: 1n,
-    };
-    const signers = (await Promise.all(accounts.map((each) => provider.getSigner(each)))) as [
-      JsonRpcSigner,
-      JsonRpcSigner,
-    ];
-    const rules = await new RuleBook(provider).rulesAt(address, channel.callGas);
-    const contract = new ChannelContract(channel, venue, provider);
-    const scene = new Scene(channel, venue, provider, signers, rules, contract);
+    const { channel, venue, provider, accounts, rules, contract } = await channelOnChain();
+    const scene = new Scene(channel, venue, provider, accounts, rules, contract);
     await scene.sit(hostile);
     return scene;
   }
@@ -208,10 +180,10 @@ class Scene {
     await this.alice.begin(TERMS);
     for (const [turn, cell] of ALICE_WINS.entries()) {
       const client = clients[turn % 2] as ChannelClient;
-      while (client.state.version < BigInt(turn) + 1n) await new Promise((resolve) => setImmediate(resolve));
+      await atVersion([client], BigInt(turn) + 1n);
       await client.play(cell);
     }
-    while (this.alice.state.version < 6n) await new Promise((resolve) => setImmediate(resolve));
+    await atVersion([this.alice], 6n);
   }
 
   /** Alice proposes a round, and gives up: only Mallory has both signatures under it. */
@@ -221,7 +193,7 @@ class Scene {
     this.withholds = true;
     const given = new AbortController();
     const begun = failureOf(this.alice.begin(TERMS, given.signal));
-    while (this.mallory.state.version < 1n) await new Promise((resolve) => setImmediate(resolve));
+    await atVersion([this.mallory], 1n);
     given.abort();
     expect(await begun).to.equal("PEER_SILENT");
     expect(this.alice.state.version).to.equal(0n);
@@ -300,7 +272,7 @@ describe("ChannelClient with its guard", () => {
     await scene.deposit();
     await scene.aliceWins();
     await scene.alice.settle();
-    while (scene.mallory.state.version < 7n) await new Promise((resolve) => setImmediate(resolve));
+    await atVersion([scene.mallory], 7n);
     const { id } = scene.contract;
     const invitation = { type: "invite", version: 7n, stake: 0n, setup: ENDLESS } as const;
     const signature = await keyOf(1).sign(messageDigest(id, invitation));

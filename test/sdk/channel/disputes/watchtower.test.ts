@@ -1,7 +1,4 @@
-import { mkdtemp, rm } from "node:fs/promises";
 import type { AddressInfo } from "node:net";
-import { tmpdir } from "node:os";
-import { join as joinPath } from "node:path";
 import { expect } from "chai";
 import type { FastifyInstance } from "fastify";
 import { CHANNEL_PHASE, type SignedState } from "../../../../protocol/game/channel";
@@ -18,7 +15,7 @@ import { Watchtower, WatchtowerFeed } from "../../../../sdk/channel/disputes/wat
 import type { Fetch } from "../../../../sdk/transport/fetch";
 import { SdkError } from "../../../../sdk/errors";
 import { take } from "../../../support/games/countdown";
-import { VENUE, channelOf, table, type Party } from "../../../support/games/channelPlayers";
+import { VENUE, atVersion, channelOf, clientsOf, table, type Party } from "../../../support/games/channelPlayers";
 
 const channel = channelOf(2);
 const ZERO = `0x${"00".repeat(32)}`;
@@ -36,7 +33,6 @@ async function refusalOf(work: Promise<unknown>): Promise<unknown> {
 }
 
 describe("Watchtower, over a relayer's own API", () => {
-  let directory: string;
   let store: Store;
   let api: FastifyInstance;
   let endpoint: string;
@@ -51,8 +47,7 @@ describe("Watchtower, over a relayer's own API", () => {
   };
 
   beforeEach(async () => {
-    directory = await mkdtemp(joinPath(tmpdir(), "tower-"));
-    store = await Store.open({ sqlite: joinPath(directory, "store.sqlite") });
+    store = await Store.open({ sqlite: ":memory:" });
     phase = "open";
     const submissions = new Submissions(new Map([[VENUE.chainId, { ...VENUE, reader }]]), {
       store,
@@ -71,22 +66,21 @@ describe("Watchtower, over a relayer's own API", () => {
 
     history = [];
     parties = await table(2);
-    const [one, two] = parties.map(({ client }) => client) as [Party["client"], Party["client"]];
+    const [one, two] = clientsOf(parties);
     await one.begin({ stake: 1n, setup: "0x09" });
     for (let version = 1n; version < MOVES; version++) {
       const mover = version % 2n === 1n ? one : two;
-      while (mover.state.version < version) await new Promise((resolve) => setImmediate(resolve));
+      await atVersion([mover], version);
       history.push(mover.agreed);
       await mover.play(take(1));
     }
-    while (one.state.version < MOVES) await new Promise((resolve) => setImmediate(resolve));
+    await atVersion([one], MOVES);
     history.push(one.agreed);
   });
 
   afterEach(async () => {
     await api.close();
     await store.close();
-    await rm(directory, { recursive: true, force: true });
   });
 
   const stateOf = (version: number): SignedState => history[version - 1] as SignedState;

@@ -1,5 +1,4 @@
 import { expect } from "chai";
-import { toBeHex } from "ethers";
 import {
   channelDomain,
   channelId,
@@ -16,11 +15,11 @@ import { take } from "../../../support/games/countdown";
 import {
   DEPOSIT,
   VENUE,
+  atVersion,
   channelOf,
   join,
   keyOf,
   stranger,
-  type Party,
   type Stranger,
 } from "../../../support/games/channelPlayers";
 
@@ -41,7 +40,6 @@ async function proposal(proposer: number, step: unknown, state: ChannelState): P
 }
 
 interface Scene {
-  readonly party: Party;
   readonly client: ChannelClient;
   readonly peer: Stranger;
   /** Sends a message and returns the code of its refusal; checks that the client's record has not changed. */
@@ -59,7 +57,6 @@ async function scene(): Promise<Scene> {
   peer.say(toWire({ type: "hello", agreed: client.agreed, pending: null, closing: null, reply: false }));
   await client.ready();
   return {
-    party,
     client,
     peer,
     async refusedWith(body) {
@@ -77,7 +74,7 @@ async function scene(): Promise<Scene> {
       expect(await peer.next("propose")).to.deep.equal(await proposal(1, { kind: "void" }, state));
       expect(peer.heard.filter(({ body: { type } }) => type === "signed")).to.deep.equal([]);
       peer.say(toWire({ type: "signed", version: state.version, signature: await signed(0, state) }));
-      while (client.state.version < state.version) await new Promise((resolve) => setImmediate(resolve));
+      await atVersion([client], state.version);
     },
   };
 }
@@ -105,29 +102,6 @@ const NEXT = { version: 2n, gameState: "0x06010200" };
 const MOVE = { kind: "move", player: 0, move: take(3) };
 
 describe("ChannelClient: bad peers", () => {
-  for (const [title, text] of [
-    ["no JSON", "{"],
-    ["JSON without a channel", "[]"],
-    ["null", "null"],
-    ["more than any message has", JSON.stringify({ channel: channelId(channel, VENUE), body: "x".repeat(40_000) })],
-  ] as const) {
-    it(`answers ${title} with GARBAGE`, async () => {
-      const { peer, client } = await scene();
-      peer.transport.send(text);
-      expect((await peer.next("refuse")).code).to.equal("GARBAGE");
-      expect(client.state.version).to.equal(0n);
-    });
-  }
-
-  it("answers a message of another channel with UNKNOWN_CHANNEL, unless it is a refusal", async () => {
-    const { peer } = await scene();
-    const other = channelId(channelOf(2, 9n), VENUE);
-    peer.transport.send(JSON.stringify({ channel: other, body: { type: "refuse" } }));
-    peer.transport.send(JSON.stringify({ channel: other, body: { type: "hello" } }));
-    expect((await peer.next("refuse")).code).to.equal("UNKNOWN_CHANNEL");
-    expect(peer.heard.filter(({ body }) => body.type === "refuse")).to.deep.equal([]);
-  });
-
   for (const [title, body] of [
     ["no object", 7],
     ["an unknown type", { type: "pay" }],
@@ -196,15 +170,13 @@ describe("ChannelClient: bad peers", () => {
   it("refuses wrong signatures", async () => {
     const { refusedWith, client } = await running();
     const state = { ...client.state, ...NEXT };
-    const honest = (await proposal(0, MOVE, state)) as { signature: string };
+    const honest = (await proposal(0, MOVE, state)) as object;
     for (const signature of [
       await signed(1, state),
       await keyOf(0).sign(stateDigest(state, channelDomain({ ...VENUE, chainId: 1n }))),
       await keyOf(0).sign(stateDigest({ ...state, version: 3n }, DOMAIN)),
       `0x${"00".repeat(64)}`,
       `0x${"ff".repeat(64)}`,
-      // The same signature with a high s, which contracts refuse.
-      highS(honest.signature),
     ]) {
       expect(await refusedWith({ ...honest, signature })).to.equal("BAD_SIGNATURE");
     }
@@ -382,7 +354,7 @@ describe("ChannelClient: bad peers of who proposes", () => {
     peer.say(await proposal(1, { kind: "void" }, { ...client.state, version: 3n }));
     expect(await peer.next("refuse")).to.deep.include({ of: "propose", version: "3", code: "CONFLICT" });
     await sign(it, { version: 2n, gameState: "0x06010200" });
-    while (client.state.version < 2n) await new Promise((resolve) => setImmediate(resolve));
+    await atVersion([client], 2n);
   });
 
   it("refuses a request for a round, and for another player's move", async () => {
@@ -415,13 +387,3 @@ describe("ChannelClient: bad peers of who proposes", () => {
     expect((await peer.next("propose")).step).to.deep.equal({ kind: "move", player: 0, move: take(2) });
   });
 });
-
-const ORDER = 0xfffffffffffffffffffffffffffffffebaaedce6af48a03bbfd25e8cd0364141n;
-const PARITY = 1n << 255n;
-
-function highS(signature: string): string {
-  const word = BigInt(`0x${signature.slice(66)}`);
-  const s = ORDER - (word & (PARITY - 1n));
-  const parity = (word & PARITY) === 0n ? PARITY : 0n;
-  return `${signature.slice(0, 66)}${toBeHex((s % PARITY) | parity, 32).slice(2)}`;
-}

@@ -5,7 +5,7 @@ import { PeerLink } from "../../../../sdk/transport/peerLink";
 import { servePeers, type PeerServer } from "../../../../sdk/transport/webSocketServer";
 import { WebSocketTransport, keepConnected, type SocketLike } from "../../../../sdk/transport/webSocketTransport";
 import { take } from "../../../support/games/countdown";
-import { DEPOSIT, channelOf, join, type Party } from "../../../support/games/channelPlayers";
+import { DEPOSIT, atVersion, channelOf, clientsOf, join, type Party } from "../../../support/games/channelPlayers";
 
 const STAKE = 100n;
 /**
@@ -89,21 +89,15 @@ describe("ChannelClient: a connection that breaks", () => {
     );
   }
 
-  async function version(clients: readonly ChannelClient[], newest: bigint): Promise<void> {
-    for (const client of clients) {
-      while (client.state.version < newest) await new Promise((resolve) => setImmediate(resolve));
-    }
-  }
-
   /** Plays two rounds, one with each setup, and closes the channel. */
   async function playAll([one, two]: readonly [ChannelClient, ChannelClient]): Promise<void> {
-    await Promise.all([one.begin({ stake: STAKE, setup: SETUPS.inTurn }), version([one, two], 1n)]);
-    await Promise.all([one.play(take(1)), version([one, two], 2n)]);
-    await Promise.all([two.play(take(2)), version([one, two], 3n)]);
-    await Promise.all([two.settle(), version([one, two], 4n)]);
-    await Promise.all([two.begin({ stake: STAKE, setup: SETUPS.anyone }), version([one, two], 5n)]);
-    await Promise.all([two.play(take(3)), version([one, two], 6n)]);
-    await Promise.all([one.settle(), version([one, two], 7n)]);
+    await Promise.all([one.begin({ stake: STAKE, setup: SETUPS.inTurn }), atVersion([one, two], 1n)]);
+    await Promise.all([one.play(take(1)), atVersion([one, two], 2n)]);
+    await Promise.all([two.play(take(2)), atVersion([one, two], 3n)]);
+    await Promise.all([two.settle(), atVersion([one, two], 4n)]);
+    await Promise.all([two.begin({ stake: STAKE, setup: SETUPS.anyone }), atVersion([one, two], 5n)]);
+    await Promise.all([two.play(take(3)), atVersion([one, two], 6n)]);
+    await Promise.all([one.settle(), atVersion([one, two], 7n)]);
     await Promise.all([one.close(), two.close()]);
     expect(one.signedClose?.balances).to.deep.equal([DEPOSIT - 2n * STAKE, DEPOSIT + 2n * STAKE]);
     expect(two.signedClose).to.deep.equal(one.signedClose);
@@ -115,7 +109,7 @@ describe("ChannelClient: a connection that breaks", () => {
         const cutter = new Cutter(type);
         const cutting: Wrap = (socket) => cutter.wrap(socket);
         const [parties] = (await seated(participant === 0 ? [cutting, asItIs] : [asItIs, cutting])) as [Party[]];
-        await playAll(parties.map(({ client }) => client) as [ChannelClient, ChannelClient]);
+        await playAll(clientsOf(parties));
         expect(cutter.cut).to.equal(1);
         for (const { events } of parties) expect(events.filter(({ kind }) => kind === "fault")).to.deep.equal([]);
       });
@@ -129,10 +123,10 @@ describe("ChannelClient: a connection that breaks", () => {
     const [first, second] = seats as [Party[], Party[]];
     const both = [first, second].map((parties) => parties.map(({ client }) => client));
     const begun = both.map(([one]) => one?.begin({ stake: STAKE, setup: SETUPS.inTurn }));
-    await Promise.all([...begun, ...both.map((clients) => version(clients, 1n))]);
+    await Promise.all([...begun, ...both.map((clients) => atVersion(clients, 1n))]);
     broken?.terminate();
     const moved = both.map(([one], channel) => one?.play(take(channel + 1)));
-    await Promise.all([...moved, ...both.map((clients) => version(clients, 2n))]);
+    await Promise.all([...moved, ...both.map((clients) => atVersion(clients, 2n))]);
     expect(both.map(([, two]) => two?.state.gameState)).to.deep.equal(["0x02010200", "0x01010200"]);
   });
 });

@@ -5,17 +5,13 @@ import { memoryTransports } from "../../../support/games/memoryTransport";
 import { PeerLink } from "../../../../sdk/transport/peerLink";
 import type { Transport } from "../../../../sdk/transport/transport";
 import { CountdownRules, SimultaneousRules, heapOf, take } from "../../../support/games/countdown";
-import { channelOf, join, table, type Party } from "../../../support/games/channelPlayers";
+import { channelOf, clientsOf, join, sendingBy, table, until, type Party } from "../../../support/games/channelPlayers";
 
 const TERMS = { stake: 100n, setup: "0x05" };
 /** Terms of a round in which anyone may move, so that the first participant proposes. */
 const FREE = { stake: 100n, setup: "0x0501" };
 /** Time after which acceptances end in one test: long enough for a slow machine to propose the round. */
 const ACCEPTANCE_MS = 1_000;
-
-async function until(isMet: () => boolean): Promise<void> {
-  while (!isMet()) await new Promise((resolve) => setImmediate(resolve));
-}
 
 /** Returns the code of a failure, and whether the step was signed. */
 async function failureOf(work: Promise<unknown>): Promise<unknown> {
@@ -27,9 +23,6 @@ async function failureOf(work: Promise<unknown>): Promise<unknown> {
   }
   return "done";
 }
-
-const clientsOf = (parties: readonly Party[]): [Party["client"], Party["client"]] =>
-  parties.map(({ client }) => client) as [Party["client"], Party["client"]];
 
 interface Held {
   readonly parties: readonly Party[];
@@ -47,15 +40,11 @@ async function holding(
 ): Promise<Held> {
   const held: (() => void)[] = [];
   let type = first;
-  const slow = (end: Transport): Transport => ({
-    onText: (listener) => end.onText(listener),
-    onOpen: (listener) => end.onOpen(listener),
-    close: () => end.close(),
-    send(text) {
+  const slow = (end: Transport): Transport =>
+    sendingBy(end, (text) => {
       if (type !== undefined && new RegExp(`"type":"(${type})"`).test(text)) held.push(() => end.send(text));
       else end.send(text);
-    },
-  });
+    });
   const channel = channelOf(2);
   const seat = (end: Transport, me: number): Promise<Party> =>
     join(channel, me, new Map([[1 - me, new PeerLink(slow(end))]]), given(me));

@@ -1,29 +1,24 @@
 import { expect } from "chai";
 import { stateDigest, channelDomain, type SignedState } from "../../../../protocol/game/channel";
 import { signedStateFault } from "../../../../protocol/game/channelFault";
-import { SdkError } from "../../../../sdk/errors";
+import { codeOf } from "../../../support/failures";
 import { heapOf, take } from "../../../support/games/countdown";
-import { DEPOSIT, VENUE, channelOf, join, mesh, table, type Party } from "../../../support/games/channelPlayers";
+import {
+  DEPOSIT,
+  VENUE,
+  atVersion,
+  channelOf,
+  clientsOf,
+  join,
+  mesh,
+  table,
+  type Party,
+} from "../../../support/games/channelPlayers";
 
 const SETUP = "0x05";
 const ANYONE_SETUP = "0x0601";
 
-async function all(parties: readonly Party[], version: bigint): Promise<void> {
-  // `close` resolves once all signatures have arrived, at different times for each client.
-  for (const { client } of parties) {
-    while (client.state.version < version) await new Promise((resolve) => setImmediate(resolve));
-  }
-}
-
-async function codeOf(work: Promise<unknown>): Promise<string> {
-  try {
-    await work;
-  } catch (error) {
-    if (error instanceof SdkError) return error.code;
-    throw error;
-  }
-  return "done";
-}
+const all = (parties: readonly Party[], version: bigint) => atVersion(clientsOf(parties), version);
 
 /** Returns the agreed state, after checking that all clients have the same and that the contract would accept it. */
 function agreedBy(parties: readonly Party[]): SignedState {
@@ -36,27 +31,9 @@ function agreedBy(parties: readonly Party[]): SignedState {
 }
 
 describe("ChannelClient: rounds", () => {
-  it("plays a round to its end and pays it out by the rules", async () => {
-    const parties = await table(2);
-    const [one, two] = parties.map(({ client }) => client) as [Party["client"], Party["client"]];
-    await one.begin({ stake: 100n, setup: SETUP });
-    await all(parties, 1n);
-    await one.play(take(3));
-    await all(parties, 2n);
-    await two.play(take(2));
-    await all(parties, 3n);
-    expect(heapOf(agreedBy(parties).state.gameState)).to.equal(0);
-    await two.settle();
-    await all(parties, 4n);
-    const { state } = agreedBy(parties);
-    expect(state.balances).to.deep.equal([DEPOSIT - 100n, DEPOSIT + 100n]);
-    expect(state.gameState).to.equal("0x");
-    expect(state.stake).to.equal(0n);
-  });
-
   it("plays a second round in the same channel for another stake", async () => {
     const parties = await table(2);
-    const [one, two] = parties.map(({ client }) => client) as [Party["client"], Party["client"]];
+    const [one, two] = clientsOf(parties);
     await two.begin({ stake: 100n, setup: "0x03" });
     await all(parties, 1n);
     await one.play(take(3));
@@ -105,7 +82,7 @@ describe("ChannelClient: rounds", () => {
 
   it("refuses an own move that the rules refuse, and signs nothing", async () => {
     const parties = await table(2);
-    const [one, two] = parties.map(({ client }) => client) as [Party["client"], Party["client"]];
+    const [one, two] = clientsOf(parties);
     await one.begin({ stake: 1n, setup: SETUP });
     await all(parties, 1n);
     expect(await codeOf(one.play(take(4)))).to.equal("ILLEGAL_MOVE");
@@ -118,7 +95,7 @@ describe("ChannelClient: rounds", () => {
 
   it("tells who asks the first participant for an illegal move, and lets it move otherwise", async () => {
     const parties = await table(2);
-    const [one, two] = parties.map(({ client }) => client) as [Party["client"], Party["client"]];
+    const [one, two] = clientsOf(parties);
     await one.begin({ stake: 1n, setup: ANYONE_SETUP });
     await all(parties, 1n);
     expect(await codeOf(two.play(take(4)))).to.equal("ILLEGAL_MOVE");
@@ -130,7 +107,7 @@ describe("ChannelClient: rounds", () => {
 
   it("refuses to begin what cannot begin", async () => {
     const parties = await table(2);
-    const [one] = parties.map(({ client }) => client) as [Party["client"]];
+    const [one] = clientsOf(parties);
     expect(await codeOf(one.play(take(1)))).to.equal("NO_ROUND");
     expect(await codeOf(one.begin({ stake: DEPOSIT + 1n, setup: SETUP }))).to.equal("STAKE_TOO_HIGH");
     expect(await codeOf(one.begin({ stake: 1n, setup: "0x" }))).to.equal("BAD_SETUP");
@@ -162,7 +139,7 @@ describe("ChannelClient: rounds", () => {
 
   it("signs to close between rounds, with what the contract takes, and nothing afterwards", async () => {
     const parties = await table(3);
-    const [one, two] = parties.map(({ client }) => client) as [Party["client"], Party["client"]];
+    const [one, two] = clientsOf(parties);
     await Promise.all([one.close(), two.close()]);
     expect(one.signedClose?.balances).to.deep.equal([DEPOSIT, DEPOSIT, DEPOSIT]);
     expect(two.signedClose).to.deep.equal(one.signedClose);
@@ -173,7 +150,7 @@ describe("ChannelClient: rounds", () => {
 
   it("signs nothing once it is stopped for a dispute, not even to close", async () => {
     const parties = await table(2);
-    const [one, two] = parties.map(({ client }) => client) as [Party["client"], Party["client"]];
+    const [one, two] = clientsOf(parties);
     await one.stop();
     expect(await codeOf(one.begin({ stake: 1n, setup: SETUP }))).to.equal("STOPPED");
     expect(await codeOf(two.begin({ stake: 1n, setup: SETUP }))).to.equal("STOPPED");
