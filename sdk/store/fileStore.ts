@@ -129,7 +129,8 @@ export class FileStore implements StateStore {
   private async compact(): Promise<void> {
     const path = join(this.folder, JOURNAL);
     const fresh = await open(`${path}.new`, "w");
-    const lines = [...this.records].map(([channelId, record]) => lineOf(this.batches, channelId, record));
+    // A number for each line: damage among them must not look like one torn batch.
+    const lines = [...this.records].map(([channelId, record]) => lineOf(++this.batches, channelId, record));
     const data = Buffer.from(lines.join(""));
     await fresh.writeFile(data);
     await fresh.datasync();

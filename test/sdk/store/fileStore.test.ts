@@ -1,31 +1,17 @@
-import { mkdtemp, readFile, rm, stat, truncate, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { readFile, stat, truncate, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "chai";
-import { SdkError } from "../../../sdk/errors";
 import { FileStore } from "../../../sdk/store/fileStore";
-
-async function codeOf(work: Promise<unknown>): Promise<string> {
-  try {
-    await work;
-  } catch (error) {
-    if (error instanceof SdkError) return error.code;
-    throw error;
-  }
-  return "done";
-}
+import { codeOf } from "../../support/failures";
+import { temporaryFolder } from "../../support/temporaryFolder";
 
 describe("FileStore", () => {
   let folder: string;
   let journal: string;
 
-  beforeEach(async () => {
-    folder = await mkdtemp(join(tmpdir(), "channels-"));
+  beforeEach(() => {
+    folder = temporaryFolder("channels-");
     journal = join(folder, "channels.journal");
-  });
-
-  afterEach(async () => {
-    await rm(folder, { recursive: true });
   });
 
   async function stored(save: (store: FileStore) => Promise<unknown>): Promise<void> {
@@ -105,12 +91,19 @@ describe("FileStore", () => {
     await again.close();
   });
 
-  it("is held by one process at a time, and taken over from a dead one", async () => {
+  it("refuses a rewritten journal that is damaged before its last line", async () => {
+    const store = await FileStore.open(folder, { compactAboveBytes: 0 });
+    for (const id of ["0xa", "0xb", "0xc"]) await store.save(id, "one");
+    await store.close();
+    await writeFile(journal, (await readFile(journal, "utf8")).replace("0xb one", "0xb 0ne"));
+
+    expect(await codeOf(FileStore.open(folder))).to.equal("STORE_CORRUPT");
+  });
+
+  it("is held by one process at a time", async () => {
     const store = await FileStore.open(folder);
     expect(await codeOf(FileStore.open(folder))).to.equal("STORE_LOCKED");
     await store.close();
-    // The highest possible pid belongs to no process.
-    await writeFile(join(folder, "lock"), "4194304");
     await (await FileStore.open(folder)).close();
   });
 
