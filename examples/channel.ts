@@ -81,7 +81,7 @@ async function main(): Promise<boolean> {
       );
     }
     console.log(`Balances: ${NAMES.map((name, at) => `${name} ${formatEther(balances[at] ?? 0n)}`).join(", ")} BNB.`);
-    const isRight = same(paid[0], FRIENDLY_PAYOUTS) && same(paid[1], DISPUTED_PAYOUTS);
+    const isRight = `${paid}` === `${[FRIENDLY_PAYOUTS, DISPUTED_PAYOUTS]}`;
     console.log(isRight ? "The cheat lost." : "The chain did not pay as it was played.");
     return isRight;
   } finally {
@@ -104,10 +104,6 @@ async function skipWindow(
     await delay(100);
   }
   await chain.wait(CHALLENGE_SECONDS + 1n);
-}
-
-function same(paid: readonly bigint[] | undefined, expected: readonly bigint[]): boolean {
-  return paid?.length === expected.length && expected.every((amount, index) => amount === paid[index]);
 }
 
 main()

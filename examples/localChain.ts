@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { resolve } from "node:path";
+import { basename, resolve } from "node:path";
 import {
   Contract,
   ContractFactory,
@@ -7,13 +7,10 @@ import {
   type JsonRpcProvider,
   Mnemonic,
   ZeroAddress,
-  type InterfaceAbi,
   type Signer,
 } from "ethers";
 import { GAME_REGISTRY } from "../protocol/abi/gameRegistry";
 import { anvilInstalled, nodeRpc, startAnvil, startHardhatNode } from "../devnet/nodes/nodes";
-import { DeploymentRecord } from "../sdk/deploymentRecord";
-import { deployLocally, type SessionContracts } from "./localGame";
 import { SAMPLE_CALL_GAS } from "../protocol/game/sampleCallGas";
 import { ReceiptProvider } from "../sdk/chain/receiptProvider";
 
@@ -22,6 +19,8 @@ const MNEMONIC = Mnemonic.fromPhrase("test test test test test test test test te
 const CHAIN_ID = 31_337;
 /** Rake of each session's pot, in basis points. */
 export const RAKE_BPS = 500n;
+/** Parts of the revenue, in basis points: developer, stakers, treasury. */
+const SHARES = [7_000, 2_000, 1_000];
 
 /** A local chain with the contracts that the examples use. */
 export interface LocalChain {
@@ -34,7 +33,6 @@ export interface LocalChain {
   readonly callGas: bigint;
   readonly channels: string;
   readonly engine: string;
-  deploy(name: string, args: readonly unknown[]): Promise<Contract>;
   /** Advances the chain's clock. */
   wait(seconds: bigint): Promise<void>;
   stop(): Promise<void>;
@@ -49,72 +47,49 @@ export function providerOf(rpc: string): JsonRpcProvider {
   return new ReceiptProvider(rpc, undefined, { batchMaxCount: 1, cacheTimeout: -1, pollingInterval: 50 });
 }
 
-/** Uses the local node at `EXAMPLE_RPC`, or starts one: anvil where it is installed, else Hardhat's. */
+/** Starts a local node: anvil where it is installed, else Hardhat's. */
 export async function startLocalChain(): Promise<LocalChain> {
-  const given = process.env.EXAMPLE_RPC;
   const start = anvilInstalled() ? startAnvil : startHardhatNode;
-  const node = given === undefined ? await start({ chainId: CHAIN_ID }) : undefined;
-  const rpc = given ?? (node?.url as string);
+  const node = await start({ chainId: CHAIN_ID });
+  const rpc = node.url;
   const provider = providerOf(rpc);
-  const deployer = await provider.getSigner(0);
-  const deploy = (name: string, args: readonly unknown[]): Promise<Contract> => deployFrom(deployer, name, args);
-
-  const names = ["AccessManager", "GameRegistry", "RevenueSplitter", "GameRevenue", "GameEngine"] as const;
-  const codes = Object.fromEntries(names.map((name) => [name, artifactOf(name).bytecode])) as SessionContracts;
-  const record = await deployLocally(deployer, codes, artifactOf("TicTacToe").bytecode, {
-    callGas: SAMPLE_CALL_GAS.TicTacToe,
-    rakeBps: Number(RAKE_BPS),
-  });
-  const deployment = DeploymentRecord.read(record);
-  const registry = new Contract(deployment.contract("GameRegistry").address, GAME_REGISTRY, deployer);
-  const channels = await deploy("StateChannels", [await registry.getAddress()]);
-  const gameId = (await registry.getFunction("gameCount")()) as bigint;
   return {
     rpc,
     provider,
-    chainId: deployment.chainId,
-    gameId,
-    rules: (await registry.getFunction("rulesForNew")(gameId))[0] as string,
-    callGas: BigInt(SAMPLE_CALL_GAS.TicTacToe),
-    channels: await channels.getAddress(),
-    engine: deployment.contract("GameEngine").address,
-    deploy,
+    chainId: BigInt(CHAIN_ID),
+    ...(await deployGame(await provider.getSigner(0))),
     async wait(seconds) {
       await nodeRpc(rpc, "evm_increaseTime", [Number(seconds)]);
       await nodeRpc(rpc, "evm_mine");
     },
     async stop() {
       provider.destroy();
-      await node?.stop();
+      await node.stop();
     },
   };
 }
 
-const SOURCES: Readonly<Record<string, string>> = {
-  AccessManager: "@openzeppelin/contracts/access/manager/AccessManager.sol",
-  GameRegistry: "contracts/game/GameRegistry.sol",
-  RevenueSplitter: "contracts/staking/RevenueSplitter.sol",
-  GameRevenue: "contracts/game/GameRevenue.sol",
-  GameEngine: "contracts/game/GameEngine.sol",
-  StateChannels: "contracts/game/StateChannels.sol",
-  TicTacToe: "contracts/game/samples/TicTacToe.sol",
-};
+/** Deploys the contracts of sessions and channels, and registers tic-tac-toe. */
+async function deployGame(deployer: Signer) {
+  const deploy = async (source: string, ...args: unknown[]): Promise<string> => {
+    const path = resolve(__dirname, `../artifacts/${source}.sol/${basename(source)}.json`);
+    const contract = await ContractFactory.fromSolidity(readFileSync(path, "utf8"), deployer).deploy(...args);
+    return (await contract.waitForDeployment()).getAddress();
+  };
+  const manager = await deploy("@openzeppelin/contracts/access/manager/AccessManager", deployer);
+  const registry = await deploy("contracts/game/GameRegistry", manager, ...SHARES);
+  // This chain has no stakers, so any contract can take the place of the pools that receive the rake.
+  const params = { treasury: deployer, nodeShareBps: 6_000, tokens: [BNB] };
+  const splitter = await deploy("contracts/staking/RevenueSplitter", manager, registry, registry, params);
+  const revenue = await deploy("contracts/game/GameRevenue", manager, registry, splitter);
+  const engine = await deploy("contracts/game/GameEngine", registry, revenue);
+  const channels = await deploy("contracts/game/StateChannels", registry);
 
-interface Artifact {
-  readonly abi: InterfaceAbi;
-  readonly bytecode: string;
-}
-
-function artifactOf(name: string): Artifact {
-  const path = resolve(__dirname, `../artifacts/${SOURCES[name]}/${name}.json`);
-  return JSON.parse(readFileSync(path, "utf8")) as Artifact;
-}
-
-async function deployFrom(signer: Signer, name: string, args: readonly unknown[]): Promise<Contract> {
-  const { abi, bytecode } = artifactOf(name);
-  const contract = await new ContractFactory(abi, bytecode, signer).deploy(...args);
-  await contract.waitForDeployment();
-  return contract as Contract;
+  const games = new Contract(registry, GAME_REGISTRY, deployer);
+  const [source, callGas] = [await deploy("contracts/game/samples/TicTacToe"), BigInt(SAMPLE_CALL_GAS.TicTacToe)];
+  await (await games.getFunction("registerGame").send(source, RAKE_BPS, callGas, "local", 1n)).wait();
+  const [rules] = (await games.getFunction("rulesForNew")(1n)) as [string];
+  return { gameId: 1n, rules, callGas, engine, channels };
 }
 
 export const BNB = ZeroAddress;

@@ -1,3 +1,4 @@
+import { EventEmitter, once } from "node:events";
 import { Wallet, formatEther, getBytes, toBeHex, type Provider, type Signer } from "ethers";
 import { z } from "zod";
 import type { Channel, ChannelVenue, SignedState } from "../protocol/game/channel";
@@ -13,6 +14,18 @@ import { connectPeer, servePeers } from "../sdk/transport/webSocketServer";
 import { WebSocketTransport } from "../sdk/transport/webSocketTransport";
 import { providerOf } from "./localChain";
 
+const whole = z.coerce.bigint();
+const channelSchema = z.object({
+  gameId: whole,
+  rules: z.string(),
+  callGas: whole,
+  token: z.string(),
+  participants: z.array(z.object({ account: z.string(), signer: z.string(), deposit: whole })),
+  challengeSeconds: whole,
+  lifeSeconds: whole,
+  nonce: whole,
+});
+
 /** Configuration of a player's process, which `channel.ts` starts. */
 const playerConfig = z.object({
   name: z.string(),
@@ -25,10 +38,10 @@ const playerConfig = z.object({
   folder: z.string(),
   /** The first player listens here, the second connects. */
   port: z.int(),
-  chainId: z.string(),
+  chainId: whole,
   channels: z.string(),
-  friendly: z.unknown(),
-  disputed: z.unknown(),
+  friendly: channelSchema,
+  disputed: channelSchema,
 });
 
 const STAKE = 10n ** 18n;
@@ -69,14 +82,14 @@ async function main(): Promise<void> {
   const say = (text: string): void => console.log(`${name}: ${text}`);
   const provider = providerOf(config.rpc);
   const account = new Wallet(config.account, provider);
-  const venue = { chainId: BigInt(config.chainId), channels: config.channels };
+  const venue = { chainId: config.chainId, channels: config.channels };
   const store = await FileStore.open(config.folder);
   const stopped = new AbortController();
   const { link, close } = await connect(config.me, config.port, stopped.signal);
   const player = { me, venue, sessionKey, provider, account, store, link, say };
 
-  const friendly = await takeSeat(parseChannel(config.friendly), player);
-  const disputed = await takeSeat(parseChannel(config.disputed), player);
+  const friendly = await takeSeat(config.friendly, player);
+  const disputed = await takeSeat(config.disputed, player);
   await friendly.contract.deposit(account, me);
   await disputed.contract.deposit(account, me);
   say("paid the deposits of both channels");
@@ -115,7 +128,7 @@ async function takeSeat(channel: Channel, player: Player): Promise<Seat> {
   const signatures = nodeSignatures();
   const rules = await new RuleBook(provider).rulesAt(channel.rules, channel.callGas);
   const history: SignedState[] = [];
-  const waiting = new Set<() => void>();
+  const events = new EventEmitter();
   const contract = new ChannelContract(channel, venue, provider);
   const onStep = ({ kind }: DisputeStep): void => {
     if (kind === "answer") say(`answers with version ${client.state.version}, signed by both`);
@@ -133,19 +146,11 @@ async function takeSeat(channel: Channel, player: Player): Promise<Seat> {
     acceptTerms: ({ stake }) => stake <= 5n * STAKE,
     onEvent: (event) => {
       if (event.kind === "agreed") history.push(client.agreed);
-      for (const wake of waiting) wake();
+      events.emit("change");
     },
   });
   const until = async (isMet: () => boolean): Promise<void> => {
-    while (!isMet()) {
-      await new Promise<void>((resolve) => {
-        const wake = (): void => {
-          waiting.delete(wake);
-          resolve();
-        };
-        waiting.add(wake);
-      });
-    }
+    while (!isMet()) await once(events, "change");
   };
   return { client, contract, rules, history, until };
 }
@@ -197,32 +202,6 @@ async function connect(
   const transport = new WebSocketTransport();
   const server = await servePeers(new Map([["/bob", transport]]), { port });
   return { link: new PeerLink(transport), close: () => server.close() };
-}
-
-const channelSchema = z.object({
-  gameId: z.string(),
-  rules: z.string(),
-  callGas: z.string(),
-  token: z.string(),
-  participants: z.array(z.object({ account: z.string(), signer: z.string(), deposit: z.string() })),
-  challengeSeconds: z.string(),
-  lifeSeconds: z.string(),
-  nonce: z.string(),
-});
-
-function parseChannel(value: unknown): Channel {
-  const { gameId, rules, callGas, token, participants, challengeSeconds, lifeSeconds, nonce } =
-    channelSchema.parse(value);
-  return {
-    gameId: BigInt(gameId),
-    rules,
-    callGas: BigInt(callGas),
-    token,
-    participants: participants.map((each) => ({ ...each, deposit: BigInt(each.deposit) })),
-    challengeSeconds: BigInt(challengeSeconds),
-    lifeSeconds: BigInt(lifeSeconds),
-    nonce: BigInt(nonce),
-  };
 }
 
 main().catch((error: unknown) => {
