@@ -48,7 +48,7 @@ interface ValuesProps {
 /** Named values of an event or leaf, with links to what they name. */
 export function Values({ of, chainId, isWhole = false }: ValuesProps) {
   const show = (name: string, value: unknown): ComponentChildren => {
-    if (Array.isArray(value)) return value.length === 0 ? "none" : value.map((each) => <>{show(name, each)} </>);
+    if (Array.isArray(value)) return value.length === 0 ? t("none") : value.map((each) => <>{show(name, each)} </>);
     if (typeof value === "object" && value !== null) return <Values of={value} chainId={chainId} isWhole={isWhole} />;
     const text = String(value);
     if (/^0x[0-9a-f]{40}$/.test(text)) return <Address id={text} chainId={chainId} />;
@@ -128,16 +128,14 @@ export function Events({ title, filter, isWhole = false }: EventsProps) {
               {t("layer 2, batch {block}", { block })}
             </Link>
           ) : (
-            <>
-              {rich("{link} on {chain}", {
-                link: (
-                  <Link to="addresses" id={emitter}>
-                    {contract}
-                  </Link>
-                ),
-                chain: nameOf(chainId),
-              })}
-            </>
+            rich("{link} on {chain}", {
+              link: (
+                <Link to="addresses" id={emitter}>
+                  {contract}
+                </Link>
+              ),
+              chain: nameOf(chainId),
+            })
           ),
         [t("When")]: ({ time, transaction }) => (
           <Link to="transactions" id={transaction}>

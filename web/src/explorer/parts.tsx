@@ -46,15 +46,11 @@ export function Ago({ time }: { readonly time: number }) {
 }
 
 export function At({ place: { time, block, transaction } }: { readonly place: Place }) {
-  return (
-    <>
-      {rich("{time}, block {block}, {link}", {
-        time: momentText(time),
-        block,
-        link: <Link to="transactions" id={transaction} />,
-      })}
-    </>
-  );
+  return rich("{time}, block {block}, {link}", {
+    time: momentText(time),
+    block,
+    link: <Link to="transactions" id={transaction} />,
+  });
 }
 
 /** Words of the API's states. */

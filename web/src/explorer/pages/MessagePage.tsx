@@ -79,15 +79,12 @@ function Message({ message }: Pick<MessageProps, "message">) {
       />
       <p class="lead">
         <Status word={status} text={STATUS_WORDS[status]} /> <Pieces message={message} />
-        {transfer && (
-          <>
-            {rich("{strong} from {address} to {address2}", {
-              strong: <strong>{amountOf(transfer.amount, tokenOf(source, sender))}</strong>,
-              address: <Address id={transfer.from} />,
-              address2: <Address id={transfer.to} />,
-            })}
-          </>
-        )}
+        {transfer &&
+          rich("{strong} from {address} to {address2}", {
+            strong: <strong>{amountOf(transfer.amount, tokenOf(source, sender))}</strong>,
+            address: <Address id={transfer.from} />,
+            address2: <Address id={transfer.to} />,
+          })}
       </p>
       <div class="two">
         <Progress message={message} diagnosis={diagnosis} />
@@ -199,15 +196,11 @@ function Progress({
 function Pieces({ message }: Pick<MessageProps, "message">) {
   const item = carriedItem(message);
   if (item === undefined) return null;
-  return (
-    <>
-      {rich("{strong} from {address} to {address2}", {
-        strong: <a href={`/explorer/items/${item.id}`}>{t("{amount} pieces of an item", { amount: item.amount })}</a>,
-        address: <Address id={item.from} />,
-        address2: <Address id={item.to} />,
-      })}
-    </>
-  );
+  return rich("{strong} from {address} to {address2}", {
+    strong: <a href={`/explorer/items/${item.id}`}>{t("{amount} pieces of an item", { amount: item.amount })}</a>,
+    address: <Address id={item.from} />,
+    address2: <Address id={item.to} />,
+  });
 }
 
 function remediesOf({ message, diagnosis }: MessageProps): Remedy[] {

@@ -34,19 +34,16 @@ export function MessagesPage() {
       </Read>
       <p class="muted seen">
         {lane !== null && <a href="/explorer">{t("Show all lanes")}</a>}{" "}
-        {seen.length > 0 && (
-          <>
-            {rich("Seen, not final: {seen}", {
-              seen: seen.slice(0, 5).map(({ id, seq }) => (
-                <>
-                  <Link to="messages" id={id}>
-                    #{seq}
-                  </Link>{" "}
-                </>
-              )),
-            })}
-          </>
-        )}
+        {seen.length > 0 &&
+          rich("Seen, not final: {seen}", {
+            seen: seen.slice(0, 5).map(({ id, seq }) => (
+              <>
+                <Link to="messages" id={id}>
+                  #{seq}
+                </Link>{" "}
+              </>
+            )),
+          })}
       </p>
       <Messages filter={lane === null ? "" : `?lane=${encodeURIComponent(lane)}`} />
     </>

@@ -105,15 +105,13 @@ export function AddressPage({ id }: WithId) {
             claimed ? (
               <Status word="paid" />
             ) : (
-              <>
-                {rich("since {link}", {
-                  link: (
-                    <Link to="batches" id={batch}>
-                      {t("batch {batch}", { batch })}
-                    </Link>
-                  ),
-                })}
-              </>
+              rich("since {link}", {
+                link: (
+                  <Link to="batches" id={batch}>
+                    {t("batch {batch}", { batch })}
+                  </Link>
+                ),
+              })
             ),
         }}
       />
@@ -237,18 +235,16 @@ export function ItemPage({ id }: WithId) {
                   unique ? t("each piece unique") : t("all pieces alike"),
                   bound ? t("bound to its holder") : t("transferable"),
                 ].join(", "),
-                [t("Piece")]: serial > 0n && (
-                  <>
-                    {rich("{value} of {link}", {
-                      value: `${serial}`,
-                      link: (
-                        <Link to="items" id={item}>
-                          {t("this item")}
-                        </Link>
-                      ),
-                    })}
-                  </>
-                ),
+                [t("Piece")]:
+                  serial > 0n &&
+                  rich("{value} of {link}", {
+                    value: `${serial}`,
+                    link: (
+                      <Link to="items" id={item}>
+                        {t("this item")}
+                      </Link>
+                    ),
+                  }),
                 [t("Defined")]: <At place={defined} />,
                 [t("Description")]: <bdi>{String(defined.args.uri)}</bdi>,
               }}

@@ -158,7 +158,7 @@ function Start({ chainId, name, isRemembered, set, compared }: Extract<Finding, 
     return <>{t("The proof starts from validators of {name} that follow from a hash which you compared.", { name })}</>;
   const places = PLACES[chainId]?.map((host, at) => (
     <>
-      {at > 0 && " and "}
+      {at > 0 && ", "}
       <a href={`https://${host}/block/${set.number}`} target="_blank" rel="noreferrer">
         {host}
       </a>
@@ -173,13 +173,11 @@ function Start({ chainId, name, isRemembered, set, compared }: Extract<Finding, 
           value: isRemembered ? t("that the server named before") : t("that the server names"),
           number: set.number,
           code: <code>{set.hash}</code>,
-          places: places ?? (
-            <>
-              {rich("ask two nodes for {code}", {
-                code: <code>eth_getBlockByNumber("0x{set.number.toString(16)}")</code>,
-              })}
-            </>
-          ),
+          places:
+            places ??
+            rich("ask two nodes for {code}", {
+              code: <code>eth_getBlockByNumber("0x{set.number.toString(16)}")</code>,
+            }),
         },
       )}{" "}
       {compared && (

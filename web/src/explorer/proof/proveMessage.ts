@@ -261,7 +261,7 @@ function proveResult(
     kind: "checked",
     text: t("Storage: {name} has recorded that it {shown} in its delivery, and who carried it.", {
       name,
-      shown: shown[0],
+      shown: status === "executed" ? t("executed") : t("failed"),
     }),
   });
 }

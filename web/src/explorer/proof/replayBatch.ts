@@ -1,5 +1,5 @@
 import { TypedDataEncoder, keccak256 } from "ethers";
-import { rollupDomain } from "../../../../protocol/layer2/batches/certificate";
+import { rollupDomain, type RollupTarget } from "../../../../protocol/layer2/batches/certificate";
 import { bytesToHex, hexToBytes, wordToHex } from "../../../../protocol/hex";
 import { batchSchema, replaySchema, type IndexedBatch, type Replay } from "../../../../protocol/api/indexApi";
 import { mappingSlot } from "../../../../protocol/crosschain/laneStorage";
@@ -150,18 +150,14 @@ function batchOf({ state, mode, ...json }: Replay["batch"]): Batch {
     return BigInt(value);
   };
   return {
-    ...{
-      number: u64(json.number),
-      parent: hexToBytes(json.parent),
-      poster: hexToBytes(json.poster),
-      data: hexToBytes(json.data),
-    },
-    ...{
-      time: u64(json.time),
-      queueTime: u64(json.queueTime),
-      postedAt: u64(json.postedAt),
-      blockNumber: u64(json.blockNumber),
-    },
+    number: u64(json.number),
+    parent: hexToBytes(json.parent),
+    poster: hexToBytes(json.poster),
+    data: hexToBytes(json.data),
+    time: u64(json.time),
+    queueTime: u64(json.queueTime),
+    postedAt: u64(json.postedAt),
+    blockNumber: u64(json.blockNumber),
     state: {
       root: hexToBytes(state.root),
       nextLeaf: Number(u64(state.nextLeaf)),
@@ -223,12 +219,7 @@ function checkShown(shown: Omit<ShownBatch, "hash">, batch: Batch, count: number
   );
 }
 
-function contextOf<Halt>(
-  crypto: Awaited<ReturnType<typeof createCrypto>>,
-  venue: Parameters<typeof rollupDomain>[0],
-  batch: ReturnType<typeof batchOf>,
-  movesHalt: Halt,
-) {
+function contextOf(crypto: LedgerCrypto, venue: RollupTarget, batch: Batch, movesHalt: Halt) {
   const digests = new TransactionDigests(crypto, hexToBytes(TypedDataEncoder.hashDomain(rollupDomain(venue))));
   return { time: batch.time, queueTime: batch.queueTime, queueTo: batch.state.queue, movesHalt, digests, crypto };
 }
