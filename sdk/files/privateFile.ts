@@ -1,4 +1,5 @@
 import { bytesToHex, hexToBytes } from "../../protocol/hex";
+import { hkdf } from "../keys/hkdf";
 
 /* Files that are encrypted before they are stored. `docs/privacy.md` has the format. Never change it. */
 
@@ -20,11 +21,8 @@ export interface NamedFile {
   readonly content: Uint8Array;
 }
 
-async function derive(material: string, purpose: "salt" | "key", salt: Bytes): Promise<Bytes> {
-  const secret = await crypto.subtle.importKey("raw", hexToBytes(material) as Bytes, "HKDF", false, ["deriveBits"]);
-  const info = bytesOf(`cos-gamenet/file/${purpose}/1`);
-  return new Uint8Array(await crypto.subtle.deriveBits({ name: "HKDF", hash: "SHA-256", salt, info }, secret, 256));
-}
+const derive = (material: string, purpose: "salt" | "key", salt: Bytes): Promise<Uint8Array> =>
+  hkdf(hexToBytes(material), `cos-gamenet/file/${purpose}/1`, 32, salt);
 
 const cipherKey = (key: string) =>
   crypto.subtle.importKey("raw", hexToBytes(key) as Bytes, CIPHER.name, false, ["encrypt", "decrypt"]);

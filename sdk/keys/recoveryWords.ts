@@ -3,15 +3,16 @@ import { entropyToMnemonic, mnemonicToSeedWebcrypto, validateMnemonic } from "@s
 import { wordlist } from "@scure/bip39/wordlists/english.js";
 import { bytesToHex } from "../../protocol/hex";
 import { SdkError } from "../errors";
+import { hkdf } from "./hkdf";
 
-const LABEL = new TextEncoder().encode("cos-gamenet/layer2/1");
-const ENTROPY_BITS = 128;
+const LABEL = "cos-gamenet/layer2/1";
+const ENTROPY_BYTES = 16;
 const PRF_BYTES = 32;
 /** Path of a wallet's first account (BIP-44). */
 const PATH = "m/44'/60'/0'/0/0";
 
 /** Input of a passkey's PRF. Never change it or the derivation below: players would lose their keys. */
-export const PASSKEY_INPUT: Uint8Array = LABEL;
+export const PASSKEY_INPUT: Uint8Array = new TextEncoder().encode(LABEL);
 
 /**
  * Derives twelve recovery words (BIP-39, English) from a passkey: HKDF-SHA-256 without salt over the 32 bytes that its
@@ -19,9 +20,7 @@ export const PASSKEY_INPUT: Uint8Array = LABEL;
  */
 export async function wordsOfPasskey(prfOutput: Uint8Array): Promise<string> {
   if (prfOutput.length !== PRF_BYTES) throw new RangeError(`a PRF answers ${PRF_BYTES} bytes, not ${prfOutput.length}`);
-  const key = await crypto.subtle.importKey("raw", Uint8Array.from(prfOutput), "HKDF", false, ["deriveBits"]);
-  const hkdf = { name: "HKDF", hash: "SHA-256", salt: new Uint8Array(), info: Uint8Array.from(LABEL) };
-  return wordsOfEntropy(new Uint8Array(await crypto.subtle.deriveBits(hkdf, key, ENTROPY_BITS)));
+  return wordsOfEntropy(await hkdf(prfOutput, LABEL, ENTROPY_BYTES));
 }
 
 /** Encodes 16 random bytes as twelve recovery words, for a key without a passkey. */

@@ -1,14 +1,6 @@
-import { ZeroAddress, concat, getBytes, hexlify, keccak256 } from "ethers";
-import type { Leaf, LeafOf, SessionLeaf } from "../../protocol/layer2/ledger/leaves";
-import { leftSeat } from "../../protocol/layer2/transactions/signing";
-import {
-  MAX_KEYS,
-  TRANSACTIONS,
-  encodeSigned,
-  type LeafContext,
-  type SignerAccount,
-  type Transaction,
-} from "../../protocol/layer2/transactions/transactions";
+import { ZeroAddress, concat, getBytes, hexlify } from "ethers";
+import type { LeafOf } from "../../protocol/layer2/ledger/leaves";
+import { MAX_KEYS, type LeafContext, type Transaction } from "../../protocol/layer2/transactions/transactions";
 import { openingOf } from "../../protocol/layer2/transition/seats";
 import { floorAmount } from "../../protocol/layer2/wireFormat";
 import { addressOf } from "../chain/addressOf";
@@ -16,8 +8,8 @@ import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
 import { Turns } from "../turns";
 import type { Exit } from "./exit";
-import { leafContextFor } from "./leafContextFor";
 import { hashing } from "./ledgerDomain";
+import { LedgerSender, keySlot } from "./ledgerSender";
 import type { LedgerSigner } from "./ledgerSigner";
 import type { SequencerApi, Receipt, ReceiptStatus, LeafNamed, LeafPage, LedgerSession } from "./sequencerApi";
 import {
@@ -82,11 +74,6 @@ export interface OfferTerms {
   readonly buyer?: string;
 }
 
-/** The signer of a transaction, with its slot. */
-interface SignedAs extends SignerAccount {
-  readonly slot: number;
-}
-
 const ORDER: readonly ReceiptStatus[] = ["pending", "included", "posted", "certified", "final"];
 
 /** Rounds `amount` down to one that a transfer or a stake can carry. */
@@ -100,19 +87,16 @@ export function payable(amount: bigint): bigint {
  */
 export class LedgerAccount {
   private readonly queue = new Turns();
-  /** Cache of leaves, as they were at their first use. */
-  private readonly known = new Map<number, Leaf | undefined>();
-  /** The highest nonce of the account that was used in a signature, and its slot. */
-  private highest: SignedAs | undefined;
-  /** The last signed transaction without an acknowledgement, by the seat or the account whose nonce it has. */
-  private readonly open = new Map<string, SignedAs & { readonly hash: string }>();
+  private readonly sender: LedgerSender;
 
   /** @param index Leaf of the account. */
   constructor(
     private readonly sequencer: SequencerApi,
     readonly index: number,
     private readonly signer: LedgerSigner,
-  ) {}
+  ) {
+    this.sender = new LedgerSender(sequencer, index, signer);
+  }
 
   /**
    * Returns the accounts that `signer` owns or has a session key for, in the order of `SequencerApi.accountsOf`;
@@ -325,7 +309,11 @@ export class LedgerAccount {
       nonce: seat.nonce,
       slot: seat.owner === address ? 0 : seat.slot,
     };
-    return this.sign({ kind: "SessionMove", session: session.index, player, move }, sessionContext(session), signedAs);
+    return this.sender.sign(
+      { kind: "SessionMove", session: session.index, player, move },
+      sessionContext(session),
+      signedAs,
+    );
   }
 
   /** Lets the rules decide after a player has missed the deadline for a move; the sequencer does it by itself, too. */
@@ -361,7 +349,7 @@ export class LedgerAccount {
    * @param expected Expected content of the named leaves: throws OTHER_TERMS if it differs.
    */
   async send(transaction: Transaction, expected: LeafContext = {}): Promise<Receipt> {
-    return (await this.queue.next(() => this.submit(transaction, expected))).receipt;
+    return (await this.queue.next(() => this.sender.submit(transaction, expected))).receipt;
   }
 
   /**
@@ -370,7 +358,7 @@ export class LedgerAccount {
    * NONCE_MOVED and NONCE_WENT_BACK as `send` does.
    */
   signOnly(transaction: Transaction, expected: LeafContext = {}): Promise<Uint8Array> {
-    return this.queue.next(async () => (await this.signNext(transaction, expected)).signed);
+    return this.queue.next(async () => (await this.sender.signNext(transaction, expected)).signed);
   }
 
   /** Sends a transaction that names a slot, which is looked up after all earlier calls: they may fill or empty it. */
@@ -378,14 +366,16 @@ export class LedgerAccount {
     build: (account: LeafOf<"Account">) => Transaction,
     expected: LeafContext = {},
   ): Promise<Receipt> {
-    return this.queue.next(async () => (await this.submit(build(await this.account()), expected)).receipt);
+    return this.queue.next(
+      async () => (await this.sender.submit(build(await this.sender.account()), expected)).receipt,
+    );
   }
 
   /** Sends a transaction that names an owner. A name is resolved in the call's turn, so that the calls keep their order. */
   private sendTo(owner: string, build: (address: Uint8Array) => readonly [Transaction, LeafContext]): Promise<Receipt> {
     return this.queue.next(async () => {
       const address = getBytes(await addressOf(owner, this.sequencer.names));
-      return (await this.submit(...build(address))).receipt;
+      return (await this.sender.submit(...build(address))).receipt;
     });
   }
 
@@ -393,132 +383,13 @@ export class LedgerAccount {
   private create(accounts: readonly string[], build: (addresses: Uint8Array) => Transaction, expected: LeafContext) {
     return this.queue.next(async () => {
       const owners = await Promise.all(accounts.map((account) => addressOf(account, this.sequencer.names)));
-      const { receipt, signedAs } = await this.submit(build(getBytes(concat(owners))), expected);
+      const { receipt, signedAs } = await this.sender.submit(build(getBytes(concat(owners))), expected);
       const [index] = receipt.leaves;
       if (index === undefined || signedAs === undefined)
         throw new SdkError("SEQUENCER_FAILED", { context: { ...receipt } });
       return { receipt, index, signedAs, owners };
     });
   }
-
-  /** Signs and submits; only within a turn of the queue. */
-  private async submit(
-    transaction: Transaction,
-    expected: LeafContext,
-  ): Promise<{ readonly receipt: Receipt; readonly signedAs?: SignedAs }> {
-    if (!TRANSACTIONS[transaction.kind].signed) {
-      return { receipt: await this.deliver(transaction, encodeSigned({ transaction, signature: undefined })) };
-    }
-    const { signed, signedAs, counter } = await this.signNext(transaction, expected);
-    this.open.set(counter, { ...signedAs, hash: keccak256(signed) });
-    const receipt = await this.deliver(transaction, signed, signedAs.nonce);
-    this.open.delete(counter);
-    if (transaction.kind === "ChangeOwner") this.known.clear();
-    return { receipt, signedAs };
-  }
-
-  private async signNext(transaction: Transaction, expected: LeafContext) {
-    const leafContext = await this.leafContext(transaction, expected);
-    const signedAs = await this.nextSigner(transaction);
-    const counter = counterOf(transaction, leafContext);
-    this.requireSafe(counter, signedAs);
-    const signed = await this.sign(transaction, leafContext, signedAs);
-    if (counter === ACCOUNT) this.highest = signedAs;
-    return { signed, signedAs, counter };
-  }
-
-  /** Throws unless a signature for this nonce excludes all earlier ones that are not acknowledged. */
-  private requireSafe(counter: string, { slot, nonce }: SignedAs): void {
-    const { highest } = this;
-    if (counter === ACCOUNT && highest?.slot === slot && nonce < highest.nonce) {
-      throw new SdkError("NONCE_WENT_BACK", { context: { nonce, signed: highest.nonce } });
-    }
-    const before = this.open.get(counter);
-    if (before === undefined || (before.slot === slot && before.nonce === nonce)) return;
-    this.open.delete(counter);
-    throw new SdkError("NONCE_MOVED", { context: { hash: before.hash, nonce: before.nonce } });
-  }
-
-  private async deliver({ kind }: Transaction, signed: Uint8Array, nonce?: bigint): Promise<Receipt> {
-    const named = { hash: keccak256(signed), nonce, signed: hexlify(signed) };
-    const [result] = await this.sequencer.submit([signed]).catch((cause: unknown) => {
-      if (cause instanceof SdkError) throw new SdkError(cause.code, { context: { ...cause.context, ...named }, cause });
-      throw cause;
-    });
-    if (result !== undefined && "status" in result) return result;
-    // The cached leaves may have changed.
-    this.known.clear();
-    throw new SdkError("LEDGER_REFUSED", { context: { kind, ...result, ...named } });
-  }
-
-  private async sign(
-    unsigned: Transaction,
-    leafContext: LeafContext,
-    { slot, ...account }: SignedAs,
-  ): Promise<Uint8Array> {
-    const transaction = { ...unsigned, signerSlot: slot };
-    return encodeSigned({ transaction, signature: await this.signer.sign(transaction, leafContext, account) });
-  }
-
-  /** Returns the signer with its next nonce. The session of a move or a leave must have been read just before. */
-  private async nextSigner(transaction: Transaction): Promise<SignedAs> {
-    const { address } = this.signer;
-    const cached = this.known.get(this.index);
-    const account =
-      cached?.kind === "Account" && signerSlot(cached, address) !== undefined ? cached : await this.account();
-    const slot = signerSlot(account, address);
-    if (slot === undefined) throw new SdkError("NOT_A_SIGNER", { context: { address, account: this.index } });
-    const signer = { holder: this.index, owner: account.owner, slot };
-    if (transaction.kind !== "SessionMove" && transaction.kind !== "SessionLeave") {
-      return { ...signer, nonce: await this.sequencer.nonce(this.index, slot) };
-    }
-    const session = this.known.get(transaction.session) as SessionLeaf;
-    const seat =
-      session.seats[transaction.kind === "SessionMove" ? transaction.player : leftSeat(session, transaction)];
-    return { ...signer, nonce: seat?.nonce ?? 0n };
-  }
-
-  /** Reads the account anew. */
-  private async account(): Promise<LeafOf<"Account">> {
-    const account = await this.sequencer.stateOf(this.index);
-    if (account?.kind !== "Account") throw new SdkError("UNKNOWN_LEDGER_ACCOUNT", { context: { account: this.index } });
-    this.known.set(this.index, account);
-    return account;
-  }
-
-  private async leafContext(transaction: Transaction, expected: LeafContext): Promise<LeafContext> {
-    // A session's seats change, and a cached item may have another holder.
-    if ("session" in transaction) this.known.delete(transaction.session);
-    if (transaction.kind === "ItemBuy") this.known.delete(transaction.item);
-    for (let isFresh = false; ; isFresh = true) {
-      const leafContext = await leafContextFor(this.sequencer, transaction, this.known);
-      const name = Object.entries(expected).find(([each, value]) => !equal(leafContext[each], value))?.[0];
-      if (name === undefined) return leafContext;
-      this.known.clear();
-      if (!isFresh) continue;
-      throw new SdkError("OTHER_TERMS", {
-        context: { ...transaction, [name]: expected[name], found: leafContext[name] },
-      });
-    }
-  }
-}
-
-const ACCOUNT = "account";
-
-/** Names the nonce that a transaction uses: its seat's, or its signer's in the account. */
-function counterOf(transaction: Transaction, { opening }: LeafContext): string {
-  if (transaction.kind === "SessionMove") return `${String(opening)} seat ${transaction.player}`;
-  return transaction.kind === "SessionLeave" ? `${String(opening)} balance ${transaction.balance}` : ACCOUNT;
-}
-
-/** Slot from 1 of a key; 0 if the account does not have it. */
-function keySlot({ keys }: LeafOf<"Account">, key: string): number {
-  return keys.findIndex(({ address }) => hexlify(address) === key.toLowerCase()) + 1;
-}
-
-/** Slot of a signer: 0 for the owner; undefined for a stranger. */
-function signerSlot(account: LeafOf<"Account">, address: string): number | undefined {
-  return hexlify(account.owner) === address.toLowerCase() ? 0 : keySlot(account, address) || undefined;
 }
 
 /** Slot of a key that the account must have. */
@@ -534,11 +405,6 @@ function slotFor(account: LeafOf<"Account">, key: string): number {
   if (slot > MAX_KEYS)
     throw new SdkError("NO_FREE_SLOT", { context: { keys: account.keys.map(({ address }) => hexlify(address)) } });
   return slot;
-}
-
-/** Compares two values of a field; bytes by content. */
-function equal(one: LeafContext[string] | undefined, other: LeafContext[string]): boolean {
-  return one instanceof Uint8Array && other instanceof Uint8Array ? hexlify(one) === hexlify(other) : one === other;
 }
 
 /** Throws AMOUNT_NOT_PAYABLE for an amount with more digits than a transfer carries. */

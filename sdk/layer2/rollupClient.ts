@@ -40,11 +40,8 @@ export class RollupClient {
    */
   async deposit(sender: Signer, asset: number, amount: bigint, to: string, balance = 0): Promise<bigint> {
     const [token] = await this.vault.read("tokenOf", [asset]);
-    const price = await this.price("depositPrice", []);
-    const value = price + (token === ZeroAddress ? amount : 0n);
-    const owner = await this.addressOf(to);
-    const receipt = await this.vault.write(sender, "deposit", [asset, amount, owner, balance], value);
-    return entryOf(receipt, "Deposited");
+    const args = [asset, amount, await this.addressOf(to), balance];
+    return this.enqueue(sender, "deposit", args, "Deposited", token === ZeroAddress ? amount : 0n);
   }
 
   /**
@@ -52,30 +49,27 @@ export class RollupClient {
    * @param account Leaf of the receiver's account; 0 opens a new one.
    */
   async depositItems(sender: Signer, id: bigint, amount: bigint, to: string, account = 0): Promise<bigint> {
-    const price = await this.price("depositPrice", []);
-    const owner = await this.addressOf(to);
-    const receipt = await this.vault.write(sender, "depositItems", [id, amount, owner, account], price);
-    return entryOf(receipt, "ItemDeposited");
+    return this.enqueue(sender, "depositItems", [id, amount, await this.addressOf(to), account], "ItemDeposited");
   }
 
   /** Deposits items as an allowance: `to` may mint as many on layer 2. */
   async depositAllowance(sender: Signer, id: bigint, amount: bigint, to: string, account = 0): Promise<bigint> {
-    const price = await this.price("depositPrice", []);
-    const owner = await this.addressOf(to);
-    const receipt = await this.vault.write(sender, "depositAllowance", [id, amount, owner, account], price);
-    return entryOf(receipt, "AllowanceDeposited");
+    return this.enqueue(
+      sender,
+      "depositAllowance",
+      [id, amount, await this.addressOf(to), account],
+      "AllowanceDeposited",
+    );
   }
 
   /** Lists a registered game on layer 2, to be played in one asset; once. */
   async listGame(sender: Signer, gameId: bigint, asset: number): Promise<bigint> {
-    const receipt = await this.vault.write(sender, "listGame", [gameId, asset], await this.price("depositPrice", []));
-    return entryOf(receipt, "GameListed");
+    return this.enqueue(sender, "listGame", [gameId, asset], "GameListed");
   }
 
   /** Ends new stakes in a game that the registry has retired. @param game Its leaf, in one asset. */
   async closeGame(sender: Signer, gameId: bigint, game: number): Promise<bigint> {
-    const receipt = await this.vault.write(sender, "closeGame", [gameId, game], await this.price("depositPrice", []));
-    return entryOf(receipt, "GameClosed");
+    return this.enqueue(sender, "closeGame", [gameId, game], "GameClosed");
   }
 
   /**
@@ -83,13 +77,7 @@ export class RollupClient {
    * @param market Leaf of that market if it exists: both are renewed.
    */
   async listItem(sender: Signer, id: bigint, asset: number, market = 0): Promise<bigint> {
-    const receipt = await this.vault.write(
-      sender,
-      "listItem",
-      [id, asset, market],
-      await this.price("depositPrice", []),
-    );
-    return entryOf(receipt, "ItemListed");
+    return this.enqueue(sender, "listItem", [id, asset, market], "ItemListed");
   }
 
   /** Queues a signed transaction on layer 1, which the sequencer must execute. Anyone can do that for its signer. */
@@ -197,6 +185,16 @@ export class RollupClient {
     await this.vault.write(owner, "withdraw", [token, await this.addressOf(to)]);
   }
 
+  /** Pays for a call of the vault that adds to the queue; returns the entry's number from its event. */
+  private async enqueue(sender: Signer, method: string, args: unknown[], event: string, coins = 0n): Promise<bigint> {
+    const receipt = await this.vault.write(sender, method, args, coins + (await this.price("depositPrice", [])));
+    for (const log of receipt.logs) {
+      const parsed = ROLLUP_VAULT.parseLog(log);
+      if (parsed?.name === event) return parsed.args.entry as bigint;
+    }
+    throw new SdkError("CHAIN_FAILED", { context: { event, transaction: receipt.hash } });
+  }
+
   private addressOf(account: string): Promise<string> {
     return addressOf(account, this.vault.provider);
   }
@@ -208,12 +206,4 @@ export class RollupClient {
 
 function proofOf({ index, leaf, siblings }: LeafEvidence): object {
   return { index, leaf, siblings };
-}
-
-function entryOf(receipt: TransactionReceipt, event: string): bigint {
-  for (const log of receipt.logs) {
-    const parsed = ROLLUP_VAULT.parseLog(log);
-    if (parsed?.name === event) return parsed.args.entry as bigint;
-  }
-  throw new SdkError("CHAIN_FAILED", { context: { event, transaction: receipt.hash } });
 }

@@ -200,6 +200,8 @@ export type LedgerInfo = z.infer<typeof INFO>;
 
 /** Pages of a whole list: a quarter of a million exits or seats. */
 const MOST_PAGES = 1_000;
+/** Pages of a list of items that are shown; strangers can add any number. */
+const FIRST_PAGES = 4;
 
 const FAILURE = z.object({ error: z.string(), message: z.string() });
 
@@ -285,14 +287,11 @@ export class SequencerApi {
   /** Returns all withdrawals that an owner has made, oldest first. */
   async exitsOf(account: string): Promise<readonly LeafNamed<"Exit" | "ItemExit">[]> {
     const owner = (await addressOf(account, this.names)).toLowerCase();
-    const found: LedgerLeaf[] = [];
-    for (let pages = 1, after: number | undefined = 0; after !== undefined; pages++) {
-      const { leaves, next }: LeafPage = await this.get(`/rollup/owners/${owner}/exits?after=${after}`, PAGE);
-      found.push(...leaves);
-      after = further(after, next, pages);
-    }
-    const exits = found.filter((leaf) => leaf.kind === "Exit" || leaf.kind === "ItemExit");
-    return exits.map((exit) => about(exit, { owner: owner.toLowerCase() }));
+    const pages = await this.allPages(`/rollup/owners/${owner}/exits`, PAGE);
+    const exits = pages
+      .flatMap(({ leaves }) => leaves)
+      .filter((leaf) => leaf.kind === "Exit" || leaf.kind === "ItemExit");
+    return exits.map((exit) => about(exit, { owner }));
   }
 
   /** Returns the markets of an item, or of any of its pieces: one for each asset in which it is listed. */
@@ -335,17 +334,8 @@ export class SequencerApi {
 
   /** Returns the sessions in which an account has a seat. */
   async sessionsOf(account: number): Promise<readonly number[]> {
-    const found: number[] = [];
-    for (let pages = 1, after: number | undefined = 0; after !== undefined; pages++) {
-      const page = z.object({ sessions: z.array(index), next: index.optional() });
-      const { sessions, next }: z.infer<typeof page> = await this.get(
-        `/rollup/accounts/${account}/sessions?after=${after}`,
-        page,
-      );
-      found.push(...sessions);
-      after = further(after, next, pages);
-    }
-    return found;
+    const form = z.object({ sessions: z.array(index), next: index.optional() });
+    return (await this.allPages(`/rollup/accounts/${account}/sessions`, form)).flatMap(({ sessions }) => sessions);
   }
 
   async games(): Promise<readonly LeafNamed<"Game">[]> {
@@ -359,6 +349,18 @@ export class SequencerApi {
    */
   async proof(leaf: number, at: "posted" | "final"): Promise<LeafEvidence | undefined> {
     return about(await this.find(`/rollup/proofs/${leaf}?at=${at}`, PROOF), { index: leaf });
+  }
+
+  /** Reads a list until its cursor ends or goes back. Throws SEQUENCER_FAILED if it goes on without end. */
+  private async allPages<Page extends Pick<LeafPage, "next">>(path: string, form: z.ZodType<Page>): Promise<Page[]> {
+    const pages: Page[] = [];
+    for (let after = 0; pages.length < MOST_PAGES;) {
+      const page = await this.get(`${path}?after=${after}`, form);
+      pages.push(page);
+      if (page.next === undefined || page.next <= after) return pages;
+      after = page.next;
+    }
+    throw new SdkError("SEQUENCER_FAILED", { context: { pages: pages.length } });
   }
 
   private async page(path: string, asked: Partial<LedgerLeaf>): Promise<LeafPage> {
@@ -395,17 +397,23 @@ export class SequencerApi {
   }
 }
 
+/** Returns the items on the first pages of a list, and whether it ends there. */
+export async function firstItems(readPage: (after: number) => Promise<LeafPage>) {
+  const rows: LeafNamed<"Item">[] = [];
+  let after: number | undefined = 0;
+  for (let count = 0; count < FIRST_PAGES && after !== undefined; count++) {
+    const page = await readPage(after);
+    rows.push(...page.leaves.filter((leaf) => leaf.kind === "Item"));
+    after = page.next;
+  }
+  return { rows, isComplete: after === undefined };
+}
+
 /** Returns an answer; throws SEQUENCER_FAILED unless it has the values that were asked for. */
 function about<Value extends object | undefined>(answer: Value, asked: Partial<NonNullable<Value>>): Value {
   const isOther = ([name, value]: [string, unknown]): boolean => (answer as Record<string, unknown>)[name] !== value;
   if (answer === undefined || !Object.entries(asked).some(isOther)) return answer;
   throw new SdkError("SEQUENCER_FAILED", { context: { asked, answer } });
-}
-
-/** Returns the next cursor; undefined at the end, and if a sequencer would go round in circles. Throws if it goes on without end. */
-function further(after: number, next: number | undefined, pages: number): number | undefined {
-  if (pages > MOST_PAGES) throw new SdkError("SEQUENCER_FAILED", { context: { pages } });
-  return next !== undefined && next > after ? next : undefined;
 }
 
 function read<Value>(path: string, status: number, text: string, form: z.ZodType<Value>): Value {

@@ -1,4 +1,5 @@
 import { ZeroAddress, getAddress, getBytes, type Provider, type Signer, type TransactionReceipt } from "ethers";
+import { wordToHex } from "../../protocol/hex";
 import { TOKEN_TRANSFER_ERRORS } from "../../protocol/token/tokenErrors";
 import { GAME_REGISTRY } from "../../protocol/abi/gameRegistry";
 import { addressOf } from "../chain/addressOf";
@@ -160,7 +161,7 @@ export class SessionClient {
 
   /** Payouts by seat; undefined before the end, or if the session was voided. */
   async payouts(sessionId: bigint, fromBlock: number): Promise<readonly bigint[] | undefined> {
-    const topics = [GAME_ENGINE.getEvent("SessionSettled")?.topicHash ?? null, topicOf(sessionId)];
+    const topics = [GAME_ENGINE.getEvent("SessionSettled")?.topicHash ?? null, wordToHex(sessionId)];
     const [log] = await this.engine.logsBackwards(topics, fromBlock, (logs) => logs.length > 0);
     return log === undefined ? undefined : [...(GAME_ENGINE.parseLog(log)?.args.payouts as readonly bigint[])];
   }
@@ -211,8 +212,4 @@ interface RawSession {
   readonly gameId: bigint;
   readonly stake: bigint;
   readonly token: string;
-}
-
-function topicOf(sessionId: bigint): string {
-  return `0x${sessionId.toString(16).padStart(64, "0")}`;
 }

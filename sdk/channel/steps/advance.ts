@@ -3,12 +3,11 @@ import { bytesToHex, hexToBytes } from "../../../protocol/hex";
 import { roundResult } from "../../../protocol/game/roundResult";
 import type { SdkErrorCode } from "../../errors";
 import type { Rules } from "../../rules/rules";
+import { NO_ROUND } from "../participant";
 import type { Step } from "./step";
 
 export type Advance =
   { readonly ok: true; readonly state: ChannelState } | { readonly ok: false; readonly code: SdkErrorCode };
-
-const NO_ROUND = "0x";
 
 function refused(code: SdkErrorCode): Advance {
   return { ok: false, code };

@@ -1,6 +1,6 @@
 import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
 import { TOTAL_BPS } from "../../../protocol/game/gameAnswer";
-import type { LeafNamed, SequencerApi } from "../../../sdk/layer2/sequencerApi";
+import { firstItems, type LeafNamed, type SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { after } from "../../../sdk/site/layer1";
 import { ServerError } from "../../../sdk/site/server";
 import { askForCoins } from "../../../sdk/site/sponsor";
@@ -11,8 +11,6 @@ import { t } from "../ui/language";
 import { exactText, momentText, percentText } from "../ui/text";
 import { accountsOf, asMaybeSent, balancesIn, depositFee, ledgerAccount, sequencerOf, vaultOf } from "../wallet/layer2";
 
-/** Pages of an item's offers that are read; strangers can make any number. */
-const PAGES = 4;
 const BUY_SECONDS = 120;
 export const OFFER_SECONDS = 30 * 86_400;
 
@@ -27,12 +25,8 @@ const orMaybeSent = (sending: Promise<unknown>) =>
 
 /** Returns the offers of an item for coins that anybody may take, the cheapest first. @param now Unix seconds. */
 export async function offersOf(api: SequencerApi, id: bigint, now: number): Promise<readonly Offered[]> {
-  const [market, found] = [await marketOf(api, id), [] as Item[]];
-  for (let [count, next] = [0, 0 as number | undefined]; market && count < PAGES && next !== undefined; count++) {
-    const page = await api.offersOf(id, next);
-    found.push(...page.leaves.filter((leaf) => leaf.kind === "Item"));
-    next = page.next;
-  }
+  const market = await marketOf(api, id);
+  const found = market ? (await firstItems((next) => api.offersOf(id, next))).rows : [];
   const isOpen = (item: Item): item is Offered =>
     item.offer?.market === market?.index &&
     item.offer !== undefined &&

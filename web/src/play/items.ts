@@ -1,5 +1,5 @@
 import type { ItemId } from "../../../sdk/layer2/terms";
-import type { LeafNamed, SequencerApi } from "../../../sdk/layer2/sequencerApi";
+import { firstItems, type LeafNamed, type SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import type { Guest } from "../../../sdk/site/guest";
 import { ServerError } from "../../../sdk/site/server";
 import { apiOf } from "../../../sdk/site/siteLedger";
@@ -7,19 +7,11 @@ import { remembered } from "../account/remembered";
 import { readyNetwork, server } from "../shell/networkState";
 import { useReading, type Reading } from "../shell/readings";
 
-/** Pages of an account's items that are read; strangers can add any number. */
-const PAGES = 4;
-
 export type HeldItem = LeafNamed<"Item">;
 
 async function itemsIn(api: SequencerApi, account: number): Promise<readonly HeldItem[]> {
-  const found: HeldItem[] = [];
-  for (let [count, after] = [0, 0 as number | undefined]; count < PAGES && after !== undefined; count++) {
-    const page = await api.itemsOf(account, after);
-    found.push(...page.leaves.filter((leaf) => leaf.kind === "Item").filter(({ amount }) => amount > 0n));
-    after = page.next;
-  }
-  return found;
+  const { rows } = await firstItems((after) => api.itemsOf(account, after));
+  return rows.filter(({ amount }) => amount > 0n);
 }
 
 /** Reads an owner's items on layer 2. Default: the player who is signed in. */

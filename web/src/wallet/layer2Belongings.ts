@@ -1,5 +1,5 @@
 import { payable } from "../../../sdk/layer2/ledgerAccount";
-import type { LeafNamed } from "../../../sdk/layer2/sequencerApi";
+import { firstItems, type LeafNamed } from "../../../sdk/layer2/sequencerApi";
 import type { Belonging } from "./belongings";
 import type { Found } from "../chain/events";
 import { HolderError } from "../chain/holderError";
@@ -23,13 +23,13 @@ import { amountText, exactText, shortHex, type Unit } from "../ui/text";
 import { t } from "../ui/language";
 
 const place = t("Layer 2");
-/** Pages of an account's items that are read; strangers can add any number. */
-const PAGES = 4;
 
 /** Returns an account's coins, listed tokens and items on layer 2. */
 export async function belongingsOnLayer2(site: Site, account: string): Promise<Found<Belonging>> {
   const { rows: accounts, isComplete } = await findAccounts(site, account);
-  const held = await Promise.all(accounts.map(({ index }) => itemsOf(site, index)));
+  const held = await Promise.all(
+    accounts.map(({ index }) => firstItems((after) => sequencerOf(site).itemsOf(index, after))),
+  );
   const tokens = site.tokens
     .filter(({ asset }) => asset !== undefined)
     .map((token): Belonging => {
@@ -42,17 +42,6 @@ export async function belongingsOnLayer2(site: Site, account: string): Promise<F
   const items = held.flatMap(({ rows }) => rows).filter(({ amount }) => amount > 0n);
   const named = await Promise.all(items.map((item) => itemOf(site, item)));
   return { rows: [...tokens, ...named], isComplete: isComplete && held.every((each) => each.isComplete) };
-}
-
-async function itemsOf(site: Site, account: number): Promise<Found<LeafNamed<"Item">>> {
-  const rows: LeafNamed<"Item">[] = [];
-  let after: number | undefined = 0;
-  for (let count = 0; count < PAGES && after !== undefined; count++) {
-    const page = await sequencerOf(site).itemsOf(account, after);
-    rows.push(...page.leaves.filter((leaf) => leaf.kind === "Item"));
-    after = page.next;
-  }
-  return { rows, isComplete: after === undefined };
 }
 
 function reviewTransfer({ review }: Holder, amount: bigint, unit: Unit, to: string, isNew = false): Promise<void> {
