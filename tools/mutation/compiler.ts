@@ -30,7 +30,7 @@ const NO_STEPS = { enabled: false, details: { peephole: false, jumpdestRemover: 
 
 const known = new Map<string, string>();
 
-function textOf(file: string): string {
+export function textOf(file: string): string {
   const text = known.get(file) ?? readFileSync(resolve(ROOT, file.startsWith("@") ? "node_modules" : "", file), "utf8");
   known.set(file, text);
   return text;
@@ -48,7 +48,7 @@ function closure(file: string, changed: string, text: string, found: Record<stri
 }
 
 /** Compiles a target's contracts, with a mutant if one is given; returns undefined if they do not compile. */
-export function compile({ contracts, optimized }: Target, mutant?: Mutant): Codes | undefined {
+export function compile({ contracts, optimized }: Target, mutant?: Pick<Mutant, "source" | "text">): Codes | undefined {
   const sources: Record<string, { content: string }> = {};
   const outputSelection: Record<string, Record<string, string[]>> = {};
   for (const [name, path] of Object.entries(contracts)) {

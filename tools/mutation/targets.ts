@@ -27,9 +27,14 @@ export const TARGETS: readonly Target[] = [
     ),
   },
   {
-    sources: ["layer2/Rollup.sol", "layer2/PosterBonds.sol", "layer2/EntryQueue.sol"],
+    sources: ["layer2/Rollup.sol", "layer2/PosterBonds.sol", "layer2/EntryQueue.sol", "layer2/WorkClock.sol"],
     contracts: { Rollup: "layer2/Rollup.sol" },
     tests: tests("layer2", "Rollup bonds posting queue freeze fraud certificates halts workClock launch"),
+  },
+  {
+    sources: ["layer2/CertificateSlashing.sol", "layer2/libraries/BatchCertificate.sol"],
+    contracts: { CertificateSlashing: "layer2/CertificateSlashing.sol", Rollup: "layer2/Rollup.sol" },
+    tests: tests("layer2", "certificates"),
   },
   {
     sources: [
@@ -37,7 +42,9 @@ export const TARGETS: readonly Target[] = [
       "crosschain/Outbox.sol",
       "crosschain/Inbox.sol",
       "crosschain/Quorum.sol",
-      "crosschain/libraries/FeeLedger.sol",
+      ...["FeeLedger", "SignerSet", "CompactSignature", "DeliveryCodec", "RecipientCall", "HashChain"].map(
+        (name) => `crosschain/libraries/${name}.sol`,
+      ),
     ],
     contracts: { Gateway: "crosschain/Gateway.sol" },
     tests: tests("crosschain", "send fees results deliver lanes quorum retry partial attacks"),

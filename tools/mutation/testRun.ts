@@ -17,8 +17,18 @@ export interface Failure {
   readonly message: string;
 }
 
-/** Runs a file's tests, or those with one of `titles`, on an empty chain up to the first failure. They deploy `codes`. */
-export type TestRun = (codes: Codes, file: string, titles?: readonly string[]) => Promise<Failure | undefined>;
+type Observer = (title: string, ms: number) => void;
+
+/**
+ * Runs a file's tests, or those with one of `titles`, on an empty chain; they deploy `codes`. It ends at the first
+ * failure, unless `onEnd` is given, which hears of each test.
+ */
+export type TestRun = (
+  codes: Codes,
+  file: string,
+  titles?: readonly string[],
+  onEnd?: Observer,
+) => Promise<Failure | undefined>;
 
 /** Takes over Hardhat's chain and artifacts for the rest of the process. */
 export async function prepareTests(): Promise<TestRun> {
@@ -36,17 +46,19 @@ export async function prepareTests(): Promise<TestRun> {
     return { ...artifact, bytecode: replaced.get(artifact.contractName) ?? artifact.bytecode };
   };
   const empty: SnapshotRestorer = await takeSnapshot();
-  return async (codes, file, titles) => {
+  return async (codes, file, titles, onEnd) => {
     replaced = codes;
     await empty.restore();
     await clearSnapshots();
-    return firstFailure(resolve(__dirname, "../..", file), titles);
+    return firstFailure(resolve(__dirname, "../..", file), titles, onEnd);
   };
 }
 
-function firstFailure(file: string, titles?: readonly string[]): Promise<Failure | undefined> {
+function firstFailure(file: string, titles?: readonly string[], onEnd?: Observer): Promise<Failure | undefined> {
   const reporter = class {} as unknown as string;
-  const mocha = new Mocha({ bail: true, timeout: TIMEOUT_MS, reporter, rootHooks: mochaHooks }).addFile(file);
+  const mocha = new Mocha({ bail: onEnd === undefined, timeout: TIMEOUT_MS, reporter, rootHooks: mochaHooks }).addFile(
+    file,
+  );
   // Tests of gas and sizes hold for the optimised build only.
   if (titles === undefined) mocha.fgrep("[gas]").invert();
   else mocha.grep(new RegExp(`^(${titles.map((title) => title.replace(/\W/g, "\\$&")).join("|")})$`));
@@ -57,6 +69,7 @@ function firstFailure(file: string, titles?: readonly string[]): Promise<Failure
       // Calls that are under way must not reach the next run's chain.
       setTimeout(done, 20, failure);
     });
+    runner.on("test end", (test) => onEnd?.(test.fullTitle(), test.duration ?? 0));
     runner.on("fail", (test, { message }: Error) => (failure ??= { title: test.fullTitle(), message }));
   });
 }
