@@ -19,7 +19,7 @@ import { memoryRecorder, type DeploymentRecord } from "../../deploy/record/recor
 import { ADMIN_ROLE, ROLES } from "../../deploy/roles/roles";
 import { readWiring } from "../../deploy/wiring";
 import { readRoleTable } from "../../deploy/roles/roleTable";
-import { rejection } from "../support/refusal";
+import { rejection, errorOf } from "../support/refusal";
 import {
   REMOTE_CHAIN,
   REMOTE_GATEWAY,
@@ -71,11 +71,7 @@ async function firstBlockOf(address: string): Promise<number> {
 }
 
 async function stopped(promise: Promise<unknown>): Promise<void> {
-  const error = await promise.then(
-    () => undefined,
-    (reason: unknown) => reason as Error,
-  );
-  expect(error?.message).to.equal("the machine stopped");
+  expect((await errorOf(promise, Error)).message).to.equal("the machine stopped");
 }
 
 describe("deployment", () => {

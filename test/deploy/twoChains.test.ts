@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { JsonRpcProvider, Network } from "ethers";
+import { type JsonRpcProvider } from "ethers";
 import { artifacts } from "hardhat";
 import { resolve } from "node:path";
 import { buildCompilations } from "../../deploy/build/compilation";
@@ -13,6 +13,7 @@ import { memoryRecorder } from "../../deploy/record/record";
 import { verifyState } from "../../deploy/verify/verifyState";
 import { startAnvil, startHardhatNode, type LocalNode } from "../../devnet/nodes/nodes";
 import { attesters } from "../support/scenes/deployment";
+import { providerAt } from "../support/localAccounts";
 
 describe("deployment of two chains without a Hardhat network", () => {
   const nodes: LocalNode[] = [];
@@ -24,8 +25,7 @@ describe("deployment of two chains without a Hardhat network", () => {
 
   async function connect(node: LocalNode): Promise<JsonRpcProvider> {
     nodes.push(node);
-    const options = { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 } as const;
-    const provider = new JsonRpcProvider(node.url, Network.from(node.chainId), options);
+    const provider = providerAt(node.url, node.chainId);
     providers.push(provider);
     return Promise.resolve(provider);
   }

@@ -1,6 +1,4 @@
-import { once } from "node:events";
-import { createServer, type RequestListener } from "node:http";
-import type { AddressInfo } from "node:net";
+import { type RequestListener } from "node:http";
 import { parseEther } from "ethers";
 import fastify from "fastify";
 import type { GridParcel } from "../../protocol/api/grid";
@@ -18,6 +16,7 @@ import type { Lists, WorkRow } from "../../services/files/keeping/sources";
 import { diskBucket } from "../../services/files/store/diskBucket";
 import { addFileRoutes } from "../../services/site/fileRoutes";
 import { temporaryFolder } from "./temporaryFolder";
+import { listen } from "./endpoints/loopback";
 
 export const [ALICE, BOB, CAROL] = ["a", "b", "c"].map((digit) => `0x${digit.repeat(40)}`) as [string, string, string];
 export const { signal } = new AbortController();
@@ -54,10 +53,9 @@ export class HostScene {
   }
 
   async serve(listener: RequestListener): Promise<string> {
-    const server = createServer(listener);
-    this.closers.push(() => server.close().closeAllConnections());
-    await once(server.listen(0, "127.0.0.1"), "listening");
-    return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const { url, stop } = await listen(listener);
+    this.closers.push(stop);
+    return url;
   }
 
   async start(given: Partial<HostSettings> = {}, ports: Partial<HostPorts> = {}) {

@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { DeploymentError } from "../../deploy/deploymentError";
+import { RelayerError } from "../../runtime/errors";
 
 /** Returns the error that `action` throws. */
 export function refusalOf(action: () => unknown): DeploymentError {
@@ -12,12 +13,21 @@ export function refusalOf(action: () => unknown): DeploymentError {
   throw new Error("it did not refuse");
 }
 
-/** Returns the error that `promise` rejects with. */
-export async function rejection(promise: Promise<unknown>): Promise<DeploymentError> {
+/** Returns the error that `promise` rejects with, which must be of this class. */
+export async function errorOf<Failure>(
+  promise: Promise<unknown>,
+  type: new (...args: never[]) => Failure,
+): Promise<Failure> {
   const error = await promise.then(
-    () => undefined,
+    () => expect.fail("it did not fail"),
     (reason: unknown) => reason,
   );
-  expect(error).to.be.instanceOf(DeploymentError);
-  return error as DeploymentError;
+  if (error instanceof type) return error;
+  throw error;
 }
+
+export const rejection = (promise: Promise<unknown>): Promise<DeploymentError> => errorOf(promise, DeploymentError);
+
+export const failure = (promise: Promise<unknown>): Promise<RelayerError> => errorOf(promise, RelayerError);
+
+export const codeOf = async (promise: Promise<unknown>): Promise<string> => (await failure(promise)).code;

@@ -1,28 +1,14 @@
-import { join } from "node:path";
 import { impersonateAccount, loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import hre, { ethers } from "hardhat";
+import { ethers } from "hardhat";
 import { ZeroAddress, parseEther } from "ethers";
-import { deploy } from "../../deploy/deployment";
-import { fileRecorder } from "../../deploy/record/record";
-import type { COSToken, Delegation } from "../../typechain-types";
-import { businessParameters, homeParameters, optionsFor } from "../support/scenes/deployment";
-import { temporaryFolder } from "../support/temporaryFolder";
-import { refusal } from "./support";
+import { refusal, run as runTask, deployed } from "./support";
 
 const DAY = 86_400;
 /** By index: who delegates, and who is the validator. */
 const [DELEGATOR, VALIDATOR] = [8, 9];
 
-interface BondsFixture {
-  readonly file: string;
-  readonly delegation: Delegation;
-  readonly cos: COSToken;
-  readonly delegator: string;
-  readonly validator: string;
-  settle(): Promise<void>;
-  slash(bps: number): Promise<void>;
-}
+type BondsFixture = Awaited<ReturnType<typeof opened>>;
 
 async function acting(account: string) {
   await impersonateAccount(account);
@@ -30,13 +16,10 @@ async function acting(account: string) {
   return ethers.getSigner(account);
 }
 
-const recordFile = async (): Promise<string> => join(temporaryFolder("bonds-"), "record.json");
-
 /** A validator with a pool, a delegator with 1,000 COS, and a funded stream of rewards. */
-async function opened(): Promise<BondsFixture> {
-  const file = await recordFile();
-  const options = { ...(await optionsFor(await homeParameters())), recorder: fileRecorder(file) };
-  const { delegation, token, validatorRegistry, record } = await deploy(options);
+async function opened() {
+  const { deployment, file } = await deployed();
+  const { delegation, token, validatorRegistry, record } = deployment;
   if (delegation === undefined || token === undefined || validatorRegistry === undefined) throw new Error("not home");
   const signers = await ethers.getSigners();
   const [delegator, validator] = [signers[DELEGATOR]!.address, signers[VALIDATOR]!.address];
@@ -61,7 +44,7 @@ async function opened(): Promise<BondsFixture> {
       const epoch = (await delegation.currentRewardEpoch()) - 1n;
       await byLiveness.settle(epoch, validator, [validator], []);
     },
-    async slash(bps) {
+    async slash(bps: number) {
       await byRegistry.slash(validator, bps);
     },
   };
@@ -74,18 +57,8 @@ async function bonded(): Promise<BondsFixture> {
   return fixture;
 }
 
-function run<Result = unknown>(
-  { file, validator }: BondsFixture,
-  name: string,
-  args: Readonly<Record<string, unknown>> = {},
-): Promise<Result> {
-  const common = { deployment: file, quiet: true, from: String(DELEGATOR) };
-  return hre.run(name, {
-    ...common,
-    ...(name === "validator:commission" ? {} : { validator }),
-    ...args,
-  }) as Promise<Result>;
-}
+const run = <Result = unknown>({ file, validator }: BondsFixture, name: string, args: object = {}) =>
+  runTask<Result>(file, name, { from: String(DELEGATOR), validator, ...args });
 
 describe("tasks of bonds", () => {
   describe("validator:delegate", () => {
@@ -120,13 +93,6 @@ describe("tasks of bonds", () => {
       expect(await words({ validator: delegator })).to.contain("no validator has registered with this account");
       expect(await words({ amount: "1001" })).to.contain("has 1000.0 COS, not 1001.0 COS");
       expect(await ethers.provider.getTransactionCount(delegator)).to.equal(before);
-    });
-
-    it("refuses on a chain without validators", async () => {
-      const file = await recordFile();
-      await deploy({ ...(await optionsFor(await businessParameters())), recorder: fileRecorder(file) });
-      const fixture = { file, validator: "0x00000000000000000000000000000000c0ffee97" } as BondsFixture;
-      expect(await refusal(run(fixture, "validator:claim"))).to.contain("bonds are on the home chain");
     });
   });
 

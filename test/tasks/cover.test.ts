@@ -51,6 +51,5 @@ describe("The tasks of mutual cover", () => {
     );
     await fileRecorder(file).save({ ...deployment.record, contracts });
     expect(await refusal(run(file, "cover:show", { club: "1" }))).to.contain("COMMERCE");
-    await fileRecorder(file).save(deployment.record);
   });
 });

@@ -4,22 +4,18 @@ import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ZeroAddress, ZeroHash, parseEther } from "ethers";
 import hre, { ethers } from "hardhat";
-import { deploy } from "../../deploy/deployment";
-import { fileRecorder } from "../../deploy/record/record";
 import { readDistribution } from "../../tasks/qsc/distribution";
 import { openSession } from "../../tasks/session";
 import { buyName } from "../support/scenes/buyName";
-import { homeParameters, optionsFor } from "../support/scenes/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
-import { refusal } from "./support";
+import { refusal, deployed } from "./support";
 
 const [CHAOS, QOS] = ["examples/tokens/chaos.yaml", "examples/tokens/qos.yaml"];
 const YEAR = 365 * 86_400;
 
 async function certified() {
   const folder = temporaryFolder("distribution-");
-  const record = join(folder, "record.json");
-  const deployment = await deploy({ ...(await optionsFor(await homeParameters())), recorder: fileRecorder(record) });
+  const { deployment, file: record } = await deployed();
   const run = (name: string, args: object): Promise<unknown> =>
     hre.run(name, { deployment: record, quiet: true, ...args });
   const signers = await ethers.getSigners();

@@ -10,6 +10,7 @@ import { Unanswered } from "../../tasks/signers/unanswered";
 import { businessParameters, optionsFor } from "../support/scenes/deployment";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
 import { afresh, refusal, running } from "./support";
+import { errorOf } from "../support/refusal";
 
 const CHAIN = 31_337n;
 
@@ -61,11 +62,7 @@ describe("a transaction of which nobody said what became of it", () => {
     };
     isLate = false;
     const options = { ...(await optionsFor(await businessParameters())), signer, observe };
-    const failed = await deploy(options).then(
-      () => undefined,
-      (error: unknown) => error,
-    );
-    expect(failed).to.be.instanceOf(Unanswered);
+    await errorOf(deploy(options), Unanswered);
     expect(sent.at(-1)).to.equal("hand over");
     const { record } = await deploy(options);
     expect(record.handedOver).to.equal(true);

@@ -1,30 +1,21 @@
-import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { MaxUint256, Wallet, parseEther } from "ethers";
-import { deploy, type Deployment } from "../../deploy/deployment";
-import { fileRecorder } from "../../deploy/record/record";
 import type { NodeResult } from "../../tasks/node/openedNode";
-import { businessParameters, homeParameters, optionsFor, startValidators } from "../support/scenes/deployment";
-import { recordFile, refusal, run } from "./support";
+import { startValidators } from "../support/scenes/deployment";
+import { refusal, run, deployed, type TasksFixture } from "./support";
+import { signerAs } from "../support/scenes/holderScene";
 
 const DAY = 86_400n;
 const LOCK = 730n * DAY;
 
-interface NodesFixture {
-  readonly deployment: Deployment;
-  readonly file: string;
-}
-
 /** The vault funds 1,000 days of 1 COS a second. */
-async function funded(): Promise<NodesFixture> {
-  const file = await recordFile();
-  const deployment = await deploy({ ...(await optionsFor(await homeParameters())), recorder: fileRecorder(file) });
+async function funded(): Promise<TasksFixture> {
+  const { deployment, file } = await deployed();
   const { nodeStaking, token } = deployment;
   if (nodeStaking === undefined || token === undefined) throw new Error("no nodes");
-  const address = await token.ecosystemVault.getAddress();
-  await setBalance(address, parseEther("100"));
-  const vault = await ethers.getImpersonatedSigner(address);
+  const vault = await signerAs(token.ecosystemVault);
   await token.cos.connect(vault).approve(nodeStaking, MaxUint256);
   const duration = 1_000n * DAY;
   await nodeStaking.connect(vault).fund(parseEther(`${duration}`), BigInt(await time.latest()) + duration);
@@ -82,11 +73,5 @@ describe("the tasks of nodes", () => {
     expect(await refusal(run(file, "node:withdraw", { position: "1", from: "3" }))).to.contain("behind a validator");
     expect(await refusal(run(file, "node:claim", { position: "1", from: "9" }))).to.contain("see --from");
     expect(await refusal(run(file, "node:claim", { position: "9", from: "9" }))).to.contain("there are 1 to 4");
-  });
-
-  it("refuse on a chain without nodes", async () => {
-    const file = await recordFile();
-    await deploy({ ...(await optionsFor(await businessParameters())), recorder: fileRecorder(file) });
-    expect(await refusal(run(file, "node:claim", { position: "1" }))).to.contain("on the home chain");
   });
 });

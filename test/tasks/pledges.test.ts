@@ -1,13 +1,12 @@
-import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { MaxUint256, parseEther } from "ethers";
-import { deploy, type Deployment } from "../../deploy/deployment";
-import { fileRecorder } from "../../deploy/record/record";
+import { type Deployment } from "../../deploy/deployment";
 import type { PledgeResult } from "../../tasks/cos/pledge";
 import type { WithdrawResult } from "../../tasks/cos/withdraw";
-import { businessParameters, homeParameters, optionsFor } from "../support/scenes/deployment";
-import { recordFile, refusal, run } from "./support";
+import { refusal, run, deployed } from "./support";
+import { signerAs } from "../support/scenes/holderScene";
 
 const DAY = 86_400n;
 
@@ -19,13 +18,10 @@ interface PledgesFixture {
 
 /** The vault funds 1,000 days of 1 COS a second, and account 5 has 1,000 COS. */
 async function funded(): Promise<PledgesFixture> {
-  const file = await recordFile();
-  const deployment = await deploy({ ...(await optionsFor(await homeParameters())), recorder: fileRecorder(file) });
+  const { deployment, file } = await deployed();
   const { cosStaking, token } = deployment;
   if (cosStaking === undefined || token === undefined) throw new Error("no COS");
-  const address = await token.ecosystemVault.getAddress();
-  await setBalance(address, parseEther("100"));
-  const vault = await ethers.getImpersonatedSigner(address);
+  const vault = await signerAs(token.ecosystemVault);
   await token.cos.connect(vault).transfer((await ethers.getSigners())[5]!, parseEther("1000"));
   await token.cos.connect(vault).approve(cosStaking, MaxUint256);
   const duration = 1_000n * DAY;
@@ -116,11 +112,5 @@ describe("the tasks of pledges", () => {
     for (const position of ["0", "2"]) {
       expect(await refusal(run(file, "cos:claim", { position, from: "5" }))).to.contain("there are 1 to 1");
     }
-  });
-
-  it("refuse on a chain without COS", async () => {
-    const file = await recordFile();
-    await deploy({ ...(await optionsFor(await businessParameters())), recorder: fileRecorder(file) });
-    expect(await refusal(run(file, "cos:claim", { position: "1" }))).to.contain("on the home chain");
   });
 });

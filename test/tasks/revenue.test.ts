@@ -2,13 +2,11 @@ import { expect } from "chai";
 import { ethers } from "hardhat";
 import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { ZeroAddress, ZeroHash, parseEther } from "ethers";
-import { deploy } from "../../deploy/deployment";
-import { fileRecorder } from "../../deploy/record/record";
 import { ROLES } from "../../deploy/roles/roles";
 import type { OpenEpochs } from "../../tasks/revenue/closeEpoch";
 import type { Payment } from "../../tasks/revenue/withdraw";
-import { businessParameters, optionsFor, parts } from "../support/scenes/deployment";
-import { recordFile, refusal, run, running, type TasksFixture } from "./support";
+import { parts } from "../support/scenes/deployment";
+import { refusal, run, running, type TasksFixture } from "./support";
 
 const EPOCH = 604_800n;
 const RECEIVER = "0x2000000000000000000000000000000000000002";
@@ -101,11 +99,5 @@ describe("tasks of revenue", () => {
     await run(file, "qsc:certify", { from: "1", issuer: await deployer.getAddress() });
     await run(file, "qsc:create", { name: "Game", symbol: "GAME", cap: "1000" });
     expect(await refusal(run(file, "revenue:close-epoch", { token: "GAME" }))).to.contain("Token never allowed");
-  });
-
-  it("refuse a business chain, which divides no revenue", async () => {
-    const file = await recordFile();
-    await deploy({ ...(await optionsFor(await businessParameters())), recorder: fileRecorder(file) });
-    expect(await refusal(run(file, "revenue:withdraw", { token: "BNB" }))).to.contain("home chain");
   });
 });

@@ -1,6 +1,5 @@
 import { join } from "node:path";
 import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
-import { expect } from "chai";
 import hre from "hardhat";
 import { buildCompilations } from "../../deploy/build/compilation";
 import { deploy, type Deployment } from "../../deploy/deployment";
@@ -10,6 +9,8 @@ import { verifyState } from "../../deploy/verify/verifyState";
 import { TaskError } from "../../tasks/taskError";
 import { homeParameters, optionsFor, startValidators, testArtifacts } from "../support/scenes/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
+import { errorOf } from "../support/refusal";
+import { type DeploymentParameters } from "../../deploy/parameters";
 
 export interface TasksFixture {
   readonly deployment: Deployment;
@@ -22,12 +23,17 @@ export async function recordFile(): Promise<string> {
   return join(temporaryFolder("deployment-"), "record.json");
 }
 
+/** Deploys a chain, by default the home chain, with its record in a file. */
+export async function deployed(parameters?: DeploymentParameters): Promise<TasksFixture> {
+  const [file, options] = [await recordFile(), await optionsFor(parameters ?? (await homeParameters()))];
+  return { file, deployment: await deploy({ ...options, recorder: fileRecorder(file) }) };
+}
+
 /** The home chain as it runs. */
 export async function running(): Promise<TasksFixture> {
-  const file = await recordFile();
-  const deployment = await deploy({ ...(await optionsFor(await homeParameters())), recorder: fileRecorder(file) });
-  await startValidators(deployment);
-  return { deployment, file };
+  const fixture = await deployed();
+  await startValidators(fixture.deployment);
+  return fixture;
 }
 
 /** Loads a fixture with the record as it was then: only the chain is reverted. */
@@ -47,22 +53,13 @@ export async function differences({ deployment, file }: TasksFixture): Promise<r
   return findings.filter(({ verdict }) => verdict !== "same");
 }
 
-export function run<Result = unknown>(
-  file: string,
-  name: string,
-  args: Readonly<Record<string, unknown>>,
-): Promise<Result> {
+export function run<Result = unknown>(file: string, name: string, args: object = {}): Promise<Result> {
   return hre.run(name, { deployment: file, quiet: true, ...args }) as Promise<Result>;
 }
 
 /** The words of a task that refused. */
 export async function refusal(promise: Promise<unknown>): Promise<string> {
-  const error = await promise.then(
-    () => undefined,
-    (reason: unknown) => reason as Error,
-  );
-  expect(error, error?.stack).to.be.instanceOf(TaskError);
-  return error?.message ?? "";
+  return (await errorOf(promise, TaskError)).message;
 }
 
 /** Runs `action`, and returns the lines that it printed beside its result. */

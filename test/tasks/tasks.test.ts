@@ -1,13 +1,10 @@
-import { createServer, type Server } from "node:http";
-import { once } from "node:events";
-import type { AddressInfo } from "node:net";
 import { readFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
-import { Interface, JsonRpcProvider, Network, SigningKey, parseEther } from "ethers";
+import { Interface, SigningKey, parseEther } from "ethers";
 import { deploy, deployChain, openLane, type Deployment } from "../../deploy/deployment";
 import { localParameters } from "../../deploy/parameters";
 import { LOCAL_LANE_LIMITS } from "../../deploy/parameters/lanes";
@@ -35,13 +32,11 @@ import {
 } from "../support/scenes/deployment";
 import { startCannedEndpoint } from "../support/endpoints/cannedEndpoint";
 import { startAnvil } from "../../devnet/nodes/nodes";
-import { afresh, recordFile, recordingSay, refusal, run, running, type TasksFixture } from "./support";
+import { afresh, recordFile, recordingSay, refusal, run, running, deployed, type TasksFixture } from "./support";
+import { listen, type Listening } from "../support/endpoints/loopback";
+import { providerAt } from "../support/localAccounts";
 
-async function business(): Promise<TasksFixture> {
-  const file = await recordFile();
-  const deployment = await deploy({ ...(await optionsFor(await businessParameters())), recorder: fileRecorder(file) });
-  return { deployment, file };
-}
+const business = async (): Promise<TasksFixture> => deployed(await businessParameters());
 
 /** A running home chain whose first account may issue and has created GAME, linked to a counterpart. */
 async function withToken(): Promise<TasksFixture & { readonly token: string; readonly holder: string }> {
@@ -64,6 +59,21 @@ async function remoteOf({ gateway }: Deployment): Promise<RemoteChain> {
 }
 
 describe("tasks", () => {
+  it("of the home chain refuse a business chain", async () => {
+    const { file } = await loadFixture(business);
+    for (const [name, args] of Object.entries({
+      "validator:claim": { validator: REMOTE_GATEWAY },
+      "validator:status": {},
+      "node:claim": { position: "1" },
+      "cos:claim": { position: "1" },
+      "revenue:withdraw": { token: "BNB" },
+      "game:play": { session: "1" },
+      "market:buy": { order: "order.json" },
+    })) {
+      expect(await refusal(run(file, name, args)), name).to.contain("home chain");
+    }
+  });
+
   describe("deploy and verify:state", () => {
     it("deploy, do nothing the second time, and find no difference", async () => {
       const file = await recordFile();
@@ -126,7 +136,6 @@ describe("tasks", () => {
       const added = { chainId: "97", gateway: REMOTE_GATEWAY };
       expect((await fileRecorder(file).load())?.lanes).to.deep.equal([...deployment.record.lanes, added]);
       expect(await refusal(run(file, "qcp:add-lane", lane))).to.contain("opened once, for good");
-      await fileRecorder(file).save(deployment.record);
     });
 
     it("schedules as the multisig, executes after the delay and records the lane", async () => {
@@ -141,7 +150,6 @@ describe("tasks", () => {
       expect(second.outcome).to.equal("executed");
       expect((await deployment.gateway.laneState(97)).maxBytes).to.equal(1_000n);
       expect((await fileRecorder(file).load())?.lanes).to.have.lengthOf(2);
-      await fileRecorder(file).save(deployment.record);
     });
 
     it("refuses to schedule, or to print, what cannot be executed later", async () => {
@@ -305,7 +313,7 @@ describe("tasks", () => {
 
     it("finds a message by its id on the chain that sent it", async () => {
       const node = await startAnvil({ chainId: 31_338 });
-      const source = new JsonRpcProvider(node.url, Network.from(31_338), { staticNetwork: true, cacheTimeout: -1 });
+      const source = providerAt(node.url, node.chainId);
       try {
         const { multisig, guardian } = await parts();
         const genesis = { operators: (await source.listAccounts()).slice(3, 7).map(({ address }) => address) };
@@ -367,10 +375,9 @@ describe("tasks", () => {
   });
 
   describe("qcp:rotate", () => {
-    let server: Server | undefined;
-    afterEach(() => {
-      server?.close();
-      server?.closeAllConnections();
+    let server: Listening | undefined;
+    afterEach(async () => {
+      await server?.stop();
       server = undefined;
     });
 
@@ -386,16 +393,14 @@ describe("tasks", () => {
           signer: wallet.address,
           signature: new SigningKey(wallet.privateKey).sign(rotationDigest(rotation, target)).compactSerialized,
         }));
-      server = createServer((request, response) => {
+      server = await listen((request, response) => {
         const url = new URL(request.url ?? "/", "http://127.0.0.1");
         const asked = url.pathname === "/rotations" && url.searchParams.get("target") === chainId.toString();
         response.statusCode = asked ? 200 : 404;
         response.setHeader("content-type", "application/json");
         response.end(JSON.stringify({ rotations: toJson(rotations) }));
       });
-      server.listen(0, "127.0.0.1");
-      await once(server, "listening");
-      return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+      return server.url;
     }
 
     async function nextRotation(): Promise<Rotation> {

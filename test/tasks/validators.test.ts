@@ -1,25 +1,16 @@
 import { writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { join, dirname } from "node:path";
 import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import hre, { ethers } from "hardhat";
+import { ethers } from "hardhat";
 import { Wallet, ZeroAddress, id, parseEther } from "ethers";
-import { deploy, type Deployment } from "../../deploy/deployment";
+import { type Deployment } from "../../deploy/deployment";
 import { CORE_NODE, consentOf } from "../../deploy/operators";
-import { fileRecorder } from "../../deploy/record/record";
 import { writeKeystore } from "../../runtime/config/keystore";
 import { heldBy } from "../../tasks/node/coreNode";
 import type { ValidatorStatus } from "../../tasks/validator/status";
-import {
-  businessParameters,
-  homeParameters,
-  optionsFor,
-  parts,
-  startValidators,
-  announceBytes,
-} from "../support/scenes/deployment";
-import { temporaryFolder } from "../support/temporaryFolder";
-import { recordingSay, refusal } from "./support";
+import { parts, startValidators, announceBytes } from "../support/scenes/deployment";
+import { recordingSay, refusal, run, deployed } from "./support";
 
 /** The first of the four operators, by index of its account; the candidate is nobody yet. */
 const [FIRST, CANDIDATE] = [3, 12];
@@ -36,9 +27,7 @@ interface ValidatorsFixture {
 
 /** Four validators with epoch 1; one more account has a core node. */
 async function running(): Promise<ValidatorsFixture> {
-  const folder = temporaryFolder("validators-");
-  const file = join(folder, "record.json");
-  const deployment = await deploy({ ...(await optionsFor(await homeParameters())), recorder: fileRecorder(file) });
+  const { deployment, file } = await deployed();
   await startValidators(deployment);
   const { nodeStaking } = deployment;
   if (nodeStaking === undefined) throw new Error("not the home chain");
@@ -47,13 +36,13 @@ async function running(): Promise<ValidatorsFixture> {
   while (!(await nodeStaking.coreOpen())) await nodeStaking.connect(owner).pledge(0, 0, { value: parseEther("1") });
   const position = await nodeStaking.connect(owner).pledge.staticCall(CORE_NODE, 0, { value: parseEther("100") });
   await nodeStaking.connect(owner).pledge(CORE_NODE, 0, { value: parseEther("100") });
-  return { file, folder, deployment, candidate: owner.address, position };
+  return { file, folder: dirname(file), deployment, candidate: owner.address, position };
 }
 
 /** As {@link running}, with the fifth account registered as a candidate. */
 async function registered(): Promise<ValidatorsFixture> {
   const fixture = await running();
-  await run(fixture, "validator:register", await registration(fixture));
+  await run(fixture.file, "validator:register", await registration(fixture));
   return fixture;
 }
 
@@ -70,16 +59,6 @@ async function registration({ deployment, candidate, position }: ValidatorsFixtu
   };
 }
 
-function run<Result = unknown>(
-  { file }: ValidatorsFixture,
-  name: string,
-  args: Readonly<Record<string, unknown>> = {},
-): Promise<Result> {
-  const defaults = { commission: "5", maxCommission: "20", maxChange: "1" };
-  const common = { deployment: file, quiet: true, ...(name === "validator:register" ? defaults : {}) };
-  return hre.run(name, { ...common, ...args }) as Promise<Result>;
-}
-
 const operator = async (index: number): Promise<string> => (await parts()).operators[index]!.getAddress();
 
 describe("tasks of validators", () => {
@@ -87,7 +66,7 @@ describe("tasks of validators", () => {
     it("makes the owner of a core node a candidate, with its commission", async () => {
       const fixture = await loadFixture(running);
       const { deployment, candidate } = fixture;
-      expect(await run(fixture, "validator:register", await registration(fixture))).to.deep.equal({
+      expect(await run(fixture.file, "validator:register", await registration(fixture))).to.deep.equal({
         status: "candidate",
       });
       const pool = await deployment.delegation!.poolOf(candidate);
@@ -107,10 +86,10 @@ describe("tasks of validators", () => {
       const nodes = fixture.deployment.nodeStaking!;
       const { address, args } = await newcomer(fixture, 13);
       const [last, before] = [await nodes.lastPosition(), await nodes.totalPrincipal()];
-      await refusal(run(fixture, "validator:register", { ...args, endpoint: "relayer" }));
+      await refusal(run(fixture.file, "validator:register", { ...args, endpoint: "relayer" }));
       expect(await nodes.totalPrincipal()).to.equal(before);
-      await refusal(run(fixture, "validator:register", { ...args, commission: "21" }));
-      expect(await run(fixture, "validator:register", args)).to.deep.equal({ status: "candidate" });
+      await refusal(run(fixture.file, "validator:register", { ...args, commission: "21" }));
+      expect(await run(fixture.file, "validator:register", args)).to.deep.equal({ status: "candidate" });
       expect(await nodes.boundPosition(address)).to.equal(last + 1n);
       expect(await nodes.totalPrincipal()).to.equal(before + parseEther("100"));
     });
@@ -124,7 +103,7 @@ describe("tasks of validators", () => {
       await ethers.provider.send("evm_setAutomine", [false]);
       try {
         await nodes.connect(await ethers.getSigner(address)).pledge(CORE_NODE, 0, { value: parseEther("100") });
-        expect(await refusal(run(fixture, "validator:register", args))).to.contain("waits");
+        expect(await refusal(run(fixture.file, "validator:register", args))).to.contain("waits");
       } finally {
         await ethers.provider.send("evm_mine", []);
         await ethers.provider.send("evm_setAutomine", [true]);
@@ -144,7 +123,7 @@ describe("tasks of validators", () => {
       const fixture = await loadFixture(running);
       const { address, args } = await newcomer(fixture, 13);
       await setBalance(address, parseEther("1"));
-      expect(await refusal(run(fixture, "validator:register", args)))
+      expect(await refusal(run(fixture.file, "validator:register", args)))
         .to.contain(address)
         .and.contain("100.0");
     });
@@ -156,17 +135,17 @@ describe("tasks of validators", () => {
       await writeKeystore(keystore, key.privateKey, PASSWORD, { light: true });
       await writeFile(passwordFile, `${PASSWORD}\n`, { mode: 0o600 });
       const { signer: _signer, consent: _consent, ...rest } = await registration(fixture);
-      await run(fixture, "validator:register", { ...rest, keystore, passwordFile });
+      await run(fixture.file, "validator:register", { ...rest, keystore, passwordFile });
       expect((await fixture.deployment.validatorRegistry!.operatorOf(fixture.candidate)).signer).to.equal(key.address);
       const wrong = { ...rest, from: "13", keystore, passwordFile: keystore };
-      expect(await refusal(run(fixture, "validator:register", wrong))).to.contain("does not open the keystore");
+      expect(await refusal(run(fixture.file, "validator:register", wrong))).to.contain("does not open the keystore");
     });
 
     it("refuses bad input in words", async () => {
       const fixture = await loadFixture(running);
       const valid = await registration(fixture);
       const words = (args: Readonly<Record<string, unknown>>): Promise<string> =>
-        refusal(run(fixture, "validator:register", { ...valid, ...args }));
+        refusal(run(fixture.file, "validator:register", { ...valid, ...args }));
       expect(await words({ position: "one" })).to.contain("--position one: not a whole number");
       expect(await words({ commission: "21" })).to.contain("the commission is above the pool's maximum");
       expect(await words({ maxCommission: "all" })).to.contain("--max-commission all: not a percentage");
@@ -181,7 +160,7 @@ describe("tasks of validators", () => {
     it("admits the candidate with the vote that is enough", async () => {
       const fixture = await loadFixture(registered);
       const { candidate } = fixture;
-      const vote = (from: number) => run(fixture, "validator:vote", { candidate, from: String(from) });
+      const vote = (from: number) => run(fixture.file, "validator:vote", { candidate, from: String(from) });
       expect(await vote(FIRST)).to.deep.equal({ votes: 1n, status: "candidate" });
       expect(await vote(FIRST + 1)).to.deep.equal({ votes: 2n, status: "candidate" });
       expect(await refusal(vote(FIRST))).to.contain("has said yes");
@@ -195,14 +174,14 @@ describe("tasks of validators", () => {
       const { candidate, deployment } = fixture;
       const registry = deployment.validatorRegistry!;
       const { expiresAt } = await registry.proposalOf(candidate);
-      expect(await refusal(run(fixture, "validator:vote", { candidate, from: String(CANDIDATE) }))).to.contain(
+      expect(await refusal(run(fixture.file, "validator:vote", { candidate, from: String(CANDIDATE) }))).to.contain(
         "Proposal open",
       );
       await time.increaseTo(expiresAt);
-      expect(await refusal(run(fixture, "validator:vote", { candidate, from: String(FIRST) }))).to.contain(
+      expect(await refusal(run(fixture.file, "validator:vote", { candidate, from: String(FIRST) }))).to.contain(
         "Proposal expired",
       );
-      await run(fixture, "validator:vote", { candidate, from: String(CANDIDATE) });
+      await run(fixture.file, "validator:vote", { candidate, from: String(CANDIDATE) });
       expect((await registry.proposalOf(candidate)).expiresAt).to.be.greaterThan(expiresAt);
     });
   });
@@ -211,27 +190,27 @@ describe("tasks of validators", () => {
     it("take a validator out and bring it back", async () => {
       const fixture = await loadFixture(running);
       const from = String(FIRST);
-      const { status } = await run<{ status: string }>(fixture, "validator:revoke", { from });
+      const { status } = await run<{ status: string }>(fixture.file, "validator:revoke", { from });
       expect(status).to.equal("inactive");
-      expect(await run(fixture, "validator:unjail", { from })).to.deep.equal({ status: "active" });
-      expect(await refusal(run(fixture, "validator:unjail", { from }))).to.contain("Wrong operator status");
+      expect(await run(fixture.file, "validator:unjail", { from })).to.deep.equal({ status: "active" });
+      expect(await refusal(run(fixture.file, "validator:unjail", { from }))).to.contain("Wrong operator status");
     });
 
     it("close it for good once it cannot return", async () => {
       const fixture = await loadFixture(running);
       const from = String(FIRST);
       const validator = await operator(0);
-      expect(await refusal(run(fixture, "validator:close", { validator }))).to.contain("is active, not inactive");
-      const { closableAt } = await run<{ closableAt: bigint }>(fixture, "validator:revoke", { from });
-      expect(await refusal(run(fixture, "validator:close", { validator }))).to.contain("can be closed from");
+      expect(await refusal(run(fixture.file, "validator:close", { validator }))).to.contain("is active, not inactive");
+      const { closableAt } = await run<{ closableAt: bigint }>(fixture.file, "validator:revoke", { from });
+      expect(await refusal(run(fixture.file, "validator:close", { validator }))).to.contain("can be closed from");
       await time.increaseTo(closableAt);
-      expect(await run(fixture, "validator:close", { validator })).to.deep.equal({ status: "closed" });
+      expect(await run(fixture.file, "validator:close", { validator })).to.deep.equal({ status: "closed" });
       expect((await fixture.deployment.delegation!.poolOf(validator)).closed).to.equal(true);
     });
 
     it("close a candidate at once", async () => {
       const fixture = await loadFixture(registered);
-      expect(await run(fixture, "validator:revoke", { from: String(CANDIDATE) })).to.deep.equal({
+      expect(await run(fixture.file, "validator:revoke", { from: String(CANDIDATE) })).to.deep.equal({
         status: "closed",
         closableAt: 0n,
       });
@@ -247,9 +226,9 @@ describe("tasks of validators", () => {
       const key = new Wallet(id("rotated key"));
       const consent = await consentOf(registry, account, key);
       const args = { from: String(FIRST), signer: key.address, consent };
-      expect(await run(fixture, "validator:rotate-key", args)).to.deep.equal({ signer: key.address });
+      expect(await run(fixture.file, "validator:rotate-key", args)).to.deep.equal({ signer: key.address });
       expect(await registry.activeSigners()).to.include(key.address);
-      expect(await refusal(run(fixture, "validator:rotate-key", args))).to.contain("Signer taken");
+      expect(await refusal(run(fixture.file, "validator:rotate-key", args))).to.contain("Signer taken");
     });
   });
 
@@ -257,7 +236,7 @@ describe("tasks of validators", () => {
     it("changes the endpoint and the payout account, both or one", async () => {
       const fixture = await loadFixture(running);
       const change = (args: Readonly<Record<string, unknown>>) =>
-        run(fixture, "validator:change", { from: String(FIRST), ...args });
+        run(fixture.file, "validator:change", { from: String(FIRST), ...args });
       const before = await fixture.deployment.validatorRegistry!.operatorOf(await operator(0));
       const endpoint = "https://moved.example";
       expect(await change({ endpoint })).to.deep.equal({ endpoint, payout: before.payout });
@@ -274,7 +253,7 @@ describe("tasks of validators", () => {
     it("refuses bad input in words", async () => {
       const fixture = await loadFixture(running);
       const words = (args: Readonly<Record<string, unknown>>): Promise<string> =>
-        refusal(run(fixture, "validator:change", { from: String(FIRST), ...args }));
+        refusal(run(fixture.file, "validator:change", { from: String(FIRST), ...args }));
       expect(await words({})).to.contain("name what changes: --endpoint, --payout, or both");
       expect(await words({ endpoint: "relayer.example" })).to.contain("--endpoint relayer.example: not a URL");
       expect(await words({ payout: "0x1" })).to.contain("--payout 0x1: not an address");
@@ -285,7 +264,7 @@ describe("tasks of validators", () => {
   describe("validator:status", () => {
     it("shows every validator with what stands behind it", async () => {
       const fixture = await loadFixture(registered);
-      const all = await run<readonly ValidatorStatus[]>(fixture, "validator:status");
+      const all = await run<readonly ValidatorStatus[]>(fixture.file, "validator:status");
       expect(all.map(({ status }) => status)).to.deep.equal(["active", "active", "active", "active", "candidate"]);
       for (const { deposit, bond, missed } of all) {
         expect([deposit, bond, missed]).to.deep.equal([parseEther("100"), 0n, 0n]);
@@ -297,27 +276,20 @@ describe("tasks of validators", () => {
       const [first, second] = (await parts()).operators;
       await announceBytes(fixture.deployment, first!, Uint8Array.of(0xff));
       await fixture.deployment.validatorRegistry!.connect(second).setEndpoint("a\n\x1b[2Jb");
-      const { lines } = await recordingSay(() => run<object>(fixture, "validator:status", { quiet: false }));
+      const { lines } = await recordingSay(() => run<object>(fixture.file, "validator:status", { quiet: false }));
       const endpoints = lines.flatMap((line) => line.split("answers at ").slice(1));
       expect(endpoints).to.have.lengthOf(5).and.include.members(["", "a??[2Jb"]);
-      await run(fixture, "validator:change", { from: String(FIRST), endpoint: "https://me.example" });
+      await run(fixture.file, "validator:change", { from: String(FIRST), endpoint: "https://me.example" });
     });
 
     it("shows one, in each status", async () => {
       const fixture = await loadFixture(registered);
       const of = async (validator: string) =>
-        (await run<readonly ValidatorStatus[]>(fixture, "validator:status", { validator }))[0];
+        (await run<readonly ValidatorStatus[]>(fixture.file, "validator:status", { validator }))[0];
       expect(await of(fixture.candidate)).to.include({ status: "candidate", commissionBps: 750n });
-      await run(fixture, "validator:revoke", { from: String(FIRST) });
+      await run(fixture.file, "validator:revoke", { from: String(FIRST) });
       expect(await of(await operator(0))).to.include({ status: "inactive", operator: await operator(0) });
       expect(await refusal(of("0x00000000000000000000000000000000c0ffee97"))).to.contain("never registered");
-    });
-
-    it("refuses on a chain without validators", async () => {
-      const file = join(temporaryFolder("validators-"), "record.json");
-      await deploy({ ...(await optionsFor(await businessParameters())), recorder: fileRecorder(file) });
-      const fixture = { file } as ValidatorsFixture;
-      expect(await refusal(run(fixture, "validator:status"))).to.contain("they are on the home chain");
     });
   });
 });

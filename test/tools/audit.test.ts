@@ -1,14 +1,13 @@
-import { mkdtempSync, readFileSync, readdirSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { pageOf } from "../../tools/audit/page";
 import { runStep } from "../../tools/audit/step";
+import { temporaryFolder } from "../support/temporaryFolder";
 
 describe("The report for auditors", () => {
   let folder: string;
-  beforeEach(() => (folder = mkdtempSync(join(tmpdir(), "audit-"))));
-  afterEach(() => rmSync(folder, { recursive: true }));
+  beforeEach(() => (folder = temporaryFolder("audit-")));
 
   async function reportOf(exitCode: number): Promise<string> {
     const command = `node -e "console.error(6 * 7, '<b>'); process.exitCode = ${exitCode}"`;

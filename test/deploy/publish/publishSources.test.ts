@@ -24,6 +24,7 @@ import {
   type ExplorerBehaviour,
   type ExplorerStub,
 } from "../../support/endpoints/explorerStub";
+import { rejection } from "../../support/refusal";
 
 const CHAIN = 97n;
 const KEY = "a key";
@@ -217,12 +218,8 @@ describe("sources for an explorer", () => {
   it("stops at a key that the explorer refuses, and at another chain than the key's owner meant", async () => {
     const deployment = await loadFixture(deployBusiness);
     await start();
-    const error = await publish(deployment, { apiKey: "another" }).then(
-      () => undefined,
-      (reason: unknown) => reason as DeploymentError,
-    );
-    expect(error).to.be.instanceOf(DeploymentError);
-    expect(error?.key).to.equal("ETHERSCAN_API_KEY");
+    const error = await rejection(publish(deployment, { apiKey: "another" }));
+    expect(error.key).to.equal("ETHERSCAN_API_KEY");
     expect(stub.calls).to.have.lengthOf(1);
     const published = await publish(deployment, { chainId: 1n });
     expect(published.map(({ outcome }) => outcome)).to.deep.equal(published.map(() => "failed"));

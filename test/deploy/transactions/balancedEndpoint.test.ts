@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { JsonRpcProvider, Wallet, id, parseEther, toQuantity } from "ethers";
+import { type JsonRpcProvider, Wallet, id, parseEther, toQuantity } from "ethers";
 import { deploy, type DeploymentEvent } from "../../../deploy/deployment";
 import { localParameters } from "../../../deploy/parameters";
 import { memoryRecorder } from "../../../deploy/record/record";
@@ -7,6 +7,7 @@ import { sortSigners } from "../../../protocol/crosschain/quorum";
 import { startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
 import { startBalancedNodes } from "../../support/endpoints/balancedNodes";
 import type { Listening } from "../../support/endpoints/loopback";
+import { providerAt } from "../../support/localAccounts";
 
 const CHAIN_ID = 31_337;
 const account = (name: string): string => new Wallet(id(name)).address;
@@ -28,7 +29,7 @@ describe("a deployment through an endpoint with several nodes", () => {
   for (const behind of [3, 20]) {
     it(`needs one run, and pays each step once, where they are ${behind} blocks apart`, async () => {
       nodes = await startBalancedNodes(node, behind);
-      provider = new JsonRpcProvider(nodes.url, CHAIN_ID, { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 });
+      provider = providerAt(nodes.url);
       const deployer = new Wallet(id(`a deployer before nodes ${behind} blocks apart`), provider);
       await node.rpc("anvil_setBalance", [deployer.address, toQuantity(parseEther("100"))]);
       const { timestamp } = await node.rpc<{ readonly timestamp: string }>("eth_getBlockByNumber", ["latest", false]);

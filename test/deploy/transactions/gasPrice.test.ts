@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { FeeData, parseUnits, type Provider } from "ethers";
-import { DeploymentError } from "../../../deploy/deploymentError";
 import { feesOf, noMoreThan, priceOf, type Fees } from "../../../deploy/transactions/gasPrice";
+import { rejection } from "../../support/refusal";
 
 const gwei = (value: string): bigint => parseUnits(value, "gwei");
 
@@ -43,11 +43,8 @@ describe("what a transaction offers per gas", () => {
       { maxFeePerGas: gwei("9") + 2n, maxPriorityFeePerGas: gwei("1") },
       { maxFeePerGas: gwei("5") + 1n, maxPriorityFeePerGas: gwei("5") + 1n },
     ]) {
-      const error = await offer(more).then(
-        () => undefined,
-        (reason: unknown) => reason as DeploymentError,
-      );
-      expect(error?.key).to.equal("GAS_PRICE");
+      const error = await rejection(offer(more));
+      expect(error.key).to.equal("GAS_PRICE");
     }
   });
 
@@ -55,11 +52,7 @@ describe("what a transaction offers per gas", () => {
     expect(await feesOf(suggesting("3"), 97n, gwei("0.1"))).to.deep.equal({ gasPrice: gwei("0.1") });
     const both = { maxFeePerGas: gwei("0.1"), maxPriorityFeePerGas: gwei("0.1") };
     expect(await feesOf(suggesting("3", "9", "2"), 97n, gwei("0.1"))).to.deep.equal(both);
-    const error = await feesOf(suggesting("3"), 97n, gwei("0.1") - 1n).then(
-      () => undefined,
-      (reason: unknown) => reason as DeploymentError,
-    );
-    expect(error).to.be.instanceOf(DeploymentError);
-    expect(error?.key).to.equal("GAS_PRICE");
+    const error = await rejection(feesOf(suggesting("3"), 97n, gwei("0.1") - 1n));
+    expect(error.key).to.equal("GAS_PRICE");
   });
 });

@@ -31,31 +31,22 @@ interface Change {
   readonly commit?: string;
 }
 
-function stateOf(deployment: Deployment, change: Change = {}): Promise<readonly Finding[]> {
-  return verifyState({
+function optionsOf(deployment: Deployment, change: Change) {
+  return {
     provider: ethers.provider,
     artifacts: testArtifacts,
     parameters: { ...deployment.parameters, ...change.parameters },
     record: { ...deployment.record, ...change.record },
     compilations: change.compilations ?? compilations,
     ...(change.commit === undefined ? {} : { commit: change.commit }),
-  });
+  };
 }
 
 /** Findings about the code alone. */
-function codeOf(deployment: Deployment, change: Change): Promise<readonly Finding[]> {
-  return verifyCode({
-    provider: ethers.provider,
-    artifacts: testArtifacts,
-    parameters: { ...deployment.parameters, ...change.parameters },
-    record: { ...deployment.record, ...change.record },
-    compilations: change.compilations ?? compilations,
-    ...(change.commit === undefined ? {} : { commit: change.commit }),
-  });
-}
+const codeOf = (deployment: Deployment, change: Change) => verifyCode(optionsOf(deployment, change));
 
 async function differences(deployment: Deployment, change: Change = {}): Promise<readonly Finding[]> {
-  const findings = await stateOf(deployment, change);
+  const findings = await verifyState(optionsOf(deployment, change));
   return findings
     .filter(({ verdict }) => verdict !== "same")
     .map(({ subject, expected, found, verdict }) => ({ subject, expected, found, verdict }));

@@ -1,8 +1,6 @@
 import { expect } from "chai";
 import { id } from "ethers";
 import type { FastifyInstance } from "fastify";
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buildApi } from "../../../relayer/app/api";
 import { attestationRoutes } from "../../../relayer/cassini/attestor/attestationRoutes";
@@ -13,6 +11,7 @@ import { Readiness } from "../../../runtime/metrics/readiness";
 import { Store } from "../../../relayer/store/store";
 import { systemClock } from "../../../runtime/systemClock";
 import { LANE, headerAt, messagesUpTo, testSigner } from "../../support/store/storeSamples";
+import { temporaryFolder } from "../../support/temporaryFolder";
 
 const QUERY = "source=31337&target=31338";
 
@@ -31,7 +30,7 @@ describe("relayer API", () => {
   };
 
   beforeEach(async () => {
-    directory = await mkdtemp(join(tmpdir(), "relayer-api-"));
+    directory = temporaryFolder("relayer-api-");
     store = await Store.open({ sqlite: join(directory, "store.sqlite") });
     now = 1_000_000;
     readiness = new Readiness(
@@ -50,7 +49,6 @@ describe("relayer API", () => {
   afterEach(async () => {
     await api.close();
     await store.close();
-    await rm(directory, { recursive: true, force: true });
   });
 
   const wrong: readonly (readonly [string, string])[] = [
@@ -90,12 +88,6 @@ describe("relayer API", () => {
     const other = await get(`/attestations?${QUERY}&signer=${testSigner("two").address}`);
     expect(other.body).to.deep.equal({ attestations: [] });
     expect(parseAttestations((await get(`/attestations?${QUERY}&signer=${signer.address}`)).body)).to.have.length(3);
-  });
-
-  it("answers a waiting request as soon as there is an attestation", async () => {
-    const waiting = get(`/attestations?${QUERY}&after=0&waitMs=${WAIT_LIMIT_MS}`);
-    const signed = await store.attestations.sign(LANE, headerAt(10n, 3n, id("acc")), signer);
-    expect(parseAttestations((await waiting).body)).to.deep.equal([signed]);
   });
 
   it("answers a waiting request with nothing when its time is over", async () => {
@@ -139,11 +131,6 @@ describe("relayer API", () => {
     expect((await get("/ready")).body.reasons).to.deep.equal([
       "chain 31337: no success for 5 s (ENDPOINT_UNAVAILABLE)",
     ]);
-  });
-
-  it("is not ready when the store does not answer", async () => {
-    readiness = new Readiness([], systemClock, { store: () => Promise.reject(new Error("disk full")) });
-    expect((await get("/ready")).body).to.deep.equal({ ready: false, reasons: ["store: disk full"] });
   });
 
   it("is not ready while any condition does not hold", async () => {

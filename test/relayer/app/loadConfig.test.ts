@@ -5,7 +5,6 @@ import { parse, stringify } from "yaml";
 import { loadConfig, parseConfig } from "../../../relayer/app/loadConfig";
 import type { RelayerConfig } from "../../../relayer/config/config";
 import { RelayerError } from "../../../runtime/errors";
-import { documentSchema } from "../../../relayer/config/configSchema";
 import { recordFile } from "../../support/recordFile";
 
 type Document = Record<string, unknown> & { chains: Record<string, unknown>[] };
@@ -93,7 +92,6 @@ describe("relayer configuration", () => {
     ["operator", (document) => delete document.operator],
     ["operatr", (document) => (document.operatr = "x")],
     ["roles.atestor", (document) => (document.roles = { atestor: true })],
-    ["roles.watchtowr", (document) => (document.roles = { watchtowr: true })],
     ["send", (document) => (document.send = "yes please")],
     ["send", (document) => watch(document, { send: false })],
     ["api.channels", (document) => watch(document, { api: { channels: true } })],
@@ -136,6 +134,7 @@ describe("relayer configuration", () => {
     ["chains.0.deployment", ({ chains }) => (chains[0]!.deployment = spoiled((text) => text.slice(9)))],
     ["chains.0.deployment", ({ chains }) => (chains[0]!.deployment = spoiled((text) => text.replace("Gateway", "A")))],
     ["chains.0.deployment", ({ chains }) => (chains[0]!.deployment = spoiled((text) => text.replace("true", "false")))],
+    ["chains.0.payout", (document) => (document.chains[0]!.payout = "ab".repeat(20))],
     ["chains.0.pollMs", (document) => (document.chains[0]!.pollMs = 1)],
     ["chains.0.maxGasPriceGwei", (document) => (document.chains[0]!.maxGasPriceGwei = 0)],
     ["chains.0.minGasPriceGwei", (document) => (document.chains[0]!.minGasPriceGwei = 0)],
@@ -393,15 +392,5 @@ describe("relayer configuration", () => {
     expect(config.send).to.equal(false);
     expect(config.lanes).to.have.length(2);
     expect(Object.keys(parse(text) as object)).to.include.members(["operator", "roles", "send", "chains"]);
-  });
-});
-
-describe("a payout address", () => {
-  it("is refused without 0x, since no delivery could be encoded with it", () => {
-    const { payout } = documentSchema.shape.chains.element.shape;
-    expect(["ab".repeat(20), `0x${"ab".repeat(20)}`].map((each) => payout.safeParse(each).success)).to.deep.equal([
-      false,
-      true,
-    ]);
   });
 });

@@ -1,14 +1,12 @@
 import { expect } from "chai";
-import { stringify } from "yaml";
 import type { ChainAccess } from "../../../relayer/app/chainAccess";
-import { parseConfig } from "../../../relayer/app/loadConfig";
 import { RelayerError } from "../../../runtime/errors";
 import { Metrics } from "../../../runtime/metrics/metrics";
 import { RESERVE_GAS, monitor, readinessChecks } from "../../../relayer/app/monitor";
 import type { ChainReader } from "../../../runtime/ports";
 import { Readiness } from "../../../runtime/metrics/readiness";
 import { Store } from "../../../relayer/store/store";
-import { recordFile } from "../../support/recordFile";
+import { twoChains } from "./twoChains";
 
 const SENDER = `0x${"5e".repeat(20)}`;
 const GWEI = 1_000_000_000n;
@@ -24,20 +22,7 @@ describe("the relayer's monitor", () => {
   });
   afterEach(() => store.close());
 
-  const config = parseConfig(
-    stringify({
-      operator: "one",
-      chains: [1, 2].map((each) => ({
-        name: `chain-${each}`,
-        deployment: recordFile(31_336 + each),
-        endpoints: [`http://127.0.0.1:${each}`],
-        maxGasPriceGwei: each,
-        finalWithinSeconds: 60,
-      })),
-      lanes: [["chain-1", "chain-2"]],
-    }),
-    "/",
-  );
+  const config = twoChains((each) => ({ maxGasPriceGwei: each, finalWithinSeconds: 60 }));
 
   /** Runs the monitor for as many polls as `polls` has, and returns what it logs. */
   async function watch(

@@ -1,9 +1,6 @@
 import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { once } from "node:events";
 import { writeFileSync } from "node:fs";
-import { createServer, type Server } from "node:http";
-import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { stringify } from "yaml";
 import { ChainAccess } from "../../../relayer/app/chainAccess";
@@ -14,32 +11,27 @@ import { Store } from "../../../relayer/store/store";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 import { attesters, deployRunningHome, parts, announceBytes } from "../../support/scenes/deployment";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { listen, type Listening } from "../../support/endpoints/loopback";
 
 describe("the reserve of a quorum, in doctor and status", () => {
   const { signal } = new AbortController();
   let endpoint: InProcessEndpoint;
   let store: Store;
   /** A relayer that is ready, and one that lives but is not; both below a path. */
-  let peers: readonly Server[];
+  let peers: Listening;
 
   before(async () => {
     endpoint = await startInProcessEndpoint();
     store = await Store.open({ sqlite: ":memory:" });
-    peers = [200, 503].map((status) =>
-      createServer(({ url }, response) => response.writeHead(url === "/relayer/ready" ? status : 404).end()).listen(
-        0,
-        "127.0.0.1",
-      ),
-    );
-    await Promise.all(peers.map((peer) => once(peer, "listening")));
+    peers = await listen(({ url }, response) => response.writeHead(url === "/0/ready" ? 200 : 503).end());
   });
   after(async () => {
-    for (const peer of peers) peer.close();
+    await peers.stop();
     await store.close();
     await endpoint.stop();
   });
 
-  const urlOf = (index: number): string => `http://127.0.0.1:${(peers[index]?.address() as AddressInfo).port}/relayer`;
+  const urlOf = (index: number): string => `${peers.url}/${index}`;
 
   /** Returns what the first of four operators is told, if the last one announces `last` and the others are ready. */
   async function told(last: string) {

@@ -1,28 +1,14 @@
 import { expect } from "chai";
-import { stringify } from "yaml";
 import { startRelayer, type Relayer } from "../../../relayer/app/startRelayer";
-import { parseConfig } from "../../../relayer/app/loadConfig";
 import { createLog } from "../../../runtime/log/log";
 import { startCannedEndpoint } from "../../support/endpoints/cannedEndpoint";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { until } from "../../support/scenes/operators";
-import { recordFile } from "../../support/recordFile";
+import { twoChains } from "./twoChains";
 
 describe("a relayer process without roles", () => {
   const start = (endpoint: string, folder: string, port = 0): Promise<Relayer> => {
-    const config = parseConfig(
-      stringify({
-        operator: "one",
-        chains: [1, 2].map((each) => ({
-          name: `chain-${each}`,
-          deployment: recordFile(31_336 + each),
-          endpoints: [endpoint],
-        })),
-        lanes: [["chain-1", "chain-2"]],
-        api: { port },
-      }),
-      folder,
-    );
+    const config = twoChains(() => ({ endpoints: [endpoint] }), { api: { port } }, folder);
     return startRelayer(config, createLog({ operator: "one", level: "silent" }, process.stdout), undefined);
   };
 

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { dataLength } from "ethers";
 import { decodeDelivery, encodeDelivery, type Delivery } from "../../../protocol/crosschain/delivery";
-import { extend, messageSeed, type LaneEnds } from "../../../protocol/crosschain/hashChain";
+import { extend, messageSeed } from "../../../protocol/crosschain/hashChain";
 import { encodeMessage, messageLeaf } from "../../../protocol/crosschain/message";
 import { quorumProof } from "../../../protocol/crosschain/quorum";
 import { RelayerError } from "../../../runtime/errors";
@@ -9,15 +9,9 @@ import type { TransactionSender } from "../../../runtime/ports";
 import { opposite, targetOf } from "../../../relayer/cassini/lane";
 import type { CassiniChain } from "../../../relayer/cassini/cassiniRun";
 import { GATEWAY } from "../../../protocol/abi/gateway";
-import { FakeChain } from "./support/fakeChain";
+import { FakeChain, THERE } from "./support/fakeChain";
 import { Operator, attestationSigner, epochOf, until, walletOf } from "../../support/scenes/operators";
 
-const THERE: LaneEnds = {
-  sourceChainId: 31337n,
-  sourceGateway: "0x00000000000000000000000000000000000000A1",
-  targetChainId: 31338n,
-  targetGateway: "0x00000000000000000000000000000000000000b2",
-};
 const BACK = opposite(THERE);
 /** Largest transaction that geth and BSC accept. */
 const POOL_BYTES = 131_072;

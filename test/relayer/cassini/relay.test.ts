@@ -1,6 +1,5 @@
 import { expect } from "chai";
 import { setTimeout as delay } from "node:timers/promises";
-import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import { headerDigest, type Header } from "../../../protocol/crosschain/header";
 import { GATEWAY } from "../../../protocol/abi/gateway";
 import { opposite, targetOf } from "../../../relayer/cassini/lane";
@@ -8,15 +7,9 @@ import type { CassiniChain, CassiniOptions } from "../../../relayer/cassini/cass
 import { orAborted } from "../../../runtime/async/abort";
 import { RelayerError } from "../../../runtime/errors";
 import type { AttestationPeer } from "../../../runtime/ports";
-import { FAILING, FakeChain, RECIPIENT } from "./support/fakeChain";
+import { FAILING, FakeChain, RECIPIENT, THERE } from "./support/fakeChain";
 import { Operator, StorePeer, attestationSigner, epochOf, until, walletOf } from "../../support/scenes/operators";
 
-const THERE: LaneEnds = {
-  sourceChainId: 31337n,
-  sourceGateway: "0x00000000000000000000000000000000000000A1",
-  targetChainId: 31338n,
-  targetGateway: "0x00000000000000000000000000000000000000b2",
-};
 const BACK = opposite(THERE);
 const LANES = [THERE, BACK];
 const NAMES = ["alice", "bob", "carol", "dave"];
@@ -64,21 +57,14 @@ describe("runCassini over two model chains", () => {
 
   const startAll = (): Promise<void[]> => Promise.all(operators.map((operator) => start(operator)));
 
-  function kinds(operator: Operator): string {
-    const counts = new Map<string, number>();
-    for (const event of operator.events) {
-      const name = event.kind === "failed" ? `failed ${event.part}: ${String(event.error)}` : event.kind;
-      counts.set(name, (counts.get(name) ?? 0) + 1);
-    }
-    return `${operator.name}: ${[...counts].map(([kind, count]) => `${kind} ${count}`).join(", ")}`;
-  }
+  const untilTrue = (holds: () => boolean | Promise<boolean>) => until(holds, () => operators.join("\n"));
 
   async function untilRelayed(): Promise<void> {
     const done = (): boolean =>
       [here, there].every((chain) => chain.state.knownAck === chain.state.toSeq) &&
       here.state.inSeq === there.state.toSeq &&
       there.state.inSeq === here.state.toSeq;
-    await until(done, () => operators.map(kinds).join("\n"));
+    await untilTrue(done);
   }
 
   const sequence = (count: number): bigint[] => Array.from({ length: count }, (_, index) => BigInt(index) + 1n);
@@ -124,9 +110,8 @@ describe("runCassini over two model chains", () => {
           event.error.code === "LANE_MISMATCH" &&
           event.error.context.gateway === THERE.targetGateway,
       ).length;
-    await until(
-      () => operators.every((each) => mismatches(each, "attestor") > 0 && mismatches(each, "watcher") > 0),
-      () => operators.map(kinds).join("\n"),
+    await untilTrue(() =>
+      operators.every((each) => mismatches(each, "attestor") > 0 && mismatches(each, "watcher") > 0),
     );
     for (const { store, signer } of operators) {
       expect(await store.attestations.bySigner(THERE, signer.address, -1n, 10)).to.deep.equal([]);
@@ -162,10 +147,7 @@ describe("runCassini over two model chains", () => {
     await Promise.all(operators.slice(0, 2).map((operator) => start(operator)));
     here.send();
     here.settle();
-    await until(
-      () => operators.slice(0, 2).every((operator) => operator.count("signed") === 1),
-      () => operators.map(kinds).join("\n"),
-    );
+    await untilTrue(() => operators.slice(0, 2).every((operator) => operator.count("signed") === 1));
     expect(there.transactions).to.equal(0);
   });
 
@@ -200,10 +182,7 @@ describe("runCassini over two model chains", () => {
       alice.events.flatMap((event) =>
         event.kind === "failed" && event.error instanceof RelayerError ? [event.error.code] : [],
       );
-    await until(
-      () => refusedBy().includes("LOGS_INCOMPLETE"),
-      () => kinds(alice),
-    );
+    await untilTrue(() => refusedBy().includes("LOGS_INCOMPLETE"));
     const refusal = alice.events.find((event) => event.kind === "logs_refused");
     expect(refusal).to.deep.include({ attempt: 0, lane: THERE });
     expect(alice.count("signed")).to.equal(0);
@@ -229,10 +208,7 @@ describe("runCassini over two model chains", () => {
     }
     const [alice] = operators as [Operator];
     await start(alice, {}, []);
-    await until(
-      () => alice.count("watched") > 0,
-      () => kinds(alice),
-    );
+    await untilTrue(() => alice.count("watched") > 0);
     // The newest state, the one before it, and the other lane's end.
     expect(here.proofs).to.be.lessThan(5);
     const headers = await alice.store.blocks.headers(THERE, -1n, 100);
@@ -248,10 +224,7 @@ describe("runCassini over two model chains", () => {
     here.mine();
     there.send();
     there.settle();
-    await until(
-      () => here.state.inSeq === 1n,
-      () => operators.map(kinds).join("\n"),
-    );
+    await untilTrue(() => here.state.inSeq === 1n);
     const signed = operators.flatMap(({ events }) => events.filter((event) => event.kind === "signed"));
     expect(signed.every((event) => event.kind === "signed" && event.lane !== THERE)).to.equal(true);
   });
@@ -263,10 +236,7 @@ describe("runCassini over two model chains", () => {
     await Promise.all([alice, bob, carol].map((operator) => start(operator)));
     here.send();
     here.settle();
-    await until(
-      async () => (await bob.store.attestations.lastBlockOf(THERE, alice.signer.address)) === here.head,
-      () => kinds(bob),
-    );
+    await untilTrue(async () => (await bob.store.attestations.lastBlockOf(THERE, alice.signer.address)) === here.head);
     const lost = await alice.store.attestations.bySigner(THERE, undefined, -1n, 10);
     await alice.close();
 
@@ -280,10 +250,7 @@ describe("runCassini over two model chains", () => {
     expect(other.state.toSeq).to.equal(here.state.toSeq);
     here = other;
     await start(restored);
-    await until(
-      () => restored.count("signing_refused") > 0,
-      () => kinds(restored),
-    );
+    await untilTrue(() => restored.count("signing_refused") > 0);
     expect(restored.events.filter(({ kind }) => kind === "recovered").length).to.be.greaterThan(0);
     expect(await restored.store.attestations.bySigner(THERE, undefined, -1n, 10)).to.deep.equal(lost);
   });
@@ -294,17 +261,11 @@ describe("runCassini over two model chains", () => {
     here.send();
     here.settle();
     await start(alice);
-    await until(
-      () => alice.count("recovering") > 1,
-      () => kinds(alice),
-    );
+    await untilTrue(() => alice.count("recovering") > 1);
     expect(alice.events.find(({ kind }) => kind === "recovering")).to.deep.include({ answered: 0, needed: 2 });
     expect(alice.count("signed")).to.equal(0);
     for (const peer of peers) if ([bob.name, carol.name].includes(peer.endpoint)) peer.down = false;
-    await until(
-      () => alice.count("signed") > 0,
-      () => kinds(alice),
-    );
+    await untilTrue(() => alice.count("signed") > 0);
   });
 
   it("asks as many peers as the proven set needs, whatever an endpoint says of it", async () => {
@@ -320,10 +281,7 @@ describe("runCassini over two model chains", () => {
     await start(alice);
     const told = () =>
       alice.events.find((event) => event.kind.startsWith("recover") && "lane" in event && event.lane === THERE);
-    await until(
-      () => told() !== undefined,
-      () => kinds(alice),
-    );
+    await untilTrue(() => told() !== undefined);
     expect(told()).to.deep.include({ kind: "recovering", answered: 0, needed: 2 });
   });
 
@@ -337,10 +295,7 @@ describe("runCassini over two model chains", () => {
     here.send();
     here.settle();
     await start(alice);
-    await until(
-      () => alice.count("signed") > 0,
-      () => kinds(alice),
-    );
+    await untilTrue(() => alice.count("signed") > 0);
   });
 
   it("signs although one peer tells of signatures without end, and another one never answers", async () => {
@@ -360,10 +315,7 @@ describe("runCassini over two model chains", () => {
     });
     const silent = ofAlice("silent", (_, signal) => orAborted(new Promise<never>(() => undefined), signal));
     await start(alice, {}, [...peers.slice(1, 3), endless, silent]);
-    await until(
-      () => alice.count("signed") > 0,
-      () => kinds(alice),
-    );
+    await untilTrue(() => alice.count("signed") > 0);
     expect(alice.events.find(({ kind }) => kind === "recovered")).to.deep.include({ answered: 2 });
   });
 
@@ -383,10 +335,7 @@ describe("runCassini over two model chains", () => {
       signature: mallory.signHeader(content, target),
     });
     await start(alice, {}, [peer]);
-    await until(
-      () => alice.count("equivocation") > 0,
-      () => kinds(alice),
-    );
+    await untilTrue(() => alice.count("equivocation") > 0);
     const reported = alice.events.find((event) => event.kind === "equivocation");
     expect(reported?.attestations).to.have.deep.members([signedBy(header), signedBy(twin)]);
     const kept = await alice.store.attestations.bySigner(THERE, mallory.address, -1n, 10);
@@ -409,10 +358,7 @@ describe("runCassini over two model chains", () => {
     await start(alice, {}, [peerThatSays("mallory", () => [forged, foreign, elsewhere])]);
     const reasons = (): readonly string[] =>
       alice.events.flatMap((event) => (event.kind === "peer_misbehaved" ? [event.reason] : []));
-    await until(
-      () => reasons().includes("wrong_signature") && reasons().includes("wrong_lane"),
-      () => kinds(alice),
-    );
+    await untilTrue(() => reasons().includes("wrong_signature") && reasons().includes("wrong_lane"));
     for (const signer of [dave, stranger]) {
       expect(await alice.store.attestations.bySigner(THERE, signer.address, -1n, 10)).to.deep.equal([]);
     }
@@ -434,9 +380,8 @@ describe("runCassini over two model chains", () => {
       return call(to, data);
     };
     await start(alice, {}, [peerThatSays("mallory", () => page)]);
-    await until(
+    await untilTrue(
       () => alice.events.filter((event) => event.kind === "failed" && event.part === "collector").length > 2,
-      () => kinds(alice),
     );
     expect(asked.size).to.be.lessThan(6);
   });
@@ -459,10 +404,7 @@ describe("runCassini over two model chains", () => {
       ]);
     });
     await start(alice, {}, colluding);
-    await until(
-      () => alice.count("collected") >= 3,
-      () => kinds(alice),
-    );
+    await untilTrue(() => alice.count("collected") >= 3);
     expect(there.transactions).to.equal(0);
   });
 
@@ -474,10 +416,7 @@ describe("runCassini over two model chains", () => {
     const next = epochOf(2n, ["alice", "bob", "carol", "erin"], 2_000_100_000n);
     here.rotate(next);
     here.settle();
-    await until(
-      () => there.state.epoch === 2n,
-      () => operators.map(kinds).join("\n"),
-    );
+    await untilTrue(() => there.state.epoch === 2n);
     there.settle();
     here.send();
     there.send();

@@ -1,19 +1,12 @@
 import { expect } from "chai";
 import Database from "libsql";
 import { copyFile } from "node:fs/promises";
-import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import { opposite } from "../../../relayer/cassini/lane";
 import type { CassiniChain } from "../../../relayer/cassini/cassiniRun";
-import { FakeChain } from "./support/fakeChain";
+import { FakeChain, THERE } from "./support/fakeChain";
 import { Operator, StorePeer, epochOf, until, walletOf } from "../../support/scenes/operators";
 
-const LANE: LaneEnds = {
-  sourceChainId: 31337n,
-  sourceGateway: "0x00000000000000000000000000000000000000A1",
-  targetChainId: 31338n,
-  targetGateway: "0x00000000000000000000000000000000000000b2",
-};
-const LANES = [LANE, opposite(LANE)];
+const LANES = [THERE, opposite(THERE)];
 const NAMES = ["alice", "bob", "carol", "dave"];
 const BLOCKS_AFTER_BACKUP = 3;
 
@@ -33,8 +26,8 @@ describe("an attestor that is restored from an online backup", () => {
   let operators: Operator[];
 
   beforeEach(() => {
-    here = new FakeChain(LANE, epochOf(1n, NAMES));
-    there = new FakeChain(opposite(LANE), epochOf(1n, NAMES));
+    here = new FakeChain(THERE, epochOf(1n, NAMES));
+    there = new FakeChain(opposite(THERE), epochOf(1n, NAMES));
     for (const chain of [here, there]) chain.automine = false;
     operators = [];
   });
@@ -62,9 +55,9 @@ describe("an attestor that is restored from an online backup", () => {
   }
 
   const lastOf = (operator: Operator, at: Operator): Promise<bigint | undefined> =>
-    at.store.attestations.lastBlockOf(LANE, operator.signer.address);
+    at.store.attestations.lastBlockOf(THERE, operator.signer.address);
   const signedBy = (operator: Operator) =>
-    operator.store.attestations.bySigner(LANE, operator.signer.address, -1n, 100);
+    operator.store.attestations.bySigner(THERE, operator.signer.address, -1n, 100);
 
   function nextBlock(): void {
     here.send();
@@ -111,7 +104,7 @@ describe("an attestor that is restored from an online backup", () => {
       () => "alice did not come back",
     );
     expect(await signedBy(restored)).to.deep.equal(all);
-    const adopted = restored.events.find((event) => event.kind === "recovered" && event.lane === LANE);
+    const adopted = restored.events.find((event) => event.kind === "recovered" && event.lane === THERE);
     expect(adopted).to.deep.include({ adopted: all.length - 1 });
   });
 
@@ -124,7 +117,7 @@ describe("an attestor that is restored from an online backup", () => {
       () => "alice did not come back",
     );
     expect(await signedBy(restored)).to.deep.equal(all);
-    const recovered = restored.events.find((event) => event.kind === "recovered" && event.lane === LANE);
+    const recovered = restored.events.find((event) => event.kind === "recovered" && event.lane === THERE);
     expect(recovered).to.deep.include({ adopted: 0 });
     expect(restored.events.filter(({ kind }) => kind === "signing_refused")).to.deep.equal([]);
   });

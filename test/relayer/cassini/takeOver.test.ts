@@ -1,9 +1,6 @@
 import { expect } from "chai";
 import { id } from "ethers";
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import { Deliverer } from "../../../relayer/cassini/deliverer/deliverer";
 import { opposite } from "../../../relayer/cassini/lane";
 import { DEFAULT_LIMITS } from "../../../relayer/cassini/deliverer/deliveryPlan";
@@ -12,21 +9,15 @@ import { SharedLogs } from "../../../relayer/cassini/watcher/sharedLogs";
 import { Watcher } from "../../../relayer/cassini/watcher/watcher";
 import type { TransactionSender } from "../../../runtime/ports";
 import { Store } from "../../../relayer/store/store";
-import { FakeChain } from "./support/fakeChain";
+import { FakeChain, THERE } from "./support/fakeChain";
 import { attestationSigner, epochOf, realClock, walletOf } from "../../support/scenes/operators";
+import { temporaryFolder } from "../../support/temporaryFolder";
 
-const THERE: LaneEnds = {
-  sourceChainId: 31337n,
-  sourceGateway: "0x00000000000000000000000000000000000000A1",
-  targetChainId: 31338n,
-  targetGateway: "0x00000000000000000000000000000000000000b2",
-};
 const SENDER = walletOf("both send").address;
 const PATIENCE_MS = 60_000;
 
 describe("a deliverer that takes over from another process of its operator", () => {
   const { signal } = new AbortController();
-  let folder: string;
   let store: Store;
   let here: FakeChain;
   let there: FakeChain;
@@ -34,18 +25,14 @@ describe("a deliverer that takes over from another process of its operator", () 
   let submitted: string[];
 
   beforeEach(async () => {
-    folder = await mkdtemp(join(tmpdir(), "take-over-"));
-    store = await Store.open({ sqlite: join(folder, "relayer.sqlite") });
+    store = await Store.open({ sqlite: join(temporaryFolder("take-over-"), "relayer.sqlite") });
     here = new FakeChain(THERE, epochOf(1n, ["alice"]));
     there = new FakeChain(opposite(THERE), epochOf(1n, ["alice"]));
     submitted = [];
     await watch();
   });
 
-  afterEach(async () => {
-    await store.close();
-    await rm(folder, { recursive: true, force: true });
-  });
+  afterEach(() => store.close());
 
   /** Adds one message, in a header that the only member has signed. */
   async function watch(): Promise<void> {

@@ -3,9 +3,9 @@ import { id } from "ethers";
 import { setTimeout as delay } from "node:timers/promises";
 import type { SenderLease } from "../../../runtime/sender/senderLease";
 import type { TransactionAttempt } from "../../../runtime/sender/transactionStore";
-import { RelayerError } from "../../../runtime/errors";
 import type { Store } from "../../../relayer/store/store";
 import { testSigner } from "../../support/store/storeSamples";
+import { codeOf } from "../../support/refusal";
 
 const ACCOUNT = { chainId: 31338n, sender: testSigner("sender").address };
 const LONG = { milliseconds: 60_000, overrule: false };
@@ -33,15 +33,6 @@ const attempt = (nonce: bigint): TransactionAttempt => ({
 function taken(answer: SenderLease | { readonly heldBy: string }): SenderLease {
   if ("term" in answer) return answer;
   throw new Error(`held by ${answer.heldBy}`);
-}
-
-async function codeOf(promise: Promise<unknown>): Promise<string> {
-  const error = await promise.then(
-    () => undefined,
-    (thrown: unknown) => thrown,
-  );
-  expect(error).to.be.instanceOf(RelayerError);
-  return (error as RelayerError).code;
 }
 
 /** @param open Opens the same store once more, as another process does. */

@@ -21,6 +21,7 @@ import {
   signedRotation,
   type RegistryFixture,
 } from "../../support/contracts/validators";
+import { KeySigner } from "../../../runtime/config/keystore";
 
 const PAIRS = operationCount(200);
 const SOURCES = [56n, 9_700n];
@@ -61,14 +62,7 @@ describe("what a store refuses to sign, beside what the contract Slashing punish
     if (first === undefined) throw new Error("there is no member");
     return first;
   };
-  const signerOf = (fixture: RegistryFixture): AttestationSigner => {
-    const { key } = member(fixture);
-    return {
-      address: key.address,
-      signHeader: (header, target) => signedHeader(key, header, target).signature,
-      signRotation: (rotation, target) => signedRotation(key, rotation, target).signature,
-    };
-  };
+  const signerOf = (fixture: RegistryFixture): AttestationSigner => new KeySigner(member(fixture).key.privateKey);
 
   /** True if any of these calls would slash; a rejected proof reverts with an error of the contract. */
   async function slashes(errors: Interface, proofs: readonly (() => Promise<unknown>)[]): Promise<boolean> {
@@ -130,10 +124,7 @@ describe("what a store refuses to sign, beside what the contract Slashing punish
           ),
         ),
       );
-      expect(
-        isAllowed,
-        JSON.stringify(pair, (_, value) => (typeof value === "bigint" ? `${value}` : value)),
-      ).to.equal(!isSlashed);
+      expect(isAllowed, textOf(pair)).to.equal(!isSlashed);
       seen[isAllowed ? "allowed" : "refused"] += 1;
     }
     expect(Math.min(seen.allowed, seen.refused)).to.be.greaterThan(PAIRS / 10);

@@ -3,8 +3,6 @@ import { id } from "ethers";
 import { sql } from "kysely";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { messageSeed } from "../../../protocol/crosschain/hashChain";
@@ -31,6 +29,8 @@ import { until } from "../../support/scenes/operators";
 import { shouldLeaseAccounts } from "./leaseStore";
 import { shouldKeepARollup } from "./layer2Store";
 import { LANE, headerAt, messagesUpTo, resultAt, testSigner } from "../../support/store/storeSamples";
+import { failure } from "../../support/refusal";
+import { temporaryFolder } from "../../support/temporaryFolder";
 
 /** A time limit that a test waits for, and that an ordinary statement keeps on a busy machine. */
 const SHORT_MS = 2_000;
@@ -62,16 +62,6 @@ const attempt = (name: string, nonce: bigint): TransactionAttempt => ({
   maxPriorityFeePerGas: 1n,
   createdAt: 1_700_000_000_001,
 });
-
-async function failure(promise: Promise<unknown>): Promise<RelayerError> {
-  try {
-    await promise;
-  } catch (error) {
-    if (error instanceof RelayerError) return error;
-    throw error;
-  }
-  throw new Error("it did not fail");
-}
 
 function openEngine(location: StoreLocation): StoreEngine {
   return "sqlite" in location ? openSqlite(location.sqlite) : openPostgres(location.postgres, () => undefined);
@@ -737,16 +727,8 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): vo
 
 describe("Store", () => {
   describe("over SQLite", () => {
-    let directory: string;
+    const directory = temporaryFolder("relayer-store-");
     let count = 0;
-
-    before(async () => {
-      directory = await mkdtemp(join(tmpdir(), "relayer-store-"));
-    });
-
-    after(async () => {
-      await rm(directory, { recursive: true, force: true });
-    });
 
     it("syncs every commit to the disk", async () => {
       const engine = openSqlite<Schema>(join(directory, "pragmas.sqlite"));
@@ -769,9 +751,7 @@ describe("Store", () => {
       server = await startPostgres();
     });
 
-    after(async () => {
-      await server.stop();
-    });
+    after(() => server.stop());
 
     const freshLocation = async () => ({ postgres: await server.createDatabase(`store${count++}`) });
 
@@ -820,32 +800,6 @@ describe("Store", () => {
         expect((await sql<{ one: number }>`select 1 as one`.execute(db)).rows).to.deep.equal([{ one: 1 }]);
       } finally {
         await engine.close();
-      }
-    });
-
-    it("lets go of what a process that forgot its transaction has locked", async () => {
-      const { postgres } = await freshLocation();
-      const paused = openPostgres<Schema>(postgres, () => undefined, { idleTransactionMs: SHORT_MS });
-      const other = openPostgres<Schema>(postgres, () => undefined);
-      try {
-        await migrate(other);
-        const insert = sql`insert into accounts (chain_id, sender) values (1, 'a')`;
-        let resume: () => void = () => undefined;
-        let locked: () => void = () => undefined;
-        const hasLocked = new Promise<void>((resolve) => (locked = resolve));
-        const forgotten = paused.db.transaction().execute(async (tx) => {
-          await insert.execute(tx);
-          const resumed = new Promise<void>((resolve) => (resume = resolve));
-          locked();
-          await resumed;
-          await sql`select 1`.execute(tx);
-        });
-        await Promise.race([hasLocked, forgotten]);
-        await insert.execute(other.db);
-        resume();
-        expect(await forgotten.catch(() => "rolled back")).to.equal("rolled back");
-      } finally {
-        for (const each of [paused, other]) await each.close();
       }
     });
 

@@ -13,6 +13,7 @@ import { Store } from "../../../relayer/store/store";
 import { lockStore } from "../../../relayer/store/storeLock";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { LANE } from "../../support/store/storeSamples";
+import { failure } from "../../support/refusal";
 
 /** A user without files; root may write everything. */
 const NOBODY = 65_534;
@@ -33,15 +34,6 @@ async function start(sqlite: string, blocks = "unlimited"): Promise<Ending> {
   const shell = ["-c", `ulimit -f ${blocks}; exec "$0" "$@"`, ...program];
   const { stdout } = await promisify(execFile)("sh", shell, blocks === "unlimited" ? user : {});
   return JSON.parse(stdout) as Ending;
-}
-
-async function failure(promise: Promise<unknown>): Promise<RelayerError> {
-  const error = await promise.then(
-    () => undefined,
-    (reason: unknown) => reason,
-  );
-  if (error instanceof RelayerError) return error;
-  throw error ?? new Error("it did not fail");
 }
 
 describe("the files of a SQLite store", () => {

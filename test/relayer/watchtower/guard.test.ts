@@ -1,6 +1,4 @@
 import { expect } from "chai";
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { channelId, type Channel } from "../../../protocol/game/channel";
 import { Store } from "../../../relayer/store/store";
@@ -8,12 +6,12 @@ import type { WatchtowerEvent } from "../../../relayer/watchtower/watchtowerEven
 import { ChannelGuard } from "../../../relayer/watchtower/guard";
 import { encodeAnswer } from "../../../relayer/watchtower/submissions";
 import { FakeChannels, VENUE, kinds, sampleChannel, sampleState, signaturesOf } from "./support";
+import { temporaryFolder } from "../../support/temporaryFolder";
 
 const { signal } = new AbortController();
 const HOUR_MS = 3_600_000;
 
 describe("watchtower guard", () => {
-  let directory: string;
   let store: Store;
   let chain: FakeChannels;
   let events: WatchtowerEvent[];
@@ -44,8 +42,7 @@ describe("watchtower guard", () => {
   };
 
   beforeEach(async () => {
-    directory = await mkdtemp(join(tmpdir(), "watchtower-"));
-    store = await Store.open({ sqlite: join(directory, "store.sqlite") });
+    store = await Store.open({ sqlite: join(temporaryFolder("watchtower-"), "store.sqlite") });
     chain = new FakeChannels();
     chain.set(channel, { phase: "open" });
     events = [];
@@ -53,10 +50,7 @@ describe("watchtower guard", () => {
     guard = start();
   });
 
-  afterEach(async () => {
-    await store.close();
-    await rm(directory, { recursive: true, force: true });
-  });
+  afterEach(() => store.close());
 
   it("does nothing while nobody challenges, and asks seldom", async () => {
     await keep(channel, 7n);

@@ -1,7 +1,5 @@
 import { expect } from "chai";
 import type { FastifyInstance } from "fastify";
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { channelId } from "../../../protocol/game/channel";
 import { buildApi } from "../../../relayer/app/api";
@@ -14,11 +12,11 @@ import type { WatchtowerEvent } from "../../../relayer/watchtower/watchtowerEven
 import { RateLimit } from "../../../runtime/http/rateLimit";
 import { Submissions } from "../../../relayer/watchtower/submissions";
 import { FakeChannels, VENUE, kinds, sampleChannel, sampleState, signaturesOf, submission } from "./support";
+import { temporaryFolder } from "../../support/temporaryFolder";
 
 type Body = Record<string, unknown>;
 
 describe("watchtower submissions", () => {
-  let directory: string;
   let store: Store;
   let chain: FakeChannels;
   let api: FastifyInstance;
@@ -35,8 +33,7 @@ describe("watchtower submissions", () => {
   };
 
   beforeEach(async () => {
-    directory = await mkdtemp(join(tmpdir(), "watchtower-"));
-    store = await Store.open({ sqlite: join(directory, "store.sqlite") });
+    store = await Store.open({ sqlite: join(temporaryFolder("watchtower-"), "store.sqlite") });
     chain = new FakeChannels();
     chain.set(channel, { phase: "open" });
     events = [];
@@ -62,7 +59,6 @@ describe("watchtower submissions", () => {
   afterEach(async () => {
     await api.close();
     await store.close();
-    await rm(directory, { recursive: true, force: true });
   });
 
   it("takes nothing while nobody would answer for it", async () => {

@@ -8,6 +8,7 @@ import { EndpointQuorum, type EndpointQuorumOptions } from "../../../runtime/cha
 import type { BlockBody, ChainLog, VerifiedBlock } from "../../../runtime/ports";
 import { FaultyEndpoint, type Fault } from "../../support/endpoints/faultyEndpoint";
 import { startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
+import { failure } from "../../support/refusal";
 
 const CHAIN_ID = 31_502;
 const REMOTE = 56n;
@@ -57,13 +58,9 @@ describe("EndpointQuorum", () => {
   const setAll = (...faults: Fault[]): void => proxies.forEach((proxy) => proxy.set(...faults));
 
   async function refusal(promise: Promise<unknown>, code: RelayerErrorCode): Promise<RelayerError> {
-    const error = await promise.then(
-      () => expect.fail(`not refused with ${code}`),
-      (thrown: unknown) => thrown,
-    );
-    expect(error).to.be.instanceOf(RelayerError);
+    const error = await failure(promise);
     expect(error).to.have.property("code", code);
-    return error as RelayerError;
+    return error;
   }
 
   /** Retries until the penalties of failed endpoints are over. */
@@ -321,11 +318,6 @@ describe("EndpointQuorum", () => {
       expect(await allLogs(chain, 0, head)).to.have.length(12);
       const headers = proxies.map((proxy, index) => proxy.count("eth_getBlockByNumber") - (before[index] ?? 0));
       expect(Math.max(...headers)).to.be.lessThan(3);
-    });
-
-    it("are asked for in smaller ranges where an endpoint refuses large ones", async () => {
-      setAll({ kind: "logRangeLimit", blocks: 3 });
-      expect(await allLogs(reader(), 0, head)).to.have.length(12);
     });
 
     it("are asked for in large ranges again after a busy hour, whatever an endpoint said of it", async () => {

@@ -1,12 +1,13 @@
 import { expect } from "chai";
 import { Wallet, dataLength, id } from "ethers";
-import { chmod, mkdtemp, readFile, rm, stat, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { chmod, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { headerDigest, recoverSigner, rotationDigest } from "../../../protocol/crosschain/header";
 import { RelayerError } from "../../../runtime/errors";
 import { KeySigner, keystoreAddress, loadPrivateKey, writeKeystore } from "../../../runtime/config/keystore";
 import { LANE, headerAt } from "../../support/store/storeSamples";
+import { failure } from "../../support/refusal";
+import { temporaryFolder } from "../../support/temporaryFolder";
 
 const KEY = id("a key");
 const ADDRESS = new Wallet(KEY).address;
@@ -22,25 +23,17 @@ describe("relayer keystore", () => {
   };
 
   const refused = async (promise: Promise<unknown>): Promise<RelayerError> => {
-    const error = await promise.then(
-      () => undefined,
-      (reason: unknown) => reason,
-    );
-    expect(error).to.be.instanceOf(RelayerError);
-    expect((error as RelayerError).code).to.equal("KEYSTORE_INVALID");
-    return error as RelayerError;
+    const error = await failure(promise);
+    expect(error.code).to.equal("KEYSTORE_INVALID");
+    return error;
   };
 
   beforeEach(async () => {
-    directory = await mkdtemp(join(tmpdir(), "relayer-keys-"));
+    directory = temporaryFolder("relayer-keys-");
     path = join(directory, "signer.json");
     passwordFile = join(directory, "password");
     warned = [];
     await writeFile(passwordFile, "correct horse\n", { mode: 0o600 });
-  });
-
-  afterEach(async () => {
-    await rm(directory, { recursive: true, force: true });
   });
 
   it("writes what the password file opens, readable by its owner only and without the key in it", async () => {

@@ -8,25 +8,16 @@ import { versionedHash } from "../../../protocol/layer2/batches/versionedHash";
 import { RelayerError } from "../../../runtime/errors";
 import type { SidecarBlob, TransactionCall } from "../../../runtime/ports";
 import { createKzg } from "../../../relayer/layer2/kzg/kzg";
-import { systemClock } from "../../../runtime/systemClock";
 import { startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
 import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
-import { MemoryTransactionStore } from "../../support/store/memoryTransactionStore";
+import { type TransactionStore } from "../../../runtime/sender/transactionStore";
+import { QUICK, emptyStore, executedOn } from "./senderRig";
 
 const CHAIN_ID = 31_502;
 const TARGET = "0x000000000000000000000000000000000000c0de";
 const GWEI = 10n ** 9n;
 /** anvil loads its trusted setup for the first blob, which took 15 seconds on a busy machine. */
 const GIVE_UP_MS = 60_000;
-
-interface NodeTransaction {
-  readonly hash: string;
-  readonly from: string;
-  readonly to: string;
-  readonly type: string;
-  readonly nonce: string;
-  readonly blobVersionedHashes?: readonly string[];
-}
 
 /** A short text in a blob; its proof takes a second. */
 function sidecarOf(text: string): SidecarBlob {
@@ -43,7 +34,7 @@ describe("a transaction with blobs", function () {
   let endpoint: FaultyEndpoint;
   let written: SidecarBlob;
   let wallet: Wallet;
-  let store: MemoryTransactionStore;
+  let store: TransactionStore;
   let events: SenderEvent[];
   let signal: AbortSignal;
   let accounts = 0;
@@ -64,7 +55,7 @@ describe("a transaction with blobs", function () {
     await node.rpc("anvil_setBalance", [wallet.address, "0x8ac7230489e80000"]);
     await node.rpc("evm_setAutomine", [true]);
     endpoint.set();
-    store = new MemoryTransactionStore();
+    store = await emptyStore();
     events = [];
     signal = AbortSignal.timeout(GIVE_UP_MS);
   });
@@ -75,13 +66,8 @@ describe("a transaction with blobs", function () {
       endpoints: [endpoint.url],
       signer: wallet,
       store,
-      clock: systemClock,
       fees: { maxGasPrice: 100n * GWEI, maxBlobGasPrice: GWEI },
-      pollMs: 20,
-      stuckMs: 200,
-      rebroadcastMs: 100,
-      displacedMs: 150,
-      penaltyMs: 20,
+      ...QUICK,
       timeoutMs: GIVE_UP_MS,
       observe: (event) => events.push(event),
       ...options,
@@ -96,17 +82,11 @@ describe("a transaction with blobs", function () {
     blobs: [written],
   });
 
-  async function executed(): Promise<readonly NodeTransaction[]> {
-    const head = Number(await node.rpc<string>("eth_blockNumber"));
-    const numbers = Array.from({ length: head + 1 }, (_, number) => `0x${number.toString(16)}`);
-    const blocks = await Promise.all(
-      numbers.map((number) => node.rpc<{ transactions: NodeTransaction[] }>("eth_getBlockByNumber", [number, true])),
-    );
-    return blocks.flatMap((block) => block.transactions).filter(({ from }) => from === wallet.address.toLowerCase());
-  }
-
   const carriedBy = (hash: string): Promise<readonly string[] | null> =>
     node.rpc("anvil_getBlobsByTransactionHash", [hash]);
+
+  const stored = () => store.find({ chainId: BigInt(CHAIN_ID), sender: wallet.address, key: "a" });
+  const executed = () => executedOn(node, wallet);
 
   async function until(condition: () => boolean | Promise<boolean>): Promise<void> {
     while (!(await condition())) {
@@ -140,7 +120,7 @@ describe("a transaction with blobs", function () {
     expect(mined).to.include({ hash: outcome.hash, to: TARGET, type: "0x3" });
     expect(mined?.blobVersionedHashes).to.deep.equal([versionedHash(written.commitment)]);
     expect(await carriedBy(outcome.hash)).to.deep.equal([hexlify(written.blob)]);
-    const [row] = [...store.rows.values()];
+    const row = await stored();
     expect(row?.blobs).to.equal(undefined);
     // Its stored form has a few hundred bytes.
     expect(row?.attempts[0]?.raw.length).to.be.below(1_000);
@@ -171,13 +151,13 @@ describe("a transaction with blobs", function () {
       .catch((error: unknown) => error);
     await until(() => events.some(({ kind }) => kind === "given_up"));
     await until(async () => {
-      const attempts = [...store.rows.values()][0]?.attempts ?? [];
+      const attempts = (await stored())?.attempts ?? [];
       const pooled = await node.rpc<object | null>("eth_getTransactionByHash", [attempts.at(-1)?.hash]);
       return pooled !== null && attempts.at(-1)?.kind === "noop";
     });
     await node.rpc("evm_mine");
     expect(await given).to.have.property("code", "TRANSACTION_ABANDONED");
-    const [row] = [...store.rows.values()];
+    const row = await stored();
     const attempts = row?.attempts ?? [];
     for (const [at, { maxFeePerGas, maxPriorityFeePerGas, maxFeePerBlobGas = 0n }] of attempts.entries()) {
       const before = attempts[at - 1];
@@ -214,7 +194,7 @@ describe("a transaction with blobs", function () {
       .catch((thrown: unknown) => thrown);
     expect(error).to.be.instanceOf(RelayerError);
     expect(error).to.deep.include({ code: "BLOBS_TOO_DEAR", retriable: true, context: { price: 1n, cap: 0n } });
-    expect(store.rows.size).to.equal(0);
+    expect(await stored()).to.equal(undefined);
   });
 
   it("is refused on a chain whose blocks have none, before anything is signed", async () => {
@@ -224,6 +204,6 @@ describe("a transaction with blobs", function () {
     expect(error).to.be.instanceOf(RelayerError);
     expect(error).to.include({ code: "BLOBS_NOT_TAKEN", retriable: false, alert: true });
     expect((await one.prices(signal)).blobGas).to.equal(undefined);
-    expect(store.rows.size).to.equal(0);
+    expect(await stored()).to.equal(undefined);
   });
 });

@@ -1,8 +1,6 @@
 import { expect } from "chai";
 import { id } from "ethers";
 import { once } from "node:events";
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { MessageChannel } from "node:worker_threads";
 import { LeasedSender, type LeaseEvent } from "../../../runtime/sender/leasedSender";
@@ -16,6 +14,7 @@ import { RemoteSender, senderCalls, type SenderCalls } from "../../../relayer/la
 import { Store } from "../../../relayer/store/store";
 import { realClock, until } from "../../support/scenes/operators";
 import { testSigner } from "../../support/store/storeSamples";
+import { temporaryFolder } from "../../support/temporaryFolder";
 
 const ACCOUNT = { chainId: 31338n, sender: testSigner("sender").address };
 const CALL: TransactionCall = { key: "a", to: ACCOUNT.sender, data: "0x", gasLimit: 21_000n };
@@ -115,7 +114,7 @@ describe("LeasedSender", () => {
   let processes: Process[];
 
   beforeEach(async () => {
-    folder = await mkdtemp(join(tmpdir(), "leases-"));
+    folder = temporaryFolder("leases-");
     stores = [];
     processes = [];
     for (let count = 0; count < 2; count++) stores.push(await Store.open({ sqlite: join(folder, "relayer.sqlite") }));
@@ -124,7 +123,6 @@ describe("LeasedSender", () => {
   afterEach(async () => {
     for (const each of processes) await each.stop();
     for (const store of stores) await store.close();
-    await rm(folder, { recursive: true, force: true });
   });
 
   function start(name: string, roles?: string, isAlone?: boolean): Process {

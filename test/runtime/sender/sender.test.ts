@@ -6,9 +6,9 @@ import { NonceSender, type SenderOptions } from "../../../runtime/sender/sender"
 import type { SenderEvent } from "../../../runtime/sender/senderEvents";
 import type { TransactionStore } from "../../../runtime/sender/transactionStore";
 import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
-import { MemoryTransactionStore } from "../../support/store/memoryTransactionStore";
 import { startAnvil, startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 import { systemClock } from "../../../runtime/systemClock";
+import { QUICK, emptyStore, executedOn } from "./senderRig";
 
 const CHAIN_ID = 31_501;
 const TARGET = "0x000000000000000000000000000000000000c0de";
@@ -17,21 +17,13 @@ const GWEI = 10n ** 9n;
 /** Time limit of a wait; generous, for a busy machine. */
 const GIVE_UP_MS = 240_000;
 
-interface NodeTransaction {
-  readonly hash: string;
-  readonly from: string;
-  readonly to: string;
-  readonly input: string;
-  readonly nonce: string;
-}
-
 describe("NonceSender", () => {
   let node: LocalNode;
   let endpoint: FaultyEndpoint;
   /** Two more endpoints of the same node. */
   let others: readonly FaultyEndpoint[];
   let wallet: Wallet;
-  let store: MemoryTransactionStore;
+  let store: TransactionStore;
   let events: SenderEvent[];
   let signal: AbortSignal;
   let accounts = 0;
@@ -53,7 +45,7 @@ describe("NonceSender", () => {
     await node.rpc("anvil_setBalance", [wallet.address, "0x8ac7230489e80000"]);
     await node.rpc("evm_setAutomine", [true]);
     for (const each of [endpoint, ...others]) each.set();
-    store = new MemoryTransactionStore();
+    store = await emptyStore();
     events = [];
     signal = AbortSignal.timeout(GIVE_UP_MS);
   });
@@ -64,13 +56,8 @@ describe("NonceSender", () => {
       endpoints: [endpoint.url],
       signer: wallet,
       store,
-      clock: systemClock,
       fees: { maxGasPrice: 100n * GWEI },
-      pollMs: 20,
-      stuckMs: 200,
-      rebroadcastMs: 100,
-      displacedMs: 150,
-      penaltyMs: 20,
+      ...QUICK,
       timeoutMs: GIVE_UP_MS,
       observe: (event) => events.push(event),
       ...options,
@@ -83,15 +70,7 @@ describe("NonceSender", () => {
 
   const request = (key: string, to = TARGET) => ({ key, to, data: id(key), gasLimit: 100_000n });
 
-  /** The transactions of this wallet that the chain executed. */
-  async function executed(): Promise<readonly NodeTransaction[]> {
-    const head = Number(await node.rpc<string>("eth_blockNumber"));
-    const numbers = Array.from({ length: head + 1 }, (_, number) => `0x${number.toString(16)}`);
-    const blocks = await Promise.all(
-      numbers.map((number) => node.rpc<{ transactions: NodeTransaction[] }>("eth_getBlockByNumber", [number, true])),
-    );
-    return blocks.flatMap((block) => block.transactions).filter(({ from }) => from === wallet.address.toLowerCase());
-  }
+  const executed = () => executedOn(node, wallet);
 
   async function until(condition: () => boolean | Promise<boolean>): Promise<void> {
     const deadline = Date.now() + GIVE_UP_MS;
@@ -142,7 +121,7 @@ describe("NonceSender", () => {
     const outcome = sender({ maxBumps: 100 }).submit(request("a"), signal);
     await until(() => events.some(({ kind }) => kind === "bumped"));
     await node.rpc("evm_mine");
-    const [row] = [...store.rows.values()];
+    const row = await store.find(idOf("a"));
     const [first, second] = row?.attempts ?? [];
     expect((second?.maxFeePerGas ?? 0n) * 1_000n >= (first?.maxFeePerGas ?? 0n) * 1_125n).to.equal(true);
     expect((await outcome).succeeded).to.equal(true);
@@ -175,16 +154,17 @@ describe("NonceSender", () => {
     const maxGasPrice = 5n * GWEI;
     const result = sender({ fees: { maxGasPrice }, maxBumps: 50 }).submit(request("a"), signal);
     await until(() => events.some(({ kind }) => kind === "stuck"));
-    const [row] = [...store.rows.values()];
+    const row = await store.find(idOf("a"));
     expect(row?.attempts.every(({ maxFeePerGas }) => maxFeePerGas <= maxGasPrice)).to.equal(true);
     await node.rpc("evm_mine");
     await result.catch(() => undefined);
   });
 
   it("broadcasts again what the node forgot", async () => {
+    const before = endpoint.count("eth_sendRawTransaction");
     endpoint.set({ kind: "swallowTransactions" });
     const outcome = sender().submit(request("a"), signal);
-    await until(() => endpoint.count("eth_sendRawTransaction") > 0 && store.rows.size > 0);
+    await until(() => endpoint.count("eth_sendRawTransaction") > before);
     endpoint.set();
     expect((await outcome).succeeded).to.equal(true);
     expect(await executed()).to.have.length(1);
@@ -279,7 +259,7 @@ describe("NonceSender", () => {
   });
 
   it("uses a nonce that it has once its store is back", async () => {
-    const away = Object.assign(Object.create(store) as MemoryTransactionStore, { addAttempt: store.addAttempt });
+    const away = Object.assign(Object.create(store) as TransactionStore, { addAttempt: store.addAttempt });
     let failures = 3;
     away.addAttempt = async (...given) => {
       if (failures-- > 0) throw new Error("the store is away");
@@ -486,7 +466,7 @@ describe("NonceSender", () => {
 
   it("sends exactly once after a crash at any step of its store", async () => {
     for (let step = 0; step < 40; step++) {
-      store = new MemoryTransactionStore();
+      store = await emptyStore();
       wallet = new Wallet(id(`crash ${step}`));
       await node.rpc("anvil_setBalance", [wallet.address, "0x8ac7230489e80000"]);
       const { crashing, crashed } = crashAt(store, step);

@@ -1,29 +1,23 @@
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
-import { once } from "node:events";
 import { expect } from "chai";
 import { fileIdOf } from "../../../protocol/files/blocks";
 import { indexAt } from "../../../services/files/keeping/sources";
 import { ALICE, BOB, CAROL, signal } from "../../support/hostScene";
+import { listen } from "../../support/endpoints/loopback";
 
 describe("A host's reading of the index", () => {
   it("gets its owner's and its pledgers' files behind a flood, which gets pages by its pledge", async () => {
     const listed = (account: string, count: number) =>
       Array.from({ length: count }, (_, at) => ({ account, ...fileIdOf(Buffer.from(`${at}`)) }));
     const files = [...listed(CAROL, 1_000), ...listed(BOB, 150), ...listed(ALICE, 1)];
-    const index = createServer(({ url = "" }, answer) => {
+    const index = await listen(({ url = "" }, answer) => {
       const { pathname, searchParams } = new URL(url, "http://index");
       const [only, from] = [searchParams.get("account"), Number(searchParams.get("before"))];
       const all = pathname === "/api/files" ? files.filter(({ account }) => account === (only ?? account)) : [];
       const to = from + Number(searchParams.get("limit"));
       answer.end(JSON.stringify({ rows: all.slice(from, to), next: to < all.length ? `${to}` : undefined }));
-    }).listen(0, "127.0.0.1");
-    await once(index, "listening");
-    const origin = `http://127.0.0.1:${(index.address() as AddressInfo).port}`;
+    });
     const pledges = new Map(Object.entries({ [CAROL]: 1n, [BOB]: 9n }));
-    const { listings } = await indexAt(origin, ALICE, 2)
-      .lists(signal, pledges)
-      .finally(() => index.close().closeAllConnections());
+    const { listings } = await indexAt(index.url, ALICE, 2).lists(signal, pledges).finally(index.stop);
     const known = (holder: string) =>
       new Set(listings.flatMap(({ account, cid }) => (account === holder ? [cid] : [])));
     expect([ALICE, BOB, CAROL].map((holder) => known(holder).size)).to.deep.equal([1, 150, 200]);

@@ -1,4 +1,3 @@
-import { join } from "node:path";
 import { expect } from "chai";
 import { createLog } from "../../../runtime/log/log";
 import { readAttestations } from "../../../services/index/chains/attestations";
@@ -7,15 +6,10 @@ import { Changes } from "../../../services/index/changes";
 import type { Occurrence } from "../../../services/index/handlers/handler";
 import { RECORD_HANDLERS } from "../../../services/index/handlers/recordHandlers";
 import { IndexStore } from "../../../services/index/indexStore";
-import { temporaryFolder } from "../../support/temporaryFolder";
 
 describe("An attestation whose reading has failed", () => {
   it("is tried again before a flood of later ones", async () => {
-    const store = await IndexStore.open(
-      { sqlite: join(temporaryFolder("index-"), "index.sqlite") },
-      "",
-      () => undefined,
-    );
+    const store = await IndexStore.open({ sqlite: ":memory:" }, "", () => undefined);
     const [asked, log] = [[] as string[], createLog({ operator: "test", level: "error" }, process.stdout)];
     const home = {
       config: { external: { EAS: { address: "" } } },

@@ -1,4 +1,3 @@
-import { join } from "node:path";
 import { expect } from "chai";
 import { createLog } from "../../../runtime/log/log";
 import { systemClock } from "../../../runtime/systemClock";
@@ -8,11 +7,10 @@ import { LAYER2, eventKey } from "../../../services/index/facts";
 import type { IndexConfig } from "../../../services/index/indexConfig";
 import { IndexStore } from "../../../services/index/indexStore";
 import { crypto } from "../../support/layer2/ledger";
-import { temporaryFolder } from "../../support/temporaryFolder";
 
 describe("The index's stream", () => {
   it("pays for its bytes, and waits while its client is in debt", async () => {
-    const store = await IndexStore.open({ sqlite: join(temporaryFolder("stream-"), "store") }, "", () => undefined);
+    const store = await IndexStore.open({ sqlite: ":memory:" }, "", () => undefined);
     const changes = new Changes();
     // The first 200 cost 20 requests, twice what a client may use at once.
     for (let at = 0; at < 201; at++)

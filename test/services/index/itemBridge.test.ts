@@ -1,4 +1,3 @@
-import { join } from "node:path";
 import { expect } from "chai";
 import { ZeroAddress, ZeroHash } from "ethers";
 import { bridgedItemsSchema } from "../../../protocol/api/itemBridgeApi";
@@ -8,7 +7,6 @@ import { Changes } from "../../../services/index/changes";
 import type { Occurrence } from "../../../services/index/handlers/handler";
 import { ITEM_BRIDGE_HANDLERS } from "../../../services/index/handlers/itemBridgeHandlers";
 import { IndexStore } from "../../../services/index/indexStore";
-import { temporaryFolder } from "../../support/temporaryFolder";
 
 const [HOLDER, STRANGER] = [`0x${"11".repeat(20)}`, `0x${"22".repeat(20)}`];
 
@@ -32,11 +30,7 @@ describe("The index of items on other chains", () => {
       emit("ItemSent", { ...own, from: STRANGER, id: `${id}` });
       emit("TransferSingle", { from: ZeroAddress, to: HOLDER, id: `${id}`, value: "3" });
     }
-    const store = await IndexStore.open(
-      { sqlite: join(temporaryFolder("items-"), "index.sqlite") },
-      "",
-      () => undefined,
-    );
+    const store = await IndexStore.open({ sqlite: ":memory:" }, "", () => undefined);
     try {
       await store.write((inner) => changes.write(inner));
       const answer = await ITEM_BRIDGE_ROUTES[0]?.answer(

@@ -1,4 +1,3 @@
-import { join } from "node:path";
 import { expect } from "chai";
 import { Interface, ZeroHash, id, type ParamType } from "ethers";
 import type { IndexedBatch, IndexedLane } from "../../../protocol/api/indexApi";
@@ -8,7 +7,6 @@ import { CONTRACTS } from "../../../services/index/chains/contracts";
 import { decodeLog } from "../../../services/index/chains/decodeLog";
 import { LAYER2, LAYER2_POSITION, eventKey } from "../../../services/index/facts";
 import { IndexStore } from "../../../services/index/indexStore";
-import { temporaryFolder } from "../../support/temporaryFolder";
 
 describe("The index's decoder", () => {
   let count = 0;
@@ -58,7 +56,7 @@ describe("The index's files", () => {
 
 describe("The index's store", () => {
   it("deletes layer 2's oldest events with their subjects, a bounded number at a time", async () => {
-    const store = await IndexStore.open({ sqlite: join(temporaryFolder("index-"), "store") }, "", () => undefined);
+    const store = await IndexStore.open({ sqlite: ":memory:" }, "", () => undefined);
     const keys = [eventKey(1, 0, 1, 0), ...[1, 2, 3, 4].map((time) => eventKey(time, LAYER2_POSITION, time, 0))];
     await store.insert(
       "events",

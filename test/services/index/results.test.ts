@@ -1,21 +1,15 @@
-import { join } from "node:path";
 import { expect } from "chai";
 import { ratingsAfter } from "../../../protocol/game/rating";
 import { Changes } from "../../../services/index/changes";
 import { IndexStore } from "../../../services/index/indexStore";
 import { DAY_SECONDS, recordResults, type Ending } from "../../../services/index/layer2/results";
-import { temporaryFolder } from "../../support/temporaryFolder";
 
 describe("Ratings", () => {
   let store: IndexStore;
   let count = 0;
 
   beforeEach(async () => {
-    store = await IndexStore.open(
-      { sqlite: join(temporaryFolder("results-"), "index.sqlite") },
-      "test",
-      () => undefined,
-    );
+    store = await IndexStore.open({ sqlite: ":memory:" }, "test", () => undefined);
   });
   afterEach(() => store.close());
 

@@ -1,33 +1,31 @@
 import { once } from "node:events";
-import { createServer, get, type RequestListener, type Server } from "node:http";
-import type { AddressInfo } from "node:net";
+import { get, type RequestListener } from "node:http";
 import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
 import { createLog } from "../../../runtime/log/log";
 import { forward } from "../../../services/site/forward";
+import { listen, type Listening } from "../../support/endpoints/loopback";
 
 const JSON_TYPE = { "content-type": "application/json" };
 const SANDBOX = "sandbox; default-src 'none'; frame-ancestors 'none'";
 
 describe("A forwarded answer", () => {
-  let upstream: Server;
+  let upstream: Listening;
   let app: FastifyInstance;
   let origin: string;
   let listener: RequestListener;
   let warnings: string[];
 
   beforeEach(async () => {
-    upstream = createServer((request, reply) => listener(request, reply)).listen(0, "127.0.0.1");
-    await once(upstream, "listening");
+    upstream = await listen((request, reply) => listener(request, reply));
     warnings = [];
     const log = createLog({ operator: "test", level: "warn" }, { write: (line) => void warnings.push(line) });
     app = fastify({ forceCloseConnections: true });
-    const url = `http://127.0.0.1:${(upstream.address() as AddressInfo).port}`;
-    await forward(app, "/api", url, { clock: { monotonic: () => 0 }, log });
+    await forward(app, "/api", upstream.url, { clock: { monotonic: () => 0 }, log });
     origin = await app.listen({ host: "127.0.0.1", port: 0 });
   });
   afterEach(async () => {
-    upstream.close().closeAllConnections();
+    await upstream.stop();
     await app.close();
   });
 

@@ -7,7 +7,6 @@ import fastify, { type FastifyInstance } from "fastify";
 import { airdropFile, writeAirdropFile } from "../../../protocol/token/airdropList";
 import { trustedProxies } from "../../../runtime/config/trustedProxies";
 import { createLog } from "../../../runtime/log/log";
-import { systemClock } from "../../../runtime/systemClock";
 import { buildWeb } from "../../../services/site/webServer";
 import { startCannedEndpoint } from "../../support/endpoints/cannedEndpoint";
 import type { WebConfig } from "../../../services/site/webConfig";
@@ -25,16 +24,16 @@ async function echo(): Promise<{ readonly app: FastifyInstance; readonly url: st
     Array.isArray(body) ? body.map(answer) : answer(body),
   );
   app.all("/*", async ({ url, headers, body }) => ({ url, from: headers["x-forwarded-for"], body }));
-  await app.listen({ host: "127.0.0.1", port: 0 });
-  return { app, url: `http://127.0.0.1:${(app.server.address() as AddressInfo).port}` };
+  return { app, url: await app.listen({ host: "127.0.0.1", port: 0 }) };
 }
 
 describe("The server of the pages", () => {
   let web: FastifyInstance;
   let upstream: FastifyInstance;
   let config: WebConfig;
-  let now: number;
   const log = createLog({ operator: "test", level: "silent" }, process.stdout);
+  const clock = { now: () => 0, monotonic: () => 0, sleep: async () => undefined };
+  const webWith = (change: Partial<WebConfig>) => buildWeb({ ...config, ...change }, clock, log);
 
   beforeEach(async () => {
     const folder = temporaryFolder("pages-");
@@ -51,8 +50,7 @@ describe("The server of the pages", () => {
       ...{ sequencer: url, endpoint: url, sponsor: url, index: url, files: url, proxies: [] },
       ...{ otherChains: { 5611: url }, callsPerSecond: 3, totalCallsPerSecond: 100 },
     };
-    now = 0;
-    web = await buildWeb(config, { now: () => now, monotonic: () => now, sleep: async () => undefined }, log);
+    web = await webWith({});
   });
 
   afterEach(async () => {
@@ -114,7 +112,7 @@ describe("The server of the pages", () => {
 
   it("believes the proxies of a range", async () => {
     const proxies = trustedProxies.parse(["172.16.0.0/12", "fd00::/8"]);
-    const behind = await buildWeb({ ...config, proxies }, systemClock, log);
+    const behind = await webWith({ proxies });
     const headers = { "x-forwarded-for": "198.51.100.1" };
     const from = async (remoteAddress: string) =>
       (await behind.inject({ url: "/rollup", remoteAddress, headers })).json<{ from: string }>().from;
@@ -148,11 +146,7 @@ describe("The server of the pages", () => {
   });
 
   it("says that the sequencer is silent where it is", async () => {
-    const alone = await buildWeb(
-      { ...config, sequencer: NOWHERE, endpoint: NOWHERE },
-      { now: () => now, monotonic: () => now, sleep: async () => undefined },
-      log,
-    );
+    const alone = await webWith({ sequencer: NOWHERE, endpoint: NOWHERE });
     const { statusCode, body } = await alone.inject({ url: "/rollup" });
     expect([statusCode, (JSON.parse(body) as { error: string }).error]).to.deep.equal([502, "UPSTREAM_SILENT"]);
     const call = { jsonrpc: "2.0", id: 1, method: "eth_gasPrice" };
@@ -164,11 +158,7 @@ describe("The server of the pages", () => {
   it("keeps a key that the endpoint of layer 1 repeats", async () => {
     const key = "d41d8cd98f00b204";
     const echo = await startCannedEndpoint({ eth_gasPrice: `the limit of ${key} is reached` });
-    const behind = await buildWeb(
-      { ...config, endpoint: `${echo.url}/v3/${key}` },
-      { now: () => now, monotonic: () => now, sleep: async () => undefined },
-      log,
-    );
+    const behind = await webWith({ endpoint: `${echo.url}/v3/${key}` });
     const payload = { jsonrpc: "2.0", id: 1, method: "eth_gasPrice" };
     const { body } = await behind.inject({ method: "POST", url: "/rpc", payload });
     expect(JSON.parse(body)).to.deep.equal({ jsonrpc: "2.0", id: 1, result: "the limit of … is reached" });
@@ -178,11 +168,7 @@ describe("The server of the pages", () => {
 
   it("holds no more of an answer of layer 1 than its methods have", async () => {
     const endless = await startCannedEndpoint({ eth_gasPrice: "0".repeat(1_000_000) });
-    const behind = await buildWeb(
-      { ...config, endpoint: endless.url },
-      { now: () => now, monotonic: () => now, sleep: async () => undefined },
-      log,
-    );
+    const behind = await webWith({ endpoint: endless.url });
     const payload = { jsonrpc: "2.0", id: 1, method: "eth_gasPrice" };
     const answer = await behind.inject({ method: "POST", url: "/rpc", payload });
     expect([answer.statusCode, answer.json<{ error: string }>().error]).to.deep.equal([502, "CHAIN_SILENT"]);
@@ -236,11 +222,7 @@ describe("The server of the pages", () => {
     const file = airdropFile([{ account, amount: 5n }]);
     const build = (text: string) => {
       writeFileSync(join(airdrops, "round.json"), text);
-      return buildWeb(
-        { ...config, airdrops },
-        { now: () => now, monotonic: () => now, sleep: async () => undefined },
-        log,
-      );
+      return webWith({ airdrops });
     };
     const serving = await build(writeAirdropFile(file));
     expect((await serving.inject({ url: `/airdrops/0x${"AB".repeat(20)}` })).json()).to.deep.equal([

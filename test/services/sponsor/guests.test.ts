@@ -14,6 +14,7 @@ import { VENUE, walletOf, withScene, type Scene } from "../../support/scenes/lay
 
 const FUNDS = 10n ** 18n;
 const DAY_MS = 86_400_000;
+const funded = (use: (scene: Scene) => Promise<void>) => withScene(() => undefined, FUNDS, use);
 
 describe("The sponsor's guests", () => {
   const config = { ...sponsorSettings.parse({}), games: [], stake: 1_000n };
@@ -32,48 +33,36 @@ describe("The sponsor's guests", () => {
   const outcomeOf = (asked: Promise<bigint>) => asked.catch(({ code }: HttpError) => code);
 
   it("get an account and no gift on BSC", () =>
-    withScene(
-      () => undefined,
-      FUNDS,
-      async (scene) => {
-        const [[guests], { address }] = [await twoProcesses(scene, 56n), Wallet.createRandom()];
-        const answers = [await guests.welcome(address, "a"), await outcomeOf(guests.welcome(address, "a"))];
-        expect([answers, await amountsOf(scene, address)]).to.deep.equal([[1n, "ENOUGH_COINS"], [1n]]);
-      },
-    ));
+    funded(async (scene) => {
+      const [[guests], { address }] = [await twoProcesses(scene, 56n), Wallet.createRandom()];
+      const answers = [await guests.welcome(address, "a"), await outcomeOf(guests.welcome(address, "a"))];
+      expect([answers, await amountsOf(scene, address)]).to.deep.equal([[1n, "ENOUGH_COINS"], [1n]]);
+    }));
 
   it("get one gift each from two processes that are asked at once", () =>
-    withScene(
-      () => undefined,
-      FUNDS,
-      async (scene) => {
-        const [one, other] = await twoProcesses(scene, 97n);
-        const [ada, bob, eve] = [1, 2, 3].map(() => Wallet.createRandom().address) as [string, string, string];
-        await Promise.all([one, other].map((each) => outcomeOf(each.welcome(ada, "a"))));
-        await Promise.all([one.welcome(bob, "b"), other.welcome(eve, "e")]);
-        for (const guest of [ada, bob, eve]) expect(await amountsOf(scene, guest)).to.deep.equal([config.gift]);
-      },
-    ));
+    funded(async (scene) => {
+      const [one, other] = await twoProcesses(scene, 97n);
+      const [ada, bob, eve] = [1, 2, 3].map(() => Wallet.createRandom().address) as [string, string, string];
+      await Promise.all([one, other].map((each) => outcomeOf(each.welcome(ada, "a"))));
+      await Promise.all([one.welcome(bob, "b"), other.welcome(eve, "e")]);
+      for (const guest of [ada, bob, eve]) expect(await amountsOf(scene, guest)).to.deep.equal([config.gift]);
+    }));
 
   it("are charged for a gift whose answer is lost, and not for one that is refused", () =>
-    withScene(
-      () => undefined,
-      FUNDS,
-      async ({ api }) => {
-        const submits: SequencerApi["submit"][] = [
-          (signed) => api.submit(signed).then(() => Promise.reject(new SdkError("SEQUENCER_SILENT"))),
-          ([signed]) => api.submit([signed!.fill(0, -8)]),
-          () => api.submit([]),
-        ];
-        const charged: bigint[] = [];
-        for (const submit of submits) {
-          const [guests, , budget] = await twoProcesses({ api: Object.assign(Object.create(api), { submit }) }, 97n);
-          expect(await outcomeOf(guests.welcome(Wallet.createRandom().address, "a"))).to.equal("BUSY");
-          charged.push(budget.limit("gifts", "a") - (await budget.left("gifts", "a")));
-        }
-        expect(charged).to.deep.equal([config.gift, 0n, 0n]);
-      },
-    ));
+    funded(async ({ api }) => {
+      const submits: SequencerApi["submit"][] = [
+        (signed) => api.submit(signed).then(() => Promise.reject(new SdkError("SEQUENCER_SILENT"))),
+        ([signed]) => api.submit([signed!.fill(0, -8)]),
+        () => api.submit([]),
+      ];
+      const charged: bigint[] = [];
+      for (const submit of submits) {
+        const [guests, , budget] = await twoProcesses({ api: Object.assign(Object.create(api), { submit }) }, 97n);
+        expect(await outcomeOf(guests.welcome(Wallet.createRandom().address, "a"))).to.equal("BUSY");
+        charged.push(budget.limit("gifts", "a") - (await budget.left("gifts", "a")));
+      }
+      expect(charged).to.deep.equal([config.gift, 0n, 0n]);
+    }));
 
   it("get a purse whose deposit a reorg has dropped: its key goes to the sender once more", async () => {
     const keys: string[] = [];

@@ -1,11 +1,10 @@
-import { once } from "node:events";
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
-import type { AddressInfo } from "node:net";
+import { type IncomingMessage, type ServerResponse } from "node:http";
 import { Readable } from "node:stream";
 import { json } from "node:stream/consumers";
 import { pipeline } from "node:stream/promises";
 import { toQuantity } from "ethers";
 import type { ChainLog } from "../../../runtime/ports";
+import { listen } from "./loopback";
 
 /** A refusal by HTTP status, by a JSON-RPC error, or by silence. */
 export type LogRefusal = { readonly status: number } | { readonly code: number; readonly message: string } | "silence";
@@ -32,24 +31,15 @@ export class LogEndpoint {
   written = 0;
 
   private constructor(
-    private readonly server: Server,
     readonly url: string,
+    readonly stop: () => Promise<void>,
     private readonly options: LogEndpointOptions,
   ) {}
 
   static async start(options: LogEndpointOptions): Promise<LogEndpoint> {
-    const server = createServer();
-    server.listen(0, "127.0.0.1");
-    await once(server, "listening");
-    const endpoint = new LogEndpoint(server, `http://127.0.0.1:${(server.address() as AddressInfo).port}`, options);
-    server.on("request", (request, response) => void endpoint.handle(request, response));
+    const { url, stop } = await listen((request, response) => void endpoint.handle(request, response));
+    const endpoint: LogEndpoint = new LogEndpoint(url, stop, options);
     return endpoint;
-  }
-
-  async stop(): Promise<void> {
-    this.server.closeAllConnections();
-    this.server.close();
-    await once(this.server, "close");
   }
 
   private async handle(request: IncomingMessage, response: ServerResponse): Promise<void> {

@@ -39,6 +39,7 @@ import {
   type WorkTerms,
 } from "../../../protocol/layer2/batches/workClock";
 import { NO_HALT, type Halt } from "../../../protocol/layer2/transition/gameClock";
+import { type LeafOf } from "../../../protocol/layer2/ledger/leaves";
 
 export const SCOPE = `${DOMAIN.chainId}:${DOMAIN.verifyingContract}`;
 const WORK: WorkTerms = { rates: WORK_RATES, challengeSeconds: 604_800n };
@@ -290,6 +291,21 @@ export async function start(chain: MemoryChain, directory: string, options: Star
     await ended;
   };
   return { sequencer, events, stop, ended };
+}
+
+/** Starts a sequencer, and waits until it has sealed a batch. */
+export async function begin(directory: string, chain: MemoryChain, options: StartOptions = {}): Promise<Running> {
+  const running = await start(chain, directory, options);
+  await until(() => running.sequencer.progress.sealed > 0n && running.sequencer.state !== undefined);
+  return running;
+}
+
+/** The pending amount of a player whom `fund` has paid. */
+export const balance = ({ sequencer }: Running, number: number): bigint =>
+  (sequencer.state?.leaf(balanceOf(number)) as LeafOf<"Balance">).amount;
+
+export function listGame(chain: MemoryChain, callGas = 1_000_000): void {
+  chain.enqueue({ kind: "ListGame", gameId: 1n, rules: player(50).address, asset: 0, rakeBps: 0, callGas });
 }
 
 /** Waits until a condition holds; a test that waits in vain ends by its time limit. */

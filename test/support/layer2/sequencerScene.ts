@@ -25,6 +25,7 @@ import {
   newDirectory,
   start,
   until,
+  listGame,
   type Running,
   type StartOptions,
 } from "./sequencer";
@@ -125,14 +126,7 @@ export class SequencerScene {
   static async open(funded: number, options: StartOptions = {}, callGas = 60_000): Promise<SequencerScene> {
     const scene = new SequencerScene(2 * funded + 1, options);
     fund(scene.chain, funded);
-    scene.chain.enqueue({
-      kind: "ListGame",
-      gameId: GAME_ID,
-      rules: keysOf(50).address,
-      asset: 0,
-      rakeBps: 0,
-      callGas,
-    });
+    listGame(scene.chain, callGas);
     await scene.start();
     await scene.reaches(scene.game, { kind: "Game" });
     return scene;

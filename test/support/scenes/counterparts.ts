@@ -1,9 +1,10 @@
-import { ContractFactory, JsonRpcProvider, Network, type Signer } from "ethers";
+import { ContractFactory, type Signer } from "ethers";
 import { interfaceOf } from "../../../deploy/contracts";
 import { startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
 import type { QSCParamsStruct } from "../../../typechain-types/contracts/qsc/QSC";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, testArtifacts } from "./deployment";
 import { actors, paramsOf } from "../contracts/qsc";
+import { providerAt } from "../localAccounts";
 
 /** The chain at the other end of a deployment's lane, with tokens but without a gateway. */
 export interface CounterpartChain {
@@ -17,7 +18,7 @@ export interface CounterpartChain {
 
 export async function startCounterpartChain(homeChainId: bigint): Promise<CounterpartChain> {
   const node = await startAnvil({ chainId: Number(REMOTE_CHAIN) });
-  const provider = new JsonRpcProvider(node.url, Network.from(REMOTE_CHAIN), { staticNetwork: true, cacheTimeout: -1 });
+  const provider = providerAt(node.url, node.chainId);
   return {
     node,
     async create(changes = {}, gateway = REMOTE_GATEWAY) {

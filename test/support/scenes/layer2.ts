@@ -1,6 +1,4 @@
-import { mkdtemp, rm } from "node:fs/promises";
 import type { AddressInfo } from "node:net";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { time } from "@nomicfoundation/hardhat-network-helpers";
@@ -23,6 +21,7 @@ import { systemClock } from "../../../runtime/systemClock";
 import { accountOf } from "../localAccounts";
 import { parts } from "./deployment";
 import { startInProcessEndpoint } from "../endpoints/inProcessEndpoint";
+import { temporaryFolder } from "../temporaryFolder";
 
 /** Index of the account that the deployment admits as sequencer. */
 const SEQUENCER = 8;
@@ -47,7 +46,7 @@ export async function startLayer2(
   const { sequencer: account } = await parts();
   await contracts.rollup.connect(account).payBond({ value: await contracts.rollup.BOND() });
   const endpoint = await startInProcessEndpoint();
-  const directory = await mkdtemp(join(tmpdir(), "layer2-"));
+  const directory = temporaryFolder("layer2-");
   const store = await Store.open({ sqlite: ":memory:" });
   const end = new AbortController();
   // Other tests may have advanced the chain's clock.
@@ -105,7 +104,6 @@ export async function startLayer2(
       await recovery.close();
       await store.close();
       await endpoint.stop();
-      await rm(directory, { recursive: true, force: true });
     },
   };
 }

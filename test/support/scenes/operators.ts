@@ -1,10 +1,8 @@
-import { SigningKey, Wallet, id } from "ethers";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { Wallet, id } from "ethers";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
-import { headerDigest, rotationDigest, type Rotation } from "../../../protocol/crosschain/header";
+import { type Rotation } from "../../../protocol/crosschain/header";
 import { sortSigners } from "../../../protocol/crosschain/quorum";
 import type { CassiniEvent } from "../../../relayer/cassini/cassiniEvents";
 import { targetOf } from "../../../relayer/cassini/lane";
@@ -12,20 +10,14 @@ import type { CassiniDeps, CassiniOptions } from "../../../relayer/cassini/cassi
 import { runCassini } from "../../../relayer/cassini/runCassini";
 import type { AttestationPeer, AttestationSigner, Clock } from "../../../runtime/ports";
 import { Store } from "../../../relayer/store/store";
+import { temporaryFolder } from "../temporaryFolder";
+import { KeySigner } from "../../../runtime/config/keystore";
 
 export function walletOf(name: string): Wallet {
   return new Wallet(id(`cassini test ${name}`));
 }
 
-export function attestationSigner(name: string): AttestationSigner {
-  const { address, privateKey } = walletOf(name);
-  const key = new SigningKey(privateKey);
-  return {
-    address,
-    signHeader: (header, target) => key.sign(headerDigest(header, target)).compactSerialized,
-    signRotation: (rotation, target) => key.sign(rotationDigest(rotation, target)).compactSerialized,
-  };
-}
+export const attestationSigner = (name: string): AttestationSigner => new KeySigner(walletOf(name).privateKey);
 
 export function epochOf(epoch: bigint, names: readonly string[], validUntil = 2_000_000_000n): Rotation {
   return { epoch, validUntil, signers: sortSigners(names.map((name) => walletOf(name).address)) };
@@ -81,7 +73,7 @@ export class StorePeer implements AttestationPeer {
 export class Operator {
   readonly events: CassiniEvent[] = [];
   readonly signer: AttestationSigner;
-  private readonly folder = mkdtempSync(join(tmpdir(), "cassini-"));
+  private readonly folder = temporaryFolder("cassini-");
   private opened: Store | undefined;
   private running: { readonly stop: AbortController; readonly done: Promise<void> } | undefined;
 
@@ -137,7 +129,16 @@ export class Operator {
     await this.stop();
     await this.opened?.close();
     this.opened = undefined;
-    rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  /** Sums its events up, for a test that has waited in vain. */
+  toString(): string {
+    const told = this.events.map((event) =>
+      event.kind === "failed"
+        ? `${event.part}: ${String(event.error)}`
+        : `${event.kind}${"reason" in event ? ` ${event.reason}` : ""}`,
+    );
+    return `${this.name}: ${[...new Set(told)].join(", ")}`;
   }
 
   count(kind: CassiniEvent["kind"]): number {

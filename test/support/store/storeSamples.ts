@@ -1,8 +1,9 @@
-import { SigningKey, computeAddress, id } from "ethers";
+import { id } from "ethers";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
-import { headerDigest, rotationDigest, type Header } from "../../../protocol/crosschain/header";
+import { type Header } from "../../../protocol/crosschain/header";
 import type { AttestationSigner } from "../../../runtime/ports";
 import type { StoredMessage, StoredResult } from "../../../relayer/store/repositories/blockRepository";
+import { KeySigner } from "../../../runtime/config/keystore";
 
 export const LANE: LaneEnds = {
   sourceChainId: 31337n,
@@ -42,11 +43,4 @@ export function resultAt(index: bigint, first: bigint, last: bigint, failures = 
   };
 }
 
-export function testSigner(name: string): AttestationSigner {
-  const key = new SigningKey(id(name));
-  return {
-    address: computeAddress(key.publicKey),
-    signHeader: (header, target) => key.sign(headerDigest(header, target)).compactSerialized,
-    signRotation: (rotation, target) => key.sign(rotationDigest(rotation, target)).compactSerialized,
-  };
-}
+export const testSigner = (name: string): AttestationSigner => new KeySigner(id(name));

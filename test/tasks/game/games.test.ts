@@ -3,35 +3,24 @@ import hre, { ethers } from "hardhat";
 import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { ZeroAddress, parseEther } from "ethers";
 import { buildCompilations } from "../../../deploy/build/compilation";
-import { deploy } from "../../../deploy/deployment";
 import { Explorer } from "../../../deploy/publish/explorer";
 import { publishSources, type PublishedSource } from "../../../deploy/publish/publishSources";
-import { fileRecorder } from "../../../deploy/record/record";
 import { resultOf, type Table } from "../../../tasks/game/play";
 import type { RegisteredGame } from "../../../tasks/game/register";
 import { terminalLiarsDice } from "../../../tasks/game/liarsDice";
 import { terminalTicTacToe } from "../../../tasks/game/ticTacToe";
 import { openSession } from "../../../tasks/session";
 import { rulesSubject } from "../../../tasks/verify/verifyGame";
-import { businessParameters, homeParameters, optionsFor } from "../../support/scenes/deployment";
 import { startExplorerStub } from "../../support/endpoints/explorerStub";
-import { recordFile, refusal, run, type TasksFixture } from "../support";
+import { refusal, run, deployed, type TasksFixture } from "../support";
 
 const STAKE = parseEther("0.5");
 /** Accounts of the local network that play. */
 const [ALICE, BOB, CAROL] = ["7", "8", "9"] as const;
 
-async function home(): Promise<TasksFixture> {
-  const file = await recordFile();
-  return {
-    file,
-    deployment: await deploy({ ...(await optionsFor(await homeParameters())), recorder: fileRecorder(file) }),
-  };
-}
-
 /** Session 1 of tic-tac-toe, for half a BNB, joined by both. */
 async function begun(): Promise<TasksFixture> {
-  const fixture = await home();
+  const fixture = await deployed();
   await run(fixture.file, "game:play", { from: ALICE, game: "1", stake: "0.5" });
   await run(fixture.file, "game:play", { from: BOB, session: "1" });
   return fixture;
@@ -42,7 +31,7 @@ const play = (file: string, from: string, args: Readonly<Record<string, unknown>
 
 describe("tasks of games", () => {
   it("register a game that is deployed, or deploy it first", async () => {
-    const { file, deployment } = await loadFixture(home);
+    const { file, deployment } = await loadFixture(deployed);
     const before = (await deployment.games?.registry.gameCount()) ?? 0n;
     const rules = deployment.record.contracts.TicTacToe?.address ?? "";
     const first = await run<RegisteredGame>(file, "game:register", {
@@ -66,7 +55,7 @@ describe("tasks of games", () => {
   });
 
   it("publish the source of a developer's rules, for the copy that decides", async () => {
-    const { file } = await loadFixture(home);
+    const { file } = await loadFixture(deployed);
     const contract = "PuppetGameMock";
     const { gameId, rules } = await run<RegisteredGame>(file, "game:register", {
       callGas: "200000",
@@ -96,7 +85,7 @@ describe("tasks of games", () => {
   });
 
   it("deploy rules once, however often they are registered, and none that the registry refuses", async () => {
-    const { file } = await loadFixture(home);
+    const { file } = await loadFixture(deployed);
     const [sender] = await ethers.getSigners();
     const transactions = async (contract: string): Promise<number> => {
       const before = (await sender?.getNonce()) ?? 0;
@@ -109,7 +98,7 @@ describe("tasks of games", () => {
   });
 
   it("refuse to register what is no game, in words", async () => {
-    const { file, deployment } = await loadFixture(home);
+    const { file, deployment } = await loadFixture(deployed);
     const token = deployment.record.contracts.COSToken?.address ?? "";
     const register = (args: Readonly<Record<string, unknown>>): Promise<string> =>
       refusal(run(file, "game:register", { callGas: "200000", noCompile: true, ...args }));
@@ -125,7 +114,7 @@ describe("tasks of games", () => {
   });
 
   it("play a game of tic-tac-toe for a stake, from its opening to the payment", async () => {
-    const { file, deployment } = await loadFixture(home);
+    const { file, deployment } = await loadFixture(deployed);
     const opened = await run<Table>(file, "game:play", { from: ALICE, game: "1", stake: "0.5" });
     expect([opened.sessionId, opened.phase, opened.seat, opened.turn]).to.deep.equal([1n, "open", 0, undefined]);
     const joined = await play(file, BOB, {});
@@ -148,7 +137,7 @@ describe("tasks of games", () => {
   });
 
   it("play for COS, whose stake they approve", async () => {
-    const { file, deployment } = await loadFixture(home);
+    const { file, deployment } = await loadFixture(deployed);
     const { token, games } = deployment;
     if (token === undefined || games === undefined) throw new Error("not the home chain");
     const vault = await ethers.getImpersonatedSigner(await token.ecosystemVault.getAddress());
@@ -161,7 +150,7 @@ describe("tasks of games", () => {
   });
 
   it("keep what was chosen secretly in a file, and open it from there", async () => {
-    const { file, deployment } = await loadFixture(home);
+    const { file, deployment } = await loadFixture(deployed);
     // One round: whoever wins it has the pot.
     const opened = await run<Table>(file, "game:play", { from: ALICE, game: "2", stake: "0.5", setup: "0x01" });
     const both = { session: `${opened.sessionId}` };
@@ -178,7 +167,7 @@ describe("tasks of games", () => {
   });
 
   it("roll, mix, bid, doubt and show hidden dice", async () => {
-    const { file } = await loadFixture(home);
+    const { file } = await loadFixture(deployed);
     // One die each: who loses it has lost.
     const opened = await run<Table>(file, "game:play", { from: ALICE, game: "3", stake: "0.5", setup: "0x01" });
     const both = { session: `${opened.sessionId}` };
@@ -196,7 +185,7 @@ describe("tasks of games", () => {
   });
 
   it("show a session without joining it, and give a seat back", async () => {
-    const { file } = await loadFixture(home);
+    const { file } = await loadFixture(deployed);
     await run(file, "game:play", { from: ALICE, game: "1", stake: "0.5" });
     for (const without of ["leave", "expire", "withdraw"]) await refusal(play(file, BOB, { [without]: true }));
     const seen = await play(file, BOB, { show: true });
@@ -234,12 +223,6 @@ describe("tasks of games", () => {
     expect(await refused({ session: "1", move: "1" })).to.contain("Not seated");
     expect(await refusal(play(file, ALICE, { move: "10" }))).to.contain("--move 10");
     expect(await refusal(play(file, BOB, { move: "1" }))).to.contain("Move refused");
-  });
-
-  it("refuse a business chain, which has no games", async () => {
-    const file = await recordFile();
-    await deploy({ ...(await optionsFor(await businessParameters())), recorder: fileRecorder(file) });
-    expect(await refusal(run(file, "game:play", { session: "1" }))).to.contain("home chain");
   });
 
   it("say who won, or how the pot is shared", () => {

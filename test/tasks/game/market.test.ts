@@ -5,8 +5,7 @@ import { ethers } from "hardhat";
 import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { ZeroAddress, parseEther } from "ethers";
 import type { GameContracts } from "../../../deploy/record/deployedContracts";
-import { deploy, type Deployment } from "../../../deploy/deployment";
-import { fileRecorder } from "../../../deploy/record/record";
+import { type Deployment } from "../../../deploy/deployment";
 import { readOrderFile, type SignedOrder } from "../../../protocol/game/marketOrder";
 import type { DefinedItem } from "../../../tasks/asset/define";
 import type { Minted } from "../../../tasks/asset/mint";
@@ -14,8 +13,7 @@ import type { Trade } from "../../../tasks/market/buy";
 import type { Payout } from "../../../tasks/payouts/findPayouts";
 import { deployPureCode, idOf, params } from "../../support/contracts/assets";
 import { KIND, readAssetId } from "../../../protocol/game/assetId";
-import { businessParameters, optionsFor } from "../../support/scenes/deployment";
-import { recordFile, refusal, run, running, type TasksFixture } from "../support";
+import { refusal, run, running, type TasksFixture } from "../support";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 const RECEIVER = "0x2000000000000000000000000000000000000002";
@@ -251,11 +249,5 @@ describe("tasks of assets and the market", () => {
     const signed = await run<SignedOrder>(file, "market:list", { from: SELLER, id: String(potion), price: "0.25" });
     expect(signed.order.amount).to.equal(1n);
     expect(signed.order.expiry).to.be.greaterThan(BigInt(await time.latest()));
-  });
-
-  it("refuse a business chain, which trades no assets", async () => {
-    const file = await recordFile();
-    await deploy({ ...(await optionsFor(await businessParameters())), recorder: fileRecorder(file) });
-    expect(await refusal(run(file, "market:buy", { order: "order.json" }))).to.contain("home chain");
   });
 });

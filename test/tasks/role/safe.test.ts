@@ -4,14 +4,23 @@ import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { id } from "ethers";
 import { ethers } from "hardhat";
-import { deploy } from "../../../deploy/deployment";
 import { fileRecorder } from "../../../deploy/record/record";
 import type { RoleOutcome } from "../../../tasks/role/act";
 import type { PendingCall } from "../../../tasks/role/pending";
 import { addToBatch, type SafeBatch } from "../../../tasks/role/safeBatch";
 import { createSafe, executeBatch } from "../../../devnet/rehearsal/safe";
-import { REMOTE_GATEWAY, homeParameters, optionsFor, parts } from "../../support/scenes/deployment";
-import { afresh, differences, recordFile, refusal, run, running, recordingSay, type TasksFixture } from "../support";
+import { REMOTE_GATEWAY, homeParameters, parts } from "../../support/scenes/deployment";
+import {
+  afresh,
+  differences,
+  recordFile,
+  refusal,
+  run,
+  running,
+  recordingSay,
+  deployed,
+  type TasksFixture,
+} from "../support";
 
 interface SafeFixture extends TasksFixture {
   readonly safe: string;
@@ -20,9 +29,7 @@ interface SafeFixture extends TasksFixture {
 
 async function underSafe(): Promise<SafeFixture> {
   const safe = await createSafe((await parts()).deployer);
-  const file = await recordFile();
-  const parameters = await homeParameters({ multisig: safe });
-  const deployment = await deploy({ ...(await optionsFor(parameters)), recorder: fileRecorder(file) });
+  const { deployment, file } = await deployed(await homeParameters({ multisig: safe }));
   return { deployment, file, safe, batch: join(dirname(file), "batch.json") };
 }
 

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { JsonRpcProvider, NonceManager, Wallet } from "ethers";
+import { type JsonRpcProvider, NonceManager, Wallet } from "ethers";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import { messageIdSeq } from "../../../protocol/crosschain/message";
 import { RelayerError } from "../../../runtime/errors";
@@ -11,6 +11,7 @@ import { BSC_TESTNET_RULES, BscEndpoint } from "../../../devnet/bsc/endpoint";
 import { nodeRpc, startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, deployGatewayFrom, onRemote } from "../../support/contracts/crosschain";
 import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
+import { providerAt } from "../../support/localAccounts";
 
 const CHAIN_ID = 31_507;
 const KEY = "0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80";
@@ -28,7 +29,7 @@ describe("A chain that endpoints invent together", () => {
     node = await startAnvil({ chainId: CHAIN_ID });
     endpoint = await BscEndpoint.before(node.url, { ...BSC_TESTNET_RULES, obeys: true });
     proxies = await Promise.all([1, 2, 3].map(() => FaultyEndpoint.before(endpoint.url)));
-    provider = new JsonRpcProvider(node.url, CHAIN_ID, { cacheTimeout: -1 });
+    provider = providerAt(node.url, CHAIN_ID);
     const { gateway, target } = await deployGatewayFrom(new NonceManager(new Wallet(KEY, provider)));
     await (await gateway.sendMessage(onRemote(REMOTE_GATEWAY), "0x00", [])).wait();
     await node.rpc("anvil_mine", ["0x5"]);

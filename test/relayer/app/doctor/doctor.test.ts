@@ -1,8 +1,6 @@
 import { expect } from "chai";
 import { Wallet, id } from "ethers";
-import { mkdtemp, readdir, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { readdir } from "node:fs/promises";
 import { stringify } from "yaml";
 import { parseConfig } from "../../../../relayer/app/loadConfig";
 import type { RelayerConfig } from "../../../../relayer/config/config";
@@ -10,6 +8,7 @@ import { diagnose, renderFindings } from "../../../../relayer/app/doctor/doctor"
 import type { Finding } from "../../../../relayer/app/doctor/finding";
 import { freePort, startAnvil, type LocalNode } from "../../../../devnet/nodes/nodes";
 import { recordFile } from "../../../support/recordFile";
+import { temporaryFolder } from "../../../support/temporaryFolder";
 
 const KEY = id("an operator");
 
@@ -21,7 +20,7 @@ describe("relayer doctor", () => {
 
   before(async () => {
     [left, right] = await Promise.all([startAnvil({ chainId: 31337 }), startAnvil({ chainId: 31338 })]);
-    directory = await mkdtemp(join(tmpdir(), "relayer-doctor-"));
+    directory = temporaryFolder("relayer-doctor-");
     await left.rpc("anvil_setCode", [gateway, "0x00"]);
     await left.rpc("anvil_setBalance", [new Wallet(KEY).address, "0x3635c9adc5dea00000"]);
   });
@@ -29,7 +28,6 @@ describe("relayer doctor", () => {
   after(async () => {
     await left.stop();
     await right.stop();
-    await rm(directory, { recursive: true, force: true });
   });
 
   const configured = (change: Record<string, unknown> = {}, chain: Record<string, unknown> = {}): RelayerConfig =>

@@ -1,13 +1,6 @@
 import { expect } from "chai";
-import { createServer, type Server } from "node:http";
-import { mkdtemp, rm } from "node:fs/promises";
-import type { AddressInfo } from "node:net";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { stringify } from "yaml";
 import type { ChainAccess } from "../../../../relayer/app/chainAccess";
 import { OPERATOR_STATUS } from "../../../../relayer/cassini/operatorStatus";
-import { parseConfig } from "../../../../relayer/app/loadConfig";
 import type { RelayerConfig } from "../../../../relayer/config/config";
 import type { Finding } from "../../../../relayer/app/doctor/finding";
 import { peersFinding } from "../../../../relayer/app/doctor/peersFinding";
@@ -15,6 +8,9 @@ import { registrationFindings } from "../../../../relayer/app/doctor/registratio
 import { diskSpaceFindings } from "../../../../relayer/app/doctor/diskSpaceFindings";
 import { freePort } from "../../../../devnet/nodes/nodes";
 import { recordFile } from "../../../support/recordFile";
+import { temporaryFolder } from "../../../support/temporaryFolder";
+import { listen, type Listening } from "../../../support/endpoints/loopback";
+import { twoChains } from "../twoChains";
 
 const SIGNER = `0x${"51".repeat(20)}`;
 const OTHER = `0x${"07".repeat(20)}`;
@@ -83,40 +79,20 @@ describe("relayer doctor about a registration", () => {
 
 describe("relayer doctor about peers and disks", () => {
   const signal = new AbortController().signal;
-  let peer: Server;
+  let peer: Listening;
   let directory: string;
   before(async () => {
-    directory = await mkdtemp(join(tmpdir(), "doctor-room-"));
-    peer = createServer((request, response) => {
-      response.statusCode = request.url === "/health" ? 200 : 404;
-      response.end("{}");
-    });
-    await new Promise<void>((resolve) => peer.listen(0, "127.0.0.1", resolve));
+    directory = temporaryFolder("doctor-room-");
+    peer = await listen(({ url }, response) => response.writeHead(url === "/health" ? 200 : 404).end("{}"));
   });
-  after(async () => {
-    peer?.close();
-    await rm(directory, { recursive: true, force: true });
-  });
+  after(() => peer.stop());
 
   const configured = (change: Record<string, unknown>): RelayerConfig =>
-    parseConfig(
-      stringify({
-        operator: "one",
-        chains: [1, 2].map((each) => ({
-          name: `chain-${each}`,
-          deployment: recordFile(31_336 + each, each === 1 ? { Rollup: OTHER } : {}),
-          endpoints: ["http://127.0.0.1:1"],
-        })),
-        lanes: [["chain-1", "chain-2"]],
-        ...change,
-      }),
-      directory,
-    );
+    twoChains((each) => (each === 1 ? { deployment: recordFile(31_337, { Rollup: OTHER }) } : {}), change, directory);
 
   /** The finding about two peers beside this operator: one that answers, and one that does not. */
   async function peersOf(members: readonly string[]): Promise<Finding> {
-    const answering = `http://127.0.0.1:${(peer.address() as AddressInfo).port}`;
-    const config = configured({ peers: { static: [answering, `http://127.0.0.1:${await freePort()}`] } });
+    const config = configured({ peers: { static: [peer.url, `http://127.0.0.1:${await freePort()}`] } });
     const access = { currentEpoch: () => Promise.resolve({ signers: members }) } as unknown as ChainAccess;
     return peersFinding(config, new Map([[31_337n, access]]), SIGNER, signal);
   }

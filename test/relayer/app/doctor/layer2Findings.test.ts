@@ -1,8 +1,7 @@
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { getAddress } from "ethers";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { stringify } from "yaml";
 import { parseConfig } from "../../../../relayer/app/loadConfig";
@@ -12,6 +11,7 @@ import { DAY, Layer2, bodyOf, deployRollup } from "../../../support/layer2/rollu
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../../support/endpoints/inProcessEndpoint";
 import { accountOf } from "../../../support/localAccounts";
 import { rollupRecord } from "../../../support/recordFile";
+import { temporaryFolder } from "../../../support/temporaryFolder";
 
 /** Accounts of the fixture. */
 const [SEQUENCER, OTHER, STRANGER] = [1, 2, 4];
@@ -29,12 +29,9 @@ describe("relayer doctor about a rollup", () => {
   let directory: string;
   before(async () => {
     endpoint = await startInProcessEndpoint();
-    directory = await mkdtemp(join(tmpdir(), "rollup-doctor-"));
+    directory = temporaryFolder("rollup-doctor-");
   });
-  after(async () => {
-    await endpoint?.stop();
-    await rm(directory, { recursive: true, force: true });
-  });
+  after(() => endpoint?.stop());
 
   interface Told {
     readonly account?: number;

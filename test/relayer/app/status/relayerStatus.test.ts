@@ -1,11 +1,9 @@
 import { expect } from "chai";
-import { stringify } from "yaml";
-import { parseConfig } from "../../../../relayer/app/loadConfig";
 import { describeStatus } from "../../../../relayer/app/status/relayerStatus";
 import { Store } from "../../../../relayer/store/store";
 import { freePort } from "../../../../devnet/nodes/nodes";
 import { startCannedEndpoint } from "../../../support/endpoints/cannedEndpoint";
-import { recordFile } from "../../../support/recordFile";
+import { twoChains } from "../twoChains";
 
 const SENDER = `0x${"5e".repeat(20)}`;
 
@@ -18,19 +16,7 @@ describe("relayer status where nothing answers", () => {
 
   it("says what is unknown, what it has itself, and that the process does not answer", async () => {
     const [port, silent] = [await freePort(), await freePort()];
-    const config = parseConfig(
-      stringify({
-        operator: "one",
-        chains: [1, 2].map((each) => ({
-          name: `chain-${each}`,
-          deployment: recordFile(31_336 + each),
-          endpoints: [`http://127.0.0.1:${silent}`],
-        })),
-        lanes: [["chain-1", "chain-2"]],
-        api: { port },
-      }),
-      "/",
-    );
+    const config = twoChains(() => ({ endpoints: [`http://127.0.0.1:${silent}`] }), { api: { port } });
     const since = Date.UTC(2026, 0, 2, 3, 4, 5);
     const request = { chainId: 31_338n, sender: SENDER, to: SENDER, data: "0x", gasLimit: 21_000n };
     await store.transactions.reserve({ ...request, key: "first", createdAt: since }, 1n);
@@ -55,20 +41,9 @@ describe("relayer status where nothing answers", () => {
       eth_getBlockByNumber: { number: "0x7", timestamp: `0x${timestamp.toString(16)}` },
     });
     const port = await freePort();
-    const config = parseConfig(
-      stringify({
-        operator: "one",
-        chains: [1, 2].map((each) => ({
-          name: `chain-${each}`,
-          deployment: recordFile(31_336 + each),
-          endpoints: [endpoint.url],
-          ...(each === 2 && { finalWithinSeconds: 60 }),
-        })),
-        lanes: [["chain-1", "chain-2"]],
-        api: { port },
-      }),
-      "/",
-    );
+    const config = twoChains((each) => ({ endpoints: [endpoint.url], ...(each === 2 && { finalWithinSeconds: 60 }) }), {
+      api: { port },
+    });
     const accounts = { signer: undefined, sender: undefined };
     const lines = await describeStatus(config, store, accounts, new AbortController().signal);
     await endpoint.stop();

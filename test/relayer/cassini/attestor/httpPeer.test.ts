@@ -1,11 +1,6 @@
 import { expect } from "chai";
 import { id } from "ethers";
 import type { FastifyInstance } from "fastify";
-import { mkdtemp, rm } from "node:fs/promises";
-import { createServer, type Server } from "node:http";
-import { once } from "node:events";
-import type { AddressInfo } from "node:net";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buildApi } from "../../../../relayer/app/api";
 import { attestationRoutes } from "../../../../relayer/cassini/attestor/attestationRoutes";
@@ -16,11 +11,12 @@ import { Metrics } from "../../../../runtime/metrics/metrics";
 import { Store } from "../../../../relayer/store/store";
 import { systemClock } from "../../../../runtime/systemClock";
 import { LANE, headerAt, testSigner } from "../../../support/store/storeSamples";
+import { temporaryFolder } from "../../../support/temporaryFolder";
+import { listen } from "../../../support/endpoints/loopback";
 
 const QUERY = { source: LANE.sourceChainId, target: LANE.targetChainId, after: 0n, waitMs: 20_000 };
 
 describe("HttpPeer", () => {
-  let directory: string;
   let store: Store;
   let api: FastifyInstance;
   let peer: HttpPeer;
@@ -34,8 +30,7 @@ describe("HttpPeer", () => {
     );
 
   beforeEach(async () => {
-    directory = await mkdtemp(join(tmpdir(), "relayer-peer-"));
-    store = await Store.open({ sqlite: join(directory, "store.sqlite") });
+    store = await Store.open({ sqlite: join(temporaryFolder("relayer-peer-"), "store.sqlite") });
     api = buildApi({
       metrics: new Metrics(),
       readiness: async () => ({ ready: true, reasons: [] }),
@@ -48,7 +43,6 @@ describe("HttpPeer", () => {
   afterEach(async () => {
     await api.close();
     await store.close();
-    await rm(directory, { recursive: true, force: true });
   });
 
   it("brings attestations as they were signed, also when it has to wait for one", async () => {
@@ -90,12 +84,8 @@ describe("HttpPeer", () => {
   ];
   for (const [what, body] of answers) {
     it(`refuses an answer that ${what}`, async () => {
-      const server: Server = createServer((_request, response) => response.end(body)).listen(0, "127.0.0.1");
-      await once(server, "listening");
-      const liar = new HttpPeer(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
-      await refused(liar.attestations(QUERY, signal));
-      server.closeAllConnections();
-      server.close();
+      const liar = await listen((_request, response) => response.end(body));
+      await refused(new HttpPeer(liar.url).attestations(QUERY, signal)).finally(liar.stop);
     });
   }
 });

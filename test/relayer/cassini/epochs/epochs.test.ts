@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { JsonRpcProvider, NonceManager, SigningKey } from "ethers";
+import { type JsonRpcProvider, NonceManager, SigningKey } from "ethers";
 import { artifacts } from "hardhat";
 import { resolve } from "node:path";
 import { buildArtifacts } from "../../../../deploy/contracts";
@@ -14,12 +14,11 @@ import { opposite } from "../../../../relayer/cassini/lane";
 import { VALIDATOR_REGISTRY } from "../../../../protocol/abi/validatorRegistry";
 import { GATEWAY } from "../../../../protocol/abi/gateway";
 import type { CassiniChain } from "../../../../relayer/cassini/cassiniRun";
-import { EndpointQuorum } from "../../../../runtime/chain/endpointQuorum";
-import { NonceSender } from "../../../../runtime/sender/sender";
 import { startAnvil, type LocalNode } from "../../../../devnet/nodes/nodes";
 import { FaultyEndpoint } from "../../../support/endpoints/faultyEndpoint";
-import { accountOf } from "../../../support/localAccounts";
-import { Operator, StorePeer, realClock, until, walletOf } from "../../../support/scenes/operators";
+import { accountOf, providerAt } from "../../../support/localAccounts";
+import { Operator, StorePeer, until, walletOf } from "../../../support/scenes/operators";
+import { accessTo } from "../support/realChains";
 
 const NAMES = ["alice", "bob", "carol", "dave"];
 /** Indexes of the operators' accounts in the registry, and of their relayers' accounts. */
@@ -96,8 +95,7 @@ describe("epochs that nobody carries by hand", function () {
 
   async function connect(chainId: number): Promise<Pick<Chain, "node" | "provider" | "endpoint">> {
     const node = await startAnvil({ chainId, args: ["--accounts", "20"] });
-    const options = { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1, pollingInterval: 20 } as const;
-    const provider = new JsonRpcProvider(node.url, chainId, options);
+    const provider = providerAt(node.url, chainId);
     const endpoint = await FaultyEndpoint.before(node.url);
     stops.push(async () => {
       provider.destroy();
@@ -136,23 +134,7 @@ describe("epochs that nobody carries by hand", function () {
     operators.set(name, operator);
     await operator.open();
     const sender = accountOf(SENDER + NAMES.indexOf(name));
-    const access = ({ endpoint, node }: Chain): CassiniChain => {
-      const common = { chainId: BigInt(node.chainId), endpoints: [endpoint.url], timeoutMs: 5_000, penaltyMs: 50 };
-      return {
-        reader: new EndpointQuorum({ ...common, quorum: 1, finality: "latest" }),
-        sender: new NonceSender({
-          ...common,
-          signer: sender,
-          store: operator.store.transactions,
-          clock: realClock,
-          fees: { maxGasPrice: 100_000_000_000n },
-          pollMs: 50,
-        }),
-        startBlock: 0n,
-        pollMs: 100,
-        payout: sender.address,
-      };
-    };
+    const access = ({ endpoint, node }: Chain): CassiniChain => accessTo(endpoint.url, node.chainId, operator, sender);
     const registry = await registryOf().getAddress();
     await operator.start(
       {
@@ -198,19 +180,10 @@ describe("epochs that nobody carries by hand", function () {
 
   const setOf = (...keys: readonly string[]): readonly string[] => keys.map((key) => walletOf(key).address);
 
-  function explain(): string {
-    return [...operators.values()]
-      .map(({ name, events }) => {
-        const told = events
-          .slice(-200)
-          .map((event) => (event.kind === "failed" ? `${event.part}: ${String(event.error)}` : event.kind));
-        return `${name}: ${[...new Set(told)].join(", ")}`;
-      })
-      .join("\n");
-  }
+  const explain = (): string => [...operators.values()].join("\n");
 
   async function untilEpoch(chain: Chain, epoch: bigint): Promise<void> {
-    await until(async () => (await epochOf(chain)) >= epoch, explain, PATIENCE_MS);
+    await until(async () => (await epochOf(chain)) >= epoch, explain);
     expect(await epochOf(chain)).to.equal(epoch);
   }
 
@@ -234,7 +207,7 @@ describe("epochs that nobody carries by hand", function () {
       const { outSeq, ackSeq, inSeq } = await state(from, to);
       return inSeq === outSeq && ackSeq === outSeq;
     };
-    await until(async () => (await through(home, away)) && (await through(away, home)), explain, PATIENCE_MS);
+    await until(async () => (await through(home, away)) && (await through(away, home)), explain);
   }
 
   /** Transactions that called this function, including reverted ones. */
@@ -298,11 +271,7 @@ describe("epochs that nobody carries by hand", function () {
       const known = await operators.get(name)?.store.attestations.rotations(target, 3n, { own: false, limit: 64 });
       return (known ?? []).some(({ rotation, signer }) => rotation.epoch === 4n && signer === bob);
     };
-    await until(
-      async () => (await kept("alice")) && (await kept("carol")) && (await kept("dave")),
-      explain,
-      PATIENCE_MS,
-    );
+    await until(async () => (await kept("alice")) && (await kept("carol")) && (await kept("dave")), explain);
     await lose("bob");
     await setSigner("bob", "bob2");
     await start("bob", "bob2", 200);
@@ -313,7 +282,7 @@ describe("epochs that nobody carries by hand", function () {
     away.endpoint.set();
     await pass(away, 2 * CHANGE);
     // Only alice and dave are left of the set of epoch 3: no other signer signed epoch 5.
-    await until(async () => (await epochOf(away)) === 4n, explain, PATIENCE_MS);
+    await until(async () => (await epochOf(away)) === 4n, explain);
     await pass(away, ROTATION);
     await untilEpoch(away, 5n);
     expect(await signersAt(away)).to.have.members(setOf("alice", "bob2", "carol2", "dave2"));
@@ -329,7 +298,7 @@ describe("epochs that nobody carries by hand", function () {
     await Promise.all([pass(home, 8 * DAY), pass(away, 8 * DAY)]);
     await untilEpoch(home, 6n);
     away.endpoint.set();
-    await until(() => ended().length > 0, explain, PATIENCE_MS);
+    await until(() => ended().length > 0, explain);
     expect(ended()[0]).to.include({ epoch: 5n });
     expect(await epochOf(away)).to.equal(5n);
   });

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { JsonRpcProvider, NonceManager, ZeroHash } from "ethers";
+import { type JsonRpcProvider, NonceManager, ZeroHash } from "ethers";
 import { artifacts } from "hardhat";
 import { resolve } from "node:path";
 import { buildArtifacts } from "../../../../deploy/contracts";
@@ -12,12 +12,11 @@ import type { LaneEnds } from "../../../../protocol/crosschain/hashChain";
 import { interoperableAddress } from "../../../../protocol/crosschain/message";
 import { opposite } from "../../../../relayer/cassini/lane";
 import type { CassiniChain } from "../../../../relayer/cassini/cassiniRun";
-import { EndpointQuorum } from "../../../../runtime/chain/endpointQuorum";
-import { NonceSender } from "../../../../runtime/sender/sender";
 import { startAnvil } from "../../../../devnet/nodes/nodes";
 import { FakeChain } from "../support/fakeChain";
-import { accountOf } from "../../../support/localAccounts";
-import { Operator, StorePeer, epochOf, realClock, until, walletOf } from "../../../support/scenes/operators";
+import { accountOf, providerAt } from "../../../support/localAccounts";
+import { Operator, StorePeer, epochOf, until, walletOf } from "../../../support/scenes/operators";
+import { accessTo } from "../support/realChains";
 
 const NAMES = ["alice", "bob", "carol", "dave"];
 /** Indexes of the operators' accounts in the registry, and of their relayers' accounts. */
@@ -25,8 +24,6 @@ const OPERATOR = 3;
 const SENDER = 10;
 /** Seconds of a period; long enough that none ends by real time during the test. */
 const PERIOD = 3_600n;
-/** Time limit of a wait; generous, for a busy machine. */
-const PATIENCE_MS = 240_000;
 const ELSEWHERE = "0x00000000000000000000000000000000000B0B00";
 
 describe("attendance that nobody shows by hand", () => {
@@ -41,8 +38,7 @@ describe("attendance that nobody shows by hand", () => {
     const source = buildArtifacts(resolve((await artifacts.getBuildInfoPaths())[0] ?? "", "../.."));
     const node = await startAnvil({ chainId: 31_337, args: ["--accounts", "20"] });
     url = node.url;
-    const options = { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1, pollingInterval: 20 } as const;
-    provider = new JsonRpcProvider(url, 31_337, options);
+    provider = providerAt(url);
     stops.push(async () => {
       provider.destroy();
       await node.stop();
@@ -104,21 +100,7 @@ describe("attendance that nobody shows by hand", () => {
     operators.set(name, operator);
     await operator.open();
     const account = accountOf(SENDER + NAMES.indexOf(name));
-    const common = { chainId: 31_337n, endpoints: [url], timeoutMs: 5_000, penaltyMs: 50 };
-    const home: CassiniChain = {
-      reader: new EndpointQuorum({ ...common, quorum: 1, finality: "latest" }),
-      sender: new NonceSender({
-        ...common,
-        signer: account,
-        store: operator.store.transactions,
-        clock: realClock,
-        fees: { maxGasPrice: 100_000_000_000n },
-        pollMs: 50,
-      }),
-      startBlock: 0n,
-      pollMs: 100,
-      payout: account.address,
-    };
+    const home = accessTo(url, 31_337, operator, account);
     const away: CassiniChain = {
       reader: new FakeChain(opposite(lane), epochOf(1n, NAMES)),
       startBlock: 0n,
@@ -152,32 +134,21 @@ describe("attendance that nobody shows by hand", () => {
     return operator.store;
   }
 
-  function explain(): string {
-    return [...operators.values()]
-      .map(({ name, events }) => {
-        const told = events.map((event) =>
-          event.kind === "failed"
-            ? `${event.part}: ${String(event.error)}`
-            : `${event.kind}${"reason" in event ? ` ${event.reason}` : ""}`,
-        );
-        return `${name}: ${[...new Set(told)].join(", ")}`;
-      })
-      .join("\n");
-  }
+  const explain = (): string => [...operators.values()].join("\n");
 
   it("opens a sample, adds who is missing, closes the period and settles its reward", async () => {
     const { liveness, delegation, registry } = contracts();
     // The period of the deployment, in which no relayer ran, is closed first: there was nothing to sign.
     const period = await liveness.openPeriod();
     for (const name of ["alice", "bob", "carol"]) await start(name);
-    await until(async () => (await liveness.openPeriod()) === period + 1n, explain, PATIENCE_MS);
+    await until(async () => (await liveness.openPeriod()) === period + 1n, explain);
 
     const sent = await deployment.gateway
       .connect(accountOf(1).connect(provider))
       .sendMessage(interoperableAddress(31_338n, ELSEWHERE), "0x1234", []);
     await sent.wait();
     const opened = () => liveness.queryFilter(liveness.filters.SampleOpened());
-    await until(async () => (await opened()).length > 0, explain, PATIENCE_MS);
+    await until(async () => (await opened()).length > 0, explain);
     const slot = (await opened())[0]?.args.slot ?? 0n;
     const set = [...(await registry.epochRecord(1n)).signers];
     const shown = async (): Promise<readonly string[]> => {
@@ -190,11 +161,11 @@ describe("attendance that nobody shows by hand", () => {
     expect(slot / (await liveness.SLOTS())).to.equal(period + 1n);
 
     await start("dave");
-    await until(async () => (await shown()).length === 4, explain, PATIENCE_MS);
+    await until(async () => (await shown()).length === 4, explain);
     expect(await delegation.nextRewardEpoch()).to.equal(period + 1n);
 
     await at(await liveness.closableAt());
-    await until(async () => (await liveness.openPeriod()) === period + 2n, explain, PATIENCE_MS);
+    await until(async () => (await liveness.openPeriod()) === period + 2n, explain);
     expect(await delegation.nextRewardEpoch()).to.equal(period + 2n);
     const [closed] = await liveness.queryFilter(liveness.filters.PeriodClosed(period + 1n));
     expect(closed?.args.samples).to.equal(1n);

@@ -39,6 +39,13 @@ import type {
   VerifiedBlock,
 } from "../../../../runtime/ports";
 
+export const THERE: LaneEnds = {
+  sourceChainId: 31337n,
+  sourceGateway: "0x00000000000000000000000000000000000000A1",
+  targetChainId: 31338n,
+  targetGateway: "0x00000000000000000000000000000000000000b2",
+};
+
 /** Payload of a message that its recipient rejects. */
 export const FAILING = "0xdead";
 const SENDER = "0x00000000000000000000000000000000000A11cE";

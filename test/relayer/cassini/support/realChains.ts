@@ -1,11 +1,23 @@
 import { artifacts } from "hardhat";
-import { Contract, ContractFactory, JsonRpcProvider, NonceManager, type BaseContract, type Signer } from "ethers";
+import {
+  Contract,
+  ContractFactory,
+  type JsonRpcProvider,
+  NonceManager,
+  type BaseContract,
+  type Signer,
+  type HDNodeWallet,
+} from "ethers";
 import type { LaneEnds } from "../../../../protocol/crosschain/hashChain";
 import type { Rotation } from "../../../../protocol/crosschain/header";
 import { interoperableAddress, messageId } from "../../../../protocol/crosschain/message";
 import { ATTRIBUTES } from "../../../../protocol/crosschain/messageAttributes";
 import type { LocalNode } from "../../../../devnet/nodes/nodes";
-import { accountOf } from "../../../support/localAccounts";
+import { accountOf, providerAt } from "../../../support/localAccounts";
+import { type CassiniChain } from "../../../../relayer/cassini/cassiniRun";
+import { EndpointQuorum } from "../../../../runtime/chain/endpointQuorum";
+import { NonceSender } from "../../../../runtime/sender/sender";
+import { realClock, type Operator } from "../../../support/scenes/operators";
 
 const LIMITS = { cadence: 1n, maxGas: 5_000_000n, maxBytes: 48_000n };
 
@@ -23,12 +35,7 @@ export class RealChain {
   ) {}
 
   static async deploy(node: LocalNode, genesis: Rotation, minSigners = 4n): Promise<RealChain> {
-    const provider = new JsonRpcProvider(node.url, node.chainId, {
-      staticNetwork: true,
-      batchMaxCount: 1,
-      cacheTimeout: -1,
-      pollingInterval: 20,
-    });
+    const provider = providerAt(node.url, node.chainId);
     const deployer = new NonceManager(accountOf(0).connect(provider));
     const create = async (name: string, args: readonly unknown[] = []): Promise<Contract> => {
       const { abi, bytecode } = await artifacts.readArtifact(name);
@@ -110,5 +117,25 @@ export function laneBetween(source: RealChain, target: RealChain): LaneEnds {
     sourceGateway: source.addresses.gateway,
     targetChainId: target.chainId,
     targetGateway: target.addresses.gateway,
+  };
+}
+
+/** An open operator's access to a node, on which `account` sends and is paid. */
+export function accessTo(url: string, chainId: number, { store }: Operator, account: HDNodeWallet): CassiniChain {
+  const common = { chainId: BigInt(chainId), endpoints: [url], timeoutMs: 5_000, penaltyMs: 50 };
+  const fees = { maxGasPrice: 100_000_000_000n };
+  return {
+    reader: new EndpointQuorum({ ...common, quorum: 1, finality: "latest" }),
+    sender: new NonceSender({
+      ...common,
+      signer: account,
+      store: store.transactions,
+      clock: realClock,
+      fees,
+      pollMs: 50,
+    }),
+    startBlock: 0n,
+    pollMs: 100,
+    payout: account.address,
   };
 }

@@ -11,30 +11,24 @@ import {
 } from "../../../../relayer/cassini/watcher/headers";
 import type { ChainLog } from "../../../../runtime/ports";
 import { deployGateway, load, onRemote, REMOTE_CHAIN } from "../../../support/contracts/crosschain";
-import { FakeChain, RECIPIENT } from "../support/fakeChain";
+import { FakeChain, RECIPIENT, THERE } from "../support/fakeChain";
 import { epochOf } from "../../../support/scenes/operators";
 
-const LANE = {
-  sourceChainId: 31337n,
-  sourceGateway: "0x00000000000000000000000000000000000000A1",
-  targetChainId: 31338n,
-  targetGateway: "0x00000000000000000000000000000000000000B2",
-};
 const GENESIS = epochOf(1n, ["a", "b", "c", "d"]);
 
 describe("advance", () => {
   let chain: FakeChain;
 
   beforeEach(() => {
-    chain = new FakeChain(LANE, GENESIS, 4n);
+    chain = new FakeChain(THERE, GENESIS, 4n);
   });
 
   async function logsTo(block: bigint, from = 1n): Promise<readonly ChainLog[]> {
     return (await chain.logs({ from, to: block, attempt: 0 })).logs;
   }
 
-  async function derive(to = chain.head, from: LaneCursor = initialCursor(LANE, 0n)): Promise<Advance> {
-    return proven(to, advance(LANE, from, to, await logsTo(to, from.block + 1n)));
+  async function derive(to = chain.head, from: LaneCursor = initialCursor(THERE, 0n)): Promise<Advance> {
+    return proven(to, advance(THERE, from, to, await logsTo(to, from.block + 1n)));
   }
 
   /** Returns `result`, and throws if it does not lead to the chain's state at the end of `to`. */
@@ -91,7 +85,7 @@ describe("advance", () => {
     chain.settle();
     const whole = headersOf(await derive());
     for (const stride of [1n, 3n, 4n, 7n, 11n]) {
-      let cursor = initialCursor(LANE, 0n);
+      let cursor = initialCursor(THERE, 0n);
       const headers = [];
       for (let to = stride; to <= chain.head; to += stride) {
         const result = await derive(to, cursor);
@@ -193,7 +187,7 @@ describe("advance", () => {
     for (const [title, reason, tamper] of cases) {
       it(title, async () => {
         const logs = tamper(await logsTo(chain.head));
-        const result = advance(LANE, initialCursor(LANE, 0n), chain.head, logs);
+        const result = advance(THERE, initialCursor(THERE, 0n), chain.head, logs);
         expect(refusal(proven(chain.head, result))).to.equal(reason);
       });
     }

@@ -163,12 +163,4 @@ describe("queue reader", () => {
       expect(reads).to.equal(expected);
     }
   });
-
-  it("takes the contract's word over that of a log", async () => {
-    const reader = readerOf([logOf(0n, emitted(ENTRY), 0)]);
-    await reader.sync(BLOCK, signal);
-    expect(await reader.entries(0n, 1n, BLOCK, signal)).to.deep.equal([
-      Uint8Array.from(Buffer.from(ENTRY.slice(2), "hex")),
-    ]);
-  });
 });

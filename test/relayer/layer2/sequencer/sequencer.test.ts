@@ -1,5 +1,4 @@
 import { expect } from "chai";
-import type { LeafOf } from "../../../../protocol/layer2/ledger/leaves";
 import { orAborted } from "../../../../runtime/async/abort";
 import type { Clock } from "../../../../runtime/ports";
 import { systemClock } from "../../../../runtime/systemClock";
@@ -14,13 +13,11 @@ import {
   signed,
   start,
   until,
+  balance,
   type Running,
 } from "../../../support/layer2/sequencer";
 
 const SOURCE = "127.0.0.1";
-
-const amountOf = ({ sequencer }: Running, leaf: number): bigint =>
-  (sequencer.state?.leaf(leaf) as LeafOf<"Balance">).amount;
 
 /** A stopped clock: no time passes in which a rate limit would allow more. */
 function stoppedClock(): Clock {
@@ -47,8 +44,8 @@ describe("sequencer", () => {
     const transfer = { kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount: 300n } as const;
     const [result] = await running.sequencer.intake.submit(SOURCE, [signed(transfer, 0, 0n)]);
     expect(result).to.have.nested.property("receipt.kind", "Transfer");
-    expect(amountOf(running, balanceOf(0))).to.equal(999_700n);
-    expect(amountOf(running, balanceOf(1))).to.equal(1_000_300n);
+    expect(balance(running, 0)).to.equal(999_700n);
+    expect(balance(running, 1)).to.equal(1_000_300n);
     await until(() => chain.latest.sealed !== undefined && running.sequencer.progress.posted >= 1n);
     await until(() => chain.batches.reduce((sum, { sealed }) => sum + (sealed?.transactions ?? 0), 0) === 1);
     expect(chain.latest.batch.state.root).to.deep.equal(running.sequencer.state?.engine.ledger.state().root);
@@ -202,7 +199,7 @@ describe("sequencer", () => {
     const [first] = await running.sequencer.intake.submit(SOURCE, [bytes]);
     const [again] = await running.sequencer.intake.submit(SOURCE, [bytes]);
     expect(again).to.deep.equal(first);
-    expect(amountOf(running, balanceOf(1))).to.equal(1_000_005n);
+    expect(balance(running, 1)).to.equal(1_000_005n);
   });
 
   it("lets a session key do what it was granted for, until it expires", async () => {

@@ -22,11 +22,11 @@ describe("RpcClient", () => {
 
   beforeEach(() => proxy.set());
 
-  const thrown = (url: string, method = "eth_chainId", abort = signal): Promise<unknown> =>
-    new RpcClient(url, 200).request(method, [], abort).catch((error: unknown) => error);
+  const thrown = (url: string, timeoutMs = 60_000, abort = signal): Promise<unknown> =>
+    new RpcClient(url, timeoutMs).request("eth_chainId", [], abort).catch((error: unknown) => error);
 
   it("returns the result of a call", async () => {
-    expect(await new RpcClient(proxy.url, 1_000).request("eth_chainId", [], signal)).to.equal("0x7b10");
+    expect(await new RpcClient(proxy.url, 60_000).request("eth_chainId", [], signal)).to.equal("0x7b10");
   });
 
   it("carries the code and the message of an endpoint's own error", async () => {
@@ -45,7 +45,7 @@ describe("RpcClient", () => {
     const faults = [{ kind: "hang" }, { kind: "status", status: 500 }, { kind: "garbage" }] as const;
     for (const fault of faults) {
       proxy.set(fault);
-      const error = await thrown(proxy.url);
+      const error = await thrown(proxy.url, fault.kind === "hang" ? 200 : undefined);
       expect(error).to.be.instanceOf(RelayerError);
       expect(error).to.include({ code: "ENDPOINT_UNAVAILABLE", retriable: true });
     }
@@ -88,7 +88,7 @@ describe("RpcClient", () => {
   it("throws the reason of an aborted signal", async () => {
     proxy.set({ kind: "hang" });
     const controller = new AbortController();
-    const waiting = thrown(proxy.url, "eth_chainId", controller.signal);
+    const waiting = thrown(proxy.url, 60_000, controller.signal);
     const reason = new Error("enough");
     controller.abort(reason);
     expect(await waiting).to.equal(reason);

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { AbiCoder, dataSlice, id, toQuantity } from "ethers";
 import { setTimeout as delay } from "node:timers/promises";
-import { ContractRevert, RelayerError, type RelayerErrorCode } from "../../../../runtime/errors";
+import { ContractRevert } from "../../../../runtime/errors";
 import type { VerifiedBlock } from "../../../../runtime/ports";
 import { EndpointQuorum, type EndpointQuorumOptions } from "../../../../runtime/chain/endpointQuorum";
 import type { FollowedEpoch } from "../../../../runtime/chain/finality/votedBlocks";
@@ -9,6 +9,7 @@ import { BSC_TESTNET_RULES, BscEndpoint } from "../../../../devnet/bsc/endpoint"
 import { commandValidators } from "../../../../devnet/bsc/roster";
 import { nodeRpc, startAnvil, type LocalNode } from "../../../../devnet/nodes/nodes";
 import { FaultyEndpoint, type Fault } from "../../../support/endpoints/faultyEndpoint";
+import { codeOf } from "../../../support/refusal";
 
 const CHAIN_ID = 31_503;
 const EPOCH_LENGTH = 20;
@@ -86,15 +87,6 @@ describe("Final blocks by the votes of BSC's validators", () => {
     });
   }
 
-  async function refusal(promise: Promise<unknown>): Promise<RelayerErrorCode> {
-    const error = await promise.then(
-      () => expect.fail("not refused"),
-      (thrown: unknown) => thrown,
-    );
-    expect(error).to.be.instanceOf(RelayerError);
-    return (error as RelayerError).code;
-  }
-
   /** Asks until the answer is this block: an endpoint's answer may count in a later call. */
   async function reaches(number: bigint, chain: EndpointQuorum): Promise<VerifiedBlock> {
     for (let tries = 0; tries < 100; tries++) {
@@ -166,7 +158,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     const [checked, believing] = [await reader(), await reader(0, { votes: undefined })];
     setAll({ kind: "forgedHeader" });
     expect((await believing.finalized(signal)).hash).not.to.equal(await hashOf(9));
-    expect(await refusal(checked.finalized(signal))).to.equal("ENDPOINT_UNAVAILABLE");
+    expect(await codeOf(checked.finalized(signal))).to.equal("ENDPOINT_UNAVAILABLE");
   });
 
   it("is held up no longer than all endpoints lie together, in whatever it asks them", async () => {
@@ -174,7 +166,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     const chain = await reader();
     const header = { address: CONTRACT, topics: [], attempt: 0 } as const;
     setAll({ kind: "forgedHeader" }, { kind: "logsByHashOnly" });
-    expect(await refusal(chain.timestampOf(9n, signal))).to.equal("ENDPOINT_UNAVAILABLE");
+    expect(await codeOf(chain.timestampOf(9n, signal))).to.equal("ENDPOINT_UNAVAILABLE");
     setAll({ kind: "logsByHashOnly" });
     await mine(10);
     const { number } = await chain.finalized(signal);
@@ -220,7 +212,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
       remembered = undefined;
       const chain = await reader(trusted);
       setAll(fault);
-      await refusal(chain.finalized(signal));
+      await codeOf(chain.finalized(signal));
       setAll();
       expect(remembered, fault.kind).to.deep.equal({ trustedBlock: trusted, number: 40n, hash: await hashOf(40) });
       expect((await (await reader(trusted)).finalized(signal)).number, fault.kind).to.equal(63n);
@@ -257,8 +249,8 @@ describe("Final blocks by the votes of BSC's validators", () => {
     await chain.finalized(signal);
     await mine(5);
     clockAhead = 6 * DAY_MS;
-    expect(await refusal(chain.finalized(signal))).to.equal("TRUST_EXPIRED");
-    expect(await refusal(chain.block(3n, signal))).to.equal("TRUST_EXPIRED");
+    expect(await codeOf(chain.finalized(signal))).to.equal("TRUST_EXPIRED");
+    expect(await codeOf(chain.block(3n, signal))).to.equal("TRUST_EXPIRED");
     clockAhead = 0;
     expect((await chain.finalized(signal)).number).to.equal(13n);
   });
@@ -269,7 +261,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     await chain.finalized(signal);
     const query = { address: CONTRACT, topics: [], from: 1n, to: 8n, attempt: 0 };
     setAll({ kind: "logsByHashOnly" }, { kind: "forgedHeader" });
-    await refusal(chain.logs(query, signal));
+    await codeOf(chain.logs(query, signal));
     await mine(5);
     setAll({ kind: "logsByHashOnly" });
     await reaches(13n, chain);
@@ -291,7 +283,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     const reverted = await chain.callAt(REVERTING, word(5), block, signal).catch((thrown: unknown) => thrown);
     expect(reverted).to.be.instanceOf(ContractRevert).with.property("data", word(5));
     setAll({ kind: "wrongProof" });
-    expect(await refusal(chain.callAt(CONTRACT, word(9), block, signal))).to.equal("PROOF_INVALID");
+    expect(await codeOf(chain.callAt(CONTRACT, word(9), block, signal))).to.equal("PROOF_INVALID");
   });
 
   describe("a call that is repeated in a later block", () => {
@@ -334,7 +326,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
       await mine(10);
       const later = await reaches(block.number + 10n, chain);
       setAll({ kind: "wrongProof" });
-      expect(await refusal(chain.callAt(CONTRACT, "0x", later, signal))).to.equal("PROOF_INVALID");
+      expect(await codeOf(chain.callAt(CONTRACT, "0x", later, signal))).to.equal("PROOF_INVALID");
     });
   });
 
@@ -374,7 +366,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     await mine(14);
     await commandValidators(node, { silent: 0 });
     await mine(6);
-    expect(await refusal((await reader()).finalized(signal))).to.equal("TRUST_EXPIRED");
+    expect(await codeOf((await reader()).finalized(signal))).to.equal("TRUST_EXPIRED");
     const anew = await reader(EPOCH_LENGTH);
     expect((await anew.finalized(signal)).number).to.equal(BigInt(EPOCH_LENGTH + 14));
   });
@@ -382,7 +374,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
   it("proves no block older than the trusted one, and takes its time from a quorum of endpoints", async () => {
     await mine(3 * EPOCH_LENGTH);
     const chain = await reader(2 * EPOCH_LENGTH);
-    expect(await refusal(chain.block(5n, signal))).to.equal("FINALITY_UNPROVEN");
+    expect(await codeOf(chain.block(5n, signal))).to.equal("FINALITY_UNPROVEN");
     proxies[0]?.set({ kind: "forgedHeader" });
     const { timestamp } = await (await reader()).block(5n, signal);
     expect(await chain.timestampOf(5n, signal)).to.equal(timestamp);

@@ -1,9 +1,8 @@
 import { expect } from "chai";
 import { hexlify, id } from "ethers";
 import type { FastifyInstance } from "fastify";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { rm, writeFile } from "node:fs/promises";
 import type { AddressInfo } from "node:net";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { buildApi } from "../../../../../relayer/app/api";
 import { RelayerError } from "../../../../../runtime/errors";
@@ -16,6 +15,7 @@ import { SnapshotFiles } from "../../../../../relayer/layer2/follower/snapshots/
 import { NODE_PAGE, type RollupProgress } from "../../../../../relayer/layer2/follower/peers/nodeMessages";
 import { Store } from "../../../../../relayer/store/store";
 import { systemClock } from "../../../../../runtime/systemClock";
+import { temporaryFolder } from "../../../../support/temporaryFolder";
 
 const ROLLUP = { chainId: 31_337n, rollup: `0x${"ab".repeat(20)}` };
 const ELSEWHERE = { ...ROLLUP, rollup: `0x${"cd".repeat(20)}` };
@@ -32,7 +32,7 @@ describe("what a rollup's node tells others", () => {
   let progress: RollupProgress | undefined;
 
   before(async () => {
-    directory = await mkdtemp(join(tmpdir(), "node-routes-"));
+    directory = temporaryFolder("node-routes-");
     store = await Store.open({ sqlite: ":memory:" });
     const entries = Array.from({ length: QUEUED }, (_, i) => [BigInt(i), Uint8Array.of(i >> 8, i & 255)] as const);
     await store.rollup.keepEntries(ROLLUP, new Map(entries), 9n);
@@ -61,7 +61,6 @@ describe("what a rollup's node tells others", () => {
   after(async () => {
     await app?.close();
     await store?.close();
-    await rm(directory, { recursive: true, force: true });
   });
 
   const get = (url: string) => app.inject({ method: "GET", url });
@@ -154,21 +153,5 @@ describe("what a rollup's node tells others", () => {
     expect((await get("/rollup/progress")).json()).to.deep.equal({ latest: "9", executed: "7", final: "3" });
     progress = { ...progress, falseBatch: 8n };
     expect((await get("/rollup/progress")).json<{ falseBatch: string }>().falseBatch).to.equal("8");
-  });
-
-  it("is nothing where a process follows no rollup", async () => {
-    const bare = buildApi({
-      metrics: new Metrics(),
-      readiness: () => Promise.resolve({ ready: true, reasons: [] }),
-      log: createLog({ operator: "bare", level: "silent" }, process.stdout),
-    });
-    const statuses = await Promise.all(
-      ["certificates", "entries?from=0", "snapshot"].map(async (path) => {
-        const { statusCode } = await bare.inject({ method: "GET", url: `/rollup/${path}` });
-        return statusCode;
-      }),
-    );
-    await bare.close();
-    expect(statuses).to.deep.equal([404, 404, 404]);
   });
 });

@@ -2,13 +2,13 @@ import { expect } from "chai";
 import { Ledger } from "../../../../../protocol/layer2/ledger/ledger";
 import { MemoryPages } from "../../../../../protocol/layer2/ledger/pages";
 import { TREE_PAGE_SETS } from "../../../../../protocol/layer2/ledger/tree";
-import { RelayerError } from "../../../../../runtime/errors";
 import { MemoryJournal } from "../../../../../relayer/layer2/follower/replica/journal";
 import { Replica } from "../../../../../relayer/layer2/follower/replica/replica";
 import type { SignatureRecovery } from "../../../../../relayer/layer2/signatures/signatureBatch";
 import { SignatureWorkers } from "../../../../../relayer/layer2/signatures/signatureWorkers";
 import { digests } from "../../../../support/layer2/ledger";
 import { ScriptedBatches } from "../../../../support/layer2/scriptedBatches";
+import { codeOf } from "../../../../support/refusal";
 
 describe("a replica", () => {
   it("finds no true batch false because its own leaves are damaged", async () => {
@@ -20,11 +20,7 @@ describe("a replica", () => {
     // One bit of every leaf, near its end: of an amount, or of a nonce.
     const page = leaves.edit(0) as Uint8Array;
     for (let slot = 63; slot < page.length; slot += 63) page[slot + 25] = (page[slot + 25] as number) ^ 1;
-    const failure = await batches.follow(replica, 6n).then(
-      () => undefined,
-      (error: unknown) => error,
-    );
-    expect(failure).to.be.instanceOf(RelayerError).with.property("code", "STATE_DAMAGED");
+    expect(await codeOf(batches.follow(replica, 6n))).to.equal("STATE_DAMAGED");
   });
 
   it("lets other work of the thread go on while it executes a batch", async () => {

@@ -1,13 +1,11 @@
 import { expect } from "chai";
 import { hexlify } from "ethers";
-import { createReadStream, mkdtempSync, readFileSync, rmSync, readdirSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { createReadStream, readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { batchHash, type Batch } from "../../../../../protocol/layer2/batches/batch";
 import { MAX_STATE_BYTES } from "../../../../../protocol/game/gameAnswer";
 import { FREE_SEAT } from "../../../../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../../../../protocol/layer2/ledger/ledger";
-import { RelayerError } from "../../../../../runtime/errors";
 import { firstBatch } from "../../../../../relayer/layer2/contract/rollupCalls";
 import {
   readSnapshot,
@@ -15,6 +13,8 @@ import {
   type SnapshotHeader,
 } from "../../../../../relayer/layer2/follower/snapshots/snapshot";
 import { crypto, player } from "../../../../support/layer2/ledger";
+import { codeOf } from "../../../../support/refusal";
+import { temporaryFolder } from "../../../../support/temporaryFolder";
 
 const ROLLUP = { chainId: 31_337n, rollup: `0x${"ab".repeat(20)}` };
 
@@ -41,16 +41,6 @@ async function* pieces(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < bytes.length; at += 1_000) yield bytes.subarray(at, at + 1_000);
 }
 
-async function refusal(reading: Promise<unknown>): Promise<string> {
-  try {
-    await reading;
-  } catch (error) {
-    if (error instanceof RelayerError) return error.code;
-    throw error;
-  }
-  throw new Error("it was not refused");
-}
-
 describe("a snapshot of a rollup's state", () => {
   let directory: string;
   let path: string;
@@ -59,12 +49,10 @@ describe("a snapshot of a rollup's state", () => {
   const trusts = (header: SnapshotHeader): Promise<boolean> => Promise.resolve(header.hash === hash);
 
   before(async () => {
-    directory = mkdtempSync(join(tmpdir(), "snapshot-"));
+    directory = temporaryFolder("snapshot-");
     path = join(directory, "state");
     await writeSnapshot(path, { ...ROLLUP, batch, hash, queueBlock: 77n }, ledger, entries);
   });
-
-  after(() => rmSync(directory, { recursive: true }));
 
   it("leaves no file behind if it cannot be written to its end", async () => {
     const tooLong = new Uint8Array(65_536);
@@ -93,7 +81,7 @@ describe("a snapshot of a rollup's state", () => {
   it("is refused before its leaves are read where its batch is not trusted", async () => {
     const read = new Ledger(crypto);
     const reading = readSnapshot(createReadStream(path), [read], () => Promise.resolve(false));
-    expect(await refusal(reading)).to.equal("SNAPSHOT_REFUSED");
+    expect(await codeOf(reading)).to.equal("SNAPSHOT_REFUSED");
     expect(read.nextLeaf).to.equal(1);
   });
 
@@ -107,7 +95,7 @@ describe("a snapshot of a rollup's state", () => {
   })) {
     it(`is refused where it ${what}`, async () => {
       const bytes = spoil(Buffer.from(readFileSync(path)));
-      expect(await refusal(readSnapshot(pieces(bytes), [new Ledger(crypto)], trusts))).to.equal("SNAPSHOT_REFUSED");
+      expect(await codeOf(readSnapshot(pieces(bytes), [new Ledger(crypto)], trusts))).to.equal("SNAPSHOT_REFUSED");
     });
   }
 
@@ -123,7 +111,7 @@ describe("a snapshot of a rollup's state", () => {
         yield spoilt.subarray(0, at + 2);
         for (; read < 70; read++) yield new Uint8Array(1_000);
       };
-      expect(await refusal(readSnapshot(endless(), [new Ledger(crypto)], trusts))).to.equal("SNAPSHOT_REFUSED");
+      expect(await codeOf(readSnapshot(endless(), [new Ledger(crypto)], trusts))).to.equal("SNAPSHOT_REFUSED");
       expect(read).to.equal(0);
     }
   });

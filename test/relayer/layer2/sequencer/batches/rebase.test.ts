@@ -1,8 +1,6 @@
 import { expect } from "chai";
 import { once } from "node:events";
-import type { LeafOf } from "../../../../../protocol/layer2/ledger/leaves";
 import { encodeTransaction } from "../../../../../protocol/layer2/transactions/transactions";
-import { RelayerError } from "../../../../../runtime/errors";
 import { Batcher } from "../../../../../relayer/layer2/sequencer/batches/batcher";
 import type { SealedBatch } from "../../../../../relayer/layer2/sequencer/execution/engine";
 import type { SequencerEvent } from "../../../../../relayer/layer2/sequencer/sequencerEvents";
@@ -18,38 +16,21 @@ import {
   signed,
   start,
   until,
+  balance,
+  begin,
+  listGame,
   type Running,
 } from "../../../../support/layer2/sequencer";
 import { WorkBudget } from "../../../../../relayer/layer2/sequencer/batches/workBudget";
+import { failure } from "../../../../support/refusal";
 
 const SOURCE = "127.0.0.1";
 const transfer = (amount: bigint) => ({ kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount }) as const;
-const balance = ({ sequencer }: Running, number: number): bigint =>
-  (sequencer.state?.leaf(balanceOf(number)) as LeafOf<"Balance">).amount;
-
-async function begin(
-  directory: string,
-  chain: MemoryChain,
-  options: Parameters<typeof start>[2] = {},
-): Promise<Running> {
-  const running = await start(chain, directory, options);
-  await until(() => running.sequencer.progress.sealed > 0n && running.sequencer.state !== undefined);
-  return running;
-}
 
 function funded(): MemoryChain {
   const chain = new MemoryChain();
   fund(chain, 3);
   return chain;
-}
-
-async function failure(ended: Promise<void>): Promise<RelayerError> {
-  const error = await ended.then(
-    () => undefined,
-    (cause: unknown) => cause,
-  );
-  expect(error).to.be.instanceOf(RelayerError);
-  return error as RelayerError;
 }
 
 describe("sequencer and what layer 1 makes of its batches", () => {
@@ -228,14 +209,7 @@ describe("sequencer and what layer 1 makes of its batches", () => {
       it(`a player who joins, where another's session for ${stake} came between`, async () => {
         const [chain, directory] = [funded(), newDirectory()];
         const [game, session] = [7, 8];
-        chain.enqueue({
-          kind: "ListGame",
-          gameId: 1n,
-          rules: player(50).address,
-          asset: 0,
-          rakeBps: 0,
-          callGas: 1_000_000,
-        });
+        listGame(chain);
         const terms = { players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() } as const;
         const open = (stake: bigint, balance: number) =>
           ({

@@ -18,6 +18,7 @@ import {
   stakesOf,
   start,
   until,
+  listGame,
   type Running,
 } from "../../../../support/layer2/sequencer";
 
@@ -107,14 +108,7 @@ describe("The sequencer under layer 1's clocks", () => {
     [chain, directory] = [new StoppedChain(), newDirectory()];
     chain.terms = terms;
     fund(chain, 2);
-    chain.enqueue({
-      kind: "ListGame",
-      gameId: 1n,
-      rules: player(50).address,
-      asset: 0,
-      rakeBps: 0,
-      callGas: 1_000_000,
-    });
+    listGame(chain);
     await run();
     await postAll();
     const table = { stake: 0n, players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };

@@ -1,7 +1,6 @@
 import { expect } from "chai";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import type { LeafOf } from "../../../../../protocol/layer2/ledger/leaves";
 import type { StateSource } from "../../../../../relayer/layer2/sequencer/sequencerPorts";
 import { readState, writeState } from "../../../../../relayer/layer2/sequencer/recovery/stateFile";
 import {
@@ -17,25 +16,14 @@ import {
   start,
   statesOf,
   until,
+  balance,
+  begin,
   type Running,
 } from "../../../../support/layer2/sequencer";
 
 const SOURCE = "127.0.0.1";
 const transfer = (from: number, amount: bigint) =>
   ({ kind: "Transfer", from: balanceOf(from), to: balanceOf(2), amount }) as const;
-
-async function begin(
-  directory: string,
-  chain: MemoryChain,
-  options: Parameters<typeof start>[2] = {},
-): Promise<Running> {
-  const running = await start(chain, directory, options);
-  await until(() => running.sequencer.progress.sealed > 0n && running.sequencer.state !== undefined);
-  return running;
-}
-
-const balance = ({ sequencer }: Running, number: number): bigint =>
-  (sequencer.state?.leaf(balanceOf(number)) as LeafOf<"Balance">).amount;
 
 /** The state of a sequencer all of whose batches are on the chain, as a node has it. */
 async function stateOf({ sequencer }: Running, chain: MemoryChain): Promise<StateSource> {

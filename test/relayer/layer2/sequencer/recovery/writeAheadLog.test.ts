@@ -5,6 +5,7 @@ import { RelayerError } from "../../../../../runtime/errors";
 import { lockDirectory } from "../../../../../relayer/layer2/sequencer/recovery/directoryLock";
 import { WriteAheadLog, type Checkpoint } from "../../../../../relayer/layer2/sequencer/recovery/writeAheadLog";
 import { newDirectory } from "../../../../support/layer2/sequencer";
+import { codeOf } from "../../../../support/refusal";
 
 const SCOPE = "1:0x";
 const writeState = async (path: string): Promise<void> => writeFileSync(path, "state");
@@ -43,14 +44,6 @@ async function kept(directory: string): Promise<readonly string[]> {
   } finally {
     await log.close();
   }
-}
-
-async function codeOf(failing: Promise<unknown>): Promise<string | undefined> {
-  const error = await failing.then(
-    () => undefined,
-    (cause: unknown) => cause,
-  );
-  return error instanceof RelayerError ? error.code : undefined;
 }
 
 const tailOf = (directory: string): string =>
