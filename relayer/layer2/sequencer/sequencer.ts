@@ -8,7 +8,6 @@ import { Bell } from "../../../runtime/async/bell";
 import { isRetriable } from "../../../runtime/errors";
 import { repeat } from "../../../runtime/async/loop";
 import { RateLimit } from "../../../runtime/http/rateLimit";
-import { MAX_FORCED } from "./batches/batchLimits";
 import { admitSeat } from "./intake/tablePolicy";
 import { Shares } from "./quotas/shares";
 import type { Priority } from "./batches/workBudget";
@@ -19,33 +18,26 @@ import { Intake, type Candidate, type SubmissionResult } from "./intake/intake";
 import type { Change } from "./execution/draft";
 import type { Engine, SealedBatch } from "./execution/engine";
 import { Mempool, type MempoolLimits } from "./intake/mempool";
-import { parentOf, type Parent } from "./batches/nextHeader";
 import type { OwnerIndex } from "./execution/ownerIndex";
 import { leafOf, nonceOf, receiptOf } from "./execution/pendingState";
 import type { SignatureRecovery } from "../signatures/signatureBatch";
 import type { StakeSource } from "./sequencerPorts";
 import { Quotas, type QuotaTerms } from "./quotas/quotas";
 import { Progress, Receipts, type Receipt } from "./execution/receipts";
-import { Recovery, type RecoveredState, type RecoveryDeps, type RecoveryOptions } from "./recovery/recovery";
+import { Recovery, type RecoveredState, type RecoveryDeps } from "./recovery/recovery";
 import { refused, type RefusedTransaction } from "./intake/refusals";
-import { writeState } from "./recovery/stateFile";
 import { NO_HALT, isHalted, type Halt } from "../../../protocol/layer2/transition/gameClock";
 import { ROUND_MS } from "./execution/timeouts";
 import { hasCapacity } from "../../../protocol/layer2/ledger/ledgerView";
+import { Sealer, type SealerOptions } from "./sealer";
 
-export interface SequencerOptions extends RecoveryOptions {
+export interface SequencerOptions extends SealerOptions {
   readonly mempool: MempoolLimits;
   readonly quotas: QuotaTerms;
   /** Highest stake of a fast table, by asset; 0 in any other. */
   readonly fastStakes: ReadonlyMap<number, bigint>;
   /** Receipts in memory. */
   readonly receipts: number;
-  /** Unposted sealed batches at which nothing more is accepted. */
-  readonly mostUnposted: number;
-  /** Time after which an empty batch is posted, so that posting never opens to everyone. */
-  readonly heartbeatSeconds: number;
-  /** Bytes of log between two checkpoints. */
-  readonly checkpointBytes: number;
 }
 
 export interface SequencerDeps extends RecoveryDeps {
@@ -79,12 +71,6 @@ const SEARCHES_AT_ONCE = 100;
 /** Recoveries per source in the executing thread, for signatures whose nonce or leaves changed during verification. */
 const RECOVERIES_PER_SECOND = 50;
 const RECOVERIES_AT_ONCE = 100;
-/** Batches that wait for layer 1 from which the open one goes on growing: one is being posted, one is ready. */
-const BATCHES_AHEAD = 2;
-/** Part of `mostUnposted` that batches may fill which are sealed early for the queue. */
-const EARLY_SHARE = 1 / 4;
-/** Time for which such a batch takes transactions. */
-const EARLY_MS = 250;
 /** Chunks that may wait for the disk. */
 const MOST_CHUNKS = 16;
 
@@ -99,12 +85,11 @@ export class Sequencer {
   readonly shares: Shares;
   private readonly mempool: Mempool<Candidate>;
   private readonly recovery: Recovery;
+  private readonly sealer: Sealer;
   private readonly listeners = new Set<(news: SequencerNews) => void>();
   private readonly searches: RateLimit;
   /** Rings when the execution may have something to do. */
   private readonly bell = new Bell();
-  /** Rings when the next header has another parent. */
-  private readonly opened = new Bell();
   private recovered: RecoveredState | undefined;
   private chunks = 0;
   /** The halt of moves as it was last read. */
@@ -124,6 +109,7 @@ export class Sequencer {
       deps.emit(event);
     };
     this.recovery = new Recovery(options, { ...deps, emit }, { receipts, progress });
+    this.sealer = new Sealer(options, deps, progress, (changes) => this.publish({ receipts: [], changes }));
     this.searches = new RateLimit(SEARCHES_PER_SECOND, SEARCHES_AT_ONCE, deps.clock);
     this.intake = new Intake({
       ...deps,
@@ -243,9 +229,11 @@ export class Sequencer {
 
   /** Keeps the next batch's header current, so that no transaction waits for layer 1's endpoints. */
   private async readAhead(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
-    const opened = this.opened.listen();
+    const opened = this.sealer.opened.listen();
     while (!signal.aborted) {
-      const header = await this.attempt("queue", () => recovered.nextHeader.read(...this.nextBatch(recovered), signal));
+      const header = await this.attempt("queue", () =>
+        recovered.nextHeader.read(...this.sealer.nextBatch(recovered), signal),
+      );
       this.halt = header?.movesHalt ?? this.halt;
       if (header !== undefined && header.entries.length > 0) this.bell.ring();
       await opened.heard(this.options.pollMs, signal);
@@ -256,7 +244,7 @@ export class Sequencer {
     const { timeouts, engine, nextHeader, batcher } = recovered;
     const step = async (until: AbortSignal): Promise<void> => {
       // By a later clock than its batch's, a time-out would be refused, and keep that batch open.
-      const header = engine.open?.header ?? nextHeader.known(...this.nextBatch(recovered));
+      const header = engine.open?.header ?? nextHeader.known(...this.sealer.nextBatch(recovered));
       const isServing = !this.isFull() && batcher.budget.allowance(engine, "seat") !== undefined;
       if (isServing && header !== undefined && !isHalted(header.movesHalt, header.time)) {
         await timeouts.round(header, (transaction) => orAborted(this.intake.submitOwn(transaction), until));
@@ -287,12 +275,12 @@ export class Sequencer {
         await bell.heard(this.options.pollMs, signal);
         continue;
       }
-      if (this.sealIsDue(recovered)) {
-        await this.seal(recovered);
+      if (this.sealer.sealIsDue(recovered)) {
+        await this.sealer.seal(recovered);
         continue;
       }
       if (this.mempool.length === 0 || this.chunks >= MOST_CHUNKS) {
-        await bell.heard(Math.max(1, this.nextSealMs(recovered)), signal);
+        await bell.heard(Math.max(1, this.sealer.nextSealMs(recovered)), signal);
         continue;
       }
       await this.executeChunk(recovered, signal);
@@ -403,8 +391,8 @@ export class Sequencer {
       const nonce = nonceOf(engine, candidate);
       const execution = await assembler.add(recovered.freeLeaves.place(candidate), leavesLeft);
       if (execution === undefined) {
-        await this.seal(recovered);
-        await this.begin(recovered, signal);
+        await this.sealer.seal(recovered);
+        await this.sealer.begin(recovered, signal);
         continue;
       }
       candidate.charge(execution.gas, execution.result === RESULT.Applied);
@@ -441,88 +429,13 @@ export class Sequencer {
       this.refuseWaiting();
       return false;
     }
-    const isWanted = this.mempool.length > 0 || (this.isSilent(recovered) && recovered.batcher.unposted === 0);
-    const entries = recovered.nextHeader.known(...this.nextBatch(recovered))?.entries ?? [];
+    const isWanted = this.mempool.length > 0 || (this.sealer.isSilent(recovered) && recovered.batcher.unposted === 0);
+    const entries = recovered.nextHeader.known(...this.sealer.nextBatch(recovered))?.entries ?? [];
     if (!isWanted && entries.length === 0) return false;
-    await this.begin(recovered, signal);
+    await this.sealer.begin(recovered, signal);
     if (!isWanted || this.mempool.length > 0) return true;
-    await this.seal(recovered);
+    await this.sealer.seal(recovered);
     return false;
-  }
-
-  /** True if even an empty batch is due: the first one launches the rollup, and later ones keep posting closed. */
-  private isSilent({ engine, time }: RecoveredState): boolean {
-    const now = BigInt(Math.floor(this.deps.clock.now() / 1_000));
-    return engine.sealed === 0n || now >= time + BigInt(this.options.heartbeatSeconds);
-  }
-
-  private async begin(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
-    const { assembler, nextHeader } = recovered;
-    const next = this.nextBatch(recovered);
-    await assembler.begin(nextHeader.known(...next) ?? (await nextHeader.read(...next, signal)));
-    recovered.openedAt = this.deps.clock.monotonic();
-    recovered.holdMs = recovered.batcher.budget.holdMs(recovered.engine);
-    this.opened.ring();
-  }
-
-  /** Returns the parent of the next batch, and the most entries that it may consume. */
-  private nextBatch({ engine, batcher, time }: RecoveredState): readonly [parent: Parent, most: number] {
-    return [parentOf(engine, time), batcher.budget.entries(engine, this.options.limits.entries)];
-  }
-
-  private sealIsDue(recovered: RecoveredState): boolean {
-    return recovered.engine.open !== undefined && this.nextSealMs(recovered) <= 0;
-  }
-
-  /** Time until the open batch is sealed, unless it is full before. */
-  private nextSealMs({ engine, batcher, openedAt, holdMs }: RecoveredState): number {
-    const { ageMs, ageBehindMs, emptyAgeMs } = this.options.limits;
-    const batch = engine.open;
-    const isEmpty = batch === undefined || (batch.transactions === 0 && batch.header.entries.length === 0);
-    const usual = isEmpty ? emptyAgeMs : batcher.unposted < BATCHES_AHEAD ? ageMs : ageBehindMs;
-    // A batch with this many entries has probably left some.
-    const isFlooded = (batch?.header.entries.length ?? 0) >= MAX_FORCED;
-    const mayHurry = batcher.unposted < this.options.mostUnposted * EARLY_SHARE;
-    const most = isFlooded ? Math.max(holdMs, mayHurry ? Math.min(usual, EARLY_MS) : usual) : usual;
-    return most - (this.deps.clock.monotonic() - openedAt);
-  }
-
-  private async seal(recovered: RecoveredState): Promise<void> {
-    const { engine, assembler, batcher, log } = recovered;
-    const batch = engine.open;
-    if (batch?.transactions === 0 && batch.header.entries.length === 0 && !this.isSilent(recovered)) {
-      // An empty batch is reopened later with a newer clock.
-      engine.abandon();
-      return this.opened.ring();
-    }
-    const sealed = assembler.seal();
-    const { header, segments, transactions } = sealed;
-    recovered.time = header.time;
-    await log.durable();
-    this.progress.sealed = header.number;
-    batcher.add(sealed);
-    const bytes = segments.reduce((sum, { body }) => sum + body.length, 0);
-    const sizes = { transactions, segments: segments.length, entries: header.entries.length, bytes };
-    this.deps.emit({ kind: "sealed", batch: header.number, ...sizes });
-    const changes = recovered.news.splice(0);
-    this.publish({ receipts: [], changes });
-    if (recovered.logged >= this.options.checkpointBytes) await this.checkpoint(recovered);
-  }
-
-  private async checkpoint(recovered: RecoveredState): Promise<void> {
-    const { engine, log, batcher } = recovered;
-    const began = this.deps.clock.monotonic();
-    const number = engine.sealed;
-    const state = { ledger: engine.ledger, number, time: recovered.time };
-    // Batches that may be rolled back need a checkpoint before them.
-    const oldest = this.progress.final < batcher.posted ? this.progress.final : batcher.posted;
-    await log.checkpoint(number, oldest, (path) => writeState(path, state));
-    recovered.logged = 0;
-    this.deps.emit({
-      kind: "checkpointed",
-      batch: number,
-      milliseconds: Math.round(this.deps.clock.monotonic() - began),
-    });
   }
 
   // ---- reading
