@@ -1,7 +1,8 @@
 import { task } from "hardhat/config";
 import { formatEther, formatUnits } from "ethers";
 import { buildCompilations } from "../deploy/build/compilation";
-import { deploy, deployerOf, type Deployment, type DeploymentEvent } from "../deploy/deployment";
+import { deploy, type Deployment } from "../deploy/deployment";
+import { deployerOf, type DeploymentEvent } from "../deploy/run";
 import { feesOf, noMoreThan } from "../deploy/transactions/gasPrice";
 import { buildOrigin } from "../deploy/record/origin";
 import { preflight } from "../deploy/preflight";

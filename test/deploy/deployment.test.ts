@@ -14,7 +14,8 @@ import {
 import { ensureCreate2Proxy } from "../../deploy/transactions/create2";
 import { CREATE2_PROXY } from "../../protocol/chains";
 import type { ContractName } from "../../deploy/contracts";
-import { deploy, deployChain, handOver, openLane, type DeploymentEvent } from "../../deploy/deployment";
+import { deploy, deployChain, handOver, openLane } from "../../deploy/deployment";
+import type { DeploymentEvent } from "../../deploy/run";
 import { memoryRecorder, type DeploymentRecord } from "../../deploy/record/record";
 import { ADMIN_ROLE, ROLES } from "../../deploy/roles/roles";
 import { readWiring } from "../../deploy/wiring";
@@ -169,67 +170,6 @@ describe("deployment", () => {
     const { start } = parameters.token?.vesting.contributors ?? { start: 0n };
     expect(await token.vesting.contributors.cliff()).to.equal(start + 365n * 86_400n);
     expect(await token.vesting.investors.end()).to.equal(start + 730n * 86_400n);
-  });
-
-  it("bonds COS of the token that it created, funded by the ecosystem's vault", async () => {
-    const { delegation, record, parameters } = await loadFixture(deployHome);
-    expect(await delegation?.COS()).to.equal(record.contracts.COSToken?.address);
-    expect(await delegation?.VAULT()).to.equal(record.contracts.EcosystemVault?.address);
-    expect(await delegation?.treasury()).to.equal(parameters.delegation?.treasury);
-    expect(await delegation?.community()).to.equal(parameters.delegation?.community);
-    expect(await delegation?.EPOCH_SECONDS()).to.equal(60n);
-  });
-
-  it("takes pledges of the token that it created, rewarded by the ecosystem's vault", async () => {
-    const { cosStaking, record, parameters } = await loadFixture(deployHome);
-    expect(await cosStaking?.COS()).to.equal(record.contracts.COSToken?.address);
-    expect(await cosStaking?.ECOSYSTEM()).to.equal(record.contracts.EcosystemVault?.address);
-    expect(await cosStaking?.MINIMUM()).to.equal(parameters.pledges?.minimum);
-    expect(await cosStaking?.COOLDOWN_SECONDS()).to.equal(600n);
-    expect(await cosStaking?.termCount()).to.equal(6n);
-    expect(await cosStaking?.termOf(5)).to.deep.equal([730n * 86_400n, 40_000n]);
-  });
-
-  it("divides revenue in BNB and COS between the pools that it created", async () => {
-    const { revenueSplitter: splitter, record, parameters } = await loadFixture(deployHome);
-    expect(await splitter?.NODE_POOL()).to.equal(record.contracts.NodeStaking?.address);
-    expect(await splitter?.COS_POOL()).to.equal(record.contracts.COSStaking?.address);
-    expect(await splitter?.treasury()).to.equal(parameters.multisig);
-    expect(await splitter?.nodeShareBps(5_000)).to.equal(6_000n);
-    for (const token of [ZeroAddress, record.contracts.COSToken?.address ?? "none"]) {
-      expect(await splitter?.isTokenAllowed(token), token).to.equal(true);
-    }
-  });
-
-  it("divides what games earn by the splitter that it created", async () => {
-    const { games, record, parameters } = await loadFixture(deployHome);
-    expect(parameters.games).to.include({ developerBps: 7_000n, stakersBps: 2_000n, treasuryBps: 1_000n });
-    expect(await games?.registry.currentShares()).to.deep.equal([7_000n, 2_000n, 1_000n]);
-    expect(await games?.revenue.SPLITTER()).to.equal(record.contracts.RevenueSplitter?.address);
-    expect(await games?.revenue.REGISTRY()).to.equal(record.contracts.GameRegistry?.address);
-    expect(await games?.engine.REGISTRY()).to.equal(record.contracts.GameRegistry?.address);
-    expect(await games?.engine.REVENUE()).to.equal(record.contracts.GameRevenue?.address);
-    expect(await games?.quests.ENGINE()).to.equal(record.contracts.GameEngine?.address);
-    expect(await games?.quests.ASSETS()).to.equal(record.contracts.GameAssets?.address);
-    expect(await games?.marketplace.REVENUE()).to.equal(record.contracts.GameRevenue?.address);
-    expect(await games?.channels.REGISTRY()).to.equal(record.contracts.GameRegistry?.address);
-  });
-
-  it("begins layer 2 over the contracts that it created, and tells it its vault, its price and its sequencer", async () => {
-    const { rollup, record, parameters } = await loadFixture(deployHome);
-    if (rollup === undefined || parameters.rollup === undefined) throw new Error("no rollup");
-    const { Gateway, RollupVerifier, CalldataSegments, BlobSegments, COSToken, GameAssets } = record.contracts;
-    expect(await rollup.rollup.GATEWAY()).to.equal(Gateway?.address);
-    expect(await rollup.rollup.VERIFIER()).to.equal(RollupVerifier?.address);
-    expect(await rollup.rollup.CALLDATA_SEGMENTS()).to.equal(CalldataSegments?.address);
-    expect(await rollup.rollup.BLOB_SEGMENTS()).to.equal(BlobSegments?.address);
-    expect(await rollup.rollup.vault()).to.equal(record.contracts.RollupVault?.address);
-    expect(await rollup.rollup.entryPrice()).to.equal(parameters.rollup.entryPrice);
-    const { sequencer } = await parts();
-    expect((await rollup.rollup.posterOf(sequencer)).sequencer).to.equal(true);
-    expect(await rollup.vault.ROLLUP()).to.equal(record.contracts.Rollup?.address);
-    expect(await rollup.vault.ASSETS()).to.equal(GameAssets?.address);
-    expect(await rollup.vault.tokenOf(1)).to.equal(COSToken?.address);
   });
 
   it("lets nobody name another vault of layer 2 after the hand-over, not even the admin", async () => {

@@ -1,11 +1,12 @@
 import { expect } from "chai";
-import { type JsonRpcProvider } from "ethers";
+import type { JsonRpcProvider } from "ethers";
 import { artifacts } from "hardhat";
 import { resolve } from "node:path";
 import { buildCompilations } from "../../deploy/build/compilation";
 import { buildArtifacts } from "../../deploy/contracts";
 import { CREATE2_PROXY } from "../../protocol/chains";
-import { deployChain, handOver, openLane, type DeploymentOptions } from "../../deploy/deployment";
+import { deployChain, handOver, openLane } from "../../deploy/deployment";
+import type { DeploymentOptions } from "../../deploy/run";
 import { genesisOf, publishEpoch, registerOperator } from "../../deploy/operators";
 import { localParameters } from "../../deploy/parameters";
 import { LOCAL_LANE_LIMITS } from "../../deploy/parameters/lanes";

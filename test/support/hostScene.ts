@@ -1,10 +1,10 @@
-import { type RequestListener } from "node:http";
+import type { RequestListener } from "node:http";
 import { parseEther } from "ethers";
 import fastify from "fastify";
 import type { GridParcel } from "../../protocol/api/grid";
 import type { NamedBy } from "../../protocol/api/hostApi";
 import { fileIdOf } from "../../protocol/files/blocks";
-import { type FileId } from "../../protocol/files/cid";
+import type { FileId } from "../../protocol/files/cid";
 import { jsonFile } from "../../protocol/world/scene";
 import { answerErrors } from "../../runtime/http/httpError";
 import { systemClock } from "../../runtime/systemClock";

@@ -1,7 +1,8 @@
 import { expect } from "chai";
 import hre, { ethers } from "hardhat";
 import { Wallet, id, parseEther } from "ethers";
-import { deploy, type DeploymentEvent } from "../../deploy/deployment";
+import { deploy } from "../../deploy/deployment";
+import type { DeploymentEvent } from "../../deploy/run";
 import { accountsOf } from "../../tasks/signers/accounts";
 import type { TaskSigner } from "../../tasks/signers/accounts";
 import { openSession, type Session } from "../../tasks/session";

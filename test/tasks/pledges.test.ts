@@ -2,7 +2,7 @@ import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { MaxUint256, parseEther } from "ethers";
-import { type Deployment } from "../../deploy/deployment";
+import type { Deployment } from "../../deploy/deployment";
 import type { PledgeResult } from "../../tasks/cos/pledge";
 import type { WithdrawResult } from "../../tasks/cos/withdraw";
 import { refusal, run, deployed } from "./support";

@@ -10,7 +10,7 @@ import { TaskError } from "../../tasks/taskError";
 import { homeParameters, optionsFor, startValidators, testArtifacts } from "../support/scenes/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
 import { errorOf } from "../support/refusal";
-import { type DeploymentParameters } from "../../deploy/parameters";
+import type { DeploymentParameters } from "../../deploy/parameters";
 
 export interface TasksFixture {
   readonly deployment: Deployment;

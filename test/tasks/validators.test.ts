@@ -4,7 +4,7 @@ import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { Wallet, ZeroAddress, id, parseEther } from "ethers";
-import { type Deployment } from "../../deploy/deployment";
+import type { Deployment } from "../../deploy/deployment";
 import { CORE_NODE, consentOf } from "../../deploy/operators";
 import { writeKeystore } from "../../runtime/config/keystore";
 import { heldBy } from "../../tasks/node/coreNode";

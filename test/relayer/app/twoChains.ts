@@ -1,6 +1,6 @@
 import { stringify } from "yaml";
 import { parseConfig } from "../../../relayer/app/loadConfig";
-import { type RelayerConfig } from "../../../relayer/config/config";
+import type { RelayerConfig } from "../../../relayer/config/config";
 import { recordFile } from "../../support/recordFile";
 
 /** Parses the configuration of two local chains with a lane. `chain` changes chain 1 or 2, `change` the rest. */

@@ -10,7 +10,7 @@ import type { SidecarBlob, TransactionCall } from "../../../runtime/ports";
 import { createKzg } from "../../../relayer/layer2/kzg/kzg";
 import { startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
 import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
-import { type TransactionStore } from "../../../runtime/sender/transactionStore";
+import type { TransactionStore } from "../../../runtime/sender/transactionStore";
 import { QUICK, emptyStore, executedOn } from "./senderRig";
 
 const CHAIN_ID = 31_502;

@@ -1,6 +1,6 @@
-import { type Wallet } from "ethers";
-import { type LocalNode } from "../../../devnet/nodes/nodes";
-import { type TransactionStore } from "../../../runtime/sender/transactionStore";
+import type { Wallet } from "ethers";
+import type { LocalNode } from "../../../devnet/nodes/nodes";
+import type { TransactionStore } from "../../../runtime/sender/transactionStore";
 import { systemClock } from "../../../runtime/systemClock";
 import { Store } from "../../../relayer/store/store";
 

@@ -39,7 +39,7 @@ import {
   type WorkTerms,
 } from "../../../protocol/layer2/batches/workClock";
 import { NO_HALT, type Halt } from "../../../protocol/layer2/transition/gameClock";
-import { type LeafOf } from "../../../protocol/layer2/ledger/leaves";
+import type { LeafOf } from "../../../protocol/layer2/ledger/leaves";
 
 export const SCOPE = `${DOMAIN.chainId}:${DOMAIN.verifyingContract}`;
 const WORK: WorkTerms = { rates: WORK_RATES, challengeSeconds: 604_800n };

@@ -2,7 +2,7 @@ import { Wallet, id } from "ethers";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
-import { type Rotation } from "../../../protocol/crosschain/header";
+import type { Rotation } from "../../../protocol/crosschain/header";
 import { sortSigners } from "../../../protocol/crosschain/quorum";
 import type { CassiniEvent } from "../../../relayer/cassini/cassiniEvents";
 import { targetOf } from "../../../relayer/cassini/lane";

@@ -1,6 +1,6 @@
 import { id } from "ethers";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
-import { type Header } from "../../../protocol/crosschain/header";
+import type { Header } from "../../../protocol/crosschain/header";
 import type { AttestationSigner } from "../../../runtime/ports";
 import type { StoredMessage, StoredResult } from "../../../relayer/store/repositories/blockRepository";
 import { KeySigner } from "../../../runtime/config/keystore";

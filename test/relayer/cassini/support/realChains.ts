@@ -14,7 +14,7 @@ import { interoperableAddress, messageId } from "../../../../protocol/crosschain
 import { ATTRIBUTES } from "../../../../protocol/crosschain/messageAttributes";
 import type { LocalNode } from "../../../../devnet/nodes/nodes";
 import { accountOf, providerAt } from "../../../support/localAccounts";
-import { type CassiniChain } from "../../../../relayer/cassini/cassiniRun";
+import type { CassiniChain } from "../../../../relayer/cassini/cassiniRun";
 import { EndpointQuorum } from "../../../../runtime/chain/endpointQuorum";
 import { NonceSender } from "../../../../runtime/sender/sender";
 import { realClock, type Operator } from "../../../support/scenes/operators";

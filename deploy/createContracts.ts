@@ -1,0 +1,155 @@
+import { keccak256, type TransactionReceipt } from "ethers";
+import { interfaceOf, type ContractName } from "./contracts";
+import { create2Address, create2Call, ensureCreate2Proxy, saltOf, joinHex } from "./transactions/create2";
+import { creationsOf } from "./creations";
+import { DeploymentError } from "./deploymentError";
+import { recordableArgs, type ContractRecord } from "./record/record";
+import { revertData } from "../protocol/revertData";
+import { SAMPLE_CALL_GAS } from "../protocol/game/sampleCallGas";
+import type { Run } from "./run";
+
+/** Creates and records each contract that the record lacks. */
+export async function createContracts(run: Run): Promise<void> {
+  const { parameters } = run.options;
+  const creations = creationsOf(parameters, run.deployer, run.artifacts);
+
+  let hasProxy = false;
+  const addresses: Partial<Record<ContractName, string>> = {};
+  for (const { name, args } of creations) {
+    // `World` takes a game's number too, and a local chain's samples are to be the first games.
+    if (name === "World") await registerSamples(run);
+    const values = await args(addresses);
+    const initCode = await initCodeOf(run, name, values);
+    const address = create2Address(saltOf(parameters.salt, run.deployer, name), initCode);
+    addresses[name] = address;
+    const recorded = run.record.contracts[name];
+    if (recorded !== undefined && recorded.address !== address) {
+      const changed = await changedArguments(run, name, recorded.args, values);
+      throw new DeploymentError(
+        `${name} is recorded at ${recorded.address}, but the present parameters, code and deployer lead to ${address}` +
+          `${changed.map((each) => `, ${each}`).join("")}: restore them, or set DEPLOYMENT_SALT and remove the record to ` +
+          "deploy a second time",
+      );
+    }
+    if (recorded !== undefined) {
+      await run.observe({ step: `create ${name}`, phase: "done" });
+      continue;
+    }
+    if (!hasProxy) await ensureCreate2Proxy(run.options.signer, run.provider, parameters.live);
+    hasProxy = true;
+    await create(run, name, address, values, initCode);
+  }
+}
+
+/** Lists the constructor arguments whose recorded values differ from those of the parameters now. */
+async function changedArguments(
+  run: Run,
+  name: ContractName,
+  recorded: readonly unknown[],
+  values: readonly unknown[],
+): Promise<readonly string[]> {
+  const { inputs } = interfaceOf((await run.artifacts(name)).abi).deploy;
+  const [before, now] = [recorded, recordableArgs(values)].map((args) => args.map((arg) => JSON.stringify(arg)));
+  return inputs.flatMap(({ name: argument }, i) =>
+    before?.[i] === now?.[i] ? [] : [`created with ${argument} ${before?.[i]} and not ${now?.[i]}`],
+  );
+}
+
+/** Registers the sample games of a local chain: the deployer is their developer, which is no role. */
+async function registerSamples(run: Run): Promise<void> {
+  for (const [index, name] of (run.options.parameters.games?.samples ?? []).entries()) {
+    const step = `register ${name}`;
+    const registry = await run.contract("GameRegistry");
+    if ((await registry.gameCount()) > index) {
+      await run.observe({ step, phase: "done" });
+      continue;
+    }
+    const rules = run.record.contracts[name]?.address ?? "";
+    const uri = `data:application/json,${encodeURIComponent(JSON.stringify({ name }))}`;
+    const gas = SAMPLE_CALL_GAS[name];
+    const data = registry.interface.encodeFunctionData("registerGame", [rules, 0, gas, uri, index + 1]);
+    await run.send(step, { to: await registry.getAddress(), data });
+  }
+}
+
+async function create(
+  run: Run,
+  name: ContractName,
+  address: string,
+  args: readonly unknown[],
+  initCode: string,
+): Promise<void> {
+  const step = `create ${name}`;
+  const { parameters } = run.options;
+  let receipt: TransactionReceipt | undefined;
+  if ((await run.provider.getCode(address)) === "0x") {
+    await begin(run);
+    await rehearse(run, name, initCode);
+    const call = create2Call(saltOf(parameters.salt, run.deployer, name), initCode);
+    // Another run of this deployment may be faster: the code at this address can be no other.
+    receipt = await run.send(step, call, async () => (await run.provider.getCode(address)) !== "0x");
+  }
+  const code = await run.provider.getCode(address);
+  if (code === "0x") throw new DeploymentError(`${name} was not created at ${address}: see ${receipt?.hash}`);
+  const created: ContractRecord = {
+    address,
+    block: receipt?.blockNumber ?? (await creationBlock(run, address)),
+    ...(receipt === undefined ? {} : { transaction: receipt.hash }),
+    args: recordableArgs(args),
+    codeHash: keccak256(code),
+    ...(await run.options.origin?.(name)),
+  };
+  await run.save({ ...run.record, contracts: { ...run.record.contracts, [name]: created } });
+  await run.observe({ step, phase: "recorded" });
+}
+
+/** Remembers before the first transaction from when on to look for what an interrupted run created. */
+async function begin(run: Run): Promise<void> {
+  const { begun, contracts } = run.record;
+  if (begun !== undefined || Object.keys(contracts).length > 0) return;
+  await run.save({ ...run.record, begun: await run.provider.getBlockNumber() });
+}
+
+/** The proxy hides why a constructor reverts; a call without a recipient shows it. */
+async function rehearse(run: Run, name: ContractName, initCode: string): Promise<void> {
+  try {
+    await run.provider.call({ from: run.deployer, data: initCode });
+  } catch (cause) {
+    const data = revertData(cause);
+    const { abi } = await run.artifacts(name);
+    const known = data === undefined ? null : interfaceOf(abi).parseError(data);
+    const reason = known === null ? (cause as Error).message : `${known.name}(${known.args.join(", ")})`;
+    throw new DeploymentError(`the constructor of ${name} refuses its parameters: ${reason}`, { cause });
+  }
+}
+
+/**
+ * First block with code at `address`, by bisection: for a creation that was not recorded. Where the endpoint keeps no state
+ * that old, as public ones of BSC, the block of what was created before it.
+ */
+async function creationBlock(run: Run, address: string): Promise<number> {
+  const { begun, contracts } = run.record;
+  const known = [begun, ...Object.values(contracts).map(({ block }) => block)].filter((block) => block !== undefined);
+  const floor = known.length === 0 ? undefined : Math.max(...known);
+  let [without, has] = [(floor ?? 0) - 1, await run.provider.getBlockNumber()];
+  try {
+    while (has - without > 1) {
+      const middle = Math.floor((without + has) / 2);
+      if ((await run.provider.getCode(address, middle)) === "0x") without = middle;
+      else has = middle;
+    }
+  } catch {
+    if (floor !== undefined) return floor;
+    // The endpoint keeps no old state: where it began to be missing is a lower bound only of what it can serve.
+    throw new DeploymentError(
+      `${address} exists, but its creation block is not in reach of this endpoint: restore the record, or use an ` +
+        "endpoint that keeps old state",
+    );
+  }
+  return has;
+}
+
+async function initCodeOf(run: Run, name: ContractName, args: readonly unknown[]): Promise<string> {
+  const { abi, bytecode } = await run.artifacts(name);
+  return joinHex(bytecode, interfaceOf(abi).encodeDeploy(args));
+}
