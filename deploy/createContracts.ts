@@ -6,7 +6,7 @@ import { DeploymentError } from "./deploymentError";
 import { recordableArgs, type ContractRecord } from "./record/record";
 import { revertData } from "../protocol/revertData";
 import { SAMPLE_CALL_GAS } from "../protocol/game/sampleCallGas";
-import type { Run } from "./run";
+import type { Run } from "./deploymentRun";
 
 /** Creates and records each contract that the record lacks. */
 export async function createContracts(run: Run): Promise<void> {

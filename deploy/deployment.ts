@@ -6,7 +6,7 @@ import type { DeploymentParameters } from "./parameters";
 import { NO_FEES, type LaneParameters } from "./parameters/lanes";
 import { ADMIN_ROLE, CONTRACT_ROLES, ROLES } from "./roles/roles";
 import { createContracts } from "./createContracts";
-import { Run, deployerOf, type DeploymentOptions } from "./run";
+import { Run, deployerOf, type DeploymentOptions } from "./deploymentRun";
 
 export interface Deployment extends DeployedContracts {
   readonly parameters: DeploymentParameters;

@@ -1,5 +1,5 @@
 import { buildArtifacts, connect } from "../deploy/contracts";
-import type { DeploymentOptions } from "../deploy/run";
+import type { DeploymentOptions } from "../deploy/deploymentRun";
 import type { DeploymentParameters } from "../deploy/parameters";
 import type { DeploymentRecord } from "../deploy/record/record";
 import { DecisionReader, withDecision } from "../deploy/roles/decisions";

@@ -6,7 +6,7 @@ import { Wallet, type Signer } from "ethers";
 import { stringify } from "yaml";
 import { buildArtifacts, type ArtifactSource } from "../deploy/contracts";
 import { deployChain, handOver, openLane, type Deployment } from "../deploy/deployment";
-import type { DeploymentOptions } from "../deploy/run";
+import type { DeploymentOptions } from "../deploy/deploymentRun";
 import { genesisOf, publishEpoch, registerOperator } from "../deploy/operators";
 import { localParameters, type DeploymentParameters } from "../deploy/parameters";
 import { LIVE_GAMES } from "../deploy/parameters/games";

@@ -2,7 +2,7 @@ import { task } from "hardhat/config";
 import { formatEther, formatUnits } from "ethers";
 import { buildCompilations } from "../deploy/build/compilation";
 import { deploy, type Deployment } from "../deploy/deployment";
-import { deployerOf, type DeploymentEvent } from "../deploy/run";
+import { deployerOf, type DeploymentEvent } from "../deploy/deploymentRun";
 import { feesOf, noMoreThan } from "../deploy/transactions/gasPrice";
 import { buildOrigin } from "../deploy/record/origin";
 import { preflight } from "../deploy/preflight";

@@ -15,7 +15,7 @@ import { ensureCreate2Proxy } from "../../deploy/transactions/create2";
 import { CREATE2_PROXY } from "../../protocol/chains";
 import type { ContractName } from "../../deploy/contracts";
 import { deploy, deployChain, handOver, openLane } from "../../deploy/deployment";
-import type { DeploymentEvent } from "../../deploy/run";
+import type { DeploymentEvent } from "../../deploy/deploymentRun";
 import { memoryRecorder, type DeploymentRecord } from "../../deploy/record/record";
 import { ADMIN_ROLE, ROLES } from "../../deploy/roles/roles";
 import { readWiring } from "../../deploy/wiring";

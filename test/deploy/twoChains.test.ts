@@ -6,7 +6,7 @@ import { buildCompilations } from "../../deploy/build/compilation";
 import { buildArtifacts } from "../../deploy/contracts";
 import { CREATE2_PROXY } from "../../protocol/chains";
 import { deployChain, handOver, openLane } from "../../deploy/deployment";
-import type { DeploymentOptions } from "../../deploy/run";
+import type { DeploymentOptions } from "../../deploy/deploymentRun";
 import { genesisOf, publishEpoch, registerOperator } from "../../deploy/operators";
 import { localParameters } from "../../deploy/parameters";
 import { LOCAL_LANE_LIMITS } from "../../deploy/parameters/lanes";

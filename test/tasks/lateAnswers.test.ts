@@ -2,7 +2,7 @@ import { expect } from "chai";
 import hre, { ethers } from "hardhat";
 import { Wallet, id, parseEther } from "ethers";
 import { deploy } from "../../deploy/deployment";
-import type { DeploymentEvent } from "../../deploy/run";
+import type { DeploymentEvent } from "../../deploy/deploymentRun";
 import { accountsOf } from "../../tasks/signers/accounts";
 import type { TaskSigner } from "../../tasks/signers/accounts";
 import { openSession, type Session } from "../../tasks/session";

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { type JsonRpcProvider, Wallet, id, parseEther, toQuantity } from "ethers";
 import { deploy } from "../../../deploy/deployment";
-import type { DeploymentEvent } from "../../../deploy/run";
+import type { DeploymentEvent } from "../../../deploy/deploymentRun";
 import { localParameters } from "../../../deploy/parameters";
 import { memoryRecorder } from "../../../deploy/record/record";
 import { sortSigners } from "../../../protocol/crosschain/quorum";

@@ -2,7 +2,7 @@ import { artifacts, ethers } from "hardhat";
 import { Wallet, getAddress, id, type Signer } from "ethers";
 import { compiledName, type ArtifactSource, type ContractArtifact } from "../../../deploy/contracts";
 import { deploy, deployChain, type Deployment } from "../../../deploy/deployment";
-import type { DeploymentOptions } from "../../../deploy/run";
+import type { DeploymentOptions } from "../../../deploy/deploymentRun";
 import { publishEpoch, registerOperator } from "../../../deploy/operators";
 import { localParameters, type DeploymentParameters } from "../../../deploy/parameters";
 import { LOCAL_LANE_LIMITS, type LaneParameters } from "../../../deploy/parameters/lanes";

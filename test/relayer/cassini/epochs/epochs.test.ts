@@ -4,7 +4,7 @@ import { artifacts } from "hardhat";
 import { resolve } from "node:path";
 import { buildArtifacts } from "../../../../deploy/contracts";
 import { deployChain, openLane, type Deployment } from "../../../../deploy/deployment";
-import type { DeploymentOptions } from "../../../../deploy/run";
+import type { DeploymentOptions } from "../../../../deploy/deploymentRun";
 import { genesisOf, publishEpoch, registerOperator } from "../../../../deploy/operators";
 import { localParameters } from "../../../../deploy/parameters";
 import { LOCAL_LANE_LIMITS } from "../../../../deploy/parameters/lanes";
