@@ -3,6 +3,7 @@ import { KIND, equipmentId } from "../../protocol/game/assetId";
 import type { LedgerAccount } from "../layer2/ledgerAccount";
 import { Layer2 } from "../layer2/layer2";
 import { ASSET } from "../layer2/rollupClient";
+import { firstItems } from "../layer2/sequencerApi";
 import { CommandError } from "./commandError";
 import { defineQuests } from "./defineQuests";
 import { GAME_FILE, type GameSource } from "./packGame";
@@ -86,6 +87,6 @@ async function mint(
 
 /** Finds the account's leaf with most pieces: strangers can give it others. */
 async function stockOf(account: LedgerAccount, id: bigint) {
-  const items = (await account.items()).leaves.filter((leaf) => leaf.kind === "Item");
+  const { rows: items } = await firstItems((after) => account.items(after));
   return items.filter((item) => item.id === id && item.amount > 0n).sort((a, b) => Number(b.amount - a.amount))[0];
 }

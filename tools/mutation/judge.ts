@@ -36,7 +36,7 @@ export class Judge {
   }
 
   /**
-   * @param hasSurvived Whether the mutant is recorded as a survivor: then a reason for its equivalence needs no new run.
+   * @param hasSurvived True if the mutant is recorded as a survivor: then a reason for its equivalence needs no new run.
    * @throws if a file fails without any mutant.
    */
   async verdictOf(mutant: Mutant, hasSurvived: boolean): Promise<Verdict> {

@@ -9,7 +9,7 @@ interface Statement {
   readonly start: number;
   readonly end: number;
   readonly lines: readonly [first: number, last: number];
-  /** Whether it is a branch or a loop's body without braces. */
+  /** True for a branch or a loop's body without braces. */
   readonly isBare: boolean;
 }
 

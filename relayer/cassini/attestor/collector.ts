@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { getAddress } from "ethers";
+import { headerPositions } from "../../../protocol/crosschain/equivocation";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import type { Attestation, AttestationPeer, ChainReader, Clock } from "../../../runtime/ports";
 import type { Store } from "../../store/store";
@@ -60,7 +61,8 @@ export class Collector {
       return;
     }
     const checked = await this.check(page, signal);
-    const signatures = await this.keep(checked);
+    let signatures = 0;
+    for (const part of consistentParts(checked)) signatures += await this.keep(part);
     const newest = checked.reduce((max, { header }) => (header.sourceBlock > max ? header.sourceBlock : max), 0n);
     const moved = newest > this.after;
     if (moved) this.after = newest;
@@ -143,4 +145,18 @@ export class Collector {
       (await store.attestations.collect(this.lane, evidence, 2 * UNVERIFIED_HEADERS))
     );
   }
+}
+
+/** Splits an answer wherever it contradicts itself: the store finds an equivocation only against what it has. */
+function* consistentParts(attestations: readonly Attestation[]): Generator<readonly Attestation[]> {
+  const [part, contents] = [[] as Attestation[], new Map<string, string>()];
+  for (const attestation of attestations) {
+    for (const { kind, position, content } of headerPositions(attestation.header, attestation.target)) {
+      const key = `${attestation.signer} ${kind} ${position}`;
+      if ((contents.get(key) ?? content) !== content) yield part.splice(0);
+      contents.set(key, content);
+    }
+    part.push(attestation);
+  }
+  yield part;
 }

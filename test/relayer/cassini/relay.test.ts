@@ -327,7 +327,9 @@ describe("runCassini over two model chains", () => {
     const twin = { ...header, acc: `0x${"11".repeat(32)}` };
     const mallory = attestationSigner("dave");
     const target = targetOf(THERE);
-    const peer = peerThatSays("mallory", () => [signedBy(header), signedBy(twin)]);
+    // Both come in one answer, and never again.
+    const unsaid = [header, twin];
+    const peer = peerThatSays("mallory", () => unsaid.splice(0).map(signedBy));
     const signedBy = (content: Header) => ({
       header: content,
       target,
