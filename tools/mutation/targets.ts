@@ -50,6 +50,11 @@ export const TARGETS: readonly Target[] = [
     tests: tests("crosschain", "send fees results deliver lanes quorum retry partial attacks"),
   },
   {
+    sources: ["SignerSet", "CompactSignature", "RecipientCall"].map((name) => `crosschain/libraries/${name}.sol`),
+    contracts: { CrosschainVectorsMock: "mocks/CrosschainVectorsMock.sol" },
+    tests: tests("crosschain", "vectors"),
+  },
+  {
     sources: ["qsc/QSC.sol", "qsc/QCPExchange.sol", "qsc/libraries/InboundLimit.sol"],
     contracts: { QSC: "qsc/QSC.sol" },
     tests: tests("qsc", "QSC QSCExchange QSCInbound"),

@@ -1,3 +1,4 @@
+import { anyUint } from "@nomicfoundation/hardhat-chai-matchers/withArgs";
 import { expect } from "chai";
 import { ZeroHash, concat, dataLength, dataSlice, keccak256, toBeHex } from "ethers";
 import { ethers } from "hardhat";
@@ -64,8 +65,12 @@ describe("Inbox.deliver", () => {
   it("reverts when the header is at or below the inbox, before it looks at signatures", async () => {
     const { gateway, remote, wallets } = await load(three);
     await gateway.deliver(encodeDelivery(remote.delivery(wallets, { to: 2n })));
-    for (const toSeq of [1n, 2n]) {
-      const delivery = remote.delivery(wallets, { header: remote.headerAt(toSeq) });
+    const nothingNew = [
+      ...[1n, 2n].map((toSeq) => remote.delivery(wallets, { header: remote.headerAt(toSeq) })),
+      remote.delivery(wallets, { header: remote.header({ ackSeq: 1n }), from: 4n }),
+      { ...remote.delivery(wallets, { from: 4n }), results: [{ first: 0n, last: 0n, failures: 0n, payout: PAYOUT }] },
+    ];
+    for (const delivery of nothingNew) {
       const unsigned = { ...delivery, signatures: `0x${"00".repeat(192)}` };
       await expect(gateway.deliver(encodeDelivery(unsigned))).to.be.revertedWithCustomError(
         gateway,
@@ -101,6 +106,7 @@ describe("Inbox.deliver", () => {
         .to.be.revertedWithCustomError(gateway, "DeliveryMalformed")
         .withArgs(length, 163);
     }
+    await expect(gateway.deliver(dataSlice(packed, 0, 163))).to.be.revertedWithCustomError(gateway, "SignaturesLength");
   });
 
   it("reverts when it ends before what it announces, at any byte, or goes on after it", async () => {
@@ -210,9 +216,9 @@ describe("Inbox.deliver", () => {
     const { gateway, remote, wallets, recipient } = await load(deployGatewayWithReceiver);
     remote.send({ recipient });
     remote.send({ recipient, gasLimit: 3_000_000n });
-    await expect(
-      gateway.deliver(encodeDelivery(remote.delivery(wallets)), { gasLimit: 2_500_000 }),
-    ).to.be.revertedWithCustomError(gateway, "InsufficientGas");
+    await expect(gateway.deliver(encodeDelivery(remote.delivery(wallets)), { gasLimit: 2_500_000 }))
+      .to.be.revertedWithCustomError(gateway, "InsufficientGas")
+      .withArgs(2n, anyUint, (3_000_000n * 64n) / 63n + 10_000n);
     expect((await gateway.laneState(REMOTE_CHAIN)).inSeq).to.equal(0n);
     await gateway.deliver(encodeDelivery(remote.delivery(wallets)), { gasLimit: 4_000_000 });
   });

@@ -1,3 +1,4 @@
+import { anyUint } from "@nomicfoundation/hardhat-chai-matchers/withArgs";
 import { expect } from "chai";
 import { ZeroAddress, concat, type Result } from "ethers";
 import { ethers } from "hardhat";
@@ -168,16 +169,18 @@ describe("Gateway lanes", () => {
 
     it("reverts when a message of these limits could not be delivered", async () => {
       const { gateway } = await load(deployGateway);
-      const isNumber = (value: unknown): boolean => typeof value === "bigint";
-      for (const limits of [
-        { ...LIMITS, maxGas: 16_000_000 },
-        { ...LIMITS, maxGas: 2 ** 32 - 1 },
-        { ...LIMITS, maxBytes: 100_000 },
-        { ...LIMITS, maxBytes: 2 ** 24 - 1 },
-      ]) {
-        await expect(gateway.setLimits(REMOTE_CHAIN, limits))
+      // Both fill a transaction exactly, beside 2,048 leaves, 4,096 bytes and 2,500,000 gas for the rest of a delivery.
+      const maxBytes = TX_BYTES - 2_048n * 32n - 4_096n - 58n;
+      const maxGas = ((TX_GAS - 2_500_000n - 64n * maxBytes) * 63n + 63n) / 64n;
+      await gateway.setLimits(REMOTE_CHAIN, { ...LIMITS, maxGas, maxBytes });
+      for (const [limits, gas, bytes] of [
+        [{ maxGas: maxGas + 1n, maxBytes }, TX_GAS + 1n, TX_BYTES],
+        [{ maxGas: maxGas - 63n, maxBytes: maxBytes + 1n }, TX_GAS, TX_BYTES + 1n],
+        [{ maxGas: 2 ** 32 - 1, maxBytes: 2 ** 24 - 1 }, anyUint, anyUint],
+      ] as const) {
+        await expect(gateway.setLimits(REMOTE_CHAIN, { ...LIMITS, ...limits }))
           .to.be.revertedWithCustomError(gateway, "LimitsUndeliverable")
-          .withArgs(isNumber, TX_GAS, isNumber, TX_BYTES);
+          .withArgs(gas, TX_GAS, bytes, TX_BYTES);
       }
     });
 

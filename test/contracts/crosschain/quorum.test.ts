@@ -205,6 +205,8 @@ describe("Quorum", () => {
         }
         const { data } = await factory.getDeployTransaction(...parameters(4));
         expect(await provider.call({ from: owner.address, data })).to.have.length.greaterThan(2);
+        await node.rpc("anvil_setChainId", [31_338]);
+        await node.rpc("eth_call", [await factory.getDeployTransaction(...parameters(1)), "latest"]);
         provider.destroy();
       } finally {
         await node.stop();
@@ -265,6 +267,7 @@ describe("Quorum", () => {
       await expect(genesisWith({ signers: [...rest, ZeroAddress] }))
         .to.be.revertedWithCustomError(gateway, "SignersNotAscending")
         .withArgs(3, ZeroAddress);
+      await genesisWith({ signers: [toBeHex(1, 20), ...rest] });
     });
 
     it("keeps sets of every size in their order", async () => {

@@ -82,6 +82,9 @@ describe("Outbox.sendMessage", () => {
         .to.be.revertedWithCustomError(gateway, "UnknownLane")
         .withArgs(chainId);
     }
+    const highest = (1n << 64n) - 1n;
+    await gateway.addLane(highest, RECIPIENT, LIMITS);
+    await gateway.sendMessage(interoperableAddress(highest, RECIPIENT), "0x", []);
   });
 
   it("reverts when there is no lane to the chain, or the address names none", async () => {

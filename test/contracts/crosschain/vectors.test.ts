@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import fc from "fast-check";
-import { concat, dataLength, dataSlice, getAddress, hexlify, id, keccak256, toBeHex } from "ethers";
+import { N, concat, dataLength, dataSlice, getAddress, hexlify, id, keccak256, toBeHex } from "ethers";
 import { decodeDelivery, encodeDelivery, type Delivery } from "../../../protocol/crosschain/delivery";
 import { encodeResult, extendAll, messageSeed, resultLeaf, resultSeed } from "../../../protocol/crosschain/hashChain";
 import { headerDigest, recoverSigner, rotationDigest } from "../../../protocol/crosschain/header";
@@ -317,8 +317,12 @@ describe("Assembly of the crosschain libraries", () => {
     });
     const random = fc.record({ digest: word, signature: fc.tuple(word, word).map((parts) => concat(parts)) });
     const length = fc.record({ digest: word, signature: payload });
+    const atBound = fc.record({
+      digest: word,
+      signature: fc.constantFrom(N / 2n, N / 2n + 1n).map((s) => concat([toBeHex(1n, 32), toBeHex(s, 32)])),
+    });
     await fc.assert(
-      fc.asyncProperty(fc.oneof(good, broken, random, length), async ({ digest, signature }) => {
+      fc.asyncProperty(fc.oneof(good, broken, random, length, atBound), async ({ digest, signature }) => {
         expect(await mock.recover(digest, signature)).to.equal(await mock.recoverPlain(digest, signature));
       }),
       { ...options, numRuns: 150 },

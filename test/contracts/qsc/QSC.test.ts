@@ -1,4 +1,4 @@
-import { loadFixture, mine, time } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, mine, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import type { HardhatEthersSigner } from "@nomicfoundation/hardhat-ethers/signers";
 import { expect } from "chai";
 import { MaxUint256, ZeroAddress, ZeroHash } from "ethers";
@@ -68,6 +68,7 @@ describe("QSC", function () {
       await expect(factory.deploy(paramsOf(of, { cap: MAX_SUPPLY + 1n }), homeGateway))
         .to.be.revertedWithCustomError(factory, "CapOutOfRange")
         .withArgs(MAX_SUPPLY + 1n, MAX_SUPPLY);
+      await factory.deploy(paramsOf(of, { cap: MAX_SUPPLY }), homeGateway);
     });
 
     it("reverts with holdings above the cap", async function () {
@@ -235,6 +236,7 @@ describe("QSC", function () {
       await expect(home.connect(freezer).unfrozen(alice, 4n))
         .to.be.revertedWithCustomError(home, "UnfreezeExceedsFrozen")
         .withArgs(4n, 3n);
+      await expect(home.connect(freezer).unfrozen(alice, 3n)).to.emit(home, "Frozen").withArgs(alice, 0n);
     });
 
     it("releases a part", async function () {
@@ -259,6 +261,7 @@ describe("QSC", function () {
         .to.emit(home, "Unfrozen")
         .withArgs(alice, MaxUint256 - 1n);
       expect(await home.getFrozenTokens(alice)).to.equal(1n);
+      await expect(asFreezer.setFrozenTokens(alice, 1n)).not.to.emit(home, "Unfrozen");
     });
   });
 
@@ -287,6 +290,22 @@ describe("QSC", function () {
       await expect(home.connect(alice).transfer(bob, SUPPLY + 1n))
         .to.be.revertedWithCustomError(home, "ERC20InsufficientBalance")
         .withArgs(alice, SUPPLY, SUPPLY + 1n);
+    });
+
+    it("keeps a single unit until it is released, as its history shows, also at the lowest address", async function () {
+      const { home, freezer, alice } = await loadFixture(deployEnds);
+      const lowest = await ethers.getImpersonatedSigner(ethers.toBeHex(1, 20));
+      await setBalance(lowest.address, ethers.WeiPerEther);
+      await home.connect(alice).transfer(lowest, 1n);
+      await home.connect(freezer).frozen(lowest, 1n);
+      await expect(home.connect(lowest).transfer(alice, 1n))
+        .to.be.revertedWithCustomError(home, "ERC7943InsufficientUnfrozenBalance")
+        .withArgs(lowest, 1n, 0n);
+      await home.connect(freezer).unfrozen(lowest, 1n);
+      await home.connect(lowest).transfer(alice, 1n);
+      const sent = await home.clock();
+      await mine();
+      expect([await home.balanceOfAt(lowest, sent - 1n), await home.balanceOfAt(lowest, sent)]).to.deep.equal([1n, 0n]);
     });
 
     it("spends what is not frozen, and receives", async function () {

@@ -3,6 +3,7 @@ import { expect } from "chai";
 import { MaxUint256, ZeroAddress, concat, id, toBeHex } from "ethers";
 import { ethers } from "hardhat";
 import { interoperableAddress } from "../../../protocol/crosschain/message";
+import { REMOTE_CHAIN, deployGateway } from "../../support/contracts/crosschain";
 import {
   ADMIN_DELAY,
   CAP,
@@ -163,11 +164,26 @@ describe("QSC exchange", function () {
       const sendId = await sendIdOf(home, exchange);
       const sent = await homeGateway.messageOf(sendId);
       expect(sent.deadline).to.equal(deadline);
+      expect(sent.gasLimit).to.equal(250_000n);
       expect(sent.reclaimable).to.equal(true);
       await time.increaseTo(deadline + 1n);
       await homeGateway.deliver(sendId, remoteGateway);
       expect(await remote.totalSupply()).to.equal(0n);
       await expect(home.qcpReclaim(sendId)).to.changeTokenBalance(home, alice, 30n);
+    });
+  });
+
+  describe("qcpFeeWith", function () {
+    it("quotes for linked chains only, and for at least 250,000 gas", async function () {
+      const of = await loadFixture(deployEnds);
+      const { gateway } = await deployGateway();
+      await gateway.setFees(REMOTE_CHAIN, { base: 0n, perGas: 1n, perByte: 0n });
+      const token = await ethers.deployContract("QSC", [paramsOf(of), gateway], of.linker);
+      await expect(token.qcpFeeWith(REMOTE_CHAIN, 0n))
+        .to.be.revertedWithCustomError(token, "ChainNotLinked")
+        .withArgs(REMOTE_CHAIN);
+      await token.link(REMOTE_CHAIN, of.remote, UNLIMITED);
+      expect(await token.qcpFeeWith(REMOTE_CHAIN, 0n)).to.equal(250_000n * 1_000_000n);
     });
   });
 
