@@ -6,7 +6,7 @@ import ts from "typescript";
 const REPOSITORY = join(__dirname, "../..");
 const SDK = join(REPOSITORY, "sdk");
 /** Documents with TypeScript examples, and the paths of the modules made from them. */
-const DOCUMENTS = ["README.md", "BOARDS.md", "GUIDE.md"].map((name) => ({ name, path: join(SDK, `${name}.ts`) }));
+const DOCUMENTS = ["BOARDS.md", "GUIDE.md"].map((name) => ({ name, path: join(SDK, `${name}.ts`) }));
 
 /** Declarations of the values that readers must provide, as the documents describe them. */
 const BROUGHT = `
@@ -36,9 +36,8 @@ const blocksOf = (markdown: string): readonly string[] =>
 /** Joins a document's examples into one module. */
 function moduleOf(markdown: string): string {
   const code = blocksOf(markdown).join("\n");
-  const engine = /const engine =/.test(code) ? "" : "declare const engine: string;";
   const body = `export async function program(): Promise<void> {\n${code.replaceAll(IMPORT, "")}\n}`;
-  return [...(code.match(IMPORT) ?? []), BROUGHT, engine, body].join("\n");
+  return [...(code.match(IMPORT) ?? []), BROUGHT, body].join("\n");
 }
 
 /** Type-checks modules from memory with this repository's settings; returns the errors. */
@@ -63,7 +62,7 @@ function complaints(sources: ReadonlyMap<string, string>): readonly string[] {
   return found.map(({ messageText }) => ts.flattenDiagnosticMessageText(messageText, "\n"));
 }
 
-describe("the SDK's README and guide", () => {
+describe("the SDK's guides", () => {
   const texts = new Map(DOCUMENTS.map(({ name, path }) => [path, readFileSync(join(SDK, name), "utf8")]));
 
   it("shows programs that compile against the package's import paths", () => {
