@@ -57,6 +57,83 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "only a plan of one run has an interval below an hour, and one missed run ends it",
     ],
   ],
+  "layer2/RollupVault.sol": [
+    [
+      "for (uint256 i = 0; i < count; ++i) if (_tokens[i] == token) revert AssetListedAlready(token, uint32(i));",
+      "for (uint256 i = 1; i < count; ++i) if (_tokens[i] == token) revert AssetListedAlready(token, uint32(i));",
+      "asset 0 is the zero address, which has no code and is refused before",
+    ],
+    [
+      "(address receiver, ) = ASSETS.royaltyInfo(itemId, 0);",
+      "(address receiver, ) = ASSETS.royaltyInfo(itemId, 1);",
+      "the receiver does not depend on the price",
+    ],
+  ],
+  "layer2/libraries/ItemPayment.sol": [
+    [
+      "paid := call(GAS, assets, 0, add(input, 32), mload(input), 0, 0)",
+      "paid := call(GAS, assets, 0, add(input, 32), mload(input), 1, 0)",
+      "the offset of an empty output is not used",
+    ],
+    [
+      "paid := call(GAS, assets, 0, add(input, 32), mload(input), 0, 0)",
+      "paid := call(GAS, assets, 0, add(input, 32), mload(input), 0, 1)",
+      "writes a byte of scratch space that nothing reads",
+    ],
+  ],
+  "layer2/Rollup.sol": [
+    [
+      "if (latest.time > least) least = latest.time;",
+      "if (latest.time >= least) least = latest.time;",
+      "assigns an equal value",
+    ],
+    [
+      "if (reachedAt < since) since = reachedAt;",
+      "if (reachedAt <= since) since = reachedAt;",
+      "assigns an equal value",
+    ],
+    [
+      "if (frozen) word |= 1 << 240;",
+      "if (frozen) word |= 2 << 240;",
+      "every reader takes any bit of the flag's byte as true",
+    ],
+  ],
+  "layer2/EntryQueue.sol": [
+    [
+      "if (burned != 0) Address.sendValue(payable(BURNED), burned);",
+      "if (true) Address.sendValue(payable(BURNED), burned);",
+      "sends 0 to an address without code",
+    ],
+    [
+      "if (burned != 0) Address.sendValue(payable(BURNED), burned);",
+      "if (burned != 1) Address.sendValue(payable(BURNED), burned);",
+      "a multiple of a meter is never 1, and 0 goes to an address without code",
+    ],
+  ],
+  "token/libraries/BoundedPayment.sol": [
+    [
+      "paid := call(limit, to, amount, 0, 0, 0, 0)",
+      "paid := call(limit, to, amount, 1, 0, 0, 0)",
+      "the offset of an empty input is not used",
+    ],
+    [
+      "paid := call(limit, to, amount, 0, 0, 0, 0)",
+      "paid := call(limit, to, amount, 0, 0, 1, 0)",
+      "the offset of an empty output is not used",
+    ],
+    [
+      "paid := call(limit, to, amount, 0, 0, 0, 0)",
+      "paid := call(limit, to, amount, 0, 0, 0, 1)",
+      "writes a byte of scratch space that nothing reads",
+    ],
+    ["mstore(0, 0)", "mstore(1, 0)", "the word counts only if the answer has overwritten all of it"],
+    ["mstore(0, 0)", "mstore(0, 1)", "the word counts only if the answer has overwritten all of it"],
+    [
+      "paid := and(paid, or(silent, and(gt(returndatasize(), 31), eq(mload(0), 1))))",
+      "paid := and(paid, or(silent, and(gt(returndatasize(), 1), eq(mload(0), 1))))",
+      "a short answer leaves the word's last byte 0, so the word is not 1",
+    ],
+  ],
   "token/Payouts.sol": [
     [
       "if (amount != 0) _setOwed(account, token, _owedTo(account, token) + amount);",

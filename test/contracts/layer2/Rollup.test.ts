@@ -13,6 +13,7 @@ describe("Rollup", () => {
     const { layer2, ...fixture } = await loadPlayed();
     const { rollup, sequencer, prover } = fixture;
     const first = layer2.batches[1]!;
+    await expect(rollup.deploymentTransaction()).to.emit(rollup, "BatchPosted").withArgs(0, hashOf(fixture.beginning));
     expect(await rollup.batchHashOf(0)).to.equal(hashOf(fixture.beginning));
     expect(await rollup.batchHashOf(2)).to.equal(first.hash);
 

@@ -78,6 +78,12 @@ describe("certificates", () => {
     await expect(certify(of(0b1011n))).to.emit(rollup, "BatchCertified");
   });
 
+  it("need four of five members: two thirds are rounded up", async () => {
+    const { rollup, wallets, domain, posted, epoch } = await loadFixture(deployCertified);
+    const { signers, signatures } = signBits(wallets, 0b11110n, digestOf({ domain }, posted.hash, 1n, epoch));
+    await expect(rollup.certify(posted.batch, epoch, signers, signatures)).to.emit(rollup, "BatchCertified");
+  });
+
   it("are for one batch, one number, one epoch", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, wallets, gateway } = played;
@@ -107,6 +113,8 @@ describe("certificates", () => {
     const changed = { ...posted.batch, segments: 2 };
     await expect(rollup.certify(changed, 1, signers, signatures)).to.be.revertedWithCustomError(rollup, "NotCanonical");
     const validUntil = await gateway.epochValidUntil(1);
+    await time.setNextBlockTimestamp(validUntil);
+    await expect(rollup.certify(posted.batch, 1, signers, signatures)).to.emit(rollup, "BatchCertified");
     await time.setNextBlockTimestamp(validUntil + 1n);
     await expect(rollup.certify(posted.batch, 1, signers, signatures))
       .to.be.revertedWithCustomError(rollup, "CertificateFromOldEpoch")
@@ -190,6 +198,10 @@ describe("slashing of certifiers", () => {
     await expect(slashing.proveFalseCertificate(posted.hash, 1, epoch, foreign))
       .to.be.revertedWithCustomError(errors, "UnknownSigner")
       .withArgs(nobody.address);
+    await register(registry, others[0]!);
+    await expect(slashing.proveFalseCertificate(posted.hash, 1, epoch, foreign))
+      .to.be.revertedWithCustomError(errors, "NotInEpoch")
+      .withArgs(nobody.address, epoch);
     const later = signDigest(members[0]!.key, digestOf(fixture, posted.hash, 1n, epoch + 1n));
     await expect(slashing.proveFalseCertificate(posted.hash, 1, epoch + 1n, later))
       .to.be.revertedWithCustomError(errors, "NotInEpoch")

@@ -12,10 +12,10 @@ const PEAK = 10n ** 10n;
 const BURNED = "0x000000000000000000000000000000000000dEaD";
 const TIMEOUT = encodeTransaction({ kind: "SessionTimeout", session: 6 });
 /** A call of rules takes a second, so that few entries are a flood. */
-const RATES = { ...PARAMS.rates, batchMicros: 118_000n, segmentMicros: 2_000n, gasPerMicro: 1n };
+const RATES = { ...PARAMS.rates, batchMicros: 118_000n, segmentMicros: 1_500n, gasPerMicro: 1n };
 const TERMS = { ...PARAMS, rates: RATES, openSeconds: 60n, challengeSeconds: 20n };
 /** Microseconds of the queue's clock for an entry without a call, and for a call. */
-const [ENTRY, CALL] = [20_000n + 2n * (2_000n + 1_000n), 2n * MICROS];
+const [ENTRY, CALL] = [20_000n + 2n * (1_500n + 1_000n), 2n * MICROS];
 
 const deployed = async (): Promise<Layer2> =>
   new Layer2(await launched(await deployRollupFrom(await ethers.getSigners(), TERMS)));
@@ -37,6 +37,8 @@ describe("a flood of the queue", () => {
   it("moves the queue's clock by twice the work that each entry may cause", async () => {
     const layer2 = await deployed();
     const { rollup, stranger } = layer2.fixture;
+    await layer2.deposit(0, 1n);
+    expect(await rollup.queueUntil()).to.equal((await layer2.now()) * MICROS + ENTRY);
     for (const [type, calls] of [
       [1, 0n],
       [15, 1n],
@@ -58,12 +60,12 @@ describe("a flood of the queue", () => {
     const until = await rollup.queueUntil();
     const meter = BigInt(METER.Transfer);
     const before = await takeSnapshot();
-    // The clock is 0.2 seconds beyond a whole one.
+    // The clock stands at a whole second.
     for (const [seconds, perUnit, delay] of [
       [700n, PEAK, 700n],
-      [360n, ENTRY_PRICE + ((PEAK - ENTRY_PRICE) * 3_002n) / 6_000n, 360n],
-      [60n, ENTRY_PRICE + ((PEAK - ENTRY_PRICE) * 2n) / 6_000n, 60n],
-      [59n, ENTRY_PRICE, 0n],
+      [360n, ENTRY_PRICE + (PEAK - ENTRY_PRICE) / 2n, 360n],
+      [61n, ENTRY_PRICE + (PEAK - ENTRY_PRICE) / 600n, 61n],
+      [60n, ENTRY_PRICE, 0n],
     ] as const) {
       await time.setNextBlockTimestamp(until / MICROS - seconds);
       const pending = { blockTag: "pending" };
@@ -90,7 +92,7 @@ describe("a flood of the queue", () => {
       const queuedAt = await flood(layer2, layer2.fixture[who], 100);
       expect(await ethers.provider.getBalance(BURNED)).to.be.greaterThan(burned);
 
-      // Four time-outs take 8.12 seconds of the work clock. Layer 1 does not execute the claims.
+      // Four time-outs take almost 8.12 seconds of the work clock. Layer 1 does not execute the claims.
       for (let queue = 4n; queue < 100n; queue += 4n) {
         const at = ((await rollup.work()).busyUntil + 8_120_000n) / MICROS + 1n;
         await time.increaseTo(at > (await layer2.now()) ? at : (await layer2.now()) + 1n);

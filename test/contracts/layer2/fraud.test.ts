@@ -1,3 +1,4 @@
+import { anyValue } from "@nomicfoundation/hardhat-chai-matchers/withArgs";
 import { time, mine } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ethers } from "hardhat";
@@ -173,6 +174,8 @@ describe("proving fraud", () => {
       nextQueueHash((await rollup.entryOf(1)).queueHash, ethers.getBytes(entry)),
       (await rollup.entryOf(2)).queueHash,
     );
+    const witness = { ...proof.witness, entries: [...proof.witness.entries, entry] };
+    await refused({ ...proof, witness }, "WrongEntry").withArgs(3, anyValue, anyValue);
   });
 
   it("refuses the beginning, and a batch of another rollup", async () => {
@@ -349,11 +352,12 @@ describe("proving fraud", () => {
     const honest = layer2.batches[1]!;
     const { postedAt } = honest.batch;
     for (let day = 1n; ; day++) {
-      await time.increaseTo(postedAt + day * DAY);
+      await time.increaseTo(postedAt + day * DAY - DAY / 2n);
       if ((await rollup.posterOf(sequencer)).bond === 0n)
         await rollup.connect(sequencer).payBond({ value: PARAMS.bond });
       const posted = await layer2.post(Layer2.lie(await layer2.draft([Uint8Array.of(0)]), 0));
       await commit(played, posted, 0);
+      await time.setNextBlockTimestamp(postedAt + day * DAY);
       const proving = rollup.proveFraud(layer2.proofOf(posted, 0, await prover.getAddress()));
       await expect(proving).to.emit(rollup, "FraudProven");
       layer2.forgetFrom(posted);

@@ -95,6 +95,8 @@ describe("posting", () => {
     const played = await loadPlayed();
     const { rollup, other, stranger, layer2 } = played;
     const openAt = layer2.latest.batch.postedAt + PARAMS.openSeconds;
+    // A later entry does not delay it.
+    await layer2.deposit(0, 1n);
     await time.setNextBlockTimestamp(openAt - 1n);
     await expect(post(played, { time: openAt - 1n }, other))
       .to.be.revertedWithCustomError(rollup, "PostingNotOpen")
@@ -102,7 +104,7 @@ describe("posting", () => {
     await time.setNextBlockTimestamp(openAt);
     await expect(post(played, { time: openAt }, stranger)).to.be.revertedWithCustomError(rollup, "BondMissing");
     await time.setNextBlockTimestamp(openAt + 1n);
-    await expect(post(played, { time: openAt }, other)).to.emit(rollup, "BatchPosted");
+    await expect(post(played, { ...consuming(played, 3n), time: openAt }, other)).to.emit(rollup, "BatchPosted");
   });
 
   it("opens where the first entry that waits is a day old, though batches come", async () => {
@@ -179,7 +181,7 @@ describe("posting", () => {
     await expect(post(played, { time: queuedAt, queueTime: queuedAt }))
       .to.be.revertedWithCustomError(rollup, "QueueSkipped")
       .withArgs(2, queuedAt);
-    await expect(post(played, { time: queuedAt, queueTime: queuedAt - 1n })).to.emit(rollup, "BatchPosted");
+    await expect(post(played, { time: queuedAt, queueTime: queuedAt - HOUR })).to.emit(rollup, "BatchPosted");
   });
 
   it("refuses a queue's time of more than an hour before the batch: no time-out would ever apply", async () => {
@@ -200,11 +202,13 @@ describe("posting", () => {
     const { rollup, layer2 } = played;
     for (let i = 0; i <= MAX_FORCED; i++) await layer2.deposit(0, 1n);
     const { queuedAt } = await rollup.entryOf(130);
-    await time.increase(2n * HOUR);
     const state = consuming(played, 130n);
-    await expect(post(played, { ...state, queueTime: queuedAt - 2n }))
-      .to.be.revertedWithCustomError(rollup, "QueueTimeTooEarly")
-      .withArgs(queuedAt - 2n, queuedAt - 1n);
+    for (const age of [HOUR, 2n * HOUR]) {
+      await time.increaseTo(queuedAt + age);
+      await expect(post(played, { ...state, queueTime: queuedAt - 2n }))
+        .to.be.revertedWithCustomError(rollup, "QueueTimeTooEarly")
+        .withArgs(queuedAt - 2n, queuedAt - 1n);
+    }
     await expect(post(played, { ...state, queueTime: queuedAt - 1n })).to.emit(rollup, "BatchPosted");
   });
 

@@ -98,6 +98,12 @@ describe("The work clock", () => {
     expect((await rollup.work()).busyUntil).to.equal((now + 2n) * MICROS);
   });
 
+  it("saves up no more than half the challenge window", async () => {
+    const fixture = await deployRollupFrom(await ethers.getSigners(), { ...TERMS, challengeSeconds: 20n });
+    const { batch } = await new Layer2(fixture).run([segmentOf(0)]);
+    expect((await fixture.rollup.work()).busyUntil).to.equal((batch.postedAt - 10n) * MICROS + 101_750n);
+  });
+
   it("refuses counters that fall, or that are at their ends", async () => {
     const { rollup, layer2, now } = await idle();
     await claim(layer2, now, { gas: 5n, leaves: 2 });
@@ -208,7 +214,7 @@ describe("The cost of posting", () => {
     return cost;
   }
 
-  it("is never above the receipt's, by calldata and by blobs, also where a rollback makes a batch cheaper [gas]", async () => {
+  it("is never above the receipt's, by calldata and by blobs, also where a rollback makes a batch cheaper", async () => {
     const { rollup, wallet, layer2 } = await idle();
     const price = { maxFeePerGas: 2n * GWEI, maxPriorityFeePerGas: 2n * GWEI };
     const zeros = `0x1770${"00".repeat(6_000)}`;
@@ -240,7 +246,7 @@ describe("The cost of posting", () => {
 
 describe("The growth clock", () => {
   it("saves up a week, and then admits two leaves a second, and two more for each entry", async () => {
-    const { rollup, layer2, now } = await idle();
+    const { rollup, wallet, layer2, now } = await idle();
     const refuses = (at: bigint, more: { leaves: number; entries?: number }, beyond: bigint) =>
       expect(claim(layer2, at, more))
         .to.be.revertedWithCustomError(rollup, "TooManyLeaves")
@@ -253,6 +259,13 @@ describe("The growth clock", () => {
     await refuses(now + 1n, { leaves: 3 }, 120n);
     await refuses(now + 1n, { leaves: 5, entries: 1 }, 120n);
     await claim(layer2, now + 1n, { leaves: 4, entries: 1 });
+    // The entry counts once, by calldata and by blobs. 13 leaves fill the clock to the millisecond.
+    await refuses(now + 7n, { leaves: 14 }, 490n);
+    const { state } = (await claim(layer2, now + 7n, { leaves: 13 })).batch;
+    const next = await claimOn(layer2, { state: { ...state, nextLeaf: state.nextLeaf + 3 } });
+    await time.setNextBlockTimestamp(now + 8n);
+    const posting = rollup.connect(wallet).postBlobs(next, 1, blobTransaction([ZERO_BLOB]));
+    await expect(posting).to.be.revertedWithCustomError(rollup, "TooManyLeaves");
   });
 
   it("returns the leaves that a false batch claimed", async () => {

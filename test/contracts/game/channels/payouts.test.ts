@@ -1,4 +1,4 @@
-import { loadFixture, setBalance } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, setBalance, setCode } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { ZeroAddress, toBeHex } from "ethers";
 import { CHANNEL_BNB, type Channel } from "../../../../protocol/game/channel";
@@ -8,6 +8,7 @@ import type {
   PuppetGameMock,
   SilentTokenMock,
 } from "../../../../typechain-types";
+import { expectPaymentGas } from "../../../support/contracts/paymentGas";
 import {
   Bout,
   DEPOSIT,
@@ -252,6 +253,16 @@ describe("BoundedPayment", () => {
     const nothing = "0x00000000000000000000000000000000000f00d5";
     await mock.push(nothing, mock, 1);
     expect(await mock.pushed()).to.equal(false);
+    const oneByte = "0x00000000000000000000000000000000000f00d7";
+    await setCode(oneByte, "0x00");
+    await mock.push(oneByte, mock, 1);
+    expect(await mock.pushed()).to.equal(true);
+  });
+
+  it("requires the gas that gives a receiver of BNB 30,000, and a token 400,000", async () => {
+    const mock = await deployContract<ChannelLibrariesMock>("ChannelLibrariesMock");
+    await expectPaymentGas(mock, 30_000n, (options) => mock.push.staticCall(CHANNEL_BNB, mock, 1, options));
+    await expectPaymentGas(mock, 400_000n, (options) => mock.push.staticCall(mock, mock, 1, options));
   });
 
   it("pays BNB to an account that is new, and to none more than it has", async () => {

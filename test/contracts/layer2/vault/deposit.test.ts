@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { ethers } from "hardhat";
-import { ZeroAddress, getBytes, hexlify } from "ethers";
+import { ZeroAddress, getBytes, hexlify, toBeHex } from "ethers";
 import { encodeEntry } from "../../../../protocol/layer2/transactions/entries";
 import { deploy } from "../../../support/contracts/crosschain";
 import type { GameAssets, HostileERC20Mock } from "../../../../typechain-types";
@@ -48,6 +48,8 @@ describe("RollupVault: deposits", () => {
         await assets.getAddress(),
         await rollup.getAddress(),
         silent,
+        // The precompile of SHA-256 has no code, but answers each call with a word.
+        toBeHex(2, 20),
       ]) {
         await expect(bank.listAsset(token)).to.be.revertedWithCustomError(bank, "NotAToken").withArgs(token);
       }
@@ -101,6 +103,13 @@ describe("RollupVault: deposits", () => {
         const sent = bank.connect(payer).deposit(asset, 7, alice.address, 0, { value: price + 100n });
         await expect(sent).to.changeEtherBalances([payer, bank, rollup], [-price - kept, kept, price]);
       }
+    });
+
+    it("takes the exact value from a contract that refuses BNB", async () => {
+      const { bank, vault: contract, price } = await load(deployed);
+      await contract.setRefuses(true);
+      const call = bank.interface.encodeFunctionData("deposit", [BNB_ASSET, 7, alice.address, 0]);
+      await expect(contract.execute(bank, call, { value: price + 7n })).to.emit(bank, "Deposited");
     });
 
     it("reverts for nothing, and for nobody", async () => {
@@ -418,6 +427,7 @@ describe("RollupVault: deposits", () => {
         .to.be.revertedWithCustomError(bank, "RepaymentTooHigh")
         .withArgs(most + 1n, most);
       await expect(bank.setPostingRepayment(ZeroAddress, 1)).to.be.revertedWithCustomError(bank, "ZeroReceiver");
+      await expect(bank.setPostingRepayment(payer, most)).to.emit(bank, "PostingRepaymentSet");
     });
 
     it("says who is repaid how much", async () => {

@@ -211,9 +211,10 @@ describe("RollupVault: refunds", () => {
   it("give back the very first entry, where no batch has consumed any", async () => {
     const fixture = await deployVault();
     const bankOf = new Bank(fixture);
-    await bankOf.deposit(BNB_ASSET, 300n, alice.address);
+    await bankOf.deposit(GOLD_ASSET, 300n, alice.address);
     await bankOf.freeze();
-    await expect(fixture.bank.refund(0, bankOf.layer2.entries[0]!)).to.changeEtherBalance(alice.address, 300);
+    const sent = fixture.bank.refund(0, bankOf.layer2.entries[0]!);
+    await expect(sent).to.changeTokenBalance(fixture.games.gold, alice.address, 300);
   });
 
   it("revert for an entry that is part of the frozen state", async () => {

@@ -4,6 +4,7 @@ import { ethers } from "hardhat";
 import { ZeroAddress, concat, hexlify, keccak256, parseEther } from "ethers";
 import type { AssetReceiverMock, OperatorMock } from "../../../../typechain-types";
 import { deploy } from "../../../support/contracts/crosschain";
+import { expectPaymentGas } from "../../../support/contracts/paymentGas";
 import { PARAMS } from "../../../support/layer2/rollup";
 import {
   BNB_ASSET,
@@ -303,18 +304,17 @@ describe("RollupVault: exits", () => {
       const { bank, bankOf, assets, sword, games } = await load(deployed);
       const contract = await deploy<OperatorMock>("OperatorMock");
       const { batch, exit } = await itemExitOf(bankOf, contract, sword);
+      const second = await itemExitOf(bankOf, contract, sword);
       await bankOf.finalize();
-      await expect(bank.claimExit(batch, exit, { gasLimit: 400_000 })).to.be.revertedWithCustomError(
-        bank,
-        "NotEnoughGasToPay",
-      );
+      await expectPaymentGas(bank, 400_000n, (options) => bank.claimExit.staticCall(batch, exit, options));
       await expect(bank.claimExit(batch, exit)).to.emit(bank, "ItemsOwed").withArgs(contract, sword, 2);
-      expect(await bank.owedItems(contract, sword)).to.equal(2);
+      await bank.claimExit(second.batch, second.exit);
+      expect(await bank.owedItems(contract, sword)).to.equal(4);
       expect(await bank.heldItemsOf(sword)).to.equal(0);
       const to = await games.players[7]!.getAddress();
       const call = bank.interface.encodeFunctionData("withdrawOwedItems", [sword, to]);
-      await expect(contract.execute(bank, call)).to.emit(bank, "OwedItemsWithdrawn").withArgs(contract, sword, to, 2);
-      expect(await assets.balanceOf(to, sword)).to.equal(2);
+      await expect(contract.execute(bank, call)).to.emit(bank, "OwedItemsWithdrawn").withArgs(contract, sword, to, 4);
+      expect(await assets.balanceOf(to, sword)).to.equal(4);
       await expect(contract.execute(bank, call)).to.be.revertedWithCustomError(bank, "NothingOwed").withArgs(assets);
     });
 

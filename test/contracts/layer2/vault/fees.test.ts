@@ -135,6 +135,7 @@ describe("RollupVault: fees", () => {
     const { bank, bankOf, batch, games } = await load(collectedGold);
     const sent = bank.claimFees(batch, bankOf.proof(7));
     await expect(sent).to.emit(bank, "FeesClaimed").withArgs(7, GAME, GOLD_ASSET, RAKE, 0);
+    await expect(sent).not.to.emit(bank, "PostingRepaid");
     await expect(sent).to.changeTokenBalances(games.gold, [bank, games.splitter], [-RAKE, RAKE]);
     expect(await bank.postingRepayment()).to.deep.equal([REPAID, 500n, 0n, 0n]);
   });

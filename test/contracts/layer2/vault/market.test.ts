@@ -11,8 +11,9 @@ const PRICE = 40_000n;
 const [ROYALTY, FEE, KEPT] = [8_000n, 2_000n, 100n];
 
 /** Bob has bought two of alice's crowns; royalty and fee are in the market's leaf. */
-async function sold() {
+async function sold(feeBps = 250) {
   const fixture = await deployVault();
+  await fixture.marketplace.setFee(feeBps);
   const bankOf = new Bank(fixture);
   const studio = fixture.assets.connect(fixture.games.developer);
   const item = { kind: 1, unique: false, bound: false, cap: 9, royaltyReceiver: artist, royaltyBps: 1_000, uri: "" };
@@ -106,6 +107,13 @@ describe("RollupVault: markets", () => {
     await games.splitter.setTokenAllowed(ZeroAddress, true);
     await expect(claim()).to.changeEtherBalances([bank, artist], [-FEE, 0n]);
     await expect(claim()).to.be.revertedWithCustomError(bank, "LeafClaimed");
+  });
+
+  it("are claimed for good without the splitter if they have no fee", async () => {
+    const { bank, bankOf, games } = await sold(0);
+    await games.splitter.setTokenAllowed(ZeroAddress, false);
+    await expect(bank.claimFees(await bankOf.freeze(), bankOf.proof(MARKET))).to.changeEtherBalance(artist, ROYALTY);
+    expect(await bank.isClaimed(MARKET)).to.equal(true);
   });
 
   it("pay royalties with the fee if the item has no receiver any more", async () => {
