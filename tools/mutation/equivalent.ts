@@ -3,6 +3,69 @@ type Equivalent = readonly [before: string, after: string, reason: string];
 
 /** Equivalent mutants by source. */
 export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
+  "crosschain/Inbox.sol": [
+    [
+      "if (last > inSeq) lane.inSeq = last;",
+      "if (last >= inSeq) lane.inSeq = last;",
+      "writes the value that is there already",
+    ],
+    [
+      "if (block.chainid == DEPLOYED_CHAIN_ID) return DEPLOYED_DOMAIN;",
+      "if (false) return DEPLOYED_DOMAIN;",
+      "computes the cached value again",
+    ],
+    [
+      "if (gasleft() < required) revert InsufficientGas(message.seqOf(), gasleft(), required);",
+      "if (gasleft() <= required) revert InsufficientGas(message.seqOf(), gasleft(), required);",
+      "only needs one more unit of gas",
+    ],
+  ],
+  "crosschain/Quorum.sol": [
+    [
+      "$.opensAt = (opensAt > since ? opensAt : since) + ROTATION_DELAY;",
+      "$.opensAt = (opensAt >= since ? opensAt : since) + ROTATION_DELAY;",
+      "chooses between equal values",
+    ],
+    [
+      "if (ending.validUntil > end) ending.validUntil = end;",
+      "if (ending.validUntil >= end) ending.validUntil = end;",
+      "writes the value that is there already",
+    ],
+  ],
+  "crosschain/libraries/FeeLedger.sol": [
+    [
+      "uint256 private constant PER_WORD = 4;",
+      "uint256 private constant PER_WORD = 1;",
+      "a word for each fee only costs gas",
+    ],
+    [
+      "if (!lane.hasFees) lane.hasFees = true;",
+      "if (true) lane.hasFees = true;",
+      "writes the value that is there already",
+    ],
+  ],
+  "crosschain/libraries/SignerSet.sol": [
+    ["new bytes(length + 11)", "new bytes(length + 1)", "the last word's padding then writes zeros into free memory"],
+    ["length -= PREFIX_BYTES;", "", "`count` rounds the surplus down, and no caller reads it"],
+    ["length -= PREFIX_BYTES;", "length += PREFIX_BYTES;", "`count` rounds the surplus down, and no caller reads it"],
+  ],
+  "crosschain/libraries/RecipientCall.sol": [
+    [
+      "bytes memory sender = CompactAddress.format(source, address(0));",
+      "bytes memory sender = CompactAddress.format(source, address(1));",
+      "`fill` overwrites the account",
+    ],
+    [
+      "mstore(add(add(at, 0x20), payload.length), 0)",
+      "mstore(add(add(at, 0x20), payload.length), 1)",
+      "the padding has at most 31 bytes, so the last byte is not sent",
+    ],
+    ["mstore(0, 0)", "mstore(1, 0)", "the word counts only if the call has overwritten all of it"],
+    ["mstore(0, 0)", "mstore(0, 1)", "the word counts only if the call has overwritten all of it"],
+  ],
+  "crosschain/libraries/CompactSignature.sol": [
+    ["mstore(0, 0)", "mstore(1, 0)", "the byte that stays is no part of an address, and no member is zero"],
+  ],
   "crosschain/Outbox.sol": [
     [
       "if (failures != 0) _recordFailures(lane, first, failures);",

@@ -168,11 +168,12 @@ describe("Fees", () => {
       for (let seq = 1n; seq <= 9n; seq++) await gateway.sendMessage(TO, "0x", [], { value: feeOf(0n) });
       await gateway.pauseLane(REMOTE_CHAIN);
       const id = sendIdOf(target, 6n);
+      await gateway.topUp(id, { value: UNIT });
       await expect(gateway.connect(await payee()).topUp(id, { value: 5n * UNIT }))
         .to.emit(gateway, "MessageFunded")
         .withArgs(id, 5n * UNIT);
       for (let seq = 1n; seq <= 9n; seq++) {
-        const expected = feeOf(0n) + (seq === 6n ? 5n * UNIT : 0n);
+        const expected = feeOf(0n) + (seq === 6n ? 6n * UNIT : 0n);
         expect(await gateway.feeOf(sendIdOf(target, seq)), `message ${seq}`).to.equal(expected);
       }
     });

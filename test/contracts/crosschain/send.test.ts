@@ -144,9 +144,11 @@ describe("Outbox.sendMessage", () => {
   it("reverts when an attribute is unsupported", async () => {
     const { gateway } = await load(deployGateway);
     const other = attribute("minGasLimit(uint256)", 1n);
-    await expect(gateway.sendMessage(TO, "0x", [ATTRIBUTE.reclaimable(true), other]))
-      .to.be.revertedWithCustomError(gateway, "UnsupportedAttribute")
-      .withArgs(other.slice(0, 10));
+    for (const given of [other, other.slice(0, 10)]) {
+      await expect(gateway.sendMessage(TO, "0x", [ATTRIBUTE.reclaimable(true), given]))
+        .to.be.revertedWithCustomError(gateway, "UnsupportedAttribute")
+        .withArgs(other.slice(0, 10));
+    }
   });
 
   it("reverts when an attribute comes twice, equal or not, next to itself or not", async () => {
