@@ -364,8 +364,8 @@ describe("QSC inbound limit against a model (invariant 8)", function () {
         const sure = amount + model.roundings <= model.available;
         const done = await release(ends, amount).then(
           () => true,
-          (error: Error) => {
-            expect(error.message, where).to.contain("InboundLimitExceeded");
+          ({ data }: { data: string }) => {
+            expect(ends.remote.interface.parseError(data)?.name, where).to.equal("InboundLimitExceeded");
             return false;
           },
         );
