@@ -217,6 +217,17 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "if (true) sum += amount * (integral - target.integralAt(epoch));",
       "adds 0 times what the pool always answers: its integral at the start of a week that it has reached",
     ],
+    [
+      "if (treasuryPart != 0) treasuryDue[token] += treasuryPart;",
+      "if (true) treasuryDue[token] += treasuryPart;",
+      "adds zero",
+    ],
+    ["if (amount != 0) {", "if (true) {", "an empty epoch rolls and adds zero"],
+    [
+      "if (rolled != 0) _streams[token][epoch + 1][uint256(pool)] += uint128(rolled);",
+      "if (true) _streams[token][epoch + 1][uint256(pool)] += uint128(rolled);",
+      "adds zero",
+    ],
   ],
   "staking/libraries/WeekHistory.sol": [
     [
@@ -224,6 +235,96 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "if (week > lastWeek) return last;",
       "of the last knot's own week the search finds that knot: its first and its last candidate are the last knot",
     ],
+    [
+      "uint256 skipped = lastWeek - first - last;",
+      "uint256 skipped = lastWeek + first - last;",
+      "only widens the search",
+    ],
+    [
+      "uint256 skipped = lastWeek - first - last;",
+      "uint256 skipped = lastWeek - first + last;",
+      "only widens the search",
+    ],
+    [
+      "uint256 high = Math.min(last, week - first);",
+      "uint256 high = Math.min(last, week + first);",
+      "only widens the search",
+    ],
+  ],
+  "staking/libraries/Accrual.sol": [
+    ["if (to == from) return;", "if (false) return;", "no time adds nothing, and a running stream ends later"],
+    [
+      "if (weight == 0) self.idle = uint64(idleThen);",
+      "if (true) self.idle = uint64(idleThen);",
+      "writes the value that is there already",
+    ],
+    [
+      "if (paidRate != rate) self.undistributed += uint104((rate - paidRate) * elapsed);",
+      "if (true) self.undistributed += uint104((rate - paidRate) * elapsed);",
+      "adds zero",
+    ],
+  ],
+  "staking/NodeStaking.sol": [
+    [
+      "if (stake.owner == address(0)) return (0, 0);",
+      "if (stake.owner == address(0)) return (0, 1);",
+      "the end of position 0 is not read",
+    ],
+    [
+      "return weight < FLOOR_WEIGHT ? (rate * weight) / FLOOR_WEIGHT : rate;",
+      "return weight <= FLOOR_WEIGHT ? (rate * weight) / FLOOR_WEIGHT : rate;",
+      "chooses between equal values",
+    ],
+  ],
+  "validators/Liveness.sol": [
+    [
+      "if (epoch != known) (known, operators) = (epoch, _operatorsOf(epoch));",
+      "if (true) (known, operators) = (epoch, _operatorsOf(epoch));",
+      "reads the same operators again",
+    ],
+    [
+      "if (block.number > FRESH_BLOCKS && block.number - FRESH_BLOCKS > min) min = block.number - FRESH_BLOCKS;",
+      "if (block.number >= FRESH_BLOCKS && block.number - FRESH_BLOCKS > min) min = block.number - FRESH_BLOCKS;",
+      "a difference of zero is not above `min`",
+    ],
+    [
+      "if (block.number > FRESH_BLOCKS && block.number - FRESH_BLOCKS > min) min = block.number - FRESH_BLOCKS;",
+      "if (block.number > FRESH_BLOCKS && block.number - FRESH_BLOCKS >= min) min = block.number - FRESH_BLOCKS;",
+      "writes the value that is there already",
+    ],
+  ],
+  "validators/libraries/RoundRobin.sol": [
+    [
+      "if (chosen != address(0)) self.credit[chosen] -= total;",
+      "if (true) self.credit[chosen] -= total;",
+      "without members the total is zero",
+    ],
+    [
+      "if (chosen != address(0)) self.credit[chosen] -= total;",
+      "if (chosen != address(1)) self.credit[chosen] -= total;",
+      "without members the total is zero, and a precompile is no member",
+    ],
+  ],
+  "validators/libraries/Falsehood.sol": [
+    [
+      "(uint64 end, bytes32 endAcc) = (index * CHECKPOINT_INTERVAL, bytes32(0));",
+      "(uint64 end, bytes32 endAcc) = (index * CHECKPOINT_INTERVAL, bytes32(1));",
+      "both branches overwrite it",
+    ],
+  ],
+  "validators/Delegation.sol": [
+    [
+      "uint256 change = commissionBps > present ? commissionBps - present : present - commissionBps;",
+      "uint256 change = commissionBps >= present ? commissionBps - present : present - commissionBps;",
+      "chooses between equal values",
+    ],
+    [
+      "if (stood != 0) position.shareSeconds += uint160(stood);",
+      "if (true) position.shareSeconds += uint160(stood);",
+      "adds zero",
+    ],
+    ["if (until <= from) return;", "if (until < from) return;", "adds zero, and writes the time that is there already"],
+    ["if (commission != 0) {", "if (true) {", "adds zero"],
   ],
   "validators/ValidatorRegistry.sol": [
     [
