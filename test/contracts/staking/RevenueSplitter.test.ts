@@ -505,6 +505,21 @@ describe("RevenueSplitter", () => {
       expect(await splitter.claimed(POOL.node, position, gold)).to.equal(NODES_PER_SECOND * EPOCH);
     });
 
+    it("counts a single wei: the treasury's, one that rolls forward, and one that streams", async () => {
+      const fixture = await loadFixture(deploySplitter);
+      const { splitter, pledges, alice, gold, first } = fixture;
+      await credit(fixture, gold, 10n, await usual(fixture));
+      expect(await splitter.treasuryDue(gold)).to.equal(1n);
+      // The pledges' wei rolls over an idle epoch. Alice earns three quarters of it, and a quarter of the next epoch's.
+      await at(startOf(first + 2n) + EPOCH / 4n);
+      const position = await begin(pledges, alice);
+      await credit(fixture, gold, 1n);
+      await at(startOf(first + 3n) + EPOCH / 4n);
+      await splitter.connect(alice).claim(POOL.cos, position, gold, RECEIVER);
+      expect(await gold.balanceOf(RECEIVER)).to.equal(1n);
+      expect(await splitter.streamOf(POOL.cos, gold, first + 2n)).to.equal(1n);
+    });
+
     it("says what it would pay", async () => {
       const { splitter, alice, gold, first, position } = await loadFixture(withStream);
       await time.increaseTo(startOf(first + 2n));

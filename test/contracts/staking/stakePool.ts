@@ -139,6 +139,13 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
         .withArgs(0, 1);
     });
 
+    it("pays a stream of a wei a second", async () => {
+      const fixture = await loadFixture(deploy);
+      await pledge(fixture.pool, fixture.alice);
+      await fund(fixture, fixture.pool, DAY, (await now()) + DAY);
+      expect(await fixture.pool.paidRate()).to.equal(1);
+    });
+
     it("may fall below an earlier rate once the stream has ended", async () => {
       const fixture = await loadFixture(deploy);
       const { pool } = fixture;

@@ -41,6 +41,12 @@ describe("Delegation: pools and their terms", () => {
       }
     });
 
+    it("counts rewards from its creation on", async () => {
+      const delegation = await build({});
+      expect(await delegation.settledAt()).to.equal(await now());
+      expect(await delegation.nextRewardEpoch()).to.equal((await now()) / DAY);
+    });
+
     it("keeps what it was made with", async () => {
       const { delegation, manager, token, vault, treasury, community } = await loadFixture(deployDelegation);
       expect(await delegation.authority()).to.equal(await manager.getAddress());

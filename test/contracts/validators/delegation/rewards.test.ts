@@ -113,6 +113,13 @@ describe("Delegation: rewards", () => {
       ]).to.deep.equal([11n, 100n, 400n, timestamp + 40n, timestamp + 140n]);
     });
 
+    it("takes a lower rate in the second in which the stream ends", async () => {
+      const { delegation, fund, start } = await loadFixture(funded);
+      await at(start + 100n * DAY);
+      await fund(DAY, start + 101n * DAY);
+      expect(await delegation.rewardRate()).to.equal(1n);
+    });
+
     it("starts anew after the end, at any rate, without paying for the gap", async () => {
       const { delegation, fund, settle, start, epoch } = await loadFixture(funded);
       await at(start + 105n * DAY);
@@ -301,13 +308,16 @@ describe("Delegation: rewards", () => {
     });
 
     it("divides a reward among a single share", async () => {
-      const { delegation, delegate, settle, three, ann, start, epoch } = await loadFixture(bonded);
+      const { delegation, claim, delegate, settle, three, ann, start, epoch } = await loadFixture(bonded);
       await delegate(ann, three, 1n);
       await at(start + DAY);
       await settle(epoch, undefined, [three]);
       const part = (DAILY * 96n) / 100n;
       const { reward } = await delegation.positionOf(three.address, ann.address);
       expect(reward).to.be.within(part - part / 10n - 1n, part - part / 10n);
+      await expect(claim(ann, three))
+        .to.emit(delegation, "RewardClaimed")
+        .withArgs(three.address, ann.address, ann.address, reward);
     });
 
     it("gives the dust of every division to the community", async () => {
@@ -428,6 +438,24 @@ describe("Delegation: rewards", () => {
       await settle(epoch + 1n, undefined, [one, three]);
       expect(await rewardOf(delegation, two, bob)).to.equal(before);
     });
+
+    for (const reward of [1n, 10n]) {
+      it(`counts from one share for one second on, for a reward of ${reward} wei`, async () => {
+        const { delegation, token, claim, delegate, undelegate, reseat, settle, one, two, ann } =
+          await loadFixture(deployed);
+        const start = await nextEpochStart();
+        await at(start);
+        await delegate(ann, one, 1n);
+        await at(start + 1n);
+        await undelegate(ann, one, 1n);
+        for (const validator of [one, two]) await reseat(validator, undefined);
+        expect(await delegation.departed()).to.deep.equal([one.address]);
+        await delegation.connect(ann.signer).credit(reward);
+        await expect(settle(start / DAY - 1n, undefined, [one])).to.emit(delegation, "RewardCredited");
+        expect(await rewardOf(delegation, one, one)).to.equal(reward / 10n);
+        await expect(claim(ann, one)).to.changeTokenBalance(token, ann.address, reward - reward / 10n);
+      });
+    }
 
     it("is added up where a seat was lost and taken again, and its validator named once", async () => {
       const { delegation, reseat, settle, one, two, ann, bob, start, epoch } = await loadFixture(bonded);
