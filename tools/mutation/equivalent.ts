@@ -66,6 +66,25 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
   "crosschain/libraries/CompactSignature.sol": [
     ["mstore(0, 0)", "mstore(1, 0)", "the byte that stays is no part of an address, and no member is zero"],
   ],
+  "qsc/QSC.sol": [
+    [
+      "if (from != address(0) && _frozen[from] != 0) {",
+      "if (true) {",
+      "without a frozen amount or a balance, `free` is the balance, so nothing reverts",
+    ],
+    [
+      "if (from != address(0) && _frozen[from] != 0) {",
+      "if (from != address(0) || _frozen[from] != 0) {",
+      "without a frozen amount or a balance, `free` is the balance, so nothing reverts",
+    ],
+    ["if (from == to || value == 0) return;", "if (false) return;", "records an unchanged balance"],
+    ["if (from == to || value == 0) return;", "if (from == to && value == 0) return;", "records an unchanged balance"],
+    [
+      "if (to != address(0)) _recordBalance(to);",
+      "if (true) _recordBalance(to);",
+      "records the zero address's balance, which is always 0",
+    ],
+  ],
   "crosschain/Outbox.sol": [
     [
       "if (failures != 0) _recordFailures(lane, first, failures);",
