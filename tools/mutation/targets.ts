@@ -162,6 +162,7 @@ export const TARGETS: readonly Target[] = [
       "test/contracts/validators/status.test.ts",
       "test/contracts/validators/authority.test.ts",
       "test/contracts/validators/equivocation.test.ts",
+      "test/contracts/validators/Liveness.test.ts",
       "test/e2e/models/validators/ValidatorRegistry.test.ts",
     ],
   },

@@ -438,6 +438,9 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
   });
 
   describe("weeks", () => {
+    /** Bounds the search for a week: Hardhat runs out of memory if it traces an endless loop with a block's gas. */
+    const CHEAP = { gasLimit: 100_000 };
+
     async function atWeek() {
       const fixture = await deploy();
       const week = (await now()) / WEEK + 1n;
@@ -450,25 +453,25 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       const { pool, week, start } = await loadFixture(atWeek);
       await at(start + WEEK - 1n);
       await pool.sync();
-      await expect(pool.integralAt(week + 1n))
+      await expect(pool.integralAt(week + 1n, CHEAP))
         .to.be.revertedWithCustomError(pool, "WeekNotReached")
         .withArgs(week + 1n, week);
-      await expect(pool.idleAt(week + 1n)).to.be.revertedWithCustomError(pool, "WeekNotReached");
-      expect(await pool.integralAt(week)).to.equal(0);
+      await expect(pool.idleAt(week + 1n, CHEAP)).to.be.revertedWithCustomError(pool, "WeekNotReached");
+      expect(await pool.integralAt(week, CHEAP)).to.equal(0);
       await at(start + WEEK);
       await pool.sync();
-      expect((await pool.idleAt(week + 1n)) - (await pool.idleAt(week))).to.equal(WEEK);
+      expect((await pool.idleAt(week + 1n, CHEAP)) - (await pool.idleAt(week, CHEAP))).to.equal(WEEK);
     });
 
     it("knows nothing of the weeks before it was made", async () => {
       const { pool, week } = await loadFixture(atWeek);
-      expect(await pool.integralAt(week - 1n)).to.equal(0);
-      expect(await pool.idleAt(week - 1n)).to.equal(0);
+      expect(await pool.integralAt(week - 1n, CHEAP)).to.equal(0);
+      expect(await pool.idleAt(week - 1n, CHEAP)).to.equal(0);
       await time.increase(2n * WEEK);
       await pool.sync();
-      expect(await pool.idleAt(week - 1n)).to.equal(0);
-      expect(await pool.integralAt(week - 1n)).to.equal(0);
-      expect(await pool.idleAt(0)).to.equal(0);
+      expect(await pool.idleAt(week - 1n, CHEAP)).to.equal(0);
+      expect(await pool.integralAt(week - 1n, CHEAP)).to.equal(0);
+      expect(await pool.idleAt(0, CHEAP)).to.equal(0);
     });
 
     it("counts idle seconds and the integral apart", async () => {
@@ -476,12 +479,12 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       const created = (await ethers.provider.getBlock((await pool.deploymentTransaction()!.wait())!.blockNumber))!;
       await at(start + 1_000n);
       await pledge(pool, alice);
-      expect(await pool.idleAt(week)).to.equal(start - BigInt(created.timestamp));
+      expect(await pool.idleAt(week, CHEAP)).to.equal(start - BigInt(created.timestamp));
       await at(start + WEEK + 5n);
       await pool.sync();
-      expect((await pool.idleAt(week + 1n)) - (await pool.idleAt(week))).to.equal(1_000);
-      expect(await pool.integralAt(week)).to.equal(0);
-      expect(await pool.integralAt(week + 1n)).to.equal(integralOver(WEEK - 1_000n, 1n));
+      expect((await pool.idleAt(week + 1n, CHEAP)) - (await pool.idleAt(week, CHEAP))).to.equal(1_000);
+      expect(await pool.integralAt(week, CHEAP)).to.equal(0);
+      expect(await pool.integralAt(week + 1n, CHEAP)).to.equal(integralOver(WEEK - 1_000n, 1n));
       expect(await pool.integral()).to.be.closeTo(integralOver(WEEK - 995n, 1n), 1n);
     });
 
@@ -512,15 +515,15 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       };
       let previous = 0n;
       for (let index = 0n; index <= 300n; index++) {
-        const value = await pool.integralAt(week + index);
+        const value = await pool.integralAt(week + index, CHEAP);
         // At most one unit is lost at each week's start, besides the steps.
         expect(value, `week ${index}`).to.be.closeTo(expected(start + index * WEEK), 10n + index);
         expect(value).to.be.at.least(previous);
         previous = value;
       }
-      const idleAfter = (await pool.idleAt(week + 300n)) - (await pool.idleAt(week));
+      const idleAfter = (await pool.idleAt(week + 300n, CHEAP)) - (await pool.idleAt(week, CHEAP));
       expect(idleAfter).to.equal(300n * WEEK - (endOfAll - start - 1_000n));
-      expect(await pool.integralAt(week + 300n)).to.equal(await pool.integral());
+      expect(await pool.integralAt(week + 300n, CHEAP)).to.equal(await pool.integral());
     });
 
     it("shares no more over a week than the week has seconds, however the syncs lie", async () => {
@@ -533,7 +536,8 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       }
       const total = await pool.totalWeight();
       for (let index = 1n; index < 30n; index++) {
-        const shared = ((await pool.integralAt(week + index + 1n)) - (await pool.integralAt(week + index))) * total;
+        const shared =
+          ((await pool.integralAt(week + index + 1n, CHEAP)) - (await pool.integralAt(week + index, CHEAP))) * total;
         expect(shared, `week ${index}`).to.be.at.most(SCALE * WEEK);
         expect(shared, `week ${index}`).to.be.at.least(SCALE * WEEK - 3n * total);
       }
@@ -551,7 +555,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
         await pool.sync();
       }
       for (let index = 0n; index <= elapsed; index++) {
-        const value = await pool.integralAt(week + index);
+        const value = await pool.integralAt(week + index, CHEAP);
         expect(value, `week ${index}`).to.be.closeTo(integralOver(index * WEEK + 100n, 1n), 20n);
       }
     });

@@ -383,6 +383,7 @@ describe("ValidatorRegistry", () => {
       const member = members[4]!;
       const as = registry.connect(member.account);
       await as.revoke();
+      expect(await registry.keyOf(ZeroAddress)).to.deep.equal([ZeroAddress, 0n]);
       const key = fresh("second");
       await as.setSigner(key.address, await claim(registry, member.address, key));
       expect(await registry.activeSigners()).to.deep.equal(addresses(members.slice(0, 4).map((one) => one.key)));

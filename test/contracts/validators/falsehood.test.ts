@@ -322,9 +322,10 @@ describe("Slashing.proveFalseResult", () => {
         .to.be.revertedWithCustomError(slashing, "WrongRecord")
         .withArgs(first, last, 4);
     }
-    await expect(slashing.proveFalseResult(LANE, statement, history.result(254n)))
+    const earlier = signedHeader(members[0]!.key, history.header({ ackSeq: 3n, resAcc: FALSE }));
+    await expect(slashing.proveFalseResult(LANE, earlier, history.result(4n)))
       .to.be.revertedWithCustomError(slashing, "WrongRecord")
-      .withArgs(255, 264, 4);
+      .withArgs(5, 254, 3);
     const evidence = history.result(4n);
     for (const wrong of [
       { ...evidence, resAcc: history.resAccs[0]! },

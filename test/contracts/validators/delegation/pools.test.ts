@@ -162,6 +162,9 @@ describe("Delegation: pools and their terms", () => {
       await expect(set(TERMS.max + 1n))
         .to.be.revertedWithCustomError(delegation, "CommissionOutOfRange")
         .withArgs(TERMS.max + 1n, TERMS.max);
+      await expect(set(TERMS.max))
+        .to.be.revertedWithCustomError(delegation, "CommissionChangeTooLarge")
+        .withArgs(TERMS.max - TERMS.commission, TERMS.change);
     });
 
     it("reverts a second before 24 hours since the opening, and succeeds at the second", async () => {

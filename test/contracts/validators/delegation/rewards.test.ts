@@ -74,6 +74,7 @@ describe("Delegation: rewards", () => {
       await expect(fund(cos(1), start + 100n * DAY - 1n))
         .to.be.revertedWithCustomError(delegation, "EmissionEndTooEarly")
         .withArgs(start + 100n * DAY - 1n, start + 100n * DAY);
+      await fund(cos(1), start + 100n * DAY);
     });
 
     it("reverts where nothing arrives", async () => {
@@ -437,6 +438,9 @@ describe("Delegation: rewards", () => {
       const before = await rewardOf(delegation, two, bob);
       await settle(epoch + 1n, undefined, [one, three]);
       expect(await rewardOf(delegation, two, bob)).to.equal(before);
+      await reseat(undefined, two);
+      await reseat(two, undefined);
+      expect(await delegation.departed()).to.deep.equal([two.address]);
     });
 
     for (const reward of [1n, 10n]) {
@@ -454,6 +458,16 @@ describe("Delegation: rewards", () => {
         await expect(settle(start / DAY - 1n, undefined, [one])).to.emit(delegation, "RewardCredited");
         expect(await rewardOf(delegation, one, one)).to.equal(reward / 10n);
         await expect(claim(ann, one)).to.changeTokenBalance(token, ann.address, reward - reward / 10n);
+        // The second is paid once.
+        await reseat(undefined, one);
+        await at(start + DAY - 1n);
+        await delegate(one, one, 1n);
+        await inOneBlock(
+          start + DAY,
+          () => delegation.connect(ann.signer).credit(reward),
+          () => settle(start / DAY, undefined, [one]),
+        );
+        expect(await rewardOf(delegation, one, ann)).to.equal(0n);
       });
     }
 
@@ -508,7 +522,7 @@ describe("Delegation: rewards", () => {
         await delegate(ann, validator, cos(1));
       }
       const { start, epoch } = await streaming({ ...fixture, validators: [...fixture.validators, ...many] });
-      await inOneBlock(start + DAY / 2n, ...many.map((validator) => () => reseat(validator, undefined)));
+      for (const validator of many) await reseat(validator, undefined);
       const listed = [...(await delegation.departed())];
       expect(listed).to.have.length(42);
       const missing = many.find(({ address }) => !listed.includes(getAddress(address)))!;
