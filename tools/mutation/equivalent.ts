@@ -247,6 +247,16 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "if (true) _streams[token][epoch + 1][uint256(pool)] += uint128(rolled);",
       "adds zero",
     ],
+    [
+      "if (open < needed) open = _close(pool, target, token, Math.min(needed, open + MAX_CLOSED_BY_CLAIM));",
+      "if (true) open = _close(pool, target, token, Math.min(needed, open + MAX_CLOSED_BY_CLAIM));",
+      "then there is no epoch to close",
+    ],
+    [
+      "if (open < needed) open = _close(pool, target, token, Math.min(needed, open + MAX_CLOSED_BY_CLAIM));",
+      "if (open <= needed) open = _close(pool, target, token, Math.min(needed, open + MAX_CLOSED_BY_CLAIM));",
+      "then there is no epoch to close",
+    ],
   ],
   "staking/libraries/WeekHistory.sol": [
     [
@@ -330,6 +340,11 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "(uint64 end, bytes32 endAcc) = (index * CHECKPOINT_INTERVAL, bytes32(1));",
       "both branches overwrite it",
     ],
+    [
+      "if (end <= lane.outSeq) endAcc = gateway.checkpoint(uint64(target.chainId), index);",
+      "if (end < lane.outSeq) endAcc = gateway.checkpoint(uint64(target.chainId), index);",
+      "a checkpoint at the outbox's end is its accumulator",
+    ],
   ],
   "validators/Delegation.sol": [
     [
@@ -344,6 +359,28 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
     ],
     ["if (until <= from) return;", "if (until < from) return;", "adds zero, and writes the time that is there already"],
     ["if (commission != 0) {", "if (true) {", "adds zero"],
+    ["if (leaving != address(0)) {", "if (true) {", "address zero has no pool"],
+    ["if (leaving != address(0)) {", "if (leaving != address(1)) {", "neither address can register a pool"],
+    ["if (entering != address(0)) {", "if (true) {", "address zero has no pool"],
+    ["if (entering != address(0)) {", "if (entering != address(1)) {", "neither address can register a pool"],
+    [
+      "if (block.timestamp < runningEnd) total += running * (runningEnd - block.timestamp);",
+      "if (block.timestamp <= runningEnd) total += running * (runningEnd - block.timestamp);",
+      "adds zero",
+    ],
+    ["if (position.shares != 0 || position.shareSeconds != 0) {", "if (true) {", "an empty position earns nothing"],
+    ["if (position.since != block.timestamp) {", "if (true) {", "the entry is overwritten before it is read"],
+    [
+      "if (position.since != 0) position.past.push(position.since, uint208(held));",
+      "if (true) position.past.push(position.since, uint208(held));",
+      "records no shares at time zero, as an empty history answers",
+    ],
+    [
+      "if (position.since != 0) position.past.push(position.since, uint208(held));",
+      "if (position.since != 1) position.past.push(position.since, uint208(held));",
+      "records no shares at time zero, as an empty history answers",
+    ],
+    ["if (until <= from) return;", "if (false) return;", "`until` is never before `from`"],
   ],
   "validators/ValidatorRegistry.sol": [
     [
@@ -355,6 +392,17 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "if (!free) (, greatest) = _weakestSeated();",
       "if (true) (, greatest) = _weakestSeated();",
       "where a seat is free the first on standby is taken whatever `greatest` is, and its bond replaces that",
+    ],
+    [
+      "bool stands = status > OperatorStatus.Candidate && status < OperatorStatus.Slashed;",
+      "bool stands = status > OperatorStatus.Candidate && status <= OperatorStatus.Slashed;",
+      "a slashed node has no principal",
+    ],
+    ["uint256 greatest = 0;", "uint256 greatest = 1;", "overwritten before it decides anything"],
+    [
+      "uint256 dutyUntil = held ? _validUntil[_latest.epoch] : 0;",
+      "uint256 dutyUntil = held ? _validUntil[_latest.epoch] : 1;",
+      "the time to return ends later than both",
     ],
   ],
   "items/ItemBridge.sol": [
