@@ -279,6 +279,11 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "uint256 high = Math.min(last, week + first);",
       "only widens the search",
     ],
+    [
+      "uint256 middle = Math.average(low, high + 1);",
+      "uint256 middle = Math.average(low, high + 2);",
+      "still above `low` and at most `high`",
+    ],
   ],
   "staking/libraries/Accrual.sol": [
     ["if (to == from) return;", "if (false) return;", "no time adds nothing, and a running stream ends later"],
@@ -320,6 +325,11 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "if (block.number > FRESH_BLOCKS && block.number - FRESH_BLOCKS > min) min = block.number - FRESH_BLOCKS;",
       "if (block.number > FRESH_BLOCKS && block.number - FRESH_BLOCKS >= min) min = block.number - FRESH_BLOCKS;",
       "writes the value that is there already",
+    ],
+    [
+      "uint256 private constant WINDOW_MASK = (1 << WINDOW_SAMPLES) - 1;",
+      "uint256 private constant WINDOW_MASK = (1 << WINDOW_SAMPLES) - 2;",
+      "the shift has cleared the lowest bit",
     ],
   ],
   "validators/libraries/RoundRobin.sol": [

@@ -363,6 +363,16 @@ describe("ValidatorRegistry", () => {
       expect(await registry.keyOf(key.address)).to.deep.equal([member.address, 2n]);
     });
 
+    it("takes no place in the list of departed validators for a new key", async () => {
+      const fixture = await loadFixture(deployPublished);
+      const { registry, delegation, members } = fixture;
+      const [first, second, key] = [members[0]!, members[1]!, fresh("second")];
+      for (const member of [first, second]) await setBond(fixture, member, 1n);
+      await registry.connect(second.account).setSigner(key.address, await claim(registry, second.address, key));
+      for (const { account } of [first, second]) await registry.connect(account).revoke();
+      expect(await delegation.departed()).to.deep.equal([first.address, second.address]);
+    });
+
     it("never seats a key that was replaced before an epoch", async () => {
       const { registry, gateway, members } = await loadFixture(deployPublished);
       const member = members[0]!;

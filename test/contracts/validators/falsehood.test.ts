@@ -171,7 +171,7 @@ describe("Slashing.proveFalseHead", () => {
         .to.be.revertedWithCustomError(slashing, "UnknownTarget")
         .withArgs(target.chainId, target.gateway);
     }
-    const nowhere = { ...LANE, chainId: 57n };
+    const nowhere = { ...LANE, chainId: (1n << 64n) - 1n };
     await expect(
       slashing.proveFalseHead(nowhere, signedHeader(key, header, nowhere), history.head(300n)),
     ).to.be.revertedWithCustomError(gateway, "UnknownLane");
@@ -443,8 +443,8 @@ describe("Slashing.proveFalseRotation", () => {
 
   it("reverts when no lane leads to the target", async () => {
     const fixture = await loadFixture(twoEpochs);
-    const { slashing, members } = fixture;
-    const target = { ...LANE, gateway: stranger.address };
+    const { slashing, members, home } = fixture;
+    const target = { ...LANE, gateway: home.gateway };
     const statement = signedRotation(members[1]!.key, { ...(await recordOf(fixture, 2n)), validUntil: 1n }, target);
     await expect(slashing.proveFalseRotation(target, statement))
       .to.be.revertedWithCustomError(slashing, "UnknownTarget")

@@ -211,6 +211,12 @@ describe("Delegation: rewards", () => {
       }
     });
 
+    it("settles two epochs in one second", async () => {
+      const { delegation, settle, one, start, epoch } = await loadFixture(bonded);
+      await inOneBlock(start + 2n * DAY, ...[epoch, epoch + 1n].map((each) => () => settle(each, one, [one])));
+      expect(await delegation.nextRewardEpoch()).to.equal(epoch + 2n);
+    });
+
     it("pays nothing before the first funding and after the stream's end", async () => {
       const { delegation, settle, fund, one } = await loadFixture(deployed);
       const start = await nextEpochStart();
