@@ -331,6 +331,11 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "uint256 private constant WINDOW_MASK = (1 << WINDOW_SAMPLES) - 2;",
       "the shift has cleared the lowest bit",
     ],
+    [
+      "for (uint256 i = 0; i < set.length; ++i) {",
+      "for (uint256 i = 0; i <= set.length; ++i) {",
+      "no bit is set beyond the set",
+    ],
   ],
   "validators/libraries/RoundRobin.sol": [
     [

@@ -251,6 +251,7 @@ describe("Liveness", () => {
 
     it("reverts when the header's block was sampled, or one after it", async () => {
       const { liveness, call } = await setup();
+      await mine(300);
       const first = await fresh();
       await call(first, [0, 1, 2, 3]);
       await nextSlot(liveness);
@@ -331,6 +332,12 @@ describe("Liveness", () => {
         .withArgs(3, 5);
     });
 
+    it("takes exactly two thirds: 14 of 21", async () => {
+      const fixture = await loadFixture(deployContested);
+      const slot = await open(fixture, [...Array(14).keys()]);
+      expect((await fixture.liveness.sampleOf(slot)).signed).to.equal(2 ** 14 - 1);
+    });
+
     it("keeps the sample with who signed, whoever calls", async () => {
       const { liveness, set, stranger } = await setup();
       const shown = await fresh();
@@ -407,8 +414,10 @@ describe("Liveness", () => {
       const { liveness, delegation, schedule } = fixture;
       const [period, releases] = [await liveness.openPeriod(), await schedule.releases()];
       const [settledAt, before] = [await delegation.settledAt(), await delegation.unsweptCommunity()];
-      await time.increase(3n * DAY);
+      // The second period is closed in the second from which the third can be.
+      const late = (await liveness.closableAt()) + 2n * DAY - 1n;
       for (const offset of [0n, 1n]) {
+        await at(late + offset);
         await expect(liveness.closePeriod())
           .to.emit(liveness, "PeriodClosed")
           .withArgs(period + offset, 0, ZeroAddress, []);
@@ -660,7 +669,7 @@ describe("Liveness", () => {
   describe("proposer", () => {
     it("is elected by turns in proportion to the bonds, a wei for who has none", async () => {
       const published = await loadFixture(deployPublished);
-      const { members } = published;
+      const members = inOrder(published.members);
       const weights = [3n, 1n, 0n, 4n, 1n];
       for (const [index, member] of members.entries()) await setBond(published, member, weights[index]!);
       await time.increase(DAY);
@@ -673,17 +682,11 @@ describe("Liveness", () => {
         .connect(settler)
         .settle((await now()) / DAY - 1n, ZeroAddress, [], operatorsOf(members));
       const fixture = { ...published, liveness, schedule };
-      const turns = new Map<string, number>();
-      const rounds = 28;
-      for (let round = 0; round < rounds; ++round) {
+      // Credits rise by 4, 2, 1, 5 and 2. The highest, among equals the first, pays 14; after 14 turns all are zero.
+      const turns = [3, 0, 1, 4, 3, 0, 2, 3, 0, 3, 1, 4, 0, 3];
+      for (const index of [...turns, ...turns]) {
         await close(fixture);
-        const elected = await liveness.proposer();
-        turns.set(elected, (turns.get(elected) ?? 0) + 1);
-      }
-      const total = weights.reduce((sum, weight) => sum + weight + 1n, 0n);
-      for (const [index, member] of members.entries()) {
-        const share = (Number(weights[index]! + 1n) * rounds) / Number(total);
-        expect(turns.get(member.address) ?? 0).to.be.closeTo(share, 1);
+        expect(await liveness.proposer()).to.equal(members[index]!.address);
       }
     });
 
@@ -712,7 +715,9 @@ describe("Liveness", () => {
       const passing = members.find(({ address }) => address === elected)!;
       await time.increaseTo(await liveness.closableAt());
       await setBond(fixture, passing, 100n * BOND);
-      await liveness.closePeriod();
+      await expect(await liveness.closePeriod())
+        .to.emit(liveness, "ProposerElected")
+        .withArgs(await liveness.openPeriod(), await liveness.proposer());
       expect(await liveness.proposer()).to.not.equal(passing.address);
     });
 
@@ -740,6 +745,7 @@ describe("Liveness", () => {
         [0, 1, 2, 3, 4].filter((one) => one !== away),
       );
       const unsigned = await close(fixture);
+      expect((await liveness.queryFilter(liveness.filters.PeriodClosed())).at(-1)!.args.proposer).to.equal(ZeroAddress);
       const others = operatorsOf(set).filter((address) => address !== elected);
       expect([...unsigned.keys()]).to.have.members(others);
       for (const address of others) expect(unsigned.get(address)).to.equal((REWARD - PROPOSER) / 4n);
