@@ -82,6 +82,11 @@ describe("COSStaking", () => {
     it("reverts for a minimum that the accumulators cannot take", () =>
       refused({ minimum: parseEther("1") - 1n }, "MinimumTooLow", [parseEther("1") - 1n, parseEther("1")]));
 
+    it("takes a minimum of one COS", async () => {
+      const { manager, cos, vault } = await loadFixture(deployCOSPool);
+      await ethers.deployContract("COSStaking", [manager, cos, vault, { ...USUAL, minimum: parseEther("1") }]);
+    });
+
     it("reverts without terms, and for more than eight", async () => {
       await refused({ termSeconds: [] }, "TermCountOutOfRange", [0, 1, 8]);
       const nine = Array.from({ length: 9 }, (_, index) => BigInt(index) * DAY);

@@ -67,6 +67,8 @@ describe("NodeStaking", () => {
 
     it("reverts with fewer core places than genesis operators", () => refused({ coreCap: 0 }, "CapOutOfRange", [0, 1]));
 
+    it("takes as many core places as genesis operators", () => deployNodes({ coreCap: 4 }));
+
     it("reverts for a genesis operator that is zero or named twice", async () => {
       await refused({ genesisOperators: [ZeroAddress] }, "InvalidGenesisOperator", [0, ZeroAddress]);
       await refused({ genesisOperators: [NOBODY, NOBODY] }, "InvalidGenesisOperator", [1, NOBODY]);

@@ -224,6 +224,12 @@ describe("NodeStaking, deposits of operators", () => {
       expect((await pool.spanOf(position)).to).to.equal(end);
     });
 
+    it("leaves the span to the queue from the second of its end on", async () => {
+      const { byRegistry, pool, operator, end } = await loadFixture(bound);
+      await at(end);
+      await expect(byRegistry.slash(operator)).to.not.emit(pool, "SpanEnded");
+    });
+
     it("does not reach a principal that was paid out", async () => {
       const { byRegistry, pool, operator, position, end } = await loadFixture(bound);
       await byRegistry.unbind(operator);
@@ -258,7 +264,7 @@ describe("NodeStaking, deposits of operators", () => {
       await pool.connect(timelock).setTreasury(treasury);
       await byRegistry.slash(operator);
       await pool.sweepSlashed();
-      expect(await treasury.reacted()).to.equal(false);
+      expect(pool.interface.parseError(await treasury.answer())?.name).to.equal("ReentrancyGuardReentrantCall");
       expect(await ethers.provider.getBalance(treasury)).to.equal(PRICE[1]);
     });
   });
