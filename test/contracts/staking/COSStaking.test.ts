@@ -465,6 +465,7 @@ describe("COSStaking", () => {
         .withArgs(position, from + DAY + COOLDOWN);
       expect(await pool.totalWeight()).to.equal(AMOUNT);
       expect((await pool.spanOf(position)).to).to.equal(from + DAY);
+      expect(await pool.poke.staticCall(0), "nothing waits in a queue").to.equal(true);
       const reward = await pool.rewardOf(position);
       await time.increase(DAY);
       await pool.sync();
