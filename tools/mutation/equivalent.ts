@@ -351,11 +351,6 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
   ],
   "validators/libraries/Falsehood.sol": [
     [
-      "(uint64 end, bytes32 endAcc) = (index * CHECKPOINT_INTERVAL, bytes32(0));",
-      "(uint64 end, bytes32 endAcc) = (index * CHECKPOINT_INTERVAL, bytes32(1));",
-      "both branches overwrite it",
-    ],
-    [
       "if (end <= lane.outSeq) endAcc = gateway.checkpoint(uint64(target.chainId), index);",
       "if (end < lane.outSeq) endAcc = gateway.checkpoint(uint64(target.chainId), index);",
       "a checkpoint at the outbox's end is its accumulator",
