@@ -418,7 +418,68 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
   "items/ItemBridge.sol": [
     ["if (present.level == 0) return 0;", "if (false) return 0;", "stores an empty bucket, which only costs gas"],
   ],
+  "game/GameAssets.sol": [
+    ["} else if (id.isKind(Kind.Character)) {", "} else if (true) {", "only characters have outfits"],
+  ],
+  "game/Marketplace.sol": [
+    [
+      "(state.bnb, state.known) = (uint128(amount), true);",
+      "(state.bnb, state.known) = (uint128(amount), false);",
+      "the flag is never read: it only saves gas",
+    ],
+    [
+      "if (sale.fee != 0) feesOf[AssetId.gameOf(order.id)][order.token] += sale.fee;",
+      "if (true) feesOf[AssetId.gameOf(order.id)][order.token] += sale.fee;",
+      "adds zero",
+    ],
+  ],
+  "game/libraries/AccountSignature.sol": [
+    [
+      "account.code.length != 0 && SignatureChecker.isValidERC1271SignatureNowCalldata(account, digest, signature);",
+      "account.code.length != 1 && SignatureChecker.isValidERC1271SignatureNowCalldata(account, digest, signature);",
+      "code of at most one byte returns nothing; a precompile would need a hash with 28 zero bytes to approve",
+    ],
+  ],
+  "game/GameEngine.sol": [
+    [
+      "if (rake != 0) rakeDue[session.gameId][token] += rake;",
+      "if (true) rakeDue[session.gameId][token] += rake;",
+      "adds zero",
+    ],
+    [
+      "if (!ok) revert StartRefused(gameId);",
+      "if (false) revert StartRefused(gameId);",
+      "the state is empty then and has no outcome, which gives the same error",
+    ],
+  ],
+  "game/StateChannels.sol": [
+    [
+      "if (status.phase == ChannelPhase.Disputed) {",
+      "if (true) {",
+      "a state is stored after a move only if its round runs, and rules are pure",
+    ],
+    [
+      "if (status.phase != ChannelPhase.Open) status.stateHash = 0;",
+      "if (true) status.stateHash = 0;",
+      "the hash of an open channel is zero already",
+    ],
+    [
+      "if (state.gameState.length == 0) return (true, state.balances);",
+      "if (false) return (true, state.balances);",
+      "an empty state has no outcome, which gives the same result",
+    ],
+    [
+      "for (uint256 i = 0; i < state.balances.length; ++i) {",
+      "for (uint256 i = 1; i < state.balances.length; ++i) {",
+      "the sum is checked, so the other balances determine the first",
+    ],
+  ],
   "game/GameQuests.sol": [
+    [
+      "uint256 sessions = terms.played > terms.won ? terms.played : terms.won;",
+      "uint256 sessions = terms.played >= terms.won ? terms.played : terms.won;",
+      "chooses between equal values",
+    ],
     [
       "if (bits & 1 != 0 && earnedAt[gameId][account][bit] < timestamp) earnedAt[gameId][account][bit] = timestamp;",
       "if (bits & 1 != 0 && earnedAt[gameId][account][bit] <= timestamp) earnedAt[gameId][account][bit] = timestamp;",

@@ -204,7 +204,7 @@ export const TARGETS: readonly Target[] = [
   {
     sources: ["game/GameRegistry.sol"],
     contracts: { GameRegistry: "game/GameRegistry.sol" },
-    tests: ["test/contracts/game/GameRegistry.test.ts"],
+    tests: tests("game", "GameRegistry callGas"),
   },
   {
     sources: ["game/GameRevenue.sol"],
@@ -219,7 +219,7 @@ export const TARGETS: readonly Target[] = [
   {
     sources: ["game/GameQuests.sol"],
     contracts: { GameQuests: "game/GameQuests.sol" },
-    tests: ["test/contracts/game/GameQuests.test.ts"],
+    tests: tests("game", "GameQuests layer2Quests"),
   },
   {
     sources: [
@@ -239,6 +239,7 @@ export const TARGETS: readonly Target[] = [
       "test/contracts/game/channels/vectors.test.ts",
       "test/contracts/game/channels/attacks.test.ts",
       "test/e2e/models/game/channels.test.ts",
+      "test/contracts/game/callGas.test.ts",
     ],
   },
   {

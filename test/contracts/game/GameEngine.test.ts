@@ -56,6 +56,7 @@ describe("GameEngine", () => {
           .to.be.revertedWithCustomError(engine, error)
           .withArgs(...args);
       }
+      await engine.connect(alice).createGame(1, terms({ lifeSeconds: MAX_LIFE }), { value: STAKE });
     });
 
     it("reverts for a game that is unknown or retired", async () => {
@@ -317,6 +318,7 @@ describe("GameEngine", () => {
       expect(await engine.seatOf(1, players[2]!)).to.deep.equal([true, 0n]);
       expect(await engine.seatOf(1, bob)).to.deep.equal([true, 1n]);
       expect(await engine.seatOf(1, alice)).to.deep.equal([false, 0n]);
+      expect(await engine.mayJoin(1, alice)).to.equal(true);
       await engine.connect(alice).joinGame(1, { value: STAKE });
       expect(await engine.seatOf(1, alice)).to.deep.equal([true, 2n]);
       await engine.connect(alice).leaveGame(1);

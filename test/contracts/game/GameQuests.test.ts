@@ -130,6 +130,7 @@ describe("GameQuests", () => {
       const { quests, registry, developer, alice, sword } = fixture;
       await registry.connect(developer).setOperator(1, alice, true);
       const terms = await quest(fixture, { played: 100, won: 100, achievements: 5n });
+      await time.setNextBlockTimestamp(terms.until);
       const sent = quests.connect(alice).defineQuest(terms);
       const expected = [1n, BigInt(terms.until), 100n, 100n, 2n, 5n, sword, 3n];
       await expect(sent).to.emit(quests, "QuestDefined").withArgs(1, 1, alice, expected);
@@ -248,7 +249,7 @@ describe("GameQuests", () => {
       await define(fixture, { played: 2 });
       const [first, second] = [await settle(fixture), await settle(fixture)];
       for (const [ids, current, previous] of [
-        [[first, first], first, first],
+        [Array<bigint>(100).fill(first), first, first],
         [[second, first], first, second],
         [[0n], 0n, 0n],
       ] as const) {

@@ -106,7 +106,7 @@ describe("GameRevenue", () => {
       await registry.connect(developer).setOperator(1, alice, true);
       await registry.connect(developer).setOperator(1, gold, true);
       await gold.connect(alice).approve(revenue, SALE);
-      await gold.setReaction(revenue, revenue.interface.encodeFunctionData("credit", [1, BNB, 0]));
+      await gold.setReaction(revenue, revenue.interface.encodeFunctionData("credit", [1, BNB, SALE]));
       await revenue.connect(alice).credit(1, gold, SALE);
       expect(await gold.reacted()).to.equal(false);
       expect(revenue.interface.parseError(await gold.answer())?.name).to.equal("ReentrancyGuardReentrantCall");

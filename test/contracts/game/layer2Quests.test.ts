@@ -18,7 +18,7 @@ import {
 const [alice, bob] = [somebody(0), somebody(1)];
 const [GAME_LEAF, SESSION] = [5, 6];
 
-/** A quest for one win, and a session on layer 2 that bob has won since. */
+/** A quest for one win, and a session on layer 2 that bob has won in the second of its definition. */
 async function played() {
   const fixture = await deployVault();
   const { games, assets, rollup, sword } = fixture;
@@ -27,7 +27,6 @@ async function played() {
   await games.registry.connect(games.developer).setOperator(GAME, quests, true);
   const until = (await time.latest()) + 10_000_000;
   const terms = { gameId: GAME, until, played: 1, won: 1, claims: 2, achievements: 0, item: sword, amount: 3n };
-  await quests.defineQuest(terms);
   const bankOf = new Bank(fixture);
   for (const { address } of [alice, bob]) {
     await bankOf.deposit(BNB_ASSET, 100n, address);
@@ -45,12 +44,13 @@ async function played() {
     ...{ balance: bankOf.proof(2 * seat + 2), account: bankOf.proof(2 * seat + 1) },
   });
   const running = seatOf(1);
+  await quests.defineQuest(terms);
   await bankOf.layer2.run([segmentOf(0, [{ kind: "SessionSettle", session: SESSION }])], { answer: scriptedAnswer });
   return { ...fixture, bankOf, quests, terms, opening, running, seatOf, lost: seatOf(0), won: seatOf(1) };
 }
 
 describe("a finished session of layer 2", () => {
-  it("counts for quests that were defined before its end, once, and as a win for its winner alone", async () => {
+  it("counts for quests that were defined by its end, once, and as a win for its winner alone", async () => {
     const { bankOf, quests, assets, sword, terms, opening, lost, won } = await load(played);
     await bankOf.finalize();
     const by = ({ key }: typeof bob) => quests.connect(new ethers.Wallet(key, ethers.provider));
@@ -64,6 +64,7 @@ describe("a finished session of layer 2", () => {
     await expect(quests.recordLayer2Session(won))
       .to.emit(quests, "AchievementsEarned")
       .withArgs(GAME, bob.address, 9_997, opening);
+    expect(await quests.earnedAt(GAME, bob.address, 0)).to.equal((await quests.questOf(1)).since);
     await expect(by(bob).claimQuest(1, bob.address, [opening, opening]))
       .to.be.revertedWithCustomError(quests, "SessionsNotAscending")
       .withArgs(opening, opening);

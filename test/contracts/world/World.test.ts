@@ -47,6 +47,7 @@ describe("World", () => {
         expect(await world.parcelAt(x, y)).to.deep.equal([ZeroHash, 0, at + 1]);
         expect([await assets.balanceOf(alice, parcel), await assets.uri(parcel)]).to.deep.equal([1, URI]);
       }
+      expect(await assets.supplyOf(land)).to.equal(SIDES.length);
     });
 
     it("is claimed once, and only beside a claimed parcel", async () => {
@@ -69,6 +70,12 @@ describe("World", () => {
           .withArgs(151 * x, 151 * y);
       }
       expect((await assets.itemOf(land)).cap).to.equal(90_600);
+    });
+
+    it("has no royalty, and its game no rake", async () => {
+      const { assets, registry, game, land } = await loaded();
+      expect(await assets.royaltyInfo(land, PRICE)).to.deep.equal([ZeroAddress, 0]);
+      expect((await registry.gameOf(game)).rakeBps).to.equal(0);
     });
 
     it("comes from claims alone", async () => {

@@ -404,9 +404,14 @@ describe("GameAssets: what holders and games may do", () => {
       const own = idOf("item", 1n, { gameId: OTHER_GAME });
       await assets.connect(rival).mint(alice, own, 1n);
       await assets.connect(alice).setConsent(OTHER_GAME, true);
-      await expect(assets.connect(rival).consume(OTHER_GAME, alice, [own, potion], [1n, 1n]))
-        .to.be.revertedWithCustomError(assets, "AssetOfOtherGame")
-        .withArgs(potion, OTHER_GAME);
+      for (const ids of [
+        [own, potion],
+        [potion, own],
+      ]) {
+        await expect(assets.connect(rival).consume(OTHER_GAME, alice, ids, [1n, 1n]))
+          .to.be.revertedWithCustomError(assets, "AssetOfOtherGame")
+          .withArgs(potion, OTHER_GAME);
+      }
     });
 
     it("reverts when the holder has less, or wears it", async () => {

@@ -275,6 +275,7 @@ describe("GameAssets: items", () => {
       const fixture = await loadFixture(withItems);
       const { assets, operator, hero, potion, alice } = fixture;
       const piece = await mint(fixture, alice, hero);
+      await mint(fixture, alice, potion);
       for (const unknown of [idOf("item", 99n), piece + 1n, potion + 1n]) {
         await expect(assets.connect(operator).setAttributes(unknown, [{ key: POWER, value: word(1n) }]))
           .to.be.revertedWithCustomError(assets, "UnknownAsset")
@@ -317,6 +318,8 @@ describe("GameAssets: items", () => {
       const { assets, operator, potion, artist } = await loadFixture(withItems);
       const attributes = [
         { key: key("a", TYPE.uint), value: word(MaxUint256) },
+        // "@ " has eight zero bits in a row, but no zero byte.
+        { key: key("hits @ night", TYPE.uint), value: word(1n) },
         { key: key("name of thirty-one bytes, all o", TYPE.int), value: word(MaxUint256) },
         { key: key("rare", TYPE.bool), value: word(1n) },
         { key: key("motto", TYPE.text), value: `0x${"61".repeat(32)}` },

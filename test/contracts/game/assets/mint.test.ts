@@ -155,13 +155,9 @@ describe("GameAssets: mint", () => {
 
     it("locks each piece that is bound", async () => {
       const { assets, operator, alice, soul, medal } = await loadFixture(withItems);
-      const sent = assets.connect(operator).mint(alice, soul, 2n);
-      await expect(sent)
-        .to.emit(assets, "Locked")
-        .withArgs(soul + 1n);
-      await expect(sent)
-        .to.emit(assets, "Locked")
-        .withArgs(soul + 2n);
+      await assets.connect(operator).mint(alice, soul, 2n);
+      const locked = await assets.queryFilter(assets.filters.Locked(), "latest");
+      expect(locked.map(({ args }) => args[0])).to.deep.equal([soul + 1n, soul + 2n]);
       await expect(assets.connect(operator).mint(alice, medal, 2n)).not.to.emit(assets, "Locked");
     });
   });

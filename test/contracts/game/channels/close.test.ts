@@ -55,6 +55,7 @@ describe("StateChannels: close", () => {
     for (const balances of [
       [DEPOSIT, DEPOSIT + 1n],
       [DEPOSIT, DEPOSIT - 1n],
+      [MAX_DEPOSITS, 0n],
     ]) {
       await expect(bout.close(balances))
         .to.be.revertedWithCustomError(fixture.channels, "BalancesNotDeposits")

@@ -52,6 +52,12 @@ describe("StateChannels: deposits", () => {
         "DepositsTooLarge",
         [MAX_DEPOSITS + 1n, MAX_DEPOSITS],
       ],
+      [
+        "the largest deposit beside another",
+        (channel) => replaced(channel, 1, { deposit: MAX_DEPOSITS }),
+        "DepositsTooLarge",
+        [MAX_DEPOSITS + DEPOSIT, MAX_DEPOSITS],
+      ],
       ["too little time to answer", () => ({ challengeSeconds: 299n }), "ChallengeTimeOutOfRange", [299, 300, 259_200]],
       [
         "too much time to answer",
@@ -83,6 +89,16 @@ describe("StateChannels: deposits", () => {
         expect(channelFault(channel)).to.equal(error);
       });
     }
+
+    it("accepts the limits themselves, as TypeScript says", async () => {
+      const fixture = await loadFixture(deployChannels);
+      for (const challengeSeconds of [300n, 259_200n]) {
+        const longest = await newChannel(fixture, { challengeSeconds, lifeSeconds: 31_536_000n });
+        const channel = { ...longest, ...replaced(longest, 1, { deposit: MAX_DEPOSITS - DEPOSIT }) };
+        await expect(deposit(fixture, channel, 0)).to.emit(fixture.channels, "ChannelOpened");
+        expect(channelFault(channel)).to.equal(undefined);
+      }
+    });
 
     it("reverts when the game is unknown", async () => {
       const fixture = await loadFixture(deployChannels);

@@ -232,7 +232,9 @@ describe("StateChannels: play", () => {
     it(`gives each its stake back after ${title}`, async () => {
       const { fixture, bout, state } = await playable({ balances: [DEPOSIT - 300n, DEPOSIT + 300n] });
       await expect(bout.play(state, 0, gameState))
-        .to.emit(fixture.channels, "ChannelClosed")
+        .to.emit(fixture.channels, "MovePlayed")
+        .withArgs(bout.id, 0, gameState, 0, gameState)
+        .and.to.emit(fixture.channels, "ChannelClosed")
         .withArgs(bout.id, [DEPOSIT - 300n, DEPOSIT + 300n]);
       expect(await bout.phase()).to.equal(PHASE.closed);
     });
@@ -341,7 +343,8 @@ describe("StateChannels: conclude", () => {
   });
 
   it("reverts while a round runs, to the last second of its life", async () => {
-    const { fixture, bout, state } = await playable();
+    // The shares of a running round mean nothing, and may exceed the pot.
+    const { fixture, bout, state } = await playable({ gameState: puppet(0, MODE.runs, [20_000, 0]) });
     const { end } = await bout.status();
     await time.setNextBlockTimestamp(end);
     await expect(bout.conclude(state)).to.be.revertedWithCustomError(fixture.channels, "RoundRuns").withArgs(end, end);
@@ -379,9 +382,9 @@ describe("StateChannels: conclude", () => {
     it(`gives each its stake back where a move was missed and the rules ${title}`, async () => {
       const { fixture, bout, state } = await playable({ gameState: puppet(0, mode, [0, 0]) });
       await time.setNextBlockTimestamp((await bout.status()).end + 1n);
-      await expect(bout.conclude(state))
-        .to.emit(fixture.channels, "ChannelClosed")
-        .withArgs(bout.id, [DEPOSIT, DEPOSIT]);
+      const concluded = bout.conclude(state);
+      await expect(concluded).to.emit(fixture.channels, "ChannelClosed").withArgs(bout.id, [DEPOSIT, DEPOSIT]);
+      if (mode !== MODE.expirePasses) await expect(concluded).not.to.emit(fixture.channels, "MoveExpired");
     });
   }
 

@@ -120,6 +120,8 @@ describe("Marketplace: orders", () => {
           .to.be.revertedWithCustomError(market, "PriceOutOfRange")
           .withArgs(unitPrice, max);
       }
+      const { market, bob, order, signature } = await listedWith({ amount: MAX_UINT128, unitPrice: 1n });
+      await expect(fill({ market }, bob, order, signature, 1n)).to.emit(market, "OrderFilled");
     });
 
     it("reverts when the order has expired", async () => {
