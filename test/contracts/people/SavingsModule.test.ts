@@ -364,9 +364,10 @@ describe("SavingsModule", () => {
       const { module, key, safe, bob } = await loadFixture(agreed);
       await ethers.provider.send("evm_setAutomine", [false]);
       try {
-        await module.connect(bob).nameHeir(safe, OTHER, { gasLimit: 300_000 });
+        const vote = await module.connect(bob).nameHeir(safe, OTHER, { gasLimit: 300_000 });
         await key.prove(safe, { gasLimit: 300_000 });
         await ethers.provider.send("evm_mine");
+        await expect(vote).to.emit(module, "HeirNamed");
       } finally {
         await ethers.provider.send("evm_setAutomine", [true]);
       }

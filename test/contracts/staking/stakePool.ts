@@ -347,9 +347,10 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       const before = [await pool.integral(), await pool.emitted(), await pool.syncedAt()];
       await network.provider.send("evm_setAutomine", [false]);
       await pool.sync();
-      await pool.sync();
+      const second = await pool.sync();
       await mine();
       await network.provider.send("evm_setAutomine", [true]);
+      expect((await ethers.provider.getTransactionReceipt(second.hash))?.status).to.equal(1);
       const elapsed = (await pool.syncedAt()) - before[2]!;
       expect((await pool.emitted()) - before[1]!).to.equal(elapsed * RATE);
       expect((await pool.integral()) - before[0]!).to.equal((SCALE * elapsed) / weight);

@@ -115,13 +115,19 @@ export async function nextEpochStart(): Promise<bigint> {
   return ((await now()) / DAY + 1n) * DAY;
 }
 
-/** Sends all transactions in one block, at `timestamp`. */
+/** Sends all transactions in one block, at `timestamp`. Rejects if one reverts or is left out. */
 export async function inOneBlock(timestamp: bigint, ...calls: readonly (() => Sent)[]): Promise<void> {
   await ethers.provider.send("evm_setAutomine", [false]);
   try {
     await at(timestamp);
-    for (const call of calls) await call();
+    const hashes: string[] = [];
+    for (const call of calls) hashes.push((await call()).hash);
     await mine();
+    for (const [index, hash] of hashes.entries()) {
+      const receipt = await ethers.provider.getTransactionReceipt(hash);
+      if (receipt === null) throw new Error(`Transaction ${index} is not in the block.`);
+      if (receipt.status !== 1) throw new Error(`Transaction ${index} of the block reverted.`);
+    }
   } finally {
     await ethers.provider.send("evm_setAutomine", [true]);
   }
