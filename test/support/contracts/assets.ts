@@ -11,7 +11,7 @@ export const MAX_UINT128 = 2n ** 128n - 1n;
 /** Game that every fixture registers. The next constant is a game of another developer. */
 export const GAME = 1n;
 export const OTHER_GAME = 2n;
-export const SHARES = { developer: 7_000n, stakers: 2_000n, treasury: 1_000n } as const;
+const SHARES = { developer: 7_000n, stakers: 2_000n, treasury: 1_000n } as const;
 
 export interface AssetActors {
   readonly admin: HardhatEthersSigner;
@@ -45,7 +45,7 @@ export interface Items {
   readonly soul: bigint;
 }
 
-export async function assetActors(): Promise<AssetActors> {
+async function assetActors(): Promise<AssetActors> {
   const [admin, developer, operator, rival, alice, bob, carol, artist] = await ethers.getSigners();
   if (!admin || !developer || !operator || !rival || !alice || !bob || !carol || !artist) throw new Error("8 accounts");
   return { admin, developer, operator, rival, alice, bob, carol, artist };

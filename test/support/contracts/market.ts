@@ -18,7 +18,7 @@ export const FEE_BPS = 250n;
 export const ROYALTY_BPS = 500n;
 export const PRICE = parseEther("0.1");
 const MARKET_ROLE = 2n;
-export const PARAMETERS_ROLE = 3n;
+const PARAMETERS_ROLE = 3n;
 
 export interface MarketFixture extends AssetFixture, Items {
   readonly splitter: RevenueSplitter;

@@ -1,6 +1,7 @@
 import { time } from "@nomicfoundation/hardhat-network-helpers";
-import { MaxUint256, Signature, parseEther } from "ethers";
+import { MaxUint256, parseEther } from "ethers";
 import { ethers } from "hardhat";
+import { signPermit } from "./behaviors/erc2612";
 import { DAY, actors, deployCOS } from "./token";
 
 /** The contract with a commission of 1 %, and two tokens of `operator`. Five accounts hold and have approved all three. */
@@ -21,16 +22,6 @@ export async function deployMining() {
   const day = BigInt(await time.latest()) / DAY + 1n;
   await time.increaseTo(day * DAY);
   /** Signs the payer's permit for COS. */
-  const permitOf = async (value: bigint) => {
-    const fields = { owner: "address", spender: "address", value: "uint256", nonce: "uint256", deadline: "uint256" };
-    const { v, r, s } = Signature.from(
-      await payer.signTypedData(
-        { name: "Cosmicbyte", version: "1", chainId: 31_337, verifyingContract: await cos.getAddress() },
-        { Permit: Object.entries(fields).map(([name, type]) => ({ name, type })) },
-        { owner: payer.address, spender: mining.target, value, nonce: await cos.nonces(payer), deadline: MaxUint256 },
-      ),
-    );
-    return { deadline: MaxUint256, v, r, s };
-  };
+  const permitOf = (value: bigint) => signPermit(cos, payer, mining, value);
   return { permitOf, cos, mining, token, other, day, everybody, operator, shop, payer, dealer, locker };
 }

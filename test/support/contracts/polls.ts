@@ -29,7 +29,7 @@ export const termsOf = (members: readonly { readonly address: string }[], given:
 });
 
 /** Returns the acts of a poll's members, by their seats. The ring has the first `keys` of them, in that order. */
-export function actsOf(contract: string, pollId: string, members: readonly Wallet[], chainId = 31_337) {
+function actsOf(contract: string, pollId: string, members: readonly Wallet[], chainId = 31_337) {
   const place = { chainId, contract, pollId };
   const secretOf = (seat: number): bigint => ringSecretOf((members[seat] as Wallet).privateKey, place);
   const ringOf = (keys: number) =>

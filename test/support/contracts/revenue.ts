@@ -43,7 +43,7 @@ export interface Shares {
 /** Gives everything to the stakers: 6,000 of 10,000 to the nodes, the rest to the pledges. */
 export const STAKERS_ONLY: Shares = { developer: ZeroAddress, developerBps: 0n, stakersBps: 10_000n, treasuryBps: 0n };
 /** A credit of this amount per second streams 6,000 a second to the nodes and 4,000 to the pledges. */
-export const PER_SECOND = 10_000n;
+const PER_SECOND = 10_000n;
 export const STREAM = PER_SECOND * EPOCH;
 export const NODES_PER_SECOND = (PER_SECOND * NODE_SHARE) / 10_000n;
 export const PLEDGES_PER_SECOND = PER_SECOND - NODES_PER_SECOND;

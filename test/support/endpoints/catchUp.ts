@@ -18,7 +18,7 @@ export const LANE: LaneEnds = {
 };
 
 /** A clock that advances by answers and by waiting, not by the speed of this machine. */
-export class CountedClock implements Clock {
+class CountedClock implements Clock {
   private milliseconds = 0;
 
   now(): number {

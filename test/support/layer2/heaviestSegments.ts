@@ -77,19 +77,19 @@ const LIFE_SECONDS = 7_000_003;
  */
 const BURN = "5b6120005f20505a6107d0105f57";
 /** 1,088 zero bytes: not a valid encoding. */
-export const GARBAGE_RULES = `0x${BURN}6104405ff3`;
+const GARBAGE_RULES = `0x${BURN}6104405ff3`;
 /** A state of 1,024 bytes. */
-export const STATE_RULES = `0x${BURN}60205f526104006020526104405ff3`;
+const STATE_RULES = `0x${BURN}60205f526104006020526104405ff3`;
 /** An outcome that is over, with an eighth for each of eight players. */
 const SHARES = Array.from({ length: PLAYERS }, (_, i) => `6104e261${(0x60 + 32 * i).toString(16).padStart(4, "0")}52`);
-export const OUTCOME_RULES = `0x${BURN}60015f5260406020526008604052${SHARES.join("")}6101605ff3`;
+const OUTCOME_RULES = `0x${BURN}60015f5260406020526008604052${SHARES.join("")}6101605ff3`;
 
 /**
  * Answers "not over" to `outcome`, and 1,088 zero bytes to `expire`: both calls burn their gas, and stakes are
  * returned.
  */
 const OUTCOME_SELECTOR = id("outcome(bytes)").slice(2, 10);
-export const UNDECIDED_RULES = `0x${BURN}5f3560e01c63${OUTCOME_SELECTOR}146021576104405ff35b604060205260086040526101605ff3`;
+const UNDECIDED_RULES = `0x${BURN}5f3560e01c63${OUTCOME_SELECTOR}146021576104405ff35b604060205260086040526101605ff3`;
 
 /** Code and address of each kind of rules, for `hardhat_setCode`. */
 export const HEAVY_RULES = {

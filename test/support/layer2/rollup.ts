@@ -273,7 +273,7 @@ export interface DraftOptions {
 }
 
 /** A state that differs from the true one. */
-export const falsified = (state: StateHeader): StateHeader => ({ ...state, root: crypto.keccak256(state.root) });
+const falsified = (state: StateHeader): StateHeader => ({ ...state, root: crypto.keccak256(state.root) });
 
 /** Layer 2 from its sequencer's view: a ledger, the queue, and the posted batches. */
 export class Layer2 {

@@ -1,14 +1,10 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { hexlify } from "ethers";
 import { batchHash, calldataCommitment, claimedState, type Batch } from "../../../protocol/layer2/batches/batch";
-import { decodeEntry, encodeEntry } from "../../../protocol/layer2/transactions/entries";
+import { encodeEntry } from "../../../protocol/layer2/transactions/entries";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
-import {
-  TransactionDigests,
-  encodeTransaction,
-  type Transaction,
-} from "../../../protocol/layer2/transactions/transactions";
+import { encodeTransaction, type Transaction } from "../../../protocol/layer2/transactions/transactions";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
 import type { GasMeter } from "../../../sdk/rules/rules";
 import { KnownSigners } from "../../../relayer/layer2/signatures/knownSigners";
@@ -41,7 +37,7 @@ import {
 import { NO_HALT, type Halt } from "../../../protocol/layer2/transition/gameClock";
 import type { LeafOf } from "../../../protocol/layer2/ledger/leaves";
 
-export const SCOPE = `${DOMAIN.chainId}:${DOMAIN.verifyingContract}`;
+const SCOPE = `${DOMAIN.chainId}:${DOMAIN.verifyingContract}`;
 const WORK: WorkTerms = { rates: WORK_RATES, challengeSeconds: 604_800n };
 const FIRST = { number: 0n, segments: 0, mode: 0 } as const;
 
@@ -340,4 +336,4 @@ export function fund(chain: MemoryChain, count: number, amount = 1_000_000n): vo
 export const accountOf = (number: number): number => 2 * number + 1;
 export const balanceOf = (number: number): number => 2 * number + 2;
 
-export { crypto, decodeEntry, digests, player, TransactionDigests };
+export { crypto, player };

@@ -39,7 +39,7 @@ export const SILVER_ASSET = 2;
 /** Game of scripted rules, with a rake of 5 %. */
 export const GAME = 1n;
 export const REPAYMENT_BPS = 500n;
-export const MARKET_FEE_BPS = 250n;
+const MARKET_FEE_BPS = 250n;
 export const REPAID = "0x5000000000000000000000000000000000000005";
 
 export interface VaultFixture extends RollupFixture {

@@ -20,7 +20,7 @@ const errors = new Interface([
 ]);
 
 /** Typed data of an ERC-2612 permit. */
-export const PERMIT = {
+const PERMIT = {
   Permit: [
     { name: "owner", type: "address" },
     { name: "spender", type: "address" },
@@ -31,7 +31,7 @@ export const PERMIT = {
 };
 
 /** The domain that a token reports (ERC-5267). */
-export async function domainOf(token: ERC20Permit): Promise<TypedDataDomain> {
+async function domainOf(token: ERC20Permit): Promise<TypedDataDomain> {
   const domain = await token.eip712Domain();
   return {
     name: domain.name,
