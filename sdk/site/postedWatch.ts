@@ -46,11 +46,13 @@ export class PostedWatch {
   /** Reads the posted table if that is due; resolves to true if it has a state that the sequencer has not shown. */
   async read(isUrgent: boolean, hasBegun: boolean): Promise<boolean> {
     if (this.isFast) return false;
+    // Only the index tells of a batch, and the witness may execute it later.
+    this.isOld ||= this.source === "witness" && this.table === undefined;
     if (!this.isOld && !isUrgent && (!hasBegun || performance.now() < this.readAt + COMPARE_MS)) return false;
     const before = this.table;
     [this.isOld, this.readAt] = [false, performance.now()];
     this.table = await this.sources[this.source]?.().catch(() => {
-      this.isOld = true;
+      [this.isOld, this.source] = [true, "posted"];
       return before;
     });
     if (this.table !== undefined && isFast(this.table)) [this.isFast, this.table] = [true, undefined];
@@ -58,8 +60,8 @@ export class PostedWatch {
   }
 
   /**
-   * Replaces the index by the witness for good, after sequencer and index have differed: one of those two is at fault.
-   * False if that was done before, or the witness is silent.
+   * Replaces the index by the witness while that answers, after sequencer and index have differed: one of them is at fault.
+   * False if it is replaced already, or the witness is silent.
    */
   async callWitness(): Promise<boolean> {
     if (this.source === "witness" || this.sources.witness === undefined) return false;
