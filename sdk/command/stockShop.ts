@@ -86,7 +86,7 @@ async function mint(
 }
 
 /** Finds the account's leaf with most pieces: strangers can give it others. */
-async function stockOf(account: LedgerAccount, id: bigint) {
+export async function stockOf(account: Pick<LedgerAccount, "items">, id: bigint) {
   const { rows: items } = await firstItems((after) => account.items(after));
   return items.filter((item) => item.id === id && item.amount > 0n).sort((a, b) => Number(b.amount - a.amount))[0];
 }
