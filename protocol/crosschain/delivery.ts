@@ -1,5 +1,4 @@
-import { concat, dataLength, getAddress, toBeHex } from "ethers";
-import { decodeMessage } from "./message";
+import { concat, dataLength, dataSlice, getAddress, toBeHex } from "ethers";
 import type { Header } from "./header";
 import type { QuorumProof } from "./quorum";
 import { encodeResult, type ResultRecord } from "./hashChain";
@@ -74,7 +73,8 @@ export function decodeDelivery(packed: string): Delivery {
   const signatures = take(64 * [...signers.toString(2)].filter((bit) => bit === "1").length);
   const messages = takeMany(messageCount, () => take(Number(takeUint(3))));
   const lastMessage = messages.at(-1);
-  const after = lastMessage === undefined ? 0 : Number(header.toSeq - decodeMessage(lastMessage).seq);
+  // Only its sequence is read, as by a gateway: a forged message may have any flags.
+  const after = lastMessage === undefined ? 0 : Number(header.toSeq - BigInt(dataSlice(lastMessage, 0, 8)));
   const messagesAfter = takeMany(after, () => take(32));
   const results = takeMany(resultCount, () => ({
     first: takeUint(8),

@@ -1,14 +1,16 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { loadFixture, mine } from "@nomicfoundation/hardhat-network-helpers";
+import { loadFixture, mine, setCode } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
-import { id } from "ethers";
+import { concat, dataLength, dataSlice, id } from "ethers";
+import { ethers } from "hardhat";
 import { GATEWAY } from "../../protocol/abi/gateway";
 import { encodeDelivery } from "../../protocol/crosschain/delivery";
 import { headerDigest, type Header, type Target } from "../../protocol/crosschain/header";
 import { createLog } from "../../runtime/log/log";
 import { RemoteChain, proveQuorum, sendBurst, signDigest, signRotation } from "../support/contracts/crosschain";
 import { OFFENCE } from "../support/contracts/validators";
+import { startInProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
 import { Layer2, bodyOf, commitmentOf } from "../support/layer2/rollup";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, attesters } from "../support/scenes/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
@@ -63,13 +65,65 @@ describe("validator:slash", () => {
     return (await registry.queryFilter(registry.filters.OperatorSlashed())).map((event) => event.args.offence);
   }
 
+  const forged = (): string =>
+    encodeDelivery(new RemoteChain(AWAY).delivery(attesters(), { header: { ...lane.late, toSeq: 999n } }));
+
   it("slashes each signer of a forged delivery once, and leaves the lanes paused", async () => {
-    const delivery = new RemoteChain(AWAY).delivery(attesters(), { header: { ...lane.late, toSeq: 999n } });
-    const input = GATEWAY.encodeFunctionData("deliver", [encodeDelivery(delivery)]);
+    const input = GATEWAY.encodeFunctionData("deliver", [forged()]);
     await refusal(slash(input));
     await refusal(run(lane.file, "validator:pause-lanes", {}));
     await slash(input, { chain: "56" });
     expect(await slash(input, { chain: "56" })).to.deep.equal(Array(3).fill(OFFENCE.falseHead));
+    expect((await lane.gateway.laneState(REMOTE_CHAIN)).paused).to.equal(true);
+  });
+
+  it("reads a call without its padding, which a gateway accepts", async () => {
+    const unpadded = (packed: string): string =>
+      dataSlice(GATEWAY.encodeFunctionData("deliver", [packed]), 0, 68 + dataLength(packed));
+    const remote = new RemoteChain(lane.remote.target);
+    for (let sent = 0; sent <= lane.remote.messages.length; sent++)
+      remote.send({ recipient: REMOTE_GATEWAY, reclaimable: true, deadline: 1n });
+    const next = encodeDelivery(remote.delivery(attesters(), { from: BigInt(remote.messages.length) }));
+    await ethers.provider.call({ to: lane.gateway, data: unpadded(next) });
+    expect(await slash(unpadded(forged()), { chain: "56" })).to.have.length(3);
+  });
+
+  it("reads a delivery whose message has flags that no outbox gives", async () => {
+    const remote = new RemoteChain(AWAY);
+    remote.send({ recipient: REMOTE_GATEWAY });
+    const delivery = remote.delivery(attesters(), { header: { ...lane.early, toSeq: 1n } });
+    const messages = delivery.messages.map((each) => concat([dataSlice(each, 0, 57), "0x02", dataSlice(each, 58)]));
+    const input = GATEWAY.encodeFunctionData("deliver", [encodeDelivery({ ...delivery, messages })]);
+    expect(await slash(input, { chain: "56" })).to.have.length(3);
+  });
+
+  it("reads a transaction at --rpc, only if that serves the named chain", async () => {
+    const data = GATEWAY.encodeFunctionData("deliver", [forged()]);
+    const { hash } = await (await ethers.provider.getSigner()).sendTransaction({ to: REMOTE_GATEWAY });
+    let served = "0x1";
+    const away = await startInProcessEndpoint((method, result) =>
+      method === "eth_chainId" ? served : { ...(result as object), input: data },
+    );
+    try {
+      const args = { transaction: hash, chain: "56" };
+      expect(await refusal(slash("", args))).to.contain("--rpc is missing");
+      expect(await refusal(slash("", { ...args, rpc: away.url }))).to.contain("serves chain 1, not 56");
+      served = "0x38";
+      expect(await slash("", { ...args, rpc: away.url })).to.have.length(3);
+    } finally {
+      await away.stop();
+    }
+  });
+
+  it("slashes all signers though the pause fails, which validator:pause-lanes then makes", async () => {
+    const [registry, manager] = [lane.deployment.validatorRegistry!, await lane.gateway.authority()];
+    const code = await ethers.provider.getCode(manager);
+    // A manager without an answer permits nothing.
+    await setCode(manager, "0x00");
+    await refusal(slash(GATEWAY.encodeFunctionData("deliver", [forged()]), { chain: "56" }));
+    expect(await registry.queryFilter(registry.filters.OperatorSlashed())).to.have.length(3);
+    await setCode(manager, code);
+    await run(lane.file, "validator:pause-lanes");
     expect((await lane.gateway.laneState(REMOTE_CHAIN)).paused).to.equal(true);
   });
 

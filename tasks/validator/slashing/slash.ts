@@ -55,8 +55,14 @@ async function slashAll(session: Session, args: EvidenceArgs): Promise<void> {
       if (refusal !== undefined) spared.push(`${operator}: ${refusal}`);
     }
     // A slash succeeds without the gas for its pause, so an estimate may leave that out.
-    if (await registry.pauseDue()) await pauseLanes(session);
+    const canPause = await registry.pauseLanes.staticCall().then(
+      () => true,
+      () => false,
+    );
+    if (canPause) await pauseLanes(session);
   }
+  // A pause that fails is reported last: it must spare no signer.
+  if (await registry.pauseDue()) await pauseLanes(session);
   if (spared.length > 0) throw new TaskError(`not slashed: ${spared.join("; ")}`);
 }
 

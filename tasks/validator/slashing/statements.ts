@@ -1,4 +1,4 @@
-import { ZeroAddress, dataSlice, isHexString, keccak256, type Provider } from "ethers";
+import { ZeroAddress, ZeroHash, concat, dataSlice, isHexString, keccak256, type Provider } from "ethers";
 import type { DeployedContracts } from "../../../deploy/record/deployedContracts";
 import { GATEWAY } from "../../../protocol/abi/gateway";
 import { ROLLUP } from "../../../protocol/abi/rollup";
@@ -49,7 +49,8 @@ export async function readStatements(
   const inputs = args.transaction === undefined ? [] : [await inputOf(session, chainId, args.transaction, args.rpc)];
   return [...inputs, ...lines].flatMap((line) => {
     try {
-      return isHexString(line) ? ofCall(line, target) : ofJson(line);
+      // A contract accepts a call without its last padding, and ethers does not.
+      return isHexString(line) ? ofCall(concat([line, ZeroHash]), target) : ofJson(line);
     } catch (error) {
       throw new TaskError(
         `${line.slice(0, 40)}…: neither a call of deliver, rotate or certify, nor JSON with attestations. If a contract ` +
