@@ -310,6 +310,13 @@ describe("the audit of processes", () => {
     expect([found("files").length, found("identity").length]).to.deep.equal([0, 1]);
   });
 
+  it("explains a stuck lane only by deliveries that were held back", () => {
+    const errors = new Map([[`operator-1: ${MESSAGES.laneStuck}`, 1]]);
+    const found = (kind: "fullLanes" | "kill") =>
+      processes({ errors, suffered: new Map([["operator-1", new Set([kind])]]) });
+    expect([found("fullLanes").length, found("kill").length]).to.deep.equal([0, 1]);
+  });
+
   it("explains a sequencer that may not post by a false batch alone", () => {
     expect(auditProcesses(QUIET)).to.deep.equal([]);
     const errors = new Map([["sequencer: part failed, retrying POSTING_REFUSED", 1]]);

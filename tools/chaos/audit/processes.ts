@@ -28,6 +28,7 @@ export const MESSAGES = {
   failed: "part failed, retrying",
   disagrees: "endpoint disagrees with the others",
   needsOperator: "transaction needs the operator",
+  laneStuck: "lane stuck: the target rejects every delivery",
   falseBatch: "false batch found",
   threadEnded: "layer 2 thread ended, replacing it",
   requestFailed: "request failed",
@@ -54,6 +55,8 @@ const EXPLAINED: readonly Explanation[] = [
     by: ["kill", "halt", "cutUpload", "refuse"],
     of: "files",
   },
+  // The pools reject every delivery while the lanes are filled. A lane that stays stuck fails the audit of lanes.
+  { error: new RegExp(`^${MESSAGES.laneStuck}$`), by: ["fullLanes"] },
   // A base fee or a pool above what the configuration allows to offer.
   { error: new RegExp(`^${MESSAGES.needsOperator} underpriced$`), by: ["feeSpike", "dearPools"] },
 ];
