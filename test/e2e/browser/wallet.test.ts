@@ -49,6 +49,8 @@ describe("A holder with an installed wallet", () => {
   let page: Page;
   let wallet: InstalledWallet;
   let raiseFee: () => Promise<unknown>;
+  /** Undoes a change to the shared network, even if its test has failed. */
+  let restore: (() => Promise<unknown>) | undefined;
 
   before(async () => {
     [browser, local] = await Promise.all([startBrowser(), playground()]);
@@ -78,6 +80,11 @@ describe("A holder with an installed wallet", () => {
     wallet.onPrompt = () => undefined;
     wallet.onSigned = (broadcast) => broadcast();
     wallet.prompts.length = 0;
+  });
+
+  afterEach(async () => {
+    await restore?.();
+    restore = undefined;
   });
 
   after(() => person.leave().finally(() => browser.close()));
@@ -253,6 +260,7 @@ describe("A holder with an installed wallet", () => {
     const { gold } = local.tokens;
     const limit = (capacity: string) =>
       mined(gold.away.setInboundLimit(31_337, { capacity: parseEther(capacity), window: 86_400 }));
+    restore = () => limit("1000000");
     await Promise.all([limit("5"), mined(gold.home.frozen(wallet.key.address, parseEther("60")))]);
     for (const [token, amount, words] of [
       ["FROST", "1", "It would fail on Away. The token’s issuer has paused it."],
@@ -267,7 +275,6 @@ describe("A holder with an installed wallet", () => {
     await page.getByLabel("Amount").fill("1");
     await see(page, "The receiver is a contract that Away does not have.");
     await page.getByLabel("Receiver").clear();
-    await limit("1000000");
     expect(wallet.prompts).to.deep.equal([]);
   });
 
@@ -312,6 +319,13 @@ describe("A holder with an installed wallet", () => {
     await see(page, "Away does not answer. These figures are from");
     await see(balance(page, "On Away"), "10 ETH");
     await page.unrouteAll();
+  });
+
+  it("keeps the next amount, typed while a payment was on its way", async () => {
+    await fillSend("BNB on Home", Wallet.createRandom().address, "0.001");
+    during(SEND, () => page.getByLabel("Amount").fill("0.002"));
+    await act(button(page, "Send 0.001 BNB"));
+    expect(await page.getByLabel("Amount").inputValue()).to.equal("0.002");
   });
 
   it("plays by the same account after one signature, and revokes the key of this browser", async () => {

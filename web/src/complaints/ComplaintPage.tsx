@@ -128,7 +128,7 @@ function Answers({ site, rules, complaint: { id, closed } }: Props) {
       ))}
       <NextPage next={page.value?.next} />
       {closed === undefined && (
-        <ActionForm label={label} action={answer} amount={text}>
+        <ActionForm label={label} action={answer} clears={text}>
           <StatementField label={t("Your answer")} value={text} />
         </ActionForm>
       )}

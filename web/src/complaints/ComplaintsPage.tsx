@@ -58,7 +58,7 @@ function ComplaintForm({ site, rules, given }: Arbitration & { readonly given: s
   const [from, to] = [durationText(rules.answerSeconds), durationText(rules.lapseSeconds)];
   return (
     <Section title={isAppeal ? t("Appeal") : t("Complain")}>
-      <ActionForm look="primary" label={label} action={complain} amount={reason}>
+      <ActionForm look="primary" label={label} action={complain} clears={reason}>
         <TextField label={t("CID of a file, or item number of a parcel or a work")} value={typed} />
         {isAppeal && (
           <p class="note">

@@ -36,7 +36,7 @@ export function ClaimCard(props: ClaimProps) {
         <ActionForm
           look="primary"
           label={t("Vote")}
-          amount={amount}
+          clears={amount}
           action={() => vote(me.holder, club, claim, amount.value)}
         >
           <AmountField

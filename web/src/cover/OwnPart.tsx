@@ -32,7 +32,7 @@ export function OwnPart({ club, me, hasClaim }: OwnProps & { readonly hasClaim: 
       {free > 0n && (
         <details open={free === balance}>
           <summary>{t("Take out what is free")}</summary>
-          <ActionForm label={t("Take it out")} amount={amount} action={() => withdraw(holder, club, amount.value)}>
+          <ActionForm label={t("Take it out")} clears={amount} action={() => withdraw(holder, club, amount.value)}>
             <AmountField label={t("Amount to take out")} value={amount} unit={token} held={free} />
           </ActionForm>
         </details>
@@ -79,7 +79,7 @@ function Deposit({ club, me: { holder, address, standing } }: OwnProps) {
   return (
     <details open={standing === "short"}>
       <summary>{t("Add to your balance")}</summary>
-      <ActionForm look="primary" label={t("Pay in")} amount={amount} action={() => deposit(holder, club, amount.value)}>
+      <ActionForm look="primary" label={t("Pay in")} clears={amount} action={() => deposit(holder, club, amount.value)}>
         <AmountField label={t("Amount to pay in")} value={amount} unit={club.token} held={held.value} />
       </ActionForm>
     </details>

@@ -194,7 +194,7 @@ function CosForm({ site, view }: ViewProps) {
   const wait = durationText(cooldownSeconds);
   return (
     <section class="panel" aria-label={t("Pledge COS")}>
-      <ActionForm look="primary" amount={typed} label={valid?.label ?? t("Lock COS")} action={action}>
+      <ActionForm look="primary" clears={typed} label={valid?.label ?? t("Lock COS")} action={action}>
         <AmountField label={t("COS to lock")} value={typed} unit={site.cos} held={view.cosHeld} />
         <SelectField label={t("Term")} value={chosen} options={options} />
         <Terms
@@ -238,7 +238,7 @@ function DelegationForm({ site, view }: ViewProps) {
   const wait = durationText(view.delegation.unbondingSeconds);
   return (
     <section class="panel" aria-label={t("Delegate COS")}>
-      <ActionForm look="primary" amount={typed} label={ifValid(spending)?.label ?? t("Delegate COS")} action={action}>
+      <ActionForm look="primary" clears={typed} label={ifValid(spending)?.label ?? t("Delegate COS")} action={action}>
         <small>{t("Choose one of {count} validators, highest rate first", { count: open.length })}</small>
         <div class="choices" role="radiogroup" aria-label={t("Validator")}>
           {open

@@ -62,10 +62,9 @@ function Add({ chat }: ChatProps) {
     if (site === undefined && !/^0x[0-9a-f]{40}$/i.test(text))
       throw new HolderError("NO_SITE", t("This site is for playing only."));
     await chat.befriend(site === undefined ? text : (await resolveAccount(site, text)).address);
-    typed.value = "";
   };
   return (
-    <ActionForm look="primary" label={t("Add friend")} action={explained(add)}>
+    <ActionForm look="primary" clears={typed} label={t("Add friend")} action={explained(add)}>
       <TextField label={t("A friend’s name or address")} value={typed} />
     </ActionForm>
   );

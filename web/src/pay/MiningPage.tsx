@@ -68,7 +68,7 @@ function Programme({ holder, mining }: HolderProps & { readonly mining: Mining }
         )}
       </p>
       <ActionForm
-        amount={typed}
+        clears={typed}
         label={t("Lock {amount}", { amount: symbol })}
         action={async () => lock(holder, token, parseAmount(typed.value, token))}
       >

@@ -78,7 +78,7 @@ function Payment({ site, offered }: { readonly site: Site; readonly offered: Che
   return (
     <ActionForm
       look="primary"
-      amount={typed}
+      clears={typed}
       label={label}
       action={async () => payBill(await requireHolder(), checkout, due())}
     >

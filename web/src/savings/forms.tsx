@@ -97,7 +97,7 @@ function PutIn({ holder, savings }: SavingsProps) {
   const most = token.address === ZeroAddress && held !== undefined ? held - 10n ** 16n : held;
   return (
     <Folded title={t("Put in")}>
-      <ActionForm look="primary" amount={typed} label={t("Put it in")} action={action}>
+      <ActionForm look="primary" clears={typed} label={t("Put it in")} action={action}>
         {field}
         <AmountField
           label={t("Amount to put in")}
@@ -137,7 +137,7 @@ function Pay(props: SavingsProps) {
   const repeats = [["", t("Never")] as const, ...durations([DAY, 7 * DAY, 30 * DAY])];
   return (
     <Folded title={t("Pay or take out")}>
-      <ActionForm look="primary" amount={typed} label={t("Pay from the savings")} action={action}>
+      <ActionForm look="primary" clears={typed} label={t("Pay from the savings")} action={action}>
         {field}
         <AccountField label={t("Receiver")} of={receiver} placeholder={t("Your own account")} />
         <AmountField label={t("Amount to pay")} value={typed} unit={token} held={held} />

@@ -97,7 +97,7 @@ function SwapForm({ holder, from, to }: HolderProps & Pick<Offer, "from" | "to">
   ];
   return (
     <>
-      <ActionForm look="primary" amount={typed} label={label} action={action}>
+      <ActionForm look="primary" clears={typed} label={label} action={action}>
         <AmountField
           label={t("Amount")}
           value={typed}

@@ -47,21 +47,25 @@ interface ActionProps {
   readonly label: string;
   readonly action: () => Promise<string | void>;
   readonly look?: "primary" | "plain" | undefined;
-  /** The typed amount. It is emptied once it may have gone, so that another click does not pay twice. */
-  readonly amount?: Signal<string>;
+  /** A field to empty once it may have been sent, so that another click does not pay twice. Newer input stays. */
+  readonly clears?: Signal<string>;
   /** Fields of the form. */
   readonly children?: ComponentChildren;
 }
 
 /** A form with one button. The button keeps the focus while it is busy, which a disabled one would lose. */
-export function ActionForm({ label, action, look, amount, children }: ActionProps) {
+export function ActionForm({ label, action, look, clears, children }: ActionProps) {
   const { isBusy, problem, run } = useAction();
   const submit = async (): Promise<string | void> => {
+    const sent = clears?.value;
+    const clear = (): void => {
+      if (clears && clears.value === sent) clears.value = "";
+    };
     const done = await action().catch((error: unknown) => {
-      if (amount && mayHaveGone(error)) amount.value = "";
+      if (mayHaveGone(error)) clear();
       throw error;
     });
-    if (amount) amount.value = "";
+    clear();
     return done;
   };
   return (

@@ -46,7 +46,7 @@ export function CashOutForm({ holder, token }: HolderProps & { readonly token: T
   };
   return (
     <>
-      <ActionForm look="primary" amount={typed} label={label} action={action}>
+      <ActionForm look="primary" clears={typed} label={label} action={action}>
         <AmountField
           label={t("Amount")}
           value={typed}

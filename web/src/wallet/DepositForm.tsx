@@ -43,7 +43,7 @@ export function DepositForm({ holder, token, receiver = holder.address }: Deposi
   };
   const most = held !== undefined && held > kept ? held - kept : 0n;
   return (
-    <ActionForm look="primary" amount={typed} label={label} action={action}>
+    <ActionForm look="primary" clears={typed} label={label} action={action}>
       <AmountField label={t("Amount")} value={typed} unit={token} held={held} most={most} />
       <Terms
         of={{

@@ -49,7 +49,7 @@ function Send({ holder }: HolderProps) {
   const frozen = amountText(all - free, belonging);
   return (
     <div class="column">
-      <ActionForm look="primary" amount={typed} label={t("Send {what}", { what })} action={action}>
+      <ActionForm look="primary" clears={typed} label={t("Send {what}", { what })} action={action}>
         <SelectField label={t("Asset")} value={chosen} options={options} />
         <AccountField label={t("Receiver on {place}", { place })} of={receiver} />
         <AmountField label={t("Amount")} value={typed} unit={belonging} held={all} most={free} />

@@ -135,7 +135,7 @@ function CrossingForm({ holder, route, name }: HolderProps & { readonly route: R
   const [what, chain] = [valid ? amountText(valid.amount, from) : from.symbol, to.chain.name];
   return (
     <>
-      <ActionForm look="primary" amount={typed} label={t("Send {what} to {chain}", { what, chain })} action={action}>
+      <ActionForm look="primary" clears={typed} label={t("Send {what} to {chain}", { what, chain })} action={action}>
         <AmountField label={t("Amount")} value={typed} unit={from} held={held} />
         <AccountField
           label={t("Receiver on {chain}", { chain })}
