@@ -99,4 +99,6 @@ export interface QuestProgress {
   readonly won: number;
   /** Bits, decimal. */
   readonly achievements: string;
+  /** Tables that it will count once a batch has their end. No change of the index tells when it has. */
+  readonly pending: number;
 }

@@ -16,7 +16,7 @@ export interface Counted {
   readonly proof: string;
 }
 
-export const sumOf = (games: readonly Counted[]): Omit<QuestProgress, "quest"> => ({
+export const sumOf = (games: readonly Counted[]): Omit<QuestProgress, "quest" | "pending"> => ({
   played: games.length,
   won: games.filter(({ hasWon }) => hasWon).length,
   achievements: `${games.reduce((bits, game) => bits | BigInt(game.achievements), 0n)}`,

@@ -105,12 +105,19 @@ export class Quests {
   }
 
   async progress(owner: string): Promise<readonly QuestProgress[]> {
-    const rows = await this.deps.db
+    const { db } = this.deps;
+    // Seats first: a game is stored before its seat is deleted, so the answer has at least one of them.
+    const seats = await db.selectFrom("sponsor_seats").select("quest").where("owner", "=", owner).execute();
+    const rows = await db
       .selectFrom("sponsor_questers")
       .select(["quest", "games"])
       .where("owner", "=", owner)
       .execute();
-    return rows.map(({ quest, games }) => ({ quest: Number(quest), ...sumOf(JSON.parse(games) as Counted[]) }));
+    return rows.map(({ quest, games }) => ({
+      quest: Number(quest),
+      ...sumOf(JSON.parse(games) as Counted[]),
+      pending: seats.filter((seat) => seat.quest === quest).length,
+    }));
   }
 
   /** Counts the games that have ended, and claims what is final. */

@@ -103,6 +103,19 @@ describe("Two people without a wallet", () => {
     await linkTo(bob.page, "Replay").waitFor();
   });
 
+  it("see a quest's progress while the sponsor is still counting, of which no event tells", async () => {
+    await local.stockShop();
+    const page = await bob.context.newPage();
+    let answers = 0;
+    await page.route("**/sponsor/quests/*", (route) => {
+      const played = ++answers > 3 ? 1 : 0;
+      return route.fulfill({ json: [{ quest: 1, played, won: 0, achievements: "0", pending: 1 - played }] });
+    });
+    await page.goto("/play/heist");
+    await whileWatching(page, see(region(page, "Quests of Heist"), "Games 1/2"));
+    await page.close();
+  });
+
   it("buy an item, whose crew plays Heist in a tournament, and sell it to each other", async () => {
     await local.stockShop();
     await ada.page.goto("/market");

@@ -227,16 +227,17 @@ describe("The sponsor", () => {
     expect([await count(1, 0), await count(1, 1), await count(2, 0), await count(3, 0)]).to.deep.equal([
       ...["OK", "OK", "NOT_SPONSORED", "NOT_SPONSORED"],
     ]);
-    await bob.account.play(session, 1, new Uint8Array());
-    await bob.account.settle(session);
     const progressOf = async ({ signer }: typeof ada) =>
       ((await (await fetch(`${sponsor.url}/sponsor/quests/${signer.address}`)).json()) as QuestProgress[])[0];
+    expect(await progressOf(ada)).to.include({ won: 0, pending: 1 });
+    await bob.account.play(session, 1, new Uint8Array());
+    await bob.account.settle(session);
     await until(async () => (await progressOf(ada))?.won === 1);
     await restart();
     expect(await assets.balanceOf(ada.signer.address, item)).to.equal(0n);
     await layer2.wait(await rollup.CHALLENGE_SECONDS());
     await until(async () => (await assets.balanceOf(ada.signer.address, item)) === 1n);
-    expect(await progressOf(bob)).to.deep.equal({ quest: 1, played: 0, won: 0, achievements: "0" });
+    expect(await progressOf(bob)).to.deep.equal({ quest: 1, played: 0, won: 0, achievements: "0", pending: 0 });
   });
 
   it("forces a move and a withdrawal while the sequencer is down for it, once for each nonce", async () => {

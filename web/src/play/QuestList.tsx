@@ -4,7 +4,7 @@ import type { QuestProgress } from "../../../protocol/api/siteNetwork";
 import { ask } from "../../../sdk/site/server";
 import { waresOf } from "../market/catalogue";
 import { server } from "../shell/networkState";
-import { MINUTE_MS, useApi, useReading } from "../shell/readings";
+import { MINUTE_MS, SOON_MS, useApi, useReading } from "../shell/readings";
 import { t } from "../ui/language";
 import { Row, Section } from "../ui/parts";
 import { momentText } from "../ui/text";
@@ -32,7 +32,7 @@ function Rows({ game, owner }: QuestListProps) {
   const read = async () => (isAsked ? ask<QuestProgress[]>(server, `/sponsor/quests/${owner}`) : []);
   const progress = useReading(`progress ${isAsked && owner}`, read, {
     topics: [owner],
-    everyMs: () => MINUTE_MS,
+    everyMs: (all) => (all?.some(({ pending }) => pending > 0) ? SOON_MS : MINUTE_MS),
   }).value;
   const named = game.manifest.achievements.map((each) => wordsOf(each));
   const rows = quests.flatMap((quest) => {
