@@ -38,12 +38,12 @@ const AWAY_CHAIN_ID = 31_338;
 /** Starts anvil, or `hardhat node` if it is not installed, behind an endpoint that behaves like BSC's. */
 export async function startHome({ blockTime, keptStates, onProgress }: ChainOptions): Promise<ChainNode> {
   const common = { chainId: HOME_CHAIN_ID, blockTime };
+  const rules = { ...HOME_RULES, ...(keptStates !== undefined && { keptStates }) };
   const hasAnvil = anvilInstalled();
   if (!hasAnvil) onProgress("anvil is not installed on this platform: hardhat node serves both chains");
   const node = await (hasAnvil
-    ? startAnvil({ ...common, args: ["--accounts", "20", "--base-fee", "0"] })
+    ? startAnvil({ ...common, keptStates: rules.keptStates, args: ["--accounts", "20", "--base-fee", "0"] })
     : startHardhatNode(common));
-  const rules = { ...HOME_RULES, ...(keptStates !== undefined && { keptStates }) };
   const endpoint = await BscEndpoint.before(node.url, rules).catch(async (error: unknown) => {
     await node.stop();
     throw error;

@@ -1,8 +1,9 @@
 import { spawn, spawnSync, type ChildProcess } from "node:child_process";
 import { randomInt } from "node:crypto";
 import { once } from "node:events";
-import { existsSync } from "node:fs";
+import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
+import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { endWithParent } from "../endWithParent";
@@ -29,10 +30,14 @@ export interface NodeOptions {
 export interface AnvilOptions extends NodeOptions {
   /** Blocks per epoch: `finalized` trails `latest` by two epochs. */
   readonly slotsInAnEpoch?: number;
+  /** Blocks behind the head whose state is needed. Default, and at most: 1,800. */
+  readonly keptStates?: number;
   readonly args?: readonly string[];
 }
 
 const START_TIMEOUT_MS = 120_000;
+/** Anvil's own limit. Each file has the whole state of a block: 2 MB, with all contracts. */
+const MOST_STATE_FILES = 3_600;
 const REPOSITORY = resolve(__dirname, "../..");
 
 /** Ports below those that a system gives to outgoing connections, any of which could take one before its server listens. */
@@ -105,6 +110,7 @@ async function start(
   port: number,
   chainId: number,
   environment: Readonly<Record<string, string>>,
+  cleanUp?: () => void,
 ): Promise<LocalNode> {
   const child = spawn(command, args, {
     cwd: REPOSITORY,
@@ -114,7 +120,7 @@ async function start(
   let errors = "";
   child.stderr?.on("data", (data: Buffer) => (errors = (errors + data.toString()).slice(-4_000)));
   child.on("error", (error) => (errors += error.message));
-  endWithParent(child);
+  endWithParent(child, cleanUp);
 
   const url = `http://127.0.0.1:${port}`;
   await untilReady(url, child, () => errors);
@@ -146,7 +152,13 @@ export async function startAnvil(options: AnvilOptions, attempts = 3): Promise<L
   args.push("--hardfork", options.hardfork ?? "prague");
   if (options.blockTime !== undefined) args.push("--block-time", `${options.blockTime}`);
   if (options.slotsInAnEpoch !== undefined) args.push("--slots-in-an-epoch", `${options.slotsInAnEpoch}`);
-  return start(anvilPath(), [...args, ...(options.args ?? [])], port, options.chainId, {}).catch((error: Error) =>
+  // By default old states go to the user's home folder, where a killed anvil leaves them.
+  const states = mkdtempSync(join(tmpdir(), "anvil-"));
+  const cleanUp = (): void => rmSync(states, { recursive: true, force: true, maxRetries: 3 });
+  // Twice as many, because a reader's head may lag.
+  const files = Math.min(2 * (options.keptStates ?? Infinity), MOST_STATE_FILES);
+  args.push("--cache-path", states, "--max-persisted-states", `${files}`, ...(options.args ?? []));
+  return start(anvilPath(), args, port, options.chainId, {}, cleanUp).catch((error: Error) =>
     attempts > 1 && /address already in use/i.test(error.message)
       ? startAnvil(options, attempts - 1)
       : Promise.reject(error),

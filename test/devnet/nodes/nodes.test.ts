@@ -1,8 +1,11 @@
 import { once } from "node:events";
+import { readdirSync } from "node:fs";
 import { createServer, type AddressInfo } from "node:net";
 import { networkInterfaces } from "node:os";
 import { expect } from "chai";
-import { freePort } from "../../../devnet/nodes/nodes";
+import { ZeroAddress, toQuantity } from "ethers";
+import { freePort, startAnvil } from "../../../devnet/nodes/nodes";
+import { temporaryFolder } from "../../support/temporaryFolder";
 
 describe("A free port", () => {
   it("is never given twice, although nothing listens on it yet", async () => {
@@ -21,5 +24,29 @@ describe("A free port", () => {
       other.close();
       expect(chosen, host).not.to.equal(port);
     }
+  });
+});
+
+describe("Anvil", () => {
+  it("forgets the states that nobody needs, and leaves no file behind", async () => {
+    const [folder, environment] = [temporaryFolder("user-"), process.env];
+    const user = { HOME: environment.HOME, TMPDIR: environment.TMPDIR };
+    Object.assign(environment, { HOME: folder, TMPDIR: folder });
+    const node = await startAnvil({ chainId: 31_337, keptStates: 20 }).finally(() => {
+      for (const [name, value] of Object.entries(user)) {
+        if (value === undefined) Reflect.deleteProperty(environment, name);
+        else environment[name] = value;
+      }
+    });
+    try {
+      // By then it has moved all but its last ten states from memory to files.
+      await node.rpc("anvil_mine", [1_000]);
+      const balanceAt = (block: number) => node.rpc("eth_getBalance", [ZeroAddress, toQuantity(block)]);
+      expect(await balanceAt(980)).to.equal("0x0");
+      await expect(balanceAt(900)).to.be.rejectedWith("BlockOutOfRange");
+    } finally {
+      await node.stop();
+    }
+    expect(readdirSync(folder)).to.deep.equal([]);
   });
 });
