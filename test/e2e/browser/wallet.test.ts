@@ -347,8 +347,15 @@ describe("A holder with an installed wallet", () => {
     );
     await chooseTable(own, "tic-tac-toe");
     await button(own, "Play now").click();
-    await button(own, "I am new here").click();
-    await own.getByRole("link", { name: "Add coins" }).click();
+    // The news that coins are missing arrives in the midst of a click.
+    const pressed = own
+      .getByRole("link", { name: "Add coins" })
+      .hover()
+      .then(() => own.mouse.down());
+    await own.route("**/rollup/games", (route) => pressed.then(() => route.continue()));
+    await Promise.all([button(own, "I am new here").click(), pressed]);
+    await region(own, "Play a person").getByRole("alert").waitFor();
+    await own.mouse.up();
     await own.getByRole("img", { name: "Your address as a QR code" }).waitFor();
     await expectAccessible(own);
     await button(own, "Second").click();

@@ -77,10 +77,11 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
           {t("Join the tournament")}
         </button>
       )}
+      {/* Above the failure, which may come a moment later and would move it from under a finger. */}
+      <AddCoins stake={BigInt(terms?.stake ?? 0)} />
       <Failure problem={seeking.problem} />
       <p class="muted clock-text">{terms && clockText(terms)}</p>
       {!game.isListed && <p class="note">{t("This site has not tried this game, so it is played without stakes.")}</p>}
-      <AddCoins stake={BigInt(terms?.stake ?? 0)} />
       <Starting />
     </>
   );
