@@ -43,7 +43,7 @@ describe("Anvil", () => {
       await node.rpc("anvil_mine", [1_000]);
       const balanceAt = (block: number) => node.rpc("eth_getBalance", [ZeroAddress, toQuantity(block)]);
       expect(await balanceAt(980)).to.equal("0x0");
-      await expect(balanceAt(900)).to.be.rejectedWith("BlockOutOfRange");
+      expect(await balanceAt(900).catch(String)).to.contain("BlockOutOfRange");
     } finally {
       await node.stop();
     }
