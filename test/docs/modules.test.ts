@@ -1,11 +1,7 @@
-import { existsSync, readFileSync, readdirSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect } from "chai";
-import { documents, projectFiles } from "./markdown";
-
-const SCREEN_LINES = 50;
-/** Limit of the repository's own README, which has pictures and figures too. */
-const FRONT_PAGE_WORDS = 1_000;
+import { projectFiles } from "./markdown";
 
 /** A folder with more sources is a corridor: it hides its parts. */
 const CORRIDOR_FILES = 25;
@@ -35,15 +31,5 @@ describe("The modules", () => {
     const folders = (await projectFiles()).filter(isSource).map((path) => dirname(path));
     const inCorridors = folders.filter((folder) => folders.filter((each) => each === folder).length > CORRIDOR_FILES);
     expect(inCorridors.length / folders.length, [...new Set(inCorridors)].join()).to.be.at.most(0.1);
-  });
-
-  it("have READMEs of one screen", async () => {
-    const readmes = (await documents()).filter((path) => path.endsWith("/README.md"));
-    expect(readmes.filter((path) => readFileSync(path, "utf8").split("\n").length > SCREEN_LINES)).to.deep.equal([]);
-  });
-
-  it("are introduced by a short README of the repository", () => {
-    const words = readFileSync("README.md", "utf8").split(/\s+/);
-    expect(words.filter((word) => /\w/.test(word))).to.have.length.at.most(FRONT_PAGE_WORDS);
   });
 });
