@@ -7,7 +7,6 @@ import type { SenderEvent } from "../../../runtime/sender/senderEvents";
 import type { TransactionStore } from "../../../runtime/sender/transactionStore";
 import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
 import { startAnvil, startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
-import { systemClock } from "../../../runtime/systemClock";
 import { QUICK, emptyStore, executedOn } from "./senderRig";
 
 const CHAIN_ID = 31_501;
@@ -419,24 +418,30 @@ describe("NonceSender", () => {
 
   it("does not hold a nonce against a transaction that was counted as used once, long before it was", async () => {
     await node.rpc("evm_setAutomine", [false]);
-    let later = 0;
-    const clock = { ...systemClock, monotonic: () => systemClock.monotonic() + later };
+    // Only the test moves this clock, so no timeout of the sender expires between the steps.
+    let elapsed = 0;
+    const clock = { ...QUICK.clock, monotonic: () => elapsed };
     const fees = { maxGasPrice: 1_000n * GWEI };
     const outcome = sender({ clock, fees, stuckMs: GIVE_UP_MS }).submit(request("a"), signal);
-    await until(() => kinds().includes("sent"));
-    const receipts = (): number => endpoint.count("eth_getTransactionReceipt");
-    const before = receipts();
+    const requests = (method: string, count: number): Promise<void> => {
+      const before = endpoint.count(method);
+      return until(() => endpoint.count(method) >= before + count || kinds().includes("displaced"));
+    };
+    await until(async () => Number(await node.rpc("eth_getTransactionCount", [wallet.address, "pending"])) === 1);
     endpoint.set({ kind: "wrongNonce", ahead: 7 });
-    await until(() => receipts() > before);
+    await requests("eth_getTransactionReceipt", 2);
     endpoint.set();
-    const counts = endpoint.count("eth_getTransactionCount");
-    await until(() => endpoint.count("eth_getTransactionCount") > counts + 3);
-    later = GIVE_UP_MS / 2;
+    await requests("eth_getTransactionCount", 4);
+    elapsed = GIVE_UP_MS / 2;
     // It is not yet known which transaction used it: receipts are late, and not every endpoint has the block.
     endpoint.set({ kind: "lateReceipts", blocks: 100 }, { kind: "says", method: "eth_blockNumber", result: "0x0" });
-    const asked = receipts();
     await node.rpc("evm_mine");
-    await until(() => receipts() > asked + 10);
+    await requests("eth_getTransactionReceipt", 2);
+    // The sender now searches the blocks for the transaction that used the nonce. It finds none, and keeps waiting.
+    elapsed += QUICK.displacedMs;
+    await requests("eth_getTransactionByHash", 1);
+    await requests("eth_getTransactionReceipt", 2);
+    expect(kinds()).not.to.include("displaced");
     endpoint.set();
     expect((await outcome).succeeded).to.equal(true);
     expect(kinds()).not.to.include("displaced");
@@ -446,7 +451,7 @@ describe("NonceSender", () => {
   it("is not stopped by a wall clock that is set back", async () => {
     let setBack = 0;
     endpoint.set({ kind: "swallowTransactions" });
-    const clock = { ...systemClock, now: () => Date.now() - setBack };
+    const clock = { ...QUICK.clock, now: () => Date.now() - setBack };
     const fees = { maxGasPrice: 1_000n * GWEI };
     const outcome = sender({ clock, fees }).submit(request("a"), signal);
     await until(() => kinds().includes("sent"));

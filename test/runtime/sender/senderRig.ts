@@ -1,5 +1,6 @@
 import type { Wallet } from "ethers";
 import type { LocalNode } from "../../../devnet/nodes/nodes";
+import type { Clock } from "../../../runtime/ports";
 import type { TransactionStore } from "../../../runtime/sender/transactionStore";
 import { systemClock } from "../../../runtime/systemClock";
 import { Store } from "../../../relayer/store/store";
@@ -13,9 +14,26 @@ interface NodeTransaction {
   readonly blobVersionedHashes?: readonly string[];
 }
 
+/**
+ * Creates a clock whose monotonic time advances only during `sleep`. A sender with this clock reaches each of its
+ * timeouts after a fixed number of polls, however long a busy machine takes to answer them.
+ */
+function pollClock(): Clock {
+  let elapsed = 0;
+  return {
+    now: systemClock.now,
+    monotonic: () => elapsed,
+    async sleep(milliseconds, signal) {
+      const end = elapsed + milliseconds;
+      await systemClock.sleep(milliseconds, signal);
+      elapsed = Math.max(elapsed, end);
+    },
+  };
+}
+
 /** A sender's times, short enough for tests. */
 export const QUICK = {
-  clock: systemClock,
+  clock: pollClock(),
   pollMs: 20,
   stuckMs: 200,
   rebroadcastMs: 100,

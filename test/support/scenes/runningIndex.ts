@@ -1,6 +1,5 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as delay } from "node:timers/promises";
 import { expect } from "chai";
 import { ZeroHash } from "ethers";
 import type { IndexedChain } from "../../../protocol/api/indexApi";
@@ -11,9 +10,9 @@ import { indexChainOf, indexSettings, type IndexConfig } from "../../../services
 import { startIndex } from "../../../services/index/startIndex";
 import { siteChainOf, siteChainSchema } from "../../../services/supervisor/siteConfig";
 import { temporaryFolder } from "../temporaryFolder";
+import { until as pollUntil } from "./operators";
 
 const POLL_MS = 50;
-const PATIENCE_MS = 30_000;
 
 export interface ChainSettings extends Readonly<Record<string, unknown>> {
   readonly name: string;
@@ -52,25 +51,31 @@ export async function runIndex(chains: readonly ChainSettings[], settings: objec
     return body as Value;
   }
   /** Polls a path until its answer is wanted. */
-  async function until<Value>(
-    path: string,
-    isWanted: (value: Value) => unknown,
-    patienceMs = PATIENCE_MS,
-  ): Promise<Value> {
-    const deadline = performance.now() + patienceMs;
-    for (;;) {
+  async function until<Value>(path: string, isWanted: (value: Value) => unknown): Promise<Value> {
+    let body: unknown;
+    const isAnswered = async (): Promise<boolean> => {
       const response = await request(path);
-      const body = (await response.json()) as Value;
-      if (response.ok && isWanted(body)) return get(path);
-      if (performance.now() > deadline) throw new Error(`${path} stays ${JSON.stringify(body)}: ${warnings.at(-1)}`);
-      await delay(POLL_MS);
+      body = await response.json();
+      return response.ok && Boolean(isWanted(body as Value));
+    };
+    await pollUntil(isAnswered, () => `${path} stays ${JSON.stringify(body)}: ${warnings.at(-1)}`);
+    return get(path);
+  }
+  /**
+   * Waits until each chain is read up to its block. It waits for one advance of the index at a time, so it fails only
+   * if the index stalls, and not because there are many blocks to read.
+   */
+  async function reached(...blocks: number[]): Promise<IndexedChain[]> {
+    const missing = (all: readonly IndexedChain[]): number =>
+      all.reduce((sum, { read }, at) => sum + Math.max(0, (blocks[at] ?? -1) - (read?.block ?? -1)), 0);
+    for (let before = Number.POSITIVE_INFINITY; ;) {
+      const all = await until<IndexedChain[]>("/chains", (now) => missing(now) < before);
+      before = missing(all);
+      if (before === 0) return all;
     }
   }
   return {
-    ...{ url, warnings, request, get, until },
-    /** Waits until each chain is read up to its block. */
-    reached: (...blocks: number[]) =>
-      until<IndexedChain[]>("/chains", (all) => all.every(({ read }, at) => (read?.block ?? -1) >= (blocks[at] ?? -1))),
+    ...{ url, warnings, request, get, until, reached },
     async stop(): Promise<void> {
       if (end.signal.aborted) return;
       end.abort();

@@ -62,8 +62,6 @@ const changed = (hex: string): string => hex.slice(0, -1) + (hex.endsWith("0") ?
 const noTrust = (): Trust => ({ validators: {}, signers: {} });
 /** The chain away has no votes, and nobody has compared the validators of home. */
 const CONSISTENT = { kind: "consistent" };
-/** Time for the index to start its KZG thread on a busy machine. */
-const KZG_START_MS = 120_000;
 const PHRASE = "test test test test test test test test test test test junk";
 
 describe("Proofs in the browser", () => {
@@ -378,11 +376,7 @@ describe("Proofs in the browser", () => {
     let hashes: string[];
     async function replay(hash: string, lies: Lies = {}, trust = noTrust()): Promise<Verdict> {
       await scene.settle();
-      const batch = await scene.index.until<IndexedBatch>(
-        `/batches/${hash}`,
-        ({ execution }) => execution,
-        KZG_START_MS,
-      );
+      const batch = await scene.index.until<IndexedBatch>(`/batches/${hash}`, ({ execution }) => execution);
       lies.batch?.(batch);
       return replayBatch(proverOf(lies, trust), batch);
     }
