@@ -2,7 +2,7 @@ import js from "@eslint/js";
 import tseslint from "typescript-eslint";
 import { require } from "tsx/cjs/api";
 
-const { layersRule } = require("./tools/lint/layers.ts", import.meta.url);
+const { LAYERS, layersRule } = require("./tools/lint/layers.ts", import.meta.url);
 
 export default tseslint.config(
   {
@@ -16,6 +16,8 @@ export default tseslint.config(
   ...tseslint.configs.recommended,
   {
     plugins: { project: { rules: { layers: layersRule } } },
+    // ESLint discards its cache when the configuration changes, so the table of layers must be a part of it.
+    settings: { layers: Object.fromEntries(LAYERS) },
     rules: {
       "project/layers": "error",
       "@typescript-eslint/no-explicit-any": "error",

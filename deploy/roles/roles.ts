@@ -2,7 +2,13 @@ import type { ContractName } from "../contracts";
 
 /** Holder of a role: an account of the parameters, or a contract of the home chain. */
 export type Holder =
-  "multisig" | "guardian" | "registry" | "gameRevenue" | "gameEngine" | "marketplace" | "rollupVault";
+  | "multisig"
+  | "guardian"
+  | "registry"
+  | "gameRevenue"
+  | "gameEngine"
+  | "marketplace"
+  | "rollupVault";
 
 /** The contracts that hold roles, on the chain where they are. */
 export const HOLDER_CONTRACTS: Readonly<Partial<Record<Holder, ContractName>>> = {

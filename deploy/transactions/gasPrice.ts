@@ -4,7 +4,8 @@ import { DeploymentError } from "../deploymentError";
 
 /** Gas price that a transaction offers, in wei per unit of gas. */
 export type Fees =
-  { readonly gasPrice: bigint } | { readonly maxFeePerGas: bigint; readonly maxPriorityFeePerGas: bigint };
+  | { readonly gasPrice: bigint }
+  | { readonly maxFeePerGas: bigint; readonly maxPriorityFeePerGas: bigint };
 
 /** Gas price to offer: `chosen`, or the endpoint's suggestion, never less than the chain's minimum. */
 export async function feesOf(provider: Provider, chainId: bigint, chosen?: bigint): Promise<Fees> {

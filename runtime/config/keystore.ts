@@ -10,7 +10,8 @@ import type { AttestationSigner, CertificateSigner } from "../ports";
 
 /** A key in an encrypted file, or as it is on local chains. */
 export type KeySource =
-  { readonly keystore: string; readonly passwordFile: string | undefined } | { readonly privateKey: string };
+  | { readonly keystore: string; readonly passwordFile: string | undefined }
+  | { readonly privateKey: string };
 
 /** scrypt cost of keystores. The light one takes milliseconds, protects nothing and is for local chains only. */
 const SCRYPT_N = 131_072;

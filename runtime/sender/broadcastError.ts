@@ -6,7 +6,14 @@ import { describeError } from "../errors";
  * nothing at the moment; `other`: it will never accept this transaction.
  */
 export type BroadcastRefusal =
-  "known" | "nonceUsed" | "nonceAhead" | "underpriced" | "reserved" | "insufficientFunds" | "busy" | "other";
+  | "known"
+  | "nonceUsed"
+  | "nonceAhead"
+  | "underpriced"
+  | "reserved"
+  | "insufficientFunds"
+  | "busy"
+  | "other";
 
 /** Error codes of rate limits: EIP-1474, and common extensions of providers. */
 const BUSY_CODES: ReadonlySet<number> = new Set([429, -32_005, -32_007, -32_016]);

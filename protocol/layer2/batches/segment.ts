@@ -18,7 +18,8 @@ export interface SegmentResult {
 
 /** An entry or a transaction, with its result. */
 export type ExecutedStep = { readonly result: Result } & (
-  { readonly entry: Entry } | { readonly signed: SignedTransaction }
+  | { readonly entry: Entry }
+  | { readonly signed: SignedTransaction }
 );
 export type StepObserver = (step: ExecutedStep) => void;
 

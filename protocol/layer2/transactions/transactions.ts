@@ -197,7 +197,8 @@ export function readTransaction(reader: WireReader): Transaction | undefined {
   const { fields, signed } = TRANSACTIONS[kind];
   if (signerSlot > (signed ? MAX_KEYS : 0)) return undefined;
   return reader.readInto(signerSlot === 0 ? { kind } : { kind, signerSlot }, fields as Fields) as
-    Transaction | undefined;
+    | Transaction
+    | undefined;
 }
 
 /** Reads the next transaction with its signature; undefined if unknown or truncated. */

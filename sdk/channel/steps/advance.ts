@@ -7,7 +7,8 @@ import { NO_ROUND } from "../participant";
 import type { Step } from "./step";
 
 export type Advance =
-  { readonly ok: true; readonly state: ChannelState } | { readonly ok: false; readonly code: SdkErrorCode };
+  | { readonly ok: true; readonly state: ChannelState }
+  | { readonly ok: false; readonly code: SdkErrorCode };
 
 function refused(code: SdkErrorCode): Advance {
   return { ok: false, code };

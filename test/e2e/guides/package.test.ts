@@ -66,7 +66,7 @@ describe("The SDK's package", () => {
     writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(TEMPLATE));
     writeFileSync(join(folder, "index.html"), '<!doctype html><body><script type="module" src="/page.ts"></script>');
     const bin = join(ROOT, "node_modules/.bin");
-    expect(run(folder, join(bin, "tsc"))).to.equal("");
+    expect(run(folder, process.execPath, require.resolve("typescript/bin/tsc"))).to.equal("");
     run(folder, join(bin, "vite"), "build", "--logLevel", "error");
     expect(readFileSync(join(folder, "dist/index.html"), "utf8")).to.include("/assets/");
   });

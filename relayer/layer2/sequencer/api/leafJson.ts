@@ -3,7 +3,12 @@ import { toJson } from "../../../../runtime/json";
 
 /** A JSON value: addresses and bytes as hex, integers beyond 32 bits as decimals. */
 export type JsonValue =
-  string | number | boolean | null | readonly JsonValue[] | { readonly [name: string]: JsonValue };
+  | string
+  | number
+  | boolean
+  | null
+  | readonly JsonValue[]
+  | { readonly [name: string]: JsonValue };
 
 export const jsonOf = (value: unknown): JsonValue => toJson(value) as JsonValue;
 

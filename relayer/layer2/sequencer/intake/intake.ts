@@ -26,7 +26,8 @@ export const MAX_TRANSACTION_BYTES = 512;
 const MAX_VERIFYING = 16_384;
 
 export type SubmissionResult = { readonly hash: Uint8Array | undefined } & (
-  { readonly receipt: Receipt } | { readonly refused: RefusedTransaction }
+  | { readonly receipt: Receipt }
+  | { readonly refused: RefusedTransaction }
 );
 
 /** An admitted transaction that waits for its execution. */
