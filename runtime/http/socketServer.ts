@@ -1,4 +1,4 @@
-import type { IncomingMessage, Server } from "node:http";
+import { STATUS_CODES, type IncomingMessage, type Server } from "node:http";
 import type { Duplex } from "node:stream";
 import proxyAddr from "@fastify/proxy-addr";
 import { WebSocket, WebSocketServer } from "ws";
@@ -18,7 +18,17 @@ const RESTARTING = 1_012;
 /** The paths at which each server takes upgrades. */
 const pathsOf = new WeakMap<Server, Set<string>>();
 
-/** Hands a server's upgrades at one path to `take`, with the client's IP address. Those at unserved paths are ended. */
+/**
+ * Responds to an upgrade request with an error status, and closes the connection. A reverse proxy would take a
+ * connection that closes without a response for a network fault, and would retry the request many times.
+ */
+export function rejectUpgrade(socket: Duplex, status: number): void {
+  if (!socket.writable) return;
+  const response = `HTTP/1.1 ${status} ${STATUS_CODES[status]}\r\nconnection: close\r\ncontent-length: 0\r\n\r\n`;
+  socket.on("error", () => socket.destroy()).end(response, () => socket.destroy());
+}
+
+/** Hands a server's upgrades at one path to `take`, with the client's IP address. Those at unserved paths get a 404. */
 export function onUpgrade(
   server: Server,
   served: string,
@@ -31,7 +41,7 @@ export function onUpgrade(
   server.on("upgrade", (request, socket, head) => {
     // Not parsed as a URL: an invalid one would throw outside of any handler.
     const [path] = (request.url ?? "/").split("?", 1);
-    if (path !== served) return void (paths.has(path ?? "") || socket.destroy());
+    if (path !== served) return void (paths.has(path ?? "") || rejectUpgrade(socket, 404));
     // As `request.ip` of a route, which an upgrade never reaches. A socket that is closed already has no address.
     take(request, socket, head, proxyAddr(request, isProxy) ?? "unknown");
   });

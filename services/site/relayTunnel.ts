@@ -3,7 +3,7 @@ import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { FastifyInstance } from "fastify";
 import { RELAY_PATH } from "../../protocol/world/relay";
-import { onUpgrade } from "../../runtime/http/socketServer";
+import { onUpgrade, rejectUpgrade } from "../../runtime/http/socketServer";
 
 const HANDSHAKE_MS = 5_000;
 const PASSED = ["host", "sec-websocket-key", "sec-websocket-version"];
@@ -20,8 +20,9 @@ export function addRelayTunnel(app: FastifyInstance, relay: string, proxies: rea
       ...{ connection: "upgrade", upgrade: "websocket", "x-forwarded-for": address },
     };
     const end = (): void => void socket.destroy();
-    const sent = request(relay, { path: RELAY_PATH, headers, agent: false, timeout: HANDSHAKE_MS }, end);
-    sent.on("error", end).on("timeout", end).end();
+    const reject = (): void => rejectUpgrade(socket, 502);
+    const sent = request(relay, { path: RELAY_PATH, headers, agent: false, timeout: HANDSHAKE_MS }, reject);
+    sent.on("error", reject).on("timeout", reject).end();
     open.add(socket.on("error", end).once("close", () => (open.delete(socket), sent.destroy())));
     sent.on("upgrade", (answer, upstream: Socket, first) => {
       const accept = `${answer.headers["sec-websocket-accept"]}`;
