@@ -7,7 +7,7 @@ import { RateLimit } from "../../../runtime/http/rateLimit";
 import type { Clock } from "../../../runtime/ports";
 import type { SqlBell } from "../../../runtime/sql/sqlEngine";
 import { accountOf } from "../../../sdk/chat/profile";
-import type { MailFilter, MailStore, Stored } from "./mailStore";
+import { countKeys, type MailFilter, type MailStore, type Stored } from "./mailStore";
 
 const { profile, wrap, relays, blocked, set } = CHAT_KINDS;
 export const STORED_KINDS: readonly number[] = [profile, wrap, relays, blocked, set];
@@ -15,6 +15,8 @@ export const STORED_KINDS: readonly number[] = [profile, wrap, relays, blocked, 
 const ANSWER_BYTES = 131_072;
 /** Least bytes that a read or a write counts as, and most kinds in the filters of a subscription. */
 const [LEAST_BYTES, MOST_LOOKUPS] = [2_048, 8];
+/** Bytes that each id, author or account in a filter counts as, because the database looks up every one. */
+const KEY_BYTES = 256;
 /** Seconds by which a profile may be ahead of the relay's clock. A later one could never be replaced. */
 const AHEAD_SECONDS = 86_400;
 const LIMITED = "rate-limited: too many stored events: wait";
@@ -119,6 +121,7 @@ export class Mail {
     let left = ANSWER_BYTES;
     try {
       for (const { kind, filter } of lookups) {
+        this.limits.read.charge(reader.source, countKeys(filter) * KEY_BYTES);
         for (const stored of await this.deps.store.find(reader.key, kind, filter)) {
           this.limits.read.charge(reader.source, stored.bytes);
           if (matchFilter(filter, stored.event) && (left -= stored.bytes) >= 0)

@@ -45,7 +45,11 @@ const SCHEMA = [
     owner text not null, sender text not null, network text not null, slot text not null, marks text not null,
     created_at bigint not null, received_at bigint not null, bytes bigint not null, json text not null)`,
   "create index if not exists relay_events_by_owner on relay_events (owner, kind, number)",
-  "create index if not exists relay_events_by_slot on relay_events (slot)",
+  "create index if not exists relay_events_by_time on relay_events (owner, kind, created_at)",
+  // Only a profile's slot is unique. Every message has an empty slot, and every list of friends has the same one, so an
+  // index that included them would let a single query read them all.
+  "drop index if exists relay_events_by_slot",
+  `create index if not exists relay_profiles_by_slot on relay_events (slot) where kind = ${CHAT_KINDS.profile}`,
   "create table if not exists relay_count (id bigint primary key, number bigint not null)",
   "insert into relay_count values (0, 0) on conflict do nothing",
 ];
@@ -61,6 +65,8 @@ export interface Stored {
 }
 
 const [PROFILE, WRAP, SET] = [BigInt(CHAT_KINDS.profile), BigInt(CHAT_KINDS.wrap), BigInt(CHAT_KINDS.set)];
+/** Matches profiles. The kind is a literal, because a database may not use a partial index for a parameter. */
+const IS_PROFILE = sql<boolean>`kind = ${sql.lit(CHAT_KINDS.profile)}`;
 
 /** The relay's stored events. It decides what is kept, and who may read it. */
 export class MailStore {
@@ -97,12 +103,24 @@ export class MailStore {
     return marksOf(this.db, keys);
   }
 
-  /** Returns the newest events of one kind that `reader` may read. The caller applies the rest of the filter. */
+  /**
+   * Returns the newest events of one kind that `reader` may read. The caller applies the rest of the filter.
+   *
+   * The query first selects its candidates through a single index, and only then applies the other conditions. The
+   * candidates are materialized, so no filter can make the database choose an index that matches more rows.
+   */
   async find(reader: string, kind: number, filter: MailFilter): Promise<readonly Stored[]> {
     const { before, since, until, ids, authors, limit = MOST_ROWS } = filter;
-    const slots = filter[kind === CHAT_KINDS.profile ? "#i" : "#d"];
+    const slots = slotsOf(kind, filter);
     if (limit <= 0 || [ids, authors, slots].some((list) => list?.length === 0)) return [];
-    let rows = this.db.selectFrom("relay_events").select(["number", "json"]).where("kind", "=", BigInt(kind));
+    let rows = this.db
+      .with(
+        (cte) => cte("candidates").materialized(),
+        () => this.candidates(reader, kind, filter),
+      )
+      .selectFrom("candidates")
+      .select("number")
+      .where("kind", "=", BigInt(kind));
     if (kind === CHAT_KINDS.wrap) rows = rows.where("owner", "=", reader).where("received_at", ">", this.expiry());
     else if (authors !== undefined) rows = rows.where("owner", "in", authors);
     // Profiles are looked up, never listed.
@@ -114,12 +132,38 @@ export class MailStore {
       );
     }
     if (slots !== undefined) rows = rows.where("slot", "in", slots);
-    if (ids !== undefined) rows = rows.where("id", "in", ids);
     if (since !== undefined) rows = rows.where("created_at", ">=", BigInt(since));
     if (until !== undefined) rows = rows.where("created_at", "<=", BigInt(until));
     if (before !== undefined) rows = rows.where("number", "<", BigInt(before));
-    rows = rows.orderBy(before === undefined ? "created_at" : "number", "desc");
-    return (await rows.limit(Math.min(limit, MOST_ROWS)).execute()).map(storedOf);
+    const found = await rows.orderBy(orderOf(filter), "desc").limit(Math.min(limit, MOST_ROWS)).execute();
+    if (found.length === 0) return [];
+    const numbers = found.map(({ number }) => number);
+    const events = this.db.selectFrom("relay_events").select(["number", "json"]).where("number", "in", numbers);
+    const stored = (await events.execute()).sort((a, b) => numbers.indexOf(a.number) - numbers.indexOf(b.number));
+    return stored.map(storedOf);
+  }
+
+  /**
+   * Selects the rows that `find` examines: one for each id or account in the filter, the events of one kind for each
+   * author (at most eleven sets), or one page of the reader's messages.
+   */
+  private candidates(reader: string, kind: number, filter: MailFilter) {
+    const { before, since, until, ids, authors, limit = MOST_ROWS } = filter;
+    const slots = slotsOf(kind, filter);
+    const all = this.db
+      .selectFrom("relay_events")
+      .select(["number", "kind", "owner", "slot", "marks", "created_at", "received_at"]);
+    if (ids !== undefined) return all.where("id", "in", ids);
+    if (kind === CHAT_KINDS.profile && slots !== undefined) return all.where(IS_PROFILE).where("slot", "in", slots);
+    const ofKind = all.where("kind", "=", BigInt(kind));
+    if (kind !== CHAT_KINDS.wrap) return ofKind.where("owner", "in", authors ?? [reader]);
+    let page = ofKind.where("owner", "=", reader).where("received_at", ">", this.expiry());
+    if (before !== undefined) page = page.where("number", "<", BigInt(before));
+    else {
+      if (since !== undefined) page = page.where("created_at", ">=", BigInt(since));
+      if (until !== undefined) page = page.where("created_at", "<=", BigInt(until));
+    }
+    return page.orderBy(orderOf(filter), "desc").limit(Math.min(limit, MOST_ROWS));
   }
 
   /** Stores an event that is checked. `old`: a newer one has its place. `full`: strangers have filled their share. */
@@ -199,6 +243,13 @@ export class MailStore {
   }
 }
 
+const slotsOf = (kind: number, filter: MailFilter) => filter[kind === CHAT_KINDS.profile ? "#i" : "#d"];
+const orderOf = ({ before }: MailFilter) => (before === undefined ? "created_at" : "number");
+
+/** Counts the ids, authors and accounts in a filter. Each costs an index lookup, even if it matches nothing. */
+export const countKeys = (filter: MailFilter): number =>
+  [filter.ids, filter.authors, filter["#i"]].reduce((sum, keys) => sum + (keys?.length ?? 0), 0);
+
 const storedOf = ({ number, json }: Pick<Row, "number" | "json">): Stored => ({
   ...{ number: Number(number), bytes: Buffer.byteLength(json) },
   event: JSON.parse(json) as NostrEvent,
@@ -224,8 +275,11 @@ async function replacedBy(tx: Db, row: Omit<Row, "number">): Promise<bigint[] | 
   const earlier = await tx
     .selectFrom("relay_events")
     .select(["number", "owner", "created_at"])
-    .where("kind", "=", kind)
-    .where((is) => (kind === PROFILE ? is.or({ owner, slot }) : is.and({ owner, slot })))
+    .where((is) =>
+      kind === PROFILE
+        ? is.or([is.and({ owner, kind }), is("slot", "=", slot).and(IS_PROFILE)])
+        : is.and({ owner, kind, slot }),
+    )
     .execute();
   if (earlier.some((each) => each.created_at >= created_at)) return "old";
   // The lists of a replaced key wait as long as a message, in case it comes back.
