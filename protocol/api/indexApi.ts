@@ -374,10 +374,7 @@ export type GameResult = z.infer<typeof resultSchema>;
 export const ratingSchema = z.object({ gameId: count, owner: address, rating: count, games: count, wins: count });
 export type Rating = z.infer<typeof ratingSchema>;
 
-export const playerSchema = z.object({
-  ratings: z.array(ratingSchema),
-  missed: count.describe("Deadlines that it has missed in the last day."),
-});
+export const playerSchema = z.object({ ratings: z.array(ratingSchema) });
 export type Player = z.infer<typeof playerSchema>;
 
 export const scoreSchema = z.object({

@@ -2,6 +2,8 @@
 export const LOBBY_PATH = "/lobby";
 /** Time that the opener gets to open a table, and then the others to sit down. */
 export const SIT_MS = 10_000;
+/** Time in which a table can start, and a join be used. After it the sequencer returns the stakes. */
+export const START_SECONDS = 60;
 
 /** Terms of a table, which all its players have wished for. */
 export interface TableTerms {

@@ -1,4 +1,12 @@
-import { LOBBY_PATH, SIT_MS, wishText, type FromLobby, type ToLobby, type Wish } from "../../protocol/api/lobby";
+import {
+  LOBBY_PATH,
+  SIT_MS,
+  START_SECONDS,
+  wishText,
+  type FromLobby,
+  type ToLobby,
+  type Wish,
+} from "../../protocol/api/lobby";
 import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
 import type { LedgerSession } from "../layer2/sequencerApi";
@@ -9,8 +17,6 @@ import { after } from "./layer1";
 import { ServerError, socketAt, type Server } from "./server";
 import { waitsOn } from "./tableTerms";
 
-/** Time in which a table can start, and a join be used. After it the sequencer returns the stakes. */
-const START_SECONDS = 60;
 const RETRY_MS = 700;
 /** Attempts to read a table at which the player may sit. */
 const READINGS = 30;
@@ -111,13 +117,12 @@ class Seat {
   async join(index: number): Promise<number | undefined> {
     const { server, guest, wish, item, signal, onSeat } = this.seeking;
     if (this.isTaken) return undefined;
-    const validUntil = await after(server, START_SECONDS);
+    const now = await after(server, 0);
+    const validUntil = now + BigInt(START_SECONDS);
     for (const until = performance.now() + SIT_MS; performance.now() < until; await pause(RETRY_MS, signal)) {
       const found = await guest.api.session(index);
       if (found === undefined || signal.aborted || (this.table ?? found).opening !== found.opening) return undefined;
-      if (!waitsOn(found, wish) || !this.areWanted([...found.guests, found.players[0]?.owner ?? ""])) return undefined;
-      // Its opener could otherwise begin the game hours later.
-      if (found.startBy > validUntil + BigInt(START_SECONDS)) return undefined;
+      if (!waitsOn(found, wish, now)) return undefined;
       this.table = found;
       onSeat?.(found);
       try {

@@ -1,8 +1,11 @@
 import type { HostedGame } from "../../protocol/api/hostedGames";
-import type { TableTerms } from "../../protocol/api/lobby";
+import { START_SECONDS, type TableTerms, type Wish } from "../../protocol/api/lobby";
 import { MAX_LIFE_SECONDS, MIN_MOVES_IN_LIFE, MIN_MOVE_SECONDS } from "../../protocol/layer2/transition/seats";
 import { PROTECTED_MOVE_SECONDS } from "../../protocol/layer2/transition/turns";
 import type { LedgerSession, SequencerApi } from "../layer2/sequencerApi";
+
+/** Max time until a table's start deadline. It is twice what an opener asks for, because clocks differ. */
+const MAX_START_DELAY_SECONDS = 2n * BigInt(START_SECONDS);
 
 /** Highest stakes of a site, in wei. @property fast That of the sequencer's fast tables. */
 interface Stakes {
@@ -40,10 +43,20 @@ export function tablesOffered(
     .filter(({ lifeSeconds }) => lifeSeconds <= MAX_LIFE_SECONDS);
 }
 
-/** True if a session waits for players on exactly these terms, with the game's default setup. */
-export function waitsOn(session: LedgerSession, terms: TableTerms): boolean {
-  const { phase, state, game, stake, seats, moveSeconds, lifeSeconds, items } = session;
-  const isUsual = phase === "waiting" && state === "0x" && game.asset === 0 && items.length > 0 === terms.allowsItems;
-  const wanted = [terms.gameId, terms.stake, terms.seats, terms.moveSeconds, terms.lifeSeconds];
+/**
+ * Returns true if a player with this wish may join the session. The lobby and the players' clients both use this rule,
+ * so that the lobby never sends a player to a table that the player's client rejects.
+ *
+ * The session must wait for players on exactly the wish's terms, with the game's default setup, and its start deadline
+ * must be near. With a distant deadline, the opener could start the game hours later, when the other players have left.
+ *
+ * @param now Layer 1's time, in Unix seconds.
+ */
+export function waitsOn(session: LedgerSession, wish: Wish, now: bigint): boolean {
+  const { phase, state, game, stake, seats, moveSeconds, lifeSeconds, items, startBy, guests, players } = session;
+  if (startBy < now || startBy > now + MAX_START_DELAY_SECONDS) return false;
+  if ([players[0]?.owner ?? "", ...guests].some((owner) => wish.players?.includes(owner) === false)) return false;
+  const isUsual = phase === "waiting" && state === "0x" && game.asset === 0 && items.length > 0 === wish.allowsItems;
+  const wanted = [wish.gameId, wish.stake, wish.seats, wish.moveSeconds, wish.lifeSeconds];
   return isUsual && `${[game.gameId, stake, seats, moveSeconds, lifeSeconds]}` === `${wanted}`;
 }

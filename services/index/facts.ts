@@ -148,12 +148,8 @@ export interface Facts {
   points: Readonly<Record<string, number>>;
   /** Rated games by day, game and two owners. */
   pair: number;
-  /** Running sessions with a missed deadline, by their ids. */
-  expired: true;
   /** The owners who have taken a seat, by the ids of sessions that have not ended. */
   sitters: readonly string[];
-  /** Times of an owner's last missed deadlines. */
-  missed: readonly number[];
   /** By item, price and hash. @property checkedAt Key of the last event that could end it, when it was last simulated. */
   order: IndexedOrder & { readonly checkedAt: string; readonly isSuspended?: boolean };
   /** Id of an order, by its maker and hash. */

@@ -149,7 +149,6 @@ async function execute(
       changes.update("sitters", `${args.sessionId}`, (known = []) =>
         [...new Set([...known, args.sitter as string])].slice(-MOST_SITTERS),
       );
-    if (args.isExpired === true) changes.set("expired", `${args.sessionId}`, true);
     const result = resultOf(replay, name, args, shares);
     if (result !== undefined) endings.push({ ...result, time, key: place.key });
   };

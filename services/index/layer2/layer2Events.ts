@@ -68,9 +68,6 @@ export function describeStep(replay: BatchReplay, step: ExecutedStep) {
         ...((action.kind === "SessionOpen" || action.kind === "SessionJoin") && {
           sitter: ownerOf(replay, replay.peek(action.balance)),
         }),
-        ...(action.kind === "SessionTimeout" &&
-          before?.kind === "Session" &&
-          `${before.state}` !== `${leaf.state}` && { isExpired: true }),
         state: leaf.joined === leaf.players ? bytesToHex(leaf.state) : undefined,
       });
     }

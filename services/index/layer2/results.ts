@@ -9,7 +9,6 @@ export const DAY_SECONDS = 86_400;
 const DAILY_GAMES = 3;
 /** Different opponents that the leaderboard asks for. */
 export const LEAST_OPPONENTS = 10;
-const KEPT_MISSES = 3;
 
 /** A game that has ended. */
 export interface Ending extends GameResult {
@@ -41,20 +40,14 @@ export async function recordResults(store: IndexStore, endings: readonly Ending[
   );
   const [pairs, changes] = [await store.facts("pair", pairIds), new Changes()];
   const ids = endings.map(({ sessionId }) => sessionId);
-  const [expired, sitters] = [await store.facts("expired", ids), await store.facts("sitters", ids)];
+  const sitters = await store.facts("sitters", ids);
   for (const { key, ...result } of endings) {
-    const { gameId, seats, shares, table, time } = result;
+    const { gameId, seats, table } = result;
     changes.set("result", table, result);
-    for (const kind of ["expired", "sitters"] as const) changes.set(kind, result.sessionId, undefined);
+    changes.set("sitters", result.sessionId, undefined);
     // Anybody can hand an account, with its lost game, to a stranger.
     if (seats.some((owner) => sitters.get(result.sessionId)?.includes(owner) === false)) continue;
-    // Among more players the shares do not tell who was late.
-    const isTimeout = expired.has(result.sessionId) && seats.length === 2;
-    for (const [seat, owner] of seats.entries()) {
-      changes.set("played", `${owner}:${key}`, table);
-      if (isTimeout && shares[seat] === 0)
-        changes.update("missed", owner, (times = []) => [...times, time].slice(-KEPT_MISSES));
-    }
+    for (const owner of seats) changes.set("played", `${owner}:${key}`, table);
     if (new Set(seats).size < seats.length) continue;
     rate(changes, standings, pairs, (...owners) => pairId(gameId, ...owners), { key, ...result });
   }

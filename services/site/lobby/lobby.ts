@@ -8,13 +8,13 @@ import {
 } from "../../../protocol/api/lobby";
 import type { Clock } from "../../../runtime/ports";
 import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
+import type { SessionId } from "../../../sdk/layer2/terms";
 import { waitsOn } from "../../../sdk/site/tableTerms";
-import { Strikes } from "./strikes";
 
 /** Widest gap between two ratings: at once, and more for each second waited. */
 const RANGE = { first: 100, perSecond: 50 } as const;
-/** Missed deadlines and seats in a day from which a player meets only such players; and those of a network address. */
-const STRIKES = { owner: 3, address: 30 } as const;
+/** Max difference between the times that the lobby and a guest read from layer 1 at the same moment. */
+const CLOCK_SKEW_SECONDS = 10n;
 
 /** A wish whose signature and funds were checked. */
 export interface Wisher {
@@ -24,8 +24,6 @@ export interface Wisher {
   /** Name under which its network address is limited (`clientAddress`). */
   readonly source: string;
   readonly rating: number;
-  /** Deadlines that the owner has missed today. */
-  readonly missed: number;
 }
 
 interface LobbyPorts {
@@ -33,6 +31,8 @@ interface LobbyPorts {
   send(client: number, message: FromLobby): void;
   /** Reads a session, at the expense of a network address. */
   session(index: number, source: string): Promise<LedgerSession | undefined>;
+  /** Reads layer 1's time in Unix seconds, at the expense of a network address. */
+  chainTime(source: string): Promise<bigint>;
   /** Returns a whole number below `bound`. */
   draw(bound: number): number;
 }
@@ -49,7 +49,8 @@ interface Match {
   /** The opener comes first. */
   readonly entries: readonly [Entry, ...Entry[]];
   readonly seated: Set<Entry>;
-  session: number | undefined;
+  /** The table to which the guests were sent. */
+  session: SessionId | undefined;
   until: number;
 }
 
@@ -59,20 +60,16 @@ export class Lobby {
   private readonly entries = new Map<number, Entry>();
   private readonly owners = new Map<string, Entry>();
   private readonly matches = new Set<Match>();
-  private readonly strikes: Strikes;
 
-  constructor(private readonly ports: LobbyPorts) {
-    this.strikes = new Strikes(ports.clock);
-  }
+  constructor(private readonly ports: LobbyPorts) {}
 
   /** Keeps a wish in place of the owner's earlier one. */
   add(client: number, wisher: Wisher): void {
-    const { wish, owner, source, missed } = wisher;
+    const { wish, owner } = wisher;
     const earlier = this.owners.get(owner);
     if (earlier?.match !== undefined) return this.ports.send(client, { type: "refused", error: "BUSY" });
     if (earlier !== undefined) this.refuse(earlier, "REPLACED");
-    const stalls = missed + this.strikes.of(owner) >= STRIKES.owner || this.strikes.of(source) >= STRIKES.address;
-    const pool = JSON.stringify([termsOf(wish), wish.room ?? stalls, wish.players]);
+    const pool = JSON.stringify([termsOf(wish), wish.room, wish.players]);
     const entry = { ...wisher, client, pool, since: this.ports.clock.monotonic(), match: undefined };
     this.entries.set(client, entry);
     this.owners.set(owner, entry);
@@ -98,9 +95,13 @@ export class Lobby {
     const [opener, ...guests] = match.entries;
     if (entry !== opener) return match.seated.size === match.entries.length ? this.conclude(match, false) : undefined;
     const session = await this.ports.session(index, entry.source).catch(() => undefined);
-    const isRight = session !== undefined && waitsOn(session, entry.wish) && session.players[0]?.owner === entry.owner;
-    if (!isRight || `${session.guests}` !== `${guests.map(({ owner }) => owner)}` || !this.matches.has(match)) return;
-    [match.session, match.until] = [index, this.ports.clock.monotonic() + SIT_MS];
+    if (session?.players[0]?.owner !== entry.owner || `${session.guests}` !== `${guests.map(({ owner }) => owner)}`)
+      return;
+    // The guests apply the same rule a little later, so it must hold for all the time that they have to sit down.
+    const now = await this.ports.chainTime(entry.source);
+    const times = [now - CLOCK_SKEW_SECONDS, now + BigInt(SIT_MS / 1_000) + CLOCK_SKEW_SECONDS];
+    if (!times.every((time) => waitsOn(session, entry.wish, time)) || !this.matches.has(match)) return;
+    [match.session, match.until] = [{ index, opening: session.opening }, this.ports.clock.monotonic() + SIT_MS];
     for (const guest of guests) this.ports.send(guest.client, { type: "join", session: index });
   }
 
@@ -159,20 +160,18 @@ export class Lobby {
     const session =
       match.session === undefined
         ? undefined
-        : await this.ports.session(match.session, opener.source).catch(() => undefined);
+        : await this.ports.session(match.session.index, opener.source).catch(() => undefined);
     const sits = ({ owner }: Entry): boolean => session?.players.some((seat) => seat.owner === owner) === true;
     const hasBegun = session?.phase === "running" && match.entries.every(sits);
     if (!(hasBegun || isLate) || !this.matches.delete(match)) return;
+    // Nobody could join an opener who has left, or who has replaced the table with another one at the same leaf.
+    const wasOpen = sits(opener) && session?.opening === match.session?.opening;
     for (const entry of match.entries) {
       entry.match = undefined;
       if (hasBegun) this.remove(entry.client);
-      // Nobody could join an opener who has left.
-      if (hasBegun || (entry === opener ? sits(opener) : sits(entry) || !sits(opener)))
+      if (hasBegun || (entry === opener ? wasOpen : sits(entry) || !wasOpen))
         this.ports.send(entry.client, { type: hasBegun ? "begun" : "waiting" });
-      else {
-        for (const name of [entry.owner, entry.source]) this.strikes.add(name);
-        this.refuse(entry, "TOO_SLOW");
-      }
+      else this.refuse(entry, "TOO_SLOW");
     }
   }
 

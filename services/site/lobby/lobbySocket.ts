@@ -5,6 +5,7 @@ import { z } from "zod";
 import type { Player } from "../../../protocol/api/indexApi";
 import { LOBBY_PATH, wishText, type FromLobby, type ToLobby } from "../../../protocol/api/lobby";
 import { FIRST_RATING } from "../../../protocol/game/rating";
+import { MAX_PLAYERS } from "../../../protocol/layer2/transition/seats";
 import { addressWithin, fetchFor } from "../../../runtime/http/clientAddress";
 import { parseRequest } from "../../../runtime/http/httpError";
 import { RateLimit } from "../../../runtime/http/rateLimit";
@@ -12,7 +13,9 @@ import { SocketServer } from "../../../runtime/http/socketServer";
 import type { Clock } from "../../../runtime/ports";
 import { nodeSignatures } from "../../../sdk/keys/nativeSignatures";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
+import { after } from "../../../sdk/site/layer1";
 import { ask } from "../../../sdk/site/server";
+import type { Fetch } from "../../../sdk/transport/fetch";
 import type { WebConfig } from "../webConfig";
 import { Lobby, type Wisher } from "./lobby";
 
@@ -31,12 +34,12 @@ const whole = z
   .min(1)
   .max(2 ** 32 - 1);
 const wish = z.strictObject({
-  ...{ gameId: whole, stake: z.string().regex(/^(0|[1-9]\d{0,38})$/), seats: z.int().min(2).max(8) },
+  ...{ gameId: whole, stake: z.string().regex(/^(0|[1-9]\d{0,38})$/), seats: z.int().min(2).max(MAX_PLAYERS) },
   ...{ moveSeconds: whole, lifeSeconds: whole, allowsItems: z.boolean() },
   room: z.string().max(80).optional(),
   players: z
     .array(z.string().regex(/^0x[0-9a-f]{40}$/))
-    .max(8)
+    .max(MAX_PLAYERS)
     .optional(),
 });
 const message = z.discriminatedUnion("type", [
@@ -59,7 +62,8 @@ export function addLobby(
   const send = (client: number, answer: FromLobby): void => sockets.send([client], JSON.stringify(answer));
   const session = (index: number, source: string) =>
     new SequencerApi(config.sequencer, fetchFor(addressWithin(source))).session(index);
-  const lobby = new Lobby({ clock, send, session, draw: (bound) => randomInt(bound) });
+  const chainTime = (source: string) => readChainTime(app, source, clock);
+  const lobby = new Lobby({ clock, send, session, chainTime, draw: (bound) => randomInt(bound) });
   const received = async (client: number, source: string, text: string): Promise<void> => {
     if (!rate.allows(source)) throw new RangeError("too many messages");
     const given = message.parse(JSON.parse(text));
@@ -105,6 +109,19 @@ export function addLobby(
   });
 }
 
+/**
+ * Reads layer 1's time from this site's `/rpc` route, where the players read it too. If the chain does not respond, the
+ * server's clock is the best estimate.
+ */
+async function readChainTime(app: FastifyInstance, source: string, clock: Pick<Clock, "now">): Promise<bigint> {
+  const fetcher: Fetch = async (url, { body = "" }) => {
+    const headers = { "content-type": "application/json" };
+    const response = await app.inject({ method: "POST", url, headers, body, remoteAddress: addressWithin(source) });
+    return new Response(response.body, { status: response.statusCode });
+  };
+  return after({ origin: "", fetcher }, 0).catch(() => BigInt(Math.floor(clock.now() / 1_000)));
+}
+
 /** Checks that a key of the account has signed a wish, may play its game, and can pay its stake. Throws if the sequencer is silent. */
 async function check(
   { sequencer, index }: Upstreams,
@@ -127,5 +144,5 @@ async function check(
   const { owner } = holder;
   const player = await ask<Player>({ origin: index, fetcher }, `/api/players/${owner}`).catch(() => undefined);
   const rating = player?.ratings?.find(({ gameId }) => gameId === wish.gameId)?.rating ?? FIRST_RATING;
-  return { wish, owner, source, rating, missed: player?.missed ?? 0 };
+  return { wish, owner, source, rating };
 }

@@ -61,12 +61,4 @@ describe("Ratings", () => {
     await recordResults(store, [win("a", "k"), win("l", "a")]);
     expect(await ranked()).to.deep.equal([["a", 12]]);
   });
-
-  it("note a missed deadline of the loser", async () => {
-    const [endings, changes] = [[win("a", "b", 5), win("a", "b", 5)], new Changes()];
-    changes.set("expired", endings[0]!.sessionId, true);
-    await changes.write(store);
-    await recordResults(store, endings);
-    expect([await store.fact("missed", "a"), await store.fact("missed", "b")]).to.deep.equal([undefined, [5]]);
-  });
 });

@@ -1,9 +1,9 @@
 import { once } from "node:events";
 import { expect } from "chai";
 import { Wallet, hashMessage } from "ethers";
-import fastify from "fastify";
+import fastify, { type FastifyInstance } from "fastify";
 import { WebSocket } from "ws";
-import { SIT_MS, type FromLobby, type Wish } from "../../../protocol/api/lobby";
+import { SIT_MS, START_SECONDS, type FromLobby, type Wish } from "../../../protocol/api/lobby";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { systemClock } from "../../../runtime/systemClock";
 import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
@@ -11,12 +11,14 @@ import { grantGameKey } from "../../../sdk/site/gameKey";
 import { enter, keyOwner, memoryKeyStore } from "../../../sdk/site/guest";
 import { findTable } from "../../../sdk/site/lobby";
 import type { Server } from "../../../sdk/site/server";
+import { waitsOn } from "../../../sdk/site/tableTerms";
 import { Lobby, type Wisher } from "../../../services/site/lobby/lobby";
 import { addLobby } from "../../../services/site/lobby/lobbySocket";
 import { now as chainTime } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene } from "../../support/scenes/layer2Scene";
 
 const WISH: Wish = { gameId: 1, stake: "0", seats: 2, moveSeconds: 60, lifeSeconds: 6_000, allowsItems: false };
+const CHAIN_TIME = 1_000_000n;
 
 describe("The lobby", () => {
   let [now, told, sessions] = [0, new Map<number, FromLobby>(), new Map<number, object>()];
@@ -29,6 +31,7 @@ describe("The lobby", () => {
       clock: { monotonic: () => now },
       send: (client, message) => told.set(client, message),
       session,
+      chainTime: async () => CHAIN_TIME,
       draw: () => 0,
     });
   });
@@ -39,7 +42,6 @@ describe("The lobby", () => {
       owner: `p${client}`,
       source: `a${client}`,
       rating: 1_500,
-      missed: 0,
       ...more,
     });
   /** Returns each opener with its guests. */
@@ -48,7 +50,8 @@ describe("The lobby", () => {
   /** Lets a client open a table at the leaf of its number. */
   const open = (client: number, guests: readonly string[], more = {}): Promise<void> => {
     const terms = { ...WISH, game: { gameId: 1n, asset: 0 }, seats: guests.length + 1, items: [], state: "0x" };
-    sessions.set(client, { ...terms, phase: "waiting", guests, players: [{ owner: `p${client}` }], ...more });
+    const start = { phase: "waiting", opening: 1n, startBy: CHAIN_TIME + BigInt(START_SECONDS) };
+    sessions.set(client, { ...terms, ...start, guests, players: [{ owner: `p${client}` }], ...more });
     return lobby.seated(client, client);
   };
   const pass = (ms: number): Promise<void> => {
@@ -71,15 +74,13 @@ describe("The lobby", () => {
     expect(tables()).to.deep.equal(["p0 p2", "p1 p3"]);
   });
 
-  it("keeps terms, invitations and players who stall apart, and lets a rematch's first player open", async () => {
+  it("keeps terms and invitations apart, and lets a rematch's first player open", async () => {
     wish(0);
     wish(1, {}, { stake: "1" });
     wish(2, {}, { room: "secret" });
-    wish(3, { missed: 3 });
     for (const client of [4, 5]) wish(client, { rating: 1_000 * client }, { room: "table", players: ["p5", "p4"] });
-    wish(6, { missed: 4 });
     await pass(0);
-    expect(tables()).to.deep.equal(["p3 p6", "p5 p4"]);
+    expect(tables()).to.deep.equal(["p5 p4"]);
     expect([lobby.waiting().map(({ stake }) => stake), lobby.waiting("secret").length]).to.deep.equal([["0", "1"], 1]);
   });
 
@@ -111,21 +112,96 @@ describe("The lobby", () => {
     expect(tables()).to.deep.equal(["p0 p2,p3"]);
   });
 
-  it("blames an opener who names another table or leaves, and after three times pairs it with its kind", async () => {
-    for (const fault of [{ stake: "1" }, { guests: [] }, undefined]) {
-      for (const client of [1, 0, 1]) wish(client);
+  const DROPPED_OPENER = [{ type: "refused", error: "TOO_SLOW" }, { type: "waiting" }];
+
+  const WRONG_TABLES = {
+    "another stake": { stake: 1n },
+    "another game": { game: { gameId: 2n, asset: 0 } },
+    "another asset": { game: { gameId: 1n, asset: 1 } },
+    "another number of seats": { seats: 3 },
+    "another time per move": { moveSeconds: 61 },
+    "another lifetime": { lifeSeconds: 6_001 },
+    "a setup": { state: "0x01" },
+    "an item": { items: [1n] },
+    "no guest list": { guests: [] },
+    "a start deadline ten minutes ahead": { startBy: CHAIN_TIME + 600n },
+    "a start deadline that passes before the guest can sit down": { startBy: CHAIN_TIME + 1n },
+  };
+  for (const [title, fault] of Object.entries(WRONG_TABLES)) {
+    it(`drops the opener, and not the guest, of a table with ${title}`, async () => {
+      for (const client of [0, 1]) wish(client);
       await pass(0);
       await open(0, ["p1"], fault);
-      expect(told.get(1)?.type).to.equal(fault ? "waiting" : "join");
-      sessions.clear();
       await pass(SIT_MS);
-      expect([told.get(0), told.get(1)]).to.deep.equal([{ type: "refused", error: "TOO_SLOW" }, { type: "waiting" }]);
+      expect([told.get(0), told.get(1)]).to.deep.equal(DROPPED_OPENER);
+    });
+  }
+
+  for (const [title, replacement] of [
+    ["leaves the table", undefined],
+    ["replaces the table after the lobby has checked it", { opening: 2n, stake: 1n }],
+  ] as const) {
+    it(`drops the opener, and not the guest, if the opener ${title}`, async () => {
+      for (const client of [0, 1]) wish(client);
+      await pass(0);
+      await open(0, ["p1"]);
+      expect(told.get(1)).to.deep.equal({ type: "join", session: 0 });
+      if (replacement === undefined) sessions.clear();
+      else sessions.set(0, { ...sessions.get(0), ...replacement });
+      await pass(SIT_MS);
+      expect([told.get(0), told.get(1)]).to.deep.equal(DROPPED_OPENER);
+    });
+  }
+
+  it("sends a guest only to a table that the guest accepts, even if their clocks differ", async () => {
+    const offered: bigint[] = [];
+    for (let ahead = -5n; ahead <= 200n; ahead++) {
+      for (const client of [0, 1]) wish(client, {}, { room: `${ahead}` });
+      await pass(0);
+      await open(0, ["p1"], { startBy: CHAIN_TIME + ahead });
+      if (told.get(1)?.type === "join") {
+        offered.push(ahead);
+        for (const delay of [-5n, 0n, 15n])
+          expect(waitsOn(sessions.get(0) as LedgerSession, WISH, CHAIN_TIME + delay), `${ahead} s`).to.equal(true);
+      }
+      await pass(SIT_MS);
     }
-    wish(0);
-    await pass(0);
-    expect(tables()).to.deep.equal([]);
+    expect(offered).to.include(BigInt(START_SECONDS));
+  });
+
+  it("pairs a player with anyone, however many seats the player or its network address has missed", async () => {
+    for (let round = 0; round < 40; round++) {
+      for (const client of [0, 1]) wish(client);
+      await pass(0);
+      expect(tables(), `round ${round}`).to.deep.equal(["p0 p1"]);
+      await pass(SIT_MS);
+      expect([told.get(0), told.get(1)]).to.deep.equal(DROPPED_OPENER);
+    }
   });
 });
+
+/** Starts a site, and signs in two players. */
+async function enterSite(app: FastifyInstance, endpoint: string) {
+  const lobby = `${(await app.listen({ host: "127.0.0.1", port: 0 })).replace("http", "ws")}/lobby`;
+  const server: Server = {
+    ...{ origin: endpoint, connect: () => new WebSocket(lobby) },
+    fetcher: async (url, init) =>
+      url.endsWith("/rpc") ? Response.json({ result: { timestamp: `${chainTime()}` } }) : fetch(url, init),
+  };
+  const network = { id: "test", chainId: Number(VENUE.chainId), rollup: VENUE.rollup } as ReadyNetwork;
+  const guests = await Promise.all(
+    [walletOf(0), walletOf(1)].map(({ address, privateKey }) =>
+      enter(
+        server,
+        network,
+        keyOwner(address, async () => privateKey),
+        memoryKeyStore(),
+        10n,
+      ),
+    ),
+  );
+  return { server, network, guests };
+}
 
 describe("The lobby's socket", () => {
   it("is closed if it holds no wish", async () => {
@@ -140,6 +216,23 @@ describe("The lobby's socket", () => {
     await once(socket, "close").finally(() => app.close());
   });
 
+  it("judges a table's start deadline by the chain's clock, and not by the server's", () =>
+    withScene(
+      () => ({ state: new Uint8Array(3) }),
+      1_000n,
+      async ({ endpoint }) => {
+        const app = fastify({ forceCloseConnections: true });
+        app.post("/rpc", async () => ({ result: { timestamp: `${chainTime()}` } }));
+        const slowClock = { ...systemClock, now: () => Date.now() - 3_600_000 };
+        addLobby(app, { sequencer: endpoint, index: "http://127.0.0.1:9", proxies: [] }, slowClock);
+        const { server, guests } = await enterSite(app, endpoint);
+        const { signal } = new AbortController();
+        const seeking = guests.map((guest) => findTable({ server, guest, wish: WISH, signal }));
+        const [one, other] = await Promise.all(seeking).finally(() => app.close());
+        expect(one).to.deep.equal(other).and.have.property("opening");
+      },
+    ));
+
   it("seats two players, and takes no wish in another's name or beyond a key's budget", () =>
     withScene(
       () => ({ state: new Uint8Array(3) }),
@@ -149,24 +242,8 @@ describe("The lobby's socket", () => {
         let aheadMs = 0;
         const clock = { ...systemClock, now: () => Date.now() + aheadMs };
         addLobby(app, { sequencer: endpoint, index: "http://127.0.0.1:9", proxies: [] }, clock);
-        const lobby = `${(await app.listen({ host: "127.0.0.1", port: 0 })).replace("http", "ws")}/lobby`;
-        const server: Server = {
-          ...{ origin: endpoint, connect: () => new WebSocket(lobby) },
-          fetcher: async (url, init) =>
-            url.endsWith("/rpc") ? Response.json({ result: { timestamp: `${chainTime()}` } }) : fetch(url, init),
-        };
-        const network = { id: "test", chainId: Number(VENUE.chainId), rollup: VENUE.rollup } as ReadyNetwork;
-        const [ada, bob] = await Promise.all(
-          [walletOf(0), walletOf(1)].map(({ address, privateKey }) =>
-            enter(
-              server,
-              network,
-              keyOwner(address, async () => privateKey),
-              memoryKeyStore(),
-              10n,
-            ),
-          ),
-        );
+        const { server, network, guests } = await enterSite(app, endpoint);
+        const [ada, bob] = guests;
         const seek = (guest = ada!, stake = "10") =>
           findTable({ server, guest, wish: { ...WISH, stake }, signal: new AbortController().signal }).catch(
             ({ code }: { code: string }) => code,

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import * as api from "../../../../protocol/api/indexApi";
-import { LAYER2, sortable, type Facts } from "../../facts";
-import { DAY_SECONDS, LEAST_OPPONENTS, withoutOpponents } from "../../layer2/results";
+import { sortable, type Facts } from "../../facts";
+import { LEAST_OPPONENTS, withoutOpponents } from "../../layer2/results";
 import { descending, valuesOf } from "../queries/factPages";
 import { MOST_ORDERS, ordersBy, ordersFor } from "../queries/orders";
 import { PAGING, PARAMETER, known, route, type Route } from "../route";
@@ -31,9 +31,7 @@ export const PLAY_ROUTES: readonly Route[] = [
     output: api.playerSchema,
     async answer({ store }, { address }) {
       const ratings = await store.factsUnder("rating", `${address}:`, undefined, MOST_GAMES);
-      const since = ((await store.fact("cursor", LAYER2))?.time ?? 0) - DAY_SECONDS;
-      const missed = ((await store.fact("missed", address)) ?? []).filter((time) => time > since).length;
-      return { ratings: [...ratings.values()].map(withoutOpponents), missed };
+      return { ratings: [...ratings.values()].map(withoutOpponents) };
     },
   }),
   route({
