@@ -9,6 +9,7 @@ import {
   type ChannelVenue,
   type SignedState,
 } from "./channel";
+import { MAX_STATE_BYTES } from "./gameAnswer";
 import { recoverSigner } from "../crosschain/header";
 
 /** Name of the contract error for an invalid channel or state. */
@@ -38,7 +39,6 @@ export const MAX_CHALLENGE_SECONDS = 259_200n;
 export const MIN_MOVES_IN_LIFE = 100n;
 export const MAX_LIFE_SECONDS = 31_536_000n;
 export const MAX_DEPOSITS = (1n << 128n) - 1n;
-const MAX_GAME_STATE_BYTES = 1_024;
 
 const sum = (values: readonly bigint[]): bigint => values.reduce((total, value) => total + value, 0n);
 
@@ -75,7 +75,7 @@ export function balancesFault(channel: Channel, balances: readonly bigint[], sta
 export function stateFault(channel: Channel, venue: ChannelVenue, state: ChannelState): ChannelFault | undefined {
   if (state.channelId !== channelId(channel, venue)) return "AnotherChannel";
   const length = dataLength(state.gameState);
-  if (length > MAX_GAME_STATE_BYTES) return "GameStateTooLong";
+  if (length > MAX_STATE_BYTES) return "GameStateTooLong";
   if (length === 0 && state.stake !== 0n) return "StakeWithoutRound";
   const fault = balancesFault(channel, state.balances, state.stake);
   if (fault !== undefined || state.version !== 0n) return fault;

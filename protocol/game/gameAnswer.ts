@@ -3,11 +3,21 @@
  * rejected.
  */
 
+import { isHexBytes } from "../hex";
+
 /** Bounds of the gas that a game may name for each call to its rules. */
 export const MIN_CALL_GAS = 10_000;
 export const MAX_CALL_GAS = 1_000_000;
 export const MAX_STATE_BYTES = 1_024;
-/** Limit for setups and moves. */
+/**
+ * Max size of a move or a setup. Layer 2 encodes the length in one byte, and a game must work in every venue, so this is
+ * the limit for everything that a player sends or a studio tests.
+ */
+export const MAX_MOVE_BYTES = 255;
+/**
+ * Max size of a move or a setup that the contracts on layer 1 accept, which is one byte more than `MAX_MOVE_BYTES`. Use it
+ * only to check what someone else has sent to those contracts or signed for them.
+ */
 export const MAX_INPUT_BYTES = 256;
 export const MAX_PLAYERS = 16;
 export const TOTAL_BPS = 10_000n;
@@ -29,8 +39,13 @@ export function isState(state: Uint8Array): boolean {
 }
 
 /** True if rules may be called with this setup or move. */
-export function isInput(input: Uint8Array): boolean {
-  return input.length <= MAX_INPUT_BYTES;
+export function isInput(input: Uint8Array, maxBytes = MAX_INPUT_BYTES): boolean {
+  return input.length <= maxBytes;
+}
+
+/** Returns true if a hex string is a move or a setup that every venue can encode. */
+export function isEncodableMove(hex: string): boolean {
+  return hex.length <= 2 + 2 * MAX_MOVE_BYTES && isHexBytes(hex);
 }
 
 /** True if rules may be called with this number of players. */

@@ -1,3 +1,5 @@
+import { MAX_MOVE_BYTES } from "./gameAnswer";
+
 /* The messages between a board and its host, as JSON. Bytes are hex with `0x`. `sdk/BOARDS.md` explains them. */
 
 /** A table as one seat sees it. States may be skipped, and the player's own move is shown before it is confirmed. */
@@ -36,6 +38,7 @@ export type BoardRequest =
   | { readonly type: "hash"; readonly id: number; readonly data: string };
 
 /**
+ * `MALFORMED`: a value is not hex, or exceeds `BOARD_LIMITS`.
  * `ILLEGAL`: the rules refuse the move. `BUSY`: `canPlay` is false, or the seat has moved since that `nonce`.
  * `NOT_STORED`: the note could not be kept.
  */
@@ -53,7 +56,7 @@ export interface AnswerMessage {
 export type HostMessage = TableMessage | AnswerMessage;
 
 /** Most bytes in a request, and most requests in a second. */
-export const BOARD_LIMITS = { move: 256, note: 1_024, data: 2_048, perSecond: 10 } as const;
+export const BOARD_LIMITS = { move: MAX_MOVE_BYTES, note: 1_024, data: 2_048, perSecond: 10 } as const;
 
 /**
  * Headers of every answer that contains a board. Without `sandbox`, a board that is opened by its link could ask for the

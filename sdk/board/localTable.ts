@@ -1,3 +1,4 @@
+import { isEncodableMove } from "../../protocol/game/gameAnswer";
 import type { BoardError } from "../../protocol/game/tableProtocol";
 import { bytesToHex, hexToBytes } from "../../protocol/hex";
 import type { Rules } from "../rules/rules";
@@ -44,6 +45,7 @@ export class LocalTable {
 
   play(seat: number, { move, note, nonce }: Move): Promise<BoardError | undefined> {
     return this.turns.next(async () => {
+      if (!isEncodableMove(move)) return "MALFORMED";
       const own = this.nonces[seat] ?? 0;
       if ((nonce ?? own) !== own) return "BUSY";
       const next = await this.rules.play(hexToBytes(this.state), BigInt(seat), hexToBytes(move));

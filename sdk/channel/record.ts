@@ -1,5 +1,6 @@
 import * as z from "zod";
 import { initialState, type Channel, type ChannelVenue, type SignedState } from "../../protocol/game/channel";
+import { isEncodableMove } from "../../protocol/game/gameAnswer";
 import { SdkError } from "../errors";
 import { toText } from "../transport/messageText";
 import type { Proposal, RoundTerms, Step } from "./steps/step";
@@ -41,10 +42,15 @@ export interface ChannelRecord {
   readonly stopped: boolean;
 }
 
+/** Version 1.0.0 could store a request for a move that cannot be encoded. No peer accepts one, so it is dropped. */
+const malformedRequest = z
+  .object({ step: z.object({ kind: z.literal("move"), move: z.string().refine((move) => !isEncodableMove(move)) }) })
+  .transform(() => null);
+
 const recordSchema = z.strictObject({
   agreed: signedStateSchema,
   pending: proposalSchema.nullable(),
-  request: requestSchema.nullable(),
+  request: requestSchema.nullable().or(malformedRequest),
   accepted: termsSchema.nullable(),
   closing: closingSchema.nullable(),
   stopped: z.boolean(),

@@ -1,4 +1,5 @@
 // A game's rules off chain: its bytecode, run as the contracts run it.
+export { MAX_MOVE_BYTES, MAX_STATE_BYTES } from "../../protocol/game/gameAnswer";
 export { inspectCode, isAdmitted } from "../../protocol/game/purity";
 export type { Purity } from "../../protocol/game/purity";
 export { RuleBook, rulesOfCode } from "../rules/ruleBook";

@@ -1,5 +1,6 @@
 import {
   MAX_CALL_GAS,
+  MAX_INPUT_BYTES,
   isInput,
   isPlayerCount,
   isState,
@@ -28,20 +29,21 @@ export class EvmRules implements Rules {
     private readonly evm: RulesEvm,
     private readonly code: Uint8Array,
     private readonly callGas = MAX_CALL_GAS,
+    private readonly maxInputBytes = MAX_INPUT_BYTES,
   ) {}
 
   async start(setup: Uint8Array, players: bigint, meter?: GasMeter): Promise<Uint8Array | undefined> {
-    if (!isInput(setup) || !isPlayerCount(players)) return undefined;
+    if (!isInput(setup, this.maxInputBytes) || !isPlayerCount(players)) return undefined;
     return readState(this.answer(startInput(setup, players), meter));
   }
 
   async startWithItems(setup: Uint8Array, items: readonly bigint[], meter?: GasMeter): Promise<Uint8Array | undefined> {
-    if (!isInput(setup) || !isPlayerCount(BigInt(items.length))) return undefined;
+    if (!isInput(setup, this.maxInputBytes) || !isPlayerCount(BigInt(items.length))) return undefined;
     return readState(this.answer(startWithItemsInput(setup, items), meter));
   }
 
   async play(state: Uint8Array, player: bigint, move: Uint8Array, meter?: GasMeter): Promise<Uint8Array | undefined> {
-    if (!isState(state) || !isInput(move) || player < 0n || player > MAX_WORD) return undefined;
+    if (!isState(state) || !isInput(move, this.maxInputBytes) || player < 0n || player > MAX_WORD) return undefined;
     return readState(this.answer(playInput(state, player, move), meter));
   }
 

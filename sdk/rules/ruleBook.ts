@@ -1,4 +1,5 @@
 import { getAddress, getBytes } from "ethers";
+import { MAX_MOVE_BYTES } from "../../protocol/game/gameAnswer";
 import { inspectCode } from "../../protocol/game/purity";
 import { SdkError } from "../errors";
 import type { RulesEvm } from "./engine/rulesEvm";
@@ -54,13 +55,14 @@ export class RuleBook {
 }
 
 /**
- * Runs rules by their deployed bytecode, such as a compiler's output. Throws RULES_MISSING or RULES_IMPURE.
+ * Runs rules by their deployed bytecode, such as a compiler's output. A move or a setup of more than `MAX_MOVE_BYTES`
+ * is refused, because layer 2 cannot encode it. Throws RULES_MISSING or RULES_IMPURE.
  * @param callGas Gas of each call; default: the most that a game may name.
  */
 export async function rulesOfCode(code: string, callGas?: number): Promise<Rules> {
   const bytes = getBytes(code);
   requirePure(bytes, {});
-  return new EvmRules(await createRulesEvm(), bytes, callGas);
+  return new EvmRules(await createRulesEvm(), bytes, callGas, MAX_MOVE_BYTES);
 }
 
 /** Throws RULES_MISSING or RULES_IMPURE unless the registry admits this code. */

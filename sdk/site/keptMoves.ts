@@ -1,3 +1,4 @@
+import { isEncodableMove } from "../../protocol/game/gameAnswer";
 import type { Move } from "../board/host";
 
 /** Nonces below a settled one whose moves stay. */
@@ -10,6 +11,14 @@ export interface Kept extends Move {
   readonly nonce: number;
   /** True once the player has moved anew at this nonce or before: it is not sent again. */
   readonly isReplaced?: boolean;
+}
+
+/**
+ * Parses a seat's stored moves. Version 1.0.0 could store a move that was too long to encode. Such a move was never
+ * signed, so it is dropped, and the player can move again.
+ */
+export function parseKept(stored: string | undefined): readonly Kept[] {
+  return (JSON.parse(stored ?? "[]") as Kept[]).filter(({ move }) => isEncodableMove(move));
 }
 
 /** Adds a move. @param settled A nonce that the sequencer cannot take back; nothing from it on is dropped. */

@@ -1,5 +1,6 @@
 import { getBytes, hexlify } from "ethers";
 import type { TableTerms } from "../../protocol/api/lobby";
+import { isEncodableMove } from "../../protocol/game/gameAnswer";
 import type { BoardError } from "../../protocol/game/tableProtocol";
 import type { Move, Position } from "../board/host";
 import { sharesOf } from "../board/localTable";
@@ -9,7 +10,7 @@ import type { SessionId } from "../layer2/terms";
 import { ANYONE, type Rules } from "../rules/rules";
 import { Turns } from "../turns";
 import { ignoreRefusal, playsAt, type Guest, type KeyStore } from "./guest";
-import { noteAfter, withMove, type Kept } from "./keptMoves";
+import { noteAfter, parseKept, withMove, type Kept } from "./keptMoves";
 import { isFast } from "./tableTerms";
 import { PATIENCE_SECONDS, PostedWatch, type PostedSources } from "./postedWatch";
 import { progressOf } from "./postedApi";
@@ -111,7 +112,7 @@ export class Table {
   /** Follows the session until it has ended, also in the posted batches, or `signal` aborts. Failures are retried. */
   async follow(signal: AbortSignal): Promise<void> {
     signal.addEventListener("abort", () => this.wake(), { once: true });
-    this.kept = JSON.parse((await this.options.store.get(this.name)) ?? "[]") as Kept[];
+    this.kept = parseKept(await this.options.store.get(this.name));
     for (let failures = 0, failingSince = 0; !signal.aborted;) {
       let again = false;
       try {
@@ -131,9 +132,10 @@ export class Table {
     }
   }
 
-  /** Takes a move if the rules allow it, and stores it with its note before it is signed. */
+  /** Takes a move if layer 2 can encode it and the rules allow it, and stores it with its note before it is signed. */
   play(move: Move): Promise<BoardError | undefined> {
     return this.turns.next(async () => {
+      if (!isEncodableMove(move.move)) return "MALFORMED";
       const { session, seat, position } = this.view;
       if (session === undefined || seat === undefined || position?.canPlay !== true) return "BUSY";
       const nonce = Number(session.players[seat]?.nonce);

@@ -1,3 +1,4 @@
+import { MAX_MOVE_BYTES, isEncodableMove } from "../../protocol/game/gameAnswer";
 import type { Session } from "../session";
 import type { Board } from "./board";
 import { terminalLiarsDice } from "./liarsDice";
@@ -17,7 +18,7 @@ const hexBoard: Board = {
   draw: ({ state }) => Promise.resolve([`  state ${state}`]),
   async move(text) {
     const hex = text.startsWith("0x") ? text : `0x${text}`;
-    if (!/^0x([0-9a-fA-F]{2}){0,256}$/.test(hex)) throw new Error(`"${text}" is not a move in hex`);
+    if (!isEncodableMove(hex)) throw new Error(`"${text}" is not a move in hex of at most ${MAX_MOVE_BYTES} bytes`);
     return Promise.resolve(hex);
   },
 };

@@ -2,6 +2,7 @@ import { resolve } from "node:path";
 import { ZeroAddress, formatUnits } from "ethers";
 import { task } from "hardhat/config";
 import type { GameContracts } from "../../deploy/record/deployedContracts";
+import { MAX_MOVE_BYTES, isEncodableMove } from "../../protocol/game/gameAnswer";
 import { openCurrency, type Currency } from "../currency";
 import { parseNumber } from "../parseValues";
 import { allowPayment, type Payment } from "../transactions/allowance";
@@ -100,7 +101,8 @@ async function open(session: Session, games: GameContracts, gameId: bigint, args
   if (lifeSeconds > most) throw new TaskError(`--life ${lifeSeconds}: at most ${most} seconds; name a shorter one`);
   const players = parseNumber("players", args.players);
   if (players > 16n) throw new TaskError(`--players ${players}: at most 16`);
-  if (!/^0x([0-9a-fA-F]{2})*$/.test(args.setup)) throw new TaskError(`--setup ${args.setup}: not bytes in hex`);
+  if (!isEncodableMove(args.setup))
+    throw new TaskError(`--setup ${args.setup}: not bytes in hex, or more than ${MAX_MOVE_BYTES} of them`);
   const invitations = (args.invite ?? "")
     .split(",")
     .filter((entry) => entry.trim() !== "")

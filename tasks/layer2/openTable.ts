@@ -1,4 +1,5 @@
 import { getBytes } from "ethers";
+import { MAX_MOVE_BYTES, isEncodableMove } from "../../protocol/game/gameAnswer";
 import {
   MAX_LIFE_SECONDS,
   MAX_PLAYERS,
@@ -57,7 +58,8 @@ export async function openTable(
   }
   const players = Number(parseNumber("players", args.players));
   if (players < 2 || players > MAX_PLAYERS) throw new TaskError(`--players ${players}: 2 to ${MAX_PLAYERS} play`);
-  if (!/^0x([0-9a-fA-F]{2}){0,255}$/.test(args.setup)) throw new TaskError(`--setup ${args.setup}: not bytes in hex`);
+  if (!isEncodableMove(args.setup))
+    throw new TaskError(`--setup ${args.setup}: not bytes in hex, or more than ${MAX_MOVE_BYTES} of them`);
   const item = await shownItem(account, args);
   const startBy = await timeAfter(session, "start-in", args.startIn);
   const guests = await guestsOf(session, args, players);

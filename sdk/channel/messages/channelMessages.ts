@@ -1,11 +1,12 @@
 import { keccak256, toUtf8Bytes } from "ethers";
 import * as z from "zod";
+import { MAX_PARTICIPANTS } from "../../../protocol/game/channelFault";
+import { MAX_INPUT_BYTES, MAX_STATE_BYTES } from "../../../protocol/game/gameAnswer";
 import { isHexBytes } from "../../../protocol/hex";
 import { isSdkErrorCode, type SdkErrorCode } from "../../errors";
 
 const MAX_UINT64 = (1n << 64n) - 1n;
 const MAX_UINT128 = (1n << 128n) - 1n;
-const MAX_PARTICIPANTS = 16;
 
 function uint(max: bigint): z.ZodType<bigint, unknown> {
   return z
@@ -30,11 +31,11 @@ const player = z
 const signature = z.string().regex(/^0x[0-9a-f]{128}$/);
 const balances = z.array(uint(MAX_UINT128)).min(2).max(MAX_PARTICIPANTS).readonly();
 const version = uint(MAX_UINT64);
-const terms = { stake: uint(MAX_UINT128), setup: hex(256) };
+const terms = { stake: uint(MAX_UINT128), setup: hex(MAX_INPUT_BYTES) };
 
 const step = z.discriminatedUnion("kind", [
   z.strictObject({ kind: z.literal("begin"), ...terms }),
-  z.strictObject({ kind: z.literal("move"), player, move: hex(256) }),
+  z.strictObject({ kind: z.literal("move"), player, move: hex(MAX_INPUT_BYTES) }),
   z.strictObject({ kind: z.literal("settle") }),
   z.strictObject({ kind: z.literal("void") }),
 ]);
@@ -44,7 +45,7 @@ const state = z.strictObject({
   version,
   stake: uint(MAX_UINT128),
   balances,
-  gameState: hex(1_024),
+  gameState: hex(MAX_STATE_BYTES),
 });
 
 export const signedStateSchema = z.strictObject({

@@ -1,3 +1,4 @@
+import { isEncodableMove } from "../../../protocol/game/gameAnswer";
 import { hexToBytes } from "../../../protocol/hex";
 import { SdkError, type SdkErrorCode } from "../../errors";
 import { ANYONE } from "../../rules/rules";
@@ -25,6 +26,9 @@ export class LocalSteps {
 
   /** Resolves when all have signed the step. With PEER_SILENT it is called off, unless `isSigned` in the context. */
   async take(step: Step, signal: AbortSignal | undefined): Promise<void> {
+    // A step may be stored before anyone checks it, and a record with a malformed step could not be read again.
+    if (step.kind === "move" && !isEncodableMove(step.move)) throw new SdkError("ILLEGAL_MOVE");
+    if (step.kind === "begin" && (!isEncodableMove(step.setup) || step.stake < 0n)) throw new SdkError("BAD_SETUP");
     let isTaken = false;
     while (!isTaken) {
       await this.participant.changed.until(() => this.isIdle || this.participant.isEnding, signal);

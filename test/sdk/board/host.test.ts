@@ -21,7 +21,7 @@ describe("The host of a board", () => {
     const bytes = (count: number): string => `0x${"11".repeat(count)}`;
     for (const request of [
       { type: "transfer", to: 1 },
-      { type: "play", move: bytes(257) },
+      { type: "play", move: bytes(256) },
       { type: "play", move: "0x1" },
       { type: "play", move: [1] },
       { type: "play", move: "0x", note: bytes(1_025) },
@@ -30,9 +30,9 @@ describe("The host of a board", () => {
       await host.receive({ ...request, id: 1 });
     for (const junk of [null, undefined, "play", 7, { type: "play", move: "0x01" }]) await host.receive(junk);
     expect(sent).to.deep.equal(Array(6).fill({ type: "answer", id: 1, error: "MALFORMED" }));
-    await host.receive({ type: "play", id: 2, move: bytes(256), note: bytes(1_024), seat: 1, session: 9 });
+    await host.receive({ type: "play", id: 2, move: bytes(255), note: bytes(1_024), seat: 1, session: 9 });
     await host.receive({ type: "hash", id: 3, data: "0x01" });
-    expect(played).to.deep.equal([{ move: bytes(256), note: bytes(1_024), reveals: false }]);
+    expect(played).to.deep.equal([{ move: bytes(255), note: bytes(1_024), reveals: false }]);
     expect(sent.at(-1)).to.deep.equal({ type: "answer", id: 3, hash: keccak256("0x01") });
   });
 

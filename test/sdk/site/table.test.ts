@@ -8,6 +8,7 @@ import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import type { SessionId } from "../../../sdk/layer2/terms";
 import { rulesOfCode } from "../../../sdk/rules/ruleBook";
+import type { Rules } from "../../../sdk/rules/rules";
 import { memoryKeyStore } from "../../../sdk/site/guest";
 import { progressOf, type PostedTable } from "../../../sdk/site/postedApi";
 import { Table, type Forcing, type TableOptions } from "../../../sdk/site/table";
@@ -122,7 +123,44 @@ const withGame = (test: (game: Game) => Promise<void>) => () =>
     await test(game).finally(() => game.close());
   });
 
+/** Tic-tac-toe that ignores everything after a move's first byte, so that only the table limits a move's size. */
+async function lenientRules(): Promise<Rules> {
+  const strict = await rulesOfCode(SAMPLE_RULES.TicTacToe);
+  const play = strict.play.bind(strict);
+  strict.play = (state, player, move) => play(state, player, move.subarray(0, 1));
+  return strict;
+}
+
+const zeros = (bytes: number): string => hexlify(new Uint8Array(bytes));
+
 describe("A seat at a table", () => {
+  it(
+    "plays a move of 255 bytes, and stores none that layer 2 cannot encode",
+    withGame(async (game) => {
+      const store = memoryKeyStore();
+      const table = await game.open({}, { rules: await lenientRules(), store });
+      for (const move of [zeros(256), zeros(1_000), "0x0", "00"])
+        expect(await table.play({ move })).to.equal("MALFORMED");
+      expect(await store.get(`table:${game.session.opening}:${accountOf(0)}`)).to.equal(undefined);
+      expect(await table.play({ move: zeros(255) })).to.equal(undefined);
+      await until(() => markAt(table, 0) === 0);
+    }),
+  );
+
+  it(
+    "moves again if its store has a move that layer 2 cannot encode",
+    withGame(async (game) => {
+      const store = memoryKeyStore();
+      const nonce = Number((await game.scene.api.session(game.session))?.players[0]?.nonce);
+      const stuck = [{ move: zeros(256), note: "0x01", nonce }];
+      await store.put(`table:${game.session.opening}:${accountOf(0)}`, JSON.stringify(stuck));
+      const table = await game.open({}, { rules: await lenientRules(), store });
+      expect(await table.play({ move: "0x04" })).to.equal(undefined);
+      await until(() => markAt(table, 4) === 0);
+      expect(table.view.position?.note).to.equal(null);
+    }),
+  );
+
   it(
     "signs nothing for an illegal move, for a second one, and without a stored note",
     withGame(async (game) => {

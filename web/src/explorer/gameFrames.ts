@@ -1,7 +1,7 @@
 import { bytesToHex, hexToBytes } from "../../../protocol/hex";
 import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
 import { sharesOf } from "../../../sdk/board/localTable";
-import { rulesOfCode } from "../../../sdk/rules/ruleBook";
+import { RuleBook } from "../../../sdk/rules/ruleBook";
 import { ask, type Server } from "../../../sdk/site/server";
 import { t } from "../ui/language";
 
@@ -50,7 +50,8 @@ export async function playedGame(server: Server, id: string): Promise<PlayedGame
     method: "eth_getCode",
     params: [game.rules, "latest"],
   });
-  const rules = await rulesOfCode(code.result, Number(game.callGas));
+  const book = new RuleBook({ getCode: async () => code.result });
+  const rules = await book.rulesAt(String(game.rules), Number(game.callGas));
   const frames: Frame[] = [];
   for (const event of events) {
     const { name, args } = event;

@@ -37,7 +37,7 @@ func wish(terms := {}) -> String:
 
 
 ## Makes a move. [param secrets] becomes [member note] before it is signed; [param reveals] marks the opening of a
-## commitment. Returns "", or the reason why not.
+## commitment. Returns "", or the reason why not: "MALFORMED" for a move of more than 255 bytes.
 func play(move: PackedByteArray, secrets := PackedByteArray(), reveals := false) -> String:
 	var request := {"move": _hex(move), "reveals": reveals}
 	if not secrets.is_empty():
