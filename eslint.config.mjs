@@ -37,6 +37,14 @@ export default tseslint.config(
     languageOptions: { globals: { process: "readonly", console: "readonly", setTimeout: "readonly" } },
   },
   {
+    files: ["tools/build/*.cjs"],
+    rules: { "@typescript-eslint/no-require-imports": "off" },
+    languageOptions: {
+      sourceType: "commonjs",
+      globals: { __dirname: "readonly", process: "readonly", console: "readonly" },
+    },
+  },
+  {
     files: ["protocol/**/*.ts"],
     rules: {
       "no-restricted-syntax": [

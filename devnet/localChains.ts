@@ -1,9 +1,10 @@
 import { NonceManager, HDNodeWallet, Mnemonic, Wallet } from "ethers";
 import { DEV_MNEMONIC } from "../deploy/parameters/accounts";
+import { ensureCreate2Proxy } from "../deploy/transactions/create2";
 import { BSC_TESTNET_RULES, BscEndpoint, type EndpointRules } from "./bsc/endpoint";
 import { LOCAL } from "./differences";
 import { LocalProvider } from "./nodes/localProvider";
-import { anvilInstalled, startAnvil, startHardhatNode, nodeRpc, type LocalNode } from "./nodes/nodes";
+import { startAnvil, startHardhatNode, nodeRpc, type LocalNode } from "./nodes/nodes";
 
 export interface VotesReference {
   /** Hash of the trusted epoch header, block 0. */
@@ -26,28 +27,34 @@ export interface ChainNode {
 
 export interface ChainOptions {
   readonly blockTime: number;
+  /**
+   * Runs the home chain on anvil instead of Hardhat's node, for tests and benchmarks that need reorgs or blobs. Anvil
+   * writes its whole state to disk for every block, so it is not suitable for a network that keeps running.
+   */
+  readonly useAnvil?: boolean;
   /** Blocks behind the home chain's head with available state. Default 128, as on BSC. */
   readonly keptStates?: number;
-  readonly onProgress: (line: string) => void;
 }
 
 const HOME_RULES: EndpointRules = { ...BSC_TESTNET_RULES, ...LOCAL.chains.epochs, obeys: true };
 const HOME_CHAIN_ID = 31_337;
 const AWAY_CHAIN_ID = 31_338;
+/** Index of an account of the mnemonic that has no role in the local network. */
+const SPARE_ACCOUNT = 9;
 
-/** Starts anvil, or `hardhat node` if it is not installed, behind an endpoint that behaves like BSC's. */
-export async function startHome({ blockTime, keptStates, onProgress }: ChainOptions): Promise<ChainNode> {
+/** Starts the home chain behind an endpoint that behaves like BSC's. */
+export async function startHome({ blockTime, keptStates, useAnvil = false }: ChainOptions): Promise<ChainNode> {
   const common = { chainId: HOME_CHAIN_ID, blockTime };
   const rules = { ...HOME_RULES, ...(keptStates !== undefined && { keptStates }) };
-  const hasAnvil = anvilInstalled();
-  if (!hasAnvil) onProgress("anvil is not installed on this platform: hardhat node serves both chains");
-  const node = await (hasAnvil
+  const node = await (useAnvil
     ? startAnvil({ ...common, keptStates: rules.keptStates, args: ["--accounts", "20", "--base-fee", "0"] })
-    : startHardhatNode(common));
-  const endpoint = await BscEndpoint.before(node.url, rules).catch(async (error: unknown) => {
-    await node.stop();
-    throw error;
-  });
+    : startHardhatNode({ ...common, baseFee: 0 }));
+  const endpoint = await createProxy(node)
+    .then(() => BscEndpoint.before(node.url, rules))
+    .catch(async (error: unknown) => {
+      await node.stop();
+      throw error;
+    });
   const shown: LocalNode = {
     ...node,
     url: endpoint.url,
@@ -60,7 +67,16 @@ export async function startHome({ blockTime, keptStates, onProgress }: ChainOpti
   };
   const { hash } = await shown.rpc<{ readonly hash: string }>("eth_getBlockByNumber", ["0x0", false]);
   const votes = { trustedBlock: hash, epochLength: rules.epochLength };
-  return connectNode("home", hasAnvil ? "anvil" : "hardhat node", shown, votes);
+  return connectNode("home", useAnvil ? "anvil" : "hardhat node", shown, votes);
+}
+
+/**
+ * Gives a node the CREATE2 proxy that BSC already has. This goes to the node itself, because the proxy's creation
+ * transaction has no chain ID and the endpoint rejects such transactions, as BSC does.
+ */
+async function createProxy(node: LocalNode): Promise<void> {
+  const { provider, account } = connectNode("home", "", node);
+  await ensureCreate2Proxy(account(SPARE_ACCOUNT), provider, false).finally(() => provider.destroy());
 }
 
 export async function startAway({ blockTime }: ChainOptions): Promise<ChainNode> {

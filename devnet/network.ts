@@ -64,6 +64,7 @@ export interface LocalNetworkOptions extends ChainOptions {
   /** Folder for keystores, databases and logs, which is emptied first. */
   readonly directory: string;
   readonly operators: number;
+  readonly onProgress: (line: string) => void;
   /** Set to run a sequencer; the operators certify its batches, and the first one challenges them. Default false. */
   readonly layer2?: boolean;
   /** Games whose players the sequencer sponsors. Default none. */

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { createWriteStream, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { builtProgram, ensureBuilt } from "../tools/build/targets.cjs";
 import { endWithParent } from "./endWithParent";
 
 /** A process's folder and URL. */
@@ -33,12 +34,12 @@ export interface RelayerProcess {
   readonly directory: string;
 }
 
-const COMMANDS = { relayer: ["relayer/cli.ts", "run"], site: ["services/cli.ts", "run", "--yes"] } as const;
+const COMMANDS = { relayer: ["run"], site: ["run", "--yes"] } as const;
 const START_TIMEOUT_MS = 180_000;
 const STOP_TIMEOUT_MS = 10_000;
 const REPOSITORY = resolve(__dirname, "..");
 
-/** Runs a relayer or a site; writes its configuration and log into the process's folder. */
+/** Runs the built relayer or site; writes its configuration and log into the process's folder. */
 export async function startRelayerProcess(
   yaml: string,
   operator: ProcessPlace,
@@ -46,6 +47,7 @@ export async function startRelayerProcess(
   command: readonly string[] = COMMANDS[program],
 ): Promise<RelayerProcess> {
   const { name, url, directory } = operator;
+  if (program === "site") await ensureBuilt("web");
   const config = join(directory, `${program}.yaml`);
   writeFileSync(config, yaml);
   let running: Running | undefined;
@@ -62,7 +64,7 @@ export async function startRelayerProcess(
     url,
     config,
     start: async () => {
-      running ??= await run(operator, [...command, "--config", config], died);
+      running ??= await run(operator, [await builtProgram(program), ...command, "--config", config], died);
     },
     stop: () => end("SIGTERM"),
     kill: () => end("SIGKILL"),
@@ -87,7 +89,7 @@ async function run(
   const logPath = join(directory, "relayer.log");
   // Threads load what this variable names, too. Setting it also hides that the parent runs inside Hardhat.
   const NODE_OPTIONS = preload === undefined ? "" : `--require tsx/cjs --require ${JSON.stringify(preload)}`;
-  const child = spawn(process.execPath, ["--import", "tsx", ...args], {
+  const child = spawn(process.execPath, args, {
     cwd: REPOSITORY,
     env: { ...process.env, NODE_OPTIONS, PROCESS_DIRECTORY: directory },
     stdio: ["ignore", "pipe", "pipe"],
@@ -126,7 +128,7 @@ async function run(
         const exited = once(child, "exit");
         child.kill(signal);
         // A paused process handles no other signal.
-        child.kill("SIGCONT");
+        if (process.platform !== "win32") child.kill("SIGCONT");
         const kill = setTimeout(() => child.kill("SIGKILL"), STOP_TIMEOUT_MS);
         await exited;
         clearTimeout(kill);

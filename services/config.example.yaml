@@ -51,7 +51,7 @@ web:
   # port: 7480
   # IP addresses or ranges (172.16.0.0/12) of the reverse proxies in front of it. Without them all players share one address's limits.
   proxies: [127.0.0.1]
-  # Folder of the built pages; default: those of this repository (npm run build:web).
+  # Folder of the built web app. The default is dist/web, which `npm run site` builds and a release archive contains.
   # e.g. pages: dist
   # Calls to the chains per second and visitor; twenty times as many may come at once.
   # callsPerSecond: 20

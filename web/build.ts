@@ -1,20 +1,22 @@
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { brotliCompress, gzipSync } from "node:zlib";
+import { brotliCompress, constants, gzipSync } from "node:zlib";
 import { build as bundle } from "esbuild";
 import { SAMPLES_FILE, type Sample } from "../protocol/api/hostedGames";
 import { PAGE_PATHS_FILE, WORLD_FILE, type GameName } from "../protocol/api/siteNetwork";
 import { GAME_FILE, packGame } from "../sdk/command/packGame";
-import { licencesOf } from "./licences";
+import { licencesOf } from "../tools/build/licences";
 import { ROUTES } from "./src/shell/routes";
 
-const DIST = join(__dirname, "dist");
-/** Build folder of this process: others may serve or build the same pages meanwhile. */
-const DRAFT = `${DIST}.${process.pid}`;
+// Builder of the target `web` (see `tools/build/targets.cjs`), which passes the folder to write to.
+
+const [DRAFT = ""] = process.argv.slice(2);
 const SAMPLES = join(__dirname, "samples");
 const TEXTS = /\.(js|json|css|html|svg)$/;
+/** The maximum quality would double the time of a build, so only `npm run release` uses it. */
+const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 6 } };
 
 const STAKING_ABIS =
   /abi.(cosStaking|delegation|merkleAirdrop|nodeStaking|releaseSchedule|revenueSplitter|validatorRegistry|vesting)\.ts/;
@@ -26,7 +28,6 @@ const CHUNKS = [
   { name: "three", test: /node_modules.three./ },
 ];
 
-/** Builds the pages into `web/dist`. */
 async function buildPages(): Promise<void> {
   // Vite is an ES module. This file is none.
   const { build } = await import("vite");
@@ -61,7 +62,6 @@ async function buildPages(): Promise<void> {
   writeFileSync(join(DRAFT, WORLD_FILE), await world);
   writeFileSync(join(DRAFT, `${WORLD_FILE}.gz`), gzipSync(await world));
   writeSamples(await samples);
-  replacePages();
 }
 
 /** Makes the one file that shows the world from a folder. Its policy lets no other script run than its own. */
@@ -92,22 +92,9 @@ function writeSamples(packed: Awaited<ReturnType<typeof packSamples>>): void {
     for (const [name, bytes] of files) writeFileSync(join(DRAFT, "files", name), bytes);
     const gzipped = gzipSync(files.get(manifest.board.cid) as Uint8Array);
     writeFileSync(join(DRAFT, "files", `${manifest.board.cid}.gz`), gzipped);
-    report(gzipped, `the board of ${path}`);
     return { path, cid, manifest, contract: source.contract as GameName };
   });
   writeFileSync(join(DRAFT, SAMPLES_FILE), JSON.stringify(samples));
-}
-
-function report(gzipped: Uint8Array, name: string): void {
-  if (process.argv.includes("--sizes")) console.log(`${(gzipped.length / 1_024).toFixed(1).padStart(6)} kB  ${name}`);
-}
-
-/** Replaces the served pages by the new build. */
-function replacePages(): void {
-  const old = `${DRAFT}.old`;
-  if (existsSync(DIST)) renameSync(DIST, old);
-  renameSync(DRAFT, DIST);
-  rmSync(old, { recursive: true, force: true });
 }
 
 /** Writes a brotli and a gzip file beside each text, so that the server need not compress at request time. */
@@ -115,10 +102,8 @@ async function compress(): Promise<void> {
   const files = readdirSync(DRAFT, { recursive: true, encoding: "utf8" }).filter((file) => TEXTS.test(file));
   const writing = files.map(async (file) => {
     const text = readFileSync(join(DRAFT, file));
-    const gzipped = gzipSync(text, { level: 9 });
-    writeFileSync(join(DRAFT, `${file}.gz`), gzipped);
-    report(gzipped, file);
-    writeFileSync(join(DRAFT, `${file}.br`), await promisify(brotliCompress)(text));
+    writeFileSync(join(DRAFT, `${file}.gz`), gzipSync(text, { level: 9 }));
+    writeFileSync(join(DRAFT, `${file}.br`), await promisify(brotliCompress)(text, BROTLI));
   });
   await Promise.all(writing);
 }

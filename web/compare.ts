@@ -2,6 +2,8 @@ import { readFileSync, readdirSync } from "node:fs";
 import { basename, join, sep } from "node:path";
 import { SAMPLES_FILE } from "../protocol/api/hostedGames";
 import { PAGE_PATHS_FILE } from "../protocol/api/siteNetwork";
+import { STAMP_FILE } from "../tools/build/cache.cjs";
+import { ensureBuilt } from "../tools/build/targets.cjs";
 
 /** A site could serve other bytes to browsers that compress. */
 const ENCODINGS = ["br", "gzip", "identity"];
@@ -14,7 +16,9 @@ const TIMEOUT_MS = 30_000;
 export async function differencesOf(origin: string, build: string): Promise<readonly string[]> {
   const pages = JSON.parse(readFileSync(join(build, PAGE_PATHS_FILE), "utf8")) as readonly string[];
   const files = readdirSync(build, { recursive: true, encoding: "utf8" }).filter(
-    (file) => /\.(?!br$|gz$)\w+$|\bbaf\w+$/.test(file) && !["index.html", PAGE_PATHS_FILE, SAMPLES_FILE].includes(file),
+    (file) =>
+      /\.(?!br$|gz$)\w+$|\bbaf\w+$/.test(file) &&
+      !["index.html", PAGE_PATHS_FILE, SAMPLES_FILE, STAMP_FILE].includes(file),
   );
   const expected = [
     ...pages.map((path) => [path.replace(":id", "1"), "index.html"] as const),
@@ -41,7 +45,7 @@ export async function differencesOf(origin: string, build: string): Promise<read
 async function main([origin = ""]: readonly string[]): Promise<void> {
   if (!/^https?:\/\//.test(origin))
     throw new Error("give the site's address: npm run compare:web -- https://play.example");
-  const differences = await differencesOf(origin, join(__dirname, "dist"));
+  const differences = await differencesOf(origin, await ensureBuilt("web"));
   if (differences.length === 0) return console.log(`${origin} serves exactly the pages of this checkout.`);
   console.log(differences.join("\n"));
   throw new Error(

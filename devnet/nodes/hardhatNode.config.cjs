@@ -31,6 +31,7 @@ module.exports = {
       chainId: Number(process.env.NODE_CHAIN_ID ?? 31337),
       hardfork: process.env.NODE_HARDFORK ?? "prague",
       accounts: usualAccounts(),
+      ...(process.env.NODE_BASE_FEE && { initialBaseFeePerGas: Number(process.env.NODE_BASE_FEE) }),
       mining: process.env.NODE_BLOCK_MS
         ? { auto: false, interval: Number(process.env.NODE_BLOCK_MS) }
         : { auto: true, interval: 0 },

@@ -188,7 +188,7 @@ export async function betweenBlocks<Result>(
  * Starts `hardhat node`, in about two seconds. Its `finalized` equals `latest`. Its log stays on, unread: without it the
  * node aborts at an `evm_mine` of an empty block, if the last one was empty too and a timed block had a transaction.
  */
-export async function startHardhatNode(options: NodeOptions): Promise<LocalNode> {
+export async function startHardhatNode(options: NodeOptions & { readonly baseFee?: number }): Promise<LocalNode> {
   const port = await freePort();
   const cli = join(dirname(require.resolve("hardhat/package.json")), "internal/cli/cli.js");
   const config = join(REPOSITORY, "devnet/nodes/hardhatNode.config.cjs");
@@ -201,6 +201,7 @@ export async function startHardhatNode(options: NodeOptions): Promise<LocalNode>
       NODE_CHAIN_ID: `${options.chainId}`,
       NODE_HARDFORK: options.hardfork ?? "prague",
       NODE_BLOCK_MS: options.blockTime === undefined ? "" : `${Math.round(options.blockTime * 1000)}`,
+      NODE_BASE_FEE: `${options.baseFee ?? ""}`,
       HARDHAT_DISABLE_TELEMETRY_PROMPT: "true",
       // Overrides the parent's network.
       HARDHAT_NETWORK: "hardhat",

@@ -1,15 +1,14 @@
-import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { Agent, createServer, request, type IncomingMessage, type ServerResponse } from "node:http";
 import { connect } from "node:net";
-import { resolve } from "node:path";
 import { pipeline, type Duplex } from "node:stream";
 import { parseEther } from "ethers";
 import type { Network, ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { createLog } from "../../runtime/log/log";
 import { systemClock } from "../../runtime/systemClock";
-import { BUILT_PAGES, webSettings } from "../../services/site/webConfig";
+import { webSettings } from "../../services/site/webConfig";
 import { buildWeb } from "../../services/site/webServer";
+import { ensureBuilt } from "../../tools/build/targets.cjs";
 import { LOCAL } from "../differences";
 import { freePort } from "../nodes/nodes";
 import { controlRoutes, type Controls } from "./controlRoutes";
@@ -41,15 +40,15 @@ export interface Front {
   stop(): Promise<void>;
 }
 
-/** Builds the pages, and listens. @param port 0 for any free one. */
+/** Builds the web app if it is stale, and listens. @param port 0 for any free one. */
 export async function startFront(port = PORT): Promise<Front> {
-  const [chosen] = await Promise.all([freePort(port), buildPages()]);
+  const [chosen, pages] = await Promise.all([freePort(port), ensureBuilt("web")]);
   const steps = STEPS.map((name) => ({ name, done: false }));
   let network: Network = { state: "starting", name: NAME, stake: `${parseEther(`${LOCAL.stake}`)}`, steps };
   let opened: { readonly site: string; readonly controls: Controls } | undefined;
   const own = await buildWeb(
     {
-      ...{ ...webSettings.parse({}), host: "", port: 0, pages: BUILT_PAGES, network: () => network },
+      ...{ ...webSettings.parse({}), host: "", port: 0, pages, network: () => network },
       ...{ sequencer: NOWHERE, sponsor: NOWHERE, index: NOWHERE, files: NOWHERE, endpoint: NOWHERE, otherChains: {} },
     },
     systemClock,
@@ -114,12 +113,4 @@ function tunnel({ url, headers }: IncomingMessage, socket: Duplex, site: string)
   const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
   upstream.write(`GET ${url} HTTP/1.1\r\n${lines.join("")}\r\n`);
   pipeline(socket, upstream, socket, () => undefined);
-}
-
-/** Runs `npm run build:web`. */
-export async function buildPages(): Promise<void> {
-  const cwd = resolve(__dirname, "../..");
-  const child = spawn(process.execPath, ["--import", "tsx", "web/build.ts"], { cwd, stdio: "inherit" });
-  const [code] = (await once(child, "exit")) as [number | null];
-  if (code !== 0) throw new Error("the pages cannot be built: see above");
 }

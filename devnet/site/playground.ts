@@ -25,7 +25,7 @@ const OPERATORS = 4;
 
 export interface PlaygroundOptions extends Pick<
   LocalNetworkOptions,
-  "directory" | "onProgress" | "challengeSeconds" | "pollMs" | "endpointsOf"
+  "directory" | "onProgress" | "challengeSeconds" | "pollMs" | "endpointsOf" | "useAnvil"
 > {
   /** Returns the compiled contracts; called after the pages have started, because it may have to compile. */
   readonly artifacts: () => Promise<ArtifactSource>;

@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { resolve } from "node:path";
 import type { HostStatus } from "../../protocol/api/hostApi";
+import { builtProgram } from "../../tools/build/targets.cjs";
 import { endWithParent } from "../endWithParent";
 import { freePort } from "../nodes/nodes";
 import { until } from "./passTime";
@@ -10,8 +10,8 @@ import { until } from "./passTime";
 export async function startPrivateHost(site: string, directory: string, owner?: string) {
   const port = await freePort();
   const options = ["--site", site, "--directory", directory, "--port", `${port}`, ...(owner ? ["--owner", owner] : [])];
-  const child = spawn(process.execPath, ["--import", "tsx", "services/cli.ts", "private", ...options], {
-    ...{ cwd: resolve(__dirname, "../.."), env: { ...process.env, NODE_OPTIONS: "" } },
+  const child = spawn(process.execPath, [await builtProgram("site"), "private", ...options], {
+    env: { ...process.env, NODE_OPTIONS: "" },
     stdio: ["ignore", "ignore", "inherit"],
   });
   endWithParent(child);

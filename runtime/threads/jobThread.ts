@@ -1,5 +1,6 @@
-import { Worker } from "node:worker_threads";
+import type { Worker } from "node:worker_threads";
 import type { Jobs, Outcome, Question } from "./jobProgram";
+import { startWorker } from "./startWorker";
 
 interface Waiting {
   readonly question: Question;
@@ -41,7 +42,7 @@ export class JobThread<Known extends Jobs> {
   start(): Worker {
     if (this.worker !== undefined) return this.worker;
     const { program, jobs } = this;
-    const worker = new Worker(program, { execArgv: ["--require", require.resolve("tsx/cjs")] });
+    const worker = startWorker(program);
     this.worker = worker;
     // Pending jobs keep the process alive, idle threads do not.
     worker.unref();

@@ -4,8 +4,8 @@ import type { Network } from "../../protocol/api/siteNetwork";
 import { trustedProxies } from "../../runtime/config/trustedProxies";
 import type { Listening } from "../../runtime/http/listen";
 
-/** Output folder of `npm run build:web`. */
-export const BUILT_PAGES = resolve(__dirname, "../../web/dist");
+/** Folder of the built web app, both in a checkout and in a release archive. */
+export const BUILT_PAGES = resolve(__dirname, "../../dist/web");
 
 /** Schema of the web process's own settings, documented in `../config.example.yaml`. */
 export const webSettings = z.strictObject({

@@ -59,7 +59,10 @@ const HEADERS = {
 export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promise<FastifyInstance> {
   const { pages, sequencer, endpoint, sponsor, index, network, proxies } = config;
   if (!existsSync(join(pages, PAGE_PATHS_FILE))) {
-    throw new RelayerError("CONFIG_INVALID", `web.pages: ${pages} has no built pages: run npm run build:web`);
+    throw new RelayerError(
+      "CONFIG_INVALID",
+      `web.pages: ${pages} does not contain the web app. Run "npm run build", or correct web.pages.`,
+    );
   }
   const app = fastify({
     bodyLimit: MAX_BODY_BYTES,

@@ -30,7 +30,6 @@ export class ServiceProcess {
   constructor(
     private readonly name: string,
     private readonly args: readonly string[],
-    private readonly cwd: string,
     private readonly deps: ProcessDeps,
   ) {}
 
@@ -50,7 +49,7 @@ export class ServiceProcess {
 
   private async runOnce(signal: AbortSignal): Promise<string> {
     const { log, write } = this.deps;
-    const child = spawn(process.execPath, this.args, { cwd: this.cwd, stdio: ["ignore", "pipe", "pipe", "ipc"] });
+    const child = spawn(process.execPath, this.args, { stdio: ["ignore", "pipe", "pipe", "ipc"] });
     this.pid = child.pid;
     let said = "";
     createInterface(child.stdout as NodeJS.ReadableStream).on("line", (line) => {

@@ -1,5 +1,3 @@
-import { resolve } from "node:path";
-import { pathToFileURL } from "node:url";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { answerText, httpRequest } from "../../runtime/http/httpRequest";
 import { listen } from "../../runtime/http/listen";
@@ -10,7 +8,6 @@ import { servicesOf } from "./services";
 import { urlOf, type SiteConfig } from "./siteConfig";
 import { SiteMetrics, mergeMetrics } from "./siteMetrics";
 
-const REPOSITORY = resolve(__dirname, "../..");
 const ANSWER_MS = 5_000;
 const ANSWER_BYTES = 4_000_000;
 
@@ -37,10 +34,11 @@ export async function ask(url: string): Promise<{ readonly ok: boolean; readonly
 
 /** Runs a site's services as child processes, and serves `/health`, `/ready` and `/metrics` for all of them. */
 export async function supervise(site: SiteConfig, deps: ProcessDeps): Promise<Started> {
-  const program = ["--import", pathToFileURL(require.resolve("tsx")).href, resolve(__dirname, "../cli.ts")];
+  // Each service is a subcommand of the script that this process runs.
+  const program = [...process.execArgv, ...process.argv.slice(1, 2)];
   const children = servicesOf(site).map((service) => ({
     ...{ ...service, url: urlOf(service) },
-    process: new ServiceProcess(service.name, [...program, service.name, "--config", site.path], REPOSITORY, deps),
+    process: new ServiceProcess(service.name, [...program, service.name, "--config", site.path], deps),
   }));
   const report = async (): Promise<SiteReport> => {
     const reports = children.map(async ({ name, url, ready, process }) => {

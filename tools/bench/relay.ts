@@ -146,6 +146,7 @@ async function main(): Promise<void> {
     directory: resolve(__dirname, "../../.data/bench"),
     operators: 4,
     blockTime: BLOCK_SECONDS,
+    useAnvil: true,
     pollMs: 100,
     onProgress: (line) => console.log(line),
   });

@@ -200,6 +200,7 @@ async function main(): Promise<void> {
   await useFastKeccak();
   const directory = resolve(__dirname, "../../.data/bench-tables");
   const local = await startPlayground({
+    useAnvil: true,
     directory,
     port: 0,
     artifacts: async () => buildArtifacts(),

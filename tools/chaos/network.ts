@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Wallet } from "ethers";
 import { stringify } from "yaml";
@@ -8,9 +8,7 @@ import type { LocalChains, LocalNetwork, LocalNetworkOptions } from "../../devne
 import { freePort } from "../../devnet/nodes/nodes";
 import { startRelayerProcess, type RelayerProcess } from "../../devnet/relayerProcess";
 import { placeSafeContracts } from "../../devnet/safeContracts";
-import { buildPages } from "../../devnet/site/front";
 import { createLinkedToken } from "../../devnet/tokens";
-import { BUILT_PAGES } from "../../services/site/webConfig";
 import { launch } from "../../services/supervisor/launch";
 import { SERVICES, servicesOf } from "../../services/supervisor/services";
 import { loadSiteConfig, urlOf, type SiteConfig } from "../../services/supervisor/siteConfig";
@@ -31,7 +29,6 @@ type Options = LocalNetworkOptions & { readonly sitePort: number };
 
 /** Starts chains, relayers and a site; resolves when all answer. After a failure they end with this process. */
 export async function startChaosNetwork(given: LocalNetworkOptions, signal: AbortSignal): Promise<ChaosNetwork> {
-  if (!existsSync(BUILT_PAGES)) await buildPages();
   const options = { ...given, sitePort: await freePort() };
   const deployed = await deployLocalNetwork(options);
   const gold = await createLinkedToken(deployed, "GOLD", "Game Gold");
@@ -73,7 +70,7 @@ async function startSite(deployed: LocalChains, options: Options, signal: AbortS
   const starting = servicesOf(site).map(async ({ name, ...server }) => {
     const place = { name, url: urlOf(server), directory: join(directory, name), preload };
     mkdirSync(place.directory, { recursive: true });
-    return startRelayerProcess(await fileOf(name), place, "site", ["services/cli.ts", name]);
+    return startRelayerProcess(await fileOf(name), place, "site", [name]);
   });
   return { site, services: await Promise.all(starting) };
 }

@@ -81,6 +81,7 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
       operators: OPERATORS,
       challengeSeconds: CHALLENGE_SECONDS,
       blockTime: SETTING_UP_SECONDS,
+      useAnvil: true,
       pollMs: POLL_MS,
       endpointsOf: (name, chain) => endpoints.make(name, chain),
       preload: resolve(__dirname, "preload.ts"),

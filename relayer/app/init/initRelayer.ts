@@ -41,7 +41,7 @@ export async function initRelayer(
       ],
       steps: [
         `Pledge and register, then move the owner's key off this machine:\n${register.join(" ")}`,
-        `Start it within four days, and check it:\nnode --import tsx relayer/cli.ts run --config ${config}\n` +
+        `Start it within four days, and check it:\nnpm run relayer -- run --config ${config}\n` +
           `npm run relayer -- doctor --config ${config}`,
       ],
     };

@@ -1,7 +1,7 @@
-import { join } from "node:path";
-import { Worker } from "node:worker_threads";
+import type { Worker } from "node:worker_threads";
 import { within } from "../../../runtime/async/abort";
 import { repeat } from "../../../runtime/async/loop";
+import { startWorker } from "../../../runtime/threads/startWorker";
 import { ThreadEnded, ThreadLink } from "../../../runtime/threads/threadLink";
 import type { Context } from "../../role/role";
 import type { Layer2Settings, MainCalls, ThreadCalls } from "./threadCalls";
@@ -49,9 +49,8 @@ export class Layer2Thread {
 
   /** Starts the thread and opens its state; rejects if that is locked, damaged or another rollup's. */
   async open(signal: AbortSignal): Promise<void> {
-    const worker = new Worker(join(__dirname, "threadProgram.ts"), {
+    const worker = startWorker(require.resolve("./threadProgram"), {
       workerData: this.settings,
-      execArgv: ["--require", require.resolve("tsx/cjs")],
       resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
     });
     const link = new ThreadLink<ThreadCalls>(worker, this.calls);

@@ -1,4 +1,3 @@
-import { createRequire } from "node:module";
 import { systemClock as clock } from "../../../runtime/systemClock";
 import type { PeerList } from "../../role/peerList";
 import { KnownSigners } from "../signatures/knownSigners";
@@ -63,7 +62,7 @@ export async function openRoles(
   let sequencer: ServedSequencer | undefined;
   if (config.sequencer !== undefined && sender !== undefined) {
     // Loaded for a sequencer only, with its HTTP server.
-    const { serveSequencer } = createRequire(__filename)("./serveSequencer") as typeof import("./serveSequencer");
+    const { serveSequencer } = await import("./serveSequencer");
     const own = { ...rollup, pollMs: chain.pollMs, config: config.sequencer, emit: ports.emitSequencer };
     const shared = { reader, store, sender, clock, runner, blobProver, recovery: ofSequencer };
     sequencer = await serveSequencer({ ...own, ...shared }, ports, signal);

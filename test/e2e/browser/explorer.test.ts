@@ -16,6 +16,7 @@ import { QSC } from "../../../protocol/abi/qsc";
 import type { IndexedChain, IndexedEvent, Page as Rows, Replay } from "../../../protocol/api/indexApi";
 import { interoperableAddress } from "../../../protocol/crosschain/message";
 import { keystoreAddress } from "../../../runtime/config/keystore";
+import { BUILT_PAGES } from "../../../services/site/webConfig";
 import { ROLE_WORDS } from "../../../web/src/explorer/roleWords";
 import { SHIFT, expectAccessible, picture } from "./audit";
 import { button, pay, region, see, useWallet, whileWatching } from "./holder";
@@ -97,7 +98,7 @@ describe("The explorer", () => {
   async function prove(label: string) {
     const started = page.waitForEvent("worker");
     await button(page, label).click();
-    const script = readFileSync(join(__dirname, "../../../web/dist", new URL((await started).url()).pathname));
+    const script = readFileSync(join(BUILT_PAGES, new URL((await started).url()).pathname));
     const outcome = page.locator("[data-verdict]");
     const [text, ms, kB] = [
       await outcome.innerText(),

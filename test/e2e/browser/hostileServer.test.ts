@@ -5,8 +5,9 @@ import type { Browser, Page } from "playwright-core";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { createLog } from "../../../runtime/log/log";
 import { systemClock } from "../../../runtime/systemClock";
-import { BUILT_PAGES, webSettings } from "../../../services/site/webConfig";
+import { webSettings } from "../../../services/site/webConfig";
 import { buildWeb } from "../../../services/site/webServer";
+import { ensureBuilt } from "../../../tools/build/targets.cjs";
 import { startBrowser } from "./person";
 
 const THEFT = 'localStorage.words = "stolen"';
@@ -29,7 +30,7 @@ describe("A hostile sequencer, index or sponsor", () => {
     );
     const url = await upstream.listen({ host: "127.0.0.1", port: 0 });
     const config = {
-      ...{ ...webSettings.parse({}), host: "", port: 0, pages: BUILT_PAGES, network: () => NETWORK },
+      ...{ ...webSettings.parse({}), host: "", port: 0, pages: await ensureBuilt("web"), network: () => NETWORK },
       ...{ sequencer: url, index: url, files: url, sponsor: url, endpoint: url, otherChains: {} },
     };
     web = await buildWeb(config, systemClock, createLog({ operator: "test", level: "silent" }, process.stdout));

@@ -8,6 +8,7 @@ import type { Playground } from "../../../devnet/site/playground";
 import { startPrivateHost } from "../../../devnet/site/privateHost";
 import { TREASURE } from "../../../devnet/town/townPlan";
 import { fileIdOf } from "../../../protocol/files/blocks";
+import { BUILT_PAGES } from "../../../services/site/webConfig";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { stack } from "../../support/world/models";
 import { PlainHost } from "../../support/world/plainHost";
@@ -53,7 +54,7 @@ describe("The world", () => {
       "performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname)",
     );
     const sizes = ["/index.html", ...paths.filter((path) => /\.(js|css)$/.test(path))].map(
-      (path) => readFileSync(join(__dirname, "../../../web/dist", `${path}.gz`)).length,
+      (path) => readFileSync(join(BUILT_PAGES, `${path}.gz`)).length,
     );
     const kB = sizes.reduce((sum, bytes) => sum + bytes) / 1_024;
     console.log(`      ${kB.toFixed(1)} kB gz of page, script and style`);

@@ -177,7 +177,7 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
     };
     writeFileSync(join(folder, "second.yaml"), stringify({ ...file, ...own }));
     const startSecond = (): Terminal => {
-      const started = terminal("exec node --import tsx services/cli.ts run --config second.yaml");
+      const started = terminal("exec node dist/bin/site.js run --config second.yaml");
       terminals.set("second", started);
       return started;
     };

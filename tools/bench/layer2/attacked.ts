@@ -27,7 +27,7 @@ const progress = (line: string): void => console.log(`  ${line}`);
 export async function attackedTransfers(): Promise<Record<string, unknown>> {
   const directory = mkdtempSync(join(tmpdir(), "attacked-"));
   const ended = new AbortController();
-  const options = { directory, operators: OPERATORS, blockTime: 1, pollMs: 1_000, layer2: true };
+  const options = { directory, operators: OPERATORS, blockTime: 1, pollMs: 1_000, layer2: true, useAnvil: true };
   const network = await startLocalNetwork({ ...options, onProgress: progress });
   try {
     await Promise.all(network.relayers.map((relayer) => relayer.stop()));

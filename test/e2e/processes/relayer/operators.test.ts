@@ -15,6 +15,7 @@ import { commandValidators } from "../../../../devnet/bsc/roster";
 import { ACCOUNTS, startLocalNetwork, type LocalChain, type LocalNetwork } from "../../../../devnet/network";
 import { betweenBlocks } from "../../../../devnet/nodes/nodes";
 import { createLinkedToken, type LinkedToken } from "../../../../devnet/tokens";
+import { builtProgram } from "../../../../tools/build/targets.cjs";
 import { until } from "../../../support/scenes/operators";
 import { expectEachOnce } from "./eachOnce";
 
@@ -34,6 +35,7 @@ describe("four relayer processes over anvil and hardhat node", () => {
       directory,
       operators: 4,
       blockTime: 0.2,
+      useAnvil: true,
       // Signatures are compared with the state of their block minutes later.
       keptStates: Number.POSITIVE_INFINITY,
       artifacts: buildArtifacts(resolve((await artifacts.getBuildInfoPaths())[0] ?? "", "../..")),
@@ -192,7 +194,7 @@ describe("four relayer processes over anvil and hardhat node", () => {
     command: string,
     config: string,
   ): Promise<{ readonly code: number; readonly text: string }> {
-    const child = spawn(process.execPath, ["--import", "tsx", "relayer/cli.ts", command, "--config", config], {
+    const child = spawn(process.execPath, [await builtProgram("relayer"), command, "--config", config], {
       cwd: REPOSITORY,
       env: { ...process.env, NODE_OPTIONS: "" },
       stdio: ["ignore", "pipe", "inherit"],

@@ -5,6 +5,7 @@ import { closeSync, constants, openSync, writeFileSync, writeSync } from "node:f
 import { join, resolve } from "node:path";
 import { stringify } from "yaml";
 import { freePort } from "../../../../devnet/nodes/nodes";
+import { builtProgram } from "../../../../tools/build/targets.cjs";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 import { until } from "../../../support/scenes/operators";
 import { recordFile } from "../../../support/recordFile";
@@ -28,11 +29,12 @@ function fullPipe(folder: string): number {
 }
 
 const started: ChildProcess[] = [];
+let relayerProgram: string;
 
 /** A process of the command line whose log is not read, and its standard error. */
 function startUnread(folder: string, args: readonly string[]) {
   const pipe = fullPipe(folder);
-  const child = spawn(process.execPath, ["--import", "tsx", "relayer/cli.ts", ...args], {
+  const child = spawn(process.execPath, [relayerProgram, ...args], {
     cwd: REPOSITORY,
     stdio: ["ignore", pipe, "pipe"],
   });
@@ -50,6 +52,8 @@ const answers = async (port: number): Promise<boolean> =>
   );
 
 describe("a log that nothing reads", () => {
+  before(async () => (relayerProgram = await builtProgram("relayer")));
+
   afterEach(() => {
     for (const child of started.splice(0)) child.kill("SIGKILL");
   });

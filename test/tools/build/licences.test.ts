@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { expect } from "chai";
-import { licencesOf } from "../../web/licences";
+import { licencesOf } from "../../../tools/build/licences";
 
 describe("The pages' licences", () => {
   it("have the whole text of each bundled package, once, also of one inside another", () => {

@@ -14,8 +14,9 @@ interface Manifest {
 export function licencesOf(files: Iterable<string>): string {
   const folders = new Set([...files].flatMap((file) => PACKAGE.exec(file.replaceAll("\\", "/"))?.[0] ?? []));
   const notices = [...new Set([...folders].map(noticeOf))].sort();
-  const source = "These pages contain the packages below, unchanged. npm has the source of each, by name and version.";
-  return [noticeOf(join(__dirname, "..")), source, ...notices].join(`\n\n${"=".repeat(40)}\n\n`);
+  const source =
+    "This software contains the packages below, unchanged. npm has the source of each, by name and version.";
+  return [noticeOf(join(__dirname, "../..")), source, ...notices].join(`\n\n${"=".repeat(40)}\n\n`);
 }
 
 function noticeOf(folder: string): string {

@@ -1,0 +1,115 @@
+import { readFile, writeFile } from "node:fs/promises";
+import { basename, dirname, join, relative, resolve, sep } from "node:path";
+import { build, type Plugin } from "esbuild";
+import { licencesOf } from "./licences";
+import { NATIVE_PACKAGES } from "./nativePackages";
+
+// Builder of the targets `programs` and `devnet` (see `targets.cjs`).
+
+const ROOT = resolve(__dirname, "../..");
+
+/** The source file of each script, by target. A worker thread's script must have the name of its source file. */
+const ENTRY_POINTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  programs: {
+    relayer: "relayer/cli.ts",
+    site: "services/cli.ts",
+    threadProgram: "relayer/layer2/thread/threadProgram.ts",
+    checkpointThread: "relayer/layer2/follower/replica/checkpointThread.ts",
+    kzgThread: "relayer/layer2/kzg/kzgThread.ts",
+    signatureThread: "relayer/layer2/signatures/signatureThread.ts",
+  },
+  devnet: { start: "devnet/start.ts" },
+};
+
+/** Packages that the local network loads from `node_modules`, because they find their own files by path. */
+const DEVELOPMENT_TOOLS = ["esbuild", "hardhat"];
+/** Accelerators that `pg` and `ws` use only if they are installed. This project does not install them. */
+const UNUSED_ACCELERATORS = ["pg-native", "bufferutil", "utf-8-validate"];
+
+/**
+ * Generates each script as a stub that enables source maps and then imports the real entry point. Node only maps the
+ * stack traces of modules that it loads afterwards, and this way nobody has to pass `--enable-source-maps`.
+ */
+function entryStubs(entryPoints: Readonly<Record<string, string>>): Plugin {
+  return {
+    name: "entry-stubs",
+    setup(bundler) {
+      bundler.onResolve({ filter: /.*/ }, ({ kind, path, importer }) => {
+        if (kind === "entry-point") return { path, namespace: "entry" };
+        if (kind !== "require-resolve") return undefined;
+        // `require.resolve("./name")` locates a worker thread's script. All scripts are in one folder, so the call
+        // also works in the bundle, provided that the thread is an entry point.
+        if (!path.startsWith(".") || (path === `./${basename(path)}` && basename(path) in entryPoints))
+          return { path, external: true };
+        const text = `${relative(ROOT, importer)} starts the thread ${path}. Add it to ENTRY_POINTS in tools/build/bundle.ts.`;
+        return { errors: [{ text }] };
+      });
+      bundler.onLoad({ filter: /.*/, namespace: "entry" }, ({ path }) => ({
+        contents: `process.setSourceMapsEnabled(true);\nawait import("./${entryPoints[path]}");`,
+        resolveDir: ROOT,
+      }));
+    },
+  };
+}
+
+/** Keeps `__dirname` pointing at each module's source folder, so that relative paths mean the same in a bundle. */
+function sourceDirectories(outdir: string): Plugin {
+  return {
+    name: "source-directories",
+    setup(bundler) {
+      bundler.onLoad({ filter: /\.(ts|cjs)$/, namespace: "file" }, async ({ path }) => {
+        if (relative(ROOT, path).split(sep).includes("node_modules")) return undefined;
+        const source = await readFile(path, "utf8");
+        if (!source.includes("__dirname")) return undefined;
+        const directory = JSON.stringify(relative(outdir, dirname(path)).replaceAll(sep, "/"));
+        // The declaration shares the first line, so that line numbers in the source map stay correct.
+        const declaration = `const __dirname = require("node:path").join(__bundleDirectory, ${directory});`;
+        return { contents: declaration + source, loader: "default" };
+      });
+    },
+  };
+}
+
+async function bundle(entryPoints: Readonly<Record<string, string>>, outdir: string): Promise<void> {
+  const { metafile } = await build({
+    absWorkingDir: ROOT,
+    entryPoints: Object.keys(entryPoints).map((name) => ({ in: name, out: name })),
+    outdir,
+    bundle: true,
+    // Shared chunks let each process load only the service that it runs.
+    splitting: true,
+    format: "esm",
+    platform: "node",
+    target: "node20.19",
+    mainFields: ["module", "main"],
+    external: [...NATIVE_PACKAGES, ...DEVELOPMENT_TOOLS, ...UNUSED_ACCELERATORS],
+    banner: {
+      js: 'import{createRequire as __createRequire}from"node:module";const require=__createRequire(import.meta.url);',
+    },
+    define: {
+      __filename: "import.meta.filename",
+      __dirname: "import.meta.dirname",
+      __bundleDirectory: "import.meta.dirname",
+    },
+    // Identifiers keep their names, because logs and errors show them.
+    minifyWhitespace: true,
+    lineLimit: 160,
+    legalComments: "none",
+    sourcemap: true,
+    sourcesContent: false,
+    metafile: true,
+    logLevel: "warning",
+    logOverride: { "import-is-undefined": "error" },
+    plugins: [entryStubs(entryPoints), sourceDirectories(outdir)],
+  });
+  const bundledFiles = Object.keys(metafile.inputs).map((file) => join(ROOT, file));
+  await writeFile(join(outdir, "licences.txt"), licencesOf(bundledFiles));
+  await writeFile(join(outdir, "package.json"), '{ "type": "module" }\n');
+}
+
+const [target = "", outdir = ""] = process.argv.slice(2);
+bundle(ENTRY_POINTS[target] ?? {}, outdir).catch((error: Error) => {
+  // esbuild has already printed the errors that it found in the sources.
+  if (!("errors" in error)) console.error(error);
+  process.exitCode = 1;
+});

@@ -1,0 +1,35 @@
+// Entry point of `npm start`, `npm run relayer`, `npm run site` and `npm run build`. It rebuilds whatever is stale,
+// and then runs the program in this same process, so that the program receives signals and owns the exit code.
+const { join } = require("node:path");
+const { pathToFileURL } = require("node:url");
+const { TARGETS, ensureBuilt } = require("./targets.cjs");
+
+/** The targets that each command needs. A command's own script is in the first one. */
+const COMMANDS = {
+  start: ["devnet", "web", "programs"],
+  relayer: ["programs"],
+  site: ["programs", "web"],
+  build: Object.keys(TARGETS),
+};
+
+async function launch(command, args) {
+  if (!Object.hasOwn(COMMANDS, command)) {
+    throw new Error(`Usage: node tools/build/launch.cjs <${Object.keys(COMMANDS).join("|")}> [arguments]`);
+  }
+  // Waits for all builds even if one fails, so that their output does not arrive after the error.
+  const results = await Promise.allSettled(COMMANDS[command].map(ensureBuilt));
+  const failure = results.find(({ status }) => status === "rejected");
+  if (failure !== undefined) throw failure.reason;
+  if (command === "build") return undefined;
+  const script = join(results[0].value, `${command}.js`);
+  process.argv = [process.execPath, script, ...args];
+  return script;
+}
+
+launch(process.argv[2], process.argv.slice(3)).then(
+  (script) => script && import(pathToFileURL(script).href),
+  (error) => {
+    console.error(error.message);
+    process.exitCode = 1;
+  },
+);

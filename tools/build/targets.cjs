@@ -1,0 +1,74 @@
+const { spawn } = require("node:child_process");
+const { once } = require("node:events");
+const { join, resolve } = require("node:path");
+const { buildIfStale } = require("./cache.cjs");
+
+const ROOT = resolve(__dirname, "../..");
+
+/** Inputs of every target. npm rewrites `node_modules/.package-lock.json` whenever it installs something. */
+const TOOLCHAIN = [
+  "package.json",
+  "package-lock.json",
+  "node_modules/.package-lock.json",
+  "tsconfig.json",
+  "LICENSE",
+  "tools/build",
+];
+const SERVER_SOURCES = ["protocol", "sdk", "runtime", "relayer", "services"];
+
+/** See `targets.d.cts`. */
+const TARGETS = {
+  programs: {
+    title: "the relayer and the services",
+    output: "dist/bin",
+    inputs: [...TOOLCHAIN, ...SERVER_SOURCES],
+    builder: ["tools/build/bundle.ts", "programs"],
+  },
+  web: {
+    title: "the web app",
+    output: "dist/web",
+    inputs: [...TOOLCHAIN, "protocol", "sdk", "web"],
+    builder: ["web/build.ts"],
+  },
+  devnet: {
+    title: "the local network",
+    output: "dist/devnet",
+    inputs: [...TOOLCHAIN, ...SERVER_SOURCES, "tools/compiler", "deploy", "tasks", "web", "devnet"],
+    builder: ["tools/build/bundle.ts", "devnet"],
+  },
+};
+
+/** Runs a target's builder in a child process, so that no compiler is ever loaded into the calling program. */
+async function runBuilder({ title, builder }, draft) {
+  // Standard output belongs to the calling program, whose output may be parsed.
+  process.stderr.write(`Building ${title}...\n`);
+  const child = spawn(process.execPath, ["--require", "tsx/cjs", ...builder, draft], {
+    cwd: ROOT,
+    // The result must depend on the inputs alone, and Vite reads NODE_ENV.
+    env: { ...process.env, NODE_ENV: "production", NODE_OPTIONS: "" },
+    stdio: ["ignore", 2, 2],
+  });
+  const [code] = await once(child, "exit");
+  if (code !== 0) {
+    throw new Error(`Could not build ${title}. Fix the errors above, or run "npm ci" if a package is missing.`);
+  }
+}
+
+const builds = new Map();
+
+/** See `targets.d.cts`. */
+async function ensureBuilt(name) {
+  const target = TARGETS[name];
+  if (!builds.has(name)) {
+    builds.set(name, buildIfStale({ ...target, root: ROOT, build: (draft) => runBuilder(target, draft) }));
+  }
+  await builds.get(name);
+  return join(ROOT, target.output);
+}
+
+/** See `targets.d.cts`. */
+async function builtProgram(name) {
+  return join(await ensureBuilt("programs"), `${name}.js`);
+}
+
+module.exports = { TARGETS, builtProgram, ensureBuilt };
