@@ -1,32 +1,28 @@
-# The relayer, the services and the pages, nothing else. docs/OPERATING.md says how it is used, and how far this file was checked.
+# The image contains the release archive of the programs and nothing else: no sources, compiler or development packages.
+# docs/OPERATING.md explains how to use it, and how far this file has been tested.
 ARG NODE_IMAGE=node:24.11.1-bookworm-slim
 
-FROM ${NODE_IMAGE} AS install
-WORKDIR /relayer
+FROM ${NODE_IMAGE} AS build
+WORKDIR /source
 COPY package.json package-lock.json .npmrc ./
-# anvil is a chain for tests, and the largest package of all.
-RUN npm ci --omit=dev && rm -rf node_modules/@foundry-rs node_modules/.bin/anvil
-
-FROM ${NODE_IMAGE} AS pages
-WORKDIR /relayer
-COPY package.json package-lock.json .npmrc tsconfig.json LICENSE ./
-RUN npm ci
-COPY protocol protocol
-COPY sdk sdk
-COPY web web
-RUN npm run build:web
-
-FROM ${NODE_IMAGE}
-ENV NODE_ENV=production HEALTH_PORT=7400
-WORKDIR /relayer
-COPY --from=install /relayer/node_modules node_modules
-COPY package.json tsconfig.json LICENSE ./
+# The packages that the build needs all ship prebuilt binaries, so no install script has to run.
+RUN npm ci --ignore-scripts
+COPY tsconfig.json LICENSE ./
 COPY protocol protocol
 COPY sdk sdk
 COPY runtime runtime
 COPY relayer relayer
 COPY services services
-COPY --from=pages /relayer/web/dist web/dist
+COPY web web
+COPY ops ops
+COPY tools/build tools/build
+COPY tools/release tools/release
+RUN npm run release -- programs && mkdir /app && tar -xzf dist/release/*.tar.gz -C /app --strip-components=1
+
+FROM ${NODE_IMAGE}
+ENV NODE_ENV=production HEALTH_PORT=7400
+WORKDIR /app
+COPY --from=build /app .
 # The configuration's relative paths begin at its folder: data, and keys beside it, are mounted there.
 RUN mkdir -p /config/keys /config/data && chown -R node:node /config
 USER node
@@ -36,5 +32,5 @@ STOPSIGNAL SIGTERM
 # Alive, not ready: a chain that does not answer is no reason to restart.
 HEALTHCHECK --interval=15s --timeout=5s --start-period=60s --retries=4 \
   CMD ["node", "-e", "fetch(`http://127.0.0.1:${process.env.HEALTH_PORT}/health`).then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))"]
-ENTRYPOINT ["node", "--import", "tsx", "relayer/cli.ts"]
+ENTRYPOINT ["node", "dist/bin/relayer.js"]
 CMD ["run", "--config", "/config/relayer.yaml"]

@@ -48,7 +48,7 @@ services:
     <<: *joined
     build: .
     image: cos-gamenet:${RELAYER_VERSION:-1.0.0}
-    entrypoint: [node, --import, tsx, services/cli.ts]
+    entrypoint: [node, dist/bin/site.js]
     command: [run, --config, /config/site.yaml]
     init: true
     stop_grace_period: 30s

@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { Command, InvalidArgumentError } from "commander";
 import { buildArtifacts, type ArtifactSource } from "../deploy/contracts";
 import { presentArtifacts } from "../deploy/build/packedArtifacts";
 import { useFastKeccak } from "../runtime/fastKeccak";
@@ -34,15 +35,28 @@ const VIEW_MS = process.stdout.isTTY ? ([500, 3_000] as const) : ([5_000, 5_000]
 /** Exit code after Ctrl-C. */
 const INTERRUPTED = 130;
 
+interface Options {
+  readonly once: boolean;
+  readonly name: string;
+}
+
+/** Accepts only a plain name, because each start empties the folder. */
+function folderName(name: string): string {
+  if (!/^[\w-]+$/.test(name)) throw new InvalidArgumentError("Use only letters, digits, hyphens and underscores.");
+  return name;
+}
+
 async function main(): Promise<void> {
-  const once = process.argv.includes("--once");
-  const unknown = process.argv.slice(2).filter((argument) => argument !== "--once");
-  if (unknown.length > 0) throw new Error(`unknown option ${unknown.join(" ")}: --once is the only one`);
+  const { once, name } = new Command("npm start --")
+    .option("--once", "run one round of traffic, check its results, and exit", false)
+    .option("--name <name>", "folder in .data for the network's keys, databases and logs", folderName, "local")
+    .parse()
+    .opts<Options>();
   const stopped = new AbortController();
-  for (const name of ["SIGINT", "SIGTERM"] as const) process.once(name, () => stopped.abort());
+  for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => stopped.abort());
 
   try {
-    await run(once, stopped.signal);
+    await run({ once, name }, stopped.signal);
   } catch (error) {
     // Ctrl-C also ends the chains and relayers, so errors after it are expected.
     if (!stopped.signal.aborted) throw error;
@@ -52,7 +66,7 @@ async function main(): Promise<void> {
   if (once) process.exitCode = INTERRUPTED;
 }
 
-async function run(once: boolean, signal: AbortSignal): Promise<void> {
+async function run({ once, name }: Options, signal: AbortSignal): Promise<void> {
   // During the start there is nothing to drain: exiting ends all processes.
   const quit = (): never => process.exit(INTERRUPTED);
   signal.addEventListener("abort", quit);
@@ -65,7 +79,7 @@ async function run(once: boolean, signal: AbortSignal): Promise<void> {
     });
   const { network, pages, tokens, stockShop, seedTown, giveDomain, seedGovernance, seedCommerce, stop } =
     await startPlayground({
-      directory: resolve(DATA, "local"),
+      directory: resolve(DATA, name),
       artifacts,
       onProgress: say,
     });

@@ -38,8 +38,53 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm run check
+
+  # The two commands of the README, on the other platforms that it promises. Anvil is removed first, because neither
+  # command may depend on it.
+  platforms:
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04-arm, macos-15, windows-2025]
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@6044e13b5dc448c55e2357c09f80417699197238 # v6.2.0
+        with:
+          node-version: 20.19.0
+          cache: npm
+      - run: npm ci
+      - run: rm -rf node_modules/@foundry-rs node_modules/.bin/anvil*
+      - run: npm start -- --once
+      - run: npm test
+
+  end-to-end:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        node: ["20.19.0", "24", "26"]
+        shard: [1, 2, 3, 4]
+    env:
+      DEEP: 1
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@6044e13b5dc448c55e2357c09f80417699197238 # v6.2.0
+        with:
+          node-version: ${{ matrix.node }}
+          cache: npm
+      - run: npm ci
       - run: sudo apt-get install -y caddy
-      - run: npm run test:e2e
+      - run: npm run test:e2e -- --shard ${{ matrix.shard }}/4
 
   coverage:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

@@ -55,15 +55,16 @@ const HEADERS = {
   "cross-origin-opener-policy": "same-origin",
 } as const;
 
+function requireWebApp(folder: string): void {
+  if (existsSync(join(folder, PAGE_PATHS_FILE))) return;
+  const message = `web.pages: ${folder} does not contain the web app. Run "npm run build", or correct web.pages.`;
+  throw new RelayerError("CONFIG_INVALID", message);
+}
+
 /** Serves the pages and proxies their requests from one address, in a process without keys. Does not listen yet. */
 export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promise<FastifyInstance> {
   const { pages, sequencer, endpoint, sponsor, index, network, proxies } = config;
-  if (!existsSync(join(pages, PAGE_PATHS_FILE))) {
-    throw new RelayerError(
-      "CONFIG_INVALID",
-      `web.pages: ${pages} does not contain the web app. Run "npm run build", or correct web.pages.`,
-    );
-  }
+  requireWebApp(pages);
   const app = fastify({
     bodyLimit: MAX_BODY_BYTES,
     forceCloseConnections: true,

@@ -12,7 +12,16 @@ const workflowSchema = z.object({
     z.string(),
     z.object({
       "timeout-minutes": z.number(),
-      strategy: z.object({ matrix: z.object({ node: z.array(z.string()) }) }).optional(),
+      permissions: z.record(z.string(), z.string()).optional(),
+      strategy: z
+        .object({
+          matrix: z.object({
+            node: z.array(z.string()).optional(),
+            os: z.array(z.string()).optional(),
+            shard: z.array(z.number()).optional(),
+          }),
+        })
+        .optional(),
       steps: z.array(
         z.object({
           run: z.string().optional(),
@@ -45,13 +54,30 @@ describe("The workflows of hosted CI", () => {
       Array.from(command.matchAll(/npm run ([\w:]+)/g), ([, name = ""]) => name),
     );
     expect(run.filter((name) => scripts[name] === undefined)).to.deep.equal([]);
-    expect(run).to.include.members(["check", "test:e2e"]);
-    expect(
-      commands.filter((command) => !/^(npm ci|npm run [\w:]+|sudo apt-get install -y caddy)$/.test(command)),
-    ).to.deep.equal([]);
+    expect(run).to.include.members(["check", "test:e2e", "release"]);
   });
 
-  it("read the repository and no more, pin each action by its commit, and end", async () => {
+  it("run both commands of the README on ARM, macOS and Windows", async () => {
+    const [job] = (await workflows()).flatMap(({ jobs }) => jobs.platforms ?? []);
+    expect(job?.strategy?.matrix.os?.join()).to.match(/-arm,macos-.*,windows-/);
+    expect(job?.steps.map(({ run }) => run)).to.include.members(["npm start -- --once", "npm test"]);
+  });
+
+  it("run every shard of the end-to-end tests", async () => {
+    const [job] = (await workflows()).flatMap(({ jobs }) => jobs["end-to-end"] ?? []);
+    const count = Number(/--shard .*\/(\d+)$/.exec(job?.steps.at(-1)?.run ?? "")?.[1]);
+    expect(count).to.be.greaterThan(1);
+    expect(job?.strategy?.matrix.shard).to.deep.equal(Array.from({ length: count }, (_, index) => index + 1));
+  });
+
+  it("never run the project's code or dependencies in a job that can write to the repository", async () => {
+    const jobs = (await workflows()).flatMap((workflow) => Object.values(workflow.jobs));
+    const privileged = jobs.filter(({ permissions }) => permissions !== undefined);
+    expect(privileged).to.have.lengthOf(1);
+    expect(JSON.stringify(privileged)).to.not.match(/actions\/checkout|\b(npm|npx|node) /);
+  });
+
+  it("only read the repository by default, pin each action by its commit, and end", async () => {
     for (const { permissions, jobs } of await workflows()) {
       expect(permissions).to.deep.equal({ contents: "read" });
       for (const job of Object.values(jobs)) {

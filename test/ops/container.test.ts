@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
-import { readFile, readdir } from "node:fs/promises";
-import { join } from "node:path";
+import { readFile } from "node:fs/promises";
 import { expect } from "chai";
 import { parse } from "yaml";
+import { TARGETS } from "../../tools/build/targets.cjs";
 
 /** Files that an operator creates, by the document. */
 const OPERATORS_OWN = [
@@ -45,11 +45,6 @@ async function copied(): Promise<readonly string[]> {
   return lines.flatMap((line) => line.split(" ").slice(1, -1));
 }
 
-async function sources(folder: string): Promise<readonly string[]> {
-  const found = await readdir(folder, { recursive: true });
-  return found.filter((file) => file.endsWith(".ts")).map((file) => join(folder, file));
-}
-
 describe("Dockerfile", () => {
   it("copies what is there, and what .dockerignore lets through", async () => {
     const ignore = (await readFile(".dockerignore", "utf8")).split("\n");
@@ -60,30 +55,15 @@ describe("Dockerfile", () => {
     }
   });
 
-  it("has in it all that relayer and services import: production packages, and sources of the folders that are copied", async () => {
-    const { dependencies, optionalDependencies } = JSON.parse(await readFile("package.json", "utf8")) as Readonly<
-      Record<string, Readonly<Record<string, string>>>
-    >;
-    const installed = new Set(Object.keys({ ...dependencies, ...optionalDependencies }));
-    const folders = (await copied()).filter((path) => !path.includes("."));
-    const seen = new Set<string>();
-    const visit = async (file: string): Promise<void> => {
-      if (seen.has(file)) return;
-      seen.add(file);
-      const text = await readFile(file, "utf8");
-      for (const [, , spec = ""] of text.matchAll(/\b(from |import\(|require\()"([^"]+)"/g)) {
-        if (spec.startsWith(".")) {
-          const target = join(file, "..", spec);
-          expect(folders, `${file} imports ${spec}`).to.include(target.split("/")[0]);
-          await visit(existsSync(`${target}.ts`) ? `${target}.ts` : join(target, "index.ts"));
-        } else if (!spec.startsWith("node:")) {
-          const name = spec.split("/").slice(0, spec.startsWith("@") ? 2 : 1);
-          expect([...installed], `${file} imports ${spec}`).to.include(name.join("/"));
-        }
-      }
-    };
-    for (const file of [...(await sources("relayer")), ...(await sources("services"))]) await visit(file);
-    expect(seen.size).to.be.greaterThan(100);
+  it("copies every input of the programs and the web app into its build stage", async () => {
+    const inputs = [...TARGETS.programs.inputs, ...TARGETS.web.inputs];
+    expect(await copied()).to.include.members(inputs.filter((path) => !path.startsWith("node_modules/")));
+  });
+
+  it("runs the bundles, and has no sources in its final stage", async () => {
+    const finalStage = (await dockerfile()).split(/^FROM /m).at(-1);
+    expect(finalStage?.match(/^COPY .*/gm)).to.deep.equal(["COPY --from=build /app ."]);
+    expect(finalStage).to.contain('ENTRYPOINT ["node", "dist/bin/relayer.js"]');
   });
 
   it("runs as nobody special, from an image of a long-term release that hosted CI tests", async () => {

@@ -1,4 +1,3 @@
-import { readFileSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { buildArtifacts } from "../../deploy/contracts";
@@ -8,10 +7,15 @@ import { percentile } from "../../devnet/traffic/observer";
 import { exchange } from "../../devnet/traffic/traffic";
 import { useFastKeccak } from "../../runtime/fastKeccak";
 import { FaultyEndpoint } from "../../test/support/endpoints/faultyEndpoint";
+import { npmStart } from "../../test/support/processes/npmStart";
+import { ensureBuilt } from "../build/targets.cjs";
+import { usageOf } from "./processTree";
 import { record } from "./record";
 
 /**
- * Measures the network of `npm start` without players and traffic: calls of each process to each chain, with two
+ * Measures the processes, memory, disk writes and startup CPU time of `npm start`.
+ *
+ * It then measures the same network without players and traffic: calls of each process to each chain, with two
  * providers for each, and the processor time of all processes, the counting proxies included. Then it measures single
  * messages that end the silence. Needs Linux's /proc.
  */
@@ -27,28 +31,36 @@ const SILENCE_MS = 8_000;
 const BLOCK_MS = 450;
 const POLL_MS = 20;
 const TIMEOUT_MS = 60_000;
-/** Unit of processor times in /proc. */
-const TICKS_PER_SECOND = 100;
+/** Time in which `npm start` creates its examples and finishes its first minute of frequent traffic. */
+const OPENING_MS = 180_000;
 
 const round = (value: number): number => Number(value.toFixed(2));
 
-/** Processor seconds of this process and all its descendants. */
-function processorSeconds(): number {
-  const all = readdirSync("/proc").flatMap((id) => {
-    try {
-      // The fields after the program's name, which may contain spaces.
-      const fields = readFileSync(`/proc/${id}/stat`, "utf8").split(") ").at(-1)?.split(" ").map(Number) ?? [];
-      return [{ id: Number(id), parent: fields[1], ticks: (fields[11] ?? 0) + (fields[12] ?? 0) }];
-    } catch {
-      return [];
-    }
-  });
-  const ticksOf = (root: number): number =>
-    all.reduce(
-      (sum, { id, parent, ticks }) => sum + (id === root ? ticks : parent === root && id ? ticksOf(id) : 0),
-      0,
-    );
-  return ticksOf(process.pid) / TICKS_PER_SECOND;
+/** Measures `npm start` itself, from a finished build: the CPU time of its start, and what it uses once it is idle. */
+async function measureFootprint() {
+  await Promise.all([ensureBuilt("devnet"), ensureBuilt("programs"), ensureBuilt("web")]);
+  const network = npmStart(["--name", "bench-start"]);
+  try {
+    await network.waitForLine(/Open http/);
+    const addressCpuSeconds = usageOf(network.pid).cpuSeconds;
+    await network.waitForLine(/ready for players/);
+    const startCpuSeconds = usageOf(network.pid).cpuSeconds;
+    console.log(`npm start is ready after ${startCpuSeconds} CPU seconds. Waiting for its opening traffic to end...`);
+    await delay(OPENING_MS);
+    const [began, before] = [performance.now(), usageOf(network.pid)];
+    await delay(IDLE_MS);
+    const { processes, memoryMegabytes, writtenBytes } = usageOf(network.pid);
+    const seconds = (performance.now() - began) / 1_000;
+    return {
+      processes,
+      memoryMegabytes: Math.round(memoryMegabytes),
+      writtenBytesPerSecond: Math.round((writtenBytes - before.writtenBytes) / seconds),
+      addressCpuSeconds,
+      startCpuSeconds,
+    };
+  } finally {
+    await network.stop();
+  }
 }
 
 /** Calls by process and chain, and by method. */
@@ -56,10 +68,10 @@ type Calls = Map<string, Map<string, number>>;
 
 async function measureIdle(counted: Calls) {
   counted.clear();
-  const [began, used] = [performance.now(), processorSeconds()];
+  const [began, used] = [performance.now(), usageOf(process.pid).cpuSeconds];
   await delay(IDLE_MS);
   const seconds = (performance.now() - began) / 1_000;
-  const cores = round((processorSeconds() - used) / seconds);
+  const cores = round((usageOf(process.pid).cpuSeconds - used) / seconds);
   const calls: Record<string, number> = {};
   for (const [name, methods] of [...counted].sort(([a], [b]) => a.localeCompare(b))) {
     calls[name] = round([...methods.values()].reduce((sum, count) => sum + count, 0) / seconds);
@@ -90,6 +102,8 @@ async function measureLatency({ network, tokens }: Playground, from: LocalChain,
 async function main(): Promise<void> {
   if (process.platform !== "linux") throw new Error("this benchmark reads processor times from Linux's /proc");
   await useFastKeccak();
+  const footprint = await measureFootprint();
+  console.log(JSON.stringify(footprint));
   const meters: FaultyEndpoint[] = [];
   const counted: Calls = new Map();
   let playground: Playground | undefined;
@@ -118,7 +132,7 @@ async function main(): Promise<void> {
     const { home, away } = playground.network;
     const fromHome = await measureLatency(playground, home, away);
     const results = { ...idle, latencyMs: { fromHome, fromAway: await measureLatency(playground, away, home) } };
-    record("idle", results);
+    record("idle", { ...footprint, ...results });
   } finally {
     await playground?.stop();
     await Promise.all(meters.map((meter) => meter.stop()));

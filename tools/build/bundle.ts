@@ -23,8 +23,8 @@ const ENTRY_POINTS: Readonly<Record<string, Readonly<Record<string, string>>>> =
 
 /** Packages that the local network loads from `node_modules`, because they find their own files by path. */
 const DEVELOPMENT_TOOLS = ["esbuild", "hardhat"];
-/** Accelerators that `pg` and `ws` use only if they are installed. This project does not install them. */
-const UNUSED_ACCELERATORS = ["pg-native", "bufferutil", "utf-8-validate"];
+/** Packages that `pg`, `ws` and `debug` use only if they happen to be installed. */
+const UNUSED_OPTIONAL_PACKAGES = ["pg-native", "bufferutil", "utf-8-validate", "supports-color"];
 
 /**
  * Generates each script as a stub that enables source maps and then imports the real entry point. Node only maps the
@@ -82,7 +82,7 @@ async function bundle(entryPoints: Readonly<Record<string, string>>, outdir: str
     platform: "node",
     target: "node20.19",
     mainFields: ["module", "main"],
-    external: [...NATIVE_PACKAGES, ...DEVELOPMENT_TOOLS, ...UNUSED_ACCELERATORS],
+    external: [...NATIVE_PACKAGES, ...DEVELOPMENT_TOOLS, ...UNUSED_OPTIONAL_PACKAGES],
     banner: {
       js: 'import{createRequire as __createRequire}from"node:module";const require=__createRequire(import.meta.url);',
     },

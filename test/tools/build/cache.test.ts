@@ -1,0 +1,113 @@
+import {
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  readdirSync,
+  renameSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
+import { join } from "node:path";
+import { expect } from "chai";
+import { buildIfStale, type CachedBuild } from "../../../tools/build/cache.cjs";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+describe("The build cache", () => {
+  let root: string;
+  let builds: number;
+  let target: CachedBuild;
+  const write = (path: string, text: string): void => writeFileSync(join(root, path), text);
+  const read = (path: string): string => readFileSync(join(root, path), "utf8");
+
+  beforeEach(async () => {
+    root = temporaryFolder("build-");
+    mkdirSync(join(root, "src/inner"), { recursive: true });
+    write("src/inner/a.ts", "one");
+    write("config.json", "{}");
+    const build = async (draft: string): Promise<void> => {
+      builds++;
+      const text = existsSync(join(root, "src/inner/a.ts")) ? read("src/inner/a.ts") : "";
+      writeFileSync(join(draft, "out.js"), text);
+    };
+    target = { root, inputs: ["src", "config.json", "optional.json"], output: "dist/app", build };
+    await buildIfStale(target);
+    builds = 0;
+  });
+
+  it("does not build again after a change of documentation, hidden files or modification times", async () => {
+    write("src/README.md", "text");
+    write("src/.DS_Store", "noise");
+    utimesSync(join(root, "src/inner/a.ts"), 1, 1);
+    await buildIfStale(target);
+    expect(builds).to.equal(0);
+  });
+
+  const CHANGES: Readonly<Record<string, () => void>> = {
+    "a new file": () => write("src/b.css", ""),
+    "a deleted file": () => rmSync(join(root, "src/inner/a.ts")),
+    "a renamed file": () => renameSync(join(root, "src/inner/a.ts"), join(root, "src/inner/b.ts")),
+    "an edit of an input outside the folders": () => write("config.json", "[]"),
+    "the creation of an input that was missing": () => write("optional.json", "{}"),
+    "the loss of an output file": () => rmSync(join(root, "dist/app/out.js")),
+    "the truncation of an output file": () => write("dist/app/out.js", "o"),
+    "damage to its own record": () => write("dist/app/.build.json", "{"),
+  };
+  for (const [change, apply] of Object.entries(CHANGES)) {
+    it(`builds once more after ${change}`, async () => {
+      apply();
+      await buildIfStale(target);
+      await buildIfStale(target);
+      expect(builds).to.equal(1);
+    });
+  }
+
+  it("notices an edit that keeps the file's size and modification time", async () => {
+    utimesSync(join(root, "src/inner/a.ts"), 1, 1);
+    await buildIfStale(target);
+    write("src/inner/a.ts", "two");
+    utimesSync(join(root, "src/inner/a.ts"), 1, 1);
+    await buildIfStale(target);
+    expect(read("dist/app/out.js")).to.equal("two");
+  });
+
+  it("keeps the previous output after a failed build, and does not treat it as current", async () => {
+    write("src/inner/a.ts", "two");
+    const failure = new Error("syntax error");
+    const thrown = await buildIfStale({ ...target, build: () => Promise.reject(failure) }).catch((error) => error);
+    expect(thrown).to.equal(failure);
+    expect(read("dist/app/out.js")).to.equal("one");
+    expect(readdirSync(join(root, "dist"))).to.deep.equal(["app"]);
+    await buildIfStale(target);
+    expect(read("dist/app/out.js")).to.equal("two");
+  });
+
+  it("builds again if a source is edited during the build", async () => {
+    write("src/inner/a.ts", "two");
+    const build = (draft: string): Promise<void> => target.build(draft).then(() => write("src/inner/a.ts", "three"));
+    await buildIfStale({ ...target, build });
+    expect(read("dist/app/out.js")).to.equal("three");
+  });
+
+  it("gives up if the sources change during every build", async () => {
+    write("src/inner/a.ts", "two");
+    const build = (draft: string): Promise<void> => target.build(draft).then(() => write("src/b.ts", `${builds}`));
+    expect(await buildIfStale({ ...target, build }).catch((error) => error)).to.be.instanceOf(Error);
+    expect(read("dist/app/out.js")).to.equal("one");
+  });
+
+  it("leaves one complete output after concurrent builds", async () => {
+    write("src/inner/a.ts", "two");
+    await Promise.all([buildIfStale(target), buildIfStale(target), buildIfStale(target)]);
+    expect(readdirSync(join(root, "dist"))).to.deep.equal(["app"]);
+    expect(read("dist/app/out.js")).to.equal("two");
+  });
+
+  it("removes the old draft of a killed build, but not the draft of a running one", async () => {
+    for (const draft of [".app-killed", ".app-running"]) mkdirSync(join(root, "dist", draft));
+    utimesSync(join(root, "dist/.app-killed"), 1, 1);
+    write("src/inner/a.ts", "two");
+    await buildIfStale(target);
+    expect(readdirSync(join(root, "dist"))).to.have.members([".app-running", "app"]);
+  });
+});

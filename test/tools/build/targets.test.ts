@@ -1,0 +1,55 @@
+import { execFileSync } from "node:child_process";
+import { readFileSync, readdirSync } from "node:fs";
+import { join, relative, resolve, sep } from "node:path";
+import { expect } from "chai";
+import { TARGETS, builtProgram, ensureBuilt, type TargetName } from "../../../tools/build/targets.cjs";
+import { LAYERS } from "../../../tools/lint/layers";
+import { temporaryFolder } from "../../support/temporaryFolder";
+
+const ROOT = resolve(__dirname, "../../..");
+
+/** Returns the paths of all sources in a target's bundles, according to their source maps. */
+async function bundledSources(target: TargetName): Promise<readonly string[]> {
+  const folder = await ensureBuilt(target);
+  return readdirSync(folder)
+    .filter((file) => file.endsWith(".map"))
+    .flatMap((file) => (JSON.parse(readFileSync(join(folder, file), "utf8")) as { sources: string[] }).sources)
+    .filter((source) => source.startsWith("../"))
+    .map((source) => relative(ROOT, resolve(folder, source)).replaceAll(sep, "/"));
+}
+
+const isInput = (target: TargetName, path: string): boolean =>
+  TARGETS[target].inputs.some((input) => `${path}/`.startsWith(`${input}/`));
+
+describe("The build targets", () => {
+  for (const target of ["programs", "devnet"] as const) {
+    it(`list every source that is bundled into ${target} as an input`, async () => {
+      const sources = (await bundledSources(target)).filter((path) => !path.includes("node_modules/"));
+      expect(sources).to.include("runtime/errors.ts");
+      expect(sources.filter((path) => !isInput(target, path))).to.deep.equal([]);
+    });
+  }
+
+  it("list every layer that the web app may import as an input", () => {
+    const layers = new Set(["web"]);
+    for (const layer of layers) for (const below of LAYERS.get(layer) ?? []) layers.add(below);
+    expect(layers).to.include("protocol");
+    expect([...layers].filter((layer) => !isInput("web", layer))).to.deep.equal([]);
+  });
+
+  it("bundle only production packages into the programs", async () => {
+    const lockfile = readFileSync(join(ROOT, "package-lock.json"), "utf8");
+    const { packages } = JSON.parse(lockfile) as { packages: Record<string, { dev?: true }> };
+    const folders = (await bundledSources("programs")).flatMap(
+      (path) => /node_modules\/(?:.*\/node_modules\/)?(?:@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? [],
+    );
+    expect(folders).to.include("node_modules/fastify");
+    expect([...new Set(folders)].filter((folder) => packages[folder]?.dev === true)).to.deep.equal([]);
+  });
+
+  it("give programs whose stack traces point to the TypeScript sources", async () => {
+    const missing = join(temporaryFolder("build-"), "missing");
+    const args = [await builtProgram("relayer"), "keys", "new", `${missing}.json`, "--password-file", missing];
+    expect(() => execFileSync(process.execPath, args, { stdio: "pipe" })).to.throw(/relayer.cli\.ts:\d+:\d+/);
+  });
+});

@@ -1,0 +1,70 @@
+import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, dirname, join, relative } from "node:path";
+import { promisify } from "node:util";
+import { brotliCompress } from "node:zlib";
+import { STAMP_FILE } from "../build/cache.cjs";
+import { NATIVE_PACKAGES } from "../build/nativePackages";
+import { ensureBuilt } from "../build/targets.cjs";
+import { filesBelow } from "./archive";
+import { ROOT, readManifest } from "./manifest";
+
+/** Files that operators need beside the programs. Each has the same path in the archive as in the repository. */
+const SUPPORTING_FILES = ["LICENSE", "ops", "relayer/config.example.yaml", "services/config.example.yaml"];
+/** Deployment files of the public networks, which `init` reads. They are included once they have been committed. */
+const PUBLIC_DEPLOYMENTS = ["bsc", "bscTestnet"].map((network) => `deploy/deployments/${network}.json`);
+
+/**
+ * Fills `folder` with everything that a server needs apart from Node.js: the bundles, the web app, and the native
+ * packages that are installed for this platform.
+ */
+export async function stagePrograms(folder: string): Promise<void> {
+  const copy = (source: string, except?: string): void =>
+    cpSync(source, join(folder, relative(ROOT, source)), {
+      recursive: true,
+      dereference: true,
+      filter: (path) => basename(path) !== except,
+    });
+  for (const built of await Promise.all([ensureBuilt("programs"), ensureBuilt("web")])) copy(built, STAMP_FILE);
+  for (const path of SUPPORTING_FILES) copy(join(ROOT, path));
+  for (const path of PUBLIC_DEPLOYMENTS.filter((each) => existsSync(join(ROOT, each)))) copy(join(ROOT, path));
+  for (const installed of withDependencies(NATIVE_PACKAGES)) copy(installed, "node_modules");
+  cpSync(join(__dirname, "programs.README.md"), join(folder, "README.md"));
+
+  // The scripts make the commands in the guides and in error messages work in the archive too.
+  const scripts = { relayer: "node dist/bin/relayer.js", site: "node dist/bin/site.js" };
+  const { name, version, license, engines } = readManifest(ROOT);
+  const manifest = { name, version, private: true, license, engines, scripts };
+  writeFileSync(join(folder, "package.json"), `${JSON.stringify(manifest, null, 2)}\n`);
+  await recompress(join(folder, "dist/web"));
+}
+
+/** Returns the folders of the given packages and of all that they depend on, skipping those of other platforms. */
+function withDependencies(names: readonly string[]): ReadonlySet<string> {
+  const folders = new Set(names.flatMap((each) => findInstalled(each, ROOT) ?? []));
+  for (const folder of folders) {
+    const manifest = readManifest(folder);
+    for (const dependency of Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies })) {
+      const installed = findInstalled(dependency, folder);
+      if (installed !== undefined) folders.add(installed);
+    }
+  }
+  return folders;
+}
+
+/** Finds a package as Node does, by searching each `node_modules` from `folder` up to the repository's root. */
+function findInstalled(packageName: string, folder: string): string | undefined {
+  const candidate = join(folder, "node_modules", packageName);
+  if (existsSync(join(candidate, "package.json"))) return candidate;
+  return folder === ROOT ? undefined : findInstalled(packageName, dirname(folder));
+}
+
+/** Compresses the web app again at Brotli's maximum quality, which is too slow for everyday builds. */
+async function recompress(folder: string): Promise<void> {
+  const compressed = filesBelow(folder).filter((path) => path.endsWith(".br"));
+  await Promise.all(
+    compressed.map(async (path) => {
+      const original = readFileSync(join(folder, path.slice(0, -".br".length)));
+      writeFileSync(join(folder, path), await promisify(brotliCompress)(original));
+    }),
+  );
+}
