@@ -20,7 +20,7 @@ COPY tools/release tools/release
 RUN npm run release -- programs && mkdir /app && tar -xzf dist/release/*.tar.gz -C /app --strip-components=1
 
 FROM ${NODE_IMAGE}
-ENV NODE_ENV=production HEALTH_PORT=7400
+ENV NODE_ENV=production NODE_OPTIONS=--enable-source-maps HEALTH_PORT=7400
 WORKDIR /app
 COPY --from=build /app .
 # The configuration's relative paths begin at its folder: data, and keys beside it, are mounted there.

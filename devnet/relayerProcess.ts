@@ -36,6 +36,7 @@ export interface RelayerProcess {
 
 const COMMANDS = { relayer: ["run"], site: ["run", "--yes"] } as const;
 const START_TIMEOUT_MS = 180_000;
+const HEALTH_POLL_MS = 250;
 const STOP_TIMEOUT_MS = 10_000;
 const REPOSITORY = resolve(__dirname, "..");
 
@@ -112,7 +113,7 @@ async function run(
       () => false,
     );
     if (up) break;
-    await delay(100);
+    await delay(HEALTH_POLL_MS);
   }
   const onDeath = (): void => {
     log.end();

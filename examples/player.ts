@@ -1,6 +1,6 @@
 import { EventEmitter, once } from "node:events";
 import { Wallet, formatEther, getBytes, toBeHex, type Provider, type Signer } from "ethers";
-import { z } from "zod";
+import * as z from "zod";
 import type { Channel, ChannelVenue, SignedState } from "../protocol/game/channel";
 import { ChannelClient } from "../sdk/channel/channelClient";
 import { ChannelContract } from "../sdk/channel/disputes/channelContract";

@@ -1,5 +1,5 @@
 import { isAddress, hexlify } from "ethers";
-import { z } from "zod";
+import * as z from "zod";
 
 /** Largest integer that the store can hold. */
 const INTEGER_MAX = (1n << 63n) - 1n;

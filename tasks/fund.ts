@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { z } from "zod";
+import * as z from "zod";
 import { address } from "../runtime/json";
 import { openSession } from "./session";
 import { TaskError } from "./taskError";

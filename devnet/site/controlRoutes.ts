@@ -1,5 +1,5 @@
 import type { FastifyInstance } from "fastify";
-import { z } from "zod";
+import * as z from "zod";
 import { HttpError, notFound, parseRequest } from "../../runtime/http/httpError";
 import { address as account } from "../../runtime/json";
 import { Turns } from "../../sdk/turns";

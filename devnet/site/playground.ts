@@ -29,8 +29,8 @@ export interface PlaygroundOptions extends Pick<
 > {
   /** Returns the compiled contracts; called after the pages have started, because it may have to compile. */
   readonly artifacts: () => Promise<ArtifactSource>;
-  /** Port of the pages; 0 for any free one. Default 7480, or a free one if that is taken. */
-  readonly port?: number;
+  /** A front that is already listening, which the playground then owns. By default, one is started on a free port. */
+  readonly front?: Front;
 }
 
 /** A local network with a site. */
@@ -53,10 +53,9 @@ export interface Playground {
 }
 
 /** Serves the pages, then starts the network and its site behind them; the pages show the progress. */
-export async function startPlayground({ artifacts, port, ...given }: PlaygroundOptions): Promise<Playground> {
+export async function startPlayground({ artifacts, front, ...given }: PlaygroundOptions): Promise<Playground> {
   const { onProgress } = given;
-  const pages = await startFront(port);
-  onProgress(`Open ${pages.url} to play: in this browser, and in a private window as somebody else`);
+  const pages = front ?? (await startFront(0));
   const stops = [() => pages.stop()];
   const stop = async (): Promise<void> => {
     for (const one of stops.splice(0).reverse()) await one();

@@ -1,5 +1,5 @@
 import { isHexString, parseUnits } from "ethers";
-import { z } from "zod";
+import * as z from "zod";
 import { trustedProxies } from "../../runtime/config/trustedProxies";
 import { address } from "../../runtime/json";
 

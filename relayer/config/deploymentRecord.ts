@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { z } from "zod";
+import * as z from "zod";
 import { refuse } from "../../runtime/config/settings";
 import { address } from "../../runtime/json";
 

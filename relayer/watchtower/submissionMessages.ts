@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { MAX_PARTICIPANTS } from "../../protocol/game/channelFault";
 import { isHexBytes } from "../../protocol/hex";
 import { address as account } from "../../runtime/json";

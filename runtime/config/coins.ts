@@ -1,5 +1,5 @@
 import { parseEther } from "ethers";
-import { z } from "zod";
+import * as z from "zod";
 
 const WANTED = "give whole coins with at most nine decimals, such as 0.001";
 

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 
 const WANTED = "give IP addresses, or ranges such as 172.16.0.0/12";
 

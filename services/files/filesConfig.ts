@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { CID } from "../../protocol/files/cid";
 import { httpUrl } from "../../relayer/config/configSchema";
 import type { Listening } from "../../runtime/http/listen";

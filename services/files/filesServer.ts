@@ -1,7 +1,7 @@
 import type { IncomingMessage } from "node:http";
 import { Readable } from "node:stream";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { z } from "zod";
+import * as z from "zod";
 import { GRID_RADIUS } from "../../protocol/api/grid";
 import { uploadMs, type FileHosts, type NamedBy } from "../../protocol/api/hostApi";
 import { CID, MOST_FILE_BYTES } from "../../protocol/files/cid";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { secureUrl } from "../../protocol/game/manifest";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { BSC_RULES } from "../../protocol/bsc/finality";
 import { isBsc } from "../../protocol/chains";
 import type { ChainConfig, RelayerConfig } from "../../relayer/config/config";

@@ -1,6 +1,6 @@
 import { ZeroAddress, formatEther, toQuantity, type Result } from "ethers";
 import type { FastifyInstance } from "fastify";
-import { z } from "zod";
+import * as z from "zod";
 import { POLLS } from "../../protocol/abi/polls";
 import { KEEPER_PATH, POLL_LIMITS, REGISTRATION_GAS, voteGas } from "../../protocol/polls/polls";
 import { revertData } from "../../protocol/revertData";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import type { ChatRealm } from "../../protocol/people/chat";
 import { httpUrl } from "../../relayer/config/configSchema";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from "fastify";
 import { LRUCache } from "lru-cache";
-import { z } from "zod";
+import * as z from "zod";
 import { RELAY_PATH } from "../../protocol/world/relay";
 import { clientAddress } from "../../runtime/http/clientAddress";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";

@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { FastifyInstance } from "fastify";
-import { z } from "zod";
+import * as z from "zod";
 import { readAirdropFile, type AirdropFileEntry } from "../../protocol/token/airdropList";
 import { RelayerError } from "../../runtime/errors";
 import { parseRequest } from "../../runtime/http/httpError";

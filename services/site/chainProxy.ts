@@ -1,5 +1,5 @@
 import type { FastifyInstance } from "fastify";
-import { z } from "zod";
+import * as z from "zod";
 import { answerText, httpRequest } from "../../runtime/http/httpRequest";
 import { clientAddress } from "../../runtime/http/clientAddress";
 import { EndpointWords } from "../../runtime/chain/endpoints/endpointWords";

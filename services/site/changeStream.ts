@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { FastifyInstance } from "fastify";
-import { z } from "zod";
+import * as z from "zod";
 import { CHANGES_PATH, MOST_TOPICS, type Change } from "../../protocol/api/siteNetwork";
 import { SocketServer } from "../../runtime/http/socketServer";
 import { IndexFeed } from "./indexFeed";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { pipeline } from "node:stream";
 import { createGzip } from "node:zlib";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { z } from "zod";
+import * as z from "zod";
 import { BLOCK_BYTES, CID, isRoot } from "../../protocol/files/cid";
 import { BOARD_HEADERS } from "../../protocol/game/tableProtocol";
 import { FILE_HEADERS, HOST_HEADERS } from "../../runtime/http/fileHeaders";

@@ -1,5 +1,5 @@
 import { WebSocket } from "ws";
-import { z } from "zod";
+import * as z from "zod";
 import { SOCKET } from "../../relayer/layer2/sequencer/api/requestMessages";
 
 /** The sequencer's limits on topics: of a connection, and of a message. */

@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { z } from "zod";
+import * as z from "zod";
 import type { Network } from "../../protocol/api/siteNetwork";
 import { trustedProxies } from "../../runtime/config/trustedProxies";
 import type { Listening } from "../../runtime/http/listen";

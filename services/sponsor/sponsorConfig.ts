@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { labelFault } from "../../protocol/people/names";
 import type { RelayerConfig } from "../../relayer/config/config";
 import { coins } from "../../runtime/config/coins";

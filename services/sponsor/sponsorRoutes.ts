@@ -1,5 +1,5 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import { z } from "zod";
+import * as z from "zod";
 import type { SponsorAdvances } from "../../protocol/api/siteNetwork";
 import { clientAddress, subscriberOf } from "../../runtime/http/clientAddress";
 import { closingSignal } from "../../runtime/http/closingSignal";

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { z } from "zod";
+import * as z from "zod";
 import { RpcClient } from "../../runtime/chain/endpoints/rpc";
 import { parseSettings, refuse } from "../../runtime/config/settings";
 import { trustedProxies } from "../../runtime/config/trustedProxies";

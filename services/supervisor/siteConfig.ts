@@ -1,6 +1,6 @@
 import { isIP } from "node:net";
 import { dirname, join, resolve } from "node:path";
-import { z } from "zod";
+import * as z from "zod";
 import { GAMES, type GameName } from "../../protocol/api/siteNetwork";
 import { isTestChain } from "../../protocol/chains";
 import { floorAmount } from "../../protocol/layer2/wireFormat";

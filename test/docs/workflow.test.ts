@@ -2,7 +2,7 @@ import { readFile, readdir } from "node:fs/promises";
 import { posix } from "node:path";
 import { expect } from "chai";
 import { parse } from "yaml";
-import { z } from "zod";
+import * as z from "zod";
 
 const FOLDER = ".github/workflows";
 

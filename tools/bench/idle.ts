@@ -109,7 +109,7 @@ async function main(): Promise<void> {
   let playground: Playground | undefined;
   try {
     playground = await startPlayground({
-      ...{ directory: join(DATA, "local"), port: 0 },
+      directory: join(DATA, "local"),
       artifacts: async () => buildArtifacts(),
       onProgress: (line) => console.log(line),
       endpointsOf: async (name, chain) => {

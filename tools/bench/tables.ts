@@ -202,7 +202,6 @@ async function main(): Promise<void> {
   const local = await startPlayground({
     useAnvil: true,
     directory,
-    port: 0,
     artifacts: async () => buildArtifacts(),
     onProgress: console.log,
   });

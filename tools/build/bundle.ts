@@ -1,5 +1,5 @@
 import { readFile, writeFile } from "node:fs/promises";
-import { basename, dirname, join, relative, resolve, sep } from "node:path";
+import { dirname, join, relative, resolve, sep } from "node:path";
 import { build, type Plugin } from "esbuild";
 import { licencesOf } from "./licences";
 import { NATIVE_PACKAGES } from "./nativePackages";
@@ -26,28 +26,22 @@ const DEVELOPMENT_TOOLS = ["esbuild", "hardhat"];
 /** Packages that `pg`, `ws` and `debug` use only if they happen to be installed. */
 const UNUSED_OPTIONAL_PACKAGES = ["pg-native", "bufferutil", "utf-8-validate", "supports-color"];
 
+const relativeUrl = (from: string, to: string): string => relative(from, to).replaceAll(sep, "/");
+
 /**
- * Generates each script as a stub that enables source maps and then imports the real entry point. Node only maps the
- * stack traces of modules that it loads afterwards, and this way nobody has to pass `--enable-source-maps`.
+ * `require.resolve("./name")` locates a worker thread's script. All scripts are in one folder, so the call also works
+ * in a bundle, provided that the thread is an entry point. This plugin fails the build if it is not.
  */
-function entryStubs(entryPoints: Readonly<Record<string, string>>): Plugin {
+function threadScripts(entryPoints: Readonly<Record<string, string>>): Plugin {
   return {
-    name: "entry-stubs",
+    name: "thread-scripts",
     setup(bundler) {
-      bundler.onResolve({ filter: /.*/ }, ({ kind, path, importer }) => {
-        if (kind === "entry-point") return { path, namespace: "entry" };
+      bundler.onResolve({ filter: /^\./ }, ({ kind, path, importer }) => {
         if (kind !== "require-resolve") return undefined;
-        // `require.resolve("./name")` locates a worker thread's script. All scripts are in one folder, so the call
-        // also works in the bundle, provided that the thread is an entry point.
-        if (!path.startsWith(".") || (path === `./${basename(path)}` && basename(path) in entryPoints))
-          return { path, external: true };
+        if (path.slice("./".length) in entryPoints) return { path, external: true };
         const text = `${relative(ROOT, importer)} starts the thread ${path}. Add it to ENTRY_POINTS in tools/build/bundle.ts.`;
         return { errors: [{ text }] };
       });
-      bundler.onLoad({ filter: /.*/, namespace: "entry" }, ({ path }) => ({
-        contents: `process.setSourceMapsEnabled(true);\nawait import("./${entryPoints[path]}");`,
-        resolveDir: ROOT,
-      }));
     },
   };
 }
@@ -57,23 +51,31 @@ function sourceDirectories(outdir: string): Plugin {
   return {
     name: "source-directories",
     setup(bundler) {
-      bundler.onLoad({ filter: /\.(ts|cjs)$/, namespace: "file" }, async ({ path }) => {
-        if (relative(ROOT, path).split(sep).includes("node_modules")) return undefined;
+      bundler.onLoad({ filter: /\.ts$/ }, async ({ path }) => {
         const source = await readFile(path, "utf8");
         if (!source.includes("__dirname")) return undefined;
-        const directory = JSON.stringify(relative(outdir, dirname(path)).replaceAll(sep, "/"));
+        const directory = JSON.stringify(relativeUrl(outdir, dirname(path)));
         // The declaration shares the first line, so that line numbers in the source map stay correct.
-        const declaration = `const __dirname = require("node:path").join(__bundleDirectory, ${directory});`;
+        const declaration = `const __dirname = require("node:path").join(import.meta.dirname, ${directory});`;
         return { contents: declaration + source, loader: "default" };
       });
     },
   };
 }
 
+/** Lets the local network load `targets.cjs` from the checkout, so that it reuses the checks that its launcher made. */
+function sharedBuildState(outdir: string): Plugin {
+  const path = relativeUrl(outdir, join(__dirname, "targets.cjs"));
+  return {
+    name: "shared-build-state",
+    setup: (bundler) => bundler.onResolve({ filter: /build\/targets\.cjs$/ }, () => ({ path, external: true })),
+  };
+}
+
 async function bundle(entryPoints: Readonly<Record<string, string>>, outdir: string): Promise<void> {
   const { metafile } = await build({
     absWorkingDir: ROOT,
-    entryPoints: Object.keys(entryPoints).map((name) => ({ in: name, out: name })),
+    entryPoints,
     outdir,
     bundle: true,
     // Shared chunks let each process load only the service that it runs.
@@ -89,7 +91,6 @@ async function bundle(entryPoints: Readonly<Record<string, string>>, outdir: str
     define: {
       __filename: "import.meta.filename",
       __dirname: "import.meta.dirname",
-      __bundleDirectory: "import.meta.dirname",
     },
     // Identifiers keep their names, because logs and errors show them.
     minifyWhitespace: true,
@@ -100,9 +101,10 @@ async function bundle(entryPoints: Readonly<Record<string, string>>, outdir: str
     metafile: true,
     logLevel: "warning",
     logOverride: { "import-is-undefined": "error" },
-    plugins: [entryStubs(entryPoints), sourceDirectories(outdir)],
+    plugins: [threadScripts(entryPoints), sourceDirectories(outdir), sharedBuildState(outdir)],
   });
   const bundledFiles = Object.keys(metafile.inputs).map((file) => join(ROOT, file));
+  await writeFile(join(outdir, "sources.json"), JSON.stringify(Object.keys(metafile.inputs).sort()));
   await writeFile(join(outdir, "licences.txt"), licencesOf(bundledFiles));
   await writeFile(join(outdir, "package.json"), '{ "type": "module" }\n');
 }

@@ -27,10 +27,10 @@ function listFiles(root, path) {
   const stats = statSync(join(root, path), { throwIfNoEntry: false });
   if (stats === undefined) return [];
   if (!stats.isDirectory()) return [path];
-  return readdirSync(join(root, path))
-    .filter((name) => !IGNORED.test(name))
-    .sort()
-    .flatMap((name) => listFiles(root, `${path}/${name}`));
+  return readdirSync(join(root, path), { withFileTypes: true })
+    .filter(({ name }) => !IGNORED.test(name))
+    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .flatMap((entry) => (entry.isFile() ? `${path}/${entry.name}` : listFiles(root, `${path}/${entry.name}`)));
 }
 
 /** Hashes the names and contents of the input files. Modification times are ignored, because Git does not keep them. */

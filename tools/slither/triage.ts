@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 
 /** A part of the source that a finding names, in Slither's JSON. */
 interface Element {

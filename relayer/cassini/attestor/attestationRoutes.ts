@@ -1,5 +1,5 @@
 import type { FastifyInstance } from "fastify";
-import { z } from "zod";
+import * as z from "zod";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import { linkAbort } from "../../../runtime/async/abort";
 import { closingSignal } from "../../../runtime/http/closingSignal";

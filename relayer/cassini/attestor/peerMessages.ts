@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { address, uint64, lowercaseHex } from "../../../runtime/json";
 import type { Attestation, RotationAttestation } from "../../../runtime/ports";
 

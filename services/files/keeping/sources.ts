@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { ZeroAddress, type Interface } from "ethers";
-import { z } from "zod";
+import * as z from "zod";
 import { COS_STAKING } from "../../../protocol/abi/cosStaking";
 import { FILES } from "../../../protocol/abi/files";
 import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";

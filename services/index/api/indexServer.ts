@@ -1,5 +1,5 @@
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from "fastify";
-import { z } from "zod";
+import * as z from "zod";
 import type { Page } from "../../../protocol/api/indexApi";
 import { clientAddress, keepAllHeaders } from "../../../runtime/http/clientAddress";
 import { closingSignal } from "../../../runtime/http/closingSignal";

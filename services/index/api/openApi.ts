@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { eventSchema } from "../../../protocol/api/indexApi";
 import { chainReadSchema } from "./chainReads";
 import type { Route } from "./route";

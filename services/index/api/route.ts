@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import type { Page, WholeMessage } from "../../../protocol/api/indexApi";
 import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
 import { HttpError, notFound, parseRequest } from "../../../runtime/http/httpError";

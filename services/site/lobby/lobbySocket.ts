@@ -1,7 +1,7 @@
 import { randomInt, randomUUID } from "node:crypto";
 import { hashMessage } from "ethers";
 import type { FastifyInstance } from "fastify";
-import { z } from "zod";
+import * as z from "zod";
 import type { Player } from "../../../protocol/api/indexApi";
 import { LOBBY_PATH, wishText, type FromLobby, type ToLobby } from "../../../protocol/api/lobby";
 import { FIRST_RATING } from "../../../protocol/game/rating";

@@ -31,7 +31,6 @@ function start(): Promise<Playground> {
     onProgress: (line) => console.log(`    ${line}`),
     challengeSeconds: CHALLENGE_SECONDS,
     pollMs: POLL_MS,
-    port: 0,
   });
 }
 

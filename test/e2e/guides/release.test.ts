@@ -42,7 +42,7 @@ describe("A release, beside the network of `npm start`", () => {
   async function serve(command: string, config: object, url: string): Promise<void> {
     const file = `config-${terminals.length}.yaml`;
     writeFileSync(join(programs, file), stringify(config));
-    const terminal = new Terminal(programs, `${command} --config ${file}`);
+    const terminal = new Terminal(programs, `NODE_OPTIONS=--enable-source-maps ${command} --config ${file}`);
     terminals.push(terminal);
     await until(
       () => isUp(url),

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
-import { z } from "zod";
+import * as z from "zod";
 import { documentSchema } from "../../../relayer/config/configSchema";
 
 /** Matches a comment that is a key with its value, not a sentence. */

@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
-import { readFileSync, readdirSync } from "node:fs";
-import { join, relative, resolve, sep } from "node:path";
+import { readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { expect } from "chai";
 import { TARGETS, builtProgram, ensureBuilt, type TargetName } from "../../../tools/build/targets.cjs";
 import { LAYERS } from "../../../tools/lint/layers";
@@ -8,14 +8,9 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 
 const ROOT = resolve(__dirname, "../../..");
 
-/** Returns the paths of all sources in a target's bundles, according to their source maps. */
+/** Returns the paths of all files that were bundled into a target. */
 async function bundledSources(target: TargetName): Promise<readonly string[]> {
-  const folder = await ensureBuilt(target);
-  return readdirSync(folder)
-    .filter((file) => file.endsWith(".map"))
-    .flatMap((file) => (JSON.parse(readFileSync(join(folder, file), "utf8")) as { sources: string[] }).sources)
-    .filter((source) => source.startsWith("../"))
-    .map((source) => relative(ROOT, resolve(folder, source)).replaceAll(sep, "/"));
+  return JSON.parse(readFileSync(join(await ensureBuilt(target), "sources.json"), "utf8")) as string[];
 }
 
 const isInput = (target: TargetName, path: string): boolean =>
@@ -47,9 +42,11 @@ describe("The build targets", () => {
     expect([...new Set(folders)].filter((folder) => packages[folder]?.dev === true)).to.deep.equal([]);
   });
 
-  it("give programs whose stack traces point to the TypeScript sources", async () => {
+  it("give programs whose source maps point to the TypeScript sources", async () => {
     const missing = join(temporaryFolder("build-"), "missing");
     const args = [await builtProgram("relayer"), "keys", "new", `${missing}.json`, "--password-file", missing];
-    expect(() => execFileSync(process.execPath, args, { stdio: "pipe" })).to.throw(/relayer.cli\.ts:\d+:\d+/);
+    expect(() => execFileSync(process.execPath, ["--enable-source-maps", ...args], { stdio: "pipe" })).to.throw(
+      /relayer.cli\.ts:\d+:\d+/,
+    );
   });
 });

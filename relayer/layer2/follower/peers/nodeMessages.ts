@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { isHexBytes } from "../../../../protocol/hex";
 import { address, uint64, lowercaseHex, wholeNumber } from "../../../../runtime/json";
 

@@ -1,5 +1,5 @@
 import { getBytes } from "ethers";
-import { z } from "zod";
+import * as z from "zod";
 import type { DataMode } from "../../../../protocol/layer2/batches/batch";
 import { uint64, lowercaseHex } from "../../../../runtime/json";
 

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import LibsqlDatabase from "libsql";
-import { z } from "zod";
+import * as z from "zod";
 import type { RollupTarget } from "../../../../protocol/layer2/batches/certificate";
 import { RelayerError } from "../../../../runtime/errors";
 import { FileLock } from "../../../../runtime/files/fileLock";

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { rename, rm, writeFile } from "node:fs/promises";
-import { z } from "zod";
+import * as z from "zod";
 import { dirname, join } from "node:path";
 import type { RollupTarget } from "../../../../protocol/layer2/batches/certificate";
 import { FREE_SEAT, encodeLeaf, type Seat } from "../../../../protocol/layer2/ledger/leaves";

@@ -1,6 +1,6 @@
 import { ZeroAddress, getBytes, isHexString } from "ethers";
 import { MAX_KEYS } from "../../../../protocol/layer2/transactions/transactions";
-import { z } from "zod";
+import * as z from "zod";
 import { uint64, wholeNumber } from "../../../../runtime/json";
 
 /** Most transactions per submission. */

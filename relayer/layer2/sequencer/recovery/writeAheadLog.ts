@@ -1,7 +1,7 @@
 import { randomInt } from "node:crypto";
 import { open, readFile, readdir, rename, unlink, type FileHandle, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { z } from "zod";
+import * as z from "zod";
 import { RelayerError } from "../../../../runtime/errors";
 import { toJson } from "../../../../runtime/json";
 import { HEAD_BYTES, encodeFrame, fileHead, isRotten, readFileHead, readFrame } from "./logFrame";

@@ -1,5 +1,5 @@
 import { AbiCoder, Interface, keccak256, toBeHex, toQuantity } from "ethers";
-import { z } from "zod";
+import * as z from "zod";
 import * as api from "../../../../protocol/api/governanceApi";
 import { pageOf } from "../../../../protocol/api/indexApi";
 import { GOVERNORS } from "../../../../protocol/governance/proposal";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import * as api from "../../../../protocol/api/indexApi";
 import { deliveryCall, diagnose } from "../queries/diagnosis";
 import { evidenceOf } from "../queries/evidence";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { pageOf } from "../../../../protocol/api/indexApi";
 import { indexedNameSchema, shownNamesSchema } from "../../../../protocol/api/namesApi";
 import { findName, shownNames } from "../queries/names";

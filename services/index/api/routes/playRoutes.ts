@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import * as api from "../../../../protocol/api/indexApi";
 import { sortable, type Facts } from "../../facts";
 import { LEAST_OPPONENTS, withoutOpponents } from "../../layer2/results";

@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { recordPageSchema, recordSchema, type IndexedRecord } from "../../../../protocol/api/recordsApi";
 import { RECORD_KINDS, RECORD_LIMITS, tidyText } from "../../../../protocol/records/records";
 import { PAGING, PARAMETER, chainTime, known, paged, route, type Index, type Route } from "../route";

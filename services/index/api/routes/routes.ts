@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { distributionSchema } from "../../../../protocol/api/distributionApi";
 import * as api from "../../../../protocol/api/indexApi";
 import { LAYER2, ONLY } from "../../facts";

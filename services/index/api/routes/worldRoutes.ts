@@ -1,4 +1,4 @@
-import { z } from "zod";
+import * as z from "zod";
 import { GRID_RADIUS } from "../../../../protocol/api/grid";
 import { pageOf, type Page } from "../../../../protocol/api/indexApi";
 import * as api from "../../../../protocol/api/worldApi";

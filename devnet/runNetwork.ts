@@ -1,0 +1,183 @@
+import { once } from "node:events";
+import { resolve } from "node:path";
+import { setTimeout as delay } from "node:timers/promises";
+import { buildArtifacts, type ArtifactSource } from "../deploy/contracts";
+import { presentArtifacts } from "../deploy/build/packedArtifacts";
+import { useFastKeccak } from "../runtime/fastKeccak";
+import { COMMERCE_SEEDS, type CommerceSeed } from "./commerce/seeds";
+import { compileContracts } from "./compileContracts";
+import { playOnLayer2, standOf } from "./traffic/layer2";
+import type { LocalNetwork } from "./network";
+import { findAndProve } from "./traffic/explore";
+import { playAsGuests, playAsPrograms } from "./traffic/guests";
+import { holdAsNewcomer } from "./traffic/newcomer";
+import { Observer, summarize } from "./traffic/observer";
+import { say } from "./say";
+import type { Front } from "./site/front";
+import { startPlayground } from "./site/playground";
+import { SupplyObserver } from "./traffic/supply";
+import type { LocalTokens } from "./tokens";
+import { exchange, reclaim, type Exchange } from "./traffic/traffic";
+import { onScreen, renderView } from "./traffic/view";
+
+const DATA = resolve(__dirname, "../.data");
+const ROUND = { fromHome: 6, fromAway: 4 } as const;
+const TIMEOUT_MS = 90_000;
+/** Time in which the live traffic shows what the network does. Afterwards it leaves the machine to the players. */
+const OPENING_MS = 60_000;
+/** Pauses between two rounds, during the opening and after it. */
+const TRAFFIC_MS = [3_000, 300_000] as const;
+const VIEW_MS = process.stdout.isTTY ? ([500, 3_000] as const) : ([5_000, 5_000] as const);
+
+export interface RunOptions {
+  /** True to run one round of traffic and check it, instead of running until `signal` aborts. */
+  readonly once: boolean;
+  /** Name of the network's folder in `.data`. */
+  readonly name: string;
+  readonly front: Front;
+  /** Called when the network is ready for players. */
+  readonly onReady: () => void;
+}
+
+/** Starts the network of `npm start` behind its front, sends traffic through it, and stops it. */
+export async function runNetwork({ once, name, front, onReady }: RunOptions, signal: AbortSignal): Promise<void> {
+  // Hashing is a sixth of the deployment's computing time.
+  await useFastKeccak();
+  const artifacts = (): Promise<ArtifactSource> =>
+    presentArtifacts(buildArtifacts(), async (reason) => {
+      say(`${reason}: compiling the contracts`);
+      await compileContracts();
+    });
+  const { network, pages, tokens, stockShop, seedTown, giveDomain, seedGovernance, seedCommerce, stop } =
+    await startPlayground({
+      directory: resolve(DATA, name),
+      artifacts,
+      front,
+      onProgress: say,
+    });
+  try {
+    onReady();
+    if (once) await runOnce(network, pages, tokens, signal);
+    else {
+      const commerce = (Object.keys(COMMERCE_SEEDS) as CommerceSeed[]).map(seedCommerce);
+      for (const work of [
+        seedTown(),
+        stockShop(),
+        giveDomain(),
+        seedGovernance(),
+        ...commerce,
+        playAsPrograms(pages, signal),
+      ])
+        work.catch(
+          (error: unknown) => signal.aborted || say(`some examples or the programs have failed: ${String(error)}`),
+        );
+      await runLive(network, pages, tokens, signal);
+    }
+  } finally {
+    await stop();
+  }
+}
+
+/** Runs one round: an exchange, a failing one, and one back; then checks each figure of the summary. */
+async function runOnce(network: LocalNetwork, pages: Front, tokens: LocalTokens, signal: AbortSignal): Promise<void> {
+  const { home, away } = network;
+  const exchanges: Exchange[] = [];
+  const observer = new Observer(network, exchanges);
+  const supplies = await SupplyObserver.start(network, [tokens.gold, tokens.frost]);
+  // Runs beside the messages, because the challenge window takes longest.
+  const layer2 = playOnLayer2(network, pages.url, say, signal);
+  layer2.catch(() => undefined);
+  await playAsGuests(pages.url);
+  say("pages: two guests have played a game");
+  const web = { firstByteMs: Math.round(pages.answeredAt - performance.timeOrigin), games: 1 };
+  const settled = (): boolean => exchanges.every(({ status }) => status === "acknowledged" || status === "failed");
+
+  for (let count = 0; count < ROUND.fromHome; count++) {
+    exchanges.push(await exchange(tokens.gold, home, away, network));
+  }
+  exchanges.push(await exchange(tokens.frost, home, away, network));
+  say(`sent: ${exchanges.length} exchanges from home, the last one to a paused counterpart`);
+  await observer.until(settled, "every exchange from home acknowledged", TIMEOUT_MS, signal);
+
+  for (let count = 0; count < ROUND.fromAway; count++) {
+    exchanges.push(await exchange(tokens.gold, away, home, network));
+  }
+  say(`sent: ${ROUND.fromAway} exchanges back from away`);
+  await observer.until(settled, "every exchange from away acknowledged", TIMEOUT_MS, signal);
+
+  for (const failed of exchanges.filter(({ status }) => status === "failed")) {
+    await reclaim(tokens.frost, failed, network);
+    say(`reclaimed: ${failed.symbol} of message ${failed.seq}`);
+  }
+
+  const supply = await supplies.poll();
+  const explored = await findAndProve(
+    pages.url,
+    exchanges.map(({ sendId }) => sendId),
+    signal,
+  );
+  say(`explorer: ${explored.messages} messages found through the API, and the first one proven`);
+  const held = await holdAsNewcomer(pages.url, layer2);
+  say("pages: a newcomer has pledged, delegated and bridged, and has taken everything out two years later");
+  const l2 = await layer2;
+  const summary = { ...summarize(exchanges, observer.deliveries), l2, web: { ...web, ...explored, ...held } };
+  const problems = [
+    ...(held.bridged === 2 && held.withdrawn === 1 ? [] : ["the newcomer's node or COS did not come back"]),
+    ...(l2.exits === 1 ? [] : ["the winner of layer 2 was not paid what left it"]),
+    ...(l2.certified > 0 ? [] : ["no batch of layer 2 was certified"]),
+    ...(summary.executed === ROUND.fromHome + ROUND.fromAway ? [] : ["not every exchange executed"]),
+    ...(summary.failed === 1 && summary.reclaimed === 1 ? [] : ["the failing exchange was not reclaimed once"]),
+    ...(supply.unchanged ? [] : [`the supply changed: ${supply.lines.join("; ")}`]),
+    ...(observer.deliveries.every(({ signatures, members }) => 3 * signatures >= 2 * members)
+      ? []
+      : ["a delivery had fewer signatures than two thirds"]),
+  ];
+  for (const problem of problems) say(`problem: ${problem}`);
+  for (const line of supply.lines) say(`supply: ${line}`);
+  process.stdout.write(`${JSON.stringify(summary)}\n`);
+  if (problems.length > 0) process.exitCode = 1;
+}
+
+/** Runs traffic and a live view until Ctrl-C. */
+async function runLive(network: LocalNetwork, pages: Front, tokens: LocalTokens, signal: AbortSignal): Promise<void> {
+  const { home, away } = network;
+  const exchanges: Exchange[] = [];
+  const observer = new Observer(network, exchanges);
+  const supplies = await SupplyObserver.start(network, [tokens.gold, tokens.frost]);
+  let news = "a game begins";
+  const restsFrom = performance.now() + OPENING_MS;
+  /** Repeats an action and ignores failures, which happen on a busy machine and must not end the players' network. */
+  const repeat = async (
+    action: (count: number) => Promise<void>,
+    [opening, resting]: readonly [number, number],
+  ): Promise<void> => {
+    for (let count = 1; !signal.aborted; count++) {
+      await action(count).catch((error: unknown) => {
+        news = `one round of the traffic failed, and the next one follows: ${String(error)}`;
+      });
+      await delay(performance.now() < restsFrom ? opening : resting, undefined, { signal }).catch(() => undefined);
+    }
+  };
+  const traffic = async (count: number): Promise<void> => {
+    exchanges.push(await exchange(count % 10 === 0 ? tokens.frost : tokens.gold, home, away, network));
+    const arrived = exchanges.some(({ from, status }) => from === home && status === "acknowledged");
+    if (arrived && count % 2 === 0) exchanges.push(await exchange(tokens.gold, away, home, network));
+    for (const failed of exchanges.filter(({ status }) => status === "failed")) {
+      await reclaim(tokens.frost, failed, network);
+    }
+  };
+  const game = async (): Promise<void> => {
+    await playOnLayer2(network, pages.url, (line) => (news = line.replace("layer 2: ", "")), signal);
+  };
+  const show = async (): Promise<void> => {
+    await observer.poll();
+    const { lines } = await supplies.poll();
+    const stand = [await standOf(network), news];
+    const view = await renderView(network, pages.url, exchanges, observer.deliveries, lines, stand);
+    process.stdout.write(process.stdout.isTTY ? onScreen(view, process.stdout.columns) : `${view}\n\n`);
+  };
+  void Promise.all([repeat(traffic, TRAFFIC_MS), repeat(game, TRAFFIC_MS), repeat(show, VIEW_MS)]);
+  // Does not wait for the current round: Ctrl-C also ends the chains, so it might never finish.
+  if (!signal.aborted) await once(signal, "abort");
+  say("stopping the relayers and the chains");
+}
