@@ -4,7 +4,7 @@ import type { Wallet } from "ethers";
 import { stringify } from "yaml";
 import type { ListedToken } from "../../protocol/api/holderNetwork";
 import { writeAirdropFile } from "../../protocol/token/airdropList";
-import type { SiteReport } from "../../services/supervisor/supervise";
+import { ask, type SiteReport } from "../../services/supervisor/supervise";
 import { LOCAL } from "../differences";
 import { LOCAL_AIRDROP } from "../economy";
 import { ACCOUNTS, chainFile, type LocalChain, type LocalChains, type LocalNetworkOptions } from "../network";
@@ -19,6 +19,8 @@ import { until } from "./passTime";
 export interface LocalSite {
   /** URL of its web process. */
   readonly url: string;
+  /** Resolves when the sequencer, which is the slowest service to start, accepts connections. */
+  listening(): Promise<void>;
   /** Resolves when all services work. */
   ready(): Promise<void>;
   /** Kills a service, and keeps the supervisor from starting it again until `meanwhile` has ended. */
@@ -69,8 +71,12 @@ export async function startLocalSite(
     until("the site", async () => (await report()).ready).catch(async () => {
       throw new Error(`the site is not ready: ${(await report()).reasons.join("; ")}`);
     });
+  const listening = (): Promise<void> =>
+    until("the sequencer", async () => (await ask(`http://127.0.0.1:${options.sitePort}/health`)) !== undefined).catch(
+      ready,
+    );
   return {
-    ...{ url: `http://127.0.0.1:${web}`, ready, stop: () => supervisor.stop() },
+    ...{ url: `http://127.0.0.1:${web}`, listening, ready, stop: () => supervisor.stop() },
     async without(service, meanwhile) {
       const { pid } = (await report()).services[service] ?? {};
       if (pid === undefined) throw new Error(`${service} does not run`);

@@ -81,9 +81,11 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
     const identity = { origin: pages.url, google: google.settings, apple: apple.settings };
     const starting = startLocalSite(deployed, tokens, { ...options, identity });
     stops.push(async () => (await starting.catch(() => undefined))?.stop());
-    const [network, site] = await Promise.all([deployed.start(), starting]);
+    const site = await starting;
     onProgress("site: bond paid, games registered; sequencer, sponsor, index, files, relay, identity and web start");
-    await site.ready();
+    // Once its services are running, the site mostly waits for blocks. The relayers start during that wait.
+    await site.listening();
+    const [network] = await Promise.all([deployed.start(), site.ready()]);
     const [gifts, seeding] = [new Turns(), new Turns()];
     const fund = (address: string): Promise<void> => gifts.next(() => giveTestCoins(network, tokens, address));
     await pages.open(site.url, {
