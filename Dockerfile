@@ -1,13 +1,13 @@
-# The image contains the release archive of the programs and nothing else: no sources, compiler or development packages.
+# The image contains the programs from the release archive and nothing else: no sources, compiler or development packages.
 # docs/OPERATING.md explains how to use it, and how far this file has been tested.
 ARG NODE_IMAGE=node:24.11.1-bookworm-slim
 
 FROM ${NODE_IMAGE} AS build
 WORKDIR /source
 COPY package.json package-lock.json .npmrc ./
-# The packages that the build needs all ship prebuilt binaries, so no install script has to run.
+# No install script has to run. On ARM, secp256k1 has no prebuilt binary, so its slower JavaScript fallback is used.
 RUN npm ci --ignore-scripts
-COPY tsconfig.json LICENSE ./
+COPY tsconfig.json CHANGELOG.md LICENSE ./
 COPY protocol protocol
 COPY sdk sdk
 COPY runtime runtime
@@ -17,7 +17,7 @@ COPY web web
 COPY ops ops
 COPY tools/build tools/build
 COPY tools/release tools/release
-RUN npm run release -- programs && mkdir /app && tar -xzf dist/release/*.tar.gz -C /app --strip-components=1
+RUN npm run release -- programs && mkdir /app && tar -xzf dist/release/*.tar.gz -C /app --strip-components=1 && rm -r /app/ops
 
 FROM ${NODE_IMAGE}
 ENV NODE_ENV=production NODE_OPTIONS=--enable-source-maps HEALTH_PORT=7400

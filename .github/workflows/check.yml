@@ -8,6 +8,7 @@ on:
     # Coverage instruments every contract and takes longer than a change should wait for it.
     - cron: "17 3 * * 1"
   workflow_dispatch:
+  workflow_call:
 
 permissions:
   contents: read

@@ -9,6 +9,9 @@ permissions:
   contents: read
 
 jobs:
+  check:
+    uses: ./.github/workflows/check.yml
+
   build:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
@@ -36,12 +39,13 @@ jobs:
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
       - run: npm ci
       - run: npm run release -- ${{ matrix.parts }}
-      - name: Run the relayer from its archive, outside the repository
+      - name: Run the programs from their archive, outside the repository
         run: |
           cd "$(mktemp -d)"
           tar -xz --strip-components=1 < "$OLDPWD"/dist/release/*-programs-*.tar.gz
           node dist/bin/relayer.js --help
-          node -e 'new (require("libsql"))(":memory:")'
+          node dist/bin/site.js --help
+          node -e 'for (const name of ["libsql", "secp256k1/bindings.js", "@chainsafe/blst", "@crate-crypto/node-eth-kzg"]) require(name)'
       - uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
         with:
           name: ${{ matrix.os }}
@@ -50,7 +54,7 @@ jobs:
 
   # Only this job can write to the repository, and it runs none of the project's code or dependencies.
   publish:
-    needs: build
+    needs: [check, build]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
@@ -65,7 +69,10 @@ jobs:
           cat builds/*/SHA256SUMS > release/SHA256SUMS
           mv builds/*/cos-gamenet-* release
           cd release && sha256sum --check --strict SHA256SUMS
-      - run: gh release create "$GITHUB_REF_NAME" release/* --verify-tag --notes "See CHANGELOG.md for the changes in this version."
+      - name: Publish the release
+        run: >-
+          gh release create "$GITHUB_REF_NAME" release/* --verify-tag --prerelease=${{ contains(github.ref_name, '-') }}
+          --notes "See CHANGELOG.md for the changes in this version."
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}

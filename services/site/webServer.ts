@@ -57,7 +57,7 @@ const HEADERS = {
 
 function requireWebApp(folder: string): void {
   if (existsSync(join(folder, PAGE_PATHS_FILE))) return;
-  const message = `web.pages: ${folder} does not contain the web app. Run "npm run build", or correct web.pages.`;
+  const message = `web.pages: ${folder} does not contain the web app. Correct web.pages, or in a clone run "npm run build".`;
   throw new RelayerError("CONFIG_INVALID", message);
 }
 

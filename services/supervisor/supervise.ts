@@ -1,3 +1,4 @@
+import { realpathSync } from "node:fs";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { answerText, httpRequest } from "../../runtime/http/httpRequest";
 import { listen } from "../../runtime/http/listen";
@@ -34,8 +35,9 @@ export async function ask(url: string): Promise<{ readonly ok: boolean; readonly
 
 /** Runs a site's services as child processes, and serves `/health`, `/ready` and `/metrics` for all of them. */
 export async function supervise(site: SiteConfig, deps: ProcessDeps): Promise<Started> {
-  // Each service is a subcommand of the script that this process runs.
-  const program = [...process.execArgv, ...process.argv.slice(1, 2)];
+  // Each service is a subcommand of the script that this process runs. Links are resolved now, so that a service that
+  // restarts after an upgrade or a rebuild still runs the same version as the others.
+  const program = [...process.execArgv, realpathSync(process.argv[1] as string)];
   const children = servicesOf(site).map((service) => ({
     ...{ ...service, url: urlOf(service) },
     process: new ServiceProcess(service.name, [...program, service.name, "--config", site.path], deps),

@@ -41,7 +41,14 @@ const packageSchema = z.object({
 async function workflows() {
   const files = (await readdir(FOLDER)).filter((file) => file.endsWith(".yml"));
   return Promise.all(
-    files.map(async (file) => workflowSchema.parse(parse(await readFile(posix.join(FOLDER, file), "utf8")))),
+    files.map(async (file) => {
+      const { jobs, ...rest } = parse(await readFile(posix.join(FOLDER, file), "utf8")) as {
+        jobs: Record<string, { uses?: string }>;
+      };
+      // A job that calls another workflow of this repository has no steps of its own.
+      const withSteps = Object.entries(jobs).filter(([, { uses }]) => uses?.startsWith(`./${FOLDER}/`) !== true);
+      return workflowSchema.parse({ ...rest, jobs: Object.fromEntries(withSteps) });
+    }),
   );
 }
 

@@ -92,7 +92,7 @@ async function bundle(entryPoints: Readonly<Record<string, string>>, outdir: str
       __filename: "import.meta.filename",
       __dirname: "import.meta.dirname",
     },
-    // Identifiers keep their names, because logs and errors show them.
+    // Identifiers are not minified, because stack traces show them and oidc-provider reads the names of its classes.
     minifyWhitespace: true,
     lineLimit: 160,
     legalComments: "none",

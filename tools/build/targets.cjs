@@ -2,6 +2,7 @@ const { spawn } = require("node:child_process");
 const { once } = require("node:events");
 const { join, resolve } = require("node:path");
 const { buildIfStale } = require("./cache.cjs");
+const { requireLockedVersions } = require("./lockedVersions.cjs");
 
 const ROOT = resolve(__dirname, "../..");
 
@@ -40,6 +41,7 @@ const TARGETS = {
 
 /** Runs a target's builder in a child process, so that no compiler is ever loaded into the calling program. */
 async function runBuilder({ title, builder }, draft) {
+  requireLockedVersions(ROOT);
   // Standard output belongs to the calling program, whose output may be parsed.
   process.stderr.write(`Building ${title}...\n`);
   const child = spawn(process.execPath, ["--require", "tsx/cjs", ...builder, draft], {
@@ -57,13 +59,12 @@ async function runBuilder({ title, builder }, draft) {
 const builds = new Map();
 
 /** See `targets.d.cts`. */
-async function ensureBuilt(name) {
+function ensureBuilt(name) {
   const target = TARGETS[name];
   if (!builds.has(name)) {
     builds.set(name, buildIfStale({ ...target, root: ROOT, build: (draft) => runBuilder(target, draft) }));
   }
-  await builds.get(name);
-  return join(ROOT, target.output);
+  return builds.get(name);
 }
 
 /** See `targets.d.cts`. */

@@ -1,15 +1,20 @@
-import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
-import { basename, dirname, join, relative } from "node:path";
+import { cpSync, existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { basename, dirname, join, relative, sep } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress } from "node:zlib";
-import { STAMP_FILE } from "../build/cache.cjs";
 import { NATIVE_PACKAGES } from "../build/nativePackages";
-import { ensureBuilt } from "../build/targets.cjs";
+import { TARGETS, ensureBuilt } from "../build/targets.cjs";
 import { filesBelow } from "./archive";
 import { ROOT, readManifest } from "./manifest";
 
 /** Files that operators need beside the programs. Each has the same path in the archive as in the repository. */
-const SUPPORTING_FILES = ["LICENSE", "ops", "relayer/config.example.yaml", "services/config.example.yaml"];
+const SUPPORTING_FILES = [
+  "CHANGELOG.md",
+  "LICENSE",
+  "ops",
+  "relayer/config.example.yaml",
+  "services/config.example.yaml",
+];
 /** Deployment files of the public networks, which `init` reads. They are included once they have been committed. */
 const PUBLIC_DEPLOYMENTS = ["bsc", "bscTestnet"].map((network) => `deploy/deployments/${network}.json`);
 
@@ -18,16 +23,17 @@ const PUBLIC_DEPLOYMENTS = ["bsc", "bscTestnet"].map((network) => `deploy/deploy
  * packages that are installed for this platform.
  */
 export async function stagePrograms(folder: string): Promise<void> {
-  const copy = (source: string, except?: string): void =>
-    cpSync(source, join(folder, relative(ROOT, source)), {
-      recursive: true,
-      dereference: true,
-      filter: (path) => basename(path) !== except,
-    });
-  for (const built of await Promise.all([ensureBuilt("programs"), ensureBuilt("web")])) copy(built, STAMP_FILE);
-  for (const path of SUPPORTING_FILES) copy(join(ROOT, path));
-  for (const path of PUBLIC_DEPLOYMENTS.filter((each) => existsSync(join(ROOT, each)))) copy(join(ROOT, path));
-  for (const installed of withDependencies(NATIVE_PACKAGES)) copy(installed, "node_modules");
+  const copy = (source: string, path: string, filter?: (file: string) => boolean): void =>
+    cpSync(source, join(folder, path), { recursive: true, dereference: true, ...(filter && { filter }) });
+  const isVisible = (file: string): boolean => !basename(file).startsWith(".");
+  const [programs, web] = await Promise.all([ensureBuilt("programs"), ensureBuilt("web")]);
+  copy(programs, TARGETS.programs.output, isVisible);
+  copy(web, TARGETS.web.output, isVisible);
+  for (const path of SUPPORTING_FILES) copy(join(ROOT, path), path, isVisible);
+  for (const path of PUBLIC_DEPLOYMENTS.filter((each) => existsSync(join(ROOT, each)))) copy(join(ROOT, path), path);
+  for (const installed of withDependencies(NATIVE_PACKAGES)) {
+    copy(installed, relative(ROOT, installed), (file) => isNeeded(installed, file));
+  }
   cpSync(join(__dirname, "programs.README.md"), join(folder, "README.md"));
 
   // The scripts make the commands in the guides and in error messages work in the archive too.
@@ -36,6 +42,14 @@ export async function stagePrograms(folder: string): Promise<void> {
   const manifest = { name, version, private: true, license, engines, scripts };
   writeFileSync(join(folder, "package.json"), `${JSON.stringify(manifest, null, 2)}\n`);
   await recompress(join(folder, "dist/web"));
+}
+
+/** Returns false for a package's nested packages, and for what node-gyp leaves behind when it compiles an addon. */
+function isNeeded(packageFolder: string, file: string): boolean {
+  const [top] = relative(packageFolder, file).split(sep);
+  const isCompilerOutput = top === "build" && existsSync(join(packageFolder, "binding.gyp"));
+  if (isCompilerOutput) return file.endsWith(".node") || statSync(file).isDirectory();
+  return top !== "node_modules";
 }
 
 /** Returns the folders of the given packages and of all that they depend on, skipping those of other platforms. */

@@ -5,6 +5,7 @@ import {
   readdirSync,
   renameSync,
   rmSync,
+  statSync,
   utimesSync,
   writeFileSync,
 } from "node:fs";
@@ -19,6 +20,7 @@ describe("The build cache", () => {
   let target: CachedBuild;
   const write = (path: string, text: string): void => writeFileSync(join(root, path), text);
   const read = (path: string): string => readFileSync(join(root, path), "utf8");
+  const drafts = (): string[] => readdirSync(join(root, "dist")).filter((name) => name.startsWith("."));
 
   beforeEach(async () => {
     root = temporaryFolder("build-");
@@ -77,16 +79,54 @@ describe("The build cache", () => {
     const thrown = await buildIfStale({ ...target, build: () => Promise.reject(failure) }).catch((error) => error);
     expect(thrown).to.equal(failure);
     expect(read("dist/app/out.js")).to.equal("one");
-    expect(readdirSync(join(root, "dist"))).to.deep.equal(["app"]);
+    expect(drafts()).to.deep.equal([]);
     await buildIfStale(target);
     expect(read("dist/app/out.js")).to.equal("two");
   });
 
   it("builds again if a source is edited during the build", async () => {
     write("src/inner/a.ts", "two");
-    const build = (draft: string): Promise<void> => target.build(draft).then(() => write("src/inner/a.ts", "three"));
+    const build = async (draft: string): Promise<void> => {
+      await target.build(draft);
+      if (builds === 1) write("src/inner/a.ts", "three");
+    };
     await buildIfStale({ ...target, build });
     expect(read("dist/app/out.js")).to.equal("three");
+  });
+
+  it("builds again if a source is edited and restored during the build", async () => {
+    write("src/inner/a.ts", "two");
+    const changedAt = (): number => statSync(join(root, "src/inner/a.ts")).ctimeMs;
+    const before = changedAt();
+    const build = async (draft: string): Promise<void> => {
+      if (builds > 0) return target.build(draft);
+      // The file system's clock may tick only every few milliseconds.
+      do write("src/inner/a.ts", "stashed");
+      while (changedAt() === before);
+      await target.build(draft);
+      write("src/inner/a.ts", "two");
+    };
+    await buildIfStale({ ...target, build });
+    expect(read("dist/app/out.js")).to.equal("two");
+  });
+
+  it("leaves an earlier build unchanged for the programs that are running from it, and reuses it", async () => {
+    const earlier = await buildIfStale(target);
+    write("src/inner/a.ts", "two");
+    await buildIfStale(target);
+    expect(readFileSync(join(earlier, "out.js"), "utf8")).to.equal("one");
+    write("src/inner/a.ts", "one");
+    expect(await buildIfStale(target)).to.equal(earlier);
+    expect([builds, read("dist/app/out.js")]).to.deep.equal([1, "one"]);
+  });
+
+  it("keeps only the eight most recent builds", async () => {
+    for (let version = 0; version < 12; version++) {
+      write("src/inner/a.ts", `${version}`);
+      utimesSync(await buildIfStale(target), version, version);
+    }
+    expect(readdirSync(join(root, "dist")).filter((name) => name.startsWith("app-"))).to.have.lengthOf(8);
+    expect(read("dist/app/out.js")).to.equal("11");
   });
 
   it("gives up if the sources change during every build", async () => {
@@ -99,7 +139,7 @@ describe("The build cache", () => {
   it("leaves one complete output after concurrent builds", async () => {
     write("src/inner/a.ts", "two");
     await Promise.all([buildIfStale(target), buildIfStale(target), buildIfStale(target)]);
-    expect(readdirSync(join(root, "dist"))).to.deep.equal(["app"]);
+    expect(drafts()).to.deep.equal([]);
     expect(read("dist/app/out.js")).to.equal("two");
   });
 
@@ -108,6 +148,6 @@ describe("The build cache", () => {
     utimesSync(join(root, "dist/.app-killed"), 1, 1);
     write("src/inner/a.ts", "two");
     await buildIfStale(target);
-    expect(readdirSync(join(root, "dist"))).to.have.members([".app-running", "app"]);
+    expect(drafts()).to.deep.equal([".app-running"]);
   });
 });

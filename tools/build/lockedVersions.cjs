@@ -1,0 +1,19 @@
+const { existsSync, readFileSync } = require("node:fs");
+const { join } = require("node:path");
+
+const readJson = (path) => JSON.parse(readFileSync(path, "utf8"));
+
+/** See `lockedVersions.d.cts`. */
+function requireLockedVersions(root) {
+  for (const [folder, { version }] of Object.entries(readJson(join(root, "package-lock.json")).packages)) {
+    const manifest = join(root, folder, "package.json");
+    // Packages for other platforms are not installed, and the bundler reports any missing package that it needs.
+    if (folder === "" || !existsSync(manifest)) continue;
+    const installed = readJson(manifest).version.replace(/^v/, "");
+    if (installed !== version) {
+      throw new Error(`${folder} is at version ${installed}, but package-lock.json requires ${version}. Run "npm ci".`);
+    }
+  }
+}
+
+module.exports = { requireLockedVersions };
