@@ -1,10 +1,9 @@
-import "@nomicfoundation/hardhat-toolbox";
-import "hardhat-contract-sizer";
+// Loads @nomicfoundation/hardhat-toolbox, or the parts of it that this command needs.
+import { loadsEverything, requestedTask } from "./tools/hardhat/plugins";
 import { subtask, type HardhatUserConfig } from "hardhat/config";
 import {
   TASK_COMPILE_SOLIDITY_CHECK_ERRORS,
   TASK_COMPILE_SOLIDITY_GET_SOLC_BUILD,
-  TASK_TEST_GET_TEST_FILES,
 } from "hardhat/builtin-tasks/task-names";
 import type { NetworksUserConfig, SolcUserConfig } from "hardhat/types";
 import { version as solcVersion } from "solc/package.json";
@@ -20,9 +19,14 @@ import {
   type CodeSettings,
 } from "./tools/compiler/settings";
 import "./tools/compiler/threads";
-import { testFilesIn } from "./tools/testFiles";
-import { isLocalChain } from "./deploy/parameters";
-import "./tasks";
+import "./tools/coverage/coverageTask";
+import { resolveByCode } from "./tools/hardhat/gasReport";
+import { loadTasks } from "./tools/hardhat/loadTasks";
+import "./tools/hardhat/testTask";
+import { isLocalChain } from "./deploy/parameters/localChain";
+import { TASK_MODULES } from "./tasks";
+
+loadTasks(__dirname, TASK_MODULES, loadsEverything ? undefined : requestedTask);
 
 subtask(TASK_COMPILE_SOLIDITY_GET_SOLC_BUILD, async (args: { solcVersion: string }) => {
   if (args.solcVersion !== solcVersion) {
@@ -37,7 +41,7 @@ subtask(TASK_COMPILE_SOLIDITY_GET_SOLC_BUILD, async (args: { solcVersion: string
 });
 
 // solidity-coverage instruments the sources and would overwrite the main build: it gets folders of its own.
-const coverage = process.argv.includes("coverage") || process.env.SOLIDITY_COVERAGE === "true";
+const coverage = process.env.SOLIDITY_COVERAGE === "true";
 const buildRoot = coverage ? ".coverage/" : "";
 
 interface CompilerMessages {
@@ -58,11 +62,6 @@ if (!coverage) {
     },
   );
 }
-
-// Hardhat would load every file below test/ as a test, and takes no folders.
-subtask(TASK_TEST_GET_TEST_FILES, async ({ testFiles }: { testFiles: readonly string[] }, { config }) =>
-  testFilesIn(testFiles.length > 0 ? testFiles : [config.paths.tests]),
-);
 
 /** A variable that is set to nothing, as in a copy of .env.example, counts as absent. */
 const given = (value: string | undefined): string | undefined => (value === "" ? undefined : value);
@@ -98,18 +97,6 @@ const solc = (settings: CodeSettings): SolcUserConfig => ({
   settings,
 });
 
-/** Loaded by each process of a parallel test run. Hardhat comes first: its ts-node would replace an earlier tsx. */
-const workerModules = process.argv.includes("--parallel")
-  ? ["hardhat/register", ...["beforeTests", "workerChain"].map((name) => `${__dirname}/test/support/${name}.ts`)]
-  : [];
-
-// Workers inherit both. Tests make much short-lived garbage, and the allocator of Hardhat's chain would return freed
-// memory after 10 ms, to have it cleared again for the next call.
-if (workerModules.length > 0) {
-  process.execArgv.push("--max-semi-space-size=64");
-  Object.assign(process.env, { MIMALLOC_PURGE_DELAY: "2000" });
-}
-
 const reportsGas = process.env.npm_lifecycle_event === "gas" || process.env.REPORT_GAS === "true";
 
 const config: HardhatUserConfig = {
@@ -124,11 +111,13 @@ const config: HardhatUserConfig = {
   },
   // Types do not differ by what is measured.
   typechain: { outDir: "typechain-types", target: "ethers-v6", dontOverrideCompile: coverage },
-  gasReporter: { enabled: reportsGas, offline: true, excludeContracts: ["mocks/"] },
+  gasReporter: { enabled: reportsGas, offline: true, proxyResolver: resolveByCode },
+  etherscan: { apiKey: process.env.ETHERSCAN_API_KEY ?? "" },
+  sourcify: { enabled: false },
   contractSizer: { strict: true, except: ["mocks/"] },
   // Three files at a time, each worker with a chain of its own: one of them often waits for other processes. The time
   // limit ends what hangs; it measures nothing.
-  mocha: { timeout: 600_000, jobs: 3, require: workerModules },
+  mocha: { timeout: 600_000, jobs: 3 },
 };
 
 export default config;

@@ -2,6 +2,7 @@ import { id } from "ethers";
 import type { Rotation } from "../protocol/crosschain/header";
 import { sortSigners } from "../protocol/crosschain/quorum";
 import { EnvironmentReader, type Environment } from "./parameters/environment";
+import { isLocalChain } from "./parameters/localChain";
 import { readAccount } from "./parameters/accounts";
 import {
   COMMERCE_PARTS,
@@ -129,12 +130,7 @@ const LIVE = {
   pollMs: 500,
 } as const;
 
-/** Chain ids that the gateway, too, takes for local: no real value can be there. */
-const LOCAL_CHAIN_IDS: readonly bigint[] = [31_337n, 31_338n];
-
-export function isLocalChain(chainId: bigint): boolean {
-  return LOCAL_CHAIN_IDS.includes(chainId);
-}
+export { isLocalChain };
 
 export interface LocalChoice {
   readonly chainId: bigint;

@@ -1,13 +1,14 @@
 import { parseArgs } from "node:util";
 
-type Options<Defaults> = { readonly [Name in keyof Defaults]: Defaults[Name] extends boolean ? boolean : number };
+type Widened<Value> = Value extends boolean ? boolean : Value extends string ? string : number;
+type Options<Defaults> = { readonly [Name in keyof Defaults]: Widened<Defaults[Name]> };
 
 /**
  * Reads a command's arguments; prints the usage and exits with 1 if one is wrong.
- * @param defaults The options: `false` for a flag, else a whole number, for which `all` means no limit.
+ * @param defaults The options: `false` for a flag, a string for text, else a whole number, for which `all` means no limit.
  * @param known The subjects that may be named, in any number.
  */
-export function readArguments<Defaults extends Readonly<Record<string, number | boolean>>>(
+export function readArguments<Defaults extends Readonly<Record<string, number | boolean | string>>>(
   defaults: Defaults,
   known: readonly string[] = [],
 ): { readonly subjects: readonly string[]; readonly options: Options<Defaults> } {
@@ -18,13 +19,15 @@ export function readArguments<Defaults extends Readonly<Record<string, number | 
     const unknown = positionals.find((subject) => !known.includes(subject));
     if (unknown !== undefined) throw new RangeError(`${unknown} is unknown`);
     const given = Object.entries(values).map(([name, value]) => {
-      if (typeof value !== "string") return [name, value];
+      if (typeof value !== "string" || typeof defaults[name] === "string") return [name, value];
       if (!/^(\d+|all)$/.test(value)) throw new RangeError(`--${name} is ${value}: give a whole number`);
       return [name, value === "all" ? Infinity : Number(value)];
     });
     return { subjects: positionals, options: { ...defaults, ...Object.fromEntries(given) } as Options<Defaults> };
   } catch (error) {
-    const usage = entries.map(([name, value]) => (value === false ? `[--${name}]` : `[--${name} ${String(value)}]`));
+    const usage = entries.map(([name, value]) =>
+      value === false ? `[--${name}]` : `[--${name} ${String(value === "" ? "<text>" : value)}]`,
+    );
     if (known.length > 0) usage.unshift(`[${known.join("|")}]`);
     console.error(`${(error as Error).message}\narguments: ${usage.join(" ")}`);
     process.exit(1);

@@ -13,6 +13,8 @@ export interface PublishArgs extends BuildArgs {
   readonly rate: number;
 }
 
+export const DEFAULT_PUBLISH_ARGS: PublishArgs = { minutes: 5, rate: 2.5 };
+
 const POLL_MS = 3_000;
 const MINUTE_MS = 60_000;
 /** Explorer pages that show a chain's sources, by chain id. */
@@ -21,8 +23,18 @@ const PAGES: Readonly<Record<string, string>> = { "56": "https://bscscan.com", "
 export function withPublishParams(definition: ConfigurableTaskDefinition): ConfigurableTaskDefinition {
   return withCommonParams(definition)
     .addFlag("noCompile", "Take the contracts as they were compiled last")
-    .addOptionalParam("minutes", "How long to wait for the explorer's verdicts", 5, types.float)
-    .addOptionalParam("rate", "Calls a second that the key allows, at most; a free one three", 2.5, types.float);
+    .addOptionalParam(
+      "minutes",
+      "How long to wait for the explorer's verdicts",
+      DEFAULT_PUBLISH_ARGS.minutes,
+      types.float,
+    )
+    .addOptionalParam(
+      "rate",
+      "Calls a second that the key allows, at most; a free one three",
+      DEFAULT_PUBLISH_ARGS.rate,
+      types.float,
+    );
 }
 
 /** Publishes, lists what became of each, and refuses where one is not verified. */
@@ -60,7 +72,7 @@ export async function publish(
     const list = failed.map(({ name, reason }) => `${name}: ${reason}`);
     throw new TaskError(`${failed.length} of ${published.length} contracts are not verified:\n${list.join("\n")}`);
   }
-  say(`${published.length} contracts are verified`);
+  say(published.length === 1 ? "1 contract is verified" : `${published.length} contracts are verified`);
   await session.said();
   return published;
 }

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { byContract, byModule, percent, total } from "../../tools/coverage/figures";
 import { compared, gapsOf } from "../../tools/coverage/gaps";
 import type { Coverage, SourceCoverage } from "../../tools/coverage/istanbul";
-import { testsOf } from "../../tools/coverage/plan";
+import { testsMatching, testsOf } from "../../tools/coverage/plan";
 import { documented, snapshotOf, tables } from "../../tools/coverage/snapshot";
 
 const SOURCE = "contracts/module/Thing.sol";
@@ -92,5 +92,21 @@ describe("coverage of the contracts", () => {
     ]) {
       expect(files).not.to.include(file);
     }
+  });
+});
+
+describe("The tests that --testfiles selects", () => {
+  const root = process.cwd();
+  const all = testsOf(root).filter((file) => file.startsWith("test/contracts/staking/"));
+
+  it("are named by a file, a folder or a glob", () => {
+    expect(testsMatching(root, `./${all[0]}`)).to.deep.equal([all[0]]);
+    for (const pattern of ["test/contracts/staking/", `${root}/test/contracts/staking`, "test/*/staking/**/*.ts"])
+      expect(testsMatching(root, pattern), pattern).to.deep.equal(all);
+  });
+
+  it("are only those of the contracts' modules", () => {
+    for (const pattern of ["test/deploy/preflight.test.ts", "test/contracts/stak", "test/sdk/**/*.ts"])
+      expect(() => testsMatching(root, pattern), pattern).to.throw(RangeError);
   });
 });

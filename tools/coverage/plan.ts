@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { join, posix, relative, resolve } from "node:path";
 
 /** Folders of `contracts` without production code. */
 const UNMEASURED: readonly string[] = ["mocks", "access"];
@@ -30,4 +30,22 @@ export function testsOf(root: string): readonly string[] {
     )
     .filter((file) => file.endsWith(".test.ts"))
     .sort();
+}
+
+/**
+ * Returns the modules' tests that match a file, a folder or a glob. Throws a RangeError if there are none.
+ *
+ * @param pattern A path relative to `root`, or an absolute one.
+ */
+export function testsMatching(root: string, pattern: string): readonly string[] {
+  const path = relative(root, resolve(root, pattern)).replaceAll("\\", "/");
+  const isGlob = /[*?[{]/.test(path);
+  const tests = testsOf(root).filter((file) =>
+    isGlob ? posix.matchesGlob(file, path) : `${file}/`.startsWith(`${path}/`),
+  );
+  if (tests.length > 0) return tests;
+  throw new RangeError(
+    `--testfiles ${pattern} matches no test in test/contracts/<module>. Only those tests can measure coverage, because ` +
+      "instrumented contracts exceed the size and gas limits that other tests rely on.",
+  );
 }

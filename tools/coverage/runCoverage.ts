@@ -8,7 +8,7 @@ import { readArguments } from "../arguments";
 import { LEAST, byContract, percent } from "./figures";
 import { compared, gapsOf, type Gap } from "./gaps";
 import { createApi, instrument, type Instrumented } from "./istanbul";
-import { SHARED, modulesOf, testsOf } from "./plan";
+import { SHARED, modulesOf, testsMatching, testsOf } from "./plan";
 import type { Progress } from "./reporter";
 import { documented, snapshotOf, tables, type CoverageSnapshot } from "./snapshot";
 import { UNREACHED } from "./unreached";
@@ -17,7 +17,8 @@ import { UNREACHED } from "./unreached";
  * Measures the tests' coverage of the production contracts, prints it by module, and writes `tools/snapshots/coverage.json`
  * and the tables of `docs/COVERAGE.md`. Exits with 1 if a test fails, if the total is below `LEAST`, or if the gaps
  * differ from those explained in `unreached.ts`. With a module as its argument it measures that one by its own tests,
- * and keeps the last figures of the others. `--jobs` sets the number of processes at a time.
+ * and keeps the last figures of the others. `--jobs` sets the number of processes at a time. `--testfiles` runs only
+ * the tests that match a file, a folder or a glob. Such a run reports what they cover, but checks and records no figures.
  */
 const ROOT = resolve(__dirname, "../..");
 const SNAPSHOT = join(ROOT, "tools/snapshots/coverage.json");
@@ -71,14 +72,17 @@ function shown({ source, function: name, text, way }: Gap): string {
 }
 
 async function main(): Promise<void> {
-  const { subjects: modules, options } = readArguments({ jobs: 2 }, modulesOf(ROOT));
+  const { subjects: modules, options } = readArguments({ jobs: 2, testfiles: "" }, modulesOf(ROOT));
   const ofModule = (path: string): boolean =>
     modules.length === 0 || (modules.includes(path.split("/")[0] as string) && !SHARED.includes(path));
+
+  const isPartial = options.testfiles !== "";
+  const selected = isPartial ? testsMatching(ROOT, options.testfiles) : testsOf(ROOT);
+  const files = selected.filter((file) => ofModule(file.replace(/^test\/contracts\//, "")));
 
   console.log("instrumenting and compiling the contracts");
   const api = createApi();
   const instrumented = instrument(api);
-  const files = testsOf(ROOT).filter((file) => ofModule(file.replace(/^test\/contracts\//, "")));
   const { tests, failures, peakKilobytes } = await measure(files, Math.max(options.jobs, 1), instrumented);
   api.setInstrumentationData(instrumented.counters);
   await api.report(join(ROOT, "coverage"));
@@ -87,6 +91,15 @@ async function main(): Promise<void> {
       .map(([path, source]) => [relative(ROOT, path).replaceAll("\\", "/"), source] as const)
       .filter(([source]) => ofModule(source.replace(/^contracts\//, ""))),
   );
+  const summary = `${tests} tests in ${seconds()} s, ${failures} failed; coverage/index.html shows every line`;
+  if (isPartial) {
+    const reached = Object.entries(coverage).filter(([, { l: lines }]) => Object.values(lines).some(Boolean));
+    for (const [source, { lines, branches }] of Object.entries(byContract(Object.fromEntries(reached))))
+      console.log(`${source}: ${percent(lines)} % of lines, ${percent(branches)} % of branches`);
+    console.log(summary);
+    if (failures > 0) process.exitCode = 1;
+    return;
+  }
   const textOf = (source: string): string => readFileSync(join(ROOT, source), "utf8");
   const reasons = UNREACHED.filter(({ source }) => ofModule(source));
   const { explained, unexplained, closed } = compared(gapsOf(coverage, textOf), reasons);
@@ -99,7 +112,7 @@ async function main(): Promise<void> {
   for (const what of below) console.error(`${what}: ${percent(snapshot.total[what])} %, below ${LEAST[what]} %`);
   console.log(`${percent(snapshot.total.lines)} % of lines, ${percent(snapshot.total.branches)} % of branches`);
   console.log(`peak memory of a process: ${Math.round(peakKilobytes / 1_024)} MB`);
-  console.log(`${tests} tests in ${seconds()} s, ${failures} failed; coverage/index.html shows every line`);
+  console.log(summary);
 
   const bad = failures + unexplained.length + closed.length + below.length > 0;
   if (bad) process.exitCode = 1;
@@ -123,6 +136,6 @@ async function record({ contracts }: CoverageSnapshot, isMeasured: (source: stri
 }
 
 main().catch((error: unknown) => {
-  console.error(error);
+  console.error(error instanceof RangeError ? error.message : error);
   process.exitCode = 1;
 });

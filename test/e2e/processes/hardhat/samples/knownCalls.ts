@@ -1,0 +1,37 @@
+import { setCode, takeSnapshot } from "@nomicfoundation/hardhat-network-helpers";
+import { ethers } from "hardhat";
+import { deployHome } from "../../../../support/scenes/deployment";
+
+// Run by `gasReport.test.ts`, which expects each of these calls under its contract in the gas table.
+
+describe("Known calls", () => {
+  it("go to contracts that the CREATE2 proxy has deployed, and whose functions other contracts have too", async () => {
+    const { contracts } = (await deployHome()).record;
+    const cos = await ethers.getContractAt("COSToken", contracts.COSToken!.address);
+    const cosStaking = await ethers.getContractAt("COSStaking", contracts.COSStaking!.address);
+    const nodeStaking = await ethers.getContractAt("NodeStaking", contracts.NodeStaking!.address);
+    await cos.approve(cosStaking, 1);
+    await cosStaking.delegate(nodeStaking);
+    await cosStaking.poke(1);
+    await nodeStaking.poke(1);
+  });
+
+  it("go to two contracts that have the same address, one after the other", async () => {
+    const snapshot = await takeSnapshot();
+    const hostile = await ethers.deployContract("HostileERC20Mock");
+    await hostile.approve(hostile, 1);
+    await snapshot.restore();
+    const hooked = await ethers.deployContract("HookedERC20Mock");
+    await hooked.approve(hooked, 1);
+  });
+
+  it("go to a contract that is not part of the build", async () => {
+    const address = `0x${"77".repeat(20)}`;
+    await setCode(address, "0x00");
+    await (await ethers.getContractAt("COSToken", address)).approve(address, 1);
+  });
+
+  it("deploy a factory, which contains the code of another contract", async () => {
+    await ethers.deployContract("VestingFactory");
+  });
+});

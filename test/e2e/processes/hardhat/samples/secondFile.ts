@@ -1,0 +1,14 @@
+import { time } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+
+// Run by `testTask.test.ts`, after `firstFile.ts`.
+
+describe("The second file", () => {
+  let start: Date;
+  before(async () => (start = new Date(1_000 * (await time.latest()))));
+
+  it("starts on a new chain, on a Friday at 01:10, before its own hooks run", () => {
+    expect(start.getUTCFullYear()).to.be.at.most(new Date().getUTCFullYear() + 1);
+    expect(start.toUTCString()).to.match(/^Fri, .* 01:10:00/);
+  });
+});
