@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, sep } from "node:path";
 import { task } from "hardhat/config";
@@ -59,6 +59,8 @@ function buildCatalog(root: string, modules: readonly string[]): Catalog {
 }
 
 function writeCatalog(file: string, catalog: Catalog): void {
+  // A file that was saved while this process ran may have been loaded with other contents than those in the hash.
+  if (catalog.inputs.some((input) => existsSync(input) && statSync(input).mtimeMs >= performance.timeOrigin)) return;
   try {
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, JSON.stringify(catalog));

@@ -26,9 +26,11 @@ describe("REPORT_GAS=true npx hardhat test", () => {
     expect(code, output).to.equal(0);
     const { methods, deployments } = parseGasTable(output);
     expect(
-      methods.filter((method) => /\.(approve|delegate|poke)$/.test(method)),
+      methods.filter((method) => /\.(approve|delegate|poke|transfer)$/.test(method)),
       output,
     ).to.have.members([
+      // The deployment makes this call.
+      "Vault.approve",
       "COSToken.approve",
       "COSStaking.delegate",
       "COSStaking.poke",

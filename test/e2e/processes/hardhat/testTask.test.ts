@@ -1,10 +1,39 @@
-import { join } from "node:path";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { expect } from "chai";
 import { hardhat } from "../../../support/processes/commandLine";
+import { temporaryFolder } from "../../../support/temporaryFolder";
 
 const SAMPLES = ["firstFile.ts", "secondFile.ts"].map((file) => join(__dirname, "samples", file));
 
+/** Writes a configuration that is the project's, except that it has only two tests. Returns its path. */
+function writeSmallConfig(): string {
+  const [root, tests] = [resolve(__dirname, "../../../.."), temporaryFolder("tests-")];
+  for (const name of ["contracts", "services"]) {
+    const mode = 'process.send === undefined ? "serial" : "parallel"';
+    mkdirSync(join(tests, name));
+    writeFileSync(join(tests, name, "one.test.ts"), `describe("${name}", () => it("${name} " + (${mode}), () => {}));`);
+  }
+  const config = `import config from ${JSON.stringify(join(root, "hardhat.config"))};
+    export default { ...config, paths: ${JSON.stringify({ root, tests })} };`;
+  writeFileSync(join(tests, "hardhat.config.ts"), config);
+  return join(tests, "hardhat.config.ts");
+}
+
 describe("npx hardhat test", () => {
+  const runBare = (REPORT_GAS: string) =>
+    hardhat(["--config", writeSmallConfig(), "test", "--no-compile"], { REPORT_GAS });
+
+  it("runs all tests in parallel if no file is named", async () => {
+    const { output } = await runBare("");
+    expect(output).to.contain("contracts parallel").and.contain("services parallel");
+  });
+
+  it("runs the contracts' tests in one process if it reports gas", async () => {
+    const { output } = await runBare("true");
+    expect(output).to.contain("contracts serial").and.contain("1 passing").and.contain("Methods");
+  });
+
   for (const [mode, flags] of Object.entries({ serial: [], parallel: ["--parallel"] })) {
     it(`runs the root hooks before each file of a ${mode} run`, async () => {
       const { code, output } = await hardhat(["test", "--no-compile", ...flags, ...SAMPLES], {});

@@ -28,7 +28,7 @@ describe("Known calls", () => {
   it("go to a contract that is not part of the build", async () => {
     const address = `0x${"77".repeat(20)}`;
     await setCode(address, "0x00");
-    await (await ethers.getContractAt("COSToken", address)).approve(address, 1);
+    await (await ethers.getContractAt("COSToken", address)).transfer(address, 1);
   });
 
   it("deploy a factory, which contains the code of another contract", async () => {
