@@ -27,7 +27,7 @@ export interface RelayerProcess {
   stop(): Promise<void>;
   /** Kills it at once, as a power loss would. */
   kill(): Promise<void>;
-  /** Pauses or resumes it; without effect if it does not run. */
+  /** Pauses or resumes it; without effect if it does not run. Windows does not support this. */
   signal(name: "SIGSTOP" | "SIGCONT"): void;
   isRunning(): boolean;
   /** Folder with its log. */

@@ -10,7 +10,7 @@ import {
   type Signer,
 } from "ethers";
 import { GAME_REGISTRY } from "../protocol/abi/gameRegistry";
-import { anvilInstalled, nodeRpc, startAnvil, startHardhatNode } from "../devnet/nodes/nodes";
+import { nodeRpc, startHardhatNode } from "../devnet/nodes/nodes";
 import { SAMPLE_CALL_GAS } from "../protocol/game/sampleCallGas";
 import { ReceiptProvider } from "../sdk/chain/receiptProvider";
 
@@ -47,10 +47,9 @@ export function providerOf(rpc: string): JsonRpcProvider {
   return new ReceiptProvider(rpc, undefined, { batchMaxCount: 1, cacheTimeout: -1, pollingInterval: 50 });
 }
 
-/** Starts a local node: anvil where it is installed, else Hardhat's. */
+/** Starts Hardhat's node and deploys the contracts. */
 export async function startLocalChain(): Promise<LocalChain> {
-  const start = anvilInstalled() ? startAnvil : startHardhatNode;
-  const node = await start({ chainId: CHAIN_ID });
+  const node = await startHardhatNode({ chainId: CHAIN_ID });
   const rpc = node.url;
   const provider = providerOf(rpc);
   return {

@@ -45,6 +45,13 @@ interface Call {
 
 const KEY_METHODS: ReadonlySet<string> = new Set(["eth_sendTransaction", "eth_signTransaction", "eth_sign"]);
 const CONTROL_METHOD = /^(anvil|evm|hardhat)_/;
+/** Error codes for an unknown method: the one of JSON-RPC, and the one that Hardhat's node uses. */
+const UNKNOWN_METHOD_CODES: readonly number[] = [-32_601, -32_004];
+/** Hardhat's node cannot look up a pending transaction by nonce, so it detects these cases instead of `Pool`. */
+const POOL_ERRORS: readonly (readonly [ofHardhat: string, ofBsc: string])[] = [
+  ["Known transaction", "already known"],
+  ["Replacement transaction underpriced", "replacement transaction underpriced"],
+];
 const FOLLOW_MS = 100;
 /** Poll interval while blobs wait, which the node needs before its next block. */
 const FOLLOW_BLOBS_MS = 20;
@@ -198,6 +205,8 @@ export class BscEndpoint {
 /** Throws the node's refusal in BSC's words; ignores errors that are worded alike on all nodes. */
 function throwRefusal(answer: string, method: string): void {
   const { error } = JSON.parse(answer) as { readonly error?: { readonly code: number; readonly message: string } };
-  if (error?.code === -32_601) throw methodNotFound(method);
-  if (error !== undefined && method === "eth_sendRawTransaction") throw new RpcFailure(error.message);
+  if (error === undefined) return;
+  if (UNKNOWN_METHOD_CODES.includes(error.code)) throw methodNotFound(method);
+  if (method !== "eth_sendRawTransaction") return;
+  throw new RpcFailure(POOL_ERRORS.find(([ofHardhat]) => error.message.startsWith(ofHardhat))?.[1] ?? error.message);
 }

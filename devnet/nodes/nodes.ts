@@ -1,12 +1,14 @@
-import { spawn, spawnSync, type ChildProcess } from "node:child_process";
+import { spawn, type ChildProcess } from "node:child_process";
 import { randomInt } from "node:crypto";
 import { once } from "node:events";
-import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
-import { dirname, join, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import type { HardhatNetworkUserConfig } from "hardhat/types";
 import { endWithParent } from "../endWithParent";
+import { findAnvil } from "./findAnvil";
 
 /** A node process, which the caller must stop. Its accounts are those of the usual test mnemonic. */
 export interface LocalNode {
@@ -27,6 +29,13 @@ export interface NodeOptions {
   readonly hardfork?: string;
 }
 
+export interface HardhatNodeOptions extends NodeOptions {
+  /** Base fee of the first block, in wei. If it is 0, as on BSC, it stays 0 while blocks are less than half full. */
+  readonly baseFee?: number;
+  /** Additional settings for Hardhat's network, such as `blockGasLimit`. */
+  readonly network?: HardhatNetworkUserConfig;
+}
+
 export interface AnvilOptions extends NodeOptions {
   /** Blocks per epoch: `finalized` trails `latest` by two epochs. */
   readonly slotsInAnEpoch?: number;
@@ -38,6 +47,10 @@ export interface AnvilOptions extends NodeOptions {
 const START_TIMEOUT_MS = 120_000;
 /** Anvil's own limit. Each file has the whole state of a block: 2 MB, with all contracts. */
 const MOST_STATE_FILES = 3_600;
+/** Matches the errors of Node, and of anvil on Linux, macOS and Windows. */
+const PORT_IN_USE = /address already in use|os error 10048/i;
+/** Exit code of a Windows process that was ended with Ctrl-C. */
+const WINDOWS_CTRL_C = 0xc000013a;
 const REPOSITORY = resolve(__dirname, "../..");
 
 /** Ports below those that a system gives to outgoing connections, any of which could take one before its server listens. */
@@ -62,16 +75,6 @@ async function probe(port: number, host: string): Promise<string | undefined> {
     async () => void (await once(server.close(), "close")),
     ({ code }: NodeJS.ErrnoException) => code,
   );
-}
-
-/** Returns the path of the packaged anvil, else of one on the PATH. */
-export function anvilPath(): string {
-  const packaged = join(REPOSITORY, "node_modules/@foundry-rs/anvil-linux-amd64/bin/anvil");
-  return existsSync(packaged) ? packaged : "anvil";
-}
-
-export function anvilInstalled(): boolean {
-  return spawnSync(anvilPath(), ["--version"]).status === 0;
 }
 
 export async function nodeRpc<Result = unknown>(
@@ -126,7 +129,7 @@ async function start(
   await untilReady(url, child, () => errors);
   // Otherwise its callers see only closed connections.
   child.once("close", (code, signal) => {
-    if (!child.killed && signal !== "SIGINT") {
+    if (!child.killed && signal !== "SIGINT" && code !== WINDOWS_CTRL_C) {
       process.stderr.write(`the node at ${url} ended with ${signal ?? `code ${code}`}: ${errors}\n`);
     }
   });
@@ -145,9 +148,23 @@ async function start(
   };
 }
 
-/** @param attempts Another process may take the free port before anvil listens. */
-export async function startAnvil(options: AnvilOptions, attempts = 3): Promise<LocalNode> {
-  const port = await freePort();
+/** Starts a node on a free port, and tries another port if a different process takes that one first. */
+async function onFreePort(startOn: (port: number) => Promise<LocalNode>, attempts = 3): Promise<LocalNode> {
+  return startOn(await freePort()).catch((error: Error) =>
+    attempts > 1 && PORT_IN_USE.test(error.message) ? onFreePort(startOn, attempts - 1) : Promise.reject(error),
+  );
+}
+
+/**
+ * Starts Foundry's anvil. Use it only for what Hardhat's node cannot do, such as blob transactions and `anvil_reorg`,
+ * because anvil is an optional dependency. Throws with installation instructions if it is missing.
+ */
+export async function startAnvil(options: AnvilOptions): Promise<LocalNode> {
+  const program = findAnvil();
+  return onFreePort((port) => startAnvilOn(port, program, options));
+}
+
+function startAnvilOn(port: number, program: string, options: AnvilOptions): Promise<LocalNode> {
   const args = ["--silent", "--port", `${port}`, "--chain-id", `${options.chainId}`];
   args.push("--hardfork", options.hardfork ?? "prague");
   if (options.blockTime !== undefined) args.push("--block-time", `${options.blockTime}`);
@@ -158,11 +175,7 @@ export async function startAnvil(options: AnvilOptions, attempts = 3): Promise<L
   // Twice as many, because a reader's head may lag.
   const files = Math.min(2 * (options.keptStates ?? Infinity), MOST_STATE_FILES);
   args.push("--cache-path", states, "--max-persisted-states", `${files}`, ...(options.args ?? []));
-  return start(anvilPath(), args, port, options.chainId, {}, cleanUp).catch((error: Error) =>
-    attempts > 1 && /address already in use/i.test(error.message)
-      ? startAnvil(options, attempts - 1)
-      : Promise.reject(error),
-  );
+  return start(program, args, port, options.chainId, {}, cleanUp);
 }
 
 /**
@@ -184,28 +197,17 @@ export async function betweenBlocks<Result>(
   }
 }
 
-/**
- * Starts `hardhat node`, in about two seconds. Its `finalized` equals `latest`. Its log stays on, unread: without it the
- * node aborts at an `evm_mine` of an empty block, if the last one was empty too and a timed block had a transaction.
- */
-export async function startHardhatNode(options: NodeOptions & { readonly baseFee?: number }): Promise<LocalNode> {
-  const port = await freePort();
-  const cli = join(dirname(require.resolve("hardhat/package.json")), "internal/cli/cli.js");
-  const config = join(REPOSITORY, "devnet/nodes/hardhatNode.config.cjs");
-  return start(
-    process.execPath,
-    [cli, "--config", config, "node", "--hostname", "127.0.0.1", "--port", `${port}`],
-    port,
-    options.chainId,
-    {
-      NODE_CHAIN_ID: `${options.chainId}`,
-      NODE_HARDFORK: options.hardfork ?? "prague",
-      NODE_BLOCK_MS: options.blockTime === undefined ? "" : `${Math.round(options.blockTime * 1000)}`,
-      NODE_BASE_FEE: `${options.baseFee ?? ""}`,
-      HARDHAT_DISABLE_TELEMETRY_PROMPT: "true",
-      // Overrides the parent's network.
+/** Starts Hardhat's node, which runs on every supported platform. Its `finalized` block is always the latest one. */
+export function startHardhatNode(options: HardhatNodeOptions): Promise<LocalNode> {
+  const folder = join(REPOSITORY, "devnet/nodes");
+  return onFreePort((port) =>
+    start(process.execPath, [join(folder, "hardhatNode.cjs"), `${port}`], port, options.chainId, {
+      HARDHAT_NODE_OPTIONS: JSON.stringify(options),
+      // By default, the EVM's allocator returns freed memory after 10 ms, and has to clear it again for the next call.
+      MIMALLOC_PURGE_DELAY: "2000",
+      // These override the settings of a parent process that runs Hardhat itself.
       HARDHAT_NETWORK: "hardhat",
-      HARDHAT_CONFIG: config,
-    },
+      HARDHAT_CONFIG: join(folder, "hardhatNode.config.cjs"),
+    }),
   );
 }

@@ -1,4 +1,4 @@
-import { relative } from "node:path";
+import { relative, sep } from "node:path";
 import type { LocalChain, LocalNetwork } from "../network";
 import { summarize, type ObservedDelivery } from "./observer";
 import type { Exchange } from "./traffic";
@@ -54,7 +54,7 @@ export async function renderView(
     "",
     ...exchanges.slice(-RECENT).map(renderExchange),
     "",
-    `In another terminal, from this folder:  . ${relative(process.cwd(), environment)}`,
+    `In another terminal, from this folder:  . ${relative(process.cwd(), environment).replaceAll(sep, "/")}`,
     "and tasks find the home chain and layer 2 by --network localhost, the other chain by --network custom",
     "",
     "… sent  → executed  ✓ acknowledged  ✗ failed on the target  ↩ reclaimed on the source      Ctrl-C stops",

@@ -48,6 +48,8 @@ async function readText(path: string, what: string): Promise<string> {
 
 /** Warns if users other than the owner may read a file. */
 async function warnIfShared(path: string, options: KeyOptions): Promise<void> {
+  // Windows uses access control lists instead of modes, and Node reports every file there as readable by everyone.
+  if (process.platform === "win32") return;
   const { mode } = await stat(path);
   if ((mode & 0o077) !== 0) options.warn("other users may read this file: chmod 600", { path });
 }

@@ -22,6 +22,9 @@ export function whyNot(what: "read" | "write", path: string): string | undefined
     if ((error as NodeJS.ErrnoException).code === "EROFS") return `${there} is on a read-only disk: mount it writable`;
     const { uid } = statSync(there);
     const own = process.getuid?.();
+    // Windows has no numeric users, and no chmod or chown.
+    if (own === undefined)
+      return `this process may not ${what} ${there}: check its permissions and read-only attribute`;
     if (uid === own)
       return `${there} may not be ${what === "read" ? "read" : "written"} by its own user: chmod u+rw ${there}`;
     const remedy = what === "read" ? "" : `, or change its owner (chown ${own} ${there})`;

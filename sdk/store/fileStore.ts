@@ -1,10 +1,11 @@
 import { writeSync } from "node:fs";
-import { mkdir, open, readFile, rename, type FileHandle } from "node:fs/promises";
+import { mkdir, open, readFile, rename, truncate, type FileHandle } from "node:fs/promises";
 import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { SdkError } from "../errors";
 import { FolderLock } from "./folderLock";
 import type { StateStore } from "./stateStore";
+import { syncFolder } from "./syncFolder";
 
 const JOURNAL = "channels.journal";
 const LOCK = "lock";
@@ -53,8 +54,9 @@ export class FileStore implements StateStore {
     try {
       const { records, bytes, batches } = await readJournal(join(folder, JOURNAL));
       const journal = await open(join(folder, JOURNAL), "a");
-      // Cuts off a write torn by a crash: lines after it would be unreadable.
-      await journal.truncate(bytes);
+      // Cuts off a write torn by a crash: lines after it would be unreadable. This uses the path, because Windows does
+      // not truncate a file through a handle that was opened for appending.
+      await truncate(join(folder, JOURNAL), bytes);
       await journal.datasync();
       await syncFolder(folder);
       const { durability = "power", compactAboveBytes = COMPACT_ABOVE_BYTES } = options;
@@ -135,9 +137,10 @@ export class FileStore implements StateStore {
     await fresh.writeFile(data);
     await fresh.datasync();
     await fresh.close();
+    // Windows does not replace a file that is open.
+    await this.journal.close();
     await rename(`${path}.new`, path);
     await syncFolder(this.folder);
-    await this.journal.close();
     this.journal = await open(path, "a");
     this.bytes = data.length;
   }
@@ -200,11 +203,4 @@ async function readJournal(path: string): Promise<Journal> {
     bytes = start;
   }
   return { records, bytes, batches };
-}
-
-/** Flushes a folder: only then is a new or renamed file in it durable. */
-async function syncFolder(folder: string): Promise<void> {
-  const handle = await open(folder, "r");
-  await handle.sync();
-  await handle.close();
 }

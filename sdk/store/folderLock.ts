@@ -1,6 +1,6 @@
-import { randomBytes } from "node:crypto";
+import { createHash, randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { link, rm, symlink } from "node:fs/promises";
+import { link, realpath, rm, symlink } from "node:fs/promises";
 import { connect, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
@@ -16,18 +16,25 @@ type Found = "held" | "left" | "none";
 /**
  * An exclusive lock: a listening socket at a path. The kernel closes it however its process ends, and knows it in every
  * container that shares the folder. So a lock that answers is held, and any other is left over.
+ *
+ * Node has no such sockets on Windows. There, the lock is a named pipe, which disappears together with its process.
  */
 export class FolderLock {
   private constructor(
-    private readonly path: string,
+    /** The socket's file. A named pipe has none. */
+    private readonly path: string | undefined,
     private readonly server: Server,
   ) {}
 
   /** Takes the lock at a path; undefined if a running process holds it or is about to take it. */
   static async take(path: string): Promise<FolderLock | undefined> {
+    if (process.platform === "win32") {
+      const pipe = await listenOnPipe(path);
+      return pipe && new FolderLock(undefined, pipe);
+    }
     // It listens before it has the lock's name: otherwise another process could find it silent.
     const draft = `${path}.${randomBytes(4).toString("hex")}`;
-    const server = await listen(draft);
+    const server = await atShortPath(draft, listen);
     const lock = new FolderLock(path, server);
     try {
       while (!(await isLinked(draft, path))) {
@@ -47,7 +54,7 @@ export class FolderLock {
   }
 
   async release(): Promise<void> {
-    await rm(this.path, { force: true });
+    if (this.path !== undefined) await rm(this.path, { force: true });
     this.server.close();
   }
 }
@@ -78,12 +85,21 @@ async function isLinked(draft: string, path: string): Promise<boolean> {
 
 async function listen(path: string): Promise<Server> {
   const server = createServer((socket) => socket.destroy());
-  await atShortPath(path, async (short) => {
-    server.listen({ path: short, exclusive: true });
-    await once(server, "listening");
-  });
+  await once(server.listen({ path, exclusive: true }), "listening");
   // The lock alone keeps no process alive.
   return server.unref();
+}
+
+/** Listens on the Windows named pipe that stands for a path. Returns undefined if the pipe already has a server. */
+async function listenOnPipe(path: string): Promise<Server | undefined> {
+  // Every spelling of a path must lead to the same pipe.
+  const canonical = join(await realpath(dirname(path)), basename(path)).toLowerCase();
+  try {
+    return await listen(`\\\\.\\pipe\\cos-${createHash("sha256").update(canonical).digest("hex")}`);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "EADDRINUSE") return undefined;
+    throw error;
+  }
 }
 
 /** Asks at a path whether a process has the lock. */
@@ -106,7 +122,10 @@ function look(path: string): Promise<Found> {
 /** Calls `use` with a path that a socket can have: a longer one by a link to its folder. */
 async function atShortPath<Result>(path: string, use: (short: string) => Promise<Result>): Promise<Result> {
   if (Buffer.byteLength(path) <= MAX_PATH_BYTES) return use(path);
-  const alias = join(tmpdir(), `cos-${randomBytes(8).toString("hex")}`);
+  const name = `cos-${randomBytes(8).toString("hex")}`;
+  // On macOS, the path of the user's temporary folder alone takes half of the limit.
+  const fits = Buffer.byteLength(join(tmpdir(), name, basename(path))) <= MAX_PATH_BYTES;
+  const alias = join(fits ? tmpdir() : "/tmp", name);
   await symlink(resolve(dirname(path)), alias);
   try {
     return await use(join(alias, basename(path)));

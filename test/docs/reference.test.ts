@@ -12,7 +12,7 @@ const FOLDER = join(REPOSITORY, "docs/reference");
 function referenceTo(sources: Readonly<Record<string, string>>, threatModel = "") {
   const root = temporaryFolder("reference-");
   mkdirSync(join(root, "contracts/module"), { recursive: true });
-  symlinkSync(join(REPOSITORY, "node_modules"), join(root, "node_modules"));
+  symlinkSync(join(REPOSITORY, "node_modules"), join(root, "node_modules"), "junction");
   for (const [name, text] of Object.entries(sources)) {
     writeFileSync(
       join(root, `contracts/module/${name}.sol`),

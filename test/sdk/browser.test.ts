@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { builtinModules } from "node:module";
-import { join, relative } from "node:path";
+import { join, relative, sep } from "node:path";
 import { expect } from "chai";
 import { build, type Plugin } from "esbuild";
 
@@ -10,6 +10,7 @@ const NODE_ONLY: ReadonlySet<string> = new Set([
   "keys/nativeSignatures.ts",
   "store/fileStore.ts",
   "store/folderLock.ts",
+  "store/syncFolder.ts",
   "transport/webSocketServer.ts",
 ]);
 /** Import path of those modules in the package. */
@@ -19,7 +20,7 @@ const NODE_ENTRY = "exports/node.ts";
 const OTHERS = /^(rules\/engine\/assembly|command|template)\//;
 
 function sources(): string[] {
-  const files = readdirSync(SDK, { recursive: true, encoding: "utf8" });
+  const files = readdirSync(SDK, { recursive: true, encoding: "utf8" }).map((file) => file.replaceAll(sep, "/"));
   return files.filter((file) => file.endsWith(".ts") && !OTHERS.test(file)).sort();
 }
 
@@ -72,7 +73,7 @@ describe("the SDK in a browser", () => {
 
   it("says in its README which files need Node", () => {
     const [, named = ""] =
-      /only\s+four files need Node: ([^.]*)\./.exec(readFileSync(join(SDK, "README.md"), "utf8")) ?? [];
+      /only\s+five files need Node: ([^.]*)\./.exec(readFileSync(join(SDK, "README.md"), "utf8")) ?? [];
     expect([...named.matchAll(/`([^`]+)`/g)].map(([, file]) => `${file}.ts`)).to.deep.equal([...NODE_ONLY]);
   });
 

@@ -17,19 +17,29 @@ const FAILING = `
   });
 `;
 
+const STARTING_ANVIL = `
+  const { startAnvil } = require(${JSON.stringify(join(__dirname, "../../devnet/nodes/nodes.ts"))});
+  describe("a file", () => it("starts anvil", async () => (await startAnvil({ chainId: 1 })).stop()));
+`;
+
+/** Runs a test file as `npm test` does, and returns the report. */
+function runInParallel(source: string): string {
+  const file = join(temporaryFolder("failing-"), "failing.cjs");
+  writeFileSync(file, source);
+  const args = [
+    ...[require.resolve("mocha/bin/mocha.js"), "--parallel", "--jobs", "2", "--no-color"],
+    ...["--require", require.resolve("tsx/cjs"), "--require", join(__dirname, "beforeTests.ts"), file],
+  ];
+  return spawnSync(process.execPath, args, { encoding: "utf8", env: { ...process.env, FORBID_ANVIL: "" } }).stdout;
+}
+
 describe("a parallel test run", () => {
+  it("fails a test outside test/e2e that starts anvil", () => {
+    expect(runInParallel(STARTING_ANVIL)).to.include("1 failing").and.include("FORBID_ANVIL");
+  });
+
   it("names the tests and hooks whose errors hold a bigint, and keeps the other results of their file", () => {
-    const folder = temporaryFolder("failing-");
-    writeFileSync(join(folder, "failing.cjs"), FAILING);
-    const { stdout } = spawnSync(
-      process.execPath,
-      [
-        ...[require.resolve("mocha/bin/mocha.js"), "--parallel", "--jobs", "2", "--no-color"],
-        ...["--require", require.resolve("tsx/cjs"), "--require", join(__dirname, "beforeTests.ts")],
-        join(folder, "failing.cjs"),
-      ],
-      { encoding: "utf8" },
-    );
+    const stdout = runInParallel(FAILING);
     expect(stdout).to.include("1 passing").and.include("2 failing");
     expect(stdout).to.include("1) fails").and.include('2) "before all" hook: prepares');
     expect(stdout).to.include("-Set(1) { 1n }").and.include("+Map(1) { 2 => 2n }");

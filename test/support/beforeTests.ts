@@ -1,5 +1,6 @@
-import type { RootHookObject } from "mocha";
+import type { Context, RootHookObject } from "mocha";
 import { existsSync, statfsSync } from "node:fs";
+import { join, sep } from "node:path";
 import { inspect } from "node:util";
 import { useFastKeccak } from "../../runtime/fastKeccak";
 
@@ -24,4 +25,12 @@ if (send !== undefined) {
   process.send = (message: unknown): boolean => send(JSON.parse(JSON.stringify(message, asText)));
 }
 
-export const mochaHooks: RootHookObject = { beforeAll: useFastKeccak };
+const END_TO_END = join(__dirname, "../e2e") + sep;
+
+/** Hides anvil from tests outside `test/e2e`, and from the processes that they start. `npm test` must not need it. */
+function restrictAnvil(this: Context): void {
+  const isEndToEnd = this.test?.parent?.suites.some(({ file }) => file?.startsWith(END_TO_END));
+  process.env.FORBID_ANVIL = isEndToEnd ? "" : "1";
+}
+
+export const mochaHooks: RootHookObject = { beforeAll: [useFastKeccak, restrictAnvil] };

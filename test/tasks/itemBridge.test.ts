@@ -9,7 +9,7 @@ import { fileRecorder } from "../../deploy/record/record";
 import { verifyItemBridge } from "../../deploy/verify/verifyItemBridge";
 import { withItemLockbox } from "../../devnet/linkItems";
 import { LocalProvider } from "../../devnet/nodes/localProvider";
-import { startAnvil, type LocalNode } from "../../devnet/nodes/nodes";
+import { startHardhatNode, type LocalNode } from "../../devnet/nodes/nodes";
 import { encodeDelivery } from "../../protocol/crosschain/delivery";
 import type { RoleOutcome } from "../../tasks/role/act";
 import { idOf, params } from "../support/contracts/assets";
@@ -41,9 +41,9 @@ describe("tasks for items on other chains", () => {
 
   before(async () => {
     [home, otherRecord] = [await afresh(running), await recordFile()];
-    node = await startAnvil({ chainId: Number(AWAY) });
+    node = await startHardhatNode({ chainId: Number(AWAY) });
     provider = new LocalProvider(node);
-    await node.rpc("evm_setTime", [await time.latest()]);
+    await node.rpc("evm_mine", [await time.latest()]);
     const parameters = withItemLockbox(
       await businessParameters({ chainId: AWAY, salt: hashOf(DEFAULT_SALT) }),
       home.deployment.record,

@@ -31,7 +31,7 @@ import {
   testArtifacts,
 } from "../support/scenes/deployment";
 import { startCannedEndpoint } from "../support/endpoints/cannedEndpoint";
-import { startAnvil } from "../../devnet/nodes/nodes";
+import { startHardhatNode } from "../../devnet/nodes/nodes";
 import { afresh, recordFile, recordingSay, refusal, run, running, deployed, type TasksFixture } from "./support";
 import { listen, type Listening } from "../support/endpoints/loopback";
 import { providerAt } from "../support/localAccounts";
@@ -312,7 +312,7 @@ describe("tasks", () => {
     });
 
     it("finds a message by its id on the chain that sent it", async () => {
-      const node = await startAnvil({ chainId: 31_338 });
+      const node = await startHardhatNode({ chainId: 31_338 });
       const source = providerAt(node.url, node.chainId);
       try {
         const { multisig, guardian } = await parts();

@@ -9,7 +9,7 @@ export const UNREACHED: readonly ExplainedGap[] = [
     function: "_domainSeparator",
     text: "return QCPHash.domainSeparator(block.chainid, address(this));",
     reason:
-      "only after a fork that changes the chain's number: on an anvil, where nothing is counted, a test refuses every " +
+      "only after a fork that changes the chain's number: on a separate node, where nothing is counted, a test refuses every " +
       "signature of before it",
   },
   {
@@ -31,7 +31,7 @@ export const UNREACHED: readonly ExplainedGap[] = [
     function: "constructor",
     text: "uint256 least = block.chainid == 31337 || block.chainid == 31338 ? 1 : 4;",
     way: "where it is 4",
-    reason: `${LOCAL_CHAIN}: a test deploys it on an anvil with another number`,
+    reason: `${LOCAL_CHAIN}: a test deploys it on a separate node with another number`,
   },
   {
     source: "layer2/PosterBonds.sol",
@@ -45,7 +45,7 @@ export const UNREACHED: readonly ExplainedGap[] = [
     function: "constructor",
     text: "uint256 least = block.chainid == 31337 || block.chainid == 31338 ? 1 : 1 days;",
     way: "where it is 1 days",
-    reason: `${LOCAL_CHAIN}: a test deploys it on an anvil with another number`,
+    reason: `${LOCAL_CHAIN}: a test deploys it on a separate node with another number`,
   },
   {
     source: "layer2/libraries/LedgerMeter.sol",
@@ -68,6 +68,6 @@ export const UNREACHED: readonly ExplainedGap[] = [
     function: "constructor",
     text: "if (price == 0 || (block.chainid == BSC_CHAIN_ID && price != CELLULAR_WEIGHT)) revert InvalidPrice(price);",
     way: "where this decides: (block.chainid == BSC_CHAIN_ID && price != CELLULAR_WEIGHT)",
-    reason: `${LOCAL_CHAIN}: a test deploys it on an anvil with the number 56`,
+    reason: `${LOCAL_CHAIN}: a test deploys it on a separate node with the number 56`,
   },
 ];

@@ -6,7 +6,7 @@ import { encodeDelivery } from "../../../protocol/crosschain/delivery";
 import { headerDigest, type Header } from "../../../protocol/crosschain/header";
 import { encodeMessage, messageLeaf } from "../../../protocol/crosschain/message";
 import type { Gateway } from "../../../typechain-types";
-import { startAnvil } from "../../../devnet/nodes/nodes";
+import { startHardhatNode } from "../../../devnet/nodes/nodes";
 import {
   DAY,
   OVERLAP,
@@ -29,6 +29,7 @@ import {
   signerWallets,
   type ReceiverFixture,
 } from "../../support/contracts/crosschain";
+import { providerAt } from "../../support/localAccounts";
 
 const PAYOUT = "0x000000000000000000000000000000000000dEaD";
 const LIVE_GAS = 16_777_216;
@@ -328,11 +329,12 @@ describe("Known attacks on the message protocol", () => {
     });
 
     it("refuses every signature of before a fork that changes the chain id", async () => {
-      const node = await startAnvil({ chainId: 31_337, args: ["--disable-code-size-limit"] });
-      const open = (): InstanceType<typeof ethers.JsonRpcProvider> =>
-        new ethers.JsonRpcProvider(node.url, undefined, { batchMaxCount: 1, cacheTimeout: -1 });
-      const before = open();
-      let after: typeof before | undefined;
+      const network = { allowUnlimitedContractSize: true };
+      const [node, forkNode] = await Promise.all([
+        startHardhatNode({ chainId: 31_337, network }),
+        startHardhatNode({ chainId: 31_338, network }),
+      ]);
+      const [before, after] = [providerAt(node.url, node.chainId), providerAt(forkNode.url, forkNode.chainId)];
       try {
         const fixture = await deployGatewayFrom(await before.getSigner());
         const { gateway, remote, wallets, target } = fixture;
@@ -342,8 +344,9 @@ describe("Known attacks on the message protocol", () => {
         await gateway.deliver.staticCall(packed);
         expect(await gateway.headerDigest(header)).to.equal(headerDigest(header, target));
 
-        await node.rpc("anvil_setChainId", [31_338]);
-        after = open();
+        // A fork keeps the gateway's address, storage and code. The code contains the chain id of the deployment.
+        expect((await deployGatewayFrom(await after.getSigner())).target.gateway).to.equal(target.gateway);
+        await forkNode.rpc("hardhat_setCode", [target.gateway, await before.getCode(target.gateway)]);
         const forked = gateway.connect(await after.getSigner());
         const fork = { ...target, chainId: 31_338n };
         expect(await forked.headerDigest(header)).to.equal(headerDigest(header, fork));
@@ -353,8 +356,8 @@ describe("Known attacks on the message protocol", () => {
         expect(await forked.statusOf(sendIdOf(target, 1n))).to.equal(0n);
       } finally {
         before.destroy();
-        after?.destroy();
-        await node.stop();
+        after.destroy();
+        await Promise.all([node.stop(), forkNode.stop()]);
       }
     });
   });

@@ -7,7 +7,7 @@ import { headerDigest, rotationDigest, type Rotation } from "../../../protocol/c
 import { QUORUM_SLOT, readElectedEpoch } from "../../../protocol/crosschain/laneStorage";
 import { quorumOf } from "../../../protocol/crosschain/quorum";
 import type { Gateway } from "../../../typechain-types";
-import { startAnvil } from "../../../devnet/nodes/nodes";
+import { startHardhatNode } from "../../../devnet/nodes/nodes";
 import {
   DAY,
   MIN_SIGNERS,
@@ -180,7 +180,11 @@ describe("Quorum", () => {
     it("takes a set of one on a local chain, and on no other fewer than four", async () => {
       const local = await genesisWith({ minSigners: 1, signers: addresses(signerWallets(1)) });
       expect(await local.MIN_SIGNERS()).to.equal(1n);
-      const node = await startAnvil({ chainId: 97, args: ["--disable-code-size-limit"] });
+      const network = { allowUnlimitedContractSize: true };
+      const [node, away] = await Promise.all([
+        startHardhatNode({ chainId: 97, network }),
+        startHardhatNode({ chainId: 31_338, network }),
+      ]);
       try {
         const provider = new ethers.JsonRpcProvider(node.url, undefined, { batchMaxCount: 1 });
         // Its first block has the current time.
@@ -205,11 +209,10 @@ describe("Quorum", () => {
         }
         const { data } = await factory.getDeployTransaction(...parameters(4));
         expect(await provider.call({ from: owner.address, data })).to.have.length.greaterThan(2);
-        await node.rpc("anvil_setChainId", [31_338]);
-        await node.rpc("eth_call", [await factory.getDeployTransaction(...parameters(1)), "latest"]);
+        await away.rpc("eth_call", [await factory.getDeployTransaction(...parameters(1)), "latest"]);
         provider.destroy();
       } finally {
-        await node.stop();
+        await Promise.all([node.stop(), away.stop()]);
       }
     });
 

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { ethers } from "hardhat";
 import type { OperatorMock, Rollup } from "../../../typechain-types";
 import { deploy } from "../../support/contracts/crosschain";
-import { startAnvil } from "../../../devnet/nodes/nodes";
+import { startHardhatNode } from "../../../devnet/nodes/nodes";
 import { DAY, IDLE, Layer2, PARAMS, claimOn, commit, loadPlayed } from "../../support/layer2/rollup";
 
 describe("bonds of posters", () => {
@@ -126,7 +126,11 @@ describe("bonds of posters", () => {
     await expect(making({ openSeconds: 0n }))
       .to.be.revertedWithCustomError(rollup, "WindowTooShort")
       .withArgs(0, 1);
-    const node = await startAnvil({ chainId: 97, args: ["--disable-code-size-limit"] });
+    const network = { allowUnlimitedContractSize: true };
+    const [node, away] = await Promise.all([
+      startHardhatNode({ chainId: 97, network }),
+      startHardhatNode({ chainId: 31_338, network }),
+    ]);
     try {
       const provider = new ethers.JsonRpcProvider(node.url, 97, { staticNetwork: true, batchMaxCount: 1 });
       const factory = await ethers.getContractFactory("Rollup");
@@ -141,11 +145,10 @@ describe("bonds of posters", () => {
         .to.be.revertedWithCustomError(rollup, "WindowTooShort")
         .withArgs(DAY - 1n, DAY);
       expect(await provider.call({ data: await dataOf(DAY) })).to.have.length.greaterThan(2);
-      await node.rpc("anvil_setChainId", [31_338]);
-      expect(await provider.call({ data: await dataOf(1n) })).to.have.length.greaterThan(2);
+      expect(await away.rpc("eth_call", [{ data: await dataOf(1n) }, "latest"])).to.have.length.greaterThan(2);
       provider.destroy();
     } finally {
-      await node.stop();
+      await Promise.all([node.stop(), away.stop()]);
     }
   });
 });

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { ethers, network } from "hardhat";
 import { MaxUint256, ZeroAddress, parseEther } from "ethers";
 import type { HostileERC20Mock, OperatorMock } from "../../../typechain-types";
-import { startAnvil } from "../../../devnet/nodes/nodes";
+import { startHardhatNode } from "../../../devnet/nodes/nodes";
 import { deploy } from "../../support/contracts/crosschain";
 import { bound, fillCellular, funded, pledged } from "./nodes";
 import { shouldBehaveLikeStakePool } from "./stakePool";
@@ -79,10 +79,10 @@ describe("NodeStaking", () => {
     it("reverts for nodes without a price", () => refused({ cellularPrice: 0n }, "InvalidPrice", [0]));
 
     it("takes only 1 and 100 BNB on chain 56", async () => {
-      const node = await startAnvil({ chainId: 56, args: ["--disable-code-size-limit"] });
+      const node = await startHardhatNode({ chainId: 56, network: { allowUnlimitedContractSize: true } });
       const provider = new ethers.JsonRpcProvider(node.url, undefined, { batchMaxCount: 1 });
       try {
-        await node.rpc("anvil_setCode", [NOBODY, "0x00"]);
+        await node.rpc("hardhat_setCode", [NOBODY, "0x00"]);
         const factory = await ethers.getContractFactory("NodeStaking");
         const create = async (cellularPrice: bigint): Promise<string> =>
           provider.call(await factory.getDeployTransaction(NOBODY, NOBODY, NOBODY, { ...USUAL, cellularPrice }));

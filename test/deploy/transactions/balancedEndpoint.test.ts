@@ -4,11 +4,12 @@ import { deploy } from "../../../deploy/deployment";
 import type { DeploymentEvent } from "../../../deploy/deploymentRun";
 import { localParameters } from "../../../deploy/parameters";
 import { memoryRecorder } from "../../../deploy/record/record";
+import { ensureCreate2Proxy } from "../../../deploy/transactions/create2";
 import { sortSigners } from "../../../protocol/crosschain/quorum";
-import { startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
+import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 import { startBalancedNodes } from "../../support/endpoints/balancedNodes";
 import type { Listening } from "../../support/endpoints/loopback";
-import { providerAt } from "../../support/localAccounts";
+import { accountOf, providerAt } from "../../support/localAccounts";
 
 const CHAIN_ID = 31_337;
 const account = (name: string): string => new Wallet(id(name)).address;
@@ -19,7 +20,10 @@ describe("a deployment through an endpoint with several nodes", () => {
   let provider: JsonRpcProvider;
 
   before(async () => {
-    node = await startAnvil({ chainId: CHAIN_ID, blockTime: 0.1 });
+    node = await startHardhatNode({ chainId: CHAIN_ID, blockTime: 0.1 });
+    // BSC already has the proxy. Without it, the first deployment would send one more transaction to fund its creation.
+    const direct = providerAt(node.url);
+    await ensureCreate2Proxy(accountOf(0).connect(direct), direct, false).finally(() => direct.destroy());
   });
   afterEach(async () => {
     provider.destroy();
@@ -32,7 +36,7 @@ describe("a deployment through an endpoint with several nodes", () => {
       nodes = await startBalancedNodes(node, behind);
       provider = providerAt(nodes.url);
       const deployer = new Wallet(id(`a deployer before nodes ${behind} blocks apart`), provider);
-      await node.rpc("anvil_setBalance", [deployer.address, toQuantity(parseEther("100"))]);
+      await node.rpc("hardhat_setBalance", [deployer.address, toQuantity(parseEther("100"))]);
       const { timestamp } = await node.rpc<{ readonly timestamp: string }>("eth_getBlockByNumber", ["latest", false]);
       const choice = {
         ...{ chainId: BigInt(CHAIN_ID), multisig: account("multisig"), guardian: account("guardian") },

@@ -1,13 +1,10 @@
 import { expect } from "chai";
-import { Wallet, ZeroHash, hexlify, id, parseEther, parseUnits, toQuantity, type TransactionLike } from "ethers";
-import { EMPTY_BLOB, withSidecar } from "../../../runtime/sender/sidecar";
-import { versionedHash } from "../../../protocol/layer2/batches/versionedHash";
+import { Wallet, id, parseEther, parseUnits, toQuantity, type TransactionLike } from "ethers";
 import { BSC_TESTNET_RULES, BscEndpoint } from "../../../devnet/bsc/endpoint";
-import { startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
-import { until } from "../../support/scenes/operators";
+import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
+import { mineBlocks } from "../../support/endpoints/hardhatNode";
 
 const { leastPrice, maxGas } = BSC_TESTNET_RULES;
-const PATIENCE_MS = 60_000;
 const wallet = new Wallet(id("a sender"));
 const payee = new Wallet(id("a payee of the pool")).address;
 const fee = parseUnits("3", "gwei");
@@ -21,15 +18,17 @@ interface Answer {
 describe("the local BSC endpoint", () => {
   let node: LocalNode;
   let endpoint: BscEndpoint;
+  before(async () => {
+    node = await startHardhatNode({ chainId: 97, hardfork: "osaka", baseFee: 0 });
+  });
+  after(() => node.stop());
   beforeEach(async () => {
-    node = await startAnvil({ chainId: 97, hardfork: "osaka", args: ["--no-mining", "--base-fee", "0"] });
+    await node.rpc("hardhat_reset");
+    await node.rpc("evm_setAutomine", [false]);
     endpoint = await BscEndpoint.before(node.url);
-    await node.rpc("anvil_setBalance", [wallet.address, toQuantity(parseEther("1"))]);
+    await node.rpc("hardhat_setBalance", [wallet.address, toQuantity(parseEther("1"))]);
   });
-  afterEach(async () => {
-    await endpoint.stop();
-    await node.stop();
-  });
+  afterEach(() => endpoint.stop());
 
   async function post<Body>(body: unknown): Promise<Body> {
     const response = await fetch(endpoint.url, { method: "POST", body: JSON.stringify(body) });
@@ -38,7 +37,7 @@ describe("the local BSC endpoint", () => {
   const ask = (method: string, ...params: unknown[]): Promise<Answer> =>
     post<Answer>({ jsonrpc: "2.0", id: 1, method, params });
   const refusal = (message: string, code = -32_000): object => ({ jsonrpc: "2.0", id: 1, error: { code, message } });
-  const mine = (count = 1): Promise<unknown> => node.rpc("anvil_mine", [toQuantity(count)]);
+  const mine = (count = 1): Promise<void> => mineBlocks(node, count);
   const sign = (change: TransactionLike = {}): Promise<string> => {
     const usual = { to: payee, value: 1n, gasLimit: 21_000n, nonce: 0, chainId: 97n, gasPrice: leastPrice };
     return wallet.signTransaction({ ...usual, ...change });
@@ -103,43 +102,6 @@ describe("the local BSC endpoint", () => {
     ]);
   });
 
-  it("puts transactions with blobs into every fifth block only, and has them wait in its pool until then", async () => {
-    const blobs = { to: payee, value: 1n, type: 3, gasPrice: null, maxFeePerGas: fee, maxPriorityFeePerGas: fee };
-    const withBlob = async (change: TransactionLike): Promise<string> => {
-      const blobVersionedHashes = [versionedHash(EMPTY_BLOB.commitment)];
-      const raw = await sign({ ...blobs, maxFeePerBlobGas: 1_000n, blobVersionedHashes, ...change });
-      return withSidecar(raw, [EMPTY_BLOB]);
-    };
-    await mine(5);
-    const first = await ask("eth_sendRawTransaction", await withBlob({}));
-    const second = await ask("eth_sendRawTransaction", await withBlob({ nonce: 1 }));
-    const raised = await withBlob({ maxFeePerGas: 2n * fee - 1n, maxPriorityFeePerGas: 2n * fee - 1n });
-    expect(await ask("eth_sendRawTransaction", raised)).to.deep.equal(refusal("replacement transaction underpriced"));
-    expect(await ask("eth_getTransactionCount", wallet.address, "pending")).to.have.property("result", "0x2");
-    expect((await ask("eth_getTransactionByHash", first.result)).result).to.include({ blockHash: null, nonce: "0x0" });
-    const blocks = async (): Promise<readonly unknown[]> =>
-      Promise.all(
-        [first, second].map(async ({ result }) => {
-          const receipt = (await ask("eth_getTransactionReceipt", result)).result as { blockNumber: string } | null;
-          return receipt && Number(receipt.blockNumber);
-        }),
-      );
-    await mine(3);
-    expect(await blocks()).to.deep.equal([null, null]);
-    await mine();
-    const inNode = async (): Promise<boolean> =>
-      (await node.rpc<string>("eth_getTransactionCount", [wallet.address, "pending"])) === "0x2";
-    await until(inNode, () => "the node was not given the transactions", PATIENCE_MS);
-    await mine();
-    expect(await blocks()).to.deep.equal([10, 10]);
-    const sidecar = (await ask("eth_getBlobSidecarByTxHash", first.result, true)).result as { blobSidecar: object };
-    expect(sidecar.blobSidecar)
-      .to.have.property("blobs")
-      .that.deep.equals([hexlify(EMPTY_BLOB.blob)]);
-    expect(await ask("eth_getBlobSidecarByTxHash", ZeroHash, true)).to.have.property("result", null);
-    expect(await ask("eth_getTransactionCount", wallet.address, "pending")).to.have.property("result", "0x2");
-  });
-
   it("asks for the least price, and has no base fee", async () => {
     const price = toQuantity(leastPrice);
     expect(await ask("eth_gasPrice")).to.have.property("result", price);
@@ -170,7 +132,9 @@ describe("the local BSC endpoint", () => {
     const unknown = (method: string): object =>
       refusal(`the method ${method} does not exist/is not available`, -32_601);
     expect(await ask("eth_unknown")).to.deep.equal(unknown("eth_unknown"));
-    expect(await ask("anvil_mine", "0x1")).to.deep.equal(unknown("anvil_mine"));
+    for (const method of ["anvil_mine", "hardhat_mine", "evm_mine"]) {
+      expect(await ask(method, "0x1")).to.deep.equal(unknown(method));
+    }
     const [from] = await node.rpc<readonly string[]>("eth_accounts");
     expect(await ask("eth_sendTransaction", { from, to: payee })).to.deep.equal(refusal("unknown account"));
   });

@@ -1,16 +1,16 @@
 import { expect } from "chai";
 import { ContractFactory, JsonRpcProvider, Wallet, toQuantity, type TransactionReceipt } from "ethers";
-import { hashesTo, type RpcHeader } from "../../../protocol/proofs/blockHeader";
-import { BscFinality } from "../../../protocol/bsc/finality";
+import type { RpcHeader } from "../../../protocol/proofs/blockHeader";
+import type { BscFinality } from "../../../protocol/bsc/finality";
 import { parseExtraData } from "../../../protocol/bsc/extraData";
 import { FinalityError } from "../../../protocol/bsc/finalityError";
-import { parseBlsKeys } from "../../../runtime/chain/finality/compiledBlsKeys";
 import { verifyAccount } from "../../../runtime/chain/state/storageProof";
 import { BSC_TESTNET_RULES, BscEndpoint } from "../../../devnet/bsc/endpoint";
 import { commandValidators } from "../../../devnet/bsc/roster";
-import { nodeRpc, startAnvil, startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
+import { nodeRpc, startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
+import { mineBlocks } from "../../support/endpoints/hardhatNode";
+import { RULES, expectProvenHeaders, finalityAt } from "./votedHeaders";
 
-const RULES = { ...BSC_TESTNET_RULES, epochLength: 20, turnLength: 2, lateEvery: Infinity, keptStates: 1_000 };
 /** Stores the block's number in slot 0, and emits a log. */
 const LOGS = "0x600a600c600039600a6000f34360005560006000a000";
 const KEY = "0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80";
@@ -18,45 +18,25 @@ const KEY = "0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80"
 describe("headers of the local BSC endpoint", () => {
   let node: LocalNode;
   let endpoint: BscEndpoint;
+  before(async () => {
+    node = await startHardhatNode({ chainId: 97, baseFee: 0 });
+  });
+  after(() => node.stop());
   beforeEach(async () => {
-    node = await startAnvil({ chainId: 97, args: ["--accounts", "2", "--base-fee", "0"] });
+    await node.rpc("hardhat_reset");
     endpoint = await BscEndpoint.before(node.url, RULES);
   });
-  afterEach(async () => {
-    await endpoint.stop();
-    await node.stop();
-  });
+  afterEach(() => endpoint.stop());
 
   const ask = <Result = RpcHeader>(method: string, ...params: unknown[]): Promise<Result> =>
     nodeRpc<Result>(endpoint.url, method, params);
   const header = (at: number | string): Promise<RpcHeader> =>
     ask("eth_getBlockByNumber", typeof at === "string" ? at : toQuantity(at), false);
-  const mine = (count: number): Promise<unknown> => node.rpc("anvil_mine", [toQuantity(count)]);
+  const mine = (count: number): Promise<void> => mineBlocks(node, count);
   const numberOf = async (at: string): Promise<number> => Number((await header(at)).number);
 
-  /** Returns a relayer's finality check after it has followed the validator sets up to a block. */
-  async function judge(until: number): Promise<BscFinality> {
-    const genesis = await header(0);
-    const finality = new BscFinality(genesis, String(genesis.hash), parseBlsKeys, {
-      epochLength: RULES.epochLength,
-      voteInterval: 1,
-    });
-    while (finality.nextEpoch + 2 <= until) {
-      finality.follow(await header(finality.nextEpoch), await header(finality.nextEpoch + 2));
-    }
-    return finality;
-  }
-
-  /** Checks each header by its own hash, its parent's, and the votes two blocks later. */
-  async function expectProven(from: number, to: number): Promise<void> {
-    const finality = await judge(to);
-    const headers = await Promise.all(Array.from({ length: to - from + 1 }, (_, index) => header(from + index)));
-    headers.forEach((each, index) => {
-      expect(hashesTo(each, String(each.hash))).to.equal(true);
-      if (index > 0) expect(each.parentHash).to.equal(headers[index - 1]?.hash);
-      if (index > 1) finality.prove(headers[index - 2] as RpcHeader, each);
-    });
-  }
+  const judge = (until: number): Promise<BscFinality> => finalityAt(header, until);
+  const expectProven = (from: number, to: number): Promise<void> => expectProvenHeaders(header, from, to);
 
   function codeOf(action: () => unknown): string {
     try {
@@ -132,12 +112,14 @@ describe("headers of the local BSC endpoint", () => {
   it("stay consistent when the node undoes blocks, and are the same at a second endpoint", async () => {
     await mine(25);
     await commandValidators(node, { first: 2, count: 5, silent: 1 });
-    await mine(5);
+    await mine(2);
+    const snapshot = await node.rpc("evm_snapshot");
+    await mine(3);
     const before = await header(29);
-    // Without this change anvil would mine identical blocks again.
+    await node.rpc("evm_revert", [snapshot]);
+    // Without this change, the node would mine identical blocks again.
     await commandValidators(node, { silent: 0 });
-    await node.rpc("anvil_reorg", [3, []]);
-    await mine(34);
+    await mine(37);
     expect((await header(29)).hash).to.not.equal(before.hash);
     expect(await ask("eth_getBlockByHash", before.hash, false)).to.equal(null);
     await expectProven(0, 64);
@@ -148,22 +130,6 @@ describe("headers of the local BSC endpoint", () => {
     } finally {
       await second.stop();
     }
-  });
-
-  it("carry the same where the node is Hardhat's", async () => {
-    await endpoint.stop();
-    await node.stop();
-    node = await startHardhatNode({ chainId: 97 });
-    endpoint = await BscEndpoint.before(node.url, RULES);
-    // Blocks mined by hardhat_mine have no parent hash.
-    const mineEach = async (count: number): Promise<void> => {
-      for (let mined = 0; mined < count; mined++) await node.rpc("evm_mine");
-    };
-    await mineEach(25);
-    await commandValidators(node, { first: 1, count: 3 });
-    await mineEach(30);
-    await expectProven(0, 55);
-    expect(await numberOf("finalized")).to.equal(54);
   });
 
   it("have milliseconds, which grow within a second", async () => {
@@ -183,6 +149,8 @@ describe("headers of the local BSC endpoint", () => {
     try {
       const wallet = new Wallet(KEY, provider);
       const filter = await ask<string>("eth_newBlockFilter");
+      // Hardhat's node starts a new filter with the latest block.
+      await ask("eth_getFilterChanges", filter);
       const contract = await new ContractFactory([], LOGS, wallet).deploy();
       const address = await contract.getAddress();
       await contract.waitForDeployment();
@@ -204,9 +172,8 @@ describe("headers of the local BSC endpoint", () => {
         await inside("eth_getLogs", { fromBlock: number, toBlock: number }),
         await inside("eth_getTransactionByHash", receipt.hash),
         await inside("eth_getTransactionByBlockHashAndIndex", hash, "0x0"),
-        await inside("eth_getBlockReceipts", hash),
         (await header("pending")).parentHash,
-      ]).to.deep.equal(Array.from({ length: 10 }, () => hash));
+      ]).to.deep.equal(Array.from({ length: 9 }, () => hash));
       expect(await called("eth_getFilterChanges", filter)).to.deep.equal([(await header(1)).hash, hash]);
       const stored = await called<string>("eth_getStorageAt", address, "0x0", { blockHash: hash });
       expect(Number(stored)).to.equal(receipt.blockNumber);

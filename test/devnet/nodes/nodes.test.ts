@@ -1,11 +1,9 @@
 import { once } from "node:events";
-import { readdirSync } from "node:fs";
 import { createServer, type AddressInfo } from "node:net";
 import { networkInterfaces } from "node:os";
 import { expect } from "chai";
-import { ZeroAddress, toQuantity } from "ethers";
-import { freePort, startAnvil } from "../../../devnet/nodes/nodes";
-import { temporaryFolder } from "../../support/temporaryFolder";
+import { freePort, startHardhatNode } from "../../../devnet/nodes/nodes";
+import { accountOf } from "../../support/localAccounts";
 
 describe("A free port", () => {
   it("is never given twice, although nothing listens on it yet", async () => {
@@ -27,26 +25,17 @@ describe("A free port", () => {
   });
 });
 
-describe("Anvil", () => {
-  it("forgets the states that nobody needs, and leaves no file behind", async () => {
-    const [folder, environment] = [temporaryFolder("user-"), process.env];
-    const user = { HOME: environment.HOME, TMPDIR: environment.TMPDIR };
-    Object.assign(environment, { HOME: folder, TMPDIR: folder });
-    const node = await startAnvil({ chainId: 31_337, keptStates: 20 }).finally(() => {
-      for (const [name, value] of Object.entries(user)) {
-        if (value === undefined) Reflect.deleteProperty(environment, name);
-        else environment[name] = value;
-      }
-    });
+describe("Hardhat's node", () => {
+  it("has the accounts of the test mnemonic, and takes additional network settings", async () => {
+    const node = await startHardhatNode({ chainId: 97, baseFee: 7, network: { blockGasLimit: 0x1000000 } });
     try {
-      // By then it has moved all but its last ten states from memory to files.
-      await node.rpc("anvil_mine", [1_000]);
-      const balanceAt = (block: number) => node.rpc("eth_getBalance", [ZeroAddress, toQuantity(block)]);
-      expect(await balanceAt(980)).to.equal("0x0");
-      expect(await balanceAt(900).catch(String)).to.contain("BlockOutOfRange");
+      const expected = Array.from({ length: 20 }, (_, index) => accountOf(index).address.toLowerCase());
+      expect(await node.rpc("eth_accounts")).to.deep.equal(expected);
+      expect(await node.rpc("eth_chainId")).to.equal("0x61");
+      const block = await node.rpc("eth_getBlockByNumber", ["latest", false]);
+      expect(block).to.include({ baseFeePerGas: "0x7", gasLimit: "0x1000000" });
     } finally {
       await node.stop();
     }
-    expect(readdirSync(folder)).to.deep.equal([]);
   });
 });

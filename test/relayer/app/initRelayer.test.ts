@@ -11,6 +11,7 @@ import { RelayerError } from "../../../runtime/errors";
 import { startCannedEndpoint } from "../../support/endpoints/cannedEndpoint";
 import { recordFile } from "../../support/recordFile";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { privateFileMode } from "../../support/privateFileMode";
 
 const CONTRACT = `0x${"cc".repeat(20)}`;
 const HOME = { ValidatorRegistry: CONTRACT, NodeStaking: CONTRACT, Rollup: CONTRACT };
@@ -64,7 +65,7 @@ describe("relayer init", () => {
     expect([send, peers.fromRegistry, chains[0]?.votes?.trustedBlock]).to.deep.equal([true, true, HASH]);
     const key = await loadPrivateKey(signer!, { prompt: undefined, warn: (message) => expect.fail(message) });
     expect(computeAddress(key)).to.equal(await addressOf(signer!));
-    expect(statSync(config).mode & 0o077).to.equal(0);
+    expect(statSync(config).mode).to.equal(privateFileMode());
     expect(said).to.contain("block 4000 ").and.contain(HASH).and.not.contain("owner.password");
     expect(said).to.contain(`0.1075 to the owner ${owner}`);
     expect(said).to.contain(`0.05 to the sender ${await addressOf(sender!)}`);

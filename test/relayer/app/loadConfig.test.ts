@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { parse, stringify } from "yaml";
 import { loadConfig, parseConfig } from "../../../relayer/app/loadConfig";
 import type { RelayerConfig } from "../../../relayer/config/config";
@@ -229,7 +229,7 @@ describe("relayer configuration", () => {
     const config = parsed(minimal());
     expect(config.roles).to.deep.equal(NO_ROLES);
     expect(config.send).to.equal(false);
-    expect(config.store).to.deep.equal({ sqlite: "/etc/relayer/relayer.sqlite" });
+    expect(config.store).to.deep.equal({ sqlite: resolve("/etc/relayer/relayer.sqlite") });
     expect(config.chains[0]).to.deep.include({ chainId: 31337n, quorum: 1, finality: "finalized", startBlock: 0n });
     expect(config.api.host).to.equal("127.0.0.1");
   });
@@ -279,7 +279,7 @@ describe("relayer configuration", () => {
       address: addressOf("dd"),
       startBlock: 7n,
       pollMs: 2_000,
-      directory: "/etc/relayer/data/rollup",
+      directory: resolve("/etc/relayer/data/rollup"),
       cacheMegabytes: 512,
       snapshots: undefined,
       snapshotHours: 24,
@@ -369,8 +369,8 @@ describe("relayer configuration", () => {
     });
     expect(config.store).to.deep.equal({ postgres: "postgres://user:secret@127.0.0.1/db" });
     expect(config.signer).to.deep.equal({
-      keystore: "/etc/relayer/signer.json",
-      passwordFile: "/etc/relayer/signer.password",
+      keystore: resolve("/etc/relayer/signer.json"),
+      passwordFile: resolve("/etc/relayer/signer.password"),
     });
     expect(config.sender).to.deep.equal({ keystore: "/a/sender.json", passwordFile: undefined });
   });

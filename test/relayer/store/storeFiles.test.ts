@@ -1,8 +1,6 @@
 import { expect } from "chai";
-import { execFile } from "node:child_process";
-import { chmodSync, mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
-import { promisify } from "node:util";
+import { mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { RelayerError } from "../../../runtime/errors";
 import { inspectStore } from "../../../relayer/store/inspectStore";
 import { migrate } from "../../../relayer/store/migrate";
@@ -15,50 +13,7 @@ import { temporaryFolder } from "../../support/temporaryFolder";
 import { LANE } from "../../support/store/storeSamples";
 import { failure } from "../../support/refusal";
 
-/** A user without files; root may write everything. */
-const NOBODY = 65_534;
-
-interface Ending {
-  readonly checks?: number;
-  readonly code?: string;
-  readonly message?: string;
-}
-
-/**
- * Result of a relayer's process that starts on this file. `blocks` (of 512 or 1,024 bytes) limits the size of files
- * that it may write.
- */
-async function start(sqlite: string, blocks = "unlimited"): Promise<Ending> {
-  const program = [process.execPath, "--import", "tsx", resolve(__dirname, "storeUser.ts"), sqlite];
-  const user = process.getuid?.() === 0 ? { uid: NOBODY, gid: NOBODY } : {};
-  const shell = ["-c", `ulimit -f ${blocks}; exec "$0" "$@"`, ...program];
-  const { stdout } = await promisify(execFile)("sh", shell, blocks === "unlimited" ? user : {});
-  return JSON.parse(stdout) as Ending;
-}
-
 describe("the files of a SQLite store", () => {
-  it("fail its check on a disk that takes no more", async () => {
-    const sqlite = join(temporaryFolder("store-full-"), "relayer.sqlite");
-    await (await Store.open({ sqlite })).close();
-    const { checks } = await start(sqlite, "1200");
-    expect(checks).to.be.greaterThan(0).and.lessThan(900);
-  });
-
-  it("stop a relayer from starting, by name and owner, where another user made them", async () => {
-    const folder = temporaryFolder("store-owner-");
-    const sqlite = join(folder, "relayer.sqlite");
-    const store = await Store.open({ sqlite });
-    await store.close();
-    for (const name of readdirSync(folder)) chmodSync(join(folder, name), 0o444);
-    // Everyone may write the folder: the lock beside the database can be created.
-    chmodSync(folder, 0o777);
-    const { code, message } = await start(sqlite);
-    expect(code).to.equal("FILE_UNUSABLE");
-    expect(message)
-      .to.include(folder)
-      .and.include(`user ${statSync(sqlite).uid},`);
-  });
-
   it("are locked by another process only where another process has the lock", async () => {
     const sqlite = join(temporaryFolder("store-lock-"), "relayer.sqlite");
     const lock = lockStore({ sqlite });

@@ -7,8 +7,9 @@ import type { EndpointEvent } from "../../../runtime/chain/endpoints/endpointPoo
 import { EndpointQuorum, type EndpointQuorumOptions } from "../../../runtime/chain/endpointQuorum";
 import type { BlockBody, ChainLog, VerifiedBlock } from "../../../runtime/ports";
 import { FaultyEndpoint, type Fault } from "../../support/endpoints/faultyEndpoint";
-import { startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
+import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 import { failure } from "../../support/refusal";
+import { mineBlocks, withTrailingFinality } from "../../support/endpoints/hardhatNode";
 
 const CHAIN_ID = 31_502;
 const REMOTE = 56n;
@@ -16,6 +17,9 @@ const GATEWAY = "0x00000000000000000000000000000000000ca7e0";
 const EMITTER = "0x0000000000000000000000000000000000e31771";
 // Emits one log with the call's first word as its topic and the next one as data: LOG1(0x20, 0x20).
 const EMITTER_CODE = "0x60203560005260003560206000a100";
+
+/** Hardhat's node estimates one more gas than a transfer uses. */
+const TRANSFER_ESTIMATE = 21_001n;
 
 /** Longer than any true answer takes on a busy machine. */
 const PATIENCE_MS = 60_000;
@@ -27,19 +31,24 @@ describe("EndpointQuorum", () => {
   let signal: AbortSignal;
   let account: string;
 
+  before(async () => {
+    node = await withTrailingFinality(await startHardhatNode({ chainId: CHAIN_ID }));
+  });
+
+  after(() => node.stop());
+
   beforeEach(async () => {
-    node = await startAnvil({ chainId: CHAIN_ID, slotsInAnEpoch: 1 });
+    await node.rpc("hardhat_reset");
     proxies = await Promise.all([1, 2, 3].map(() => FaultyEndpoint.before(node.url)));
     [account] = (await node.rpc<string[]>("eth_accounts")) as [string];
-    await node.rpc("anvil_setCode", [EMITTER, EMITTER_CODE]);
-    await node.rpc("anvil_mine", ["0x5"]);
+    await node.rpc("hardhat_setCode", [EMITTER, EMITTER_CODE]);
+    await mineBlocks(node, 5);
     events = [];
     signal = AbortSignal.timeout(PATIENCE_MS);
   });
 
   afterEach(async () => {
     await Promise.all(proxies.map((proxy) => proxy.stop()));
-    await node.stop();
   });
 
   function reader(options: Partial<EndpointQuorumOptions> = {}): EndpointQuorum {
@@ -88,9 +97,9 @@ describe("EndpointQuorum", () => {
   async function emit(count: number): Promise<void> {
     for (let index = 0; index < count; index++) {
       const data = AbiCoder.defaultAbiCoder().encode(["bytes32", "uint256"], [id("Topic"), index]);
-      await node.rpc("eth_sendTransaction", [{ from: account, to: EMITTER, data }]);
+      await node.rpc("eth_sendTransaction", [{ from: account, to: EMITTER, data, gas: "0x30d40" }]);
     }
-    await node.rpc("anvil_mine", ["0x4"]);
+    await mineBlocks(node, 4);
   }
 
   /** The logs of all pages up to block `to`. */
@@ -210,29 +219,32 @@ describe("EndpointQuorum", () => {
   });
 
   it("reads the same final blocks before and after a reorganization above them", async () => {
-    await node.rpc("anvil_mine", ["0x5"]);
+    await mineBlocks(node, 4);
+    const snapshot = await node.rpc("evm_snapshot");
+    await node.rpc("eth_sendTransaction", [{ from: account, to: account }]);
     const chain = reader();
     const final = await chain.finalized(signal);
     const before = await node.rpc<{ hash: string }>("eth_getBlockByNumber", ["latest", false]);
-    await node.rpc("anvil_reorg", [1, []]);
+    await node.rpc("evm_revert", [snapshot]);
+    await mineBlocks(node, 1);
     const after = await node.rpc<{ hash: string }>("eth_getBlockByNumber", ["latest", false]);
     expect(after.hash).to.not.equal(before.hash);
     expect(await reader().block(final.number, signal)).to.deep.equal(final);
-    await node.rpc("anvil_mine", ["0x5"]);
+    await mineBlocks(node, 5);
     expect((await chain.finalized(signal)).number > final.number).to.equal(true);
   });
 
   describe("laneState", () => {
     beforeEach(async () => {
       const [acc, out, inbox, resAcc, epoch] = laneSlots(REMOTE) as [string, string, string, string, string];
-      const store = (slot: string, value: string) => node.rpc("anvil_setStorageAt", [GATEWAY, slot, value]);
-      await node.rpc("anvil_setCode", [GATEWAY, "0x00"]);
+      const store = (slot: string, value: string) => node.rpc("hardhat_setStorageAt", [GATEWAY, slot, value]);
+      await node.rpc("hardhat_setCode", [GATEWAY, "0x00"]);
       await store(acc, id("acc"));
       await store(out, zeroPadValue(toBeHex((4n << 64n) | 7n), 32));
       await store(inbox, zeroPadValue(toBeHex((0xabn << 128n) | (5n << 64n) | 9n), 32));
       await store(resAcc, id("resAcc"));
       await store(epoch, zeroPadValue("0x03", 32));
-      await node.rpc("anvil_mine", ["0x5"]);
+      await mineBlocks(node, 5);
     });
 
     const state = {
@@ -321,7 +333,7 @@ describe("EndpointQuorum", () => {
     });
 
     it("are asked for in large ranges again after a busy hour, whatever an endpoint said of it", async () => {
-      await node.rpc("anvil_mine", ["0x100"]);
+      await mineBlocks(node, 256);
       const last = (await reader().finalized(signal)).number;
       for (const [message, code] of [
         ["daily request count exceeded, request rate limited", "ENDPOINT_UNAVAILABLE"],
@@ -365,13 +377,13 @@ describe("EndpointQuorum", () => {
 
   it("estimates as most endpoints do, whatever the first one says for ever", async () => {
     const reverting = "0x000000000000000000000000000000000000bad0";
-    await node.rpc("anvil_setCode", [reverting, "0x60006000fd"]);
+    await node.rpc("hardhat_setCode", [reverting, "0x60006000fd"]);
     const chain = reader({ hedgeMs: PATIENCE_MS });
     const refused: Fault = { kind: "error", method: "eth_estimateGas", code: 3, message: "execution reverted" };
     const says = (result: string): Fault => ({ kind: "says", method: "eth_estimateGas", result });
     for (const fault of [refused, says("0x1"), says("0x1000000")]) {
       proxies[0]?.set(fault);
-      expect(await chain.estimateGas({ from: account, to: account, data: "0x" }, signal)).to.equal(21_000n);
+      expect(await chain.estimateGas({ from: account, to: account, data: "0x" }, signal)).to.equal(TRANSFER_ESTIMATE);
       const estimate = chain.estimateGas({ from: account, to: reverting, data: "0x" }, signal);
       expect(await estimate.catch((error: unknown) => error)).to.be.instanceOf(ContractRevert);
     }
@@ -380,11 +392,11 @@ describe("EndpointQuorum", () => {
   it("calls and estimates on whichever endpoint answers, and passes reverts on", async () => {
     const reverting = "0x000000000000000000000000000000000000bad0";
     // revert(0, 4) with 0xdeadbeef
-    await node.rpc("anvil_setCode", [reverting, "0x63deadbeef60e01b60005260046000fd"]);
+    await node.rpc("hardhat_setCode", [reverting, "0x63deadbeef60e01b60005260046000fd"]);
     proxies[0]?.set({ kind: "status", status: 500 });
     const chain = reader();
     expect(await chain.call(account, "0x", signal)).to.equal("0x");
-    expect(await chain.estimateGas({ from: account, to: account, data: "0x" }, signal)).to.equal(21_000n);
+    expect(await chain.estimateGas({ from: account, to: account, data: "0x" }, signal)).to.equal(TRANSFER_ESTIMATE);
     const transaction = { from: account, to: reverting, data: "0x" };
     for (const ask of [() => chain.call(reverting, "0x", signal), () => chain.estimateGas(transaction, signal)]) {
       const error = await ask().catch((thrown: unknown) => thrown);

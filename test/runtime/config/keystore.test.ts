@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { Wallet, dataLength, id } from "ethers";
-import { chmod, readFile, stat, writeFile } from "node:fs/promises";
+import { readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { headerDigest, recoverSigner, rotationDigest } from "../../../protocol/crosschain/header";
 import { RelayerError } from "../../../runtime/errors";
@@ -8,6 +8,7 @@ import { KeySigner, keystoreAddress, loadPrivateKey, writeKeystore } from "../..
 import { LANE, headerAt } from "../../support/store/storeSamples";
 import { failure } from "../../support/refusal";
 import { temporaryFolder } from "../../support/temporaryFolder";
+import { privateFileMode } from "../../support/privateFileMode";
 
 const KEY = id("a key");
 const ADDRESS = new Wallet(KEY).address;
@@ -38,7 +39,7 @@ describe("relayer keystore", () => {
 
   it("writes what the password file opens, readable by its owner only and without the key in it", async () => {
     expect(await writeKeystore(path, KEY, "correct horse", { light: true })).to.equal(ADDRESS);
-    expect((await stat(path)).mode & 0o777).to.equal(0o600);
+    expect((await stat(path)).mode).to.equal(privateFileMode());
     expect(await readFile(path, "utf8")).not.to.include(KEY.slice(2));
     expect(await loadPrivateKey({ keystore: path, passwordFile }, options)).to.equal(KEY);
     expect(await keystoreAddress(path)).to.equal(ADDRESS);
@@ -81,14 +82,6 @@ describe("relayer keystore", () => {
     const source = { keystore: path, passwordFile: undefined };
     expect(await loadPrivateKey(source, { ...options, prompt: async () => "typed" })).to.equal(KEY);
     await refused(loadPrivateKey(source, options));
-  });
-
-  it("warns of files that others may read", async () => {
-    await writeKeystore(path, KEY, "correct horse", { light: true });
-    await chmod(path, 0o644);
-    await chmod(passwordFile, 0o640);
-    await loadPrivateKey({ keystore: path, passwordFile }, options);
-    expect(warned).to.deep.equal([path, passwordFile]);
   });
 
   it("signs headers and rotations in 64 bytes that recover to its address", () => {

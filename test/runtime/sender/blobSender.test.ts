@@ -1,33 +1,21 @@
 import { expect } from "chai";
 import { Transaction, Wallet, hexlify, id } from "ethers";
-import { setTimeout as delay } from "node:timers/promises";
 import { NonceSender, type SenderOptions } from "../../../runtime/sender/sender";
-import type { SenderEvent } from "../../../runtime/sender/senderEvents";
 import { EMPTY_BLOB, withSidecar } from "../../../runtime/sender/sidecar";
 import { versionedHash } from "../../../protocol/layer2/batches/versionedHash";
 import { RelayerError } from "../../../runtime/errors";
 import type { SidecarBlob, TransactionCall } from "../../../runtime/ports";
-import { createKzg } from "../../../relayer/layer2/kzg/kzg";
-import { startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
+import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
 import type { TransactionStore } from "../../../runtime/sender/transactionStore";
-import { QUICK, emptyStore, executedOn } from "./senderRig";
+import { QUICK, emptyStore, sidecarOf } from "./senderRig";
 
 const CHAIN_ID = 31_502;
 const TARGET = "0x000000000000000000000000000000000000c0de";
 const GWEI = 10n ** 9n;
-/** anvil loads its trusted setup for the first blob, which took 15 seconds on a busy machine. */
 const GIVE_UP_MS = 60_000;
 
-/** A short text in a blob; its proof takes a second. */
-function sidecarOf(text: string): SidecarBlob {
-  const blob = new Uint8Array(131_072);
-  blob.set(Buffer.from(text), 1);
-  const kzg = createKzg();
-  const commitment = kzg.blobToKzgCommitment(blob);
-  return { blob, commitment, proof: kzg.computeBlobKzgProof(blob, commitment) };
-}
-
+// Hardhat's node does not accept blob transactions. The tests that send one are in test/e2e/anvil.
 describe("a transaction with blobs", function () {
   this.timeout(120_000);
   let node: LocalNode;
@@ -35,12 +23,11 @@ describe("a transaction with blobs", function () {
   let written: SidecarBlob;
   let wallet: Wallet;
   let store: TransactionStore;
-  let events: SenderEvent[];
   let signal: AbortSignal;
   let accounts = 0;
 
   before(async () => {
-    node = await startAnvil({ chainId: CHAIN_ID });
+    node = await startHardhatNode({ chainId: CHAIN_ID });
     endpoint = await FaultyEndpoint.before(node.url);
     written = sidecarOf("a batch of layer 2");
   });
@@ -52,11 +39,9 @@ describe("a transaction with blobs", function () {
 
   beforeEach(async () => {
     wallet = new Wallet(id(`blob sender ${accounts++}`));
-    await node.rpc("anvil_setBalance", [wallet.address, "0x8ac7230489e80000"]);
-    await node.rpc("evm_setAutomine", [true]);
+    await node.rpc("hardhat_setBalance", [wallet.address, "0x8ac7230489e80000"]);
     endpoint.set();
     store = await emptyStore();
-    events = [];
     signal = AbortSignal.timeout(GIVE_UP_MS);
   });
 
@@ -69,7 +54,6 @@ describe("a transaction with blobs", function () {
       fees: { maxGasPrice: 100n * GWEI, maxBlobGasPrice: GWEI },
       ...QUICK,
       timeoutMs: GIVE_UP_MS,
-      observe: (event) => events.push(event),
       ...options,
     });
   }
@@ -82,18 +66,7 @@ describe("a transaction with blobs", function () {
     blobs: [written],
   });
 
-  const carriedBy = (hash: string): Promise<readonly string[] | null> =>
-    node.rpc("anvil_getBlobsByTransactionHash", [hash]);
-
   const stored = () => store.find({ chainId: BigInt(CHAIN_ID), sender: wallet.address, key: "a" });
-  const executed = () => executedOn(node, wallet);
-
-  async function until(condition: () => boolean | Promise<boolean>): Promise<void> {
-    while (!(await condition())) {
-      signal.throwIfAborted();
-      await delay(20);
-    }
-  }
 
   it("is encoded as ethers reads it, with its blobs, commitments and proofs", async () => {
     const hashes = [written, EMPTY_BLOB].map(({ commitment }) => versionedHash(commitment));
@@ -110,81 +83,6 @@ describe("a transaction with blobs", function () {
         proof: hexlify(proof),
       })),
     );
-  });
-
-  it("is mined with its blobs, which the store forgets then", async () => {
-    const outcome = await sender().submit(request("a"), signal);
-    expect(outcome.succeeded).to.equal(true);
-    const [mined, ...others] = await executed();
-    expect(others).to.be.empty;
-    expect(mined).to.include({ hash: outcome.hash, to: TARGET, type: "0x3" });
-    expect(mined?.blobVersionedHashes).to.deep.equal([versionedHash(written.commitment)]);
-    expect(await carriedBy(outcome.hash)).to.deep.equal([hexlify(written.blob)]);
-    const row = await stored();
-    expect(row?.blobs).to.equal(undefined);
-    // Its stored form has a few hundred bytes.
-    expect(row?.attempts[0]?.raw.length).to.be.below(1_000);
-  });
-
-  it("is sent with its blobs after a crash between signing and sending", async () => {
-    endpoint.set({ kind: "swallowTransactions" });
-    const dying = new AbortController();
-    const first = sender().submit(request("a"), dying.signal);
-    await until(() => events.some(({ kind }) => kind === "sent"));
-    dying.abort(new Error("crashed"));
-    await first.catch(() => undefined);
-    expect(await executed()).to.be.empty;
-    endpoint.set();
-
-    await sender().recover(signal);
-    const [mined, ...others] = await executed();
-    expect(others).to.be.empty;
-    expect(await carriedBy(mined!.hash)).to.deep.equal([hexlify(written.blob)]);
-    const again = await sender().submit(request("a"), signal);
-    expect(again.hash).to.equal(mined!.hash);
-  });
-
-  it("is replaced by one that pays twice as much of everything, and then by a no-op with an empty blob", async () => {
-    await node.rpc("evm_setAutomine", [false]);
-    const given = sender({ maxBumps: 1 })
-      .submit(request("a"), signal)
-      .catch((error: unknown) => error);
-    await until(() => events.some(({ kind }) => kind === "given_up"));
-    await until(async () => {
-      const attempts = (await stored())?.attempts ?? [];
-      const pooled = await node.rpc<object | null>("eth_getTransactionByHash", [attempts.at(-1)?.hash]);
-      return pooled !== null && attempts.at(-1)?.kind === "noop";
-    });
-    await node.rpc("evm_mine");
-    expect(await given).to.have.property("code", "TRANSACTION_ABANDONED");
-    const row = await stored();
-    const attempts = row?.attempts ?? [];
-    for (const [at, { maxFeePerGas, maxPriorityFeePerGas, maxFeePerBlobGas = 0n }] of attempts.entries()) {
-      const before = attempts[at - 1];
-      if (before === undefined) continue;
-      expect(maxFeePerGas >= 2n * before.maxFeePerGas).to.equal(true);
-      expect(maxPriorityFeePerGas >= 2n * before.maxPriorityFeePerGas).to.equal(true);
-      expect(maxFeePerBlobGas >= 2n * (before.maxFeePerBlobGas ?? 0n)).to.equal(true);
-      expect(maxFeePerGas <= 100n * GWEI && maxFeePerBlobGas <= GWEI).to.equal(true);
-    }
-    const [noop, ...others] = await executed();
-    expect(others).to.be.empty;
-    expect(noop).to.include({ to: wallet.address.toLowerCase(), type: "0x3" });
-    expect(noop?.blobVersionedHashes).to.deep.equal([versionedHash(EMPTY_BLOB.commitment)]);
-
-    await node.rpc("evm_setAutomine", [true]);
-    const outcome = await sender().submit(request("a"), signal);
-    expect(await carriedBy(outcome.hash)).to.deep.equal([hexlify(written.blob)]);
-  });
-
-  it("waits where a pool has other transactions of the account, and gives up nothing", async () => {
-    const message = "address already reserved";
-    endpoint.set({ kind: "error", method: "eth_sendRawTransaction", code: -32_000, message });
-    const outcome = sender().submit(request("a"), signal);
-    await until(() => events.filter(({ kind }) => kind === "refused").length > 4);
-    endpoint.set();
-    expect((await outcome).succeeded).to.equal(true);
-    expect(events.map(({ kind }) => kind)).not.to.include("given_up");
   });
 
   it("is not begun where blob gas costs more than is allowed", async () => {

@@ -6,8 +6,9 @@ import { NonceSender, type SenderOptions } from "../../../runtime/sender/sender"
 import type { SenderEvent } from "../../../runtime/sender/senderEvents";
 import type { TransactionStore } from "../../../runtime/sender/transactionStore";
 import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
-import { startAnvil, startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
+import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 import { QUICK, emptyStore, executedOn } from "./senderRig";
+import { withTransactionQueue } from "../../support/endpoints/hardhatNode";
 
 const CHAIN_ID = 31_501;
 const TARGET = "0x000000000000000000000000000000000000c0de";
@@ -28,10 +29,10 @@ describe("NonceSender", () => {
   let accounts = 0;
 
   before(async () => {
-    node = await startAnvil({ chainId: CHAIN_ID });
+    node = await withTransactionQueue(await startHardhatNode({ chainId: CHAIN_ID }));
     endpoint = await FaultyEndpoint.before(node.url);
     others = [await FaultyEndpoint.before(node.url), await FaultyEndpoint.before(node.url)];
-    await node.rpc("anvil_setCode", [REVERTING, "0x5f5ffd"]);
+    await node.rpc("hardhat_setCode", [REVERTING, "0x5f5ffd"]);
   });
 
   after(async () => {
@@ -41,7 +42,7 @@ describe("NonceSender", () => {
 
   beforeEach(async () => {
     wallet = new Wallet(id(`sender ${accounts++}`));
-    await node.rpc("anvil_setBalance", [wallet.address, "0x8ac7230489e80000"]);
+    await node.rpc("hardhat_setBalance", [wallet.address, "0x8ac7230489e80000"]);
     await node.rpc("evm_setAutomine", [true]);
     for (const each of [endpoint, ...others]) each.set();
     store = await emptyStore();
@@ -269,12 +270,12 @@ describe("NonceSender", () => {
   });
 
   it("says that the balance does not suffice, and sends once it does", async () => {
-    await node.rpc("anvil_setBalance", [wallet.address, "0x1"]);
+    await node.rpc("hardhat_setBalance", [wallet.address, "0x1"]);
     const one = sender();
     const error = await one.submit(request("a"), signal).catch((thrown: unknown) => thrown);
     expect(error).to.be.instanceOf(RelayerError);
     expect(error).to.include({ code: "INSUFFICIENT_BALANCE", alert: true });
-    await node.rpc("anvil_setBalance", [wallet.address, "0x8ac7230489e80000"]);
+    await node.rpc("hardhat_setBalance", [wallet.address, "0x8ac7230489e80000"]);
     expect((await one.submit(request("a"), signal)).succeeded).to.equal(true);
   });
 
@@ -473,7 +474,7 @@ describe("NonceSender", () => {
     for (let step = 0; step < 40; step++) {
       store = await emptyStore();
       wallet = new Wallet(id(`crash ${step}`));
-      await node.rpc("anvil_setBalance", [wallet.address, "0x8ac7230489e80000"]);
+      await node.rpc("hardhat_setBalance", [wallet.address, "0x8ac7230489e80000"]);
       const { crashing, crashed } = crashAt(store, step);
       const dying = new AbortController();
       const first = sender({ store: crashing }).submit(request(`crash ${step}`), dying.signal);

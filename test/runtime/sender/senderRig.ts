@@ -3,6 +3,8 @@ import type { LocalNode } from "../../../devnet/nodes/nodes";
 import type { Clock } from "../../../runtime/ports";
 import type { TransactionStore } from "../../../runtime/sender/transactionStore";
 import { systemClock } from "../../../runtime/systemClock";
+import type { SidecarBlob } from "../../../runtime/ports";
+import { createKzg } from "../../../relayer/layer2/kzg/kzg";
 import { Store } from "../../../relayer/store/store";
 
 interface NodeTransaction {
@@ -52,4 +54,13 @@ export async function executedOn(node: LocalNode, wallet: Wallet): Promise<reado
     numbers.map((number) => node.rpc<{ transactions: NodeTransaction[] }>("eth_getBlockByNumber", [number, true])),
   );
   return blocks.flatMap((block) => block.transactions).filter(({ from }) => from === wallet.address.toLowerCase());
+}
+
+/** A short text in a blob; its proof takes a second. */
+export function sidecarOf(text: string): SidecarBlob {
+  const blob = new Uint8Array(131_072);
+  blob.set(Buffer.from(text), 1);
+  const kzg = createKzg();
+  const commitment = kzg.blobToKzgCommitment(blob);
+  return { blob, commitment, proof: kzg.computeBlobKzgProof(blob, commitment) };
 }

@@ -14,6 +14,8 @@ export interface RpcCall {
   readonly params: readonly unknown[];
 }
 
+type RpcRequest = RpcCall & { readonly id: unknown };
+
 /** Serves at a free port. It never closes an idle connection, which a client may just be using. */
 export async function listen(listener: RequestListener): Promise<Listening> {
   const server = createServer({ keepAliveTimeout: 0 }, listener);
@@ -29,14 +31,18 @@ export async function listen(listener: RequestListener): Promise<Listening> {
 
 /** Serves JSON-RPC. A rejection of `answer` is answered as an error, with its `code` and `data`. */
 export function listenForRpc(answer: (call: RpcCall) => Promise<unknown>): Promise<Listening> {
-  const respond = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
-    const call = (await json(request)) as RpcCall & { readonly id: unknown };
+  const responseTo = async (call: RpcRequest): Promise<object> => {
     const outcome = await answer(call).then(
       (result) => ({ result }),
       ({ code = -32_000, message, data }: Readonly<Record<string, unknown>>) => ({ error: { code, message, data } }),
     );
+    return { jsonrpc: "2.0", id: call.id, ...outcome };
+  };
+  const respond = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
+    const body = (await json(request)) as RpcRequest | RpcRequest[];
+    const responses = await (Array.isArray(body) ? Promise.all(body.map(responseTo)) : responseTo(body));
     response.setHeader("content-type", "application/json");
-    response.end(JSON.stringify({ jsonrpc: "2.0", id: call.id, ...outcome }));
+    response.end(JSON.stringify(responses));
   };
   return listen((request, response) => void respond(request, response).catch(() => response.destroy()));
 }

@@ -1,6 +1,6 @@
 import { ContractFactory, type Signer } from "ethers";
 import { interfaceOf } from "../../../deploy/contracts";
-import { startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
+import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 import type { QSCParamsStruct } from "../../../typechain-types/contracts/qsc/QSC";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, testArtifacts } from "./deployment";
 import { actors, paramsOf } from "../contracts/qsc";
@@ -17,7 +17,7 @@ export interface CounterpartChain {
 }
 
 export async function startCounterpartChain(homeChainId: bigint): Promise<CounterpartChain> {
-  const node = await startAnvil({ chainId: Number(REMOTE_CHAIN) });
+  const node = await startHardhatNode({ chainId: Number(REMOTE_CHAIN) });
   const provider = providerAt(node.url, node.chainId);
   return {
     node,

@@ -5,7 +5,7 @@ import fastify from "fastify";
 import { connect } from "../../../deploy/contracts";
 import { BSC_TESTNET_RULES, BscEndpoint } from "../../../devnet/bsc/endpoint";
 import { LocalProvider } from "../../../devnet/nodes/localProvider";
-import { nodeRpc, startAnvil } from "../../../devnet/nodes/nodes";
+import { nodeRpc, startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 import { headerDigest } from "../../../protocol/crosschain/header";
 import type { DeliveryCall, WholeMessage } from "../../../protocol/api/indexApi";
 import { interoperableAddress, messageId } from "../../../protocol/crosschain/message";
@@ -16,6 +16,7 @@ import { LIMITS, deploy, deployGatewayFrom, signDigest } from "../contracts/cros
 import { testArtifacts } from "./deployment";
 import { Layer2, deployRollupFrom } from "../layer2/rollup";
 import { runIndex, type ChainSettings } from "./runningIndex";
+import { withBlobStorage, withTrailingFinality } from "../endpoints/hardhatNode";
 
 export const EPOCH_LENGTH = 20;
 export const ISSUED = 1_000n;
@@ -34,8 +35,8 @@ class MiningProvider extends LocalProvider {
   }
 }
 
-async function startChain(chainId: number) {
-  const node = await startAnvil({ chainId, slotsInAnEpoch: 1 });
+async function startChain(chainId: number, behindProxy: (node: LocalNode) => Promise<LocalNode>) {
+  const node = await behindProxy(await startHardhatNode({ chainId }));
   const provider = new MiningProvider(node);
   const accounts = await Promise.all([0, 1, 2, 3, 4].map((index) => provider.getSigner(index)));
   const admin = accounts[0]!;
@@ -74,7 +75,10 @@ export const mined = async <Receipt>(sent: Promise<{ wait(): Promise<Receipt> }>
  * signatures, and delivers what the index builds.
  */
 export async function startIndexScene() {
-  const [home, away] = await Promise.all([startChain(31_337), startChain(31_338)]);
+  const [home, away] = await Promise.all([
+    startChain(31_337, withBlobStorage),
+    startChain(31_338, withTrailingFinality),
+  ]);
   const otherOf = (chain: SceneChain): SceneChain => (chain === home ? away : home);
   for (const chain of [home, away]) {
     const other = otherOf(chain);

@@ -1,6 +1,6 @@
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
-import { mkdtemp, rm } from "node:fs/promises";
+import { chmod, mkdtemp, rm } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -52,7 +52,7 @@ export async function startPostgres(): Promise<LocalPostgres> {
     onLog: (line: string) => output.push(line),
     onError: (line: unknown) => output.push(String(line)),
   });
-  if (process.getuid?.() === 0) await promisify(execFile)("chmod", ["755", directory]);
+  if (process.getuid?.() === 0) await chmod(directory, 0o755);
   try {
     await server.initialise();
     await server.start();

@@ -8,10 +8,11 @@ import { systemClock } from "../../../runtime/systemClock";
 import { EndpointQuorum } from "../../../runtime/chain/endpointQuorum";
 import { Invention } from "../../../tools/chaos/invention";
 import { BSC_TESTNET_RULES, BscEndpoint } from "../../../devnet/bsc/endpoint";
-import { nodeRpc, startAnvil, type LocalNode } from "../../../devnet/nodes/nodes";
+import { nodeRpc, startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, deployGatewayFrom, onRemote } from "../../support/contracts/crosschain";
 import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
 import { providerAt } from "../../support/localAccounts";
+import { mineBlocks } from "../../support/endpoints/hardhatNode";
 
 const CHAIN_ID = 31_507;
 const KEY = "0xac0974bec39a17e36ba4a6b4d238ff944bacb478cbed5efcae784d7bf4f2ff80";
@@ -26,13 +27,13 @@ describe("A chain that endpoints invent together", () => {
   let votes: { readonly trustedBlock: string; readonly epochLength: number };
 
   before(async () => {
-    node = await startAnvil({ chainId: CHAIN_ID });
+    node = await startHardhatNode({ chainId: CHAIN_ID });
     endpoint = await BscEndpoint.before(node.url, { ...BSC_TESTNET_RULES, obeys: true });
     proxies = await Promise.all([1, 2, 3].map(() => FaultyEndpoint.before(endpoint.url)));
     provider = providerAt(node.url, CHAIN_ID);
     const { gateway, target } = await deployGatewayFrom(new NonceManager(new Wallet(KEY, provider)));
     await (await gateway.sendMessage(onRemote(REMOTE_GATEWAY), "0x00", [])).wait();
-    await node.rpc("anvil_mine", ["0x5"]);
+    await mineBlocks(node, 5);
     const [sourceChainId, sourceGateway] = [target.chainId, target.gateway];
     lane = { sourceChainId, sourceGateway, targetChainId: REMOTE_CHAIN, targetGateway: REMOTE_GATEWAY };
     const { hash } = await nodeRpc<{ readonly hash: string }>(endpoint.url, "eth_getBlockByNumber", ["0x0", false]);

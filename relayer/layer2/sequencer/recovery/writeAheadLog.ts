@@ -5,6 +5,7 @@ import * as z from "zod";
 import { RelayerError } from "../../../../runtime/errors";
 import { toJson } from "../../../../runtime/json";
 import { HEAD_BYTES, encodeFrame, fileHead, isRotten, readFileHead, readFrame } from "./logFrame";
+import { syncFolder } from "../../../../sdk/store/syncFolder";
 
 /** Stored state after `batch`, from which the log can be replayed. */
 export interface Checkpoint {
@@ -305,10 +306,5 @@ async function writeManifest(directory: string, manifest: Manifest): Promise<voi
   await writeFile(temporary, text, { flush: true });
   await rename(temporary, join(directory, MANIFEST));
   // A rename is durable only after its directory is synced.
-  const handle = await open(directory, "r");
-  try {
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
+  await syncFolder(directory);
 }

@@ -6,7 +6,7 @@ import { parseConfig } from "../../../../relayer/app/loadConfig";
 import type { RelayerConfig } from "../../../../relayer/config/config";
 import { diagnose, renderFindings } from "../../../../relayer/app/doctor/doctor";
 import type { Finding } from "../../../../relayer/app/doctor/finding";
-import { freePort, startAnvil, type LocalNode } from "../../../../devnet/nodes/nodes";
+import { freePort, startHardhatNode, type LocalNode } from "../../../../devnet/nodes/nodes";
 import { recordFile } from "../../../support/recordFile";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 
@@ -19,10 +19,10 @@ describe("relayer doctor", () => {
   const gateway = `0x${"aa".repeat(20)}`;
 
   before(async () => {
-    [left, right] = await Promise.all([startAnvil({ chainId: 31337 }), startAnvil({ chainId: 31338 })]);
+    [left, right] = await Promise.all([startHardhatNode({ chainId: 31337 }), startHardhatNode({ chainId: 31338 })]);
     directory = temporaryFolder("relayer-doctor-");
-    await left.rpc("anvil_setCode", [gateway, "0x00"]);
-    await left.rpc("anvil_setBalance", [new Wallet(KEY).address, "0x3635c9adc5dea00000"]);
+    await left.rpc("hardhat_setCode", [gateway, "0x00"]);
+    await left.rpc("hardhat_setBalance", [new Wallet(KEY).address, "0x3635c9adc5dea00000"]);
   });
 
   after(async () => {

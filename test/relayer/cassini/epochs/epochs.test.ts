@@ -15,7 +15,7 @@ import { opposite } from "../../../../relayer/cassini/lane";
 import { VALIDATOR_REGISTRY } from "../../../../protocol/abi/validatorRegistry";
 import { GATEWAY } from "../../../../protocol/abi/gateway";
 import type { CassiniChain } from "../../../../relayer/cassini/cassiniRun";
-import { startAnvil, type LocalNode } from "../../../../devnet/nodes/nodes";
+import { startHardhatNode, type LocalNode } from "../../../../devnet/nodes/nodes";
 import { FaultyEndpoint } from "../../../support/endpoints/faultyEndpoint";
 import { accountOf, providerAt } from "../../../support/localAccounts";
 import { Operator, StorePeer, until, walletOf } from "../../../support/scenes/operators";
@@ -95,7 +95,7 @@ describe("epochs that nobody carries by hand", function () {
   });
 
   async function connect(chainId: number): Promise<Pick<Chain, "node" | "provider" | "endpoint">> {
-    const node = await startAnvil({ chainId, args: ["--accounts", "20"] });
+    const node = await startHardhatNode({ chainId });
     const provider = providerAt(node.url, chainId);
     const endpoint = await FaultyEndpoint.before(node.url);
     stops.push(async () => {

@@ -12,7 +12,7 @@ import type { LaneEnds } from "../../../../protocol/crosschain/hashChain";
 import { interoperableAddress } from "../../../../protocol/crosschain/message";
 import { opposite } from "../../../../relayer/cassini/lane";
 import type { CassiniChain } from "../../../../relayer/cassini/cassiniRun";
-import { startAnvil } from "../../../../devnet/nodes/nodes";
+import { startHardhatNode } from "../../../../devnet/nodes/nodes";
 import { FakeChain } from "../support/fakeChain";
 import { accountOf, providerAt } from "../../../support/localAccounts";
 import { Operator, StorePeer, epochOf, until, walletOf } from "../../../support/scenes/operators";
@@ -36,7 +36,7 @@ describe("attendance that nobody shows by hand", () => {
 
   before(async () => {
     const source = buildArtifacts(resolve((await artifacts.getBuildInfoPaths())[0] ?? "", "../.."));
-    const node = await startAnvil({ chainId: 31_337, args: ["--accounts", "20"] });
+    const node = await startHardhatNode({ chainId: 31_337 });
     url = node.url;
     provider = providerAt(url);
     stops.push(async () => {

@@ -3,7 +3,7 @@ import { AnswerTooLarge } from "../../../../runtime/http/httpRequest";
 import { RelayerError } from "../../../../runtime/errors";
 import { RpcClient, RpcError, redactUrl } from "../../../../runtime/chain/endpoints/rpc";
 import { FaultyEndpoint } from "../../../support/endpoints/faultyEndpoint";
-import { freePort, startAnvil, type LocalNode } from "../../../../devnet/nodes/nodes";
+import { freePort, startHardhatNode, type LocalNode } from "../../../../devnet/nodes/nodes";
 
 describe("RpcClient", () => {
   let node: LocalNode;
@@ -11,7 +11,7 @@ describe("RpcClient", () => {
   const { signal } = new AbortController();
 
   before(async () => {
-    node = await startAnvil({ chainId: 31_504 });
+    node = await startHardhatNode({ chainId: 31_504 });
     proxy = await FaultyEndpoint.before(node.url);
   });
 

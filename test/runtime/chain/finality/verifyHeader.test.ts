@@ -3,7 +3,8 @@ import { RelayerError } from "../../../../runtime/errors";
 import { headerHash } from "../../../../protocol/proofs/blockHeader";
 import { verifyHeader } from "../../../../runtime/chain/finality/verifyHeader";
 import mainnet from "../../../vectors/ethereum-block-23535880.json";
-import { startAnvil, startHardhatNode } from "../../../../devnet/nodes/nodes";
+import { startHardhatNode } from "../../../../devnet/nodes/nodes";
+import { shouldRehashBlocks } from "./nodeHeaders";
 
 type Header = Record<string, unknown>;
 
@@ -42,23 +43,5 @@ describe("verifyHeader", () => {
     expect(verifyHeader({ ...mainnet, size: "0x1", totalDifficulty: null }).hash).to.equal(mainnet.hash);
   });
 
-  for (const hardfork of ["london", "cancun", "prague", "osaka"]) {
-    it(`rehashes blocks of anvil and of hardhat node under ${hardfork}`, async () => {
-      for (const start of [startAnvil, startHardhatNode]) {
-        const node = await start({ chainId: 31_503, hardfork });
-        try {
-          const [account] = await node.rpc<string[]>("eth_accounts");
-          await node.rpc("eth_sendTransaction", [{ from: account, to: account, value: "0x1" }]);
-          // The node answers before it has mined; this waits for a block with the transaction, or a later one.
-          await node.rpc("evm_mine", []);
-          for (const number of ["0x0", "0x1"]) {
-            const header = await node.rpc<Header>("eth_getBlockByNumber", [number, false]);
-            expect(verifyHeader(header).hash, `${start.name} ${number}`).to.equal(header.hash);
-          }
-        } finally {
-          await node.stop();
-        }
-      }
-    });
-  }
+  shouldRehashBlocks("hardhat node", startHardhatNode);
 });

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { AbiCoder, dataSlice, id, toQuantity } from "ethers";
+import { AbiCoder, ZeroAddress, dataSlice, id, toQuantity } from "ethers";
 import { setTimeout as delay } from "node:timers/promises";
 import { ContractRevert } from "../../../../runtime/errors";
 import type { VerifiedBlock } from "../../../../runtime/ports";
@@ -7,9 +7,10 @@ import { EndpointQuorum, type EndpointQuorumOptions } from "../../../../runtime/
 import type { FollowedEpoch } from "../../../../runtime/chain/finality/votedBlocks";
 import { BSC_TESTNET_RULES, BscEndpoint } from "../../../../devnet/bsc/endpoint";
 import { commandValidators } from "../../../../devnet/bsc/roster";
-import { nodeRpc, startAnvil, type LocalNode } from "../../../../devnet/nodes/nodes";
+import { nodeRpc, startHardhatNode, type LocalNode } from "../../../../devnet/nodes/nodes";
 import { FaultyEndpoint, type Fault } from "../../../support/endpoints/faultyEndpoint";
 import { codeOf } from "../../../support/refusal";
+import { mineBlocks } from "../../../support/endpoints/hardhatNode";
 
 const CHAIN_ID = 31_503;
 const EPOCH_LENGTH = 20;
@@ -35,13 +36,19 @@ describe("Final blocks by the votes of BSC's validators", () => {
   let signal: AbortSignal;
   let clockAhead: number;
 
+  before(async () => {
+    node = await startHardhatNode({ chainId: CHAIN_ID });
+  });
+
+  after(() => node.stop());
+
   beforeEach(async () => {
-    node = await startAnvil({ chainId: CHAIN_ID, slotsInAnEpoch: 1 });
-    await node.rpc("anvil_setCode", [CONTRACT, CONTRACT_CODE]);
-    await node.rpc("anvil_setCode", [REVERTING, REVERTING_CODE]);
-    await node.rpc("anvil_setCode", [CURIOUS, CURIOUS_CODE]);
-    await node.rpc("anvil_setBalance", [CURIOUS, toQuantity(77)]);
-    await node.rpc("anvil_setStorageAt", [CONTRACT, word(7), word(1_000)]);
+    await node.rpc("hardhat_reset");
+    await node.rpc("hardhat_setCode", [CONTRACT, CONTRACT_CODE]);
+    await node.rpc("hardhat_setCode", [REVERTING, REVERTING_CODE]);
+    await node.rpc("hardhat_setCode", [CURIOUS, CURIOUS_CODE]);
+    await node.rpc("hardhat_setBalance", [CURIOUS, toQuantity(77)]);
+    await node.rpc("hardhat_setStorageAt", [CONTRACT, word(7), word(1_000)]);
     const rules = { ...BSC_TESTNET_RULES, epochLength: EPOCH_LENGTH, turnLength: 2, obeys: true };
     endpoint = await BscEndpoint.before(node.url, rules);
     proxies = await Promise.all([1, 2, 3].map(() => FaultyEndpoint.before(endpoint.url)));
@@ -53,10 +60,9 @@ describe("Final blocks by the votes of BSC's validators", () => {
   afterEach(async () => {
     await Promise.all(proxies.map((proxy) => proxy.stop()));
     await endpoint.stop();
-    await node.stop();
   });
 
-  const mine = (blocks: number): Promise<unknown> => node.rpc("anvil_mine", [`0x${blocks.toString(16)}`]);
+  const mine = (blocks: number): Promise<void> => mineBlocks(node, blocks);
 
   async function hashOf(number: number | bigint): Promise<string> {
     const block = await nodeRpc<{ readonly hash: string }>(endpoint.url, "eth_getBlockByNumber", [
@@ -291,18 +297,18 @@ describe("Final blocks by the votes of BSC's validators", () => {
     /** Returns the word that these instructions leave on the stack. */
     const returning = (instructions: string): string => `0x${instructions}5f5260205ff3`;
     const CHANGES: Readonly<Record<string, readonly [code: string, method?: string, params?: readonly string[]]>> = {
-      "a slot": [returning("600754"), "anvil_setStorageAt", [CONTRACT, word(7), word(5)]],
-      "its balance": [returning("47"), "anvil_setBalance", [CONTRACT, "0x5"]],
-      "its code": [returning("6001"), "anvil_setCode", [CONTRACT, returning("6005")]],
-      "another account's balance": [returning("6107e431"), "anvil_setBalance", [OTHER, "0x5"]],
-      "another account's code": [returning("6107e43b"), "anvil_setCode", [OTHER, "0x5f5f"]],
+      "a slot": [returning("600754"), "hardhat_setStorageAt", [CONTRACT, word(7), word(5)]],
+      "its balance": [returning("47"), "hardhat_setBalance", [CONTRACT, "0x5"]],
+      "its code": [returning("6001"), "hardhat_setCode", [CONTRACT, returning("6005")]],
+      "another account's balance": [returning("6107e431"), "hardhat_setBalance", [OTHER, "0x5"]],
+      "another account's code": [returning("6107e43b"), "hardhat_setCode", [OTHER, "0x5f5f"]],
       "the block's number": [returning("43")],
       "the block's time": [returning("42"), "evm_increaseTime", ["0x10"]],
     };
 
     for (const [changed, [code, method, params]] of Object.entries(CHANGES)) {
       it(`sees that ${changed} has changed`, async () => {
-        await node.rpc("anvil_setCode", [CONTRACT, code]);
+        await node.rpc("hardhat_setCode", [CONTRACT, code]);
         await mine(10);
         const chain = await reader();
         const first = await chain.finalized(signal);
@@ -318,7 +324,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     }
 
     it("has no answer without a true proof", async () => {
-      await node.rpc("anvil_setCode", [CONTRACT, returning("600754")]);
+      await node.rpc("hardhat_setCode", [CONTRACT, returning("600754")]);
       await mine(10);
       const chain = await reader();
       const block = await chain.finalized(signal);
@@ -341,7 +347,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
   });
 
   it("reads zero from a slot that was set to zero, which anvil keeps", async () => {
-    await node.rpc("anvil_setStorageAt", [CONTRACT, word(7), word(0)]);
+    await node.rpc("hardhat_setStorageAt", [CONTRACT, word(7), word(0)]);
     await mine(10);
     const chain = await reader();
     const block = await chain.finalized(signal);
@@ -354,7 +360,10 @@ describe("Final blocks by the votes of BSC's validators", () => {
     const block = await chain.finalized(signal);
     const seen = await chain.callAt(CURIOUS, "0x", block, signal);
     expect(seen).to.equal(
-      await nodeRpc(endpoint.url, "eth_call", [{ to: CURIOUS, data: "0x" }, toQuantity(block.number)]),
+      await nodeRpc(endpoint.url, "eth_call", [
+        { from: ZeroAddress, to: CURIOUS, data: "0x" },
+        toQuantity(block.number),
+      ]),
     );
     expect(BigInt(dataSlice(seen, 0, 32))).to.equal(BigInt(CHAIN_ID));
     expect(BigInt(dataSlice(seen, 192, 224))).to.equal(77n);

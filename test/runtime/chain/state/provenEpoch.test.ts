@@ -5,7 +5,7 @@ import { sortSigners } from "../../../../protocol/crosschain/quorum";
 import { EndpointQuorum } from "../../../../runtime/chain/endpointQuorum";
 import { RelayerError } from "../../../../runtime/errors";
 import type { VerifiedBlock } from "../../../../runtime/ports";
-import { startAnvil, type LocalNode } from "../../../../devnet/nodes/nodes";
+import { startHardhatNode, type LocalNode } from "../../../../devnet/nodes/nodes";
 
 const GATEWAY = `0x${"aa".repeat(20)}`;
 const SET = `0x${"5e".repeat(20)}`;
@@ -22,10 +22,10 @@ describe("EndpointQuorum.currentEpoch", () => {
   };
 
   before(async () => {
-    node = await startAnvil({ chainId: 31337 });
+    node = await startHardhatNode({ chainId: 31337 });
     reader = new EndpointQuorum({ chainId: 31337n, endpoints: [node.url], quorum: 1, finality: "latest" });
-    await node.rpc("anvil_setCode", [GATEWAY, "0x00"]);
-    await node.rpc("anvil_setNonce", [GATEWAY, "0x1"]);
+    await node.rpc("hardhat_setCode", [GATEWAY, "0x00"]);
+    await node.rpc("hardhat_setNonce", [GATEWAY, "0x1"]);
   });
 
   after(async () => {
@@ -42,9 +42,9 @@ describe("EndpointQuorum.currentEpoch", () => {
 
   it("proves the current epoch and its set", async () => {
     const [previous, elected] = [1n << 64n, 7n << 192n];
-    await node.rpc("anvil_setStorageAt", [GATEWAY, QUORUM_SLOT, toBeHex(elected | previous | 7n, 32)]);
-    await node.rpc("anvil_setStorageAt", [GATEWAY, epochSlot(7n), toBeHex((99n << 160n) | BigInt(SET), 32)]);
-    await node.rpc("anvil_setCode", [SET, concat(["0x00", ...SIGNERS])]);
+    await node.rpc("hardhat_setStorageAt", [GATEWAY, QUORUM_SLOT, toBeHex(elected | previous | 7n, 32)]);
+    await node.rpc("hardhat_setStorageAt", [GATEWAY, epochSlot(7n), toBeHex((99n << 160n) | BigInt(SET), 32)]);
+    await node.rpc("hardhat_setCode", [SET, concat(["0x00", ...SIGNERS])]);
     expect(await reader.currentEpoch(GATEWAY, await latest(), signal)).to.deep.equal({
       epoch: 7n,
       validUntil: 99n,
@@ -53,13 +53,13 @@ describe("EndpointQuorum.currentEpoch", () => {
   });
 
   it("proves that the current epoch was restored", async () => {
-    await node.rpc("anvil_setStorageAt", [GATEWAY, QUORUM_SLOT, toBeHex((6n << 192n) | 7n, 32)]);
+    await node.rpc("hardhat_setStorageAt", [GATEWAY, QUORUM_SLOT, toBeHex((6n << 192n) | 7n, 32)]);
     expect(await reader.currentEpoch(GATEWAY, await latest(), signal)).to.include({ epoch: 7n, restored: true });
   });
 
   it("refuses a set that the block's state does not hold", async () => {
     const block = await latest();
-    await node.rpc("anvil_setCode", [SET, concat(["0x00", ...SIGNERS.slice(1)])]);
+    await node.rpc("hardhat_setCode", [SET, concat(["0x00", ...SIGNERS.slice(1)])]);
     const error = (await reader.currentEpoch(GATEWAY, block, signal).catch((reason: unknown) => reason)) as unknown;
     expect(error).to.be.instanceOf(RelayerError);
     expect((error as RelayerError).code).to.equal("PROOF_INVALID");

@@ -1,6 +1,6 @@
-import { failureCode } from "../../../runtime/errors";
-import { Store } from "../../../relayer/store/store";
-import { lockStore } from "../../../relayer/store/storeLock";
+import { failureCode } from "../../../../../runtime/errors";
+import { Store } from "../../../../../relayer/store/store";
+import { lockStore } from "../../../../../relayer/store/storeLock";
 
 /** More than a write-ahead log of the size that its disk allows. */
 const CHECKS = 900;

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { startBscNode, type BscNode } from "../../../devnet/bsc/bscNode";
+import { startBscNode, type BscNode } from "../../../../../devnet/bsc/bscNode";
 
 describe("a chain with the rules of BSC's testnet", () => {
   let chain: BscNode;

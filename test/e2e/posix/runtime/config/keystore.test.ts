@@ -1,0 +1,20 @@
+import { chmod, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect } from "chai";
+import { id } from "ethers";
+import { loadPrivateKey, writeKeystore } from "../../../../../runtime/config/keystore";
+import { temporaryFolder } from "../../../../support/temporaryFolder";
+
+describe("relayer keystore", () => {
+  it("warns of files that others may read", async () => {
+    const directory = temporaryFolder("relayer-keys-");
+    const [keystore, passwordFile] = [join(directory, "signer.json"), join(directory, "password")];
+    await writeFile(passwordFile, "correct horse\n");
+    await writeKeystore(keystore, id("a key"), "correct horse", { light: true });
+    await chmod(keystore, 0o644);
+    await chmod(passwordFile, 0o640);
+    const warned: unknown[] = [];
+    await loadPrivateKey({ keystore, passwordFile }, { prompt: undefined, warn: (_, { path }) => warned.push(path) });
+    expect(warned).to.deep.equal([keystore, passwordFile]);
+  });
+});
