@@ -29,7 +29,9 @@ const END_TO_END = join(__dirname, "../e2e") + sep;
 
 /** Hides anvil from tests outside `test/e2e`, and from the processes that they start. `npm test` must not need it. */
 function restrictAnvil(this: Context): void {
-  const isEndToEnd = this.test?.parent?.suites.some(({ file }) => file?.startsWith(END_TO_END));
+  // This hook belongs to the root suite in a parallel run, and to a top-level suite of the file in a serial run.
+  const suite = this.test?.parent;
+  const isEndToEnd = (suite?.root ? suite.suites[0] : suite)?.file?.startsWith(END_TO_END);
   process.env.FORBID_ANVIL = isEndToEnd ? "" : "1";
 }
 
