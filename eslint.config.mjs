@@ -38,6 +38,19 @@ export default tseslint.config(
     ignores: ["test/**", "examples/**", "tools/{bench,chaos,fuzz,mutation}/**"],
     rules: { "max-lines-per-function": ["error", 70] },
   },
+  {
+    files: ["{protocol,sdk,runtime,relayer,services,web/src,devnet,tasks,examples}/**/*.{ts,tsx}"],
+    rules: {
+      "no-restricted-imports": [
+        "error",
+        {
+          name: "ethers",
+          importNames: ["Interface", "Contract"],
+          message: "Calls through these classes are not type-checked. Use an ABI from protocol/abi instead.",
+        },
+      ],
+    },
+  },
   { files: ["test/**/*.ts"], rules: { "@typescript-eslint/no-unused-expressions": "off" } },
   {
     files: ["hardhat.config.ts", "*.config.mjs", "**/*.mjs"],

@@ -1,4 +1,5 @@
 import { SigningKey, type BaseWallet, type ContractTransactionReceipt, type Provider, type Signer } from "ethers";
+import { NODE_STAKING } from "../protocol/abi/nodeStaking";
 import type { Rotation } from "../protocol/crosschain/header";
 import type { ContractTypes } from "./contracts";
 import { DeploymentError } from "./deploymentError";
@@ -80,8 +81,8 @@ async function pledgeCoreNode(nodes: ContractTypes["NodeStaking"], operator: Sig
   const sent = await pledge(CORE_NODE, 0n, { value, gasLimit });
   const receipt = await sent.wait();
   for (const log of receipt?.logs ?? []) {
-    const event = nodes.interface.parseLog(log);
-    if (event?.name === "NodePledged") return event.args.position as bigint;
+    const event = NODE_STAKING.parseLog(log);
+    if (event?.name === "NodePledged") return event.args.position;
   }
   throw new DeploymentError(`the pledge ${sent.hash} opened no node`);
 }

@@ -1,15 +1,18 @@
 import { Contract, ZeroAddress, type Provider } from "ethers";
+import type { FunctionName } from "../protocol/contractAbi";
+import type { DeployedAbis } from "../protocol/deployedAbis";
 import { interfaceOf, type ArtifactSource, type ContractName } from "./contracts";
 import { finding, type Finding } from "./finding";
 import type { DeploymentRecord } from "./record/record";
 
 /** A function that tells a contract, once, which later contracts it obeys. */
-interface Wire {
-  readonly contract: ContractName;
-  readonly setter: string;
+interface WireOf<Name extends ContractName> {
+  readonly contract: Name;
+  readonly setter: FunctionName<DeployedAbis[Name]>;
   /** The setter's arguments in order, by the getters that return them. */
-  readonly peers: Readonly<Record<string, ContractName>>;
+  readonly peers: Readonly<Partial<Record<FunctionName<DeployedAbis[Name]>, ContractName>>>;
 }
+type Wire = { [Name in ContractName]: WireOf<Name> }[ContractName];
 
 /** Authority over signer sets, nodes and bonds. It is no role, so ADMIN can neither grant nor revoke it. */
 const WIRES: readonly Wire[] = [

@@ -1,14 +1,15 @@
 import { readFileSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import {
-  Contract,
   ContractFactory,
   HDNodeWallet,
   type JsonRpcProvider,
   Mnemonic,
   ZeroAddress,
   type Signer,
+  type Provider,
 } from "ethers";
+import { ContractClient } from "../sdk/chain/contractClient";
 import { GAME_REGISTRY } from "../protocol/abi/gameRegistry";
 import { nodeRpc, startHardhatNode } from "../devnet/nodes/nodes";
 import { SAMPLE_CALL_GAS } from "../protocol/game/sampleCallGas";
@@ -56,7 +57,7 @@ export async function startLocalChain(): Promise<LocalChain> {
     rpc,
     provider,
     chainId: BigInt(CHAIN_ID),
-    ...(await deployGame(await provider.getSigner(0))),
+    ...(await deployGame(await provider.getSigner(0), provider)),
     async wait(seconds) {
       await nodeRpc(rpc, "evm_increaseTime", [Number(seconds)]);
       await nodeRpc(rpc, "evm_mine");
@@ -69,7 +70,7 @@ export async function startLocalChain(): Promise<LocalChain> {
 }
 
 /** Deploys the contracts of sessions and channels, and registers tic-tac-toe. */
-async function deployGame(deployer: Signer) {
+async function deployGame(deployer: Signer, provider: Provider) {
   const deploy = async (source: string, ...args: unknown[]): Promise<string> => {
     const path = resolve(__dirname, `../artifacts/${source}.sol/${basename(source)}.json`);
     const contract = await ContractFactory.fromSolidity(readFileSync(path, "utf8"), deployer).deploy(...args);
@@ -84,10 +85,10 @@ async function deployGame(deployer: Signer) {
   const engine = await deploy("contracts/game/GameEngine", registry, revenue);
   const channels = await deploy("contracts/game/StateChannels", registry);
 
-  const games = new Contract(registry, GAME_REGISTRY, deployer);
+  const games = new ContractClient(registry, GAME_REGISTRY, provider);
   const [source, callGas] = [await deploy("contracts/game/samples/TicTacToe"), BigInt(SAMPLE_CALL_GAS.TicTacToe)];
-  await (await games.getFunction("registerGame").send(source, RAKE_BPS, callGas, "local", 1n)).wait();
-  const [rules] = (await games.getFunction("rulesForNew")(1n)) as [string];
+  await games.write(deployer, "registerGame", [source, RAKE_BPS, callGas, "local", 1n]);
+  const { rules } = await games.read("rulesForNew", [1n]);
   return { gameId: 1n, rules, callGas, engine, channels };
 }
 

@@ -1,4 +1,5 @@
 import { formatEther, type ErrorDescription } from "ethers";
+import { errorWords } from "../protocol/contractErrors/words";
 import { CONTRACT_NAMES, interfaceOf, type ArtifactSource } from "../deploy/contracts";
 import { revertData } from "../protocol/revertData";
 import { CONTRACT_ERRORS } from "../protocol/contractErrors/all";
@@ -46,7 +47,7 @@ export function inWords(error: ErrorDescription): string {
   const words = error.name.replace(/([a-z0-9])([A-Z])/g, "$1 $2").toLowerCase();
   const values = error.fragment.inputs.map(({ name }, index) => `${name} ${valueInWords(name, error.args[index])}`);
   const shown = values.length === 0 ? "" : ` (${values.join(", ")})`;
-  const explained = CONTRACT_ERRORS[error.name];
+  const explained = errorWords(CONTRACT_ERRORS, error.name);
   const text = `${words.charAt(0).toUpperCase()}${words.slice(1)}${shown}`;
   return explained === undefined ? text : `${text}: ${explained.join("; ")}`;
 }

@@ -1,6 +1,6 @@
-import { Contract, ZeroAddress, type Provider } from "ethers";
+import { ZeroAddress, type Provider } from "ethers";
+import { NAME_LOOKUP } from "../protocol/abi/nameLookup";
 import { fileRecorder } from "../deploy/record/record";
-import { NAMES } from "../protocol/abi/names";
 import { ensName, meansAddress, nodeOf } from "../protocol/people/names";
 import { parseAccount } from "./parseValues";
 import { TaskError } from "./taskError";
@@ -52,6 +52,12 @@ export class NamedAccounts {
   /** Undefined on a chain without names. */
   private async holderOf(name: string): Promise<string | undefined> {
     const names = (await fileRecorder(this.recordFile).load())?.contracts.Names?.address;
-    return names && ((await new Contract(names, NAMES, this.provider).getFunction("addr")(nodeOf(name))) as string);
+    return (
+      names &&
+      NAME_LOOKUP.decodeReturned(
+        "addr",
+        await this.provider.call({ to: names, data: NAME_LOOKUP.encodeFunctionData("addr", [nodeOf(name)]) }),
+      )
+    );
   }
 }

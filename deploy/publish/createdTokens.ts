@@ -1,4 +1,5 @@
 import { keccak256, type Provider } from "ethers";
+import { QSC_FACTORY } from "../../protocol/abi/qscFactory";
 import type { ContractTypes } from "../contracts";
 import { DeploymentError } from "../deploymentError";
 import { eventsSince } from "../eventLogs";
@@ -40,9 +41,9 @@ export async function tokenCreationsIn(
   if (receipt === null) throw new DeploymentError(`the endpoint does not know the transaction ${transaction}`);
   const address = await factory.getAddress();
   return receipt.logs.flatMap((log) => {
-    const event = log.address === address ? factory.interface.parseLog(log) : null;
+    const event = log.address === address ? QSC_FACTORY.parseLog(log) : null;
     if (event?.name !== "QSCCreated") return [];
-    const { token, symbol, homeChainId } = event.args as unknown as Omit<TokenCreation, "transaction">;
+    const { token, symbol, homeChainId } = event.args;
     return [{ token, symbol, homeChainId, transaction }];
   });
 }
@@ -81,8 +82,8 @@ function paramsIn(
   for (let at = data.indexOf(wanted); at !== -1; at = data.indexOf(wanted, at + 1)) {
     if (at % 2 !== 0) continue;
     try {
-      const [params, code] = factory.interface.decodeFunctionData("createQSC", `0x${data.slice(at)}`);
-      if (fits(params as NamedParams, code as string)) return params;
+      const [params, code] = QSC_FACTORY.decodeFunctionData("createQSC", `0x${data.slice(at)}`);
+      if (fits(params, code)) return params;
     } catch {
       // The same four bytes by chance.
     }

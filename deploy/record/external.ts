@@ -1,19 +1,24 @@
-import { dataLength, dataSlice, id, isError, type Provider } from "ethers";
+import { dataLength, dataSlice, isError, type Provider } from "ethers";
+import { EAS } from "../../protocol/abi/eas";
+import { SWAP_ROUTER } from "../../protocol/abi/swapRouter";
 import { DeploymentError } from "../deploymentError";
 import { finding, type Finding } from "../finding";
 import { EXTERNAL_KEYS, EXTERNAL_NAMES, type CommerceParameters, type ExternalName } from "../parameters/commerce";
 import type { DeploymentRecord } from "./record";
 
-/** Each external contract in words, with its views that return the address of another contract. */
+/** Each external contract in words, with calls of its views that return the address of another contract. */
 const KINDS: Readonly<Record<ExternalName, { readonly words: string; readonly views: readonly string[] }>> = {
-  SwapRouter: { words: "router of PancakeSwap v2 or Uniswap v2", views: ["factory()", "WETH()"] },
-  EAS: { words: "attestation service (EAS or BAS)", views: ["getSchemaRegistry()"] },
+  SwapRouter: {
+    words: "router of PancakeSwap v2 or Uniswap v2",
+    views: [SWAP_ROUTER.encodeFunctionData("factory"), SWAP_ROUTER.encodeFunctionData("WETH")],
+  },
+  EAS: { words: "attestation service (EAS or BAS)", views: [EAS.encodeFunctionData("getSchemaRegistry")] },
 };
 
 /** Finds a mistaken address, such as one of another chain. An imitation passes. */
 async function isOfKind(provider: Provider, name: ExternalName, to: string): Promise<boolean> {
-  for (const view of KINDS[name].views) {
-    const word = await provider.call({ to, data: dataSlice(id(view), 0, 4) }).catch((error: unknown) => {
+  for (const data of KINDS[name].views) {
+    const word = await provider.call({ to, data }).catch((error: unknown) => {
       if (isError(error, "CALL_EXCEPTION") || /revert/i.test(String(error))) return "0x";
       throw error;
     });

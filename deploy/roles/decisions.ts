@@ -1,4 +1,7 @@
 import { Interface, type Provider, type Result, type TransactionReceipt } from "ethers";
+import type { AccessManagerAbi } from "../../protocol/abi/accessManager";
+import type { EventFields, EventName } from "../../protocol/contractAbi";
+import type { DeployedAbis } from "../../protocol/deployedAbis";
 import { interfaceOf, type ArtifactSource, type ContractName } from "../contracts";
 import { eventsSince } from "../eventLogs";
 import type { Finding } from "../finding";
@@ -20,10 +23,22 @@ type Args = Readonly<Record<string, unknown>>;
 type Contracts = ReadonlyMap<string, { readonly name: ContractName; readonly abi: Interface }>;
 type Decides = (args: Args, contracts: Contracts) => Expected;
 
+/** The recorded fields of a contract's event. */
+type RecordedArgs<Name extends ContractName, Event> = Readonly<
+  Record<keyof EventFields<DeployedAbis[Name], Event>, unknown>
+>;
+
 export const RELEASE_APPROVAL = "ReleaseSchedule released or approved";
 
 /** Values that `verify:state` expects after an event, by contract and event. */
-const DECIDES: Readonly<Partial<Record<ContractName, Readonly<Record<string, Decides>>>>> = {
+const DECIDES_BY_EVENT: {
+  readonly [Name in ContractName]?: {
+    readonly [Event in EventName<DeployedAbis[Name]>]?: (
+      args: RecordedArgs<Name, Event>,
+      contracts: Contracts,
+    ) => Expected;
+  };
+} = {
   Gateway: {
     LaneAdded: ({ chainId, gateway }) => ({
       [`lane ${chainId}`]: gateway,
@@ -84,6 +99,9 @@ const DECIDES: Readonly<Partial<Record<ContractName, Readonly<Record<string, Dec
     OperationExecuted: () => ({}),
   },
 };
+
+/** The same table, for the names and fields that a record or a log has at run time. */
+const DECIDES = DECIDES_BY_EVENT as Readonly<Partial<Record<ContractName, Readonly<Record<string, Decides>>>>>;
 
 /** `Gateway.addLane` */
 function abilityOf({ target, selector }: Args, contracts: Contracts): string {
@@ -189,7 +207,7 @@ export function withDecision(record: DeploymentRecord, decision: DecisionRecord)
   const others = (record.decisions ?? []).filter(({ transaction }) => transaction !== decision.transaction);
   const decisions = [...others, decision].sort((one, other) => one.block - other.block);
   const opened = decision.events
-    .filter(({ event }) => event === "LaneAdded")
+    .filter((event) => isDecided(event, "Gateway", "LaneAdded"))
     .map(({ args }) => ({ chainId: String(args.chainId), gateway: String(args.gateway) }))
     .filter(({ chainId }) => !record.lanes.some((lane) => lane.chainId === chainId));
   return { ...record, lanes: [...record.lanes, ...opened], decisions };
@@ -221,11 +239,25 @@ export function decidedRulers(
 }
 
 /** The arguments of AccessManager's events of some names, among the decisions. */
-function managerEvents({ decisions = [] }: DeploymentRecord, ...names: readonly string[]): readonly Args[] {
+function managerEvents<Event extends EventName<AccessManagerAbi>>(
+  { decisions = [] }: DeploymentRecord,
+  ...names: readonly Event[]
+) {
   return decisions
     .flatMap(({ events }) => events)
-    .filter(({ contract, event }) => contract === "AccessManager" && names.includes(event))
+    .filter((event) => isDecided(event, "AccessManager", ...names))
     .map(({ args }) => args);
+}
+
+/** The fields that any of these events has. */
+type AnyField<Name extends ContractName, Event> = Event extends unknown ? keyof RecordedArgs<Name, Event> : never;
+
+function isDecided<Name extends ContractName, Event extends EventName<DeployedAbis[Name]>>(
+  decided: Pick<DecidedEvent, "contract" | "event">,
+  contract: Name,
+  ...events: readonly Event[]
+): decided is { contract: Name; event: Event; args: Readonly<Partial<Record<AnyField<Name, Event>, unknown>>> } {
+  return decided.contract === contract && events.some((event) => event === decided.event);
 }
 
 /** The recorded transaction that executed a scheduled call; a call is numbered anew each time. */

@@ -1,3 +1,6 @@
+import type { AccessManagerAbi } from "../../protocol/abi/accessManager";
+import type { FunctionName } from "../../protocol/contractAbi";
+import type { DeployedAbis } from "../../protocol/deployedAbis";
 import type { ContractName } from "../contracts";
 
 /** Holder of a role: an account of the parameters, or a contract of the home chain. */
@@ -27,7 +30,7 @@ export interface RoleDefinition {
   readonly name: string;
   readonly purpose: string;
   /** Restricted functions that it may call. A function belongs to one role. */
-  readonly functions: Readonly<Partial<Record<ContractName, readonly string[]>>>;
+  readonly functions: { readonly [Name in ContractName]?: readonly FunctionName<DeployedAbis[Name]>[] };
   readonly holders: readonly { readonly holder: Holder; readonly delay: DelayName }[];
   /** Role that may cancel what this one has scheduled. */
   readonly cancelledBy?: bigint;
@@ -183,7 +186,7 @@ export const MANAGER_FUNCTIONS = [
   "setTargetClosed",
   "setTargetAdminDelay",
   "updateAuthority",
-] as const;
+] as const satisfies FunctionName<AccessManagerAbi>[];
 
 /** AccessManager's role that everybody has. */
 export const PUBLIC_ROLE = 2n ** 64n - 1n;

@@ -1,4 +1,5 @@
 import type { Provider } from "ethers";
+import { ROLLUP } from "../../protocol/abi/rollup";
 import type { ContractTypes } from "../contracts";
 import type { Deployment } from "../deployment";
 import { eventsSince } from "../eventLogs";
@@ -67,7 +68,11 @@ async function verifyOtherSequencers(
   );
   // Every deployment has named the vault: without that log others may be missing, too.
   if (logs?.some((log) => log.topics[0] === vaultSet.topicHash) !== true) return [withoutLogs(subject)];
-  const accounts = new Set(logs.map((log) => rollup.interface.parseLog(log)?.args.sequencer as string | undefined));
+  const accounts = new Set(
+    logs
+      .map((log) => ROLLUP.parseLog(log))
+      .map((event) => (event?.name === "SequencerSet" ? event.args.sequencer : undefined)),
+  );
   const others: Finding[] = [];
   for (const account of accounts) {
     if (account === undefined || account === expected) continue;

@@ -1,5 +1,5 @@
 import { MaxUint256, Wallet, parseEther } from "ethers";
-import { SWAP_ROUTER } from "../../protocol/swap/router";
+import { SWAP_ROUTER } from "../../protocol/abi/swapRouter";
 import type { Seeding } from "./seeding";
 
 /** Gifts of the faucet that fill the pools. */
@@ -14,10 +14,11 @@ export async function seedPools({ network: { home }, tokens, fund }: Seeding): P
   const to = home.deployment.parameters.commerce.SwapRouter as string;
   const [cos, gold] = [tokens.cos.home.connect(wallet), tokens.gold.home.connect(wallet)];
   for (const token of [cos, gold]) await (await token.approve(to, MaxUint256)).wait();
-  const add = async (method: string, args: readonly unknown[], value = 0n): Promise<void> => {
-    const data = SWAP_ROUTER.encodeFunctionData(method, [...args, 0, 0, wallet.address, MaxUint256]);
+  const limits = [0, 0, wallet.address, MaxUint256] as const;
+  const send = async (data: string, value = 0n): Promise<void> => {
     await (await wallet.sendTransaction({ to, data, value, gasLimit: NEW_POOL_GAS })).wait();
   };
-  await add("addLiquidityETH", [cos.target, COS], BNB);
-  await add("addLiquidity", [cos.target, gold.target, COS, GOLD]);
+  const [cosAddress, goldAddress] = [await cos.getAddress(), await gold.getAddress()];
+  await send(SWAP_ROUTER.encodeFunctionData("addLiquidityETH", [cosAddress, COS, ...limits]), BNB);
+  await send(SWAP_ROUTER.encodeFunctionData("addLiquidity", [cosAddress, goldAddress, COS, GOLD, ...limits]));
 }

@@ -1,21 +1,21 @@
 import { readFile, rm } from "node:fs/promises";
 import {
-  Contract,
   ContractFactory,
   Wallet,
   ZeroAddress,
   concat,
   id,
   solidityPacked,
-  type BigNumberish,
-  type ContractTransactionResponse,
+  type TransactionResponse,
   type InterfaceAbi,
   type Signer,
 } from "ethers";
+import { SAFE, type SafeAbi } from "../../protocol/abi/safe";
+import type { Args, FunctionName, Integer } from "../../protocol/contractAbi";
 import type { SafeBatch } from "../../tasks/role/safeBatch";
 
 const ARTIFACTS = "@safe-global/safe-smart-account/build/artifacts/contracts";
-const [SAFE, FACTORY, MULTI_SEND] = [
+const [SINGLETON, FACTORY, MULTI_SEND] = [
   "SafeL2.sol/SafeL2",
   "proxies/SafeProxyFactory.sol/SafeProxyFactory",
   "libraries/MultiSendCallOnly.sol/MultiSendCallOnly",
@@ -30,15 +30,14 @@ OWNERS.sort((one, other) => (BigInt(one.address) < BigInt(other.address) ? -1 : 
 
 /** Creates a Safe from the real contracts; returns its address. */
 export async function createSafe(sender: Signer): Promise<string> {
-  const singleton = await create(SAFE, sender);
+  const singleton = await create(SINGLETON, sender);
   const factory = await create(FACTORY, sender);
   const owners = OWNERS.map(({ address }) => address);
-  const nothingElse = [ZeroAddress, "0x", ZeroAddress, ZeroAddress, 0, ZeroAddress];
-  const setup = singleton.interface.encodeFunctionData("setup", [owners, THRESHOLD, ...nothingElse]);
-  const createProxy = factory.getFunction("createProxyWithNonce");
-  const args = [await singleton.getAddress(), setup, 0];
-  const address = (await createProxy.staticCall(...args)) as string;
-  await mined(createProxy(...args));
+  const nothingElse = [ZeroAddress, "0x", ZeroAddress, ZeroAddress, 0, ZeroAddress] as const;
+  const setup = SAFE.encodeFunctionData("setup", [owners, THRESHOLD, ...nothingElse]);
+  const creation = { to: factory, data: SAFE.encodeFunctionData("createProxyWithNonce", [singleton, setup, 0]) };
+  const address = SAFE.decodeReturned("createProxyWithNonce", await sender.call(creation));
+  await mined(sender.sendTransaction(creation));
   return address;
 }
 
@@ -52,8 +51,8 @@ export async function executeBatch(sender: Signer, path: string): Promise<void> 
   const packed = transactions.map(({ to, value, data }) =>
     solidityPacked(["uint8", "address", "uint256", "uint256", "bytes"], [0, to, value, (data.length - 2) / 2, data]),
   );
-  const data = multiSend.interface.encodeFunctionData("multiSend", [concat(packed)]);
-  const call = [await multiSend.getAddress(), 0, data, DELEGATE_CALL, 0] as const;
+  const data = SAFE.encodeFunctionData("multiSend", [concat(packed)]);
+  const call = [multiSend, 0, data, DELEGATE_CALL, 0] as const;
   await mined((await signBySafe(sender, meta.createdFromSafeAddress, call)).execute());
   await rm(path);
 }
@@ -62,19 +61,22 @@ export async function executeBatch(sender: Signer, path: string): Promise<void> 
 export async function signBySafe(
   sender: Signer,
   address: string,
-  terms: readonly [to: string, value: BigNumberish, data: string, operation: number, gas: BigNumberish],
-): Promise<{ readonly hash: string; execute(): Promise<ContractTransactionResponse> }> {
-  const safe = new Contract(address, (await artifact(SAFE)).abi, sender);
-  const call = [...terms, 0, 0, ZeroAddress, ZeroAddress];
-  const hash = (await safe.getFunction("getTransactionHash")(...call, await safe.getFunction("nonce")())) as string;
+  terms: readonly [to: string, value: Integer, data: string, operation: number, gas: Integer],
+): Promise<{ readonly hash: string; execute(): Promise<TransactionResponse> }> {
+  const read = async <Name extends FunctionName<SafeAbi>>(name: Name, args: Args<SafeAbi, Name>) =>
+    SAFE.decodeReturned(name, await sender.call({ to: address, data: SAFE.encodeFunctionData(name, args) }));
+  const call = [...terms, 0, 0, ZeroAddress, ZeroAddress] as const;
+  const hash = await read("getTransactionHash", [...call, await read("nonce", [])]);
   const signatures = concat(OWNERS.slice(0, THRESHOLD).map(({ signingKey }) => signingKey.sign(hash).serialized));
-  return { hash, execute: () => safe.getFunction("execTransaction")(...call, signatures) };
+  const data = SAFE.encodeFunctionData("execTransaction", [...call, signatures]);
+  return { hash, execute: () => sender.sendTransaction({ to: address, data }) };
 }
 
-async function create(name: string, sender: Signer): Promise<Contract> {
+/** Deploys one of Safe's contracts, and returns its address. */
+async function create(name: string, sender: Signer): Promise<string> {
   const { abi, bytecode } = await artifact(name);
   const contract = await new ContractFactory(abi, bytecode, sender).deploy();
-  return (await contract.waitForDeployment()) as Contract;
+  return (await contract.waitForDeployment()).getAddress();
 }
 
 async function artifact(name: string): Promise<{ readonly abi: InterfaceAbi; readonly bytecode: string }> {
@@ -82,6 +84,6 @@ async function artifact(name: string): Promise<{ readonly abi: InterfaceAbi; rea
   return JSON.parse(text) as { readonly abi: InterfaceAbi; readonly bytecode: string };
 }
 
-async function mined(sent: Promise<ContractTransactionResponse>): Promise<void> {
+async function mined(sent: Promise<TransactionResponse>): Promise<void> {
   await (await sent).wait();
 }

@@ -14,12 +14,11 @@ export const giveDomain = (site: string, sponsor: string): Promise<void> =>
     const { wallet, provider, contracts } = studio;
     const names = new ContractClient(contracts.Names, NAMES, provider);
     const cos = new ContractClient(contracts.COSToken, COS_TOKEN, provider);
-    const read = async (method: string, ...args: unknown[]) => (await names.read(method, args))[0] as bigint;
     const secret = hexlify(randomBytes(32));
     const commitment = nameCommitment(DOMAIN, sponsor, secret);
     await names.write(wallet, "commit", [commitment]);
-    await cos.write(wallet, "approve", [contracts.Names, await read("priceOf", DOMAIN)]);
-    const from = (await read("committedAt", commitment)) + (await read("MIN_COMMITMENT_SECONDS"));
+    await cos.write(wallet, "approve", [contracts.Names, await names.read("priceOf", [DOMAIN])]);
+    const from = (await names.read("committedAt", [commitment])) + (await names.read("MIN_COMMITMENT_SECONDS", []));
     await waitFor("the time to buy the domain", async () => (await names.time()) >= from);
     await names.write(wallet, "register", [DOMAIN, sponsor, secret]);
   });

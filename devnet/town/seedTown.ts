@@ -1,4 +1,6 @@
-import { Contract, MaxUint256, Wallet, parseEther, type ContractTransactionResponse } from "ethers";
+import { MaxUint256, Wallet, parseEther } from "ethers";
+import type { AbiTypes, Args, FunctionName } from "../../protocol/contractAbi";
+import { ContractClient } from "../../sdk/chain/contractClient";
 import { COS_TOKEN } from "../../protocol/abi/cosToken";
 import { WORLD } from "../../protocol/abi/world";
 import { fileIdOf } from "../../protocol/files/blocks";
@@ -28,14 +30,21 @@ const WORKS: readonly (Omit<Work, "model"> & { readonly model?: Uint8Array; read
 export const seedTown = (site: string): Promise<void> =>
   withStudio({ site, key: Wallet.createRandom().privateKey, say: () => undefined }, build);
 
-async function build({ server: { origin }, network, wallet, contracts }: Studio): Promise<void> {
-  const [world, cos] = [
-    new Contract(contracts.World, WORLD, wallet),
-    new Contract(contracts.COSToken, COS_TOKEN, wallet),
-  ];
+async function build({ server: { origin }, network, wallet, provider, contracts }: Studio): Promise<void> {
+  const world = new ContractClient(contracts.World, WORLD, provider);
+  const cos = new ContractClient(contracts.COSToken, COS_TOKEN, provider);
   let nonce = 0;
-  const send = (to: Contract, name: string, ...args: unknown[]) =>
-    to.getFunction(name)(...args, { nonce: nonce++, gasLimit: GAS }) as Promise<ContractTransactionResponse>;
+  const send = <Abi extends AbiTypes, Name extends FunctionName<Abi>>(
+    to: ContractClient<Abi>,
+    name: Name,
+    ...args: Args<Abi, Name>
+  ) =>
+    wallet.sendTransaction({
+      to: to.address,
+      data: to.abi.encodeFunctionData(name, args),
+      nonce: nonce++,
+      gasLimit: GAS,
+    });
 
   const works = [];
   for (const { model, price, ...words } of WORKS) {
@@ -43,7 +52,7 @@ async function build({ server: { origin }, network, wallet, contracts }: Studio)
     const sent = await send(world, "publish", `ipfs://${fileIdOf(metadata).cid}`, 1_000, false, 500, parseEther(price));
     works.push({ sent, files: model ? [metadata, model] : [metadata] });
   }
-  await waitFor("the faucet's COS", async () => (await cos.getFunction("balanceOf")(wallet.address)) > 0n);
+  await waitFor("the faucet's COS", async () => (await cos.read("balanceOf", [wallet.address])) > 0n);
   await send(cos, "approve", contracts.World, MaxUint256);
   const ids: string[] = [];
   for (const { sent, files } of works) {

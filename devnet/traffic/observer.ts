@@ -1,4 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
+import { GATEWAY } from "../../protocol/abi/gateway";
 import { decodeDelivery } from "../../protocol/crosschain/delivery";
 import type { LocalChain, LocalNetwork } from "../network";
 import type { Exchange } from "./traffic";
@@ -68,7 +69,7 @@ export class Observer {
         chain.provider.getTransactionReceipt(transactionHash),
       ]);
       if (transaction === null || receipt === null) throw new Error(`${transactionHash} is gone`);
-      const [packed] = gateway.interface.decodeFunctionData("deliver", transaction.data) as unknown as [string];
+      const [packed] = GATEWAY.decodeFunctionData("deliver", transaction.data);
       const { header, signatures } = decodeDelivery(packed);
       this.deliveries.push({
         target: chain,

@@ -1,4 +1,5 @@
 import { formatEther } from "ethers";
+import { QSC } from "../../protocol/abi/qsc";
 import type { LocalChain, LocalNetwork } from "../network";
 import type { LinkedToken } from "../tokens";
 
@@ -53,10 +54,10 @@ export class SupplyObserver {
       const token = chain === this.network.home ? supply.token.home : supply.token.away;
       const logs = await chain.provider.getLogs({ address: await token.getAddress(), fromBlock: from, toBlock: to });
       for (const log of logs) {
-        const parsed = token.interface.parseLog(log);
-        if (parsed?.name === "Exchanged") supply.onTheWay += parsed.args.amount as bigint;
+        const parsed = QSC.parseLog(log);
+        if (parsed?.name === "Exchanged") supply.onTheWay += parsed.args.amount;
         if (parsed?.name === "ExchangeReceived" || parsed?.name === "Reclaimed") {
-          supply.onTheWay -= parsed.args.amount as bigint;
+          supply.onTheWay -= parsed.args.amount;
         }
       }
     }

@@ -1,4 +1,5 @@
 import { parseEther, type ContractTransactionReceipt } from "ethers";
+import { QSC } from "../../protocol/abi/qsc";
 import type { ContractTypes } from "../../deploy/contracts";
 import { interoperableAddress, messageIdSeq } from "../../protocol/crosschain/message";
 import { ACCOUNTS, type LocalChain, type LocalNetwork } from "../network";
@@ -60,8 +61,8 @@ export async function reclaim(token: LinkedToken, failed: Exchange, network: Loc
 
 function sendIdOf(qsc: ContractTypes["QSC"], receipt: ContractTransactionReceipt | null): string {
   for (const log of receipt?.logs ?? []) {
-    const parsed = qsc.interface.parseLog(log);
-    if (parsed?.name === "Exchanged") return parsed.args.sendId as string;
+    const parsed = QSC.parseLog(log);
+    if (parsed?.name === "Exchanged") return parsed.args.sendId;
   }
   throw new Error("the exchange left no event");
 }

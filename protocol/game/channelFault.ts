@@ -1,4 +1,6 @@
 import { ZeroAddress, dataLength } from "ethers";
+import type { StateChannelsAbi } from "../abi/stateChannels";
+import type { ErrorName } from "../contractAbi";
 import {
   channelDomain,
   channelId,
@@ -12,22 +14,26 @@ import {
 import { MAX_STATE_BYTES } from "./gameAnswer";
 import { recoverSigner } from "../crosschain/header";
 
+type ErrorOf<Name extends ErrorName<StateChannelsAbi>> = Name;
+
 /** Name of the contract error for an invalid channel or state. */
 export type ChannelFault =
-  | "ParticipantCount"
-  | "ParticipantMissing"
-  | "DepositMissing"
-  | "DepositsTooLarge"
-  | "ChallengeTimeOutOfRange"
-  | "LifeOutOfRange"
-  | "GameStateTooLong"
-  | "StakeWithoutRound"
-  | "BalanceCount"
-  | "StakeAboveBalance"
-  | "BalancesNotDeposits"
-  | "NotTheInitialState"
-  | "SignatureBytes"
-  | "NotSignedBy"
+  | ErrorOf<
+      | "ParticipantCount"
+      | "ParticipantMissing"
+      | "DepositMissing"
+      | "DepositsTooLarge"
+      | "ChallengeTimeOutOfRange"
+      | "LifeOutOfRange"
+      | "GameStateTooLong"
+      | "StakeWithoutRound"
+      | "BalanceCount"
+      | "StakeAboveBalance"
+      | "BalancesNotDeposits"
+      | "NotTheInitialState"
+      | "SignatureBytes"
+      | "NotSignedBy"
+    >
   /** The state belongs to another channel; the contract would see invalid signatures. */
   | "AnotherChannel";
 

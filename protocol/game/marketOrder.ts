@@ -60,7 +60,16 @@ export interface SignedOrder {
 
 const FORMAT = "cos-order-1";
 const NUMBERS = ["id", "amount", "unitPrice", "maxFeeBps", "expiry", "salt", "counter"] as const;
+type NumberField = (typeof NUMBERS)[number];
 const MAX_NUMBER = 2n ** 256n - 1n;
+
+/** Converts an order as the indexer lists it, with decimal strings for its numbers. */
+export function marketOrderOf(
+  order: Omit<MarketOrder, NumberField> & Readonly<Record<NumberField, string>>,
+): MarketOrder {
+  const numbers = Object.fromEntries(NUMBERS.map((name) => [name, BigInt(order[name])]));
+  return { ...order, ...(numbers as Record<NumberField, bigint>) };
+}
 
 /** Writes an order file; the same order always gives the same bytes. Numbers are decimal. */
 export function writeOrderFile({ venue, order, signature }: SignedOrder): string {
@@ -82,7 +91,7 @@ export function readOrderFile(text: string): SignedOrder | undefined {
     const file = JSON.parse(text) as Readonly<Record<string, unknown>>;
     const fields = file.order as Readonly<Record<string, unknown>>;
     if (file.format !== FORMAT || (fields.side !== "ask" && fields.side !== "bid")) return undefined;
-    const number = (name: (typeof NUMBERS)[number]): bigint => parseNumber(fields[name]);
+    const number = (name: NumberField): bigint => parseNumber(fields[name]);
     const { signature } = file;
     if (typeof signature !== "string" || !isHexString(signature)) return undefined;
     return {

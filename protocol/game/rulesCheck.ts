@@ -1,4 +1,7 @@
+// eslint-disable-next-line no-restricted-imports -- A studio's ABI is not known until run time.
 import { Interface, type InterfaceAbi } from "ethers";
+import type { GameRulesAbi } from "../abi/gameRules";
+import type { FunctionName } from "../contractAbi";
 import { opcodeName } from "./opcodes";
 import { inspectCode } from "./purity";
 import { likelyCause } from "./purityCause";
@@ -10,7 +13,7 @@ const FUNCTIONS = [
   "turn(bytes)",
   "expire(bytes)",
   "outcome(bytes)",
-] as const;
+] as const satisfies `${FunctionName<GameRulesAbi>}(${string})`[];
 
 /** Lists the functions of `IGame` that a contract does not have. */
 export function missingFunctions(abi: InterfaceAbi): readonly string[] {

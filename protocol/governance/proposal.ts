@@ -33,9 +33,9 @@ export interface ProposalCall {
 }
 
 /** Returns the first three arguments of `propose`, `queue`, `execute` and `cancel`. */
-export const callArguments = (calls: readonly ProposalCall[]): [string[], string[], string[]] => [
+export const callArguments = (calls: readonly ProposalCall[]): [string[], bigint[], string[]] => [
   calls.map(({ to }) => to),
-  calls.map(({ value }) => value),
+  calls.map(({ value }) => BigInt(value)),
   calls.map(({ data }) => data),
 ];
 

@@ -1,4 +1,5 @@
-import { Interface, ZeroAddress, concat, solidityPacked } from "ethers";
+import { ZeroAddress, concat, solidityPacked } from "ethers";
+import { SAFE } from "../abi/safe";
 
 /** Safe 1.4.1, which has these addresses on BSC and on its testnet. Source: the package `@safe-global/safe-deployments`. */
 export const SAFE_CONTRACTS = {
@@ -10,24 +11,6 @@ export const SAFE_CONTRACTS = {
 
 /** Head and end of a Safe's lists. */
 export const SENTINEL = "0x0000000000000000000000000000000000000001";
-
-/** The functions that savings use, of a Safe, its factory and `MultiSendCallOnly`. */
-export const SAFE = new Interface([
-  "function proxyCreationCode() view returns (bytes)",
-  "function createProxyWithNonce(address singleton, bytes initializer, uint256 saltNonce) returns (address)",
-  "function multiSend(bytes transactions)",
-  "function masterCopy() view returns (address)",
-  "function getStorageAt(uint256 slot, uint256 words) view returns (bytes)",
-  "function getThreshold() view returns (uint256)",
-  "function nonce() view returns (uint256)",
-  "function setup(address[] owners, uint256 threshold, address to, bytes data, address fallbackHandler, address paymentToken, uint256 payment, address paymentReceiver)",
-  "function enableModule(address module)",
-  "function addOwnerWithThreshold(address owner, uint256 threshold)",
-  "function removeOwner(address previous, address owner, uint256 threshold)",
-  "function swapOwner(address previous, address oldOwner, address newOwner)",
-  "function changeThreshold(uint256 threshold)",
-  "function execTransaction(address to, uint256 value, bytes data, uint8 operation, uint256 safeTxGas, uint256 baseGas, uint256 gasPrice, address gasToken, address refundReceiver, bytes signatures)",
-]);
 
 /** Fields of a Safe's transaction for EIP-712, in their order. Its domain has chain and contract only. */
 export const SAFE_TX = {
@@ -59,7 +42,7 @@ export function safeTransaction(calls: readonly SafeCall[], nonce: bigint) {
 
 /** Encodes the call that executes a transaction. An owner without a signature must be its sender. */
 export function executionOf(
-  { nonce: _, ...transaction }: SafeTransaction,
+  transaction: SafeTransaction,
   owners: readonly string[],
   signatures: ReadonlyMap<string, string>,
 ): string {
@@ -67,5 +50,7 @@ export function executionOf(
   const all = ascending.map(
     (owner) => signatures.get(owner) ?? solidityPacked(["uint256", "uint256", "uint8"], [owner, 0, 1]),
   );
-  return SAFE.encodeFunctionData("execTransaction", [...Object.values(transaction), concat(all)]);
+  const { to, value, data, operation, safeTxGas, baseGas, gasPrice, gasToken, refundReceiver } = transaction;
+  const fields = [to, value, data, operation, safeTxGas, baseGas, gasPrice, gasToken, refundReceiver] as const;
+  return SAFE.encodeFunctionData("execTransaction", [...fields, concat(all)]);
 }

@@ -60,7 +60,7 @@ export interface Ballot {
 }
 
 export function pollIdOf(creator: string, terms: PollTerms): string {
-  const types = [ParamType.from("address"), ...(POLLS.getFunction("create")?.inputs ?? [])];
+  const types = [ParamType.from("address"), ...POLLS.getFunction("create").inputs];
   return keccak256(AbiCoder.defaultAbiCoder().encode(types, [creator, terms]));
 }
 

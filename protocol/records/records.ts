@@ -1,5 +1,7 @@
 import { AbiCoder, ZeroAddress, ZeroHash, solidityPackedKeccak256, toUtf8Bytes } from "ethers";
-import { EAS, SCHEMA_REGISTRY, type Attestation } from "./eas";
+import { EAS } from "../abi/eas";
+import { SCHEMA_REGISTRY } from "../abi/schemaRegistry";
+import { type Attestation } from "./eas";
 
 export const RECORD_KINDS = ["trace", "notice", "credit", "identity", "consent"] as const;
 export type RecordKind = (typeof RECORD_KINDS)[number];
@@ -98,11 +100,21 @@ export const encodeRegister = (kind: RecordKind): string =>
 export function encodeAttest(content: RecordContent): string {
   const { kind, subject = ZeroAddress, expires = 0, refersTo = ZeroHash } = content;
   const { uid, isRevocable } = SCHEMAS[kind];
-  return EAS.encodeFunctionData("attest", [[uid, [subject, expires, isRevocable, refersTo, dataOf(content), 0]]]);
+  const data = {
+    recipient: subject,
+    expirationTime: expires,
+    revocable: isRevocable,
+    refUID: refersTo,
+    data: dataOf(content),
+    value: 0,
+  };
+  return EAS.encodeFunctionData("attest", [{ schema: uid, data }]);
 }
 
 export const encodeRevoke = (records: readonly Pick<WrittenRecord, "kind" | "uid">[]): string =>
-  EAS.encodeFunctionData("multiRevoke", [records.map(({ kind, uid }) => [SCHEMAS[kind].uid, [[uid, 0]]])]);
+  EAS.encodeFunctionData("multiRevoke", [
+    records.map(({ kind, uid }) => ({ schema: SCHEMAS[kind].uid, data: [{ uid, value: 0 }] })),
+  ]);
 
 /** Decodes an attestation; undefined if it has another schema or is malformed. EAS does not check data against a schema. */
 export function recordOf(attestation: Attestation): WrittenRecord | undefined {

@@ -1,6 +1,5 @@
 import type { Log } from "ethers";
 import { DISTRIBUTIONS } from "../abi/distributions";
-import type { Allocation } from "./allocation";
 
 /** `QSCHolding` of `IQSC`. */
 export interface Holding {
@@ -12,6 +11,6 @@ export interface Holding {
 export function declaredHoldings(logs: readonly Log[]): Holding[] {
   const declared = logs.map((log) => DISTRIBUTIONS.parseLog(log)).find((event) => event !== null);
   if (declared === undefined) throw new Error("the transaction has declared no distribution");
-  const [allocations, holders] = [declared.args.allocations as Allocation[], declared.args.holders as string[]];
+  const { allocations, holders } = declared.args;
   return allocations.map(({ amount }, at) => ({ account: holders[at] as string, amount }));
 }

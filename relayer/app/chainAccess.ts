@@ -1,6 +1,6 @@
-import type { Interface } from "ethers";
+import type { AbiTypes, Args, ContractAbi, FunctionName, Returned, Views } from "../../protocol/contractAbi";
 import { contractAnswer } from "../../runtime/chain/contractAnswer";
-import { GATEWAY } from "../../protocol/abi/gateway";
+import { GATEWAY, type GatewayAbi } from "../../protocol/abi/gateway";
 import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
 import { isLocalChain } from "../../protocol/chains";
 import { OPERATOR_STATUS, operatorView } from "../cassini/operatorStatus";
@@ -10,13 +10,7 @@ import type { ChainReader } from "../../runtime/ports";
 import type { ChainConfig } from "../config/config";
 
 /** State of a lane as reported by its gateway. */
-export interface LaneView {
-  readonly remoteGateway: string;
-  readonly outSeq: bigint;
-  readonly inSeq: bigint;
-  readonly ackSeq: bigint;
-  readonly paused: boolean;
-}
+export type LaneView = Returned<GatewayAbi, "laneState">;
 
 /** Current epoch as reported by a gateway. */
 export interface EpochView {
@@ -57,29 +51,34 @@ export class ChainAccess {
     throw failure;
   }
 
-  async view(
-    contract: Interface,
+  async view<Abi extends AbiTypes, Name extends FunctionName<Abi>>(
+    contract: ContractAbi<Abi>,
     to: string,
-    name: string,
-    args: readonly unknown[],
+    name: Name,
+    args: Args<Abi, Name>,
     signal: AbortSignal,
-  ): Promise<unknown> {
+  ): Promise<Returned<Abi, Name>> {
     const data = contract.encodeFunctionData(name, args);
     const result =
       this.reader?.cachedCall(to, data, signal) ?? this.request("eth_call", [{ to, data }, "latest"], signal);
     return contractAnswer(contract, name, (await result) as string);
   }
 
+  /** Returns a function that calls the view functions of one contract. */
+  views<Abi extends AbiTypes>(contract: ContractAbi<Abi>, to: string, signal: AbortSignal): Views<Abi> {
+    return (name, ...args) => this.view(contract, to, name, args, signal);
+  }
+
   async lane(remoteChainId: bigint, signal: AbortSignal): Promise<LaneView> {
-    return (await this.view(GATEWAY, this.config.gateway, "laneState", [remoteChainId], signal)) as LaneView;
+    return await this.view(GATEWAY, this.config.gateway, "laneState", [remoteChainId], signal);
   }
 
   async currentEpoch(signal: AbortSignal): Promise<EpochView> {
     const { gateway } = this.config;
-    const epoch = (await this.view(GATEWAY, gateway, "currentEpoch", [], signal)) as bigint;
+    const epoch = await this.view(GATEWAY, gateway, "currentEpoch", [], signal);
     const [signers, validUntil] = await Promise.all([
-      this.view(GATEWAY, gateway, "signersOf", [epoch], signal) as Promise<readonly string[]>,
-      this.view(GATEWAY, gateway, "epochValidUntil", [epoch], signal) as Promise<bigint>,
+      this.view(GATEWAY, gateway, "signersOf", [epoch], signal),
+      this.view(GATEWAY, gateway, "epochValidUntil", [epoch], signal),
     ]);
     return { epoch, validUntil, signers: [...signers] };
   }
@@ -88,7 +87,7 @@ export class ChainAccess {
   async publishableFrom(signal: AbortSignal): Promise<bigint | undefined> {
     const { registry } = this.config;
     if (registry === undefined) return undefined;
-    return (await this.view(VALIDATOR_REGISTRY, registry, "publishableFrom", [], signal)) as bigint;
+    return await this.view(VALIDATOR_REGISTRY, registry, "publishableFrom", [], signal);
   }
 
   /** Final block according to the first endpoint that answers. */
@@ -106,7 +105,7 @@ export class ChainAccess {
   async announcedEndpoints(signal: AbortSignal): Promise<readonly string[]> {
     const { registry } = this.config;
     if (registry === undefined) return [];
-    const operators = (await this.view(VALIDATOR_REGISTRY, registry, "operators", [], signal)) as readonly string[];
+    const operators = await this.view(VALIDATOR_REGISTRY, registry, "operators", [], signal);
     const found = await Promise.all(
       operators.map(async (operator) => {
         const answer = await this.view(VALIDATOR_REGISTRY, registry, "operatorOf", [operator], signal);

@@ -24,12 +24,12 @@ export async function quorumReserve(
   own: string,
   signal: AbortSignal,
 ): Promise<QuorumReserve> {
-  const view = (name: string, account: string) => access.view(VALIDATOR_REGISTRY, registry, name, [account], signal);
+  const view = access.views(VALIDATOR_REGISTRY, registry, signal);
   const { signers } = await access.currentEpoch(signal);
   const found = await Promise.all(
     signers.map(async (signer) => {
       if (signer === own) return [];
-      const { operator } = (await view("keyOf", signer)) as { readonly operator: string };
+      const { operator } = await view("keyOf", signer);
       const { endpoint } = operatorView(await view("operatorOf", operator));
       return (await answersOk(peerRequest(config), endpoint, "ready", signal)) ? [] : [operator];
     }),

@@ -1,3 +1,6 @@
+import type { ValidatorRegistryAbi } from "../../protocol/abi/validatorRegistry";
+import type { Returned } from "../../protocol/contractAbi";
+
 /** Values of the registry's `OperatorStatus`. */
 export const OPERATOR_STATUS = {
   candidate: 1n,
@@ -16,8 +19,7 @@ export interface OperatorView {
 }
 
 /** Reads an answer of `operatorOf`. A candidate may register an endpoint that is not UTF-8, for which ethers throws: it is dropped. */
-export function operatorView(answer: unknown): OperatorView {
-  const view = answer as OperatorView;
+export function operatorView(view: Returned<ValidatorRegistryAbi, "operatorOf">): OperatorView {
   const { status, signer } = view;
   try {
     return { status, signer, endpoint: view.endpoint };

@@ -26,7 +26,7 @@ export class SignerSets {
     const reader = this.readers.get(gateway.chainId);
     if (reader === undefined) return [];
     const data = await reader.call(gateway.gateway, GATEWAY.encodeFunctionData("signersOf", [epoch]), signal);
-    const signers = [...contractAnswer<readonly string[]>(GATEWAY, "signersOf", data)];
+    const signers = [...contractAnswer(GATEWAY, "signersOf", data)];
     if (signers.length > 0) this.known.set(key, { signers, until: this.clock.monotonic() + BELIEVED_MS });
     return signers;
   }

@@ -4,8 +4,8 @@ import type { ChainReader, Clock, StateReader, TransactionSender, VerifiedBlock 
 import type { WatchedChannel } from "../store/repositories/channelRepository";
 import type { Store } from "../store/store";
 import { gasLimitFor } from "../../runtime/sender/fees/gasLimit";
-import { STATE_CHANNELS } from "../../protocol/abi/stateChannels";
-import { revertName, revertOf } from "../../runtime/chain/contractAnswer";
+import { STATE_CHANNELS, type StateChannelsAbi } from "../../protocol/abi/stateChannels";
+import { revertName, revertOf, type RevertName } from "../../runtime/chain/contractAnswer";
 import { isPhase, type ChannelView } from "./channelView";
 import type { EmitWatchtower } from "./watchtowerEvents";
 import { MAX_ANSWERS, viewChannel, type WatchedChain } from "./submissions";
@@ -25,8 +25,12 @@ const CLOCK_STEP_MS = 1_000;
 const RETRY_MS = 5_000;
 
 /** Reverts of answers that are not needed any more. */
-const OVERTAKEN: ReadonlySet<string> = new Set(["WrongChannelPhase", "WindowOver", "StateNotNewer"]);
-const CHALLENGED = STATE_CHANNELS.getEvent("Challenged")?.topicHash ?? "";
+const OVERTAKEN: ReadonlySet<RevertName<StateChannelsAbi>> = new Set([
+  "WrongChannelPhase",
+  "WindowOver",
+  "StateNotNewer",
+]);
+const CHALLENGED = STATE_CHANNELS.getEvent("Challenged").topicHash;
 
 /**
  * Answers stale challenges of one contract. Logs reveal challenges quickly. Polling each channel several times per

@@ -46,8 +46,7 @@ export async function viewChannel(
   call: (to: string, data: string) => Promise<string>,
 ): Promise<ChannelView> {
   const answer = await call(channels, STATE_CHANNELS.encodeFunctionData("statusOf", [id]));
-  const [status] = STATE_CHANNELS.decodeFunctionResult("statusOf", answer) as unknown as [ChannelView];
-  return status;
+  return STATE_CHANNELS.decodeReturned("statusOf", answer);
 }
 
 /**

@@ -1,10 +1,14 @@
-import type { Interface, ErrorDescription } from "ethers";
+import type { AbiTypes, ContractAbi, FunctionName, ParsedError, Returned, ErrorName } from "../../protocol/contractAbi";
 import { RelayerError, ContractRevert } from "../errors";
 
-/** Decodes the first return value of a view function. A malformed answer is the endpoint's fault and retriable. */
-export function contractAnswer<Value>(contract: Interface, name: string, answer: string): Value {
+/** Decodes the result of a view function. A malformed answer is the endpoint's fault and retriable. */
+export function contractAnswer<Abi extends AbiTypes, Name extends FunctionName<Abi>>(
+  contract: ContractAbi<Abi>,
+  name: Name,
+  answer: string,
+): Returned<Abi, Name> {
   try {
-    return contract.decodeFunctionResult(name, answer)[0] as Value;
+    return contract.decodeReturned(name, answer);
   } catch (cause) {
     throw new RelayerError("ENDPOINT_UNAVAILABLE", `an endpoint returned a malformed answer to ${name}`, {
       retriable: true,
@@ -14,7 +18,10 @@ export function contractAnswer<Value>(contract: Interface, name: string, answer:
 }
 
 /** Decodes revert data; undefined if it is not an error of this contract. */
-export function contractError(contract: Interface, { data }: ContractRevert): ErrorDescription | undefined {
+export function contractError<Abi extends AbiTypes>(
+  contract: ContractAbi<Abi>,
+  { data }: ContractRevert,
+): ParsedError<Abi> | undefined {
   try {
     return contract.parseError(data) ?? undefined;
   } catch {
@@ -22,9 +29,12 @@ export function contractError(contract: Interface, { data }: ContractRevert): Er
   }
 }
 
-/** Name of a revert's error; its data if it is not an error of this contract. */
-export const revertName = (contract: Interface, revert: ContractRevert): string =>
-  contractError(contract, revert)?.name ?? revert.data;
+/** The name of a contract's error, or the revert data if it is not one of that contract's errors. */
+export type RevertName<Abi extends AbiTypes> = ErrorName<Abi> | `0x${string}`;
+
+export function revertName<Abi extends AbiTypes>(contract: ContractAbi<Abi>, revert: ContractRevert): RevertName<Abi> {
+  return (contractError(contract, revert)?.name ?? revert.data) as RevertName<Abi>;
+}
 
 /** Returns a revert, which is an answer; rethrows any other error. */
 export function revertOf(error: unknown): ContractRevert {

@@ -3,12 +3,12 @@ import {
   type Block,
   type BlockTag,
   type ErrorDescription,
-  type Interface,
   type Log,
   type Provider,
   type Signer,
   type TransactionReceipt,
 } from "ethers";
+import type { AbiTypes, AnyAbi, Args, ContractAbi, FunctionName, Returned } from "../../protocol/contractAbi";
 import { SdkError } from "../errors";
 import { explainContractError } from "./contractErrors";
 
@@ -24,31 +24,34 @@ const UNFUNDED = /insufficient funds|doesn't have enough funds/i;
 const FIRST_DISTANCE = 16;
 
 /** Client of one contract: reads through the provider, writes through a signer. */
-export class ContractClient {
+export class ContractClient<Abi extends AbiTypes> {
   /** @param calls ABIs of the contracts that it calls, whose errors it passes on. */
   constructor(
     readonly address: string,
-    readonly abi: Interface,
+    readonly abi: ContractAbi<Abi>,
     readonly provider: Provider,
-    private readonly calls: readonly Interface[] = [],
+    private readonly calls: readonly AnyAbi[] = [],
   ) {}
 
-  /** Throws CHAIN_REVERTED with the contract's error, or CHAIN_FAILED. */
-  async read(method: string, args: readonly unknown[]): Promise<readonly unknown[]> {
+  /**
+   * Returns a function's only result, or all of them if it has several. Throws CHAIN_REVERTED with the contract's error,
+   * or CHAIN_FAILED.
+   */
+  async read<Name extends FunctionName<Abi>>(method: Name, args: Args<Abi, Name>): Promise<Returned<Abi, Name>> {
     const data = this.abi.encodeFunctionData(method, args);
     try {
       const answer = await this.provider.call({ to: this.address, data });
-      return this.abi.decodeFunctionResult(method, answer).toArray();
+      return this.abi.decodeReturned(method, answer);
     } catch (cause) {
       throw this.explain(method, cause);
     }
   }
 
   /** Sends and waits for `confirmations`. Throws CHAIN_REVERTED with the contract's error, CHAIN_UNFUNDED or CHAIN_FAILED. */
-  async write(
+  async write<Name extends FunctionName<Abi>>(
     signer: Signer,
-    method: string,
-    args: readonly unknown[],
+    method: Name,
+    args: Args<Abi, Name>,
     value = 0n,
     confirmations = 1,
   ): Promise<TransactionReceipt> {
@@ -173,7 +176,9 @@ export class ContractClient {
   /** Null if the revert data is empty or malformed. */
   private errorIn(data: string): ErrorDescription | null {
     try {
-      return [this.abi, ...this.calls].map((abi) => abi.parseError(data)).find((error) => error !== null) ?? null;
+      return (
+        [this.abi, ...this.calls].map((abi) => abi.dynamic.parseError(data)).find((error) => error !== null) ?? null
+      );
     } catch {
       return null;
     }

@@ -2,7 +2,7 @@ import { CHANNEL_ERRORS } from "../../protocol/contractErrors/channels";
 import { GAME_ERRORS } from "../../protocol/contractErrors/games";
 import { LAYER2_ERRORS } from "../../protocol/contractErrors/layer2";
 import { TOKEN_ERRORS } from "../../protocol/contractErrors/tokens";
-import type { ErrorCatalogue } from "../../protocol/contractErrors/words";
+import { type ErrorCatalogue, errorWords } from "../../protocol/contractErrors/words";
 
 /** Errors of the contracts that this SDK calls. */
 const CONTRACT_ERRORS: ErrorCatalogue = { ...GAME_ERRORS, ...CHANNEL_ERRORS, ...LAYER2_ERRORS, ...TOKEN_ERRORS };
@@ -14,6 +14,6 @@ export interface ContractErrorWords {
 
 /** Explains a contract error by its name; undefined if the catalogue does not have it. */
 export function explainContractError(name: string): ContractErrorWords | undefined {
-  const words = Object.hasOwn(CONTRACT_ERRORS, name) ? CONTRACT_ERRORS[name] : undefined;
+  const words = errorWords(CONTRACT_ERRORS, name);
   return words === undefined ? undefined : { means: words[0], remedy: words[1] };
 }

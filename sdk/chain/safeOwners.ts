@@ -1,5 +1,6 @@
 import { AbiCoder, ZeroAddress, keccak256 } from "ethers";
-import { SAFE, SAFE_CONTRACTS, SENTINEL } from "../../protocol/people/safe";
+import { SAFE } from "../../protocol/abi/safe";
+import { SAFE_CONTRACTS, SENTINEL } from "../../protocol/people/safe";
 
 /** Code hashes of `SafeProxy` 1.4.1, and of 1.5.0, which local chains have. */
 const PROXIES = [
@@ -27,7 +28,7 @@ export async function ownersOf(chain: SafeReader, safe: string, module: string):
     `0x${(await chain.call(safe, data)).slice(26 + 64 * word, 66 + 64 * word)}`;
   const after = (list: keyof typeof SLOT, entry: string): Promise<string> => {
     const slot = keccak256(AbiCoder.defaultAbiCoder().encode(["address", "uint256"], [entry, SLOT[list]]));
-    return addressIn(SAFE.encodeFunctionData("getStorageAt", [slot, 1]), 2);
+    return addressIn(SAFE.encodeFunctionData("getStorageAt", [BigInt(slot), 1]), 2);
   };
   if (!PROXIES.includes(keccak256(await chain.code(safe)))) return undefined;
   const singleton = await addressIn(SAFE.encodeFunctionData("masterCopy"), 0);

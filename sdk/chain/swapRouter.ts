@@ -1,5 +1,8 @@
-import { ZeroAddress, type Interface } from "ethers";
-import { SWAP_FACTORY, SWAP_PAIR, SWAP_ROUTER } from "../../protocol/swap/router";
+import { ZeroAddress } from "ethers";
+import type { AbiTypes, Args, ContractAbi, FunctionName, Returned } from "../../protocol/contractAbi";
+import { SWAP_FACTORY } from "../../protocol/abi/swapFactory";
+import { SWAP_PAIR } from "../../protocol/abi/swapPair";
+import { SWAP_ROUTER } from "../../protocol/abi/swapRouter";
 
 /** Price impact above which pages and tasks warn, in basis points. */
 export const HIGH_IMPACT_BPS = 300n;
@@ -42,13 +45,13 @@ export class SwapRouter {
 
   /** Returns the address of the coin's wrapped form. */
   async wrapped(): Promise<string> {
-    return (await this.read<[string]>(this.address, SWAP_ROUTER, "WETH"))[0];
+    return this.read(this.address, SWAP_ROUTER, "WETH");
   }
 
   /** Returns a token's pool with COS; undefined if nobody has made it. */
   async poolOf(token: string): Promise<string | undefined> {
-    const [factory] = await this.read<[string]>(this.address, SWAP_ROUTER, "factory");
-    const [pool] = await this.read<[string]>(factory, SWAP_FACTORY, "getPair", token, this.cos);
+    const factory = await this.read(this.address, SWAP_ROUTER, "factory");
+    const pool = await this.read(factory, SWAP_FACTORY, "getPair", token, this.cos);
     return pool === ZeroAddress ? undefined : pool;
   }
 
@@ -63,16 +66,13 @@ export class SwapRouter {
       const sold = path[at] as string;
       const pool = await this.poolOf(this.isCos(sold) ? bought : sold);
       if (pool === undefined) return undefined;
-      const [low, high] = await this.read<[bigint, bigint]>(pool, SWAP_PAIR, "getReserves");
+      const [low, high] = await this.read(pool, SWAP_PAIR, "getReserves");
       if (low === 0n || high === 0n) return undefined;
       pools.push(pool);
       atSpot = BigInt(sold) < BigInt(bought) ? (atSpot * high) / low : (atSpot * low) / high;
       // Fees differ between routers. Asked step by step, because a router reverts where dust becomes 0 on the way.
       if (amountOut > 0n)
-        [[, amountOut]] = await this.read<[[bigint, bigint]]>(this.address, SWAP_ROUTER, "getAmountsOut", amountOut, [
-          sold,
-          bought,
-        ]);
+        [, amountOut = 0n] = await this.read(this.address, SWAP_ROUTER, "getAmountsOut", amountOut, [sold, bought]);
     }
     const impactBps = atSpot === 0n ? BPS : BPS - (amountOut * BPS * BPS) / atSpot;
     return { tokenIn, tokenOut, amountIn, amountOut, path, pools, impactBps };
@@ -80,25 +80,28 @@ export class SwapRouter {
 
   /** Encodes a swap. Only the router's variants for tokens with a fee compare `least` with what the receiver really gets. */
   swap({ tokenIn, tokenOut, amountIn, path }: SwapQuote, { least, to, deadline }: SwapLimits) {
-    const [sold, bought] = [tokenIn, tokenOut].map((token) => (token === ZeroAddress ? "ETH" : "Tokens"));
-    const isCoin = tokenIn === ZeroAddress;
-    const args = [...(isCoin ? [] : [amountIn]), least, [...path], to, deadline];
-    const data = SWAP_ROUTER.encodeFunctionData(`swapExact${sold}For${bought}SupportingFeeOnTransferTokens`, args);
-    return { to: this.address, data, value: isCoin ? amountIn : 0n };
+    const limits = [least, path, to, deadline] as const;
+    if (tokenIn === ZeroAddress) {
+      const data = SWAP_ROUTER.encodeFunctionData("swapExactETHForTokensSupportingFeeOnTransferTokens", limits);
+      return { to: this.address, data, value: amountIn };
+    }
+    const method =
+      tokenOut === ZeroAddress
+        ? "swapExactTokensForETHSupportingFeeOnTransferTokens"
+        : "swapExactTokensForTokensSupportingFeeOnTransferTokens";
+    return { to: this.address, data: SWAP_ROUTER.encodeFunctionData(method, [amountIn, ...limits]), value: 0n };
   }
 
   private isCos(token: string): boolean {
     return BigInt(token) === BigInt(this.cos);
   }
 
-  private async read<Values extends unknown[]>(
+  private async read<Abi extends AbiTypes, Name extends FunctionName<Abi>>(
     to: string,
-    abi: Interface,
-    method: string,
-    ...args: unknown[]
-  ): Promise<Values> {
-    return abi
-      .decodeFunctionResult(method, await this.call(to, abi.encodeFunctionData(method, args)))
-      .toArray() as Values;
+    abi: ContractAbi<Abi>,
+    method: Name,
+    ...args: Args<Abi, Name>
+  ): Promise<Returned<Abi, Name>> {
+    return abi.decodeReturned(method, await this.call(to, abi.encodeFunctionData(method, args)));
   }
 }

@@ -28,18 +28,20 @@ export async function publish(studio: Studio, folder: string): Promise<number> {
   const [rules, uri] = [await rulesOf(folder, game), `ipfs://${game.cid}`];
   let id = publishedIn(folder)[network.id];
   if (id === undefined || !(await isRegistered(studio, id, rules))) {
-    id = Number((await registry.read("gameCount", []))[0]) + 1;
+    id = Number(await registry.read("gameCount", [])) + 1;
     const deployed = await (await wallet.sendTransaction({ data: creationOf(withGameId(rules.code, id)) })).wait();
+    if (!deployed?.contractAddress)
+      throw new CommandError("The transaction that deploys the rules created no contract. Run the command again.");
     // Before the registration, whose answer may be lost.
     notePublished(folder, network, id);
-    await registry.write(wallet, "registerGame", [deployed?.contractAddress, rules.rakeBps, rules.callGas, uri, id]);
+    await registry.write(wallet, "registerGame", [deployed.contractAddress, rules.rakeBps, rules.callGas, uri, id]);
     say(`registered as game ${id}`);
-  } else if ((await registry.read("metadataOf", [id]))[0] !== uri) {
+  } else if ((await registry.read("metadataOf", [id])) !== uri) {
     await registry.write(wallet, "setMetadata", [id, uri]);
     say(`game ${id} has a new manifest; a site that listed the old one offers no stakes until it lists this`);
   }
   const [gameId, vault] = [BigInt(id), new ContractClient(contracts.RollupVault, ROLLUP_VAULT, provider)];
-  if ((await vault.read("isListed", [id, ASSET.BNB]))[0] !== true)
+  if (!(await vault.read("isListed", [id, ASSET.BNB])))
     await new RollupClient({ rollup: network.rollup, vault: vault.address }, provider).listGame(
       wallet,
       gameId,
@@ -81,10 +83,8 @@ async function isRegistered(
   id: number,
   { code, callGas, rakeBps }: Rules,
 ): Promise<boolean> {
-  if (id > Number((await registry.read("gameCount", []))[0])) return false;
-  const [[rules, rake, gas, isRetired, developer]] = (await registry.read("gameOf", [id])) as [
-    [string, bigint, bigint, boolean, string],
-  ];
+  if (id > Number(await registry.read("gameCount", []))) return false;
+  const { rules, rakeBps: rake, callGas: gas, retired: isRetired, developer } = await registry.read("gameOf", [id]);
   if (
     (await provider.getCode(rules)) !== withGameId(code, id) ||
     `${[rake, gas, isRetired]}` !== `${[rakeBps, callGas, false]}`

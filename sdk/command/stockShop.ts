@@ -30,7 +30,7 @@ export async function stockShop(studio: Studio, gameId: number, { items, quests 
   const account =
     (await layer2.account(wallet)) ??
     (await layer2.deposit(wallet, ASSET.BNB, FIRST_DEPOSIT, AbortSignal.timeout(DEPOSIT_MS)));
-  if ((await assets.read("isApprovedForAll", [wallet.address, contracts.RollupVault]))[0] !== true)
+  if (!(await assets.read("isApprovedForAll", [wallet.address, contracts.RollupVault])))
     await assets.write(wallet, "setApprovalForAll", [contracts.RollupVault, true]);
   const marketOf = async (id: bigint) =>
     (await layer2.sequencer.marketsOf(id)).find(({ asset }) => asset === ASSET.BNB);
@@ -69,8 +69,8 @@ async function mint(
   quests: GameSource["quests"],
 ): Promise<bigint> {
   const id = equipmentId(gameId, number);
-  if (Number((await assets.read("itemCount", [gameId]))[0]) < number) {
-    const [uri] = await registry.read("metadataOf", [gameId]);
+  if (Number(await assets.read("itemCount", [gameId])) < number) {
+    const uri = await registry.read("metadataOf", [gameId]);
     const terms = {
       cap: quests.reduce((sum, { item, claims }) => sum + (item === number ? claims : 0), stock),
       royaltyReceiver: wallet.address,
@@ -79,10 +79,10 @@ async function mint(
     };
     await assets.write(wallet, "defineItem", [gameId, { kind: KIND.equipment, unique: false, bound: false, ...terms }]);
   }
-  const [[cap, minted]] = (await assets.read("itemOf", [id])) as [[bigint, bigint]];
+  const { cap, minted } = await assets.read("itemOf", [id]);
   const missing = (cap < stock ? cap : BigInt(stock)) - minted;
   if (missing > 0n) await assets.write(wallet, "mint", [wallet.address, id, missing]);
-  return (await assets.read("balanceOf", [wallet.address, id]))[0] as bigint;
+  return await assets.read("balanceOf", [wallet.address, id]);
 }
 
 /** Finds the account's leaf with most pieces: strangers can give it others. */

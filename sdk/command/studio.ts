@@ -11,8 +11,8 @@ import {
   type TransactionRequest,
 } from "ethers";
 import { WebSocket } from "ws";
-import { GAME_ASSETS } from "../../protocol/abi/gameAssets";
-import { GAME_REGISTRY } from "../../protocol/abi/gameRegistry";
+import { GAME_ASSETS, type GameAssetsAbi } from "../../protocol/abi/gameAssets";
+import { GAME_REGISTRY, type GameRegistryAbi } from "../../protocol/abi/gameRegistry";
 import type { HolderNetwork } from "../../protocol/api/holderNetwork";
 import type { Network, ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { isLocalChain } from "../../protocol/chains";
@@ -35,8 +35,8 @@ export interface Studio {
   readonly network: ReadyNetwork;
   readonly provider: JsonRpcProvider;
   readonly wallet: Wallet;
-  readonly registry: ContractClient;
-  readonly assets: ContractClient;
+  readonly registry: ContractClient<GameRegistryAbi>;
+  readonly assets: ContractClient<GameAssetsAbi>;
   readonly contracts: HolderNetwork["contracts"];
   say(line: string): void;
 }
@@ -143,7 +143,7 @@ export async function withStudio<Result>(
       new LimitedWallet(key, provider, isLocal ? MaxUint256 : parseEther(spend)),
       new ContractClient(contracts.GameAssets, GAME_ASSETS, provider),
     ];
-    const registry = new ContractClient((await assets.read("REGISTRY", []))[0] as string, GAME_REGISTRY, provider);
+    const registry = new ContractClient(await assets.read("REGISTRY", []), GAME_REGISTRY, provider);
     const isFunded = async (): Promise<boolean> => (await provider.getBalance(wallet.address)) > 0n;
     if (!(await isFunded())) {
       if (!isLocal)

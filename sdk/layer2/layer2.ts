@@ -33,7 +33,7 @@ export class Layer2 {
    * @param endpoint URL of the sequencer, such as `https://layer2.example`.
    */
   static async connect(rollup: string, endpoint: string, provider: Provider, fetcher: Fetch): Promise<Layer2> {
-    const [vault] = (await new ContractClient(rollup, ROLLUP, provider).read("vault", [])) as readonly [string];
+    const vault = await new ContractClient(rollup, ROLLUP, provider).read("vault", []);
     const { chainId } = await provider.getNetwork();
     const sequencer = new SequencerApi(endpoint, fetcher, provider);
     const served = await sequencer.info();

@@ -1,5 +1,6 @@
 import { ZeroAddress, keccak256, type Provider, type Signer, type TransactionReceipt } from "ethers";
-import { TOKEN_TRANSFER_ERRORS } from "../../protocol/token/tokenErrors";
+import type { Args, FunctionName, ParsedLog } from "../../protocol/contractAbi";
+import { TOKEN_TRANSFER_ERRORS } from "../../protocol/abi/tokenTransferErrors";
 import { forcedBytes, needsContext } from "../../protocol/layer2/transactions/entries";
 import { PRICE_MARGIN } from "../../protocol/layer2/entryPrice";
 import {
@@ -10,12 +11,15 @@ import {
 } from "../../protocol/layer2/transactions/transactions";
 import { addressOf } from "../chain/addressOf";
 import { ContractClient } from "../chain/contractClient";
-import { ROLLUP } from "../../protocol/abi/rollup";
-import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
+import { ROLLUP, type RollupAbi } from "../../protocol/abi/rollup";
+import { ROLLUP_VAULT, type RollupVaultAbi } from "../../protocol/abi/rollupVault";
 import { SdkError } from "../errors";
 import type { LeafEvidence } from "./sequencerApi";
 import { exitBytes, type Exit } from "./exit";
 import { hashing } from "./ledgerDomain";
+
+/** An event of the vault that reports a new queue entry. */
+type QueueEvent = Extract<ParsedLog<RollupVaultAbi>, { args: { entry: bigint } }>;
 
 /** Asset numbers on layer 2. */
 export const ASSET = { BNB: 0, COS: 1 } as const;
@@ -25,8 +29,8 @@ export const ASSET = { BNB: 0, COS: 1 } as const;
  * call.
  */
 export class RollupClient {
-  private readonly vault: ContractClient;
-  private readonly rollup: ContractClient;
+  private readonly vault: ContractClient<RollupVaultAbi>;
+  private readonly rollup: ContractClient<RollupAbi>;
 
   constructor(venue: { readonly rollup: string; readonly vault: string }, provider: Provider) {
     this.vault = new ContractClient(venue.vault, ROLLUP_VAULT, provider, [ROLLUP, TOKEN_TRANSFER_ERRORS]);
@@ -39,8 +43,8 @@ export class RollupClient {
    * @param balance Leaf of the receiver's balance in that asset; 0 opens a new account, even if the receiver has one.
    */
   async deposit(sender: Signer, asset: number, amount: bigint, to: string, balance = 0): Promise<bigint> {
-    const [token] = await this.vault.read("tokenOf", [asset]);
-    const args = [asset, amount, await this.addressOf(to), balance];
+    const token = await this.vault.read("tokenOf", [asset]);
+    const args = [asset, amount, await this.addressOf(to), balance] as const;
     return this.enqueue(sender, "deposit", args, "Deposited", token === ZeroAddress ? amount : 0n);
   }
 
@@ -82,7 +86,12 @@ export class RollupClient {
 
   /** Queues a signed transaction on layer 1, which the sequencer must execute. Anyone can do that for its signer. */
   async forceSigned(sender: Signer, signed: Uint8Array): Promise<TransactionReceipt> {
-    return this.rollup.write(sender, "force", [signed], await this.price("forcePrice", [signed]));
+    return this.rollup.write(
+      sender,
+      "force",
+      [signed],
+      PRICE_MARGIN * (await this.rollup.read("forcePrice", [signed])),
+    );
   }
 
   /**
@@ -112,7 +121,7 @@ export class RollupClient {
    * be approved for the vault first. If the exit never becomes final, the payer loses the payment.
    */
   async advanceExit(payer: Signer, exit: Exit): Promise<TransactionReceipt> {
-    const [token] = await this.vault.read("tokenOf", [exit.asset]);
+    const token = await this.vault.read("tokenOf", [exit.asset]);
     return this.vault.write(
       payer,
       "advanceExit",
@@ -123,7 +132,7 @@ export class RollupClient {
 
   /** Returns who has advanced an exit, if anyone has, and whether the vault has paid it. */
   async advanceOf(exit: Exit): Promise<{ readonly payer: string | undefined; readonly claimed: boolean }> {
-    const [payer, claimed] = (await this.vault.read("advanceOf", [keccak256(exitBytes(exit))])) as [string, boolean];
+    const [payer, claimed] = await this.vault.read("advanceOf", [keccak256(exitBytes(exit))]);
     return { payer: payer === ZeroAddress ? undefined : payer, claimed };
   }
 
@@ -171,26 +180,37 @@ export class RollupClient {
   }
 
   async isClaimed(leaf: number): Promise<boolean> {
-    return (await this.vault.read("isClaimed", [leaf]))[0] as boolean;
+    return await this.vault.read("isClaimed", [leaf]);
   }
 
   /** The amount of refused payments that waits for `owner`. */
   async owed(owner: string, asset: number): Promise<bigint> {
-    const [token] = await this.vault.read("tokenOf", [asset]);
-    return (await this.vault.read("owed", [await this.addressOf(owner), token]))[0] as bigint;
+    const token = await this.vault.read("tokenOf", [asset]);
+    return await this.vault.read("owed", [await this.addressOf(owner), token]);
   }
 
   async withdrawOwed(owner: Signer, asset: number, to: string): Promise<void> {
-    const [token] = await this.vault.read("tokenOf", [asset]);
+    const token = await this.vault.read("tokenOf", [asset]);
     await this.vault.write(owner, "withdraw", [token, await this.addressOf(to)]);
   }
 
   /** Pays for a call of the vault that adds to the queue; returns the entry's number from its event. */
-  private async enqueue(sender: Signer, method: string, args: unknown[], event: string, coins = 0n): Promise<bigint> {
-    const receipt = await this.vault.write(sender, method, args, coins + (await this.price("depositPrice", [])));
+  private async enqueue<Name extends FunctionName<RollupVaultAbi>>(
+    sender: Signer,
+    method: Name,
+    args: Args<RollupVaultAbi, Name>,
+    event: QueueEvent["name"],
+    coins = 0n,
+  ): Promise<bigint> {
+    const receipt = await this.vault.write(
+      sender,
+      method,
+      args,
+      coins + PRICE_MARGIN * (await this.rollup.read("depositPrice", [])),
+    );
     for (const log of receipt.logs) {
       const parsed = ROLLUP_VAULT.parseLog(log);
-      if (parsed?.name === event) return parsed.args.entry as bigint;
+      if (parsed?.name === event) return parsed.args.entry;
     }
     throw new SdkError("CHAIN_FAILED", { context: { event, transaction: receipt.hash } });
   }
@@ -198,12 +218,8 @@ export class RollupClient {
   private addressOf(account: string): Promise<string> {
     return addressOf(account, this.vault.provider);
   }
-
-  private async price(method: "depositPrice" | "forcePrice", args: readonly unknown[]): Promise<bigint> {
-    return PRICE_MARGIN * ((await this.rollup.read(method, args))[0] as bigint);
-  }
 }
 
-function proofOf({ index, leaf, siblings }: LeafEvidence): object {
+function proofOf({ index, leaf, siblings }: LeafEvidence) {
   return { index, leaf, siblings };
 }

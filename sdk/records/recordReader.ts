@@ -1,7 +1,9 @@
-import { ZeroHash, toBeHex, type Interface } from "ethers";
+import { ZeroHash, toBeHex } from "ethers";
+import type { AbiTypes, Args, ContractAbi, FunctionName, Returned } from "../../protocol/contractAbi";
 import { QSC_FACTORY } from "../../protocol/abi/qscFactory";
 import type { RecordPage } from "../../protocol/api/recordsApi";
-import { EAS, SCHEMA_REGISTRY, type Attestation } from "../../protocol/records/eas";
+import { EAS } from "../../protocol/abi/eas";
+import { SCHEMA_REGISTRY } from "../../protocol/abi/schemaRegistry";
 import * as format from "../../protocol/records/records";
 import type { Branch, RecordKind, WrittenRecord } from "../../protocol/records/records";
 
@@ -38,20 +40,20 @@ export class RecordReader {
   constructor(readonly source: RecordSource) {}
 
   async record(uid: string): Promise<WrittenRecord | undefined> {
-    return format.recordOf(await this.view<Attestation>(this.source.eas, EAS, "getAttestation", uid));
+    return format.recordOf(await this.view(this.source.eas, EAS, "getAttestation", uid));
   }
 
   async isCertified(writer: string): Promise<boolean> {
-    const [validUntil] = await this.view<[bigint]>(this.source.factory, QSC_FACTORY, "certificateOf", writer);
+    const { validUntil } = await this.view(this.source.factory, QSC_FACTORY, "certificateOf", writer);
     return validUntil > this.source.now;
   }
 
   /** Has `send` register a kind's schema, unless anybody has done so before or meanwhile. */
   async register(kind: RecordKind, send: (call: Record<"to" | "data", string>) => Promise<unknown>): Promise<void> {
-    const to = await this.view<string>(this.source.eas, EAS, "getSchemaRegistry");
+    const to = await this.view(this.source.eas, EAS, "getSchemaRegistry");
     const isMissing = async (): Promise<boolean> => {
       this.answers.clear();
-      return (await this.view<[string]>(to, SCHEMA_REGISTRY, "getSchema", format.SCHEMAS[kind].uid))[0] === ZeroHash;
+      return (await this.view(to, SCHEMA_REGISTRY, "getSchema", format.SCHEMAS[kind].uid)).uid === ZeroHash;
     };
     if (!(await isMissing())) return;
     await send({ to, data: format.encodeRegister(kind) }).catch(async (error: unknown) => {
@@ -105,10 +107,15 @@ export class RecordReader {
     return { records: [...found.filter((each) => each !== undefined), ...missing], listing };
   }
 
-  private async view<Value>(to: string, abi: Interface, name: string, ...args: readonly string[]): Promise<Value> {
+  private async view<Abi extends AbiTypes, Name extends FunctionName<Abi>>(
+    to: string,
+    abi: ContractAbi<Abi>,
+    name: Name,
+    ...args: Args<Abi, Name>
+  ): Promise<Returned<Abi, Name>> {
     const data = abi.encodeFunctionData(name, args);
     const answer = this.answers.get(data) ?? this.source.call(to, data);
     this.answers.set(data, answer);
-    return abi.decodeFunctionResult(name, await answer)[0] as Value;
+    return abi.decodeReturned(name, await answer);
   }
 }

@@ -1,8 +1,10 @@
 import { getBytes, id } from "ethers";
+import type { GameRulesAbi } from "../../protocol/abi/gameRules";
+import type { FunctionName } from "../../protocol/contractAbi";
 
 const WORD = 32;
 
-function selector(signature: string): Uint8Array {
+function selector(signature: `${FunctionName<GameRulesAbi>}(${string})`): Uint8Array {
   return getBytes(id(signature)).slice(0, 4);
 }
 

@@ -1,10 +1,11 @@
 import { ZeroAddress, getAddress, getBytes, type Provider, type Signer, type TransactionReceipt } from "ethers";
+import type { FunctionName } from "../../protocol/contractAbi";
 import { wordToHex } from "../../protocol/hex";
-import { TOKEN_TRANSFER_ERRORS } from "../../protocol/token/tokenErrors";
+import { TOKEN_TRANSFER_ERRORS } from "../../protocol/abi/tokenTransferErrors";
 import { GAME_REGISTRY } from "../../protocol/abi/gameRegistry";
 import { addressOf } from "../chain/addressOf";
 import { ContractClient } from "../chain/contractClient";
-import { GAME_ENGINE } from "../../protocol/abi/gameEngine";
+import { GAME_ENGINE, type GameEngineAbi } from "../../protocol/abi/gameEngine";
 import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
 import type { RuleBook } from "../rules/ruleBook";
@@ -55,7 +56,7 @@ export interface SessionView {
 
 /** Client of a `GameEngine`. */
 export class SessionClient {
-  private readonly engine: ContractClient;
+  private readonly engine: ContractClient<GameEngineAbi>;
 
   constructor(
     address: string,
@@ -73,9 +74,11 @@ export class SessionClient {
     for (const log of receipt.logs) {
       if (log.address.toLowerCase() !== this.engine.address.toLowerCase()) continue;
       const event = GAME_ENGINE.parseLog(log);
-      if (event?.name === "SessionCreated") return event.args.sessionId as bigint;
+      if (event?.name === "SessionCreated") return event.args.sessionId;
     }
-    throw new SdkError("CHAIN_FAILED", { context: { method: "createGame", transaction: receipt.hash } });
+    throw new SdkError("CHAIN_FAILED", {
+      context: { method: "createGame" satisfies FunctionName<GameEngineAbi>, transaction: receipt.hash },
+    });
   }
 
   /**
@@ -115,7 +118,7 @@ export class SessionClient {
   }
 
   async owed(account: string, token: string): Promise<bigint> {
-    return (await this.engine.read("owed", [await addressOf(account, this.engine.provider), token]))[0] as bigint;
+    return await this.engine.read("owed", [await addressOf(account, this.engine.provider), token]);
   }
 
   /** Pays out everything that the player is owed in a token. */
@@ -147,23 +150,26 @@ export class SessionClient {
   }
 
   /** Reads again if the session changed meanwhile. Naming a block would fail at endpoints with several nodes. */
-  private async readParts(sessionId: bigint): Promise<SessionParts> {
-    const read = async (method: string): Promise<unknown> => (await this.engine.read(method, [sessionId]))[0];
+  private async readParts(sessionId: bigint) {
+    const read = <Name extends "sessionOf" | "accountsOf" | "stateOf">(method: Name) =>
+      this.engine.read(method, [sessionId]);
     let session = await read("sessionOf");
     for (let attempt = 0; attempt < READ_ATTEMPTS; attempt++) {
       const [accounts, state] = await Promise.all([read("accountsOf"), read("stateOf")]);
       const before = session;
       session = await read("sessionOf");
-      if (String(session) === String(before)) return { session, accounts, state } as SessionParts;
+      if (String(session) === String(before)) return { session, accounts, state };
     }
-    throw new SdkError("CHAIN_FAILED", { context: { method: "sessionOf", sessionId } });
+    throw new SdkError("CHAIN_FAILED", {
+      context: { method: "sessionOf" satisfies FunctionName<GameEngineAbi>, sessionId },
+    });
   }
 
   /** Payouts by seat; undefined before the end, or if the session was voided. */
   async payouts(sessionId: bigint, fromBlock: number): Promise<readonly bigint[] | undefined> {
-    const topics = [GAME_ENGINE.getEvent("SessionSettled")?.topicHash ?? null, wordToHex(sessionId)];
+    const topics = [GAME_ENGINE.getEvent("SessionSettled").topicHash, wordToHex(sessionId)];
     const [log] = await this.engine.logsBackwards(topics, fromBlock, (logs) => logs.length > 0);
-    return log === undefined ? undefined : [...(GAME_ENGINE.parseLog(log)?.args.payouts as readonly bigint[])];
+    return log === undefined ? undefined : [...GAME_ENGINE.decodeEventLog("SessionSettled", log).payouts];
   }
 
   /**
@@ -194,22 +200,4 @@ export class SessionClient {
       await pause(everyMs, signal);
     }
   }
-}
-
-interface SessionParts {
-  readonly session: RawSession;
-  readonly accounts: readonly string[];
-  readonly state: string;
-}
-
-interface RawSession {
-  readonly rules: string;
-  readonly callGas: bigint;
-  readonly deadline: bigint;
-  readonly end: bigint;
-  readonly players: bigint;
-  readonly phase: bigint;
-  readonly gameId: bigint;
-  readonly stake: bigint;
-  readonly token: string;
 }

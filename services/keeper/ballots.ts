@@ -1,4 +1,4 @@
-import { ZeroAddress, formatEther, toQuantity, type Result } from "ethers";
+import { ZeroAddress, formatEther, toQuantity } from "ethers";
 import type { FastifyInstance } from "fastify";
 import * as z from "zod";
 import { POLLS } from "../../protocol/abi/polls";
@@ -59,8 +59,9 @@ export function addBallotRoutes(api: FastifyInstance, deps: BallotDeps, signal: 
 /** Makes the transaction of a registration or a ballot. It is encoded anew, so nothing else is carried along. */
 function callOf({ polls: to, sender }: BallotDeps, given: string): TransactionCall {
   const refuse = (remedy: string) => new HttpError(400, "BAD_REQUEST", `data: ${remedy}`);
-  const [name, pollId, signed, data] = decoded(given) ?? [];
-  if (signed === undefined || data === undefined) throw refuse("give a call of register or vote");
+  const call = decoded(given);
+  if (call === undefined) throw refuse("give a call of register or vote");
+  const { name, pollId, signed, data } = call;
   if (signed.payee !== sender.address) throw refuse(`sign for the payee ${sender.address}`);
   if (name === "register") {
     if (signed.consent.length !== CONSENT_CHARACTERS) throw refuse("give a consent of 65 bytes");
@@ -70,12 +71,15 @@ function callOf({ polls: to, sender }: BallotDeps, given: string): TransactionCa
   return { key: `vote ${pollId} ${signed.tag.x}`, to, data, gasLimit: voteGas(signed.responses.length) };
 }
 
-function decoded(data: string): readonly [name: string, pollId: string, signed: Result, data: string] | undefined {
+function decoded(data: string) {
   try {
-    const name = ["register", "vote"].find((each) => data.startsWith(`${POLLS.getFunction(each)?.selector}`));
-    if (name === undefined) return undefined;
-    const args = POLLS.decodeFunctionData(name, data);
-    return [name, args[0] as string, args[1] as Result, POLLS.encodeFunctionData(name, args)];
+    const call = POLLS.parseTransaction({ data });
+    if (call?.name !== "register" && call?.name !== "vote") return undefined;
+    const common = { pollId: call.args[0], data: POLLS.encodeFunctionData(call.name, call.args) };
+    // The branches differ in their types.
+    return call.name === "register"
+      ? { ...common, name: call.name, signed: call.args[1] }
+      : { ...common, name: call.name, signed: call.args[1] };
   } catch {
     return undefined;
   }
@@ -86,7 +90,7 @@ async function payOf({ request }: BallotDeps, { to, data, gasLimit }: Transactio
   // Not from the keeper: in a poll that lists it as a member, a registration would need no consent.
   const simulated = { from: ZeroAddress, to, data, gas: toQuantity(gasLimit) };
   const paid = await request("eth_call", [simulated, "latest"], signal).catch((error: unknown) => {
-    const name = POLLS.getError(revertData(error)?.slice(0, 10) ?? "0x")?.name;
+    const name = POLLS.errorName(revertData(error) ?? "0x");
     throw name === undefined
       ? new HttpError(503, "CHAIN_SILENT", "the call could not be simulated: check it, and try again")
       : new HttpError(422, name, "the contract refuses this call");

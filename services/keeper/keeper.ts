@@ -87,7 +87,11 @@ export class Keeper {
     const { safe, planId, call } = plan;
     if (call === undefined) return "the call is not known";
     if (plan.administers) return "only its key can run it";
-    const data = SAVINGS_MODULE.encodeFunctionData("run", [safe, planId, call]);
+    const data = SAVINGS_MODULE.encodeFunctionData("run", [
+      safe,
+      planId,
+      { ...call, value: BigInt(call.value), tip: BigInt(call.tip) },
+    ]);
     const simulated = { from: sender.address, to, data, gas: toQuantity(MOST_GAS) };
     const gas = await request("eth_estimateGas", [simulated], signal).then((hex) => BigInt(`${hex}`), String);
     if (typeof gas === "string") return gas;
@@ -131,7 +135,7 @@ export class Keeper {
     };
     if ((await ownersOf(chain, safe, module)) === undefined) return 0n;
     const answer = await chain.call(module, SAVINGS_MODULE.encodeFunctionData("planOf", [safe, planId]));
-    return SAVINGS_MODULE.decodeFunctionResult("planOf", answer)[0] as bigint;
+    return SAVINGS_MODULE.decodeFunctionResult("planOf", answer)[0];
   }
 
   private async balance(block: string, signal: AbortSignal): Promise<bigint> {

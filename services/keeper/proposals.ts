@@ -44,12 +44,17 @@ export class ProposalKeeper {
   }
 
   /** Takes a step. Resolves to `over` if the chain has no use for it. */
-  private async attempt(key: string, step: string, { governor, id }: IndexedProposal, signal: AbortSignal) {
+  private async attempt(
+    key: string,
+    step: "queue" | "execute",
+    { governor, id }: IndexedProposal,
+    signal: AbortSignal,
+  ) {
     const { governors, ask, request, sender, log } = this.deps;
     const to = governors[governor];
     const state = await request(
       "eth_call",
-      [{ to, data: STAKE_GOVERNOR.encodeFunctionData("state", [id]) }, "latest"],
+      [{ to, data: STAKE_GOVERNOR.encodeFunctionData("state", [BigInt(id)]) }, "latest"],
       signal,
     );
     // The endpoint may be behind the index.

@@ -1,4 +1,5 @@
-import { GAME_ASSETS } from "../../protocol/abi/gameAssets";
+import type { Views } from "../../protocol/contractAbi";
+import { GAME_ASSETS, type GameAssetsAbi } from "../../protocol/abi/gameAssets";
 import { answerText, httpRequest } from "../../runtime/http/httpRequest";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import type { RelayConfig } from "./relayConfig";
@@ -17,11 +18,11 @@ export interface Holdings {
 
 export function holdingsAt(config: Pick<RelayConfig, "assets" | "endpoint" | "sequencer">): Holdings {
   const sequencer = new SequencerApi(config.sequencer, read);
-  const view = async (name: string, ...args: unknown[]): Promise<unknown> => {
+  const view: Views<GameAssetsAbi> = async (name, ...args) => {
     const call = { to: config.assets, data: GAME_ASSETS.encodeFunctionData(name, args) };
     const body = JSON.stringify({ jsonrpc: "2.0", id: 1, method: "eth_call", params: [call, "latest"] });
     const { result } = JSON.parse(await (await read(config.endpoint, { body })).text()) as { result: string };
-    return GAME_ASSETS.decodeFunctionResult(name, result)[0];
+    return GAME_ASSETS.decodeReturned(name, result);
   };
   const onLayer2 = async (owner: string, item: bigint): Promise<boolean> => {
     // In turns, so that one full account does not hide the others.
@@ -37,13 +38,13 @@ export function holdingsAt(config: Pick<RelayConfig, "assets" | "endpoint" | "se
   return {
     async holds(given, item) {
       const account = given.toLowerCase();
-      const balance = (await view("balanceOf", account, item).catch(() => undefined)) as bigint | undefined;
+      const balance = await view("balanceOf", account, item).catch(() => undefined);
       if ((balance ?? 0n) > 0n || (await onLayer2(account, item))) return true;
       // Without the cause: it may quote the endpoint's URL, which may contain an API key.
       if (balance === undefined) throw new Error("layer 1 does not answer");
       return false;
     },
-    uriOf: (item) => view("uri", item) as Promise<string>,
+    uriOf: (item) => view("uri", item),
   };
 }
 

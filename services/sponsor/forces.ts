@@ -128,7 +128,7 @@ export class Forces {
   /** Wei of the entry, and of the entry with its gas. */
   private async priceOf(signed: string, signal: AbortSignal) {
     const { account, rollup } = this.deps;
-    const price = await account.view<bigint>(ROLLUP, rollup, "forcePrice", [signed], signal);
+    const price = await account.view(ROLLUP, rollup, "forcePrice", [signed], signal);
     return { price, cost: price + (await account.costOf(FORCE_GAS, signal)) };
   }
 

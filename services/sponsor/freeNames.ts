@@ -32,7 +32,7 @@ export class FreeNames {
     const { domain } = config;
     if (domain === undefined) return {};
     if (clock.monotonic() < this.heldUntil) return { domain };
-    const holder = await account.view<string>(NAMES, config.names, "addr", [nodeOf(`${domain}.cos`)], signal);
+    const holder = await account.view(NAMES, config.names, "addr", [nodeOf(`${domain}.cos`)], signal);
     if (holder.toLowerCase() !== account.address.toLowerCase()) return {};
     this.heldUntil = clock.monotonic() + HELD_MS;
     return { domain };
@@ -54,7 +54,7 @@ export class FreeNames {
     const data = NAMES.encodeFunctionData("give", [nodeOf(`${domain}.cos`), label, owner, deadline, consent]);
     const gas = await account.estimate({ to: config.names, data }, signal).catch((error: unknown) => {
       if (!(error instanceof ContractRevert)) throw error;
-      if (error.data.startsWith(NAMES.getError("NameTaken")?.selector as string)) throw taken();
+      if (error.data.startsWith(NAMES.getError("NameTaken").selector)) throw taken();
     });
     if (gas === undefined || gas > GAS)
       throw new HttpError(400, "BAD_CONSENT", "give the address's signature of this name, before its deadline");

@@ -1,6 +1,7 @@
 import { formatEther, getBytes } from "ethers";
+import type { Args, FunctionName } from "../../protocol/contractAbi";
 import { ROLLUP } from "../../protocol/abi/rollup";
-import { ROLLUP_VAULT } from "../../protocol/abi/rollupVault";
+import { ROLLUP_VAULT, type RollupVaultAbi } from "../../protocol/abi/rollupVault";
 import { isTestChain } from "../../protocol/chains";
 import { PRICE_MARGIN } from "../../protocol/layer2/entryPrice";
 import { HttpError } from "../../runtime/http/httpError";
@@ -96,8 +97,8 @@ export class Guests {
     const { runner, account, budget, config, clock, log } = this.deps;
     if ((await runner.between(({ at }) => at !== undefined && at.head.number > 0n && !at.head.frozen)) !== true) return;
     const listings = [...this.unlisted].map(async (game) => {
-      const args = [game, ASSET.BNB];
-      const isListed = await account.view<boolean>(ROLLUP_VAULT, config.vault, "isListed", args, signal);
+      const args = [game, ASSET.BNB] as const;
+      const isListed = await account.view(ROLLUP_VAULT, config.vault, "isListed", args, signal);
       if (isListed || (await this.enqueue(`list ${game}`, "listGame", args, 0n, signal))) this.unlisted.delete(game);
     });
     await Promise.all(listings);
@@ -108,16 +109,22 @@ export class Guests {
     const { index = 0, amount: held = 0n } = this.purse.balance ?? {};
     const amount = this.terms.purse - held;
     if (amount <= held || amount > (await account.spare(signal))) return;
-    const deposit = [ASSET.BNB, amount, account.address, index];
+    const deposit = [ASSET.BNB, amount, account.address, index] as const;
     if (!(await this.enqueue(`purse ${day}`, "deposit", deposit, amount, signal))) return;
     this.refill = { day, checkAt: this.refill?.day === day ? Infinity : clock.monotonic() + PURSE_MS };
     log.info({ day }, "purse filled");
   }
 
   /** Calls the vault with the price of an entry; true if that has succeeded. */
-  private async enqueue(key: string, name: string, args: readonly unknown[], wei: bigint, signal: AbortSignal) {
+  private async enqueue<Name extends FunctionName<RollupVaultAbi>>(
+    key: string,
+    name: Name,
+    args: Args<RollupVaultAbi, Name>,
+    wei: bigint,
+    signal: AbortSignal,
+  ) {
     const { account, rollup, config, log } = this.deps;
-    const value = wei + PRICE_MARGIN * (await account.view<bigint>(ROLLUP, rollup, "depositPrice", [], signal));
+    const value = wei + PRICE_MARGIN * (await account.view(ROLLUP, rollup, "depositPrice", [], signal));
     const data = ROLLUP_VAULT.encodeFunctionData(name, args);
     const sent = await account.send(key, { to: config.vault, data, value }, signal);
     if (typeof sent === "string" && sent !== UNAFFORDABLE) log.warn({ key, reason: sent }, "the vault refuses a call");

@@ -1,12 +1,15 @@
-import { Interface, hexlify } from "ethers";
-import { GAME_QUESTS } from "../../protocol/abi/gameQuests";
+import { hexlify } from "ethers";
+import type { ProvenLeaf } from "../../relayer/layer2/follower/replica/replica";
+import type { Returned } from "../../protocol/contractAbi";
+import { GAME_RULES } from "../../protocol/abi/gameRules";
+import { GAME_QUESTS, type GameQuestsAbi } from "../../protocol/abi/gameQuests";
 import type { QuestProgress } from "../../protocol/api/siteNetwork";
 import { abiBatch } from "../../relayer/layer2/contract/rollupCalls";
 import type { Follower } from "../../relayer/layer2/follower/follower";
 import { ContractRevert } from "../../runtime/errors";
 import { HttpError, notFound } from "../../runtime/http/httpError";
 import { Turns } from "../../sdk/turns";
-import { lacking, sumOf, type Counted, type Requirements } from "./questGames";
+import { lacking, sumOf, type Counted } from "./questGames";
 import { succeeded } from "./sponsorAccount";
 import { settleAll, type SponsorDeps } from "./sponsorDeps";
 
@@ -24,16 +27,7 @@ const HOUR_MS = 3_600_000;
 const KEPT_MS = 90 * 24 * HOUR_MS;
 const RETRY_MS = 5_000;
 
-const RULES = new Interface([
-  "function outcome(bytes) view returns (bool, uint256[])",
-  "function achievements(bytes) view returns (uint256[])",
-]);
-
-interface Quest {
-  readonly terms: Requirements & { readonly gameId: bigint; readonly until: bigint; readonly claims: bigint };
-  readonly since: bigint;
-  readonly claimed: bigint;
-}
+type Quest = Returned<GameQuestsAbi, "questOf">;
 
 interface Player {
   readonly quest: bigint;
@@ -146,11 +140,11 @@ export class Quests {
     const { player, opening, seat, rules, state, proof, batch } = ended;
     const [row, { terms, since }] = [await this.rowOf(player), await this.questOf(player.quest, signal)];
     if (row !== undefined && ended.owner === player.owner && ended.gameId === terms.gameId && ended.time >= since) {
-      const [, shares] = await account.viewAll<[boolean, bigint[]]>(RULES, rules, "outcome", [state], signal);
+      const [, shares] = await account.view(GAME_RULES, rules, "outcome", [state], signal);
       const bits =
         terms.achievements === 0n
           ? []
-          : await account.view<bigint[]>(RULES, rules, "achievements", [state], signal).catch(orRevert);
+          : await account.view(GAME_RULES, rules, "achievements", [state], signal).catch(orRevert);
       const hasWon = (shares[seat] ?? 0n) * BigInt(shares.length) > 10_000n;
       const before = (JSON.parse(row.games) as Counted[]).filter((game) => game.opening !== opening);
       const games = [...before, { opening, hasWon, achievements: `${[...(bits ?? [])][seat] ?? 0n}`, proof }];
@@ -203,7 +197,7 @@ export class Quests {
   }
 
   private questOf(quest: bigint, signal: AbortSignal): Promise<Quest> {
-    return this.deps.account.viewAll(GAME_QUESTS, this.deps.config.quests, "questOf", [quest], signal);
+    return this.deps.account.view(GAME_QUESTS, this.deps.config.quests, "questOf", [quest], signal);
   }
 
   private rowOf(player: Player) {
@@ -240,7 +234,13 @@ function endOf({ replica }: Follower, { quest, owner, opening, leaf, seat: numbe
   const [game, balance] = [ledger.committedLeaf(session.game), ledger.committedLeaf(seated)];
   const holder = balance?.kind === "Balance" ? ledger.committedLeaf(balance.account) : undefined;
   if (game?.kind !== "Game" || balance?.kind !== "Balance" || holder?.kind !== "Account") return undefined;
-  const proofs = [Number(leaf), session.game, seated, balance.account].map((index) => replica.prove(index, "latest"));
+  const prove = (index: number) => replica.prove(index, "latest") as ProvenLeaf;
+  const proofs = {
+    session: prove(Number(leaf)),
+    game: prove(session.game),
+    balance: prove(seated),
+    account: prove(balance.account),
+  };
   const { batch } = replica.at;
   return {
     ...{
@@ -252,6 +252,6 @@ function endOf({ replica }: Follower, { quest, owner, opening, leaf, seat: numbe
       batch: batch.number,
     },
     ...{ gameId: game.gameId, rules: hexlify(game.rules), state: session.state },
-    proof: GAME_QUESTS.encodeFunctionData("recordLayer2Session", [[abiBatch(batch), seat, ...proofs]]),
+    proof: GAME_QUESTS.encodeFunctionData("recordLayer2Session", [{ batch: abiBatch(batch), seat, ...proofs }]),
   };
 }

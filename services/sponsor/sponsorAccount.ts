@@ -1,4 +1,4 @@
-import type { Interface } from "ethers";
+import type { AbiTypes, Args, ContractAbi, FunctionName, Returned } from "../../protocol/contractAbi";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { RESERVE_GAS } from "../../relayer/app/monitor";
 import type { ChainConfig } from "../../relayer/config/config";
@@ -57,18 +57,14 @@ export class SponsorAccount {
   }
 
   /** Calls a view at one endpoint. Only for values that a contract checks again. */
-  async view<Value>(abi: Interface, to: string, name: string, args: readonly unknown[], signal: AbortSignal) {
-    return (await this.access.view(abi, to, name, args, signal)) as Value;
-  }
-
-  /** Like `view`, for all results of a function that has several. */
-  async viewAll<Values>(abi: Interface, to: string, name: string, args: readonly unknown[], signal: AbortSignal) {
-    const answer = await this.access.request(
-      "eth_call",
-      [{ to, data: abi.encodeFunctionData(name, args) }, "latest"],
-      signal,
-    );
-    return abi.decodeFunctionResult(name, answer as string) as Values;
+  view<Abi extends AbiTypes, Name extends FunctionName<Abi>>(
+    abi: ContractAbi<Abi>,
+    to: string,
+    name: Name,
+    args: Args<Abi, Name>,
+    signal: AbortSignal,
+  ): Promise<Returned<Abi, Name>> {
+    return this.access.view(abi, to, name, args, signal);
   }
 
   /** Estimates the gas of a call of the sponsor's. Throws ContractRevert. */

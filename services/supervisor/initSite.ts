@@ -3,17 +3,15 @@ import { ROLLUP } from "../../protocol/abi/rollup";
 import { isTestChain } from "../../protocol/chains";
 import type { InitOptions } from "../../relayer/app/init/initOptions";
 import { gasMoney, initialize, type Initializer } from "../../relayer/app/init/initialize";
-import type { PosterView } from "../../relayer/layer2/contract/rollupCalls";
 import { sponsorSettings } from "../sponsor/sponsorConfig";
 
 /** `site init`: see {@link initialize}. */
 export function initSite(options: InitOptions, signal: AbortSignal): Promise<readonly string[]> {
   const prepare: Initializer["prepare"] = async ({ access, contracts, keyOf }) => {
-    const view = (name: string, ...args: unknown[]) =>
-      access.view(ROLLUP, contracts.Rollup?.address as string, name, args, signal);
-    const bond = (await view("BOND")) as bigint;
+    const view = access.views(ROLLUP, contracts.Rollup?.address as string, signal);
+    const bond = await view("BOND");
     const [sequencer, sponsor] = [await keyOf("sequencer"), await keyOf("sponsor")];
-    const isAdmitted = ((await view("posterOf", sequencer.address)) as PosterView).sequencer;
+    const isAdmitted = (await view("posterOf", sequencer.address)).sequencer;
     const { dailyGifts, mostAdvance } = sponsorSettings.parse({});
     const gifts = isTestChain(access.config.chainId) ? dailyGifts : 0n;
     return {

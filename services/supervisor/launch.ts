@@ -10,7 +10,6 @@ import { SAMPLE_CALL_GAS } from "../../protocol/game/sampleCallGas";
 import { SAMPLE_RULES } from "../../protocol/game/sampleRules";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { RESERVE_GAS } from "../../relayer/app/monitor";
-import type { PosterView, RollupHead } from "../../relayer/layer2/contract/rollupCalls";
 import { sendOnce, type Call } from "../../relayer/layer2/contract/sendOnce";
 import { Store } from "../../relayer/store/store";
 import { EndpointQuorum } from "../../runtime/chain/endpointQuorum";
@@ -47,12 +46,11 @@ export async function planLaunch(site: SiteConfig, signal: AbortSignal): Promise
   if (site.sequencer === undefined) return undefined;
   const access = new ChainAccess(site.chains[0]);
   const sequencer = await addressOf(site.sequencer.sender as KeySource);
-  const view = <Value>(name: string, ...args: unknown[]) =>
-    access.view(ROLLUP, site.rollup.address, name, args, signal) as Promise<Value>;
+  const view = access.views(ROLLUP, site.rollup.address, signal);
   const [head, poster, required, found] = await Promise.all([
-    view<RollupHead>("head"),
-    view<PosterView>("posterOf", sequencer),
-    view<bigint>("BOND"),
+    view("head"),
+    view("posterOf", sequencer),
+    view("BOND"),
     findGames(site, signal),
   ]);
   const bond = head.number === 0n && head.queueLength === 0n ? required - poster.bond : 0n;
@@ -129,7 +127,7 @@ async function register(
     const uri = sample === undefined ? "" : `ipfs://${sample.cid}`;
     let id = 0n;
     await send(async () => {
-      id = ((await access.view(GAME_REGISTRY, registry, "gameCount", [], signal)) as bigint) + 1n;
+      id = (await access.view(GAME_REGISTRY, registry, "gameCount", [], signal)) + 1n;
       const rules = await deploy(withGameId(SAMPLE_RULES[game], id));
       const data = GAME_REGISTRY.encodeFunctionData("registerGame", [rules, 0, SAMPLE_CALL_GAS[game], uri, id]);
       return [`register ${game} as ${id} in ${registry}`, { to: registry, data }];

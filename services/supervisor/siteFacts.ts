@@ -22,12 +22,6 @@ export interface SiteFacts extends Pick<ReadyNetwork, "rollup" | "id" | "challen
   readonly games: SiteGames;
 }
 
-interface Registered {
-  readonly rules: string;
-  readonly developer: string;
-  readonly retired: boolean;
-}
-
 const fileOf = ({ directory }: SiteConfig): string => join(directory, "facts.json");
 
 /** Returns the facts of an earlier start, if any. Throws CONFIG_INVALID if they are another deployment's. */
@@ -68,9 +62,9 @@ export async function findGames(site: SiteConfig, signal: AbortSignal): Promise<
   if (site.games !== undefined) return site.games;
   const own = await addressOf(site.sponsor.relayer.sender as KeySource);
   return agreed(site, signal, async (access, limited) => {
-    const ask = (name: string, ...args: unknown[]) => access.view(GAME_REGISTRY, registryOf(site), name, args, limited);
+    const ask = access.views(GAME_REGISTRY, registryOf(site), limited);
     const sampleAt = async (id: number): Promise<GameName | undefined> => {
-      const { rules, developer, retired } = (await ask("gameOf", id)) as Registered;
+      const { rules, developer, retired } = await ask("gameOf", id);
       if (developer !== own || retired) return undefined;
       const code = await access.request("eth_getCode", [rules, "latest"], limited);
       return GAMES.find((game) => withGameId(SAMPLE_RULES[game], id) === code);

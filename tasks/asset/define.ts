@@ -1,5 +1,6 @@
 import { ZeroAddress } from "ethers";
 import { task } from "hardhat/config";
+import { GAME_ASSETS } from "../../protocol/abi/gameAssets";
 import { KIND, type KindName } from "../../protocol/game/assetId";
 import { openMarket } from "../market/market";
 import { TaskError } from "../taskError";
@@ -57,7 +58,7 @@ withCommonParams(
     const contract = await assets.getAddress();
     const data = assets.interface.encodeFunctionData("defineItem", [gameId, item]);
     const receipt = await submit(session, what, { to: contract, data });
-    const itemId = eventIn(receipt, assets, "ItemDefined").itemId as bigint;
+    const itemId = eventIn(receipt, assets, GAME_ASSETS, "ItemDefined").itemId;
     session.say(`  item ${itemId}`);
     return { itemId };
   });

@@ -1,4 +1,5 @@
 import { task } from "hardhat/config";
+import { GAME_ASSETS } from "../../protocol/abi/gameAssets";
 import { readAssetId } from "../../protocol/game/assetId";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
@@ -39,10 +40,10 @@ withCommonParams(task("asset:mint", "Mints pieces of an item, as its game's deve
     const receipt = await submit(session, what, { to: contract, data });
     const minted = receipt.logs
       .filter((log) => log.address === contract)
-      .map((log) => assets.interface.parseLog(log))
+      .map((log) => GAME_ASSETS.parseLog(log))
       .flatMap((event) => {
-        if (event?.name === "TransferSingle") return [event.args.id as bigint];
-        return event?.name === "TransferBatch" ? [...(event.args.ids as readonly bigint[])] : [];
+        if (event?.name === "TransferSingle") return [event.args.id];
+        return event?.name === "TransferBatch" ? [...event.args.ids] : [];
       });
     const [firstId, lastId] = [minted[0] ?? itemId, minted[minted.length - 1] ?? itemId];
     session.say(firstId === lastId ? `  id ${firstId}` : `  ids ${firstId} to ${lastId}`);

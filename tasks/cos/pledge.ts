@@ -1,5 +1,6 @@
 import { formatEther, formatUnits } from "ethers";
 import { task } from "hardhat/config";
+import { COS_STAKING } from "../../protocol/abi/cosStaking";
 import { showCOS } from "../currency";
 import { permitPayment } from "../transactions/allowance";
 import { dailyReward } from "../transactions/dailyReward";
@@ -53,7 +54,7 @@ withCommonParams(task("cos:pledge", "Locks COS for a term, in which it earns COS
     );
     const what = `Pledge ${formatEther(amount)} COS, term ${termInWords(length)}, at ${formatUnits(multiplier, 4)} of its weight`;
     const receipt = await submit(session, what, call);
-    const opened = eventIn(receipt, pool, "Pledged");
+    const opened = eventIn(receipt, pool, COS_STAKING, "Pledged");
     const [position, end] = [opened.position as bigint, opened.end as bigint];
     const until = length === 0n ? "until you leave it (cos:withdraw)" : `until ${timeInWords(end)}`;
     const daily = await dailyReward(pool, position);

@@ -1,9 +1,10 @@
 import { sha256 } from "ethers";
+import { MUTUAL } from "../../protocol/abi/mutual";
 import { parseWhole, fileAt } from "../parseValues";
 import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
-import { submit } from "../transactions/submit";
-import { clubTask, openClub, outcomeOf, type ClubArgs } from "./openClub";
+import { submit, eventIn } from "../transactions/submit";
+import { clubTask, openClub, type ClubArgs } from "./openClub";
 
 /** Reads a claim, which must be of the named club. */
 async function openClaim(session: Session, args: ClubArgs<"claim">) {
@@ -18,13 +19,14 @@ clubTask("cover:claim", "Opens a claim in a club")
   .addParam("document", "File that shows the loss; only its SHA-256 is sent")
   .setAction(async (args: ClubArgs<"amount" | "document">, hre): Promise<bigint> => {
     const session = await openSession(hre, args);
-    const { call, id, club, unit } = await openClub(session, args.club);
+    const { mutual, call, id, club, unit } = await openClub(session, args.club);
     const [asked, document] = [unit.parse("amount", args.amount), sha256(await fileAt("document", args.document))];
     if (asked > club.cap) throw new TaskError(`--amount ${args.amount}: the cap is ${unit.show(club.cap)}`);
     const what = `Ask each covered member of club ${id} for ${unit.show(asked)}`;
-    const claimId = outcomeOf(await submit(session, what, call("openClaim", id, asked, document)))?.args.claimId;
+    const receipt = await submit(session, what, call("openClaim", id, asked, document));
+    const { claimId } = eventIn(receipt, mutual, MUTUAL, "ClaimOpened");
     session.say(`This is claim ${claimId}. Run cover:settle in 7 to 14 days, or it lapses`);
-    return claimId as bigint;
+    return claimId;
   });
 
 clubTask("cover:vote", "Names the amount that each member shall pay for a claim")
@@ -53,7 +55,7 @@ clubTask("cover:settle", "Pays a claim whose voting has ended")
     const [award, room] = [await mutual.awardOf(claimId), await mutual.roomOf(id)];
     const amount = award > room ? `only ${unit.show(room)} of the voted ${unit.show(award)}` : unit.show(award);
     const receipt = await submit(session, `Settle claim ${claimId} for ${amount} per head`, call("settle", claimId));
-    const total = outcomeOf(receipt)?.args.amount as bigint;
+    const total = eventIn(receipt, mutual, MUTUAL, "ClaimSettled").amount;
     session.say(`The balance of ${claim.claimant} has grown by ${unit.show(total)}`);
     return total;
   });

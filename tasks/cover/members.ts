@@ -1,11 +1,12 @@
 import { task } from "hardhat/config";
+import { MUTUAL } from "../../protocol/abi/mutual";
 import { tallyOf } from "../../protocol/cover/club";
 import { unitOf } from "../currency";
 import { openCOS, openToken } from "../openDeployment";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { submit } from "../transactions/submit";
+import { submit, eventIn } from "../transactions/submit";
 import { clubTask, openClub, openMutual, outcomeOf, type ClubArgs } from "./openClub";
 
 withCommonParams(task("cover:found", "Founds a club of mutual cover, and invites friends"))
@@ -15,7 +16,7 @@ withCommonParams(task("cover:found", "Founds a club of mutual cover, and invites
   .addOptionalParam("token", "Its token, by address or symbol", "COS")
   .setAction(async (args: CommonArgs & Record<"name" | "cap" | "friends" | "token", string>, hre): Promise<bigint> => {
     const session = await openSession(hre, args);
-    const { call } = await openMutual(session);
+    const { mutual, call } = await openMutual(session);
     const token = await openToken(
       session,
       args.token === "COS" ? await (await openCOS(session)).cos.getAddress() : args.token,
@@ -25,13 +26,16 @@ withCommonParams(task("cover:found", "Founds a club of mutual cover, and invites
     if (cap >= 2n ** 96n) throw new TaskError(`--cap ${args.cap}: give less than ${unit.show(2n ** 96n)}`);
     const friends = await Promise.all(args.friends.split(",").map((each) => session.account("friends", each.trim())));
     const what = `Found a club with a cap of ${unit.show(cap)}, and invite ${friends.join(", ")}`;
-    const receipt = await submit(session, what, call("found", token.target, cap, args.name, friends));
-    const clubId = outcomeOf(receipt)?.args.clubId as bigint;
+    const receipt = await submit(session, what, call("found", await token.getAddress(), cap, args.name, friends));
+    const { clubId } = eventIn(receipt, mutual, MUTUAL, "ClubFounded");
     session.say(`This is club ${clubId}. The friends have 14 days for cover:join`);
     return clubId;
   });
 
-for (const [motion, effect] of Object.entries({ admit: "is invited for 14 days", expel: "leaves in 14 days" })) {
+for (const [motion, effect] of [
+  ["admit", "is invited for 14 days"],
+  ["expel", "leaves in 14 days"],
+] as const) {
   clubTask(`cover:${motion}`, `Votes to ${motion} an account; with more than half of the votes it ${effect}`)
     .addParam("account", "A name or an address")
     .setAction(async (args: ClubArgs<"account">, hre): Promise<boolean> => {
@@ -39,7 +43,8 @@ for (const [motion, effect] of Object.entries({ admit: "is invited for 14 days",
       const { mutual, call, id, members } = await openClub(session, args.club);
       const account = await session.account("account", args.account);
       const receipt = await submit(session, `Vote in club ${id} to ${motion} ${account}`, call(motion, id, account));
-      const hasPassed = ["MemberInvited", "MemberExpelled"].includes(outcomeOf(receipt)?.name ?? "");
+      const outcome = outcomeOf(receipt)?.name;
+      const hasPassed = outcome === "MemberInvited" || outcome === "MemberExpelled";
       const { votes, needed } = tallyOf(await mutual.memberOf(id, account), members, await session.time());
       session.say(hasPassed ? `${account} ${effect}` : `The motion has ${votes} of the ${needed} votes that it needs`);
       return hasPassed;

@@ -1,7 +1,8 @@
 import type { TransactionReceipt } from "ethers";
 import { task } from "hardhat/config";
+import type { Args, FunctionName } from "../../protocol/contractAbi";
 import type { ContractTypes } from "../../deploy/contracts";
-import { MUTUAL } from "../../protocol/abi/mutual";
+import { MUTUAL, type MutualAbi } from "../../protocol/abi/mutual";
 import { unitOf } from "../currency";
 import { openDeployment, openToken } from "../openDeployment";
 import { parseWhole } from "../parseValues";
@@ -22,7 +23,10 @@ export async function openMutual(session: Session) {
   if (mutual === undefined)
     throw new TaskError(`${session.network} has no clubs: they are on a home chain whose value COMMERCE names cover`);
   const to = await mutual.getAddress();
-  const call = (method: string, ...args: unknown[]): Call => ({ to, data: MUTUAL.encodeFunctionData(method, args) });
+  const call = <Name extends FunctionName<MutualAbi>>(method: Name, ...args: Args<MutualAbi, Name>): Call => ({
+    to,
+    data: MUTUAL.encodeFunctionData(method, args),
+  });
   return { mutual, call };
 }
 

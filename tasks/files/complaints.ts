@@ -1,4 +1,5 @@
 import { task } from "hardhat/config";
+import { FILES } from "../../protocol/abi/files";
 import { parseSubject } from "../../protocol/world/subject";
 import { parseWhole } from "../parseValues";
 import { openSession } from "../session";
@@ -21,7 +22,7 @@ withCommonParams(task("files:complain", "Asks the arbiter to block a file, a par
     const data = files.interface.encodeFunctionData("complain", [subject, args.reason]);
     const [to, fee] = [await files.getAddress(), await files.COMPLAINT_FEE()];
     const receipt = await submitPaid(session, `Complain about ${args.subject}`, { to, data }, cos, fee);
-    const id = eventIn(receipt, files, "Complained").complaintId as bigint;
+    const id = eventIn(receipt, files, FILES, "Complained").complaintId;
     session.say(`  it is complaint ${id}; the fee returns unless it is dismissed`);
     return id;
   });

@@ -1,3 +1,4 @@
+// eslint-disable-next-line no-restricted-imports -- A studio's ABI is not known until run time.
 import { Interface, isHexString } from "ethers";
 import type { Artifact, HardhatRuntimeEnvironment } from "hardhat/types";
 import type { GameContracts } from "../../deploy/record/deployedContracts";

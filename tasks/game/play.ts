@@ -1,6 +1,7 @@
 import { resolve } from "node:path";
 import { ZeroAddress, formatUnits } from "ethers";
 import { task } from "hardhat/config";
+import { GAME_ENGINE } from "../../protocol/abi/gameEngine";
 import type { GameContracts } from "../../deploy/record/deployedContracts";
 import { MAX_MOVE_BYTES, isEncodableMove } from "../../protocol/game/gameAnswer";
 import { openCurrency, type Currency } from "../currency";
@@ -116,7 +117,7 @@ async function open(session: Session, games: GameContracts, gameId: bigint, args
   const value = token.address === ZeroAddress ? stake : 0n;
   await allowPayment(session, stakeOf(token, stake, to), { to, data, value });
   const receipt = await submit(session, what, { to, data, value });
-  const sessionId = eventIn(receipt, engine, "SessionCreated").sessionId as bigint;
+  const sessionId = eventIn(receipt, engine, GAME_ENGINE, "SessionCreated").sessionId;
   session.say(
     `  session ${sessionId}: others join with accounts of their own: npx hardhat game:play --network ${session.network} --session ${sessionId} --from 1`,
   );

@@ -1,5 +1,6 @@
 import { ZeroHash, getBytes } from "ethers";
 import { task } from "hardhat/config";
+import { GAME_REGISTRY } from "../../protocol/abi/gameRegistry";
 import { create2Address, create2Call } from "../../deploy/transactions/create2";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
@@ -51,7 +52,7 @@ withCommonParams(task("game:register", "Registers a game; who sends becomes its 
     const data = registry.interface.encodeFunctionData("registerGame", [rules, rakeBps, callGas, args.uri, next]);
     const to = await registry.getAddress();
     const receipt = await submit(session, what, { to, data });
-    const event = eventIn(receipt, registry, "GameRegistered");
+    const event = eventIn(receipt, registry, GAME_REGISTRY, "GameRegistered");
     const [gameId, copy] = [event.gameId as bigint, event.rules as string];
     session.say(`  game ${gameId}, decided by ${copy}`);
     return { gameId, rules: copy };

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { formatEther } from "ethers";
+import { ROLLUP } from "../../protocol/abi/rollup";
 import type { RollupContracts } from "../../deploy/record/deployedContracts";
 import { PRICE_MARGIN } from "../../protocol/layer2/entryPrice";
 import type { SequencerApi } from "../../sdk/layer2/sequencerApi";
@@ -28,7 +29,7 @@ export async function enqueue(
   { price, ...call }: EntryCall,
 ): Promise<bigint> {
   const receipt = await submit(session, `${what}; the queue asks ${formatEther(price)} BNB`, call);
-  const entry = eventIn(receipt, rollup, "EntryQueued").number as bigint;
+  const entry = eventIn(receipt, rollup, ROLLUP, "EntryQueued").number;
   session.say(`  entry ${entry} of the queue`);
   return entry;
 }

@@ -1,4 +1,5 @@
 import type { TransactionReceipt } from "ethers";
+import { NODE_STAKING } from "../../protocol/abi/nodeStaking";
 import type { ContractTypes } from "../../deploy/contracts";
 import { eventIn } from "../transactions/submit";
 
@@ -9,6 +10,6 @@ export interface NodeResult {
 }
 
 export function openedNode(pool: ContractTypes["NodeStaking"], receipt: TransactionReceipt): NodeResult {
-  const { position, end } = eventIn(receipt, pool, "NodePledged");
+  const { position, end } = eventIn(receipt, pool, NODE_STAKING, "NodePledged");
   return { position, end } as NodeResult;
 }

@@ -1,5 +1,8 @@
-import { AbiCoder, Interface, dataSlice, id as hashOf, type Provider } from "ethers";
+import { AbiCoder, dataSlice, type Provider } from "ethers";
 import { task } from "hardhat/config";
+import { ATTRIBUTES, type AttributesAbi } from "../../protocol/abi/attributes";
+import type { FunctionName } from "../../protocol/contractAbi";
+import { GATEWAY } from "../../protocol/abi/gateway";
 import {
   DEFAULT_GAS_LIMIT,
   decodeMessage,
@@ -83,8 +86,7 @@ async function messageOf(
   }
   const source = { key: "source", named: args.source, chainId };
   return onOtherChain(session, source, async (provider) => {
-    const { abi } = await session.artifacts("Gateway");
-    const packed = await sentMessage(provider, new Interface(abi), sourceGateway, id, args.transaction);
+    const packed = await sentMessage(provider, sourceGateway, id, args.transaction);
     return { chainId, packed };
   });
 }
@@ -92,18 +94,16 @@ async function messageOf(
 /** The message as its source logged it. */
 async function sentMessage(
   provider: Provider,
-  gateway: Interface,
   address: string,
   id: string,
   transaction: string | undefined,
 ): Promise<string> {
-  const topic = gateway.getEvent("MessageSent")?.topicHash ?? "";
+  const topic = GATEWAY.getEvent("MessageSent").topicHash;
   const isIt = (log: { address: string; topics: readonly string[] }): boolean =>
     log.address === address && log.topics[0] === topic && log.topics[1] === id;
   const unpack = (log: { topics: readonly string[]; data: string }): string => {
-    const args = gateway.parseLog(log)?.args;
-    if (args === undefined) throw new TaskError(`the log of message ${id} cannot be read`);
-    return encodeMessage(rebuild(id, args["sender"], args["recipient"], args["payload"], [...args["attributes"]]));
+    const { sender, recipient, payload, attributes } = GATEWAY.decodeEventLog("MessageSent", log);
+    return encodeMessage(rebuild(id, sender, recipient, payload, [...attributes]));
   };
   if (transaction !== undefined) {
     const receipt = await provider.getTransactionReceipt(transaction);
@@ -128,8 +128,8 @@ function rebuild(
   payload: string,
   attributes: readonly string[],
 ): Message {
-  const value = (signature: string): bigint | undefined => {
-    const found = attributes.find((attribute) => attribute.startsWith(hashOf(signature).slice(0, 10)));
+  const value = (name: FunctionName<AttributesAbi>): bigint | undefined => {
+    const found = attributes.find((attribute) => attribute.startsWith(ATTRIBUTES.getFunction(name).selector));
     return found === undefined
       ? undefined
       : (AbiCoder.defaultAbiCoder().decode(["uint256"], dataSlice(found, 4))[0] as bigint);
@@ -138,9 +138,9 @@ function rebuild(
     seq: messageIdSeq(id),
     sender: parseInteroperableAddress(sender).account,
     recipient: parseInteroperableAddress(recipient).account,
-    gasLimit: value("gasLimit(uint256)") ?? DEFAULT_GAS_LIMIT,
-    deadline: value("deadline(uint256)") ?? 0n,
-    reclaimable: value("reclaimable(bool)") === 1n,
+    gasLimit: value("gasLimit") ?? DEFAULT_GAS_LIMIT,
+    deadline: value("deadline") ?? 0n,
+    reclaimable: value("reclaimable") === 1n,
     payload,
   };
 }

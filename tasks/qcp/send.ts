@@ -1,5 +1,7 @@
-import { AbiCoder, concat, formatEther, id as hashOf, isHexString } from "ethers";
+import { formatEther, isHexString } from "ethers";
 import { task } from "hardhat/config";
+import { ATTRIBUTES } from "../../protocol/abi/attributes";
+import { GATEWAY } from "../../protocol/abi/gateway";
 import {
   DEFAULT_GAS_LIMIT,
   interoperableAddress,
@@ -49,11 +51,11 @@ withCommonParams(task("qcp:send", "Sends a message to a contract on another chai
     }
     const attributes: string[] = [];
     const gasLimit = args.gasLimit === undefined ? DEFAULT_GAS_LIMIT : parseWhole("gas-limit", args.gasLimit);
-    if (args.gasLimit !== undefined) attributes.push(attribute("gasLimit(uint256)", "uint256", gasLimit));
+    if (args.gasLimit !== undefined) attributes.push(ATTRIBUTES.encodeFunctionData("gasLimit", [gasLimit]));
     if (args.deadline !== undefined) {
-      attributes.push(attribute("deadline(uint256)", "uint256", await parseDeadline(session, args.deadline)));
+      attributes.push(ATTRIBUTES.encodeFunctionData("deadline", [await parseDeadline(session, args.deadline)]));
     }
-    if (args.reclaimable) attributes.push(attribute("reclaimable(bool)", "bool", true));
+    if (args.reclaimable) attributes.push(ATTRIBUTES.encodeFunctionData("reclaimable", [true]));
 
     const { gateway } = await openDeployment(session);
     const data = gateway.interface.encodeFunctionData("sendMessage", [
@@ -65,7 +67,7 @@ withCommonParams(task("qcp:send", "Sends a message to a contract on another chai
     const value = await inWords(session, () => gateway.quote(chainId, bytes, gasLimit));
     const what = `Send ${bytes} bytes to ${account} on chain ${chainId}, for a fee of ${formatEther(value)}`;
     const receipt = await submit(session, what, { to: await gateway.getAddress(), data, value });
-    const id = eventIn(receipt, gateway, "MessageSent").sendId as string;
+    const id = eventIn(receipt, gateway, GATEWAY, "MessageSent").sendId;
     session.say(`  message ${id}, sequence ${messageIdSeq(id)}`);
     session.say(`  follow it: npx hardhat qcp:status --network ${session.network} --id ${id}`);
     return { id, seq: messageIdSeq(id), fee: value, transaction: receipt.hash, block: receipt.blockNumber };
@@ -89,8 +91,4 @@ async function recipientOf(
   } catch (cause) {
     throw new TaskError(`--recipient ${args.recipient}: not an ERC-7930 address of an EVM account`, cause);
   }
-}
-
-function attribute(signature: string, type: string, value: unknown): string {
-  return concat([hashOf(signature).slice(0, 10), AbiCoder.defaultAbiCoder().encode([type], [value])]);
 }

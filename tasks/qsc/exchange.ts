@@ -1,5 +1,6 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
+import { QSC } from "../../protocol/abi/qsc";
 import { connect } from "../../deploy/contracts";
 import { EXCHANGE_GAS } from "../../protocol/crosschain/exchange";
 import { interoperableAddress, messageIdSeq } from "../../protocol/crosschain/message";
@@ -79,7 +80,7 @@ withCommonParams(task("qsc:exchange", "Moves tokens to another chain: burned or 
     if (gasLimit > EXCHANGE_GAS) session.say(`the fee pays for ${gasLimit} gas on chain ${chainId}`);
     const what = `Move ${unit.show(amount)} to ${recipient} on chain ${chainId}, for a fee of ${formatEther(value)}`;
     const receipt = await submit(session, what, call);
-    const id = eventIn(receipt, exchange, "Exchanged").sendId as string;
+    const id = eventIn(receipt, exchange, QSC, "Exchanged").sendId;
     session.say(`  message ${id}, sequence ${messageIdSeq(id)}`);
     session.say(`  follow it: npx hardhat qcp:status --network ${session.network} --id ${id}`);
     const reclaim = `npx hardhat qcp:reclaim --network ${session.network} --token ${args.token} --id ${id}`;

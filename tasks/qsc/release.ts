@@ -1,7 +1,6 @@
-import { Contract } from "ethers";
 import { task } from "hardhat/config";
+import { connect } from "../../deploy/contracts";
 import { VESTING } from "../../protocol/abi/vesting";
-import type { Vesting } from "../../typechain-types";
 import { unitOf } from "../currency";
 import { timeInWords } from "../explain";
 import { openToken } from "../openDeployment";
@@ -27,7 +26,7 @@ withCommonParams(task("qsc:release", "Pays a beneficiary of a token's distributi
     const obstacles: string[] = [];
     let amount = 0n;
     for (const to of await distributions.walletsOf(token)) {
-      const wallet = new Contract(to, VESTING, session.provider) as unknown as Vesting;
+      const wallet = await connect("ContributorsVesting", to, session.provider, session.artifacts);
       if ((await wallet.owner()) !== beneficiary) continue;
       const [held, released] = [await token.balanceOf(to), await wallet["released(address)"](token)];
       if (held === 0n) continue;
@@ -40,7 +39,7 @@ withCommonParams(task("qsc:release", "Pays a beneficiary of a token's distributi
       } else if (due > (await token.spendable(to))) {
         obstacles.push(`the issuer has frozen tokens of the wallet ${to}: ask it to unfreeze them`);
       } else {
-        const data = VESTING.encodeFunctionData("release(address)", [token.target]);
+        const data = VESTING.encodeFunctionData("release(address)", [await token.getAddress()]);
         await submit(session, `Release at least ${unit.show(due)} from ${to} to ${beneficiary}`, { to, data });
         amount += (await wallet["released(address)"](token)) - released;
       }

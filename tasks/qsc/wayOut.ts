@@ -1,5 +1,6 @@
 import { toQuantity } from "ethers";
-import { interfaceOf, type ContractTypes } from "../../deploy/contracts";
+import { LOCKBOX_TRIAL } from "../../protocol/abi/lockboxTrial";
+import type { ContractTypes } from "../../deploy/contracts";
 import type { LockboxPlan, LockboxTerms } from "../../deploy/record/lockboxes";
 import { EXCHANGE_GAS } from "../../protocol/crosschain/exchange";
 import { interoperableAddress } from "../../protocol/crosschain/message";
@@ -40,12 +41,12 @@ export async function requireWayOut(session: Session, { token, holder, plan, lin
       cause,
     );
 
-  const { abi, deployedBytecode: code } = await session.hre.artifacts.readArtifact("LockboxTrial");
+  const { deployedBytecode: code } = await session.hre.artifacts.readArtifact("LockboxTrial");
   const counterpart = interoperableAddress(link.chainId, link.counterpart);
-  const args = [plan.call.to, plan.call.data, plan.address, counterpart, amount];
+  const args = [plan.call.to, plan.call.data, plan.address, counterpart, amount] as const;
   const call = {
     to: holder,
-    data: interfaceOf(abi).encodeFunctionData("lockAndUnlock", args),
+    data: LOCKBOX_TRIAL.encodeFunctionData("lockAndUnlock", args),
     gas: toQuantity(TRIAL_GAS),
   };
   const overrides = { [holder]: { code }, [await gateway.getAddress()]: { code } };

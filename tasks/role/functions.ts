@@ -1,3 +1,4 @@
+// eslint-disable-next-line no-restricted-imports -- The user names the function on the command line.
 import { Interface, type FunctionFragment, type ParamType, type Result } from "ethers";
 import { interfaceOf, type ArtifactSource, type ContractName } from "../../deploy/contracts";
 import type { DeploymentRecord } from "../../deploy/record/record";

@@ -1,5 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
-import { Contract, id as hashOf, type Provider } from "ethers";
+import { id as hashOf, type Provider } from "ethers";
+import { SAFE } from "../../protocol/abi/safe";
+import { ContractClient } from "../../sdk/chain/contractClient";
 import { TaskError } from "../taskError";
 import type { Call } from "../transactions/submit";
 
@@ -72,9 +74,8 @@ export async function addToBatch(
 /** Number of transactions that a Safe has made; one that is not created yet has made none. */
 async function nonceOf(provider: Provider, safe: string): Promise<string> {
   if ((await provider.getCode(safe)) === "0x") return `${await provider.getTransactionCount(safe)}`;
-  const contract = new Contract(safe, ["function nonce() view returns (uint256)"], provider);
   try {
-    return `${(await contract.getFunction("nonce")()) as bigint}`;
+    return `${await new ContractClient(safe, SAFE, provider).read("nonce", [])}`;
   } catch (error) {
     throw new TaskError(`--safe: ${safe}, which makes this call, is no Safe: run this without --safe`, error);
   }

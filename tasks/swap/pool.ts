@@ -1,6 +1,6 @@
 import { ZeroAddress } from "ethers";
 import { task } from "hardhat/config";
-import { SWAP_ROUTER } from "../../protocol/swap/router";
+import { SWAP_ROUTER } from "../../protocol/abi/swapRouter";
 import { leastOf } from "../../sdk/chain/swapRouter";
 import { openCurrency } from "../currency";
 import { openSession } from "../session";
@@ -30,7 +30,7 @@ withCommonParams(task("swap:pool", "Adds liquidity to a token's pool with COS; t
       leastOf(amount, slippage),
       (await session.signer()).address,
       await deadline(),
-    ];
+    ] as const;
     const isCoin = token.address === ZeroAddress;
     const data = isCoin
       ? SWAP_ROUTER.encodeFunctionData("addLiquidityETH", [cos.address, inCos, ...rest])

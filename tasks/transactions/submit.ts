@@ -1,4 +1,5 @@
-import { formatEther, type BaseContract, type Result, type TransactionReceipt } from "ethers";
+import { formatEther, type BaseContract, type TransactionReceipt } from "ethers";
+import type { AbiTypes, ContractAbi, Decoded, EventFields, EventName } from "../../protocol/contractAbi";
 import { priceOf } from "../../deploy/transactions/gasPrice";
 import { withGasMargin } from "../../protocol/gasMargin";
 import { TaskError } from "../taskError";
@@ -83,11 +84,14 @@ export async function rehearse(session: Session, from: string, call: Call): Prom
 }
 
 /** Returns the arguments of a contract's first event of this name in a receipt; refuses if there is none. */
-export function eventIn({ hash, logs }: TransactionReceipt, contract: BaseContract, name: string): Result {
-  const events = logs
-    .filter(({ address }) => address === contract.target)
-    .map((log) => contract.interface.parseLog(log));
-  const event = events.find((each) => each?.name === name);
-  if (event == null) throw new TaskError(`the transaction ${hash} has no event ${name}: look at it`);
-  return event.args;
+export function eventIn<Abi extends AbiTypes, Name extends EventName<Abi>>(
+  { hash, logs }: TransactionReceipt,
+  contract: BaseContract,
+  abi: ContractAbi<Abi>,
+  name: Name,
+): Decoded<EventFields<Abi, Name>> {
+  const { topicHash } = abi.getEvent(name);
+  const log = logs.find(({ address, topics }) => address === contract.target && topics[0] === topicHash);
+  if (log === undefined) throw new TaskError(`the transaction ${hash} has no event ${name}: look at it`);
+  return abi.decodeEventLog(name, log);
 }

@@ -1,4 +1,5 @@
 import { task } from "hardhat/config";
+import { WORLD } from "../../protocol/abi/world";
 import { fileIdOf } from "../../protocol/files/blocks";
 import { digestOf, type FileId } from "../../protocol/files/cid";
 import { EDGE, MOST_BYTES, parseFile, sceneSchema } from "../../protocol/world/scene";
@@ -29,7 +30,7 @@ withCommonParams(task("world:claim", "Buys a free parcel beside a claimed one"))
     const [x, y] = parsePlace(args.at);
     const call = { to: await world.getAddress(), data: world.interface.encodeFunctionData("claim", [x, y]) };
     const receipt = await submitPaid(session, `Claim the parcel at ${args.at}`, call, cos, await world.LAND_PRICE());
-    const id = eventIn(receipt, world, "ParcelClaimed").id;
+    const id = eventIn(receipt, world, WORLD, "ParcelClaimed").id;
     session.say(`  it is item ${id}`);
     return id as bigint;
   });

@@ -1,13 +1,9 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import { Interface } from "ethers";
 import { CONTRACT_ERRORS } from "../../protocol/contractErrors/all";
 
 const CATALOGUE = join(__dirname, "../../protocol/contractErrors");
-const ABIS = join(__dirname, "../../protocol/abi");
-/** Contracts of OpenZeppelin that are deployed as they are. */
-const OF_OPENZEPPELIN = /^AccessManager/;
 
 function exportsOf(folder: string): readonly (readonly [file: string, value: unknown])[] {
   return readdirSync(folder).flatMap((file) =>
@@ -24,12 +20,5 @@ describe("The catalogue of contract errors", () => {
     const names = parts.flatMap(([, part]) => Object.keys(part as object));
     expect(names.filter((name, index) => names.indexOf(name) !== index)).to.deep.equal([]);
     expect([...names].sort()).to.deep.equal(Object.keys(CONTRACT_ERRORS).sort());
-  });
-
-  it("explains errors that a contract has", () => {
-    const known = new Set<string>();
-    for (const [, abi] of exportsOf(ABIS)) (abi as Interface).forEachError(({ name }) => known.add(name));
-    const unknown = Object.keys(CONTRACT_ERRORS).filter((name) => !known.has(name) && !OF_OPENZEPPELIN.test(name));
-    expect(unknown).to.deep.equal([]);
   });
 });

@@ -1,7 +1,9 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
-import { ZeroAddress, ZeroHash, id, toUtf8Bytes, type Result } from "ethers";
-import { EAS, type Attestation } from "../../protocol/records/eas";
+import { ZeroAddress, ZeroHash, id, toUtf8Bytes } from "ethers";
+import { fieldsOf } from "../../protocol/contractAbi";
+import { EAS } from "../../protocol/abi/eas";
+import { type Attestation } from "../../protocol/records/eas";
 import {
   SCHEMAS,
   appliesFrom,
@@ -20,8 +22,7 @@ interface Vector {
 }
 
 const { records } = JSON.parse(readFileSync("test/vectors/easSdk.json", "utf8")) as { records: Vector[] };
-const decoded = (answer: string) =>
-  (EAS.decodeFunctionResult("getAttestation", answer)[0] as Result).toObject() as Attestation;
+const decoded = (answer: string) => fieldsOf(EAS.decodeReturned("getAttestation", answer));
 const sample = (kind: RecordKind): Attestation => decoded(records.find(({ content }) => content.kind === kind)!.answer);
 
 describe("Records", () => {

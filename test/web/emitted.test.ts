@@ -8,7 +8,7 @@ describe("The events of a holder's transaction", () => {
   it("are neither hidden nor forged by a stranger's logs in it", () => {
     const logOf = (address: string, value: number) => ({
       address,
-      ...COS_TOKEN.encodeEventLog("Transfer", [OURS, OURS, value]),
+      ...COS_TOKEN.dynamic.encodeEventLog("Transfer", [OURS, OURS, value]),
     });
     const logs = [{ ...logOf(STRANGER, 1), data: "0x" }, logOf(STRANGER, 2), logOf(OURS, 3)];
     expect(emittedIn({ logs }, [OURS], COS_TOKEN, "Transfer").map(({ args }) => args.value)).to.deep.equal([3n]);

@@ -313,7 +313,7 @@ describe("A holder, by the pages' code", () => {
       const request: Holder["wallet"]["request"] = async ({ method, params = [] }) => {
         if (method !== SEND) return walletOf(address).request({ method, params });
         const { to, value, data, gas } = params[0] as Record<"to" | "value" | "data" | "gas", string>;
-        return answer(await signBySafe(user, address, [to, value, data, 0, gas]));
+        return answer(await signBySafe(user, address, [to, BigInt(value), data, 0, BigInt(gas)]));
       };
       holder = holderOf(scene.site, { address, wallet: { request } }, holder.store, holder.review);
     }

@@ -2,8 +2,10 @@ import { setBalance, setCode, setStorageAt, time } from "@nomicfoundation/hardha
 import { expect } from "chai";
 import { AbiCoder, TypedDataEncoder, Wallet, keccak256 } from "ethers";
 import { ethers } from "hardhat";
+import { SAVINGS_MODULE } from "../../protocol/abi/savingsModule";
 import type { OpenPlans, Saver } from "../../protocol/api/savingsApi";
-import { SAFE, SAFE_CONTRACTS, SAFE_TX, safeTransaction } from "../../protocol/people/safe";
+import { SAFE } from "../../protocol/abi/safe";
+import { SAFE_CONTRACTS, SAFE_TX, safeTransaction } from "../../protocol/people/safe";
 import { Site } from "../../web/src/chain/site";
 import { transact, type Holder } from "../../web/src/chain/transact";
 import { typedFields } from "../../web/src/chain/wallet";
@@ -28,8 +30,13 @@ describe("Savings, by the pages' code and the index", () => {
   afterEach(() => scene.stop());
 
   const read = () => scene.read(safe);
-  const act = (who: Holder, method: string, ...args: unknown[]) =>
-    transact(who, { label: method, call: moduleOf(scene.site).call(method, [safe, ...args]) });
+  const act = (who: Holder, method: string, ...args: unknown[]) => {
+    const [{ address: to, chain }, data] = [
+      moduleOf(scene.site),
+      SAVINGS_MODULE.dynamic.encodeFunctionData(method, [safe, ...args]),
+    ];
+    return transact(who, { label: method, call: { chainId: chain.chainId, to, data, errors: [SAVINGS_MODULE] } });
+  };
   const pay = async (amount: bigint, token = scene.coin) =>
     transact(ada, await paying(scene.site, await read(), { token, to: FRIEND, amount }));
   const run = ({ planId, call, administers }: Plan) => act(administers ? ada : eve, "run", planId, call);

@@ -162,7 +162,7 @@ function logOf(
   { seq, sender, recipient, payload }: Message,
   { number, hash }: RpcHeader,
 ): Readonly<Record<string, unknown>> {
-  const encoded = GATEWAY.encodeEventLog("MessageSent", [
+  const encoded = GATEWAY.dynamic.encodeEventLog("MessageSent", [
     messageId({ sourceChainId, targetChainId, sourceGateway, seq }),
     interoperableAddress(sourceChainId, sender),
     interoperableAddress(targetChainId, recipient),

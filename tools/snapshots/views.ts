@@ -28,7 +28,7 @@ export function sizeOf({ deployedBytecode }: Compiled): number {
 }
 
 /** Lists all functions, events and errors with their full signatures. */
-export function abiOf({ abi }: Compiled): readonly string[] {
+export function abiOf({ abi }: Pick<Compiled, "abi">): readonly string[] {
   return Interface.from(abi)
     .fragments.map((fragment) => fragment.format("full"))
     .sort();

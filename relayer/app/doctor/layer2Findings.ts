@@ -1,4 +1,5 @@
 import { TypedDataEncoder, ZeroHash, formatEther, getAddress, hexlify } from "ethers";
+import type { Views } from "../../../protocol/contractAbi";
 import { rollupDomain } from "../../../protocol/layer2/batches/certificate";
 import { batchHash } from "../../../protocol/layer2/batches/batch";
 import { chainOf, followsRollup, type RelayerConfig, type RollupConfig } from "../../config/config";
@@ -8,8 +9,8 @@ import { fields } from "../../../runtime/chain/endpoints/quantity";
 import type { Ask } from "../../../runtime/chain/endpoints/rpc";
 import { blobsOf } from "../../../runtime/chain/blocks/transactionBlobs";
 import { createLedgerCrypto } from "../../layer2/signatures/ledgerCrypto";
-import { ROLLUP } from "../../../protocol/abi/rollup";
-import { firstBatch, type PosterView, type RollupHead } from "../../layer2/contract/rollupCalls";
+import { ROLLUP, type RollupAbi } from "../../../protocol/abi/rollup";
+import { firstBatch, type PosterView } from "../../layer2/contract/rollupCalls";
 import { ChainAccess } from "../chainAccess";
 import { addressOf, type KeySource } from "../../../runtime/config/keystore";
 import { PAY_BOND } from "../status/layer2Status";
@@ -33,11 +34,11 @@ function sequencerFindings(
   subject: string,
   sender: KeySource,
   directory: string,
-  view: (name: string, args?: readonly unknown[]) => Promise<unknown>,
+  view: Views<RollupAbi>,
 ): Promise<Finding>[] {
   const poster = async (): Promise<PosterView & { readonly address: string }> => {
     const address = await addressOf(sender);
-    const { bond, leavingAt, sequencer } = (await view("posterOf", [address])) as PosterView;
+    const { bond, leavingAt, sequencer } = await view("posterOf", address);
     return { address, bond, leavingAt, sequencer };
   };
   return [
@@ -47,7 +48,7 @@ function sequencerFindings(
     }),
     find(subject, HAS_BOND, `pay it from the sender's account: ${PAY_BOND}`, async () => {
       const { address, bond, leavingAt } = await poster();
-      const required = (await view("BOND")) as bigint;
+      const required = await view("BOND");
       if (leavingAt !== 0n) fail(`${address} has announced to leave: it posts no more`);
       return bond >= required
         ? `${formatEther(bond)} BNB`
@@ -88,7 +89,7 @@ function blobFindings(
     findings.push(
       find(subject, "serves the blobs of batches", remedy, async () => {
         if (!(await hasBlobs())) return "its blocks have no blobs";
-        const { blockNumber } = (await access.view(ROLLUP, address, "head", [], signal)) as RollupHead;
+        const { blockNumber } = await access.view(ROLLUP, address, "head", [], signal);
         const { calls } = await wholeBody(ask, blockNumber);
         const latest = calls.findLast(({ to, blobHashes }) => to === address && blobHashes.length > 0);
         // Any hash shows whether the method is there.
@@ -116,25 +117,24 @@ export function layer2Findings(config: RelayerConfig, signal: AbortSignal): Prom
   const chain = chainOf(config, rollup.chainId);
   const subject = `${chain.name} rollup`;
   const access = new ChainAccess(chain);
-  const view = (name: string, args: readonly unknown[] = []): Promise<unknown> =>
-    access.view(ROLLUP, rollup.address, name, args, signal);
+  const view = access.views(ROLLUP, rollup.address, signal);
   const ask: Ask = (method, params) => access.request(method, params, signal);
   return [
     find(subject, "is a rollup of this chain", rightRecord(chain), async () => {
       const expected = TypedDataEncoder.hashDomain(rollupDomain({ chainId: rollup.chainId, rollup: rollup.address }));
-      const separator = (await view("domainSeparator")) as string;
+      const separator = await view("domainSeparator");
       return separator === expected ? getAddress(rollup.address) : fail("its EIP-712 domain is another one");
     }),
     find(subject, "began in its start block", FIRST_BLOCK, async () => {
       const block = await wholeBody(ask, rollup.startBlock);
       const { keccak256 } = await createLedgerCrypto();
       const hash = hexlify(batchHash({ keccak256, recover: () => undefined }, firstBatch(block)));
-      return hash === (await view("batchHashOf", [0]))
+      return hash === (await view("batchHashOf", 0))
         ? `block ${rollup.startBlock}`
         : fail("it was deployed in another block");
     }),
     find(subject, "has its latest batch in a block", "use an endpoint that serves bodies of blocks", async () => {
-      const { number, blockNumber } = (await view("head")) as RollupHead;
+      const { number, blockNumber } = await view("head");
       const body = await wholeBody(ask, blockNumber);
       const isThere = number === 0n || body.calls.some(({ to }) => to === rollup.address);
       if (!isThere) fail(`block ${blockNumber} of the endpoint does not hold batch ${number}`);

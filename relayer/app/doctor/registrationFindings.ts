@@ -19,11 +19,10 @@ export function registrationFindings(
   signal: AbortSignal,
 ): Promise<Finding>[] {
   const subject = `${access.config.name} registry`;
-  const view = (name: string, args: readonly unknown[] = []): Promise<unknown> =>
-    access.view(VALIDATOR_REGISTRY, registry, name, args, signal);
+  const view = access.views(VALIDATOR_REGISTRY, registry, signal);
   const operator = (async (): Promise<OperatorView & { readonly account: string }> => {
-    for (const account of (await view("operators")) as readonly string[]) {
-      const { status, signer, endpoint } = operatorView(await view("operatorOf", [account]));
+    for (const account of await view("operators")) {
+      const { status, signer, endpoint } = operatorView(await view("operatorOf", account));
       if (signer === own.signer) return { account, status, signer, endpoint };
     }
     return fail(`no operator signs with ${own.signer}`);

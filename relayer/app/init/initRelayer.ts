@@ -19,7 +19,7 @@ export async function initRelayer(
   }
   const prepare: Initializer["prepare"] = async ({ access, contracts, keyOf }) => {
     const staking = contracts.NodeStaking?.address as string;
-    const price = (await access.view(NODE_STAKING, staking, "CORE_PRICE", [], signal)) as bigint;
+    const price = await access.view(NODE_STAKING, staking, "CORE_PRICE", [], signal);
     const [owner, signer, sender] = [await keyOf("owner"), await keyOf("signer"), await keyOf("sender")];
     const register = [
       `KEYSTORE=${shown(owner.keystore)}`,

@@ -1,11 +1,11 @@
 import { ZeroAddress, formatEther } from "ethers";
+import type { Views } from "../../../protocol/contractAbi";
 import type { ChainAccess } from "../chainAccess";
 import type { RelayerConfig, RollupConfig } from "../../config/config";
 import { isoTime } from "../../../runtime/isoTime";
 import type { OwnProcess } from "./ownProcess";
 import { rollupService } from "./rollupService";
-import { ROLLUP } from "../../../protocol/abi/rollup";
-import { type PosterView, type RollupHead } from "../../layer2/contract/rollupCalls";
+import { ROLLUP, type RollupAbi } from "../../../protocol/abi/rollup";
 import type { Store } from "../../store/store";
 
 /** Newest batches that are checked for a certificate. */
@@ -35,11 +35,10 @@ export async function describeRollup(
   const { rollup, roles } = config;
   const { access, store, process } = deps;
   const needs: string[] = [];
-  const view = <Value>(name: string, args: readonly unknown[] = []): Promise<Value> =>
-    access.view(ROLLUP, rollup.address, name, args, signal) as Promise<Value>;
+  const view = access.views(ROLLUP, rollup.address, signal);
 
-  const head = await view<RollupHead>("head");
-  const window = await view<bigint>("CHALLENGE_SECONDS");
+  const head = await view("head");
+  const window = await view("CHALLENGE_SECONDS");
   const service = await rollupService(access, rollup.address, signal);
   const lines = [
     `${access.config.name} rollup: batch ${head.number} posted ${isoTime(head.postedAt)} in block ${head.blockNumber}, ` +
@@ -61,12 +60,12 @@ export async function describeRollup(
     lines.push(`  certifier ${signer}: ${last === undefined ? "certified nothing yet" : `certified up to ${last}`}`);
   }
   if (roles.challenger && sender !== undefined) {
-    const reward = await view<bigint>("owed", [sender, ZeroAddress]);
+    const reward = await view("owed", sender, ZeroAddress);
     lines.push(`  challenger ${sender}: ${formatEther(reward)} BNB of rewards to withdraw`);
   }
   if (roles.sequencer && sender !== undefined) {
-    const { bond, leavingAt, sequencer } = await view<PosterView>("posterOf", [sender]);
-    const required = await view<bigint>("BOND");
+    const { bond, leavingAt, sequencer } = await view("posterOf", sender);
+    const required = await view("BOND");
     const admitted = sequencer ? "admitted" : "not admitted";
     const leaving = leavingAt === 0n ? "" : `, leaving, its bond free ${isoTime(leavingAt + window)}`;
     lines.push(
@@ -79,12 +78,9 @@ export async function describeRollup(
 }
 
 /** A certificate covers all earlier batches, so the highest certified one is reported. */
-async function certifiedInWords(
-  view: <Value>(name: string, args: readonly unknown[]) => Promise<Value>,
-  latest: bigint,
-): Promise<string> {
+async function certifiedInWords(view: Views<RollupAbi>, latest: bigint): Promise<string> {
   for (let number = latest; number > 0n && latest - number < CHECKED_BATCHES; number--) {
-    if (await view<boolean>("isCertified", [await view<string>("batchHashOf", [number])])) {
+    if (await view("isCertified", await view("batchHashOf", number))) {
       return `certified up to ${number}`;
     }
   }

@@ -1,7 +1,6 @@
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { fields, quantity } from "../../../runtime/chain/endpoints/quantity";
 import { isoTime } from "../../../runtime/isoTime";
-import type { QueuedEntry, RollupHead } from "../../layer2/contract/rollupCalls";
 import { servedAt } from "../../layer2/contract/servedAt";
 import type { ChainAccess } from "../chainAccess";
 
@@ -14,18 +13,18 @@ export interface RollupService {
 
 /** Says if a rollup is served at the chain's latest block, and what happens without another batch. */
 export async function rollupService(access: ChainAccess, rollup: string, signal: AbortSignal): Promise<RollupService> {
-  const view = (name: string, args: readonly unknown[] = []) => access.view(ROLLUP, rollup, name, args, signal);
-  const head = (await view("head")) as RollupHead;
+  const view = access.views(ROLLUP, rollup, signal);
+  const head = await view("head");
   if (head.frozen) return { state: "frozen", words: `FROZEN at batch ${head.number}` };
   const since = await servedAt(head, {
-    entryOf: (number) => view("entryOf", [number]) as Promise<QueuedEntry>,
-    delayOf: (number) => view("delayOf", [number]) as Promise<bigint>,
+    entryOf: (number) => view("entryOf", number),
+    delayOf: (number) => view("delayOf", number),
   });
   if (since === undefined) {
     return { state: "unlaunched", words: "not launched: it waits for its sequencer, and takes no deposit before" };
   }
-  const opensAt = since + ((await view("OPEN_SECONDS")) as bigint);
-  const freeze = `anyone can freeze it from ${isoTime(opensAt + ((await view("CHALLENGE_SECONDS")) as bigint))}`;
+  const opensAt = since + (await view("OPEN_SECONDS"));
+  const freeze = `anyone can freeze it from ${isoTime(opensAt + (await view("CHALLENGE_SECONDS")))}`;
   const latest = fields(await access.request("eth_getBlockByNumber", ["latest", false], signal), "block");
   return quantity(latest.timestamp, "timestamp") < opensAt
     ? { state: "served", words: `without another batch posting opens to everyone ${isoTime(opensAt)}, and ${freeze}` }

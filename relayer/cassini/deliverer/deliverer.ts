@@ -168,7 +168,7 @@ export class Deliverer {
       if ((this.refusedEpochs.get(epoch) ?? 0) > this.deps.clock.monotonic()) continue;
       const call = GATEWAY.encodeFunctionData("epochValidUntil", [epoch]);
       const data = await this.deps.target.call(this.lane.targetGateway, call, signal);
-      if (contractAnswer<bigint>(GATEWAY, "epochValidUntil", data) === 0n) continue;
+      if (contractAnswer(GATEWAY, "epochValidUntil", data) === 0n) continue;
       sets.set(epoch, await this.deps.sets.of(targetOf(this.lane), epoch, signal));
     }
     return provenHeaders(view, candidates, sets);

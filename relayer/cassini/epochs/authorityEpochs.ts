@@ -54,10 +54,7 @@ export class AuthorityEpochs {
       VALIDATOR_REGISTRY.encodeFunctionData("epochRecord", [epoch]),
       signal,
     );
-    const [validUntil, signers] = VALIDATOR_REGISTRY.decodeFunctionResult("epochRecord", data) as unknown as [
-      bigint,
-      string[],
-    ];
+    const [validUntil, signers] = VALIDATOR_REGISTRY.decodeFunctionResult("epochRecord", data);
     return validUntil === 0n ? undefined : { epoch, validUntil, signers: [...signers] };
   }
 

@@ -1,4 +1,5 @@
 import { ZeroAddress } from "ethers";
+import type { FunctionTaking, Returned } from "../../../protocol/contractAbi";
 import { ContractRevert } from "../../../runtime/errors";
 import type { ChainReader, Clock, TransactionSender } from "../../../runtime/ports";
 import type { Store } from "../../store/store";
@@ -7,7 +8,7 @@ import type { Authority } from "./authorityEpochs";
 import type { Emit } from "../cassiniEvents";
 import { turnOf } from "../deliverer/deliveryPlan";
 import { gasLimitFor } from "../../../runtime/sender/fees/gasLimit";
-import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
+import { VALIDATOR_REGISTRY, type ValidatorRegistryAbi } from "../../../protocol/abi/validatorRegistry";
 import { contractAnswer, revertName, revertOf } from "../../../runtime/chain/contractAnswer";
 import type { SignerSets } from "../signerSets";
 
@@ -62,11 +63,14 @@ export class EpochPublisher {
 
   private async nextToSeat(latest: bigint, signal: AbortSignal): Promise<string | undefined> {
     if (this.tried?.after !== latest) this.tried = { after: latest, operators: new Set() };
-    const operator = await this.view<string>("nextToSeat", signal);
+    const operator = await this.view("nextToSeat", signal);
     return operator === ZeroAddress || this.tried.operators.has(operator) ? undefined : operator;
   }
 
-  private async view<T = bigint>(name: string, signal: AbortSignal): Promise<T> {
+  private async view<Name extends FunctionTaking<ValidatorRegistryAbi, []>>(
+    name: Name,
+    signal: AbortSignal,
+  ): Promise<Returned<ValidatorRegistryAbi, Name>> {
     const { reader } = this.deps;
     const data = await reader.cachedCall(this.authority.registry, VALIDATOR_REGISTRY.encodeFunctionData(name), signal);
     return contractAnswer(VALIDATOR_REGISTRY, name, data);

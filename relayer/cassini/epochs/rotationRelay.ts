@@ -186,7 +186,7 @@ export class RotationRelay {
       // Another operator was faster.
       if (refusal?.name === "EpochNotNewer") return;
       if (refusal?.name === "RotationTooEarly" || refusal?.name === "ValidityOutOfRange") {
-        const [first, second] = refusal.args as unknown as [bigint, bigint];
+        const [first, second] = refusal.args;
         const seconds = refusal.name === "RotationTooEarly" ? second - first : first - second;
         const closed = seconds < LONGEST_CLOSED_SECONDS ? seconds : LONGEST_CLOSED_SECONDS;
         if (closed > 0n) await this.close(at, closed, signal);

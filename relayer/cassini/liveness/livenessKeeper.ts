@@ -1,4 +1,5 @@
 import { concat } from "ethers";
+import type { Args, FunctionName, Returned } from "../../../protocol/contractAbi";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import type { Target } from "../../../protocol/crosschain/header";
 import { quorumOf, type QuorumProof } from "../../../protocol/crosschain/quorum";
@@ -8,9 +9,9 @@ import type { AttestedHeader } from "../../store/repositories/attestationReposit
 import type { Store } from "../../store/store";
 import { submitAttempt } from "../../store/submitAttempt";
 import type { Emit, LivenessCall } from "../cassiniEvents";
-import { LIVENESS } from "../../../protocol/abi/liveness";
+import { LIVENESS, type LivenessAbi } from "../../../protocol/abi/liveness";
 import { gasLimitFor } from "../../../runtime/sender/fees/gasLimit";
-import { contractAnswer, revertName, revertOf } from "../../../runtime/chain/contractAnswer";
+import { contractAnswer, revertName, revertOf, type RevertName } from "../../../runtime/chain/contractAnswer";
 import { turnOf } from "../deliverer/deliveryPlan";
 import { type SignerSets, calledEpoch } from "../signerSets";
 
@@ -31,19 +32,13 @@ const MOST_SLOTS = 256n;
 const TRANSACTIONS_PER_SLOT = 4;
 
 /** Reverts that mean that another operator was faster or the chain's clock is behind. */
-const OVERTAKEN: ReadonlySet<string> = new Set([
+const OVERTAKEN: ReadonlySet<RevertName<LivenessAbi>> = new Set([
   "SampleExists",
   "NoSample",
   "SourceBlockOutOfRange",
   "PeriodStillOpen",
   "PeriodAlreadyClosed",
 ]);
-
-interface Sample {
-  readonly digest: string;
-  readonly epoch: bigint;
-  readonly signed: bigint;
-}
 
 interface Shown {
   readonly lane: LaneEnds;
@@ -86,10 +81,10 @@ export class LivenessKeeper {
   ) {}
 
   async step(signal: AbortSignal): Promise<void> {
-    const slot = await this.number("currentSlot", signal);
-    const period = await this.number("openPeriod", signal);
+    const slot = await this.view("currentSlot", [], signal);
+    const period = await this.view("openPeriod", [], signal);
     if (this.spent.slot !== slot) {
-      this.slots = await this.number("SLOTS", signal);
+      this.slots = await this.view("SLOTS", [], signal);
       this.spent = { slot, keys: new Set() };
     }
     const before = this.due;
@@ -114,13 +109,13 @@ export class LivenessKeeper {
     }
   }
 
-  private async view<T>(name: string, args: readonly unknown[], signal: AbortSignal): Promise<T> {
+  private async view<Name extends FunctionName<LivenessAbi>>(
+    name: Name,
+    args: Args<LivenessAbi, Name>,
+    signal: AbortSignal,
+  ): Promise<Returned<LivenessAbi, Name>> {
     const data = LIVENESS.encodeFunctionData(name, args);
     return contractAnswer(LIVENESS, name, await this.deps.reader.cachedCall(this.target.liveness, data, signal));
-  }
-
-  private number(name: string, signal: AbortSignal): Promise<bigint> {
-    return this.view<bigint>(name, [], signal);
   }
 
   /**
@@ -128,7 +123,7 @@ export class LivenessKeeper {
    * decides.
    */
   private async isClosable(signal: AbortSignal): Promise<boolean> {
-    const from = await this.number("closableAt", signal);
+    const from = await this.view("closableAt", [], signal);
     if (BigInt(Math.floor(this.deps.clock.now() / 1_000)) >= from) return true;
     return (await this.deps.reader.finalized(signal)).timestamp >= from;
   }
@@ -147,7 +142,7 @@ export class LivenessKeeper {
     }
     for (let slot = first; slot <= current && slot < end; slot++) {
       if (this.settled.has(slot)) continue;
-      const sample = await this.view<Sample>("sampleOf", [slot], signal);
+      const sample = await this.view("sampleOf", [slot], signal);
       if (sample.epoch === 0n) {
         // A past slot cannot get a sample any more.
         if (slot < current) this.settled.set(slot, now);
@@ -181,18 +176,18 @@ export class LivenessKeeper {
     isTurn: IsTurn,
     signal: AbortSignal,
   ): Promise<void> {
-    if ((await this.view<Sample>("sampleOf", [slot], signal)).epoch !== 0n) return;
+    if ((await this.view("sampleOf", [slot], signal)).epoch !== 0n) return;
     const best = await this.bestShown(epoch, set, signal);
     // Operators whose signature is missing get one turn's time to publish it: that is cheaper than another transaction.
     if (best === undefined || !isTurn("openSample", slot, best.count < set.length ? 1 : 0)) return;
     const { lane, attested, proof } = best;
-    const args = [lane.targetChainId, attested.header, proof.signers, proof.signatures];
+    const args = [lane.targetChainId, attested.header, proof.signers, proof.signatures] as const;
     await this.send("openSample", args, slot, `${slot}`, signal);
   }
 
   /** Recent header with the most known signatures of the current set; the newest one in a tie. */
   private async bestShown(epoch: bigint, set: readonly string[], signal: AbortSignal): Promise<Shown | undefined> {
-    const last = await this.number("lastSampledBlock", signal);
+    const last = await this.view("lastSampledBlock", [], signal);
     const { number } = await this.deps.reader.finalized(signal);
     const after = number - FRESH_BLOCKS > last ? number - FRESH_BLOCKS : last;
     const least = quorumOf(set.length);
@@ -214,9 +209,9 @@ export class LivenessKeeper {
    * Sends a transaction once per slot, and only if it would not revert now, for example because another operator was
    * faster.
    */
-  private async send(
-    call: LivenessCall,
-    args: readonly unknown[],
+  private async send<Name extends LivenessCall>(
+    call: Name,
+    args: Args<LivenessAbi, Name>,
     subject: bigint,
     content: string,
     signal: AbortSignal,

@@ -1,4 +1,5 @@
-import { dataSlice, toBeHex, type Result } from "ethers";
+import { dataSlice, toBeHex } from "ethers";
+import type { EventName } from "../../../protocol/contractAbi";
 import { type LaneEnds, type ResultRecord } from "../../../protocol/crosschain/hashChain";
 import {
   DEFAULT_GAS_LIMIT,
@@ -8,8 +9,8 @@ import {
   type Message,
 } from "../../../protocol/crosschain/message";
 import type { ChainLog } from "../../../runtime/ports";
-import { ATTRIBUTES } from "../../../protocol/crosschain/messageAttributes";
-import { GATEWAY } from "../../../protocol/abi/gateway";
+import { ATTRIBUTES } from "../../../protocol/abi/attributes";
+import { GATEWAY, type GatewayAbi } from "../../../protocol/abi/gateway";
 
 /** A decoded log of the source gateway, for one lane. */
 export type LaneEvent = { readonly block: bigint; readonly transactionHash: string } & (
@@ -19,13 +20,15 @@ export type LaneEvent = { readonly block: bigint; readonly transactionHash: stri
   | { readonly kind: "cadence"; readonly cadence: bigint }
 );
 
-const topicOf = (event: string): string => GATEWAY.getEvent(event)?.topicHash ?? "";
+const topicOf = (event: EventName<GatewayAbi>): string => GATEWAY.getEvent(event).topicHash;
 
 const MESSAGE_SENT = topicOf("MessageSent");
+const BATCH_DELIVERED = topicOf("BatchDelivered");
 const EPOCH_ROTATED = topicOf("EpochRotated");
+const LIMITS_SET = topicOf("LimitsSet");
 
 /** Topics of the gateway events that lanes consist of. */
-export const LANE_TOPICS = [[MESSAGE_SENT, topicOf("BatchDelivered"), EPOCH_ROTATED, topicOf("LimitsSet")]] as const;
+export const LANE_TOPICS = [[MESSAGE_SENT, BATCH_DELIVERED, EPOCH_ROTATED, LIMITS_SET]] as const;
 
 /** True if a log of {@link LANE_TOPICS} belongs to this lane. Checks the topics only, since the data may be long. */
 export function concerns(lane: LaneEnds, { topics }: Pick<ChainLog, "topics">): boolean {
@@ -42,9 +45,9 @@ function attributesOf(attributes: readonly string[]): Pick<Message, "gasLimit" |
   for (const attribute of attributes) {
     const parsed = ATTRIBUTES.parseTransaction({ data: attribute });
     if (parsed === null) throw new RangeError(`unknown attribute ${dataSlice(attribute, 0, 4)}`);
-    if (parsed.name === "gasLimit") gasLimit = parsed.args.value as bigint;
-    else if (parsed.name === "deadline") deadline = parsed.args.value as bigint;
-    else reclaimable = parsed.args.value as boolean;
+    if (parsed.name === "gasLimit") [gasLimit] = parsed.args;
+    else if (parsed.name === "deadline") [deadline] = parsed.args;
+    else [reclaimable] = parsed.args;
   }
   return { gasLimit, deadline, reclaimable };
 }
@@ -71,21 +74,23 @@ function cutPayload(data: string): { readonly payload: string; readonly rest: Ui
   return { payload, rest };
 }
 
-function messageOf(lane: LaneEnds, args: Result, payload: string): Message {
-  const id = args.sendId as string;
+function messageOf(lane: LaneEnds, log: ChainLog): Message {
+  const { payload, rest } = cutPayload(log.data);
+  const args = GATEWAY.decodeEventLog("MessageSent", { topics: log.topics, data: rest });
+  const id = args.sendId;
   const seq = messageIdSeq(id);
   const { sourceChainId, targetChainId, sourceGateway } = lane;
   if (id !== messageId({ sourceChainId, targetChainId, sourceGateway, seq })) {
     throw new RangeError(`message id of another gateway: ${id}`);
   }
-  const recipient = parseInteroperableAddress(args.recipient as string);
+  const recipient = parseInteroperableAddress(args.recipient);
   if (recipient.chainId !== targetChainId)
     throw new RangeError(`the recipient of ${id} is on chain ${recipient.chainId}`);
   return {
     seq,
-    sender: parseInteroperableAddress(args.sender as string).account,
+    sender: parseInteroperableAddress(args.sender).account,
     recipient: recipient.account,
-    ...attributesOf([...(args.attributes as readonly string[])]),
+    ...attributesOf(args.attributes),
     payload,
   };
 }
@@ -93,22 +98,18 @@ function messageOf(lane: LaneEnds, args: Result, payload: string): Message {
 /** Decodes a log; undefined if it belongs to another lane. Throws on a log that the gateway cannot have emitted. */
 export function laneEvent(lane: LaneEnds, log: ChainLog): LaneEvent | undefined {
   if (!concerns(lane, log)) return undefined;
-  const event = GATEWAY.getEvent(log.topics[0] ?? "");
-  if (event === null) return undefined;
-  const { payload, rest } = event.name === "MessageSent" ? cutPayload(log.data) : { payload: "0x", rest: log.data };
-  const args = GATEWAY.decodeEventLog(event, rest, log.topics);
   const at = { block: log.blockNumber, transactionHash: log.transactionHash };
-  switch (event.name) {
-    case "MessageSent":
-      return { ...at, kind: "message", message: messageOf(lane, args, payload) };
-    case "BatchDelivered": {
-      const { first, last, failures, payout } = args as unknown as ResultRecord;
+  switch (log.topics[0]) {
+    case MESSAGE_SENT:
+      return { ...at, kind: "message", message: messageOf(lane, log) };
+    case BATCH_DELIVERED: {
+      const { first, last, failures, payout } = GATEWAY.decodeEventLog("BatchDelivered", log);
       return { ...at, kind: "result", record: { first, last, failures, payout } };
     }
-    case "EpochRotated":
-      return { ...at, kind: "epoch", epoch: args.epoch as bigint };
-    case "LimitsSet":
-      return { ...at, kind: "cadence", cadence: args.cadence as bigint };
+    case EPOCH_ROTATED:
+      return { ...at, kind: "epoch", epoch: GATEWAY.decodeEventLog("EpochRotated", log).epoch };
+    case LIMITS_SET:
+      return { ...at, kind: "cadence", cadence: GATEWAY.decodeEventLog("LimitsSet", log).cadence };
     default:
       return undefined;
   }

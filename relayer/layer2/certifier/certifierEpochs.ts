@@ -1,5 +1,5 @@
 import type { StateReader, VerifiedBlock } from "../../../runtime/ports";
-import { GATEWAY } from "../../../protocol/abi/gateway";
+import { GATEWAY, type GatewayAbi } from "../../../protocol/abi/gateway";
 import { ContractView } from "../contract/contractView";
 
 /** Signer set of an epoch that certifies batches. */
@@ -15,14 +15,14 @@ export interface CertifierSet {
 export class CertifierEpochs {
   private readonly known = new Map<bigint, CertifierSet>();
 
-  private readonly gateway: ContractView;
+  private readonly gateway: ContractView<GatewayAbi>;
 
   constructor(gateway: string, reader: StateReader) {
     this.gateway = new ContractView(GATEWAY, gateway, reader);
   }
 
   async current(block: VerifiedBlock, signal: AbortSignal): Promise<CertifierSet> {
-    const epoch = await this.gateway.read<bigint>("currentEpoch", [], block, signal);
+    const epoch = await this.gateway.read("currentEpoch", [], block, signal);
     return this.of(epoch, block, signal);
   }
 
@@ -31,8 +31,8 @@ export class CertifierEpochs {
     const known = this.known.get(epoch);
     if (known !== undefined) return known;
     const [signers, validUntil] = await Promise.all([
-      this.gateway.read<readonly string[]>("signersOf", [epoch], block, signal),
-      this.gateway.read<bigint>("epochValidUntil", [epoch], block, signal),
+      this.gateway.read("signersOf", [epoch], block, signal),
+      this.gateway.read("epochValidUntil", [epoch], block, signal),
     ]);
     const set = { epoch, validUntil, signers: [...signers] };
     if (set.signers.length > 0) this.known.set(epoch, set);

@@ -1,4 +1,5 @@
 import { ZeroAddress, hexlify, randomBytes } from "ethers";
+import type { ErrorName } from "../../../protocol/contractAbi";
 import type { RollupTarget } from "../../../protocol/layer2/batches/certificate";
 import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
 import { orAborted } from "../../../runtime/async/abort";
@@ -9,16 +10,16 @@ import type { EmitRollup } from "../follower/followerEvents";
 import { commitmentOf, fraudProofCall } from "./fraudProof";
 import type { Follower } from "../follower/follower";
 import type { FalseSegment } from "../follower/replica/replica";
-import { ROLLUP } from "../../../protocol/abi/rollup";
+import { ROLLUP, type RollupAbi } from "../../../protocol/abi/rollup";
 import { abiBatch, firstBatch } from "../contract/rollupCalls";
 import type { RollupAt, RollupConstants, RollupView } from "../contract/rollupView";
 import { sendOnce, type Sent } from "../contract/sendOnce";
 import { servedAt } from "../contract/servedAt";
 
 /** Reverts that mean that a proof is not needed any more. */
-const OVERTAKEN: ReadonlySet<string> = new Set(["NotCanonical", "RollupIsFrozen"]);
+const OVERTAKEN: ReadonlySet<string> = new Set<ErrorName<RollupAbi>>(["NotCanonical", "RollupIsFrozen"]);
 /** Reverts that mean that a proof must wait. */
-const TOO_EARLY: ReadonlySet<string> = new Set(["CommitmentTooYoung", "NoCommitment"]);
+const TOO_EARLY: ReadonlySet<string> = new Set<ErrorName<RollupAbi>>(["CommitmentTooYoung", "NoCommitment"]);
 
 /** Proves false batches for the reward, and freezes a rollup that is not served any more. */
 export class Challenger {

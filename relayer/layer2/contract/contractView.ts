@@ -1,17 +1,22 @@
-import type { Interface } from "ethers";
+import type { AbiTypes, Args, ContractAbi, FunctionName, Returned } from "../../../protocol/contractAbi";
 import { contractAnswer } from "../../../runtime/chain/contractAnswer";
 import type { StateReader, VerifiedBlock } from "../../../runtime/ports";
 
 /** Reads one contract at final blocks, without trust in a single endpoint. */
-export class ContractView {
+export class ContractView<Abi extends AbiTypes> {
   constructor(
-    private readonly contract: Interface,
+    private readonly contract: ContractAbi<Abi>,
     private readonly address: string,
     private readonly reader: StateReader,
   ) {}
 
-  /** Returns the first return value of a view function at the end of a final block. */
-  async read<Value>(name: string, args: readonly unknown[], block: VerifiedBlock, signal: AbortSignal): Promise<Value> {
+  /** Returns the result of a view function at the end of a final block. */
+  async read<Name extends FunctionName<Abi>>(
+    name: Name,
+    args: Args<Abi, Name>,
+    block: VerifiedBlock,
+    signal: AbortSignal,
+  ): Promise<Returned<Abi, Name>> {
     const data = this.contract.encodeFunctionData(name, args);
     const answer = await this.reader.callAt(this.address, data, block, signal);
     return contractAnswer(this.contract, name, answer);

@@ -5,7 +5,7 @@ import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
 import type { BlockBody, LogFilter } from "../../../runtime/ports";
 import { blobBatch, calldataBatch, decodePosting } from "./rollupCalls";
 
-const BATCH_POSTED = ROLLUP.getEvent("BatchPosted")?.topicHash ?? "";
+const BATCH_POSTED = ROLLUP.getEvent("BatchPosted").topicHash;
 
 /** A transaction that posts a batch. */
 export interface Posting {

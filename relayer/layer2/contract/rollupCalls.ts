@@ -1,5 +1,6 @@
 import { getBytes, hexlify } from "ethers";
-import { ROLLUP } from "../../../protocol/abi/rollup";
+import type { Args, Returned } from "../../../protocol/contractAbi";
+import { ROLLUP, type RollupAbi } from "../../../protocol/abi/rollup";
 import { hexToBytes } from "../../../protocol/hex";
 import {
   stateHash,
@@ -17,32 +18,13 @@ import type { KnownBatch } from "../follower/replica/knownBatch";
 import type { PostedBatch } from "../follower/replica/replica";
 
 /** A queue entry as stored by layer 1. */
-export interface QueuedEntry {
-  /** Hash of the queue up to this entry, as 27 bytes of hex. */
-  readonly queueHash: string;
-  /** Unix seconds. */
-  readonly queuedAt: bigint;
-}
+export type QueuedEntry = Returned<RollupAbi, "entryOf">;
 
 /** Latest batch and length of the queue, as returned by `head`. */
-export interface RollupHead {
-  readonly number: bigint;
-  readonly time: bigint;
-  readonly queue: bigint;
-  readonly postedAt: bigint;
-  readonly blockNumber: bigint;
-  readonly queueLength: bigint;
-  readonly frozen: boolean;
-}
+export type RollupHead = Returned<RollupAbi, "head">;
 
 /** A poster, as returned by `posterOf`. */
-export interface PosterView {
-  /** Wei. */
-  readonly bond: bigint;
-  /** Unix seconds at which the poster announced to leave; 0: it has not. */
-  readonly leavingAt: bigint;
-  readonly sequencer: boolean;
-}
+export type PosterView = Returned<RollupAbi, "posterOf">;
 
 /** State claimed by a poster. */
 export interface BatchClaim {
@@ -53,17 +35,10 @@ export interface BatchClaim {
   readonly queueTime: bigint;
 }
 
-interface AbiState {
-  readonly root: string;
-  readonly nextLeaf: bigint;
-  readonly queue: bigint;
-  readonly gas: bigint;
-}
-
-type AbiClaim = Omit<BatchClaim, "parent" | "state"> & { readonly parent: string; readonly state: AbiState };
+type AbiBatch = Args<RollupAbi, "finalState">[0];
 
 /** Converts a batch to an ABI argument. */
-export function abiBatch(batch: Batch): Record<string, unknown> {
+export function abiBatch(batch: Batch): AbiBatch {
   const { parent, poster, data, state } = batch;
   return {
     ...batch,
@@ -74,7 +49,7 @@ export function abiBatch(batch: Batch): Record<string, unknown> {
   };
 }
 
-export function abiState({ root, nextLeaf, queue, gas }: StateHeader): Record<string, unknown> {
+export function abiState({ root, nextLeaf, queue, gas }: StateHeader): AbiBatch["state"] {
   return { root: hexlify(root), nextLeaf, queue, gas };
 }
 
@@ -99,13 +74,12 @@ export function decodePosting(input: string): PostingCall | undefined {
   const selector = input.slice(0, SELECTOR);
   const postBatch = ROLLUP.getFunction("postBatch");
   const postBlobs = ROLLUP.getFunction("postBlobs");
-  if (selector !== postBatch?.selector && selector !== postBlobs?.selector) return undefined;
-  const inCalldata = selector === postBatch?.selector;
+  if (selector !== postBatch.selector && selector !== postBlobs.selector) return undefined;
+  const inCalldata = selector === postBatch.selector;
   try {
     // Both functions begin alike. ethers would take 60 ms for the segments of a full batch.
     const head = input.slice(SELECTOR, SELECTOR + HEAD_WORDS * WORD);
-    const args = ROLLUP.decodeFunctionData("postBlobs", `${postBlobs?.selector}${head}`);
-    const [claim, count] = args as unknown as [AbiClaim, bigint];
+    const [claim, count] = ROLLUP.decodeFunctionData("postBlobs", `${postBlobs.selector}${head}`);
     const { root, nextLeaf, queue, gas } = claim.state;
     return {
       claim: {

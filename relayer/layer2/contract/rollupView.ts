@@ -1,7 +1,7 @@
 import { ZeroAddress } from "ethers";
 import type { StateReader, VerifiedBlock } from "../../../runtime/ports";
 import { ContractView } from "./contractView";
-import { ROLLUP } from "../../../protocol/abi/rollup";
+import { ROLLUP, type RollupAbi } from "../../../protocol/abi/rollup";
 import { type QueuedEntry, type RollupHead } from "./rollupCalls";
 import type { Halt } from "../../../protocol/layer2/transition/gameClock";
 import type { Work, WorkRates } from "../../../protocol/layer2/batches/workClock";
@@ -24,7 +24,7 @@ export interface RollupConstants {
 
 /** Reads a rollup's contract at final blocks, without trust in a single endpoint. */
 export class RollupView {
-  private readonly contract: ContractView;
+  private readonly contract: ContractView<RollupAbi>;
 
   constructor(
     readonly address: string,
@@ -34,16 +34,16 @@ export class RollupView {
   }
 
   async at(block: VerifiedBlock, signal: AbortSignal): Promise<RollupAt> {
-    const head = await this.contract.read<RollupHead>("head", [], block, signal);
+    const head = await this.contract.read("head", [], block, signal);
     return { block, head, headHash: await this.batchHash(head.number, block, signal) };
   }
 
   async constants(block: VerifiedBlock, signal: AbortSignal): Promise<RollupConstants> {
     const [separator, challengeSeconds, openSeconds, rates] = await Promise.all([
-      this.contract.read<string>("domainSeparator", [], block, signal),
-      this.contract.read<bigint>("CHALLENGE_SECONDS", [], block, signal),
-      this.contract.read<bigint>("OPEN_SECONDS", [], block, signal),
-      this.contract.read<WorkRates>("workRates", [], block, signal),
+      this.contract.read("domainSeparator", [], block, signal),
+      this.contract.read("CHALLENGE_SECONDS", [], block, signal),
+      this.contract.read("OPEN_SECONDS", [], block, signal),
+      this.contract.read("workRates", [], block, signal),
     ]);
     // Plain objects: the sequencer reads them for each transaction, and fields of ethers' results are slow.
     const { batchMicros, blobMicros, segmentMicros, gasPerMicro, leafMillis } = rates;
@@ -56,7 +56,7 @@ export class RollupView {
   }
 
   async work(block: VerifiedBlock, signal: AbortSignal): Promise<Work> {
-    const { gas, nextLeaf, busyUntil, grownUntil } = await this.contract.read<Work>("work", [], block, signal);
+    const { gas, nextLeaf, busyUntil, grownUntil } = await this.contract.read("work", [], block, signal);
     return { gas, nextLeaf, busyUntil, grownUntil };
   }
 
@@ -74,7 +74,7 @@ export class RollupView {
   }
 
   async movesHalt(time: bigint, block: VerifiedBlock, signal: AbortSignal): Promise<Halt> {
-    const { from, to, before } = await this.contract.read<Halt>("movesHaltAt", [time], block, signal);
+    const { from, to, before } = await this.contract.read("movesHaltAt", [time], block, signal);
     return { from, to, before };
   }
 

@@ -35,7 +35,7 @@ const LOG_ATTEMPTS = 3;
 /** Most blocks searched per second of chain time. */
 const BLOCKS_OF_A_SECOND = 16n;
 
-const ENTRY_QUEUED = ROLLUP.getEvent("EntryQueued")?.topicHash ?? "";
+const ENTRY_QUEUED = ROLLUP.getEvent("EntryQueued").topicHash;
 
 /**
  * Reads layer 1's queue. Entries are stored when their block is final, so their logs are not needed later. Missing ones
@@ -206,7 +206,7 @@ export class QueueReader {
 /** Number and bytes of an entry; empty for a log that the contract cannot have emitted. */
 function readLog(topics: readonly string[], data: string): readonly (readonly [bigint, Uint8Array])[] {
   try {
-    const { number, entry } = ROLLUP.decodeEventLog("EntryQueued", data, [...topics]).toObject();
+    const { number, entry } = ROLLUP.decodeEventLog("EntryQueued", { data, topics });
     return [[number as bigint, getBytes(entry as string)]];
   } catch {
     return [];

@@ -1,4 +1,4 @@
-import { getBytes, type FunctionFragment } from "ethers";
+import { getBytes } from "ethers";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import { encodeEntry } from "../../../protocol/layer2/transactions/entries";
@@ -6,9 +6,14 @@ import type { BlockBody, BlockCall } from "../../../runtime/ports";
 
 /** Functions whose queue entry follows from their arguments alone. */
 const QUEUEING = [
-  ROLLUP.getFunction("force"),
-  ...["deposit", "depositItems", "depositAllowance", "closeGame"].map((name) => ROLLUP_VAULT.getFunction(name)),
-] as readonly FunctionFragment[];
+  { name: "force", fragment: ROLLUP.getFunction("force") } as const,
+  ...(["deposit", "depositItems", "depositAllowance", "closeGame"] as const).map((name) => ({
+    name,
+    fragment: ROLLUP_VAULT.getFunction(name),
+  })),
+];
+
+type Queueing = (typeof QUEUEING)[number]["name"];
 
 type Arguments = readonly (string | bigint)[];
 
@@ -20,7 +25,7 @@ const MAX_FORCED_BYTES = 512;
 const BYTES_OFFSET = "20".padStart(WORD, "0");
 
 /** Entries that a call may have queued at that time. */
-function entriesOf(name: string, args: Arguments, call: BlockCall, queuedAt: bigint): readonly Uint8Array[] {
+function entriesOf(name: Queueing, args: Arguments, call: BlockCall, queuedAt: bigint): readonly Uint8Array[] {
   const [first, second, third, fourth] = args as [never, never, never, never];
   switch (name) {
     case "force": {
@@ -76,7 +81,7 @@ export function* entriesWithin(body: BlockBody): Generator<Uint8Array> {
 }
 
 // Decodes arguments by hand: data may contain a selector in every fourth byte.
-const FUNCTIONS = QUEUEING.map(({ name, selector, inputs }) => ({
+const FUNCTIONS = QUEUEING.map(({ name, fragment: { selector, inputs } }) => ({
   name,
   selector: selector.slice(2),
   inputs: inputs.map(({ type }) => type),

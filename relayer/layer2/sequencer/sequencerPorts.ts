@@ -1,3 +1,5 @@
+import type { RollupAbi } from "../../../protocol/abi/rollup";
+import type { ErrorName } from "../../../protocol/contractAbi";
 import type { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import type { SealedBatch } from "./execution/engine";
 import type { Halt } from "../../../protocol/layer2/transition/gameClock";
@@ -54,7 +56,7 @@ export type PostingOutcome =
   | {
       readonly kind: "refused";
       /** Name of the contract's error; undefined if unknown. */
-      readonly error: string | undefined;
+      readonly error: ErrorName<RollupAbi> | undefined;
       readonly message: string;
     };
 

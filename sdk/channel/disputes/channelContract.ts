@@ -1,5 +1,5 @@
 import type { Provider, Signer, TransactionReceipt } from "ethers";
-import { TOKEN_TRANSFER_ERRORS } from "../../../protocol/token/tokenErrors";
+import { TOKEN_TRANSFER_ERRORS } from "../../../protocol/abi/tokenTransferErrors";
 import { GAME_REGISTRY } from "../../../protocol/abi/gameRegistry";
 import {
   CHANNEL_BNB,
@@ -13,7 +13,7 @@ import {
   type SignedClose,
   type SignedState,
 } from "../../../protocol/game/channel";
-import { STATE_CHANNELS } from "../../../protocol/abi/stateChannels";
+import { STATE_CHANNELS, type StateChannelsAbi } from "../../../protocol/abi/stateChannels";
 import { addressOf } from "../../chain/addressOf";
 import { ContractClient } from "../../chain/contractClient";
 import { pause } from "../../chain/pause";
@@ -26,7 +26,7 @@ const PHASES = new Map(Object.entries(CHANNEL_PHASE).map(([name, number]) => [Bi
 /** Client of the `StateChannels` contract for one channel. The signer given to a method pays for its transaction. */
 export class ChannelContract {
   readonly id: string;
-  private readonly contract: ContractClient;
+  private readonly contract: ContractClient<StateChannelsAbi>;
   private readonly logs: ChannelLogs;
 
   constructor(
@@ -92,15 +92,11 @@ export class ChannelContract {
 
   /** The amount that an account could not receive, kept until `withdraw`. */
   async owed(account: string): Promise<bigint> {
-    return (
-      await this.contract.read("owed", [await addressOf(account, this.contract.provider), this.channel.token])
-    )[0] as bigint;
+    return await this.contract.read("owed", [await addressOf(account, this.contract.provider), this.channel.token]);
   }
 
   async status(): Promise<ChannelStatus> {
-    const [raw] = (await this.contract.read("statusOf", [this.id])) as readonly [
-      { phase: bigint; version: bigint; deadline: bigint; end: bigint; stateHash: string },
-    ];
+    const raw = await this.contract.read("statusOf", [this.id]);
     const phase = PHASES.get(raw.phase);
     if (phase === undefined) throw new SdkError("CHAIN_FAILED", { context: { phase: raw.phase } });
     return { phase, version: raw.version, deadline: raw.deadline, end: raw.end, stateHash: raw.stateHash };

@@ -1,19 +1,19 @@
 import type { Log } from "ethers";
-import { STATE_CHANNELS } from "../../../protocol/abi/stateChannels";
+import { STATE_CHANNELS, type StateChannelsAbi } from "../../../protocol/abi/stateChannels";
 import { stateHash, type ChannelState } from "../../../protocol/game/channel";
 import type { ContractClient } from "../../chain/contractClient";
 import { SdkError } from "../../errors";
 import type { ChannelStatus } from "../channelStatus";
 
-const CHALLENGED = STATE_CHANNELS.getEvent("Challenged")?.topicHash ?? null;
-const CLOSED = STATE_CHANNELS.getEvent("ChannelClosed")?.topicHash ?? null;
+const CHALLENGED = STATE_CHANNELS.getEvent("Challenged").topicHash;
+const CLOSED = STATE_CHANNELS.getEvent("ChannelClosed").topicHash;
 
 /** Reads what others did in a channel from the contract's events. */
 export class ChannelLogs {
   constructor(
     /** Id of the channel. */
     private readonly id: string,
-    private readonly contract: ContractClient,
+    private readonly contract: ContractClient<StateChannelsAbi>,
     private readonly fromBlock: number,
     private readonly challengeSeconds: bigint,
   ) {}
@@ -41,9 +41,7 @@ export class ChannelLogs {
   /** Payouts by participant; undefined while the channel is open, or if its log is not found. */
   async payouts(): Promise<readonly bigint[] | undefined> {
     const [log] = await this.contract.logsBackwards([CLOSED, this.id], this.fromBlock, (all) => all.length > 0);
-    return log === undefined
-      ? undefined
-      : (STATE_CHANNELS.parseLog(log)?.args.payouts as readonly bigint[] | undefined);
+    return log === undefined ? undefined : STATE_CHANNELS.decodeEventLog("ChannelClosed", log).payouts;
   }
 
   private ofDispute(): Promise<readonly Log[]> {
@@ -62,11 +60,11 @@ export class ChannelLogs {
     for (const log of logs) {
       const event = STATE_CHANNELS.parseLog(log);
       if (event?.name === "Challenged" || event?.name === "Answered") {
-        const { version, stake, balances, gameState } = event.args.state as ChannelState;
+        const { version, stake, balances, gameState } = event.args.state;
         state = { channelId: this.id, version, stake, balances: [...balances], gameState };
       }
       if ((event?.name === "MovePlayed" || event?.name === "MoveExpired") && state !== undefined) {
-        state = { ...state, gameState: event.args.gameState as string };
+        state = { ...state, gameState: event.args.gameState };
       }
     }
     return state;

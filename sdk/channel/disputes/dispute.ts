@@ -1,4 +1,6 @@
 import { getBytes, type Signer } from "ethers";
+import type { StateChannelsAbi } from "../../../protocol/abi/stateChannels";
+import type { ErrorName } from "../../../protocol/contractAbi";
 import type { ChannelState, SignedClose, SignedState } from "../../../protocol/game/channel";
 import { bytesToHex } from "../../../protocol/hex";
 import { inTime } from "../../chain/inTime";
@@ -170,7 +172,8 @@ export class Dispute {
     try {
       await this.contract.answer(this.sender, this.client.agreed);
     } catch (error) {
-      this.isTooLate = error instanceof SdkError && error.context.error === "WindowOver";
+      this.isTooLate =
+        error instanceof SdkError && error.context.error === ("WindowOver" satisfies ErrorName<StateChannelsAbi>);
       if (!this.isTooLate) throw error;
     }
     return !this.isTooLate;

@@ -1,10 +1,11 @@
 import { setTimeout as delay } from "node:timers/promises";
-import { ZeroAddress, type Interface } from "ethers";
+import { ZeroAddress } from "ethers";
 import * as z from "zod";
+import type { AbiTypes, Args, ContractAbi, FunctionName, Returned, Views } from "../../../protocol/contractAbi";
 import { COS_STAKING } from "../../../protocol/abi/cosStaking";
 import { FILES } from "../../../protocol/abi/files";
 import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
-import { GAME_REGISTRY } from "../../../protocol/abi/gameRegistry";
+import { GAME_REGISTRY, type GameRegistryAbi } from "../../../protocol/abi/gameRegistry";
 import { WORLD } from "../../../protocol/abi/world";
 import { GRID_RADIUS, type GridParcel } from "../../../protocol/api/grid";
 import type { GameWithRules } from "../../../protocol/api/hostedGames";
@@ -153,37 +154,40 @@ export function chainAt(endpoint: Endpoint, log: Pick<Log, "warn">): ChainPort {
   };
   const request = (method: string, first: unknown) =>
     endpoint.request(method, [first, "latest"], AbortSignal.timeout(READ_MS)) as Promise<string>;
-  const view = <Values>(contract: string, abi: Interface, name: string, ...args: unknown[]): Promise<Values> =>
+  const view = <Abi extends AbiTypes, Name extends FunctionName<Abi>>(
+    contract: string,
+    abi: ContractAbi<Abi>,
+    name: Name,
+    ...args: Args<Abi, Name>
+  ): Promise<Returned<Abi, Name>> =>
     endpoint
       .addressOf(contract)
       .then((to) => request("eth_call", { to, data: abi.encodeFunctionData(name, args) }))
-      .then((answer) => abi.decodeFunctionResult(name, answer).toArray() as Values)
+      .then((answer) => abi.decodeReturned(name, answer))
       .catch(silent);
-  const registry = async <Value>(name: string, ...args: unknown[]): Promise<Value> =>
-    (await view<[Value]>("GameRegistry", GAME_REGISTRY, name, ...args))[0];
+  const registry: Views<GameRegistryAbi> = (name, ...args) => view("GameRegistry", GAME_REGISTRY, name, ...args);
   const named = (digest: string, size: bigint) => (size === 0n ? undefined : fileAt(digest, Number(size)));
   return {
-    uriOf: async (game) =>
-      game === 0 || game > (await registry<bigint>("gameCount")) ? "" : registry("metadataOf", game),
+    uriOf: async (game) => (game === 0 || game > (await registry("gameCount")) ? "" : registry("metadataOf", game)),
     async rulesOf(game) {
-      const { rules, callGas } = await registry<{ readonly rules: string; readonly callGas: bigint }>("gameOf", game);
+      const { rules, callGas } = await registry("gameOf", game);
       return { code: await request("eth_getCode", rules).catch(silent), callGas: Number(callGas) };
     },
     async sceneAt(x, y) {
-      const [digest, size] = await view<[string, bigint]>("World", WORLD, "parcelAt", x, y);
+      const [digest, size] = await view("World", WORLD, "parcelAt", x, y);
       return named(digest, size);
     },
-    holds: async (holder, item) => (await view<[bigint]>("GameAssets", GAME_ASSETS, "balanceOf", holder, item))[0] > 0n,
+    holds: async (holder, item) => (await view("GameAssets", GAME_ASSETS, "balanceOf", holder, BigInt(item))) > 0n,
     async workOf(item) {
-      const [maker] = await view<[string]>("World", WORLD, "workOf", item);
+      const [maker] = await view("World", WORLD, "workOf", BigInt(item));
       if (maker === ZeroAddress) return undefined;
-      const [{ uri }] = await view<[{ readonly uri: string }]>("GameAssets", GAME_ASSETS, "itemOf", item);
+      const { uri } = await view("GameAssets", GAME_ASSETS, "itemOf", BigInt(item));
       return { id: item, maker: maker.toLowerCase(), cid: cidIn(uri) };
     },
     async listingOf(lister, cid) {
-      const [size] = await view<[bigint]>("Files", FILES, "sizeOf", lister, digestOf(cid));
+      const size = await view("Files", FILES, "sizeOf", lister, digestOf(cid));
       return named(digestOf(cid), size);
     },
-    pledgeOf: async (pledger) => (await view<[bigint]>("COSStaking", COS_STAKING, "stakedOf", pledger))[0],
+    pledgeOf: (pledger) => view("COSStaking", COS_STAKING, "stakedOf", pledger),
   };
 }

@@ -1,4 +1,5 @@
-import { EAS, type Attestation } from "../../../protocol/records/eas";
+import { EAS } from "../../../protocol/abi/eas";
+import { type Attestation } from "../../../protocol/records/eas";
 import { RECORD_LIMITS, follows, recordOf, type WrittenRecord } from "../../../protocol/records/records";
 import type { Log } from "../../../runtime/log/log";
 import type { Clock } from "../../../runtime/ports";
@@ -25,7 +26,7 @@ export async function readAttestations(
   );
   if (eas === undefined || waiting.length === 0) return false;
   const view = home.views(EAS, eas, await home.reader.finalized(signal), signal);
-  const answers = await Promise.allSettled(waiting.map(({ uid }) => view<Attestation>("getAttestation", uid)));
+  const answers = await Promise.allSettled(waiting.map(({ uid }) => view("getAttestation", uid)));
   signal.throwIfAborted();
   await store.write(async (inner) => {
     for (const [at, { uid, tries }] of waiting.entries()) {

@@ -1,5 +1,6 @@
+import type { FunctionTaking } from "../../../protocol/contractAbi";
 import { GATEWAY } from "../../../protocol/abi/gateway";
-import { QSC } from "../../../protocol/abi/qsc";
+import { QSC, type QSCAbi } from "../../../protocol/abi/qsc";
 import { QSC_FACTORY } from "../../../protocol/abi/qscFactory";
 import type { WholeMessage } from "../../../protocol/api/indexApi";
 import type { ChainLog, Clock, LogPage, VerifiedBlock } from "../../../runtime/ports";
@@ -9,10 +10,10 @@ import { SwapRouter } from "../../../sdk/chain/swapRouter";
 import { logsUpTo, type ChainSource } from "./chainSource";
 import { Changes } from "../changes";
 import { CONTRACTS, subjectsOf } from "./contracts";
-import { decodeLog } from "./decodeLog";
+import { decodeLog, decodeAnyLog } from "./decodeLog";
 import { Swaps } from "./swaps";
 import { eventKey } from "../facts";
-import type { Occurrence } from "../handlers/handler";
+import { type Occurrence, dispatch } from "../handlers/handler";
 import { chunksOf, type IndexStore } from "../indexStore";
 import { messageOf } from "../handlers/laneHandlers";
 import { RECORD_TOPICS } from "../handlers/recordHandlers";
@@ -23,7 +24,7 @@ const HEADERS_AT_ONCE = 16;
 const MOST_SEEN = 100;
 const NAME_CHARACTERS = 64;
 const TOKENS = ["COSToken", "QSC", "Lockbox"];
-const MESSAGE_SENT = GATEWAY.getEvent("MessageSent")?.topicHash ?? "";
+const MESSAGE_SENT = GATEWAY.getEvent("MessageSent").topicHash;
 
 /** Reads one chain's final blocks into the store. */
 export class ChainFollower {
@@ -81,7 +82,9 @@ export class ChainFollower {
         .reverse()
         .map((log) => {
           const sent = { block: Number(log.blockNumber), time: this.now(), transaction: log.transactionHash };
-          return { ...messageOf(decodeLog(GATEWAY, log)?.args ?? {}, sent), status: "seen" };
+          const event = decodeLog(GATEWAY, log);
+          if (event?.name !== "MessageSent") throw new RangeError("The endpoint returned a log of another event.");
+          return { ...messageOf(event.args, sent), status: "seen" };
         });
     } catch {
       this.seen = [];
@@ -107,7 +110,7 @@ export class ChainFollower {
     const known = await this.addLogs(attested ?? { logs: [], to: final.number }, [...names.keys()], from, signal);
     const created = known.logs
       .flatMap((log) => (names.get(log.address) === "QSCFactory" ? (decodeLog(QSC_FACTORY, log) ?? []) : []))
-      .flatMap(({ name, args }) => (name === "QSCCreated" ? [args.token as string] : []));
+      .flatMap(({ name, args }) => (name === "QSCCreated" ? [args.token] : []));
     const ours = await this.addLogs(known, created, from, signal);
     for (const address of created) names.set(address, "QSC");
     this.chain.watched = [...names.keys()];
@@ -147,7 +150,7 @@ export class ChainFollower {
   ): void {
     const { chainId, position } = this.chain.config;
     const known = CONTRACTS[contract];
-    const decoded = known && decodeLog(known.abi, log);
+    const decoded = known && decodeAnyLog(known.abi, log);
     if (decoded === undefined) return;
     const { name, args } = decoded;
     const place = { block: Number(log.blockNumber), time, transaction: log.transactionHash };
@@ -162,7 +165,7 @@ export class ChainFollower {
     };
     const subjects = subjectsOf(contract, decoded);
     const [text, number] = [(arg: string) => args[arg] as string, (arg: string) => Number(args[arg])];
-    known?.handlers?.[name]?.({ place, data: log.data, subjects, text, number, ...event, ...shared });
+    dispatch(known?.handlers, { place, data: log.data, subjects, text, number, ...event, ...shared });
     shared.changes.add(event, subjects);
   }
 
@@ -213,7 +216,7 @@ export class ChainFollower {
   private async describe(contract: string, address: string, block: VerifiedBlock, signal: AbortSignal) {
     // The locked token may be any contract; its counterparts give the name.
     if (contract === "Lockbox") return { symbol: "units", name: "Lockbox", decimals: 0 };
-    const call = (name: string): Promise<string> =>
+    const call = (name: FunctionTaking<QSCAbi, []>): Promise<string> =>
       this.chain.reader.callAt(address, QSC.encodeFunctionData(name), block, signal);
     // An issuer's bytes need not be UTF-8.
     const text = (answer: string): string =>

@@ -1,4 +1,4 @@
-import type { Interface } from "ethers";
+import type { AbiTypes, ContractAbi, Views } from "../../../protocol/contractAbi";
 import { linkAbort } from "../../../runtime/async/abort";
 import { RelayerError } from "../../../runtime/errors";
 import type { ChainLog, LogFilter, LogPage, VerifiedBlock } from "../../../runtime/ports";
@@ -42,8 +42,13 @@ export class ChainSource {
   }
 
   /** Returns a function that calls a contract's views at a final block. */
-  views(abi: Interface, address: string, block: VerifiedBlock, signal: AbortSignal) {
-    return async <Value = bigint>(name: string, ...args: readonly unknown[]): Promise<Value> =>
+  views<Abi extends AbiTypes>(
+    abi: ContractAbi<Abi>,
+    address: string,
+    block: VerifiedBlock,
+    signal: AbortSignal,
+  ): Views<Abi> {
+    return async (name, ...args) =>
       contractAnswer(abi, name, await this.reader.callAt(address, abi.encodeFunctionData(name, args), block, signal));
   }
 

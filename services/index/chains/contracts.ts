@@ -1,23 +1,23 @@
-import type { Interface } from "ethers";
+import type { AbiTypes, AnyAbi, EventFields, EventName } from "../../../protocol/contractAbi";
 import { CONSUMPTION_MINING } from "../../../protocol/abi/consumptionMining";
-import { BRIDGED_ITEMS } from "../../../protocol/abi/bridgedItems";
+import { BRIDGED_ITEMS, type BridgedItemsAbi } from "../../../protocol/abi/bridgedItems";
 import { COS_STAKING } from "../../../protocol/abi/cosStaking";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { DELEGATION } from "../../../protocol/abi/delegation";
 import { DISTRIBUTIONS } from "../../../protocol/abi/distributions";
 import { FILES } from "../../../protocol/abi/files";
-import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
-import { GAME_ENGINE } from "../../../protocol/abi/gameEngine";
+import { GAME_ASSETS, type GameAssetsAbi } from "../../../protocol/abi/gameAssets";
+import { GAME_ENGINE, type GameEngineAbi } from "../../../protocol/abi/gameEngine";
 import { GAME_QUESTS } from "../../../protocol/abi/gameQuests";
-import { GAME_REGISTRY } from "../../../protocol/abi/gameRegistry";
+import { GAME_REGISTRY, type GameRegistryAbi } from "../../../protocol/abi/gameRegistry";
 import { GAME_REVENUE } from "../../../protocol/abi/gameRevenue";
 import { GATEWAY } from "../../../protocol/abi/gateway";
-import { ITEM_LOCKBOX } from "../../../protocol/abi/itemLockbox";
+import { ITEM_LOCKBOX, type ItemLockboxAbi } from "../../../protocol/abi/itemLockbox";
 import { LIVENESS } from "../../../protocol/abi/liveness";
 import { LOCKBOX } from "../../../protocol/abi/lockbox";
-import { MARKETPLACE } from "../../../protocol/abi/marketplace";
+import { MARKETPLACE, type MarketplaceAbi } from "../../../protocol/abi/marketplace";
 import { MERKLE_AIRDROP } from "../../../protocol/abi/merkleAirdrop";
-import { MUTUAL } from "../../../protocol/abi/mutual";
+import { MUTUAL, type MutualAbi } from "../../../protocol/abi/mutual";
 import { NAMES } from "../../../protocol/abi/names";
 import { NODE_STAKING } from "../../../protocol/abi/nodeStaking";
 import { POLLS } from "../../../protocol/abi/polls";
@@ -25,22 +25,22 @@ import { QSC } from "../../../protocol/abi/qsc";
 import { QSC_FACTORY } from "../../../protocol/abi/qscFactory";
 import { RELEASE_SCHEDULE } from "../../../protocol/abi/releaseSchedule";
 import { REVENUE_SPLITTER } from "../../../protocol/abi/revenueSplitter";
-import { ROLLUP } from "../../../protocol/abi/rollup";
-import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
+import { ROLLUP, type RollupAbi } from "../../../protocol/abi/rollup";
+import { ROLLUP_VAULT, type RollupVaultAbi } from "../../../protocol/abi/rollupVault";
 import { SAVINGS_MODULE } from "../../../protocol/abi/savingsModule";
-import { STAKE_GOVERNOR } from "../../../protocol/abi/stakeGovernor";
+import { STAKE_GOVERNOR, type StakeGovernorAbi } from "../../../protocol/abi/stakeGovernor";
 import { STATE_CHANNELS } from "../../../protocol/abi/stateChannels";
 import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
 import { VAULT } from "../../../protocol/abi/vault";
 import { VESTING } from "../../../protocol/abi/vesting";
-import { WORLD } from "../../../protocol/abi/world";
-import { EAS } from "../../../protocol/records/eas";
+import { WORLD, type WorldAbi } from "../../../protocol/abi/world";
+import { EAS } from "../../../protocol/abi/eas";
 import type { DecodedLog } from "./decodeLog";
-import { SWAPPED } from "./swaps";
+import { SWAPPED } from "../../../protocol/abi/swapped";
 import { CREATION_HANDLERS, DISTRIBUTION_HANDLERS } from "../handlers/distributionHandlers";
 import { COVER_HANDLERS } from "../handlers/coverHandlers";
 import { governorHandlers } from "../handlers/governorHandlers";
-import type { Handlers } from "../handlers/handler";
+import type { AnyHandlers } from "../handlers/handler";
 import { ITEM_BRIDGE_HANDLERS } from "../handlers/itemBridgeHandlers";
 import { LANE_HANDLERS } from "../handlers/laneHandlers";
 import { MARKET_HANDLERS } from "../handlers/marketHandlers";
@@ -49,7 +49,8 @@ import { PAYMENT_HANDLERS } from "../handlers/paymentHandlers";
 import { POLL_HANDLERS } from "../handlers/pollHandlers";
 import { QUEST_HANDLERS } from "../handlers/questHandlers";
 import { CERTIFICATE_HANDLERS, RECORD_HANDLERS } from "../handlers/recordHandlers";
-import { ACCESS_MANAGER, ROLE_HANDLERS } from "../handlers/roleHandlers";
+import { ACCESS_MANAGER } from "../../../protocol/abi/accessManager";
+import { ROLE_HANDLERS } from "../handlers/roleHandlers";
 import { ROLLUP_HANDLERS } from "../handlers/rollupHandlers";
 import { SAVINGS_HANDLERS } from "../handlers/savingsHandlers";
 import { STAKE_HANDLERS } from "../handlers/stakeHandlers";
@@ -57,7 +58,7 @@ import { TOKEN_HANDLERS } from "../handlers/tokenHandlers";
 import { ASSET_HANDLERS, FILES_HANDLERS, WORLD_HANDLERS } from "../handlers/worldHandlers";
 
 /** Contracts that emit events, by their names in a deployment's record. */
-export const CONTRACTS: Readonly<Record<string, { readonly abi: Interface; readonly handlers?: Handlers }>> = {
+export const CONTRACTS: Readonly<Record<string, { readonly abi: AnyAbi; readonly handlers?: AnyHandlers }>> = {
   AccessManager: { abi: ACCESS_MANAGER, handlers: ROLE_HANDLERS },
   Gateway: { abi: GATEWAY, handlers: LANE_HANDLERS },
   COSToken: { abi: COS_TOKEN, handlers: TOKEN_HANDLERS },
@@ -104,19 +105,36 @@ export const CONTRACTS: Readonly<Record<string, { readonly abi: Interface; reado
 
 /** Arguments by which a contract's events are found, and the kind of thing that each names. */
 const NAMING: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  GameAssets: { id: "item", ids: "item", itemId: "item", character: "item", piece: "item" },
-  GameEngine: { sessionId: "session" },
-  GameRegistry: { gameId: "game" },
-  ItemLockbox: { id: "item", itemId: "item" },
-  BridgedItems: { id: "item", ids: "item", itemId: "item" },
-  Marketplace: { id: "item" },
-  Mutual: { clubId: "club" },
-  OrdinaryGovernor: { proposalId: "ordinary" },
-  ConstitutionalGovernor: { proposalId: "constitutional" },
-  Rollup: { batchHash: "batch" },
-  RollupVault: { id: "item", itemId: "item", leaf: "leaf", gameId: "game", exitHash: "exit" },
-  World: { id: "item", itemId: "item" },
+  GameAssets: {
+    id: "item",
+    ids: "item",
+    itemId: "item",
+    character: "item",
+    piece: "item",
+  } satisfies Naming<GameAssetsAbi>,
+  GameEngine: { sessionId: "session" } satisfies Naming<GameEngineAbi>,
+  GameRegistry: { gameId: "game" } satisfies Naming<GameRegistryAbi>,
+  ItemLockbox: { id: "item", itemId: "item" } satisfies Naming<ItemLockboxAbi>,
+  BridgedItems: { id: "item", ids: "item", itemId: "item" } satisfies Naming<BridgedItemsAbi>,
+  Marketplace: { id: "item" } satisfies Naming<MarketplaceAbi>,
+  Mutual: { clubId: "club" } satisfies Naming<MutualAbi>,
+  OrdinaryGovernor: { proposalId: "ordinary" } satisfies Naming<StakeGovernorAbi>,
+  ConstitutionalGovernor: { proposalId: "constitutional" } satisfies Naming<StakeGovernorAbi>,
+  Rollup: { batchHash: "batch" } satisfies Naming<RollupAbi>,
+  RollupVault: {
+    id: "item",
+    itemId: "item",
+    leaf: "leaf",
+    gameId: "game",
+    exitHash: "exit",
+  } satisfies Naming<RollupVaultAbi>,
+  World: { id: "item", itemId: "item" } satisfies Naming<WorldAbi>,
 };
+
+/** Maps fields of any of a contract's events to kinds of subjects. */
+type Naming<Abi extends AbiTypes> = Partial<
+  Record<{ [Name in EventName<Abi>]: keyof EventFields<Abi, Name> }[EventName<Abi>], string>
+>;
 
 /** Lists the addresses and things that an event names. */
 export function subjectsOf(contract: string, { args, addresses }: DecodedLog): string[] {

@@ -1,4 +1,6 @@
-import type { EventFragment, Interface, ParamType } from "ethers";
+import type { EventFragment, ParamType } from "ethers";
+import type { IndexedFields } from "../../../protocol/api/indexedEvents";
+import type { AbiTypes, AnyAbi, ContractAbi, EventName } from "../../../protocol/contractAbi";
 import type { ChainLog } from "../../../runtime/ports";
 
 /** A log as JSON: integers are decimal texts, addresses and bytes lowercase hex. */
@@ -9,14 +11,27 @@ export interface DecodedLog {
   readonly addresses: readonly string[];
 }
 
+/** A log of a known contract. Comparing `name` narrows `args`. */
+type LogOf<Abi extends AbiTypes> = {
+  [Name in EventName<Abi>]: { readonly name: Name; readonly args: IndexedFields<Abi, Name> };
+}[EventName<Abi>];
+
 const WORD = 64;
-const EVENTS = new WeakMap<Interface, ReadonlyMap<string, EventFragment>>();
+const EVENTS = new WeakMap<AnyAbi, ReadonlyMap<string, EventFragment>>();
+
+/** Like {@link decodeAnyLog}, with the types of the contract's events. */
+export function decodeLog<Abi extends AbiTypes>(
+  abi: ContractAbi<Abi>,
+  log: Pick<ChainLog, "topics" | "data">,
+): LogOf<Abi> | undefined {
+  return decodeAnyLog(abi, log) as LogOf<Abi> | undefined;
+}
 
 /**
  * Decodes a log of a known contract; undefined for an unknown event. ethers would hash each signature and address again
  * for each log, and throw on a text that is not UTF-8.
  */
-export function decodeLog(abi: Interface, { topics, data }: Pick<ChainLog, "topics" | "data">): DecodedLog | undefined {
+export function decodeAnyLog(abi: AnyAbi, { topics, data }: Pick<ChainLog, "topics" | "data">): DecodedLog | undefined {
   const event = eventsOf(abi).get(topics[0] ?? "");
   if (event === undefined) return undefined;
   const addresses: string[] = [];
@@ -34,11 +49,11 @@ export function decodeLog(abi: Interface, { topics, data }: Pick<ChainLog, "topi
   return { name: event.name, args: named(event.inputs, values), addresses };
 }
 
-function eventsOf(abi: Interface): ReadonlyMap<string, EventFragment> {
+function eventsOf(abi: AnyAbi): ReadonlyMap<string, EventFragment> {
   const known = EVENTS.get(abi);
   if (known !== undefined) return known;
   const events = new Map<string, EventFragment>();
-  abi.forEachEvent((event) => events.set(event.topicHash, event));
+  abi.dynamic.forEachEvent((event) => events.set(event.topicHash, event));
   EVENTS.set(abi, events);
   return events;
 }

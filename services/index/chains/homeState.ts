@@ -7,7 +7,6 @@ import type { IndexedEvent, IndexedValidator, Spread } from "../../../protocol/a
 import type { VerifiedBlock } from "../../../runtime/ports";
 import { OPERATOR_STATUS, operatorView } from "../../../relayer/cassini/operatorStatus";
 import { quantity } from "../../../runtime/chain/endpoints/quantity";
-import type { QueuedEntry, RollupHead } from "../../../relayer/layer2/contract/rollupCalls";
 import type { ChainSource } from "./chainSource";
 import { Changes } from "../changes";
 import { LEAST_SIGNERS, ONLY, countActive, type RollupState } from "../facts";
@@ -107,7 +106,7 @@ async function readAttendance(reading: Reading, changes: Changes): Promise<void>
 
 async function attendanceOf({ chain, block, signal }: Reading, operator: string) {
   const liveness = chain.views(LIVENESS, chain.config.contracts.Liveness?.address as string, block, signal);
-  const { sampled, missed } = await liveness<Record<"sampled" | "missed", bigint>>("attendanceOf", operator);
+  const { sampled, missed } = await liveness("attendanceOf", operator);
   return { sampled: Number(sampled), missed: Number(missed) };
 }
 
@@ -122,9 +121,9 @@ async function validatorsOf(reading: Reading): Promise<IndexedValidator[]> {
   for (const operator of (await store.factsUnder("operator")).keys()) {
     const [{ status, signer, endpoint }, { bond, commissionBps }, attendance, deposit] = await Promise.all([
       registry("operatorOf", operator).then(operatorView),
-      delegation<Record<"bond" | "commissionBps", bigint>>("poolOf", operator),
+      delegation("poolOf", operator),
       attendanceOf(reading, operator),
-      nodes("depositOf", operator).then((position) => (position === 0n ? 0n : nodes("principalOf", position))),
+      nodes("depositOf", operator).then(({ position }) => (position === 0n ? 0n : nodes("principalOf", position))),
     ]);
     found.push({
       ...{ operator, signer: signer.toLowerCase(), endpoint, deposit: `${deposit}`, bond: `${bond}` },
@@ -139,8 +138,8 @@ async function rollupOf({ chain, store, block, signal }: Reading): Promise<Rollu
   const { Rollup } = chain.config.contracts;
   if (Rollup === undefined) return undefined;
   const rollup = chain.views(ROLLUP, Rollup.address, block, signal);
-  const [head, window] = await Promise.all([rollup<RollupHead>("head"), rollup("CHALLENGE_SECONDS")]);
-  const oldest = head.queue < head.queueLength ? await rollup<QueuedEntry>("entryOf", head.queue) : undefined;
+  const [head, window] = await Promise.all([rollup("head"), rollup("CHALLENGE_SECONDS")]);
+  const oldest = head.queue < head.queueLength ? await rollup("entryOf", head.queue) : undefined;
   const reserve = SEQUENCER_RESERVE_GAS * quantity(await chain.ask("eth_gasPrice", [], signal), "gas price");
   const poorSequencers: string[] = [];
   for (const sequencer of (await store.factsUnder("sequencer")).keys()) {

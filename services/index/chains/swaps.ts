@@ -1,15 +1,12 @@
-import { Interface, ZeroAddress } from "ethers";
+import { ZeroAddress } from "ethers";
+import { SWAPPED } from "../../../protocol/abi/swapped";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
-import { SWAP_PAIR } from "../../../protocol/swap/router";
+import { SWAP_PAIR } from "../../../protocol/abi/swapPair";
 import type { ChainLog } from "../../../runtime/ports";
 import type { SwapRouter } from "../../../sdk/chain/swapRouter";
 import { decodeLog } from "./decodeLog";
 
-/** A whole swap, which the index derives from its pools' events. The zero address is the coin. */
-export const SWAPPED = new Interface([
-  "event Swapped(address to, address tokenIn, uint256 amountIn, address tokenOut, uint256 amountOut)",
-]);
-const TRANSFER = COS_TOKEN.getEvent("Transfer")?.topicHash;
+const TRANSFER = COS_TOKEN.getEvent("Transfer").topicHash;
 
 /** Lists sender and receiver of a token's transfer; nobody for another log. */
 const partiesOf = ({ topics: [topic, ...parties] }: ChainLog): readonly string[] =>
@@ -46,7 +43,7 @@ export class Swaps {
 
   /** Replaces the logs of pools by one `Swapped` of the router for each swap, however many steps it has. */
   join(logs: readonly ChainLog[]): ChainLog[] {
-    let open: { transaction?: string; payer?: string; input?: readonly unknown[] } = {};
+    let open: { transaction?: string; payer?: string; input?: { tokenIn: string; amountIn: bigint } } = {};
     return logs.flatMap((log) => {
       if (open.transaction !== log.transactionHash) open = { transaction: log.transactionHash };
       if (!this.pools.has(log.address)) {
@@ -60,23 +57,23 @@ export class Swaps {
       if (this.pools.has(step.to)) return [];
       // The router unwraps the coin, and no log tells for whom: usually for the payer.
       const to = step.to === this.router ? (open.payer ?? step.to) : step.to;
-      const swapped = SWAPPED.encodeEventLog("Swapped", [to, ...open.input, ...step.output]);
+      const swapped = SWAPPED.encodeEventLog("Swapped", { to, ...open.input, ...step.output });
       open = {};
       return [{ ...log, ...swapped, address: this.router }];
     });
   }
 
   private stepOf(log: ChainLog) {
-    const args = decodeLog(SWAP_PAIR, log)?.args as Readonly<Record<string, string>> | undefined;
+    const args = decodeLog(SWAP_PAIR, log)?.args;
     if (args === undefined) return undefined;
     const tokens = [this.cos, this.pools.get(log.address)]
       .sort()
       .map((token) => (token === this.wrapped ? ZeroAddress : token));
-    const [sold, bought] = args.amount0Out === "0" ? [0, 1] : [1, 0];
+    const [sold, bought] = args.amount0Out === "0" ? ([0, 1] as const) : ([1, 0] as const);
     return {
-      to: args.to as string,
-      input: [tokens[sold], args[`amount${sold}In`]],
-      output: [tokens[bought], args[`amount${bought}Out`]],
+      to: args.to,
+      input: { tokenIn: tokens[sold] as string, amountIn: BigInt(args[`amount${sold}In`]) },
+      output: { tokenOut: tokens[bought] as string, amountOut: BigInt(args[`amount${bought}Out`]) },
     };
   }
 }

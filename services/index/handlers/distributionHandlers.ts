@@ -1,15 +1,16 @@
-import type { IndexedAllocation } from "../../../protocol/api/distributionApi";
+import type { DistributionsAbi } from "../../../protocol/abi/distributions";
+import type { QSCFactoryAbi } from "../../../protocol/abi/qscFactory";
 import type { Handlers, Occurrence } from "./handler";
 
 /**
  * Handlers of `Distributions`. A declaration is the issuer's word. It counts as filled only if the token's
  * constructor, whose events come before `QSCCreated`, has issued its allocations in their order and nothing else.
  */
-export const DISTRIBUTION_HANDLERS: Handlers = {
+export const DISTRIBUTION_HANDLERS: Handlers<DistributionsAbi> = {
   DistributionDeclared({ changes, chainId, args, text }) {
-    const allocations = (args.allocations as Record<keyof IndexedAllocation, string>[]).map((row, at) => ({
+    const allocations = args.allocations.map((row, at) => ({
       ...row,
-      holder: (args.holders as string[])[at] as string,
+      holder: args.holders[at] as string,
       start: Number(row.start),
       duration: Number(row.duration),
       cliff: Number(row.cliff),
@@ -19,7 +20,7 @@ export const DISTRIBUTION_HANDLERS: Handlers = {
 };
 
 /** Handlers of `QSCFactory`, which end that comparison. */
-export const CREATION_HANDLERS: Handlers = {
+export const CREATION_HANDLERS: Handlers<QSCFactoryAbi> = {
   QSCCreated: ({ changes, chainId, text }) =>
     changes.update("distribution", `${chainId}:${text("token")}`, (known) => {
       if (known?.state !== "none") return known;
@@ -28,7 +29,7 @@ export const CREATION_HANDLERS: Handlers = {
 };
 
 /** Compares an `Issued` event of a token's constructor with the next declared allocation. */
-export function matchAllocation({ changes, chainId, emitter, text }: Occurrence): void {
+export function matchAllocation({ changes, chainId, emitter, text }: Occurrence<"to" | "amount">): void {
   changes.update("distribution", `${chainId}:${emitter}`, (known) => {
     if (known?.state !== "none") return known;
     const next = known.allocations[known.matched];

@@ -1,3 +1,4 @@
+import type { StakeGovernorAbi } from "../../../protocol/abi/stakeGovernor";
 import {
   EXPIRY_SECONDS,
   SUPPORTS,
@@ -20,13 +21,13 @@ export function countVotes({ changes, time }: Occurrence, account: string, by: b
 }
 
 /** Handlers of a `StakeGovernor`. A proposal's `lapse` is the time from which nothing can come of it. */
-export function governorHandlers(governor: GovernorKind): Handlers {
-  const idOf = ({ text }: Occurrence): string => `${governor}-${text("proposalId")}`;
-  const set = (event: Occurrence, columns: string, ...values: number[]): void =>
+export function governorHandlers(governor: GovernorKind): Handlers<StakeGovernorAbi> {
+  const idOf = ({ text }: Occurrence<"proposalId">): string => `${governor}-${text("proposalId")}`;
+  const set = (event: Occurrence<"proposalId">, columns: string, ...values: number[]): void =>
     event.changes.run(`update index_proposals set ${columns} where id = ?`, ...values, idOf(event));
-  const moved = (column: string, name: string) => (event: Occurrence) =>
-    set(event, `${column} = ?, lapse = ?`, event.number(name), event.number(name) + EXPIRY_SECONDS);
-  const voted = (event: Occurrence): void => {
+  const move = (event: Occurrence<"proposalId">, column: string, time: number): void =>
+    set(event, `${column} = ?, lapse = ?`, time, time + EXPIRY_SECONDS);
+  const voted = (event: Occurrence<"proposalId" | "voter" | "support" | "weight">): void => {
     const { changes, text, number } = event;
     changes.set("voted", `${idOf(event)}:${text("voter")}`, true);
     // Overrides are not taken off, so it is at most twice the tally. It only orders the list.
@@ -53,8 +54,8 @@ export function governorHandlers(governor: GovernorKind): Handlers {
     },
     VoteCast: voted,
     VoteCastWithParams: voted,
-    ProposalExtended: moved("deadline", "extendedDeadline"),
-    ProposalQueued: moved("eta", "etaSeconds"),
+    ProposalExtended: (event) => move(event, "deadline", event.number("extendedDeadline")),
+    ProposalQueued: (event) => move(event, "eta", event.number("etaSeconds")),
     ProposalExecuted: (event) => set(event, "lapse = 0"),
     ProposalCanceled: (event) => set(event, "lapse = 0"),
   };

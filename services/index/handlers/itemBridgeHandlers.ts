@@ -1,8 +1,10 @@
 import { ZeroAddress, toBeHex } from "ethers";
+import type { BridgedItemsAbi } from "../../../protocol/abi/bridgedItems";
+import type { ItemLockboxAbi } from "../../../protocol/abi/itemLockbox";
 import { plus } from "../facts";
 import type { Handlers, Occurrence } from "./handler";
 
-function move({ changes, chainId, text }: Occurrence, id: string, value: bigint): void {
+function move({ changes, chainId, text }: Occurrence<"from" | "to">, id: string, value: bigint): void {
   for (const [holder, gain] of [
     [text("from"), -value],
     [text("to"), value],
@@ -16,7 +18,7 @@ function move({ changes, chainId, text }: Occurrence, id: string, value: bigint)
 }
 
 /** Handlers of `ItemLockbox` and `BridgedItems`. */
-export const ITEM_BRIDGE_HANDLERS: Handlers = {
+export const ITEM_BRIDGE_HANDLERS: Handlers<ItemLockboxAbi | BridgedItemsAbi> = {
   ItemSent({ changes, text, key }) {
     const sent = { sendId: text("sendId"), to: text("to"), id: text("id"), amount: text("amount") };
     changes.set("sentItem", `${text("from")}:${key}`, sent);
@@ -25,7 +27,7 @@ export const ITEM_BRIDGE_HANDLERS: Handlers = {
     changes.update("message", text("sendId"), (known) => ({ ...known, reclaimed: place })),
   TransferSingle: (event) => move(event, event.text("id"), BigInt(event.text("value"))),
   TransferBatch(event) {
-    const { ids, values } = event.args as Record<"ids" | "values", string[]>;
+    const { ids, values } = event.args;
     for (const [at, id] of ids.entries()) move(event, id, BigInt(values[at] as string));
   },
 };

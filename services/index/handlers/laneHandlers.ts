@@ -1,9 +1,11 @@
 import { keccak256 } from "ethers";
+import type { GatewayAbi } from "../../../protocol/abi/gateway";
+import type { IndexedFields } from "../../../protocol/api/indexedEvents";
 import { extend, messageSeed, resultLeaf, resultSeed } from "../../../protocol/crosschain/hashChain";
 import { hexToBytes } from "../../../protocol/hex";
 import type { IndexedDelivery, Place, WholeMessage } from "../../../protocol/api/indexApi";
 import { DEFAULT_GAS_LIMIT } from "../../../protocol/crosschain/message";
-import { ATTRIBUTES } from "../../../protocol/crosschain/messageAttributes";
+import { ATTRIBUTES } from "../../../protocol/abi/attributes";
 import { packMessage, partsOfId, recordOf } from "../../../protocol/api/indexedMessage";
 import { RelayerError } from "../../../runtime/errors";
 import { opposite } from "../../../relayer/cassini/lane";
@@ -14,28 +16,28 @@ import type { Handlers, Occurrence } from "./handler";
 const FEE_UNIT = 1_000_000n;
 /** Age up to which a block that is read has just become final. */
 const LIVE_SECONDS = 60;
-const [GAS_LIMIT, DEADLINE, RECLAIMABLE] = ["gasLimit", "deadline", "reclaimable"].map(
-  (name) => ATTRIBUTES.getFunction(name)?.selector,
+const [GAS_LIMIT, DEADLINE, RECLAIMABLE] = (["gasLimit", "deadline", "reclaimable"] as const).map(
+  (name) => ATTRIBUTES.getFunction(name).selector,
 );
 
 /** Builds a message from the arguments of its `MessageSent`. */
-export function messageOf(args: Readonly<Record<string, unknown>>, sent: Place): WholeMessage {
-  const id = args.sendId as string;
+export function messageOf(args: IndexedFields<GatewayAbi, "MessageSent">, sent: Place): WholeMessage {
+  const id = args.sendId;
   const given = new Map<string | undefined, number>(
-    (args.attributes as string[]).map((each) => [each.slice(0, 10), Number(`0x${each.slice(10)}`)]),
+    args.attributes.map((each) => [each.slice(0, 10), Number(`0x${each.slice(10)}`)]),
   );
   return {
     id,
     ...partsOfId(id),
-    sender: `0x${(args.sender as string).slice(-40)}`,
-    recipient: `0x${(args.recipient as string).slice(-40)}`,
+    sender: `0x${args.sender.slice(-40)}`,
+    recipient: `0x${args.recipient.slice(-40)}`,
     gasLimit: given.get(GAS_LIMIT) ?? Number(DEFAULT_GAS_LIMIT),
     deadline: given.get(DEADLINE) ?? 0,
     reclaimable: given.get(RECLAIMABLE) === 1,
     status: "sent",
     fee: "0",
     sent,
-    payload: args.payload as string,
+    payload: args.payload,
   };
 }
 
@@ -51,11 +53,11 @@ function changeLane(event: Occurrence, remote: number, change: (lane: LaneEnd) =
   });
 }
 
-function deliveryOf({ place, number, text }: Occurrence): IndexedDelivery {
+function deliveryOf({ place, number, text }: Occurrence<"first" | "last" | "failures" | "payout">): IndexedDelivery {
   return { ...place, first: number("first"), last: number("last"), failures: text("failures"), payout: text("payout") };
 }
 
-export const LANE_HANDLERS: Handlers = {
+export const LANE_HANDLERS: Handlers<GatewayAbi> = {
   LaneAdded({ changes, chainId, emitter, gateways, number, text }) {
     const [remote, targetGateway] = [number("chainId"), text("gateway")];
     if ((gateways.get(remote) ?? targetGateway) !== targetGateway) {
@@ -94,7 +96,7 @@ export const LANE_HANDLERS: Handlers = {
     const epoch = {
       epoch: number("epoch"),
       validUntil: number("validUntil"),
-      signers: args.signers as string[],
+      signers: [...args.signers],
       block,
     };
     for (const id of [epoch.epoch, "current"]) changes.set("epoch", `${chainId}:${id}`, epoch);

@@ -1,7 +1,8 @@
+import type { MarketplaceAbi } from "../../../protocol/abi/marketplace";
 import type { Handlers } from "./handler";
 
 /** Handlers of `Marketplace`. They end orders without a simulation, for which a map of parcels has no time. */
-export const MARKET_HANDLERS: Handlers = {
+export const MARKET_HANDLERS: Handlers<MarketplaceAbi> = {
   OrderCancelled({ changes, text }) {
     changes.update("made", `${text("maker")}:${text("orderHash")}`, (id) => {
       if (id !== undefined) changes.set("order", id, undefined);

@@ -1,9 +1,10 @@
 import { ZeroAddress, ZeroHash, toBeHex } from "ethers";
+import type { NamesAbi } from "../../../protocol/abi/names";
 import { outlineOf } from "../../../protocol/people/names";
 import type { Handlers } from "./handler";
 
 /** Handlers of `Names`. */
-export const NAME_HANDLERS: Handlers = {
+export const NAME_HANDLERS: Handlers<NamesAbi> = {
   NameCreated({ changes, text }) {
     const [node, name, holder] = [text("node"), text("name"), text("holder")];
     changes.set("name", node, { name, holder });

@@ -1,9 +1,10 @@
+import type { GameQuestsAbi } from "../../../protocol/abi/gameQuests";
 import { sortable } from "../facts";
 import type { Handlers, Occurrence } from "./handler";
 
 const questId = (gameId: unknown, quest: number): string => `${gameId}:${sortable(quest, 10)}`;
 
-function achieve({ changes, text }: Occurrence): void {
+function achieve({ changes, text }: Occurrence<"gameId" | "account" | "bits">): void {
   changes.update(
     "achieved",
     `${text("gameId")}:${text("account")}`,
@@ -12,10 +13,9 @@ function achieve({ changes, text }: Occurrence): void {
 }
 
 /** Handlers of `GameQuests`. */
-export const QUEST_HANDLERS: Handlers = {
+export const QUEST_HANDLERS: Handlers<GameQuestsAbi> = {
   QuestDefined({ changes, args, text, number }) {
-    type Terms = Record<"until" | "played" | "won" | "claims" | "achievements" | "item" | "amount", string>;
-    const { until, played, won, claims, achievements, item, amount } = args.terms as Terms;
+    const { until, played, won, claims, achievements, item, amount } = args.terms;
     changes.set("quest", questId(text("gameId"), number("questId")), {
       ...{ id: number("questId"), until: Number(until), played: Number(played), won: Number(won) },
       ...{ achievements, item, amount, left: Number(claims) },

@@ -1,24 +1,25 @@
-import { EAS } from "../../../protocol/records/eas";
+import type { QSCFactoryAbi } from "../../../protocol/abi/qscFactory";
+import { EAS, type EASAbi } from "../../../protocol/abi/eas";
 import { SCHEMAS, kindOf, needsConsent } from "../../../protocol/records/records";
 import type { LogFilter } from "../../../runtime/ports";
-import type { Handlers, Occurrence } from "./handler";
+import type { Handlers, OccurrenceOf } from "./handler";
 
 /** Selects the logs of the records' schemas. Most logs of a public attestation service are other applications'. */
 export const RECORD_TOPICS: LogFilter["topics"] = [
-  ["Attested", "Revoked"].map((name) => EAS.getEvent(name)?.topicHash ?? ""),
+  [EAS.getEvent("Attested").topicHash, EAS.getEvent("Revoked").topicHash],
   null,
   null,
   Object.values(SCHEMAS).map(({ uid }) => uid),
 ];
 
 /** Files an event under its writer alone, and removes a subject who may not have consented. */
-function underWriter({ args, subjects, text }: Occurrence): void {
+function underWriter({ args, subjects, text }: OccurrenceOf<EASAbi, "Attested" | "Revoked">): void {
   subjects.splice(0, subjects.length, text("attester"), `record:${text("uid")}`);
-  if (needsConsent(kindOf(text("schemaUID")))) delete args.recipient;
+  if (needsConsent(kindOf(text("schemaUID")))) Reflect.deleteProperty(args, "recipient" satisfies keyof typeof args);
 }
 
 /** Handlers of EAS. Its logs have no content, so `chains/attestations.ts` reads that later. */
-export const RECORD_HANDLERS: Handlers = {
+export const RECORD_HANDLERS: Handlers<EASAbi> = {
   Attested(event) {
     underWriter(event);
     const text = "insert into index_records (uid, key, revoked, tries, due) values (?, ?, 0, 0, ?)";
@@ -31,7 +32,7 @@ export const RECORD_HANDLERS: Handlers = {
 };
 
 /** Handlers of `QSCFactory`, whose certificates mark writers. */
-export const CERTIFICATE_HANDLERS: Handlers = {
+export const CERTIFICATE_HANDLERS: Handlers<QSCFactoryAbi> = {
   IssuerCertified: ({ changes, text, number }) =>
     changes.run(
       "insert into index_certificates values (?, ?) on conflict (issuer) do update set lapse = excluded.lapse",

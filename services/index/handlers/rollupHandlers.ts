@@ -1,10 +1,12 @@
+import type { RollupAbi } from "../../../protocol/abi/rollup";
+import type { RollupVaultAbi } from "../../../protocol/abi/rollupVault";
 import { ONLY } from "../facts";
 import type { Handlers, Occurrence } from "./handler";
 
-const claim = ({ changes, text, place }: Occurrence): void => changes.set("claim", text("leaf"), place);
+const claim = ({ changes, text, place }: Occurrence<"leaf">): void => changes.set("claim", text("leaf"), place);
 
 /** Handlers of the rollup and its vault. */
-export const ROLLUP_HANDLERS: Handlers = {
+export const ROLLUP_HANDLERS: Handlers<RollupAbi | RollupVaultAbi> = {
   BatchPosted: ({ subjects, text }) => subjects.push(`batch:${text("number")}`),
   BatchCertified({ changes, text, number, place }) {
     changes.update("certified", text("batchHash"), (first) => first ?? { ...place, epoch: number("epoch") });

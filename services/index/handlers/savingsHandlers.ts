@@ -1,3 +1,4 @@
+import type { SavingsModuleAbi } from "../../../protocol/abi/savingsModule";
 import type { IndexedPlan } from "../../../protocol/api/savingsApi";
 import type { Handlers, Occurrence } from "./handler";
 
@@ -10,11 +11,11 @@ const lapseOf = (dueAt: number, runs: number, everySeconds: number): number =>
   Math.min(dueAt + (runs - 1) * everySeconds + WINDOW_SECONDS, Number.MAX_SAFE_INTEGER);
 
 /** Has a Safe's owners read again: they may have changed without an event of the module. */
-const touch = ({ changes, key, text }: Occurrence): void =>
+const touch = ({ changes, key, text }: Occurrence<"safe">): void =>
   changes.run("update index_safes set unread = ? where safe = ?", key, text("safe"));
 
 /** Notes that an owner itself has called the module, which no stranger can feign. @param caller Default: the key. */
-function acted(event: Occurrence, caller = ""): void {
+function acted(event: Occurrence<"safe">, caller = ""): void {
   touch(event);
   event.changes.run(
     `insert into index_savers select coalesce(nullif(?, ''), holder), safe, 0, 1, unread from index_safes where safe = ?
@@ -24,11 +25,11 @@ function acted(event: Occurrence, caller = ""): void {
   );
 }
 
-const drop = ({ changes, text, number }: Occurrence): void =>
+const drop = ({ changes, text, number }: Occurrence<"safe" | "planId">): void =>
   changes.run("delete from index_plans where safe = ? and id = ?", text("safe"), number("planId"));
 
 /** Handlers of `SavingsModule`. Any contract can call it as a Safe; `chains/safeOwners.ts` finds the genuine ones. */
-export const SAVINGS_HANDLERS: Handlers = {
+export const SAVINGS_HANDLERS: Handlers<SavingsModuleAbi> = {
   SavingsConfigured({ changes, key, text }) {
     const replace = "on conflict (safe) do update set holder = excluded.holder, unread = excluded.unread";
     changes.run(`insert into index_safes values (?, ?, ?, 0) ${replace}`, text("safe"), text("key"), key);
@@ -39,8 +40,7 @@ export const SAVINGS_HANDLERS: Handlers = {
   HeirNamed: (event) => acted(event, event.text("partner")),
   PlanScheduled(event) {
     const { changes, args, text, number } = event;
-    const given = args.call as NonNullable<IndexedPlan["call"]>;
-    const call = given.data.length > MOST_DATA_CHARACTERS ? undefined : given;
+    const call: IndexedPlan["call"] = args.call.data.length > MOST_DATA_CHARACTERS ? undefined : args.call;
     const [dueAt, everySeconds] = [number("dueAt"), number("everySeconds")];
     changes.run(
       "insert into index_plans values (?, ?, ?, ?, ?, ?, ?)",

@@ -1,3 +1,8 @@
+import type { COSStakingAbi } from "../../../protocol/abi/cosStaking";
+import type { DelegationAbi } from "../../../protocol/abi/delegation";
+import type { NodeStakingAbi } from "../../../protocol/abi/nodeStaking";
+import type { RevenueSplitterAbi } from "../../../protocol/abi/revenueSplitter";
+import type { ValidatorRegistryAbi } from "../../../protocol/abi/validatorRegistry";
 import type { IndexedPosition } from "../../../protocol/api/indexApi";
 import type { Changes } from "../changes";
 import { plus } from "../facts";
@@ -10,7 +15,7 @@ function countNode(changes: Changes, owner: string, { isCore }: IndexedPosition,
 }
 
 function open(
-  { changes, text, number }: Occurrence,
+  { changes, text, number }: Occurrence<"owner" | "position" | "end">,
   part: Pick<IndexedPosition, "contract" | "amount" | "isCore">,
 ): void {
   const [owner, id] = [text("owner"), text("position")];
@@ -20,7 +25,7 @@ function open(
   countNode(changes, owner, position, 1);
 }
 
-function close({ changes, contract, text }: Occurrence): void {
+function close({ changes, contract, text }: Occurrence<"position">): void {
   const id = `${contract}:${text("position")}`;
   changes.update("owner", id, (owner) => {
     if (owner === undefined) return undefined;
@@ -32,7 +37,7 @@ function close({ changes, contract, text }: Occurrence): void {
   });
 }
 
-function delegate({ changes, text }: Occurrence, sign: bigint): void {
+function delegate({ changes, text }: Occurrence<"validator" | "delegator" | "shares">, sign: bigint): void {
   const id = text("validator");
   changes.update("position", `${text("delegator")}:Delegation:${id}`, (known) => {
     const amount = plus(known?.amount, sign * BigInt(text("shares")));
@@ -41,13 +46,15 @@ function delegate({ changes, text }: Occurrence, sign: bigint): void {
 }
 
 /** A bond votes for its delegator, and in its validator's pool. */
-function countBond(event: Occurrence, sign: bigint): void {
-  for (const name of ["delegator", "validator"])
+function countBond(event: Occurrence<"validator" | "delegator" | "shares">, sign: bigint): void {
+  for (const name of ["delegator", "validator"] as const)
     countVotes(event, event.text(name), sign * BigInt(event.text("shares")));
 }
 
 /** Handlers of nodes, pledges, delegations and the validator registry. */
-export const STAKE_HANDLERS: Handlers = {
+export const STAKE_HANDLERS: Handlers<
+  COSStakingAbi | NodeStakingAbi | DelegationAbi | ValidatorRegistryAbi | RevenueSplitterAbi
+> = {
   RevenueCredited: ({ changes, text }) =>
     changes.update(
       "revenue",

@@ -1,4 +1,7 @@
 import { ZeroAddress } from "ethers";
+import type { COSTokenAbi } from "../../../protocol/abi/cosToken";
+import type { LockboxAbi } from "../../../protocol/abi/lockbox";
+import type { QSCAbi } from "../../../protocol/abi/qsc";
 import { parseInteroperableAddress } from "../../../protocol/crosschain/message";
 import type { Changes } from "../changes";
 import { plus, type Movement, type Token } from "../facts";
@@ -15,14 +18,14 @@ function add(changes: Changes, id: string, total: "backing" | "supply" | "onTheW
   changes.update("token", id, (token) => token && { ...token, [total]: plus(token[total], amount) });
 }
 
-const movementOf = (event: Occurrence): Movement => ({
+const movementOf = (event: Occurrence<"amount">): Movement => ({
   token: idOf(event),
   amount: event.text("amount"),
   time: event.time,
 });
 
 /** Ends an exchange by its arrival or its reclaim. One without a departure of the same amount is kept. */
-function arrive(event: Occurrence, id: string): void {
+function arrive(event: Occurrence<"amount">, id: string): void {
   const { changes } = event;
   const arrival = movementOf(event);
   if (event.contract === "Lockbox") add(changes, arrival.token, "backing", -BigInt(arrival.amount));
@@ -37,7 +40,7 @@ function arrive(event: Occurrence, id: string): void {
 }
 
 /** Handlers of COS, of the factory's tokens and of lockboxes. */
-export const TOKEN_HANDLERS: Handlers = {
+export const TOKEN_HANDLERS: Handlers<COSTokenAbi | QSCAbi | LockboxAbi> = {
   Transfer(event) {
     const { changes, chainId, emitter: token, text } = event;
     const value = BigInt(text("value"));

@@ -1,4 +1,7 @@
 import { ZeroAddress } from "ethers";
+import type { FilesAbi } from "../../../protocol/abi/files";
+import type { GameAssetsAbi } from "../../../protocol/abi/gameAssets";
+import type { WorldAbi } from "../../../protocol/abi/world";
 import { MOST_URI_CHARACTERS } from "../../../protocol/api/worldApi";
 import { fileAt } from "../../../protocol/files/cid";
 import type { Changes } from "../changes";
@@ -19,20 +22,20 @@ function move(changes: Changes, id: string, value: string, to: string): void {
 }
 
 /** Handlers of `GameAssets`. */
-export const ASSET_HANDLERS: Handlers = {
+export const ASSET_HANDLERS: Handlers<GameAssetsAbi> = {
   ItemDefined({ definitions, args, text }) {
     const uri = text("uri").length > MOST_URI_CHARACTERS ? "" : text("uri");
     definitions.set(text("itemId"), { uri, cap: text("cap"), bound: args.bound === true });
   },
   TransferSingle: ({ changes, text }) => move(changes, text("id"), text("value"), text("to")),
   TransferBatch({ changes, args, text }) {
-    const { ids, values } = args as Record<"ids" | "values", string[]>;
+    const { ids, values } = args;
     for (const [at, id] of ids.entries()) move(changes, id, values[at] as string, text("to"));
   },
 };
 
 /** Handlers of `World`. */
-export const WORLD_HANDLERS: Handlers = {
+export const WORLD_HANDLERS: Handlers<WorldAbi> = {
   ParcelClaimed({ changes, text, number }) {
     const [x, y] = [number("x"), number("y")];
     changes.set("parcel", parcelId(x, y), { x, y, id: text("id"), holder: text("holder") });
@@ -56,14 +59,14 @@ export const WORLD_HANDLERS: Handlers = {
   },
 };
 
-function close({ changes, number, place }: Occurrence, how: Pick<Closed, "outcome" | "until">): void {
+function close({ changes, number, place }: Occurrence<"complaintId">, how: Pick<Closed, "outcome" | "until">): void {
   const closed = { ...place, ...how };
   changes.update("complaint", complaintId(number("complaintId")), (open) => open && { ...open, closed });
 }
 type Closed = NonNullable<Facts["complaint"]["closed"]>;
 
 /** Handlers of `Files`. */
-export const FILES_HANDLERS: Handlers = {
+export const FILES_HANDLERS: Handlers<FilesAbi> = {
   FileKept({ changes, key, text, number }) {
     const [account, digest, size] = [text("account"), text("digest"), number("size")];
     const list = (at: string, file: Facts["listed"] | undefined): void => {

@@ -1,6 +1,8 @@
 import type { Provider, TransactionReceipt } from "ethers";
+import { ITEM_LOCKBOX } from "../../../protocol/abi/itemLockbox";
+import { fieldsOf } from "../../../protocol/contractAbi";
 import { connect } from "../../../deploy/contracts";
-import type { ItemLockbox, ItemSentEvent } from "../../../typechain-types/contracts/items/ItemLockbox";
+import type { ItemLockbox } from "../../../typechain-types/contracts/items/ItemLockbox";
 import { loadDeployed } from "../../openDeployment";
 import { networkOf, onOtherChain } from "../../otherChain";
 import { parseWhole } from "../../parseValues";
@@ -41,8 +43,8 @@ export function parsePieces(key: string, value: string): bigint {
 }
 
 /** Returns the transfers that a transaction has sent by this end. */
-export function sentIn({ logs }: TransactionReceipt, end: ItemLockbox): readonly ItemSentEvent.OutputObject[] {
+export function sentIn({ logs }: TransactionReceipt, end: ItemLockbox) {
   return logs
-    .map((log) => (log.address === end.target ? end.interface.parseLog(log) : null))
-    .flatMap((event) => (event?.name === "ItemSent" ? [event.args.toObject() as ItemSentEvent.OutputObject] : []));
+    .map((log) => (log.address === end.target ? ITEM_LOCKBOX.parseLog(log) : null))
+    .flatMap((event) => (event?.name === "ItemSent" ? [fieldsOf(event.args)] : []));
 }

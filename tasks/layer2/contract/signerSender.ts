@@ -10,7 +10,7 @@ import { submit } from "../../transactions/submit";
 
 /** As long as a block takes on any chain that makes them by itself. */
 const BLOCK_MS = 1_000;
-const COMMIT = ROLLUP.getFunction("commitProof")?.selector ?? "";
+const COMMIT = ROLLUP.getFunction("commitProof").selector;
 
 /** Sends what a challenger wants sent, with the task's account: in words, asked about and rehearsed like every task's. */
 export class SignerSender implements TransactionSender {
@@ -55,7 +55,7 @@ export class SignerSender implements TransactionSender {
 
   private tell(log: { readonly topics: readonly string[]; readonly data: string }): void {
     const { say } = this.session;
-    const parsed = this.contracts.rollup.interface.parseLog({ topics: [...log.topics], data: log.data });
+    const parsed = ROLLUP.parseLog(log);
     if (parsed?.name === "ProofCommitted") say("  it can be proven two blocks later");
     if (parsed?.name === "PayoutWithdrawn") say(`  paid ${formatEther(parsed.args.amount)} BNB to ${parsed.args.to}`);
     if (parsed?.name !== "FraudProven") return;
@@ -82,7 +82,7 @@ function wordsOf(data: string): string {
     case "commitProof":
       return "Commit to the proof, so that nobody who sees it can take it over";
     case "proveFraud": {
-      const { batch, segment } = call.args[0] as { batch: { number: bigint }; segment: bigint };
+      const { batch, segment } = call.args[0];
       return `Prove segment ${segment} of batch ${batch.number} false`;
     }
     case "withdraw":

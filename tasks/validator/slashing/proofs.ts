@@ -1,4 +1,7 @@
 import { ZeroHash } from "ethers";
+import type { CertificateSlashingAbi } from "../../../protocol/abi/certificateSlashing";
+import type { SlashingAbi } from "../../../protocol/abi/slashing";
+import type { AbiTypes, Args, FunctionName } from "../../../protocol/contractAbi";
 import { headerPositions } from "../../../protocol/crosschain/equivocation";
 import type { Target } from "../../../protocol/crosschain/header";
 import type { Attestation } from "../../../runtime/ports";
@@ -6,14 +9,17 @@ import type { LaneHistory } from "./laneHistory";
 import type { Statement } from "./statements";
 
 /** A function of `Slashing` or `CertificateSlashing`, and its arguments. */
-export type Proof = readonly [name: string, ...args: unknown[]];
+export type Proof = CallOf<SlashingAbi> | CallOf<CertificateSlashingAbi>;
+
+type CallOf<Abi extends AbiTypes> = {
+  [Name in FunctionName<Abi>]: readonly [Name, ...Args<Abi, Name>];
+}[FunctionName<Abi>];
 
 const EQUIVOCATIONS = {
   block: "proveBlock",
   to_seq: "proveMessages",
   ack_seq: "proveResults",
-  rotation: "proveRotations",
-};
+} as const;
 /** Suffices for a header beyond the lane's end. */
 const NO_EVIDENCE = { acc: ZeroHash, resAcc: ZeroHash, next: "0x", leavesAfter: "0x", checkpoint: 0n };
 
@@ -55,7 +61,8 @@ function* equivocations(headers: readonly Attestation[]): Generator<Proof> {
       const key = `${scope} ${kind} ${position}`;
       const first = seen.get(key);
       if (first === undefined) seen.set(key, { content, statement });
-      else if (first.content !== content) yield [EQUIVOCATIONS[kind], statement.target, first.statement, statement];
+      else if (first.content !== content && kind !== "rotation")
+        yield [EQUIVOCATIONS[kind], statement.target, first.statement, statement];
     }
   }
 }

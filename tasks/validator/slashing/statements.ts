@@ -3,13 +3,7 @@ import type { DeployedContracts } from "../../../deploy/record/deployedContracts
 import { GATEWAY } from "../../../protocol/abi/gateway";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { decodeDelivery } from "../../../protocol/crosschain/delivery";
-import {
-  headerDigest,
-  recoverSigner,
-  rotationDigest,
-  type Rotation,
-  type Target,
-} from "../../../protocol/crosschain/header";
+import { headerDigest, recoverSigner, rotationDigest, type Target } from "../../../protocol/crosschain/header";
 import { certificateDigest, type Certificate } from "../../../protocol/layer2/batches/certificate";
 import { parseAttestations } from "../../../relayer/cassini/attestor/peerMessages";
 import type { Attestation, RotationAttestation } from "../../../runtime/ports";
@@ -89,15 +83,15 @@ const ofJson = (line: string): Statement[] =>
 function ofCall(data: string, target: Target & { readonly rollup: string }): Statement[] {
   const call = GATEWAY.parseTransaction({ data });
   if (call?.name === "deliver") {
-    const { header, signatures } = decodeDelivery(call.args[0] as string);
+    const { header, signatures } = decodeDelivery(call.args[0]);
     return signed({ header, target }, headerDigest(header, target), signatures);
   }
   if (call?.name === "rotate") {
-    const rotation = call.args.rotation as Rotation;
-    return signed({ rotation, target }, rotationDigest(rotation, target), call.args.signatures as string);
+    const [rotation, , signatures] = call.args;
+    return signed({ rotation, target }, rotationDigest(rotation, target), signatures);
   }
-  const { batch, epoch, signatures } = ROLLUP.decodeFunctionData("certify", data);
+  const [batch, epoch, , signatures] = ROLLUP.decodeFunctionData("certify", data);
   const batchHash = keccak256(dataSlice(data, 4, 4 + BATCH_BYTES));
-  const certificate = { batchHash, number: (batch as { readonly number: bigint }).number, epoch: epoch as bigint };
-  return signed({ certificate }, certificateDigest(certificate, target), signatures as string);
+  const certificate = { batchHash, number: batch.number, epoch };
+  return signed({ certificate }, certificateDigest(certificate, target), signatures);
 }

@@ -393,7 +393,7 @@ describe("The explorer", () => {
     // Code that returns the selector, as a recipient must.
     await away.node.rpc("hardhat_setCode", [
       RECIPIENT,
-      `0x63${QSC.getFunction("receiveMessage")?.selector.slice(2)}60e01b5f5260205ff3`,
+      `0x63${QSC.getFunction("receiveMessage").selector.slice(2)}60e01b5f5260205ff3`,
     ]);
     await help("Retry it", "Retry");
     await status("retried");

@@ -276,7 +276,7 @@ describe("runCassini over two model chains", () => {
     const call = here.call.bind(here);
     here.call = async (to, data) =>
       data === GATEWAY.encodeFunctionData("currentEpoch")
-        ? GATEWAY.encodeFunctionResult("currentEpoch", [9n])
+        ? GATEWAY.dynamic.encodeFunctionResult("currentEpoch", [9n])
         : call(to, data);
     await start(alice);
     const told = () =>
@@ -289,8 +289,8 @@ describe("runCassini over two model chains", () => {
     const [alice, bob] = operators as [Operator, Operator];
     const { call } = here;
     here.call = async (to, data) =>
-      data.startsWith(GATEWAY.getFunction("signersOf")?.selector ?? "")
-        ? GATEWAY.encodeFunctionResult("signersOf", [[bob.signer.address]])
+      data.startsWith(GATEWAY.getFunction("signersOf").selector)
+        ? GATEWAY.dynamic.encodeFunctionResult("signersOf", [[bob.signer.address]])
         : call.call(here, to, data);
     here.send();
     here.settle();

@@ -1,4 +1,5 @@
 import { SigningKey, computeAddress, id } from "ethers";
+import { fieldsOf } from "../../../protocol/contractAbi";
 import {
   CHANNEL_BNB,
   CHANNEL_PHASE,
@@ -110,7 +111,7 @@ export class FakeChannels implements Pick<ChainReader, "chainId" | "finalized" |
       .filter(({ block }) => block >= query.from && block <= to)
       .map(({ block, id: channel }, logIndex) => ({
         address: String(query.address),
-        topics: [STATE_CHANNELS.getEvent("Challenged")?.topicHash ?? "", channel],
+        topics: [STATE_CHANNELS.getEvent("Challenged").topicHash, channel],
         data: "0x",
         blockNumber: block,
         blockHash: ZERO,
@@ -133,7 +134,9 @@ export class FakeChannels implements Pick<ChainReader, "chainId" | "finalized" |
 
   private statusIn(state: OnChain | undefined): string {
     const { phase, version, deadline } = state ?? { phase: "none", version: 0n, deadline: 0n };
-    return STATE_CHANNELS.encodeFunctionResult("statusOf", [[CHANNEL_PHASE[phase], 0, version, deadline, 0, ZERO]]);
+    return STATE_CHANNELS.dynamic.encodeFunctionResult("statusOf", [
+      [CHANNEL_PHASE[phase], 0, version, deadline, 0, ZERO],
+    ]);
   }
 
   async estimateGas({ data }: { readonly data: string }): Promise<bigint> {
@@ -142,7 +145,7 @@ export class FakeChannels implements Pick<ChainReader, "chainId" | "finalized" |
     const known = this.states.get(channel);
     if (known?.phase !== "disputed" || known.version >= version) {
       throw new ContractRevert(
-        STATE_CHANNELS.encodeErrorResult("StateNotNewer", [version, known?.version ?? 0n]),
+        STATE_CHANNELS.dynamic.encodeErrorResult("StateNotNewer", [version, known?.version ?? 0n]),
         "StateNotNewer",
       );
     }
@@ -164,11 +167,9 @@ export class FakeChannels implements Pick<ChainReader, "chainId" | "finalized" |
   }
 
   private decode(data: string): { readonly id: string; readonly version: bigint } {
-    const { channel, state } = STATE_CHANNELS.decodeFunctionData("answer", data).toObject(true) as unknown as {
-      readonly channel: Channel;
-      readonly state: ChannelState;
-    };
-    return { id: channelId(channel, VENUE), version: state.version };
+    const [channel, state] = STATE_CHANNELS.decodeFunctionData("answer", data);
+    const participants = channel.participants.map(fieldsOf);
+    return { id: channelId({ ...fieldsOf(channel), participants }, VENUE), version: state.version };
   }
 }
 

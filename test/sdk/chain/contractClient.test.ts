@@ -1,11 +1,20 @@
 import { expect } from "chai";
-import { Interface, type Log, type Provider, type Signer } from "ethers";
+import type { Log, Provider, Signer } from "ethers";
+import { ContractAbi, type Integer } from "../../../protocol/contractAbi";
 import { ContractClient } from "../../../sdk/chain/contractClient";
 import { pause } from "../../../sdk/chain/pause";
 import { SdkError } from "../../../sdk/errors";
 
 const ADDRESS = "0x00000000000000000000000000000000000000C1";
-const ABI = new Interface([
+interface PayerAbi {
+  functions: {
+    owed: { args: readonly [account: string]; outputs: readonly [Integer] };
+    pay: { args: readonly [amount: Integer]; outputs: readonly [] };
+  };
+  events: Record<never, never>;
+  errors: { NothingOwed: readonly [account: string] };
+}
+const ABI = new ContractAbi<PayerAbi>([
   "function owed(address account) view returns (uint256)",
   "function pay(uint256 amount)",
   "error NothingOwed(address account)",
@@ -18,7 +27,7 @@ function revert(data: string | null): Error {
 }
 
 /** Returns a client with a stubbed provider. */
-function clientOf(provider: Partial<Record<keyof Provider, unknown>>): ContractClient {
+function clientOf(provider: Partial<Record<keyof Provider, unknown>>): ContractClient<PayerAbi> {
   return new ContractClient(ADDRESS, ABI, provider as unknown as Provider);
 }
 
@@ -39,15 +48,15 @@ describe("ContractClient", () => {
     const client = clientOf({
       call: async (call: unknown) => {
         asked.push(call);
-        return ABI.encodeFunctionResult("owed", [7n]);
+        return ABI.dynamic.encodeFunctionResult("owed", [7n]);
       },
     });
-    expect(await client.read("owed", [ACCOUNT])).to.deep.equal([7n]);
+    expect(await client.read("owed", [ACCOUNT])).to.equal(7n);
     expect(asked).to.deep.equal([{ to: ADDRESS, data: ABI.encodeFunctionData("owed", [ACCOUNT]) }]);
   });
 
   it("names the contract's error with what it says", async () => {
-    const data = ABI.encodeErrorResult("NothingOwed", [ACCOUNT]);
+    const data = ABI.dynamic.encodeErrorResult("NothingOwed", [ACCOUNT]);
     const client = clientOf({ call: () => Promise.reject(revert(data)) });
     expect(await failureOf(client.read("owed", [ACCOUNT]))).to.deep.equal([
       "CHAIN_REVERTED",
@@ -58,7 +67,7 @@ describe("ContractClient", () => {
   });
 
   it("tells a revert that it does not know from an endpoint that failed", async () => {
-    const cut = ABI.encodeErrorResult("NothingOwed", [ACCOUNT]).slice(0, -2);
+    const cut = ABI.dynamic.encodeErrorResult("NothingOwed", [ACCOUNT]).slice(0, -2);
     for (const data of ["0x", "0x1234", "0x12345678", cut, null]) {
       const failed = await failureOf(clientOf({ call: () => Promise.reject(revert(data)) }).read("owed", [ACCOUNT]));
       expect((failed as unknown[]).slice(0, 3), `${data}`).to.deep.equal(["CHAIN_REVERTED", "owed", "unknown"]);
@@ -97,7 +106,7 @@ describe("ContractClient", () => {
         ),
       ),
     ).to.deep.equal(["CHAIN_FAILED", "pay"]);
-    const lost = signer(() => Promise.reject(revert(ABI.encodeErrorResult("NothingOwed", [ACCOUNT]))));
+    const lost = signer(() => Promise.reject(revert(ABI.dynamic.encodeErrorResult("NothingOwed", [ACCOUNT]))));
     expect(((await failureOf(client.write(lost, "pay", [5n]))) as unknown[])[2]).to.equal("NothingOwed");
   });
 

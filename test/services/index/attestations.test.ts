@@ -1,9 +1,10 @@
 import { expect } from "chai";
+import type { EASAbi } from "../../../protocol/abi/eas";
 import { createLog } from "../../../runtime/log/log";
 import { readAttestations } from "../../../services/index/chains/attestations";
 import type { ChainSource } from "../../../services/index/chains/chainSource";
 import { Changes } from "../../../services/index/changes";
-import type { Occurrence } from "../../../services/index/handlers/handler";
+import type { OccurrenceOf } from "../../../services/index/handlers/handler";
 import { RECORD_HANDLERS } from "../../../services/index/handlers/recordHandlers";
 import { IndexStore } from "../../../services/index/indexStore";
 
@@ -20,7 +21,10 @@ describe("An attestation whose reading has failed", () => {
     const step = async (now: number, uids: readonly string[]): Promise<void> => {
       const changes = new Changes();
       for (const key of uids)
-        RECORD_HANDLERS.Attested?.({ changes, key, now, subjects: [], text: () => key } as unknown as Occurrence);
+        RECORD_HANDLERS.Attested?.({ changes, key, now, subjects: [], text: () => key } as unknown as OccurrenceOf<
+          EASAbi,
+          "Attested"
+        >);
       await changes.write(store);
       await readAttestations(home, { store, log, clock: { now: () => 1_000 * now } }, new AbortController().signal);
     };

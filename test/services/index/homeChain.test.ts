@@ -8,8 +8,6 @@ import { ROLES } from "../../../deploy/roles/roles";
 import { certificateDigest } from "../../../protocol/layer2/batches/certificate";
 import { ORDER_TYPES, SIDE, marketDomain, writeOrderFile } from "../../../protocol/game/marketOrder";
 import type * as api from "../../../protocol/api/indexApi";
-import { CONTRACTS } from "../../../services/index/chains/contracts";
-import { ACCESS_MANAGER } from "../../../services/index/handlers/roleHandlers";
 import type { GameBoard } from "../../../sdk/games/gameBoard";
 import { liarsDice, ownDice } from "../../../sdk/games/liarsDice";
 import { rockPaperScissors } from "../../../sdk/games/rockPaperScissors";
@@ -49,20 +47,11 @@ describe("The index of a whole home chain", () => {
     await endpoint.stop();
   });
 
-  it("has every log of every deployed contract, and handles only events that exist", async () => {
+  it("has every log of every deployed contract", async () => {
     const address = Object.values(deployment.record.contracts).map((contract) => contract.address);
     const logs = await ethers.provider.getLogs({ address, fromBlock: 0 });
     const csv = await (await index.request("/events?format=csv")).text();
     expect(csv.trim().split("\r\n")).to.have.length(logs.length + 1);
-    expect(deployment.accessManager.interface.format()).to.include.members(ACCESS_MANAGER.format());
-    const all = Object.values(CONTRACTS);
-    for (const { handlers = {} } of all) {
-      for (const name of Object.keys(handlers))
-        expect(
-          all.some((each) => each.handlers === handlers && each.abi.hasEvent(name)),
-          name,
-        ).to.equal(true);
-    }
   });
 
   it("reads every block from an endpoint that finds each answer with logs too large", async () => {

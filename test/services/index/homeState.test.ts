@@ -12,10 +12,14 @@ describe("The index's reading of validators", () => {
   it("follows an event with all calls, attendance with one, and a delivery with none", async () => {
     const store = await IndexStore.open({ sqlite: ":memory:" }, "", () => undefined);
     const asked: string[] = [];
-    const answers = { operatorOf: { status: 0n, signer: "0x", endpoint: "" }, poolOf: { bond: 0n, commissionBps: 0n } };
-    const view = async <Value>(name: string): Promise<Value> => {
+    const answers = {
+      operatorOf: { status: 0n, signer: "0x", endpoint: "" },
+      poolOf: { bond: 0n, commissionBps: 0n },
+      depositOf: { position: 0n },
+    };
+    const view = async (name: string, ..._args: readonly unknown[]): Promise<never> => {
       asked.push(name);
-      return ({ ...answers, attendanceOf: { sampled: BigInt(events), missed: 0n } }[name] ?? 0n) as Value;
+      return ({ ...answers, attendanceOf: { sampled: BigInt(events), missed: 0n } }[name] ?? 0n) as never;
     };
     const names = ["ValidatorRegistry", "Delegation", "Liveness", "NodeStaking"];
     const chain: HomeChain = {
@@ -53,8 +57,8 @@ describe("The index's reading of sequencers", () => {
     changes.set("cursor", 97, { block: 9, time: 0, at: 0 });
     for (const sequencer of Object.keys(balances)) changes.set("sequencer", sequencer, true);
     await store.write((inner) => changes.write(inner));
-    const view = async <Value>(name: string) =>
-      (name === "head" ? { number: 1n, queue: 0n, queueLength: 0n } : 0n) as Value;
+    const view = async (name: string, ..._args: readonly unknown[]) =>
+      (name === "head" ? { number: 1n, queue: 0n, queueLength: 0n } : 0n) as never;
     const chain: HomeChain = {
       config: { chainId: 97, contracts: { Rollup: { address: ZeroAddress } } },
       reader: { finalized: async () => block },

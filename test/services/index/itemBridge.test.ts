@@ -3,8 +3,9 @@ import { ZeroAddress, ZeroHash } from "ethers";
 import { bridgedItemsSchema } from "../../../protocol/api/itemBridgeApi";
 import { ITEM_BRIDGE_ROUTES } from "../../../services/index/api/routes/itemBridgeRoutes";
 import type { Index } from "../../../services/index/api/route";
+import type { IndexedEvent } from "../../../protocol/api/indexApi";
 import { Changes } from "../../../services/index/changes";
-import type { Occurrence } from "../../../services/index/handlers/handler";
+import { type Occurrence, dispatch } from "../../../services/index/handlers/handler";
 import { ITEM_BRIDGE_HANDLERS } from "../../../services/index/handlers/itemBridgeHandlers";
 import { IndexStore } from "../../../services/index/indexStore";
 
@@ -15,13 +16,14 @@ describe("The index of items on other chains", () => {
     const changes = new Changes();
     let key = 1_000;
     const emit = (name: string, args: Record<string, unknown>): void =>
-      ITEM_BRIDGE_HANDLERS[name]?.({
+      dispatch(ITEM_BRIDGE_HANDLERS, {
+        name,
         changes,
         chainId: 7,
         key: `${key++}`,
         args,
         text: (arg) => args[arg],
-      } as Occurrence);
+      } as Occurrence<string> & IndexedEvent);
     const own = { sendId: ZeroHash, to: HOLDER, id: "9", amount: "3" };
     emit("ItemSent", { ...own, from: HOLDER });
     emit("TransferBatch", { from: ZeroAddress, to: HOLDER, ids: ["8", "9"], values: ["1", "3"] });

@@ -1,10 +1,11 @@
 import { expect } from "chai";
-import { Interface, ZeroHash, id, type ParamType } from "ethers";
+import { ZeroHash, id, type ParamType } from "ethers";
+import { ContractAbi } from "../../../protocol/contractAbi";
 import type { IndexedBatch, IndexedLane } from "../../../protocol/api/indexApi";
 import { conditionsOf, type Overview } from "../../../services/index/api/queries/conditions";
 import { csvOf } from "../../../services/index/api/csv";
 import { CONTRACTS } from "../../../services/index/chains/contracts";
-import { decodeLog } from "../../../services/index/chains/decodeLog";
+import { decodeAnyLog } from "../../../services/index/chains/decodeLog";
 import { LAYER2, LAYER2_POSITION, eventKey } from "../../../services/index/facts";
 import { IndexStore } from "../../../services/index/indexStore";
 
@@ -27,11 +28,11 @@ describe("The index's decoder", () => {
   }
 
   it("reads what ethers writes, for every event of every contract", () => {
-    const rare = new Interface(["event Rare(int8[2] a, (uint8 b, bool c)[2] d, string[2] e, bytes4 indexed f)"]);
+    const rare = new ContractAbi(["event Rare(int8[2] a, (uint8 b, bool c)[2] d, string[2] e, bytes4 indexed f)"]);
     for (const abi of [rare, ...Object.values(CONTRACTS).map((contract) => contract.abi)]) {
-      abi.forEachEvent((event) => {
+      abi.dynamic.forEachEvent((event) => {
         const args = sampleOf(event.inputs);
-        expect(decodeLog(abi, abi.encodeEventLog(event, Object.values(args)))).to.deep.include({
+        expect(decodeAnyLog(abi, abi.dynamic.encodeEventLog(event, Object.values(args)))).to.deep.include({
           name: event.name,
           args,
         });
@@ -40,10 +41,10 @@ describe("The index's decoder", () => {
   });
 
   it("reads a text that is not UTF-8, and refuses a log that is cut short", () => {
-    const abi = new Interface(["event Named(string name)"]);
-    const { topics, data } = abi.encodeEventLog("Named", ["zz"]);
-    expect(decodeLog(abi, { topics, data: data.replace("7a7a", "ff7a") })?.args).to.deep.equal({ name: "\ufffdz" });
-    expect(() => decodeLog(abi, { topics, data: data.slice(0, 66) })).to.throw(RangeError);
+    const abi = new ContractAbi(["event Named(string name)"]);
+    const { topics, data } = abi.dynamic.encodeEventLog("Named", ["zz"]);
+    expect(decodeAnyLog(abi, { topics, data: data.replace("7a7a", "ff7a") })?.args).to.deep.equal({ name: "\ufffdz" });
+    expect(() => decodeAnyLog(abi, { topics, data: data.slice(0, 66) })).to.throw(RangeError);
   });
 });
 

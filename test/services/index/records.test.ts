@@ -4,7 +4,8 @@ import { ZeroAddress, ZeroHash, id, solidityPackedKeccak256 } from "ethers";
 import { ethers } from "hardhat";
 import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
 import type { RecordPage } from "../../../protocol/api/recordsApi";
-import { EAS, SCHEMA_REGISTRY } from "../../../protocol/records/eas";
+import { EAS } from "../../../protocol/abi/eas";
+import { SCHEMA_REGISTRY } from "../../../protocol/abi/schemaRegistry";
 import { SCHEMAS, stepsOf, type Branch } from "../../../protocol/records/records";
 import type { Examined } from "../../../sdk/records/recordReader";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
@@ -139,10 +140,13 @@ describe("Records, in the index and for a reader who does not trust it", () => {
   it("are read without other schemas' logs, and past malformed data", async () => {
     const { eas, stranger, send, step } = scene;
     const registry = await ethers.provider.call({ to: eas, data: EAS.encodeFunctionData("getSchemaRegistry") });
-    const other = ["bool other", ZeroAddress, false];
+    const other = ["bool other", ZeroAddress, false] as const;
     await send(stranger, SCHEMA_REGISTRY.encodeFunctionData("register", other), `0x${registry.slice(-40)}`);
     const attest = (schema: string) =>
-      send(stranger, EAS.encodeFunctionData("attest", [[schema, [stranger, 0, false, ZeroHash, id("junk"), 0]]]));
+      send(
+        stranger,
+        EAS.dynamic.encodeFunctionData("attest", [[schema, [stranger, 0, false, ZeroHash, id("junk"), 0]]]),
+      );
     const foreign = await attest(solidityPackedKeccak256(["string", "address", "bool"], other));
     const malformed = await attest(SCHEMAS.trace.uid);
     for (const uid of [foreign, malformed]) await step(stranger, "after", stranger, uid);

@@ -2,11 +2,11 @@ import { expect } from "chai";
 import { id } from "ethers";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
 import { subjectsOf } from "../../../services/index/chains/contracts";
-import { decodeLog } from "../../../services/index/chains/decodeLog";
+import { decodeAnyLog } from "../../../services/index/chains/decodeLog";
 
 describe("the vault's events in the index", () => {
   const subjects = (name: string, values: readonly unknown[]): readonly string[] =>
-    subjectsOf("RollupVault", decodeLog(ROLLUP_VAULT, ROLLUP_VAULT.encodeEventLog(name, values))!);
+    subjectsOf("RollupVault", decodeAnyLog(ROLLUP_VAULT, ROLLUP_VAULT.dynamic.encodeEventLog(name, values))!);
 
   it("finds an advance by its exit, payer and receiver, a closing by its game, and a market by its item", () => {
     const [exit, payer, receiver] = [id("exit"), `0x${"11".repeat(20)}`, `0x${"22".repeat(20)}`];

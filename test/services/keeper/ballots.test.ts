@@ -4,8 +4,9 @@ import { expect } from "chai";
 import { Wallet, id } from "ethers";
 import type { FastifyInstance } from "fastify";
 import { ethers } from "hardhat";
+import type { Args } from "../../../protocol/contractAbi";
 import { memoryTextStore } from "../../../devnet/traffic/newcomer";
-import { POLLS } from "../../../protocol/abi/polls";
+import { POLLS, type PollsAbi } from "../../../protocol/abi/polls";
 import type { Page } from "../../../protocol/api/indexApi";
 import type { ListedPoll } from "../../../protocol/api/pollsApi";
 import { REGISTRATION_GAS, voteGas } from "../../../protocol/polls/polls";
@@ -132,7 +133,7 @@ describe("The keeper of polls", () => {
   it("sends nothing that is false, repeated, underpaid or another's, and pauses an address that floods or costs gas", async () => {
     const { pollId, ballotOf } = await support.createPoll(polls, 5, 5, PAYS);
     const cheap = await support.createPoll(polls, 5, 0);
-    const voting = (ballot: object): string => POLLS.encodeFunctionData("vote", [pollId, ballot]);
+    const voting = (ballot: Args<PollsAbi, "vote">[1]): string => POLLS.encodeFunctionData("vote", [pollId, ballot]);
     const [ballot, underpaid] = [ballotOf(0, 0, { payee }), await cheap.registrationOf(0, { payee })];
     const refused = [
       ["0x12", "BAD_REQUEST"],

@@ -3,6 +3,8 @@ import { setBalance, setCode, time } from "@nomicfoundation/hardhat-network-help
 import { expect } from "chai";
 import { Wallet, id } from "ethers";
 import { ethers } from "hardhat";
+import type { SavingsModuleAbi } from "../../../protocol/abi/savingsModule";
+import type { Args, FunctionName } from "../../../protocol/contractAbi";
 import type { Page } from "../../../protocol/api/indexApi";
 import type { IndexedPlan } from "../../../protocol/api/savingsApi";
 import type { Closable } from "../../../runtime/lifecycle";
@@ -69,10 +71,13 @@ describe("The keeper", () => {
       },
     });
   }
-  const act = (who: Holder, method: string, ...args: unknown[]) =>
-    transact(who, { label: method, call: moduleOf(scene.site).call(method, args) });
+  const act = <Name extends FunctionName<SavingsModuleAbi>>(
+    who: Holder,
+    method: Name,
+    ...args: Args<SavingsModuleAbi, Name>
+  ) => transact(who, { label: method, call: moduleOf(scene.site).call(method, args) });
   const plan = (who: Holder, safe: string, to: string, value: bigint, tip = ONE / 100n) =>
-    act(who, "schedule", safe, [to, value, "0x", tip], 0, 0, 1);
+    act(who, "schedule", safe, { to, value, data: "0x", tip }, 0, 0, 1);
   async function passDay(due: number): Promise<void> {
     await time.increase(DAY);
     await scene.settle();

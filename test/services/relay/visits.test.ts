@@ -185,7 +185,9 @@ describe("A visit of the world", () => {
     const owner = holder.address.toLowerCase();
     app.post<{ Body: { params: [{ data: string }] } }>("/rpc", async ({ body }) => {
       const [, id] = GAME_ASSETS.decodeFunctionData("balanceOf", body.params[0].data);
-      return id === 9n ? { error: {} } : { result: GAME_ASSETS.encodeFunctionResult("balanceOf", [id === 1n ? 1 : 0]) };
+      return id === 9n
+        ? { error: {} }
+        : { result: GAME_ASSETS.dynamic.encodeFunctionResult("balanceOf", [id === 1n ? 1 : 0]) };
     });
     const account = { index: 5, kind: "Account", owner, nonce: "0", keys: [], balances: [] };
     app.get(`/rollup/owners/${owner}/accounts`, async () => ({ accounts: [account] }));

@@ -1,5 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { hexlify } from "ethers";
+import type { RollupAbi } from "../../../protocol/abi/rollup";
+import type { ErrorName } from "../../../protocol/contractAbi";
 import { batchHash, calldataCommitment, claimedState, type Batch } from "../../../protocol/layer2/batches/batch";
 import { encodeEntry } from "../../../protocol/layer2/transactions/entries";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
@@ -59,7 +61,7 @@ export class MemoryChain implements PostingChain, QueueSource {
   /** Number of latest batches that are not final. */
   unsettled = 2;
   /** Error with which the next post is rejected. */
-  refusal: string | undefined;
+  refusal: ErrorName<RollupAbi> | undefined;
   /** Posting waits for this promise. */
   held: Promise<void> = Promise.resolve();
   /** Seconds that the chain's clock is ahead of this machine's. */

@@ -9,7 +9,7 @@ describe("The sentences of events", () => {
       return { contract: "Layer2", name, args: [...Object.keys(fields), "signer", "receiver", "session"] };
     });
     for (const [contract, { abi }] of Object.entries(CONTRACTS))
-      abi.forEachEvent(
+      abi.dynamic.forEachEvent(
         ({ name, inputs }) => void events.push({ contract, name, args: inputs.map((each) => each.name) }),
       );
     const wrong = events.filter(({ contract, name, args }) => {

@@ -76,8 +76,8 @@ function serverOf({ endpoint, api }: Scene, script: Script): Server {
     if (method === "eth_getCode") return "0x";
     if (method !== "eth_call") return { timestamp: toQuantity(now() - (script.lag ?? 0n)) };
     const call = ROLLUP_VAULT.parseTransaction(params[0]);
-    if (call?.name === "owed") return ROLLUP_VAULT.encodeFunctionResult("owed", [script.owed ?? 0n]);
-    return ROLLUP_VAULT.encodeFunctionResult("advanceOf", [
+    if (call?.name === "owed") return ROLLUP_VAULT.dynamic.encodeFunctionResult("owed", [script.owed ?? 0n]);
+    return ROLLUP_VAULT.dynamic.encodeFunctionResult("advanceOf", [
       call?.args[0] === script.advanced ? VENUE.rollup : ZeroAddress,
       false,
     ]);

@@ -22,7 +22,7 @@ export const idOf = (seq: number): string =>
 const ADDRESSES = Array.from({ length: SENDERS }, (_, index) => transactionOf(-index).slice(0, 42));
 export const senderOf = (seq: number): string => ADDRESSES[seq % SENDERS] as string;
 
-const SENT = GATEWAY.encodeEventLog("MessageSent", [
+const SENT = GATEWAY.dynamic.encodeEventLog("MessageSent", [
   ...[
     ZeroHash,
     interoperableAddress(BigInt(SOURCE), `0x${SOMEBODY}`),
@@ -30,8 +30,8 @@ const SENT = GATEWAY.encodeEventLog("MessageSent", [
   ],
   ...[`0x${"77".repeat(52)}`, 0, []],
 ]);
-const DELIVERED = GATEWAY.encodeEventLog("BatchDelivered", [SOURCE, 0, 0, 0, `0x${SOMEBODY}`]);
-const RECORDED = GATEWAY.encodeEventLog("ResultRecorded", [TARGET, 0, 0, 0, `0x${SOMEBODY}`]);
+const DELIVERED = GATEWAY.dynamic.encodeEventLog("BatchDelivered", [SOURCE, 0, 0, 0, `0x${SOMEBODY}`]);
+const RECORDED = GATEWAY.dynamic.encodeEventLog("ResultRecorded", [TARGET, 0, 0, 0, `0x${SOMEBODY}`]);
 
 function logsOf(chainId: number, block: number): object[] {
   const first = (block - 1) * PER_BLOCK + 1;
@@ -44,7 +44,7 @@ function logsOf(chainId: number, block: number): object[] {
     data: SENT.data.replace(SOMEBODY, senderOf(seq).slice(2)),
   });
   const events = () => {
-    if (block === 0) return [GATEWAY.encodeEventLog("LaneAdded", [SOURCE + TARGET - chainId, GATEWAY_ADDRESS])];
+    if (block === 0) return [GATEWAY.dynamic.encodeEventLog("LaneAdded", [SOURCE + TARGET - chainId, GATEWAY_ADDRESS])];
     return chainId === TARGET
       ? [result(DELIVERED)]
       : [...Array.from({ length: PER_BLOCK }, (_, at) => sent(first + at)), result(RECORDED)];

@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { Contract } from "ethers";
 import { interoperableAddress } from "../../../protocol/crosschain/message";
 import { within } from "../../../runtime/async/abort";
-import { ATTRIBUTES } from "../../../protocol/crosschain/messageAttributes";
+import { ATTRIBUTES } from "../../../protocol/abi/attributes";
 import type { Fault } from "../../../test/support/endpoints/faultyEndpoint";
 import { LOCAL_LANE_LIMITS } from "../../../deploy/parameters/lanes";
 import type { LocalChain, LocalNetwork } from "../../../devnet/network";

@@ -1,6 +1,7 @@
 import { ZeroAddress, dataSlice, hexlify, parseEther, randomBytes } from "ethers";
 import { SAVINGS_MODULE } from "../../../protocol/abi/savingsModule";
-import { SAFE, SAFE_CONTRACTS, executionOf, safeTransaction } from "../../../protocol/people/safe";
+import { SAFE } from "../../../protocol/abi/safe";
+import { SAFE_CONTRACTS, executionOf, safeTransaction } from "../../../protocol/people/safe";
 import type { Actor } from "../actors/actor";
 import type { Step, Visit } from "./visit";
 
@@ -13,8 +14,8 @@ const IDLE_SECONDS = 30 * 86_400;
 export async function saver({ network: { home }, promises, signal }: Visit, key: Actor): Promise<Step> {
   const { provider, deployment } = home;
   const module = `${deployment.record.contracts.SavingsModule?.address}`;
-  const setup = [[key.address], 1, ZeroAddress, "0x", ZeroAddress, ZeroAddress, 0, ZeroAddress];
-  const proxy = [SAFE_CONTRACTS.SafeL2, SAFE.encodeFunctionData("setup", setup), 0];
+  const setup = [[key.address], 1, ZeroAddress, "0x", ZeroAddress, ZeroAddress, 0, ZeroAddress] as const;
+  const proxy = [SAFE_CONTRACTS.SafeL2, SAFE.encodeFunctionData("setup", setup), 0] as const;
   const creation = {
     to: SAFE_CONTRACTS.SafeProxyFactory,
     data: SAFE.encodeFunctionData("createProxyWithNonce", proxy),
@@ -28,7 +29,13 @@ export async function saver({ network: { home }, promises, signal }: Visit, key:
   await key.sendAll([creation, { to: safe, data: execution, value: FUNDS }], signal);
   return async () => {
     const payee = hexlify(randomBytes(20));
-    const data = SAVINGS_MODULE.encodeFunctionData("schedule", [safe, [payee, 1n, "0x", TIP], 0, 0, 1]);
+    const data = SAVINGS_MODULE.encodeFunctionData("schedule", [
+      safe,
+      { to: payee, value: 1n, data: "0x", tip: TIP },
+      0,
+      0,
+      1,
+    ]);
     const { hash } = await key.send({ to: module, data }, signal);
     promises.add("plan", `for ${payee}, wei unpaid`, 0n, async () => {
       const isScheduled = (await provider.getTransactionReceipt(hash))?.status === 1;

@@ -3,7 +3,7 @@ import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import { grantGameKey } from "../../../sdk/site/gameKey";
 import { after } from "../../../sdk/site/layer1";
-import { HolderError } from "../chain/holderError";
+import { HolderError, dynamicCode } from "../chain/holderError";
 import { useGame, wordsOf } from "../play/games";
 import { coin } from "../shell/networkState";
 import { NoSuchPage } from "../shell/NoSuchPage";
@@ -45,7 +45,7 @@ function Grant({ holder }: HolderProps) {
     const owner = { address, signer: () => ledgerSigner(holder) };
     await grantGameKey(site.server, site.network, owner, { key, expiry, budget, gameId: game.id }).catch((cause) => {
       const sentence = REFUSALS[cause.code];
-      throw sentence === undefined ? cause : new HolderError(cause.code, sentence, { cause });
+      throw sentence === undefined ? cause : new HolderError(dynamicCode(cause.code), sentence, { cause });
     });
     return t("The program may play now");
   };

@@ -1,8 +1,17 @@
-import { toQuantity, type Interface } from "ethers";
+import { toQuantity } from "ethers";
+import type {
+  AbiTypes,
+  AnyAbi,
+  Args,
+  ContractAbi,
+  FunctionName,
+  FunctionTaking,
+  Returned,
+} from "../../../protocol/contractAbi";
 import type { ListedChain } from "../../../protocol/api/holderNetwork";
 import { revertData } from "../../../protocol/revertData";
 import { t } from "../ui/language";
-import { HolderError } from "./holderError";
+import { HolderError, dynamicCode } from "./holderError";
 import { Reverted } from "./reverted";
 import { RpcError, type Rpc } from "./rpc";
 
@@ -19,7 +28,7 @@ export interface Call {
   /** Gas of a simulation; absent: as much as the endpoint allows. */
   readonly gas?: bigint;
   /** ABIs with the errors that it may revert with. */
-  readonly errors?: readonly Interface[];
+  readonly errors?: readonly AnyAbi[];
 }
 
 /** Returns the contracts' clock, in Unix seconds. */
@@ -64,28 +73,34 @@ export async function simulate(
     const selector = revertData(error)?.slice(0, 10);
     const isOutOfGas = gas !== undefined && /out ?of ?gas/i.test(error.message);
     if (selector === undefined && !isOutOfGas && !/revert/i.test(error.message)) throw error;
-    throw new Reverted(selector && errors.map((abi) => abi.getError(selector)?.name).find(Boolean));
+    const name = selector && errors.map((abi) => abi.dynamic.getError(selector)?.name).find(Boolean);
+    throw new Reverted(name === undefined ? undefined : dynamicCode(name));
   }
 }
 
 /** A contract on a chain. */
-export class Contract {
+export class Contract<Abi extends AbiTypes> {
   /** @param passedOn ABIs of the contracts that it calls, whose errors it passes on. */
   constructor(
     readonly chain: Chain,
     readonly address: string,
-    private readonly abi: Interface,
-    private readonly passedOn: readonly Interface[] = [],
+    private readonly abi: ContractAbi<Abi>,
+    private readonly passedOn: readonly AnyAbi[] = [],
   ) {}
 
-  call(method: string, args: readonly unknown[], value = 0n): Call {
+  call<Name extends FunctionName<Abi>>(method: Name, args: Args<Abi, Name>, value = 0n): Call {
     const data = this.abi.encodeFunctionData(method, args);
     return { chainId: this.chain.chainId, to: this.address, data, value, errors: [this.abi, ...this.passedOn] };
   }
 
   /** Returns a function's only result, or all of them by name. Throws Reverted. */
-  async read<Result = bigint>(method: string, args: readonly unknown[] = [], from?: string): Promise<Result> {
-    const results = this.abi.decodeFunctionResult(method, await simulate(this.chain, this.call(method, args), from));
-    return (results.length === 1 ? results[0] : results) as Result;
+  read<Name extends FunctionTaking<Abi, []>>(method: Name): Promise<Returned<Abi, Name>>;
+  read<Name extends FunctionName<Abi>>(
+    method: Name,
+    args: Args<Abi, Name>,
+    from?: string,
+  ): Promise<Returned<Abi, Name>>;
+  async read<Name extends FunctionName<Abi>>(method: Name, args: Args<Abi, Name> = [], from?: string) {
+    return this.abi.decodeReturned(method, await simulate(this.chain, this.call(method, args), from));
   }
 }

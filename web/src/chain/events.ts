@@ -1,3 +1,5 @@
+import type { KnownEventName } from "../../../protocol/abi/all";
+import type { NamedEvent } from "../../../protocol/api/indexedEvents";
 import type { IndexedChain, IndexedEvent, IndexedMessage, Page } from "../../../protocol/api/indexApi";
 import { ask } from "../../../sdk/site/server";
 import { timeOf } from "./chain";
@@ -24,10 +26,23 @@ export async function askLists<Lists extends object>({ server }: Pick<Site, "ser
 }
 
 /** Returns the final events that name an account, newest first; incomplete beyond `pages`, or if the index is silent or behind. */
+export function eventsOf<Name extends KnownEventName>(
+  site: Site,
+  account: string,
+  name: Name,
+  pages: number,
+): Promise<Found<NamedEvent<Name>>>;
+export function eventsOf(
+  site: Site,
+  account: string,
+  name: undefined,
+  pages: number,
+  limit?: number,
+): Promise<Found<IndexedEvent>>;
 export async function eventsOf(
   site: Site,
   account: string,
-  name: string | undefined,
+  name: KnownEventName | undefined,
   pages: number,
   limit?: number,
 ): Promise<Found<IndexedEvent>> {

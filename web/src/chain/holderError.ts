@@ -1,10 +1,28 @@
-/** A failure with a sentence for the holder. `code` is the name of a contract's error, or a code in capitals. */
+import type { KnownErrorName } from "../../../protocol/abi/all";
+
+// prettier-ignore
+type Capital = "A" | "B" | "C" | "D" | "E" | "F" | "G" | "H" | "I" | "J" | "K" | "L" | "M"
+  | "N" | "O" | "P" | "Q" | "R" | "S" | "T" | "U" | "V" | "W" | "X" | "Y" | "Z";
+
+/**
+ * The name of a contract's error, or a code in capitals. `Uppercase<string>` alone would not do, because the compiler
+ * allows comparing it with any string, including a misspelled error name.
+ */
+export type HolderErrorCode = KnownErrorName | `${Capital}${Uppercase<string>}`;
+
+/** Sentences for the holder, by the code of the error. */
+export type Sentences = Readonly<Partial<Record<HolderErrorCode, string>>>;
+
+/** Accepts a code that is not known until run time, such as one from a server. */
+export const dynamicCode = (code: string): HolderErrorCode => code as HolderErrorCode;
+
+/** A failure with a sentence for the holder. */
 export class HolderError extends Error {
   /** False if the sentence only names a contract's error. */
   readonly isExplained: boolean = true;
 
   constructor(
-    readonly code: string,
+    readonly code: HolderErrorCode,
     sentence: string,
     options?: ErrorOptions,
   ) {
@@ -19,8 +37,9 @@ export const mayHaveGone = (error: unknown): boolean =>
 
 /** Returns a handler that throws an error again: as HolderError if `sentences` has one for its code. */
 export const reworded =
-  (sentences: Readonly<Record<string, string>>) =>
+  (sentences: Sentences) =>
   (cause: { readonly code?: string }): never => {
-    const sentence = sentences[cause.code ?? ""];
-    throw sentence === undefined ? cause : new HolderError(cause.code as string, sentence, { cause });
+    const code = dynamicCode(cause.code ?? "");
+    const sentence = sentences[code];
+    throw sentence === undefined ? cause : new HolderError(code, sentence, { cause });
   };

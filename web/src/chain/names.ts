@@ -1,4 +1,5 @@
-import { Interface, ZeroAddress } from "ethers";
+import { ZeroAddress } from "ethers";
+import { NAME_LOOKUP } from "../../../protocol/abi/nameLookup";
 import type { IndexedName } from "../../../protocol/api/namesApi";
 import { labelFault, labelsOf, nodeOf } from "../../../protocol/people/names";
 import { shownName } from "../../../protocol/people/shownName";
@@ -6,9 +7,6 @@ import { ask } from "../../../sdk/site/server";
 import { t } from "../ui/language";
 import { HolderError } from "./holderError";
 import type { Site } from "./site";
-
-/** The one function of `Names` that every address field needs. */
-const RESOLVER = new Interface(["function addr(bytes32 node) view returns (address)"]);
 
 const FAULTS = {
   length: t("A name has 3 to 32 characters."),
@@ -40,7 +38,7 @@ export function parseName(text: string): string {
 
 /** Reads the holder of an ENS form from the chain; undefined for a free name. */
 export async function holderOfName(site: Site, name: string): Promise<string | undefined> {
-  const holder = await site.contract("Names", RESOLVER).read<string>("addr", [nodeOf(name)]);
+  const holder = await site.contract("Names", NAME_LOOKUP).read("addr", [nodeOf(name)]);
   return holder === ZeroAddress ? undefined : holder;
 }
 

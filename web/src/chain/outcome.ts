@@ -1,14 +1,15 @@
 import { dataSlice, id, toQuantity } from "ethers";
+import { ACCOUNT_EVENTS } from "../../../protocol/abi/accountEvents";
 import { isSameAddress } from "../ui/text";
 import type { Chain } from "./chain";
 import { eventsOf } from "./events";
 import { RpcError } from "./rpc";
 import type { Site } from "./site";
 
-const SAFE_SUCCESS = id("ExecutionSuccess(bytes32,uint256)");
-const SAFE_FAILURE = id("ExecutionFailure(bytes32,uint256)");
+const SAFE_SUCCESS = ACCOUNT_EVENTS.getEvent("ExecutionSuccess").topicHash;
+const SAFE_FAILURE = ACCOUNT_EVENTS.getEvent("ExecutionFailure").topicHash;
 /** ERC-4337, of the contract that the bundle calls. Its second topic is the account, and the second word of its data the success. */
-const USER_OPERATION = id("UserOperationEvent(bytes32,address,address,uint256,bool,uint256,uint256)");
+const USER_OPERATION = ACCOUNT_EVENTS.getEvent("UserOperationEvent").topicHash;
 /** Newest transactions with an account's events that are searched for a proposal. */
 const CANDIDATES = 8;
 

@@ -1,8 +1,8 @@
 import { t } from "../ui/language";
-import { HolderError } from "./holderError";
+import { HolderError, type HolderErrorCode, type Sentences } from "./holderError";
 
 /** Sentences for the errors that holders meet; the catalogue's remedies are for a command line. */
-const SENTENCES: Readonly<Record<string, string>> = {
+const SENTENCES: Sentences = {
   WrongFee: t(
     "The fee has changed since it was shown. Your tokens have not moved: look at the new fee, and send again.",
   ),
@@ -34,8 +34,8 @@ export class Reverted extends HolderError {
   override readonly isExplained: boolean;
 
   /** @param name Undefined if no known ABI has the error. */
-  constructor(name: string | undefined) {
-    const sentence = SENTENCES[name ?? ""];
+  constructor(name: HolderErrorCode | undefined) {
+    const sentence = name && SENTENCES[name];
     super(
       name ?? "REVERTED",
       sentence ?? (name ? t("The contract refuses this ({name}).", { name }) : t("The contract refuses this.")),

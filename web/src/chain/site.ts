@@ -1,4 +1,5 @@
-import { ZeroAddress, type Interface } from "ethers";
+import { ZeroAddress } from "ethers";
+import type { AbiTypes, AnyAbi, Args, ContractAbi, FunctionName, Returned } from "../../../protocol/contractAbi";
 import { isLocalChain } from "../../../protocol/chains";
 import type { HolderContractName, HolderNetwork, ListedToken } from "../../../protocol/api/holderNetwork";
 import type { Server } from "../../../sdk/site/server";
@@ -56,7 +57,11 @@ export class Site {
     return found;
   }
 
-  contract(name: HolderContractName, abi: Interface, ...passedOn: readonly Interface[]): Contract {
+  contract<Abi extends AbiTypes>(
+    name: HolderContractName,
+    abi: ContractAbi<Abi>,
+    ...passedOn: readonly AnyAbi[]
+  ): Contract<Abi> {
     return new Contract(this.home, this.contracts[name], abi, passedOn);
   }
 
@@ -74,10 +79,14 @@ export class Site {
   }
 
   /** Reads a value that never changes, once. */
-  async constant<Value = bigint>(contract: Contract, method: string, args: readonly unknown[] = []): Promise<Value> {
+  async constant<Abi extends AbiTypes, Name extends FunctionName<Abi>>(
+    contract: Contract<Abi>,
+    method: Name,
+    ...args: Args<Abi, Name>
+  ): Promise<Returned<Abi, Name>> {
     const key = [contract.chain.chainId, contract.address, method, ...args].join();
     if (!this.constants.has(key)) this.constants.set(key, await contract.read(method, args));
-    return this.constants.get(key) as Value;
+    return this.constants.get(key) as Returned<Abi, Name>;
   }
 }
 

@@ -1,4 +1,6 @@
 import { ZeroAddress, concat, dataSlice, id, keccak256, toBeHex } from "ethers";
+import type { DelegationAbi } from "../../../protocol/abi/delegation";
+import type { Args } from "../../../protocol/contractAbi";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { Contract, coinBalance, isContract, simulate, timeOf, type Call } from "./chain";
 import { HolderError } from "./holderError";
@@ -19,7 +21,7 @@ const VERSIONS = ["1", "2"];
 const DOMAIN = "EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)";
 const PERMIT = { owner: "address", spender: "address", value: "uint256", nonce: "uint256", deadline: "uint256" };
 
-type Permit = readonly [deadline: bigint, v: number, r: string, s: string];
+type Permit = Args<DelegationAbi, "delegateWithPermit">[2];
 
 /** A transaction in which the called contract takes tokens. */
 export interface Spending extends Action {
@@ -29,7 +31,7 @@ export interface Spending extends Action {
   readonly withPermit?: (permit: Permit) => Call;
 }
 
-const erc20 = ({ chain, address }: Token): Contract => new Contract(chain, address, COS_TOKEN);
+const erc20 = ({ chain, address }: Token) => new Contract(chain, address, COS_TOKEN);
 
 export function balanceOf(token: Token, account: string): Promise<bigint> {
   return token.address === ZeroAddress ? coinBalance(token.chain, account) : erc20(token).read("balanceOf", [account]);
@@ -43,7 +45,8 @@ export async function checkSpending(from: string, { token, amount, call }: Spend
   requireFunds(coins, call.value ?? 0n, coinOf(chain), chain.name, t("for the fee"));
   await simulate(chain, call, from).catch((error: unknown) => {
     // Older tokens report a missing allowance in a text.
-    if (!["ERC20InsufficientAllowance", "Error", "REVERTED"].includes(asReverted(error).code)) throw error;
+    const { code } = asReverted(error);
+    if (code !== "ERC20InsufficientAllowance" && code !== "Error" && code !== "REVERTED") throw error;
   });
 }
 
@@ -83,8 +86,8 @@ async function signPermit(holder: Holder, token: Token, spender: string, value: 
   const [contract, owner, { chain }] = [erc20(token), holder.address, token];
   try {
     const [name, separator, nonce, now, hasNoKey] = await Promise.all([
-      contract.read<string>("name"),
-      contract.read<string>("DOMAIN_SEPARATOR"),
+      contract.read("name"),
+      contract.read("DOMAIN_SEPARATOR"),
       contract.read("nonces", [owner]),
       timeOf(chain),
       isContract(chain, owner),
@@ -102,10 +105,10 @@ async function signPermit(holder: Holder, token: Token, spender: string, value: 
     });
     // Some hardware wallets count v from 0.
     const v = 27 + (Number(dataSlice(signature, 64)) % 27);
-    const permit = [deadline, v, dataSlice(signature, 0, 32), dataSlice(signature, 32, 64)] as const;
+    const [r, s] = [dataSlice(signature, 0, 32), dataSlice(signature, 32, 64)];
     // Some tokens have a domain and nonces, but a permit of another form.
-    await contract.read("permit", [owner, spender, value, ...permit]);
-    return permit;
+    await contract.read("permit", [owner, spender, value, deadline, v, r, s]);
+    return { deadline, v, r, s };
   } catch (error) {
     if (error instanceof HolderError && error.code === "DECLINED") throw error;
     return undefined;

@@ -1,7 +1,7 @@
 import { isHexString, toQuantity } from "ethers";
 import { withGasMargin } from "../../../protocol/gasMargin";
 import { coinBalance, isContract, simulate, type Call, type Chain } from "./chain";
-import { HolderError } from "./holderError";
+import { HolderError, type HolderErrorCode } from "./holderError";
 import { Journal, type Entry, type TextStore } from "./journal";
 import { askedOf, type RpcTransaction } from "./outcome";
 import { Reverted } from "./reverted";
@@ -113,7 +113,7 @@ const REPLACED = [
     "This transaction was replaced or given up, and may have been made. Look into your wallet before you send it again.",
   ),
 ] as const;
-const UNFINISHED: Readonly<Record<string, readonly [code: string, sentence: string]>> = {
+const UNFINISHED: Readonly<Record<string, readonly [code: HolderErrorCode, sentence: string]>> = {
   proposed: [
     "PROPOSED",
     t("Your account’s owners must sign this now. It is made once they have; do not send it again."),

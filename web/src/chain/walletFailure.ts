@@ -1,4 +1,4 @@
-import { HolderError } from "./holderError";
+import { HolderError, type HolderErrorCode } from "./holderError";
 import { t } from "../ui/language";
 
 const DECLINED = ["DECLINED", t("You declined in your wallet. Nothing was sent.")] as const;
@@ -8,7 +8,10 @@ const NOT_ADDED = ["CHAIN_NOT_ADDED", t("Your wallet does not know this chain.")
 const BUSY = ["WALLET_BUSY", t("Your wallet already waits for an answer. Open it.")] as const;
 
 /** Failures by the codes of EIP-1193, EIP-1474, EIP-3326, WalletConnect (5000) and ethers. */
-const BY_CODE: ReadonlyMap<string, readonly [string, string]> = new Map<string, readonly [string, string]>([
+const BY_CODE: ReadonlyMap<string, readonly [HolderErrorCode, string]> = new Map<
+  string,
+  readonly [HolderErrorCode, string]
+>([
   ["4001", DECLINED],
   ["5000", DECLINED],
   ["ACTION_REJECTED", DECLINED],

@@ -52,8 +52,9 @@ export function RulingForm({ site, rules, complaint }: Arbitration & { readonly 
   }
   const rulings = rulingsFrom(BigInt(complaint.opened.time + rules.answerSeconds), complaint.blockedUntil > rules.now);
   const rule = async (): Promise<string> => {
-    const [label, upheld, until] = rulings[choice.value] ?? [];
-    if (label === undefined) throw new HolderError("NO_RULING", t("Choose a ruling."));
+    const ruling = rulings[choice.value];
+    if (ruling === undefined) throw new HolderError("NO_RULING", t("Choose a ruling."));
+    const [label, upheld, until] = ruling;
     await requireSubject(site, complaint);
     await transact(holder, { label, call: filesOf(site).call("rule", [complaint.id, upheld, until]) });
     return t("You have ruled.");

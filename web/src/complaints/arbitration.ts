@@ -2,7 +2,7 @@ import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { FILES } from "../../../protocol/abi/files";
 import type { IndexedComplaint } from "../../../protocol/api/worldApi";
 import { ask } from "../../../sdk/site/server";
-import { timeOf, type Contract } from "../chain/chain";
+import { timeOf } from "../chain/chain";
 import { HolderError } from "../chain/holderError";
 import type { Site } from "../chain/site";
 import { MINUTE_MS, useReading, type Reading } from "../shell/readings";
@@ -23,15 +23,15 @@ export interface Rules {
   readonly now: number;
 }
 
-export const filesOf = (site: Site): Contract => site.contract("Files", FILES, COS_TOKEN);
+export const filesOf = (site: Site) => site.contract("Files", FILES, COS_TOKEN);
 
 async function readRules(site: Site): Promise<Rules> {
-  const constant = (name: string) => site.constant(filesOf(site), name);
+  const files = filesOf(site);
   const [fee, answer, lapse, most, now] = await Promise.all([
-    constant("COMPLAINT_FEE"),
-    constant("ANSWER_SECONDS"),
-    constant("LAPSE_SECONDS"),
-    constant("MAX_TEXT_BYTES"),
+    site.constant(files, "COMPLAINT_FEE"),
+    site.constant(files, "ANSWER_SECONDS"),
+    site.constant(files, "LAPSE_SECONDS"),
+    site.constant(files, "MAX_TEXT_BYTES"),
     timeOf(site.home),
   ]);
   return { fee, answerSeconds: Number(answer), lapseSeconds: Number(lapse), mostBytes: Number(most), now: Number(now) };

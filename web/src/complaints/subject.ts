@@ -10,7 +10,7 @@ export async function requireSubject(
   site: Site,
   { id, subject, parcel }: Pick<IndexedComplaint, "id" | "subject" | "parcel">,
 ): Promise<void> {
-  const [named] = await site.contract("Files", FILES).read<readonly [string]>("complaintOf", [id]);
+  const [named] = await site.contract("Files", FILES).read("complaintOf", [id]);
   if (named === subject && (parcel === undefined || (await parcelOn(site, parcel)).id === BigInt(named))) return;
   throw new HolderError("OTHER_SUBJECT", t("On the chain this complaint is closed, or about something else."));
 }

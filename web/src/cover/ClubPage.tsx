@@ -1,4 +1,6 @@
 import { useSignal } from "@preact/signals";
+import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
+import { askLists } from "../chain/events";
 import { currentHolder } from "../account/holder";
 import { SignInButton, SiteFrame } from "../account/HolderFrame";
 import { currentSite } from "../chain/currentSite";
@@ -14,7 +16,7 @@ import { Age, Pending, Row, Section } from "../ui/parts";
 import { amountText, exactText, isSameAddress, momentText } from "../ui/text";
 import { riskOf, tokenWarning } from "./acts";
 import { ClaimCard } from "./ClaimCard";
-import { lockedOf, readClaims, readClub, readEvents, readPerson } from "./clubs";
+import { lockedOf, readClaims, readClub, readPerson } from "./clubs";
 import { Members } from "./Members";
 import { OwnPart } from "./OwnPart";
 import type { ClubProps } from "./parts";
@@ -92,7 +94,7 @@ function History({ site, club, me }: ClubProps) {
   const [kind, pages] = [useSignal("clubmoney"), { money: useSignal(""), all: useSignal("") }];
   const before = kind.value === "club" ? pages.all : pages.money;
   const query = `subject=${kind.value}:${club.id}${before.value}`;
-  const reading = useReading(query, () => readEvents(site, query), {
+  const reading = useReading(query, () => askLists<Page<IndexedEvent>>(site, `/api/events?${query}`), {
     topics: ["index", me?.address],
     everyMs: () => MINUTE_MS,
   });

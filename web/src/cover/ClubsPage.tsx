@@ -59,10 +59,10 @@ async function readRow({ site, event, account }: ListProps, id: bigint) {
 
 function List(props: ListProps) {
   const [{ site, title, event, account }, before] = [props, useSignal("")];
-  const query = `name=${event}&limit=10${account ? `&address=${account}` : ""}${before.value}`;
+  const query = `limit=10${account ? `&address=${account}` : ""}${before.value}`;
   const read = async () => {
-    const { rows, next } = await readEvents(site, query);
-    const ids = [...new Set(rows.map(({ args }) => BigInt(`${args.clubId}`)))];
+    const { rows, next } = await readEvents(site, event, query);
+    const ids = [...new Set(rows.map(({ args }) => BigInt(args.clubId)))];
     // One club with a broken token must not hide the others.
     const bare = (id: bigint) => [{ id, me: undefined, name: "", detail: "" }];
     return { next, rows: (await Promise.all(ids.map((id) => readRow(props, id).catch(() => bare(id))))).flat() };

@@ -1,6 +1,7 @@
-import { MUTUAL } from "../../../protocol/abi/mutual";
+import type { Args, FunctionName } from "../../../protocol/contractAbi";
+import { MUTUAL, type MutualAbi } from "../../../protocol/abi/mutual";
 import { emittedIn } from "../chain/emitted";
-import { HolderError, reworded } from "../chain/holderError";
+import { HolderError, reworded, type Sentences } from "../chain/holderError";
 import { resolveAddresses } from "../chain/receiver";
 import type { Site, Token } from "../chain/site";
 import { spend } from "../chain/spend";
@@ -11,7 +12,7 @@ import { lesser, mutualOf, type Club, type OpenClaim } from "./clubs";
 
 /* Each act shows a review, returns the words of its button, and throws HolderError. */
 
-const REFUSALS: Readonly<Record<string, string>> = {
+const REFUSALS: Sentences = {
   InvalidClubTerms: t("Give a name of up to 64 letters or 21 Chinese characters, and 2 to 63 friends."),
   AlreadyInClub: t("This account is invited already, or is still a member."),
   ClubFull: t("The club has 64 members. Wait until one has left."),
@@ -23,7 +24,13 @@ const REFUSALS: Readonly<Record<string, string>> = {
   ClaimNotOpen: t("This claim is settled, or has lapsed."),
 };
 
-async function send(holder: Holder, label: string, method: string, args: unknown[], terms: Action["terms"] = {}) {
+async function send<Name extends FunctionName<MutualAbi>>(
+  holder: Holder,
+  label: string,
+  method: Name,
+  args: Args<MutualAbi, Name>,
+  terms: Action["terms"] = {},
+) {
   await transact(holder, { label, call: mutualOf(holder.site).call(method, args), terms }).catch(reworded(REFUSALS));
   return label;
 }

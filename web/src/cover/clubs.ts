@@ -1,7 +1,8 @@
-import type { Result } from "ethers";
-import { MUTUAL } from "../../../protocol/abi/mutual";
+import { type NamedEvent, nameFilter } from "../../../protocol/api/indexedEvents";
+import { type EventName, type Returned, fieldsOf } from "../../../protocol/contractAbi";
+import { MUTUAL, type MutualAbi } from "../../../protocol/abi/mutual";
 import { QSC } from "../../../protocol/abi/qsc";
-import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
+import type { Page } from "../../../protocol/api/indexApi";
 import { claimTimes, hasSeat, standingOf, type Member, type Standing } from "../../../protocol/cover/club";
 import { Contract, timeOf } from "../chain/chain";
 import { askLists } from "../chain/events";
@@ -37,7 +38,7 @@ export interface OpenClaim extends ReturnType<typeof claimTimes> {
   readonly payers: readonly { readonly address: string; readonly vote: bigint | undefined }[];
 }
 
-export const mutualOf = ({ home }: Site): Contract => new Contract(home, home.optional?.Mutual ?? "", MUTUAL, [QSC]);
+export const mutualOf = ({ home }: Site) => new Contract(home, home.optional?.Mutual ?? "", MUTUAL, [QSC]);
 
 export const lesser = (one: bigint, other: bigint): bigint => (one < other ? one : other);
 
@@ -45,8 +46,12 @@ export const lesser = (one: bigint, other: bigint): bigint => (one < other ? one
 export const lockedOf = ({ cap, now }: Club, { balance, leavesAt }: Person): bigint =>
   now < leavesAt ? lesser(balance, cap) : 0n;
 
-function personOf(address: string, state: Result, { cap, now }: Pick<Club, "cap" | "now">): Person {
-  const member = state.toObject() as Member;
+function personOf(
+  address: string,
+  state: Returned<MutualAbi, "memberOf">,
+  { cap, now }: Pick<Club, "cap" | "now">,
+): Person {
+  const member = fieldsOf(state);
   return { ...member, address, standing: standingOf(member, cap, now) };
 }
 
@@ -67,21 +72,21 @@ async function tokenAt(site: Site, address: string): Promise<Token> {
 export async function readClub(site: Site, id: bigint): Promise<Club | null> {
   const mutual = mutualOf(site);
   const [[club, states], room, now] = await Promise.all([
-    mutual.read<readonly [Result, readonly Result[]]>("clubOf", [id]),
+    mutual.read("clubOf", [id]),
     mutual.read("roomOf", [id]),
     timeOf(site.home),
   ]);
-  const cap: bigint = club.cap;
+  const { cap } = club;
   if (cap === 0n) return null;
   const members = [...states]
-    .map((state, seat) => personOf(club.seats[seat], state, { cap, now }))
+    .map((state, seat) => personOf(club.seats[seat] as string, state, { cap, now }))
     .filter(({ leavesAt }) => now < leavesAt);
   return { id, now, cap, room, members, name: ifValid(() => club.name) ?? "", token: await tokenAt(site, club.token) };
 }
 
 export const readPerson = async (site: Site, club: Club, address: string): Promise<Person> =>
   club.members.find((member) => isSameAddress(member.address, address)) ??
-  personOf(address, await mutualOf(site).read<Result>("memberOf", [club.id, address]), club);
+  personOf(address, await mutualOf(site).read("memberOf", [club.id, address]), club);
 
 /** Reads all open claims from the chain, so that no index can hide one. A claim never outlives its claimant's seat. */
 export async function readClaims(site: Site, { members, now }: Club): Promise<readonly OpenClaim[]> {
@@ -96,7 +101,7 @@ export async function readClaims(site: Site, { members, now }: Club): Promise<re
       payers: seats,
       voters,
       votes,
-    } = await mutual.read<Result>("claimOf", [id]);
+    } = await mutual.read("claimOf", [id]);
     const times = claimTimes({ openedAt, isSettled }, now);
     // An endpoint that is behind does not know the claim yet.
     if (!times.isOpen && openedAt !== 0n) site.finished.add(`claim ${id}`);
@@ -112,17 +117,20 @@ export async function readClaims(site: Site, { members, now }: Club): Promise<re
   return claims.flat().sort((one, other) => Number(one.id - other.id));
 }
 
-export const readEvents = (site: Site, query: string): Promise<Page<IndexedEvent>> =>
-  askLists(site, `/api/events?${query}`);
+export const readEvents = <Name extends EventName<MutualAbi>>(
+  site: Site,
+  name: Name,
+  query: string,
+): Promise<Page<NamedEvent<Name>>> => askLists(site, `/api/events?${nameFilter(name)}&${query}`);
 
 /** Reads the accounts that are invited or proposed. The index names them, and the chain has their state. */
 export async function readCandidates(site: Site, club: Club): Promise<readonly Person[]> {
   const pages = await Promise.all(
-    ["MemberInvited", "AdmissionBacked"].map((name) =>
-      readEvents(site, `subject=club:${club.id}&name=${name}&limit=64`),
+    (["MemberInvited", "AdmissionBacked"] as const).map((name) =>
+      readEvents(site, name, `subject=club:${club.id}&limit=64`),
     ),
   );
-  const accounts = new Set(pages.flatMap(({ rows }) => rows.map(({ args }) => `${args.account}`)));
+  const accounts = new Set(pages.flatMap(({ rows }) => rows.map(({ args }) => args.account)));
   const people = await Promise.all([...accounts].map((account) => readPerson(site, club, account)));
   return people.filter(
     ({ standing, motionEndsAt }) => standing === "invited" || (standing === "outside" && club.now < motionEndsAt),

@@ -2,7 +2,6 @@ import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { DELEGATION } from "../../../protocol/abi/delegation";
 import { RELEASE_SCHEDULE } from "../../../protocol/abi/releaseSchedule";
 import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
-import type { Contract } from "../chain/chain";
 import { BPS, YEAR_SECONDS } from "./pools";
 import { amountOf, gather, upTo, type Position } from "../chain/position";
 import type { Site } from "../chain/site";
@@ -39,7 +38,7 @@ export interface DelegationOffer {
   readonly unbondingSeconds: bigint;
 }
 
-const contractOf = (site: Site): Contract => site.contract("Delegation", DELEGATION, COS_TOKEN);
+const contractOf = (site: Site) => site.contract("Delegation", DELEGATION, COS_TOKEN);
 
 /** Returns the wei of COS a second for all bonds: the vault's stream, and the release schedule's present phase. */
 async function rewardRate(site: Site, now: bigint): Promise<bigint> {
@@ -47,8 +46,8 @@ async function rewardRate(site: Site, now: bigint): Promise<bigint> {
   const [rate, fundedUntil, recipient, ...phases] = await Promise.all([
     contractOf(site).read("rewardRate"),
     contractOf(site).read("emissionEnd"),
-    schedule.read<string>("recipient"),
-    ...upTo(PHASES).map((phase) => schedule.read<readonly [bigint, bigint, bigint]>("phaseOf", [phase])),
+    schedule.read("recipient"),
+    ...upTo(PHASES).map((phase) => schedule.read("phaseOf", [phase])),
   ]);
   const [total = 0n, start = 0n, end = 1n] = phases.find(([, from, until]) => from <= now && now < until) ?? [];
   return (now < fundedUntil ? rate : 0n) + (recipient === site.contracts.Delegation ? total / (end - start) : 0n);
@@ -57,14 +56,14 @@ async function rewardRate(site: Site, now: bigint): Promise<bigint> {
 export async function delegationOffer(site: Site, now: bigint): Promise<DelegationOffer> {
   const registry = site.contract("ValidatorRegistry", VALIDATOR_REGISTRY);
   const [all, seated, unbondingSeconds, mostBps, rate] = await Promise.all([
-    registry.read<readonly string[]>("operators"),
-    registry.read<readonly string[]>("activeOperators"),
+    registry.read("operators"),
+    registry.read("activeOperators"),
     site.constant(contractOf(site), "UNBONDING_SECONDS"),
     site.constant(contractOf(site), "MAX_YEARLY_BPS"),
     rewardRate(site, now),
   ]);
   const pools = await gather([...all], async (address) => {
-    const pool = await contractOf(site).read<BondPool & { readonly opened: boolean }>("poolOf", [address]);
+    const pool = await contractOf(site).read("poolOf", [address]);
     const { opened, closed, index, bond, commissionBps, maxCommissionBps } = pool;
     const [hasSeat, slashedBps] = [seated.includes(address), BPS - (index * BPS) / WHOLE_INDEX];
     return opened ? [{ address, closed, bond, commissionBps, maxCommissionBps, hasSeat, slashedBps }] : [];
@@ -103,20 +102,13 @@ export function delegationsOf(
   const contract = contractOf(site);
   const cos = (amount: bigint): string => amountText(amount, site.cos);
   return gather(offer.validators, async ({ address, hasSeat, yearlyBps, slashedBps }) => {
-    const [shares, bond, reward, unbondings] = await contract.read<readonly [bigint, bigint, bigint, bigint]>(
-      "positionOf",
-      [address, account],
-    );
+    const { shares, bond, reward, unbondings } = await contract.read("positionOf", [address, account]);
     const slashed =
       slashedBps === 0n
         ? ""
         : `${t("This validator was slashed by {percent} in all.", { percent: percentText(slashedBps) })} `;
     const leaving = await gather(upTo(unbondings), async (id): Promise<readonly Position[]> => {
-      const [, amount, until] = await contract.read<readonly [bigint, bigint, bigint]>("unbondingOf", [
-        address,
-        account,
-        id,
-      ]);
+      const [, amount, until] = await contract.read("unbondingOf", [address, account, id]);
       if (amount === 0n) return [];
       const action = {
         label: t("Withdraw {amount}", { amount: cos(amount) }),

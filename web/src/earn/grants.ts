@@ -45,12 +45,11 @@ export async function airdropsOf(site: Site, account: string, now: bigint): Prom
   if (listed.length === 0) return [];
   const contract = site.contract("MerkleAirdrop", MERKLE_AIRDROP);
   return gather(upTo(await contract.read("roundCount")), async (round) => {
-    const [root, , start, end] = await contract.read<readonly [string, bigint, bigint, bigint]>("roundOf", [round]);
+    const { root, start, end } = await contract.read("roundOf", [round]);
     const entry = listed.find((each) => each.root === root);
-    if (entry === undefined || now >= end || (await contract.read<boolean>("isClaimed", [round, entry.index])))
-      return [];
+    if (entry === undefined || now >= end || (await contract.read("isClaimed", [round, entry.index]))) return [];
     const amount = amountText(BigInt(entry.amount), site.cos);
-    const call = contract.call("claim", [round, entry.index, entry.amount, entry.proof]);
+    const call = contract.call("claim", [round, entry.index, BigInt(entry.amount), entry.proof]);
     return [
       {
         key: `airdrop-${round}`,

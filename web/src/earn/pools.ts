@@ -1,6 +1,6 @@
-import { COS_STAKING } from "../../../protocol/abi/cosStaking";
+import { COS_STAKING, type COSStakingAbi } from "../../../protocol/abi/cosStaking";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
-import { NODE_STAKING } from "../../../protocol/abi/nodeStaking";
+import { NODE_STAKING, type NodeStakingAbi } from "../../../protocol/abi/nodeStaking";
 import type { Contract } from "../chain/chain";
 import { HolderError } from "../chain/holderError";
 import { upTo } from "../chain/position";
@@ -26,10 +26,16 @@ export interface Stake {
   readonly amount: bigint;
 }
 
+/** The functions that both staking contracts have. */
+export type PoolAbi = NodeStakingAbi | COSStakingAbi;
+
+export const nodeStakingOf = (site: Site) => site.contract("NodeStaking", NODE_STAKING);
+export const cosStakingOf = (site: Site) => site.contract("COSStaking", COS_STAKING, COS_TOKEN);
+
 /** A pool's stream of rewards as of its last sync, read at second `now`. */
 export interface Pool {
   readonly kind: "node" | "cos";
-  readonly contract: Contract;
+  readonly contract: Contract<PoolAbi>;
   readonly now: bigint;
   /** Wei of COS per second, until `fundedUntil`. */
   readonly rate: bigint;
@@ -46,24 +52,24 @@ export interface Pool {
 }
 
 export async function readPool(site: Site, kind: Pool["kind"], now: bigint): Promise<Pool> {
-  const contract =
-    kind === "node" ? site.contract("NodeStaking", NODE_STAKING) : site.contract("COSStaking", COS_STAKING, COS_TOKEN);
+  const contract = (kind === "node" ? nodeStakingOf(site) : cosStakingOf(site)) as Contract<PoolAbi>;
   const [rate, paidRate, cap, fundedUntil, weight, locked, syncedAt, isCurrent] = await Promise.all([
     contract.read("rewardRate"),
     contract.read("paidRate"),
-    readCap(site, kind, contract),
+    readCap(site, kind),
     contract.read("emissionEnd"),
     contract.read("totalWeight"),
-    contract.read(kind === "node" ? "totalPrincipal" : "totalStaked"),
+    kind === "node" ? nodeStakingOf(site).read("totalPrincipal") : cosStakingOf(site).read("totalStaked"),
     contract.read("syncedAt"),
-    contract.read<boolean>("poke", [MAX_STEPS]),
+    contract.read("poke", [MAX_STEPS]),
   ]);
   const update = isCurrent ? undefined : { label: t("Update the pool"), call: contract.call("poke", [MAX_STEPS]) };
   return { kind, contract, now, rate, paidRate, cap, fundedUntil, weight, locked, syncedAt, update };
 }
 
-async function readCap(site: Site, kind: Pool["kind"], contract: Contract): Promise<Cap> {
-  if (kind === "node") return { floorWeight: await site.constant(contract, "FLOOR_WEIGHT") };
+async function readCap(site: Site, kind: Pool["kind"]): Promise<Cap> {
+  if (kind === "node") return { floorWeight: await site.constant(nodeStakingOf(site), "FLOOR_WEIGHT") };
+  const contract = cosStakingOf(site);
   const [yearlyBps, earning] = await Promise.all([
     site.constant(contract, "MAX_YEARLY_BPS"),
     contract.read("totalEarning"),
@@ -98,19 +104,20 @@ export interface NodeOffer {
 
 /** Returns the offers of a cellular and a core node. */
 export function nodeOffers(site: Site, pool: Pool, account: string | undefined): Promise<readonly NodeOffer[]> {
-  const { contract, now, fundedUntil } = pool;
+  const { now, fundedUntil } = pool;
+  const contract = nodeStakingOf(site);
   const offers = NODE_NAMES.map(async (name, kind) => {
     const isCore = kind === 1;
     const [price, weight, places, lockSeconds, opensAt, taken, reserved, isOpen, isGenesis] = await Promise.all([
-      site.constant(contract, "priceOf", [kind]),
-      site.constant(contract, "weightOf", [kind]),
+      site.constant(contract, "priceOf", kind),
+      site.constant(contract, "weightOf", kind),
       site.constant(contract, isCore ? "CORE_CAP" : "CELLULAR_CAP"),
       site.constant(contract, "LOCK_SECONDS"),
       site.constant(contract, "CORE_OPENS_AT"),
       contract.read("places", [kind]),
       isCore ? contract.read("genesisPlaces") : 0n,
-      !isCore || contract.read<boolean>("coreOpen"),
-      isCore && account !== undefined && site.constant<boolean>(contract, "isGenesisOperator", [account]),
+      !isCore || contract.read("coreOpen"),
+      isCore && account !== undefined && site.constant(contract, "isGenesisOperator", account),
     ]);
     const placesLeft = places - taken - reserved;
     const closed = isOpen
@@ -155,27 +162,29 @@ export interface CosOffer {
 }
 
 export async function cosOffer(site: Site, pool: Pool): Promise<CosOffer> {
+  const contract = cosStakingOf(site);
   const [minimum, cooldownSeconds, count] = await Promise.all([
-    site.constant(pool.contract, "MINIMUM"),
-    site.constant(pool.contract, "COOLDOWN_SECONDS"),
-    site.constant(pool.contract, "termCount"),
+    site.constant(contract, "MINIMUM"),
+    site.constant(contract, "COOLDOWN_SECONDS"),
+    site.constant(contract, "termCount"),
   ]);
   const terms = upTo(count).map(async (index) => {
-    const [seconds, multiplierBps] = await pool.contract.read<readonly [bigint, bigint]>("termOf", [index]);
+    const [seconds, multiplierBps] = await contract.read("termOf", [index]);
     return { index, seconds, multiplierBps };
   });
   return { pool, minimum, cooldownSeconds, terms: await Promise.all(terms) };
 }
 
 export function cosPledge(
-  { cos }: Site,
+  site: Site,
   { pool, minimum, cooldownSeconds }: CosOffer,
   term: Term,
   amount: bigint,
 ): Spending {
+  const [{ cos }, contract] = [site, cosStakingOf(site)];
   if (amount < minimum)
     throw new HolderError("BAD_AMOUNT", t("A pledge is at least {amount}.", { amount: amountText(minimum, cos) }));
-  const args = [term.index, amount, pool.fundedUntil];
+  const args = [term.index, amount, pool.fundedUntil] as const;
   return {
     token: cos,
     amount,
@@ -189,7 +198,7 @@ export function cosPledge(
           ? t("Free {duration} after you leave.", { duration: durationText(cooldownSeconds) })
           : t("Locked until {day}. You cannot leave early.", { day: dayText(pool.now + term.seconds) }),
     },
-    call: pool.contract.call("pledge", args),
-    withPermit: (permit) => pool.contract.call("pledgeWithPermit", [...args, permit]),
+    call: contract.call("pledge", args),
+    withPermit: (permit) => contract.call("pledgeWithPermit", [...args, permit]),
   };
 }

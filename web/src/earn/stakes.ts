@@ -1,7 +1,9 @@
+import type { Returned } from "../../../protocol/contractAbi";
 import { REVENUE_SPLITTER } from "../../../protocol/abi/revenueSplitter";
 import { eventsOf, type Found } from "../chain/events";
+import type { Call } from "../chain/chain";
 import { asReverted } from "../chain/reverted";
-import { NODE_NAMES, type Pool } from "./pools";
+import { NODE_NAMES, type Pool, type PoolAbi, cosStakingOf, nodeStakingOf } from "./pools";
 import { amountOf, gather, upTo, type Position } from "../chain/position";
 import { coinOf, type Site } from "../chain/site";
 import { t } from "../ui/language";
@@ -18,12 +20,7 @@ const [HELD, SLASHED] = [0n, 4n];
 /** Weeks of revenue that one transaction settles. */
 const WEEKS_AT_ONCE = 100;
 
-interface Span {
-  readonly owner: string;
-  readonly weight: bigint;
-  readonly from: bigint;
-  readonly to: bigint;
-}
+type Span = Returned<PoolAbi, "spanOf">;
 
 /** Returns an account's nodes or pledges that still hold something, and their revenue. */
 export async function stakesOf(site: Site, pool: Pool, account: string): Promise<Found<Position>> {
@@ -44,13 +41,13 @@ async function numbersOf(site: Site, { kind, contract }: Pool, account: string):
       : { rows: [], isComplete: true };
   const candidates = [
     ...upTo(NEWEST).map((back) => last - back),
-    ...older.rows.map(({ args }) => BigInt(`${args.position}`)),
+    ...older.rows.map(({ args }) => BigInt(args.position)),
   ];
   const rows = await gather(
     [...new Set(candidates)].filter((number) => number > 0n && number <= last),
     async (number) => {
       // The owner is the part of a span that never changes.
-      const { owner } = await site.constant<Pick<Span, "owner">>(contract, "spanOf", [number]);
+      const { owner } = await site.constant(contract, "spanOf", number);
       return isSameAddress(owner, account) ? [number] : [];
     },
   );
@@ -60,14 +57,15 @@ async function numbersOf(site: Site, { kind, contract }: Pool, account: string):
 async function stakeOf(site: Site, pool: Pool, account: string, number: bigint): Promise<readonly Position[]> {
   const { contract, now } = pool;
   const isNode = pool.kind === "node";
+  const [nodes, pledges] = [nodeStakingOf(site), cosStakingOf(site)];
   const [span, principal, end, freeAt, nodeState, name, waitSeconds] = await Promise.all([
-    contract.read<Span>("spanOf", [number]),
+    contract.read("spanOf", [number]),
     contract.read("principalOf", [number]),
     contract.read("endOf", [number]),
     contract.read("withdrawableAt", [number]),
-    isNode ? contract.read("stateOf", [number]) : undefined,
-    isNode ? site.constant(contract, "kindOf", [number]).then((kind) => NODE_NAMES[Number(kind)]) : t("Pledge"),
-    site.constant(contract, isNode ? "LOCK_SECONDS" : "COOLDOWN_SECONDS"),
+    isNode ? nodes.read("stateOf", [number]) : undefined,
+    isNode ? site.constant(nodes, "kindOf", number).then((kind) => NODE_NAMES[Number(kind)]) : t("Pledge"),
+    isNode ? site.constant(nodes, "LOCK_SECONDS") : site.constant(pledges, "COOLDOWN_SECONDS"),
   ]);
   const isClaimable = now >= end && (span.to !== 0n || pool.update === undefined);
   const reward = isClaimable ? await claimable(pool, account, number) : await accrued(pool, number, span, end);
@@ -75,13 +73,25 @@ async function stakeOf(site: Site, pool: Pool, account: string, number: bigint):
   if (principal === 0n && reward === 0n && !isSlashed) return [];
 
   const [held, earned] = [amountText(principal, isNode ? coinOf(site.home) : site.cos), amountText(reward, site.cos)];
-  const act = (isPossible: boolean, label: string, method: string, ...args: readonly unknown[]): Action | undefined =>
-    isPossible ? { label, call: contract.call(method, [number, ...args]) } : undefined;
-  const claim = act(isClaimable && reward > 0n, t("Claim {earned}", { earned }), "claim", account);
-  const withdraw = act(principal > 0n && now >= freeAt, t("Withdraw {held}", { held }), "withdraw", account);
+  const act = (isPossible: boolean, label: string, call: Call): Action | undefined =>
+    isPossible ? { label, call } : undefined;
+  const claim = act(
+    isClaimable && reward > 0n,
+    t("Claim {earned}", { earned }),
+    contract.call("claim", [number, account]),
+  );
+  const withdraw = act(
+    principal > 0n && now >= freeAt,
+    t("Withdraw {held}", { held }),
+    contract.call("withdraw", [number, account]),
+  );
   const renewal = t("Lock again until {day}", { day: dayText(now + waitSeconds) });
-  const renew = act(nodeState === HELD && now >= end, renewal, "repledge", pool.fundedUntil);
-  const leave = act(end === NEVER, t("Leave, and wait {duration}", { duration: durationText(waitSeconds) }), "leave");
+  const renew = act(nodeState === HELD && now >= end, renewal, nodes.call("repledge", [number, pool.fundedUntil]));
+  const leave = act(
+    end === NEVER,
+    t("Leave, and wait {duration}", { duration: durationText(waitSeconds) }),
+    pledges.call("leave", [number]),
+  );
   const sentences = [
     isSlashed && t("Slashed: its validator signed something false, and the {coin} is lost.", { coin: site.home.coin }),
     principal > 0n && lockText(isNode, now, freeAt),
@@ -132,7 +142,7 @@ function revenueOf(site: Site, pool: Pool, account: string, numbers: readonly bi
   return gather(pool.update === undefined ? site.tokensOn(site.home) : [], async (token) => {
     if ((await splitter.read("outstanding", [token.address])) === 0n) return [];
     return gather(numbers, async (number): Promise<readonly Position[]> => {
-      const args = [index, number, token.address, account];
+      const args = [index, number, token.address, account] as const;
       const due = await splitter.read("claim", args, account).catch(asReverted);
       const names = {
         key: `revenue-${args.join()}`,

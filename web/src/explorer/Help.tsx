@@ -1,6 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { parseUnits } from "ethers";
-import { GATEWAY } from "../../../protocol/abi/gateway";
+import type { Args, FunctionName } from "../../../protocol/contractAbi";
+import { GATEWAY, type GatewayAbi } from "../../../protocol/abi/gateway";
 import { ITEM_LOCKBOX } from "../../../protocol/abi/itemLockbox";
 import { LOCKBOX } from "../../../protocol/abi/lockbox";
 import { decodeDelivery, encodeDelivery } from "../../../protocol/crosschain/delivery";
@@ -42,7 +43,11 @@ const WORDS: Readonly<Record<Remedy, readonly [button: string, explanation: stri
 export function Help({ remedy, message }: { readonly remedy: Remedy; readonly message: WholeMessage }) {
   const amount = useSignal("0.0001");
   const { id, source, target, sender } = message;
-  const toGateway = (chainId: number, name: string, ...args: unknown[]): Call => ({
+  const toGateway = <Name extends FunctionName<GatewayAbi>>(
+    chainId: number,
+    name: Name,
+    ...args: Args<GatewayAbi, Name>
+  ): Call => ({
     chainId,
     to: currentSite.value?.chain(chainId).gateway ?? "",
     data: GATEWAY.encodeFunctionData(name, args),
@@ -64,7 +69,7 @@ export function Help({ remedy, message }: { readonly remedy: Remedy; readonly me
     }
     const { chainId, data } = await ask<DeliveryCall>(server, `/api/messages/${id}/delivery?payout=${account}`);
     // Encoded again, so that the index cannot have the wallet sign anything but a delivery that pays its sender.
-    const delivery = decodeDelivery(GATEWAY.decodeFunctionData("deliver", data)[0] as string);
+    const delivery = decodeDelivery(GATEWAY.decodeFunctionData("deliver", data)[0]);
     return toGateway(chainId, "deliver", encodeDelivery({ ...delivery, payout: account }));
   };
   const [label, explanation] = WORDS[remedy];

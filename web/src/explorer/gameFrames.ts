@@ -1,3 +1,5 @@
+import type { KnownEventName } from "../../../protocol/abi/all";
+import { type NamedEvent, nameFilter } from "../../../protocol/api/indexedEvents";
 import { bytesToHex, hexToBytes } from "../../../protocol/hex";
 import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
 import { sharesOf } from "../../../sdk/board/localTable";
@@ -44,8 +46,8 @@ export async function playedGame(server: Server, id: string): Promise<PlayedGame
   }
   const gameId = Number(events[0]?.args.gameId);
   const seats = (events.map(({ args }) => args.seats ?? args.accounts).findLast(Boolean) ?? []) as string[];
-  const { chainId, args: game } = (await eventsOf(`subject=game:${gameId}&name=GameRegistered`))
-    .rows[0] as IndexedEvent;
+  const registered = await eventsOf(`subject=game:${gameId}&${nameFilter("GameRegistered")}`);
+  const { chainId, args: game } = registered.rows[0] as NamedEvent<"GameRegistered">;
   const code = await ask<{ result: string }>(server, `/api/chains/${chainId}/rpc`, {
     method: "eth_getCode",
     params: [game.rules, "latest"],
@@ -58,7 +60,8 @@ export async function playedGame(server: Server, id: string): Promise<PlayedGame
     const before = frames.at(-1)?.state;
     const told = typeof args.state === "string" ? hexToBytes(args.state) : undefined;
     const seat = args.move === undefined ? undefined : Number(args.player ?? seats.indexOf(args.account as string));
-    const isMissed = name === "MoveMissed" || (name === "SessionTimeout" && `${told}` !== `${before}`);
+    const isMissed =
+      name === ("MoveMissed" satisfies KnownEventName) || (name === "SessionTimeout" && `${told}` !== `${before}`);
     const move = hexToBytes(seat === undefined ? "0x" : (args.move as string));
     if (before === undefined) {
       if (told !== undefined) frames.push({ state: told, event, seat, shares: null });

@@ -1,4 +1,16 @@
+import type { KnownEventName } from "../../../protocol/abi/all";
+import type { EventName } from "../../../protocol/contractAbi";
+import type { DeployedAbis } from "../../../protocol/deployedAbis";
+import type { Entry } from "../../../protocol/layer2/transactions/entries";
+import type { Transaction } from "../../../protocol/layer2/transactions/transactions";
 import { untranslated } from "../ui/language";
+
+type Layer2Name = Transaction["kind"] | Entry["kind"];
+type SentenceKey =
+  | KnownEventName
+  | Layer2Name
+  | `Layer2.${Layer2Name}`
+  | { [Name in keyof DeployedAbis]: `${Name}.${EventName<DeployedAbis[Name]>}` }[keyof DeployedAbis];
 
 /**
  * One sentence for each event, by its name or by `Contract.name`. A placeholder names an argument, and after `_` its unit
@@ -316,4 +328,4 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   LivenessSet: "The contract was connected to {liveness}",
   VaultSet: "The contract was connected to {vault}",
   SlashersSet: "The contract was connected to {slashing}",
-});
+} satisfies Partial<Record<SentenceKey, string>>);

@@ -6,7 +6,7 @@ import { fileIdOf } from "../../../protocol/files/blocks";
 import { MOST_FILE_BYTES, digestOf, type FileId } from "../../../protocol/files/cid";
 import { uploadFiles } from "../../../sdk/files/uploadFiles";
 import { ask, type ServerError } from "../../../sdk/site/server";
-import { HolderError } from "../chain/holderError";
+import { HolderError, dynamicCode } from "../chain/holderError";
 import { transact, type Holder } from "../chain/transact";
 import { t } from "../ui/language";
 
@@ -53,7 +53,7 @@ export async function keepFile(holder: Holder, file: File, { space, used }: Stor
     await transact(holder, { label: t("List a file"), call: contract.call("keep", [digestOf(cid), size]) });
   }
   await uploadFiles(site.server.origin, [bytes], { account: address }).catch((cause: ServerError): never => {
-    throw new HolderError(cause.code, refusalOf(cause.code), { cause });
+    throw new HolderError(dynamicCode(cause.code), refusalOf(cause.code), { cause });
   });
 }
 

@@ -2,7 +2,7 @@ import { MOST_FILE_BYTES, type FileId } from "../../../protocol/files/cid";
 import { fetchFile } from "../../../sdk/files/fetchFile";
 import { decryptFile, type NamedFile } from "../../../sdk/files/privateFile";
 import type { ServerError } from "../../../sdk/site/server";
-import { HolderError } from "../chain/holderError";
+import { HolderError, dynamicCode } from "../chain/holderError";
 import { t } from "../ui/language";
 import type { SharedFile } from "./sharedFile";
 
@@ -14,7 +14,11 @@ export async function download(file: FileId): Promise<Uint8Array> {
   const missing = t("This site does not have the file. Its owner may have dropped it.");
   if (file.size > MOST_FILE_BYTES) throw new HolderError("FILE_MISSING", missing);
   return fetchFile({ origins: [location.origin] }, file).catch((cause: ServerError): never => {
-    throw new HolderError(cause.code, cause.code === "BLOCKED" ? t("This file is blocked here.") : missing, { cause });
+    throw new HolderError(
+      dynamicCode(cause.code),
+      cause.code === "BLOCKED" ? t("This file is blocked here.") : missing,
+      { cause },
+    );
   });
 }
 

@@ -91,7 +91,7 @@ function Overview({ site }: SiteProps) {
 function OwnWeight({ holder }: { readonly holder: Holder }) {
   const { site, address } = holder;
   const [pledges, typed] = [site.contract("COSStaking", COS_STAKING), useTypedAccount(site, address)];
-  const read = () => Promise.all([weightOf(site, address), pledges.read<string>("delegates", [address])]);
+  const read = () => Promise.all([weightOf(site, address), pledges.read("delegates", [address])]);
   const [weight, delegate = "0"] = useReading(`weight ${address}`, read, { topics: [address] }).value ?? [];
   const label = t("Let this account vote");
   const change = async (): Promise<string> => {

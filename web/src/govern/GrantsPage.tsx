@@ -1,5 +1,6 @@
+import { type NamedEvent, nameFilter } from "../../../protocol/api/indexedEvents";
 import { VESTING } from "../../../protocol/abi/vesting";
-import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
+import type { Page } from "../../../protocol/api/indexApi";
 import { Send } from "../account/wallets/Positions";
 import { Contract } from "../chain/chain";
 import { askLists } from "../chain/events";
@@ -18,13 +19,12 @@ export const GrantsPage = () => <GovernFrame title={t("Governance")} Content={Gr
 
 /** Reads the budget, and a page of paid grants with what each one's wallet would release. */
 async function readGrants(site: Site, query: string) {
-  const path = `/api/events${query || "?"}${query && "&"}name=GrantPaid&limit=${PAGE_ROWS}`;
+  const path = `/api/events${query || "?"}${query && "&"}${nameFilter("GrantPaid")}&limit=${PAGE_ROWS}`;
   const [budget, { rows, next }] = await Promise.all([
     balanceOf(site.cos, site.contracts.OrdinaryGovernor),
-    askLists<Page<IndexedEvent>>(site, path),
+    askLists<Page<NamedEvent<"GrantPaid">>>(site, path),
   ]);
-  const grants = rows.map(async ({ key, time, args }) => {
-    const grant = args as Record<"receiver" | "wallet" | "amount" | "vestingSeconds" | "purpose", string>;
+  const grants = rows.map(async ({ key, time, args: grant }) => {
     const wallet = new Contract(site.home, grant.wallet, VESTING);
     const due = grant.vestingSeconds === "0" ? 0n : await wallet.read("releasable(address)", [site.cos.address]);
     return { ...grant, key, time, due, call: wallet.call("release(address)", [site.cos.address]) };

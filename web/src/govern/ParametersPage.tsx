@@ -1,4 +1,5 @@
 import { useSignal } from "@preact/signals";
+import { nameFilter } from "../../../protocol/api/indexedEvents";
 import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
 import { ask } from "../../../sdk/site/server";
 import { useReading } from "../shell/readings";
@@ -54,7 +55,10 @@ function Card({ site, parameter }: Props) {
 }
 
 function History({ site, parameter }: Props) {
-  const [action, path] = [actionNamed(parameter.action) as Action, `/api/events?name=${parameter.event}&limit=100`];
+  const [action, path] = [
+    actionNamed(parameter.action) as Action,
+    `/api/events?${nameFilter(parameter.event)}&limit=100`,
+  ];
   const reading = useReading(path, () => ask<Page<IndexedEvent>>(site.server, path), {
     topics: [site.contracts[action.contract]],
   });

@@ -1,4 +1,5 @@
 import { useSignal } from "@preact/signals";
+import { isEvent } from "../../../protocol/api/indexedEvents";
 import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
 import {
   EXPIRY_SECONDS,
@@ -195,7 +196,7 @@ function Tally({ site, proposal: { governor, id, votes, rules } }: Props) {
       </p>
       <ul class="rows">
         {events?.rows
-          .filter(({ name }) => name.startsWith("VoteCast"))
+          .filter((event) => isEvent(event, "VoteCast", "VoteCastWithParams"))
           .map(({ key, args }) => (
             <Row
               key={key}

@@ -13,7 +13,7 @@ import { t } from "../ui/language";
 import { Section } from "../ui/parts";
 import { ifValid } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
-import { ACTIONS, actionNamed, callOf, sentenceOf, type Action } from "./actions";
+import { ACTIONS, actionNamed, type ActionName, callOf, sentenceOf, type Action } from "./actions";
 import { FIELDS, parseFields } from "./fields";
 import { governorFor, pathOf, propose } from "./governor";
 import { Calls, GovernFrame, KIND_NAMES, type SiteProps } from "./parts";
@@ -27,6 +27,8 @@ interface Draft {
 }
 
 /** Puts a proposal together. `?action=Contract.function` chooses its first call, and further parameters fill it in. */
+const GRANT: ActionName = "OrdinaryGovernor.grant";
+
 export const ProposePage = () => <GovernFrame title={t("Make a proposal")} back="/govern" Content={Composer} />;
 
 /** Adds a call. Throws HolderError unless the draft's governor can make it. */
@@ -36,7 +38,7 @@ async function withCall(
   action: Action,
   values: readonly unknown[],
 ): Promise<Draft> {
-  if (action.fragment.name === "grant") parseReceiver(site, `${values[0]}`);
+  if (action.name === GRANT) parseReceiver(site, `${values[0]}`);
   const call = ifValid(() => callOf(site, action, values));
   if (call === undefined) throw new HolderError("BAD_VALUE", t("A value is too large, or has the wrong length."));
   const governor = await governorFor(site, call);
@@ -55,7 +57,7 @@ async function withCall(
 function Composer({ site }: SiteProps) {
   const { query, route } = useLocation();
   const [draft, title, reasons] = [useSignal<Draft | undefined>(undefined), useSignal(""), useSignal("")];
-  const chosen = useSignal(actionNamed(query.action ?? "")?.name ?? "OrdinaryGovernor.grant");
+  const chosen = useSignal(actionNamed(query.action ?? "")?.name ?? GRANT);
   const action = actionNamed(chosen.value) as Action;
   const fields = useMemo(
     () =>

@@ -1,10 +1,18 @@
+// eslint-disable-next-line no-restricted-imports -- The user chooses the function in a form.
 import { FunctionFragment, Interface } from "ethers";
+import type { FunctionName } from "../../../protocol/contractAbi";
+import type { DeployedAbis } from "../../../protocol/deployedAbis";
 import type { HolderContractName } from "../../../protocol/api/holderNetwork";
 import type { ProposalCall } from "../../../protocol/governance/proposal";
 import type { Site } from "../chain/site";
 import { t, untranslated } from "../ui/language";
 import { isSameAddress } from "../ui/text";
 import { fieldText } from "./fields";
+
+/** A function of a deployed contract, as `Contract.function`. */
+export type ActionName = {
+  [Name in HolderContractName]: `${Name}.${FunctionName<DeployedAbis[Name]>}`;
+}[HolderContractName];
 
 /** A function that a governor may call, by `Contract.function`. */
 export interface Action {
@@ -60,7 +68,7 @@ const SENTENCES = untranslated({
   "AccessManager.setTargetAdminDelay(address target, uint32 delay)":
     "Let changes of the roles for {target} wait {delay}",
   "AccessManager.updateAuthority(address target, address to)": "Give all power over {target} to {to}",
-});
+} satisfies Record<`${ActionName}(${string})`, string>);
 
 export const ACTIONS: readonly Action[] = Object.entries(SENTENCES).map(([key, sentence]) => {
   const [contract, signature] = key.split(".") as [HolderContractName, string];

@@ -1,8 +1,10 @@
-import { Interface, id as hashOf, keccak256 } from "ethers";
+import { id as hashOf, keccak256 } from "ethers";
+import type { Returned } from "../../../protocol/contractAbi";
+import { ACCESS_CHECKS } from "../../../protocol/abi/accessChecks";
 import { COS_STAKING } from "../../../protocol/abi/cosStaking";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { DELEGATION } from "../../../protocol/abi/delegation";
-import { STAKE_GOVERNOR } from "../../../protocol/abi/stakeGovernor";
+import { STAKE_GOVERNOR, type StakeGovernorAbi } from "../../../protocol/abi/stakeGovernor";
 import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
 import type { IndexedProposal, WholeProposal } from "../../../protocol/api/governanceApi";
 import {
@@ -21,7 +23,7 @@ import {
   type Support,
 } from "../../../protocol/governance/proposal";
 import { ask } from "../../../sdk/site/server";
-import { timeOf, type Contract } from "../chain/chain";
+import { timeOf } from "../chain/chain";
 import { HolderError } from "../chain/holderError";
 import { gather } from "../chain/position";
 import type { Site } from "../chain/site";
@@ -30,27 +32,20 @@ import { t } from "../ui/language";
 import { amountText, isSameAddress } from "../ui/text";
 import { callText } from "./actions";
 
-const MANAGER = new Interface([
-  "function canCall(address, address, bytes4) view returns (bool immediate, uint32 delay)",
-  "function hasRole(uint64, address) view returns (bool isMember, uint32 delay)",
-  "error AccessManagerAlreadyScheduled(bytes32 operationId)",
-]);
 const GUARDIAN_ROLE = 2;
 
 /** `GovernorRules` of the contract. */
-export type Rules = Readonly<
-  Record<"threshold" | "quorum" | "odds" | `${"wait" | "vote" | "answer" | "delay"}Seconds`, bigint>
->;
+export type Rules = Returned<StakeGovernorAbi, "rules">;
 type Key = Pick<IndexedProposal, "governor" | "id">;
 
-const governorOf = (site: Site, kind: GovernorKind): Contract =>
-  site.contract(GOVERNORS[kind], STAKE_GOVERNOR, MANAGER, COS_TOKEN);
+const governorOf = (site: Site, kind: GovernorKind) =>
+  site.contract(GOVERNORS[kind], STAKE_GOVERNOR, ACCESS_CHECKS, COS_TOKEN);
 export const rulesOf = (site: Site, kind: GovernorKind): Promise<Rules> =>
   site.constant(governorOf(site, kind), "rules");
 export const pathOf = ({ governor, id }: Key): string => `/govern/${governor}-${id}`;
 
 export const stateOf = async (site: Site, { governor, id }: Key): Promise<ProposalState> =>
-  PROPOSAL_STATES[Number(await governorOf(site, governor).read("state", [id]))] as ProposalState;
+  PROPOSAL_STATES[Number(await governorOf(site, governor).read("state", [BigInt(id)]))] as ProposalState;
 
 /** A proposal as the chain has it. Times are Unix seconds. */
 export interface Proposal extends Key, Readonly<Record<"snapshot" | "deadline" | "eta" | "now", bigint>> {
@@ -65,15 +60,15 @@ export interface Proposal extends Key, Readonly<Record<"snapshot" | "deadline" |
 
 /** Reads a proposal. Only its content is the index's, so that a wrong index can hide a call but not forge one. */
 export async function readProposal(site: Site, key: Key): Promise<Proposal> {
-  const read = <Value = bigint>(method: string) => governorOf(site, key.governor).read<Value>(method, [key.id]);
+  const [governor, id] = [governorOf(site, key.governor), BigInt(key.id)];
   const given = await ask<WholeProposal>(site.server, `/api/proposals/${key.governor}-${key.id}`);
   const [state, proposer, votes, snapshot, deadline, eta, rules, now] = await Promise.all([
     stateOf(site, key),
-    read<string>("proposalProposer"),
-    read<readonly bigint[]>("proposalVotes"),
-    read("proposalSnapshot"),
-    read("proposalDeadline"),
-    read("proposalEta"),
+    governor.read("proposalProposer", [id]),
+    governor.read("proposalVotes", [id]),
+    governor.read("proposalSnapshot", [id]),
+    governor.read("proposalDeadline", [id]),
+    governor.read("proposalEta", [id]),
     rulesOf(site, key.governor),
     timeOf(site.home),
   ]);
@@ -107,10 +102,7 @@ export async function weightOf(site: Site, account: string, proposal?: Proposal)
   const ballotOf = async (voter: string) => {
     if (!isFixed) return { choice: undefined, overridden: 0n };
     const governor = governorOf(site, proposal.governor);
-    const [voted, support, overridden] = await governor.read<[boolean, bigint, bigint]>("ballotOf", [
-      proposal.id,
-      voter,
-    ]);
+    const [voted, support, overridden] = await governor.read("ballotOf", [BigInt(proposal.id), voter]);
     return { choice: voted ? SUPPORTS[Number(support)] : undefined, overridden };
   };
   const delegation = site.contract("Delegation", DELEGATION);
@@ -118,7 +110,7 @@ export async function weightOf(site: Site, account: string, proposal?: Proposal)
     site.contract("COSStaking", COS_STAKING).read("getPastVotes", [account, moment]),
     delegation.read("pastBondOf", [account, moment]),
     ballotOf(account),
-    site.contract("ValidatorRegistry", VALIDATOR_REGISTRY).read<readonly string[]>("operators"),
+    site.contract("ValidatorRegistry", VALIDATOR_REGISTRY).read("operators"),
   ]);
   const bonds = await gather([...operators], async (validator) => {
     const amount = isSameAddress(validator, account)
@@ -152,11 +144,11 @@ export async function vote(holder: Holder, proposal: Proposal, choice: Support, 
   const { total, bonds } = await weightOf(site, address, proposal);
   if (total === 0n) throw new HolderError("NoVotes", t("You had no COS pledged or bonded when this vote began."));
   const args = [
-    proposal.id,
+    BigInt(proposal.id),
     SUPPORTS.indexOf(choice),
     reason.trim(),
     voteParams(bonds.map(({ validator }) => validator)),
-  ];
+  ] as const;
   await transact(holder, {
     label: t("Vote “{choice}” with {amount}", { choice: CHOICE_NAMES[choice], amount: amountText(total, site.cos) }),
     call: governorOf(site, proposal.governor).call("castVoteWithReasonAndParams", args),
@@ -168,17 +160,15 @@ export async function vote(holder: Holder, proposal: Proposal, choice: Support, 
 export async function stepsOf(site: Site, proposal: Proposal, account?: string): Promise<readonly Action[]> {
   const { content, state, governor, eta, now, proposer } = proposal;
   if (content === undefined || !["pending", "active", "succeeded", "queued"].includes(state)) return [];
-  const manager = site.contract("AccessManager", MANAGER);
+  const manager = site.contract("AccessManager", ACCESS_CHECKS);
   const isGuardian =
-    account !== undefined &&
-    governor === "ordinary" &&
-    (await manager.read<[boolean]>("hasRole", [GUARDIAN_ROLE, account]))[0];
+    account !== undefined && governor === "ordinary" && (await manager.read("hasRole", [GUARDIAN_ROLE, account]))[0];
   const possible = [
     [state === "succeeded", "queue", t("Queue it")],
     [state === "queued" && eta <= now, "execute", t("Execute it")],
     [isGuardian || (state === "pending" && isSameAddress(account, proposer)), "cancel", t("Cancel it")],
   ] as const;
-  const args = [...callArguments(content.calls), content.descriptionHash];
+  const args = [...callArguments(content.calls), content.descriptionHash] as const;
   return possible.flatMap(([isPossible, method, label]) =>
     isPossible
       ? [{ label, call: governorOf(site, governor).call(method, args), terms: { ...effectOf(site, content.calls) } }]
@@ -193,8 +183,8 @@ export async function governorFor(
 ): Promise<GovernorKind | undefined> {
   if (isSameAddress(to, site.contracts.OrdinaryGovernor)) return "ordinary";
   for (const kind of GOVERNOR_KINDS) {
-    const args = [site.contracts[GOVERNORS[kind]], to, data.slice(0, 10)];
-    const [immediate, delay] = await site.contract("AccessManager", MANAGER).read<[boolean, bigint]>("canCall", args);
+    const args = [site.contracts[GOVERNORS[kind]], to, data.slice(0, 10)] as const;
+    const [immediate, delay] = await site.contract("AccessManager", ACCESS_CHECKS).read("canCall", args);
     if (immediate || delay > 0n) return kind;
   }
   return undefined;

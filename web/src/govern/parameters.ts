@@ -1,3 +1,4 @@
+import type { KnownEventName } from "../../../protocol/abi/all";
 import { COS_STAKING } from "../../../protocol/abi/cosStaking";
 import { GAME_REGISTRY } from "../../../protocol/abi/gameRegistry";
 import { MARKETPLACE } from "../../../protocol/abi/marketplace";
@@ -6,6 +7,7 @@ import { REVENUE_SPLITTER } from "../../../protocol/abi/revenueSplitter";
 import { timeOf } from "../chain/chain";
 import { gather, upTo } from "../chain/position";
 import type { Site } from "../chain/site";
+import type { ActionName } from "./actions";
 import { t } from "../ui/language";
 import { amountText, dayText, durationText, percentText } from "../ui/text";
 
@@ -25,9 +27,9 @@ export interface Setting {
 export interface Parameter {
   readonly title: string;
   /** Name of the action that sets it. */
-  readonly action: string;
+  readonly action: ActionName;
   /** The event that tells each change, with the action's arguments first. */
-  readonly event: string;
+  readonly event: KnownEventName;
   read(site: Site): Promise<{ readonly bounds: string; readonly settings: readonly Setting[] }>;
 }
 
@@ -48,10 +50,10 @@ export const PARAMETERS: readonly Parameter[] = [
   {
     ...{ title: t("Shares of a game’s revenue"), action: "GameRegistry.setShares", event: "SharesSet" },
     async read(site) {
-      const shares = await site.contract("GameRegistry", GAME_REGISTRY).read<readonly bigint[]>("currentShares");
+      const shares = await site.contract("GameRegistry", GAME_REGISTRY).read("currentShares");
       const setting = {
         name: t("Developer / stakers / treasury"),
-        value: [...shares].map(percentText).join(" / "),
+        value: [shares.developerBps, shares.stakersBps, shares.treasuryBps].map(percentText).join(" / "),
         fields: {},
       };
       return { bounds: t("Together 100 %. A game keeps the shares of its registration."), settings: [setting] };
@@ -69,9 +71,7 @@ export const PARAMETERS: readonly Parameter[] = [
     read: async (site) => ({
       bounds: t("Any token. What was credited stays."),
       settings: await gather(site.tokensOn(site.home), async ({ symbol: name, address: token }) => {
-        const isAllowed = await site
-          .contract("RevenueSplitter", REVENUE_SPLITTER)
-          .read<boolean>("isTokenAllowed", [token]);
+        const isAllowed = await site.contract("RevenueSplitter", REVENUE_SPLITTER).read("isTokenAllowed", [token]);
         return [{ name, value: isAllowed ? t("yes") : t("no"), fields: { token, allowed: `${!isAllowed}` } }];
       }),
     }),
@@ -80,14 +80,13 @@ export const PARAMETERS: readonly Parameter[] = [
     ...{ title: t("Weights of new pledges"), action: "COSStaking.setMultiplier", event: "MultiplierSet" },
     async read(site) {
       const pool = site.contract("COSStaking", COS_STAKING);
-      const constant = (name: string) => site.constant(pool, name);
       const [count, least, most] = await Promise.all([
-        constant("termCount"),
-        constant("MIN_MULTIPLIER_BPS"),
-        constant("MAX_MULTIPLIER_BPS"),
+        site.constant(pool, "termCount"),
+        site.constant(pool, "MIN_MULTIPLIER_BPS"),
+        site.constant(pool, "MAX_MULTIPLIER_BPS"),
       ]);
       const settings = await gather(upTo(count), async (term) => {
-        const [seconds, bps] = await pool.read<readonly [bigint, bigint]>("termOf", [term]);
+        const [seconds, bps] = await pool.read("termOf", [term]);
         const name = t("Term {term}: {length}", {
           term,
           length: seconds === 0n ? t("Until I leave") : durationText(seconds),
@@ -103,7 +102,7 @@ export const PARAMETERS: readonly Parameter[] = [
       const schedule = site.contract("ReleaseSchedule", RELEASE_SCHEDULE);
       const [budget, now] = await Promise.all([site.constant(schedule, "BUDGET"), timeOf(site.home)]);
       const settings = await gather(upTo(PHASES), async (phase) => {
-        const [total, start] = await schedule.read<readonly [bigint, bigint]>("phaseOf", [phase]);
+        const [total, start] = await schedule.read("phaseOf", [phase]);
         const name = t("Phase {phase}, from {day}", { phase, day: dayText(start) });
         return [{ name, value: amountText(total, site.cos), fields: now < start ? { phase: `${phase}` } : undefined }];
       });

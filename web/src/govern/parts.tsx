@@ -1,3 +1,4 @@
+import { dynamicCode } from "../chain/holderError";
 import "./govern.css";
 import type { ComponentType } from "preact";
 import type { Simulation } from "../../../protocol/api/governanceApi";
@@ -97,7 +98,10 @@ async function simulationText(site: Site, governor: GovernorKind, { to, data }: 
   lastSimulation = asking.catch(() => undefined);
   const { succeeds, error } = await asking;
   if (succeeds) return { succeeds, text: t("Simulated alone, today: it works.") };
-  return { succeeds, text: `${t("Simulated alone, today: it fails.")} ${await explain(new Reverted(error))}` };
+  return {
+    succeeds,
+    text: `${t("Simulated alone, today: it fails.")} ${await explain(new Reverted(error === undefined ? undefined : dynamicCode(error)))}`,
+  };
 }
 
 function Call({ site, governor, call }: Omit<CallsProps, "calls"> & { readonly call: ProposalCall }) {

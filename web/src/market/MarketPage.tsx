@@ -132,7 +132,7 @@ function OnLayer1({ holder, wares }: HolderProps & { readonly wares: readonly Wa
   const read = () =>
     site
       .contract("GameAssets", GAME_ASSETS)
-      .read<readonly bigint[]>("balanceOfBatch", [wares.map(() => address), wares.map(({ id }) => id)]);
+      .read("balanceOfBatch", [wares.map(() => address), wares.map(({ id }) => id)]);
   const amounts = useReading(`pieces ${address} ${wares.map(({ id }) => id)}`, read, { topics: [address] }).value;
   const orders = useApi<IndexedOrder[]>(`/addresses/${address.toLowerCase()}/orders`).value;
   const tiles = wares.flatMap((ware, at) => {

@@ -3,7 +3,7 @@ import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
 import { MARKETPLACE } from "../../../protocol/abi/marketplace";
 import type { IndexedOrder } from "../../../protocol/api/indexApi";
 import { TOTAL_BPS } from "../../../protocol/game/gameAnswer";
-import { ORDER_TYPES, SIDE, marketDomain, writeOrderFile } from "../../../protocol/game/marketOrder";
+import { ORDER_TYPES, SIDE, marketDomain, writeOrderFile, marketOrderOf } from "../../../protocol/game/marketOrder";
 import { after } from "../../../sdk/site/layer1";
 import { ask } from "../../../sdk/site/server";
 import { isContract } from "../chain/chain";
@@ -26,7 +26,7 @@ export const sells = ({ order }: IndexedOrder, { id }: Pick<Ware, "id">): boolea
 export async function fill(holder: Holder, { order, signature }: IndexedOrder, name: string): Promise<void> {
   await transact(holder, {
     label: t("Buy {name}", { name }),
-    call: marketOf(holder).call("fill", [order, signature, 1], BigInt(order.unitPrice)),
+    call: marketOf(holder).call("fill", [marketOrderOf(order), signature, 1], BigInt(order.unitPrice)),
     terms: { arrives: `1 × ${name}` },
   });
 }
@@ -38,9 +38,9 @@ export async function list(holder: Holder, { id, name }: Pick<Ware, "id" | "name
     throw new HolderError("NO_KEY", t("This site shows no signed offers of contract accounts, such as a Safe."));
   await approveItems(holder, market.address, t("Let the market deliver the items that you sell"));
   const [maxFeeBps, counter, [, royalty], expiry] = await Promise.all([
-    market.read<bigint>("feeBps", []),
-    market.read<bigint>("counterOf", [maker]),
-    site.contract("GameAssets", GAME_ASSETS).read<readonly [string, bigint]>("royaltyInfo", [id, unitPrice]),
+    market.read("feeBps", []),
+    market.read("counterOf", [maker]),
+    site.contract("GameAssets", GAME_ASSETS).read("royaltyInfo", [id, unitPrice]),
     after(site.server, OFFER_SECONDS),
   ]);
   const [fee, coin] = [royalty + (unitPrice * maxFeeBps) / BigInt(TOTAL_BPS), coinOf(site.home)];
@@ -64,5 +64,5 @@ export async function list(holder: Holder, { id, name }: Pick<Ware, "id" | "name
 
 /** Voids an order on the chain: whoever has read it could fill it otherwise. */
 export async function cancel(holder: Holder, { order }: IndexedOrder, label: string): Promise<void> {
-  await transact(holder, { label, call: marketOf(holder).call("cancel", [[order]]) });
+  await transact(holder, { label, call: marketOf(holder).call("cancel", [[marketOrderOf(order)]]) });
 }

@@ -107,7 +107,7 @@ export async function takeOut(holder: Holder, item: Item, name: string): Promise
 /** Lets a contract move the holder's items, unless it may. */
 export async function approveItems(holder: Holder, operator: string, label: string): Promise<void> {
   const assets = holder.site.contract("GameAssets", GAME_ASSETS);
-  if (await assets.read<boolean>("isApprovedForAll", [holder.address, operator])) return;
+  if (await assets.read("isApprovedForAll", [holder.address, operator])) return;
   await transact(holder, { label, call: assets.call("setApprovalForAll", [operator, true]) });
 }
 

@@ -7,7 +7,7 @@ import { labelsOf, nodeOf } from "../../../protocol/people/names";
 import { shownName } from "../../../protocol/people/shownName";
 import { ask } from "../../../sdk/site/server";
 import { timeOf } from "../chain/chain";
-import { HolderError, reworded } from "../chain/holderError";
+import { HolderError, reworded, type Sentences } from "../chain/holderError";
 import { holderOfName } from "../chain/names";
 import type { Site } from "../chain/site";
 import { balanceOf, spend } from "../chain/spend";
@@ -22,7 +22,7 @@ const MOST_POLLS = 120;
 const MARGIN_SECONDS = 3_600n;
 
 const TAKEN = t("Somebody has this name. Choose another.");
-const REFUSALS: Readonly<Record<string, string>> = {
+const REFUSALS: Sentences = {
   NAME_TAKEN: TAKEN,
   HAS_NAME: t("You have a name already."),
   NO_DOMAIN: t("This site gives no free names now."),
@@ -44,7 +44,7 @@ export const begunPurchase = (holder: Holder): Purchase | undefined =>
 
 /** Returns a label's price in wei of COS. It asks for another label of that length, so that no endpoint learns this one. */
 export const priceOf = (site: Site, label: string): Promise<bigint> =>
-  site.constant(namesOn(site), "priceOf", ["a".repeat(label.length)]);
+  site.constant(namesOn(site), "priceOf", "a".repeat(label.length));
 
 /** Reads the ENS form of the name that an account shows; empty for none. */
 export const primaryOf = (site: Site, account: string): Promise<string> => namesOn(site).read("primaryOf", [account]);

@@ -1,4 +1,5 @@
-import { Interface, ZeroAddress, hexlify, isHexString, randomBytes } from "ethers";
+import { ZeroAddress, hexlify, isHexString, randomBytes } from "ethers";
+import { NAME_LOOKUP } from "../../../protocol/abi/nameLookup";
 import { BILL_BYTES, MOST_PAYMENT, STANDING_BILL } from "../../../protocol/bills";
 import { HolderError, reworded } from "../chain/holderError";
 import { likenessOf } from "../chain/names";
@@ -10,8 +11,6 @@ import type { Holder } from "../chain/transact";
 import { t } from "../ui/language";
 import { amountText, exactAmount, exactText, ifValid, isSameAddress, parseAmount } from "../ui/text";
 import { miningOn, mostMined, readMinings, type Mining } from "./mining";
-
-const NAMES = new Interface(["function primaryOf(address account) view returns (string)"]);
 
 /** All that a payment link says. It has no name and no text, since anybody can write a link. */
 export interface Bill {
@@ -66,7 +65,7 @@ export interface Checkout extends Bill {
 
 export async function readCheckout(site: Site, bill: Bill): Promise<Checkout> {
   const [name, paid, commissionBps, minings] = await Promise.all([
-    site.contract("Names", NAMES).read<string>("primaryOf", [bill.payee]),
+    site.contract("Names", NAME_LOOKUP).read("primaryOf", [bill.payee]),
     paidOf(site, bill, "latest"),
     site.constant(miningOn(site), "COMMISSION_BPS"),
     readMinings(site),
@@ -89,7 +88,7 @@ export async function payBill(holder: Holder, checkout: Checkout, amount: bigint
   const [{ site }, { payee, id, name, mining }] = [holder, checkout];
   if (payee === holder.address) throw new HolderError("NOT_A_RECEIVER", t("That is your own address."));
   const { commission } = quoteOf(checkout, amount);
-  const [contract, args] = [miningOn(site), [mining?.token.address ?? ZeroAddress, payee, amount, id]];
+  const [contract, args] = [miningOn(site), [mining?.token.address ?? ZeroAddress, payee, amount, id] as const];
   const label = t("Pay {amount}", { amount: exactText(amount + commission, site.cos) });
   const review: Reviewer = async (terms) => {
     await holder.review(terms);

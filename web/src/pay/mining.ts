@@ -1,7 +1,9 @@
 import { ZeroAddress } from "ethers";
-import { CONSUMPTION_MINING } from "../../../protocol/abi/consumptionMining";
+import type { Returned } from "../../../protocol/contractAbi";
+import type { KnownErrorName } from "../../../protocol/abi/all";
+import { CONSUMPTION_MINING, type ConsumptionMiningAbi } from "../../../protocol/abi/consumptionMining";
 import { QSC } from "../../../protocol/abi/qsc";
-import { Contract } from "../chain/chain";
+import { Contract, type Call } from "../chain/chain";
 import { HolderError, reworded } from "../chain/holderError";
 import { Reverted, asReverted } from "../chain/reverted";
 import type { Site, Token } from "../chain/site";
@@ -10,26 +12,24 @@ import { transact, type Holder } from "../chain/transact";
 import { t } from "../ui/language";
 import { exactText } from "../ui/text";
 
-type Figures<Name extends string> = Readonly<Record<Name, bigint>>;
-type Programme = Figures<
-  "settledAt" | "points" | "stream" | "unmined" | "reserve" | "dailyIssue" | "ceiling" | "locked"
->;
+type Settled = Returned<ConsumptionMiningAbi, "settle">;
+type Programme = Settled["programme"];
 
 /** A listed token's programme and one account in it, as `IConsumptionMining` describes them. */
 export interface Mining {
   readonly token: Token;
-  readonly programme: Programme & { readonly operator: string };
-  readonly account: Figures<"points" | "mined" | "locked" | "earned">;
+  readonly programme: Programme;
+  readonly account: Settled["account"];
 }
 
-export const miningOn = ({ home }: Site): Contract =>
+export const miningOn = ({ home }: Site) =>
   new Contract(home, home.optional?.ConsumptionMining ?? ZeroAddress, CONSUMPTION_MINING, [QSC]);
 
 /** Reads the programmes of the site's listed tokens. No other token is ever shown, or paid a commission. */
 export async function readMinings(site: Site, holder = ZeroAddress): Promise<readonly Mining[]> {
   const read = async (token: Token): Promise<Mining[]> => {
     try {
-      const { programme, account } = await miningOn(site).read<Mining>("settle", [token.address, holder]);
+      const { programme, account } = await miningOn(site).read("settle", [token.address, holder]);
       return [{ token, programme, account }];
     } catch (error) {
       if (asReverted(error).code === "UnknownProgramme") return [];
@@ -47,7 +47,8 @@ export function mostMined({ points, ceiling, dailyIssue, unmined }: Programme, o
   return all === 0n ? 0n : (own * issue) / all;
 }
 
-const isRefusal = (error: unknown, code: string): error is Reverted => error instanceof Reverted && error.code === code;
+const isRefusal = (error: unknown, code: KnownErrorName): error is Reverted =>
+  error instanceof Reverted && error.code === code;
 
 export async function lock(holder: Holder, token: Token, amount: bigint): Promise<string> {
   const label = t("Lock {amount}", { amount: exactText(amount, token) });
@@ -64,10 +65,8 @@ async function takeOut(
   holder: Holder,
   label: string,
   arrives: string,
-  method: string,
-  args: readonly unknown[],
+  callOf: (acceptsFee: boolean) => Call,
 ): Promise<string> {
-  const callOf = (acceptsFee: boolean) => miningOn(holder.site).call(method, [...args, acceptsFee]);
   try {
     await transact(holder, { label, call: callOf(false), terms: { arrives } }).catch((error: unknown) => {
       if (!isRefusal(error, "TokenTookFee")) throw error;
@@ -86,12 +85,16 @@ async function takeOut(
 
 export function claim(holder: Holder, { token, account }: Mining): Promise<string> {
   const amount = exactText(account.mined, token);
-  return takeOut(holder, t("Claim {amount}", { amount }), amount, "claim", [token.address]);
+  return takeOut(holder, t("Claim {amount}", { amount }), amount, (acceptsFee) =>
+    miningOn(holder.site).call("claim", [token.address, acceptsFee]),
+  );
 }
 
 export function unlock(holder: Holder, { token, account }: Mining): Promise<string> {
   const amount = exactText(account.locked, token);
-  return takeOut(holder, t("Unlock {amount}", { amount }), amount, "unlock", [token.address, account.locked]);
+  return takeOut(holder, t("Unlock {amount}", { amount }), amount, (acceptsFee) =>
+    miningOn(holder.site).call("unlock", [token.address, account.locked, acceptsFee]),
+  );
 }
 
 export async function collect(holder: Holder, { token, account }: Mining): Promise<string> {

@@ -4,7 +4,7 @@ import { currentSecret } from "../account/currentSecret";
 import { currentHolder } from "../account/holder";
 import { SignInButton, SiteFrame, type HolderProps } from "../account/HolderFrame";
 import { currentSite } from "../chain/currentSite";
-import { HolderError } from "../chain/holderError";
+import { HolderError, type HolderErrorCode } from "../chain/holderError";
 import type { Site } from "../chain/site";
 import type { Holder } from "../chain/transact";
 import { AccountName } from "../names/AccountName";
@@ -114,7 +114,11 @@ function Acts({ holder, poll }: HolderProps & PollProps) {
 }
 
 function Ballot({ holder, poll }: HolderProps & PollProps) {
-  const [choice, failure, isDone] = [useSignal(-1), useSignal(""), useSignal(hasVoted(holder, poll.pollId))];
+  const [choice, failure, isDone] = [
+    useSignal(-1),
+    useSignal<HolderErrorCode | "">(""),
+    useSignal(hasVoted(holder, poll.pollId)),
+  ];
   if (isDone.value)
     return (
       <>

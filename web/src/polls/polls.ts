@@ -1,4 +1,4 @@
-import { ZeroAddress, hexlify, randomBytes, toUtf8Bytes, type Result } from "ethers";
+import { ZeroAddress, hexlify, randomBytes, toUtf8Bytes } from "ethers";
 import { POLLS } from "../../../protocol/abi/polls";
 import * as format from "../../../protocol/polls/polls";
 import { HolderError } from "../chain/holderError";
@@ -44,7 +44,7 @@ export const readStage = async (site: Site, pollId: string): Promise<format.Stag
 /** Reads a poll; null if there is none, or if its texts are not UTF-8. */
 export async function readPoll(site: Site, pollId: string): Promise<Poll | null> {
   const contract = pollsOf(site);
-  const [poll, stage] = await Promise.all([contract.read<Result>("pollOf", [pollId]), readStage(site, pollId)]);
+  const [poll, stage] = await Promise.all([contract.read("pollOf", [pollId]), readStage(site, pollId)]);
   if (poll.creator === ZeroAddress) return null;
   try {
     const { creator, question, registersUntil, endsAt, funds, registered, counts } = poll;

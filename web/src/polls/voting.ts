@@ -3,7 +3,7 @@ import { ServerError, ask } from "../../../sdk/site/server";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import type { OwnerSecret } from "../account/ownerSecret";
 import type { Call } from "../chain/chain";
-import { HolderError } from "../chain/holderError";
+import { HolderError, type Sentences, dynamicCode } from "../chain/holderError";
 import type { Site } from "../chain/site";
 import { transact, type Holder } from "../chain/transact";
 import { t } from "../ui/language";
@@ -25,7 +25,7 @@ const KEEPER_MS = 120_000;
 /** Pauses before each reading of the counts: the pages' endpoint may be behind the keeper's. */
 const RECOUNTS_MS = [0, 500, 1_500];
 
-const REFUSALS: Readonly<Record<string, string>> = {
+const REFUSALS: Sentences = {
   TagUsed: t("You have voted already. A vote cannot be changed."),
   SeatNotOpen: t("You take part already."),
   WrongPollStage: t("It is too late for that in this poll."),
@@ -43,8 +43,9 @@ async function askKeeper<Value>({ server }: Site, path: string, body?: object): 
   const own = { credentials: "omit", signal: AbortSignal.timeout(KEEPER_MS) };
   const fetcher: Fetch = (url, init) => server.fetcher(url, { ...init, ...own });
   return ask<Value>({ ...server, fetcher }, KEEPER_PATH + path, body).catch((cause: ServerError): never => {
-    const [refusal, failure] = [REFUSALS[cause.code], KEEPER_FAILURES[cause.code]];
-    if (refusal !== undefined) throw new HolderError(cause.code, refusal, { cause });
+    const code = dynamicCode(cause.code);
+    const [refusal, failure] = [REFUSALS[code], KEEPER_FAILURES[code]];
+    if (refusal !== undefined) throw new HolderError(code, refusal, { cause });
     throw new HolderError(NO_KEEPER, failure ?? t("This site’s keeper does not answer. Try again later."), { cause });
   });
 }

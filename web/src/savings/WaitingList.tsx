@@ -47,7 +47,10 @@ function PlanRow({ holder: { site, address }, savings, plan }: SavingsProps & { 
   const [module, text, terms] = [moduleOf(site), planText(site, safe, plan), planTerms(site, plan)];
   const mayCancel = address === key || (owners.includes(address) && administers !== true);
   const cancel = { label: t("Cancel plan {planId}", { planId }), call: module.call("cancel", [safe, planId]) };
-  const run = call && { label: t("Run plan {planId}", { planId }), call: module.call("run", [safe, planId, call]) };
+  const run = call && {
+    label: t("Run plan {planId}", { planId }),
+    call: module.call("run", [safe, planId, { ...call, value: BigInt(call.value), tip: BigInt(call.tip) }]),
+  };
   return (
     <li>
       <strong key={text}>{text}</strong>

@@ -1,6 +1,8 @@
 import { Signature, TypedDataEncoder, getAddress, recoverAddress } from "ethers";
-import { SAVINGS_MODULE } from "../../../protocol/abi/savingsModule";
-import { SAFE, SAFE_TX, SENTINEL, executionOf, safeTransaction, type SafeCall } from "../../../protocol/people/safe";
+import type { Args, FunctionName } from "../../../protocol/contractAbi";
+import { SAVINGS_MODULE, type SavingsModuleAbi } from "../../../protocol/abi/savingsModule";
+import { SAFE, type SafeAbi } from "../../../protocol/abi/safe";
+import { SAFE_TX, SENTINEL, executionOf, safeTransaction, type SafeCall } from "../../../protocol/people/safe";
 import { HolderError } from "../chain/holderError";
 import type { Site, Token } from "../chain/site";
 import { transact, type Holder } from "../chain/transact";
@@ -35,7 +37,7 @@ type State = Pick<Savings, "safe" | "key" | "owners" | "threshold" | "delaySecon
 function ownerSteps({ safe, key: old, ...state }: State, { key = old, ...change }: Change): Step[] {
   const [owners, steps] = [[...state.owners], [] as Step[]];
   const partners = change.partners ?? owners.filter((owner) => owner !== old);
-  const add = (text: string, method: string, ...args: unknown[]): void =>
+  const add = <Name extends FunctionName<SafeAbi>>(text: string, method: Name, ...args: Args<SafeAbi, Name>): void =>
     void steps.push({ text, to: safe, value: 0n, data: SAFE.encodeFunctionData(method, args) });
   const before = (owner: string): string => owners[owners.indexOf(owner) - 1] ?? SENTINEL;
   if (new Set([safe, key, ...partners]).size < partners.length + 2 || (key !== old && owners.includes(key)))
@@ -64,7 +66,11 @@ function ownerSteps({ safe, key: old, ...state }: State, { key = old, ...change 
 export function stepsOf(site: Site, state: State, change: Change): readonly Step[] {
   const { key = state.key, delaySeconds = state.delaySeconds, idleSeconds = state.idleSeconds, payment } = change;
   const steps = ownerSteps(state, change);
-  const add = (text: string, method: string, ...args: unknown[]): void =>
+  const add = <Name extends FunctionName<SavingsModuleAbi>>(
+    text: string,
+    method: Name,
+    ...args: Args<SavingsModuleAbi, Name>
+  ): void =>
     void steps.push({
       text,
       to: site.contracts.SavingsModule,

@@ -1,6 +1,7 @@
 import { ZeroAddress, getAddress } from "ethers";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
-import { SAFE, SENTINEL, type SafeCall } from "../../../protocol/people/safe";
+import { SAFE } from "../../../protocol/abi/safe";
+import { SENTINEL, type SafeCall } from "../../../protocol/people/safe";
 import { HolderError } from "../chain/holderError";
 import { coinOf, type Site, type Token } from "../chain/site";
 import type { Action } from "../chain/transact";

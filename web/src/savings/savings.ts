@@ -1,7 +1,7 @@
 import { AbiCoder, ZeroAddress, getAddress, keccak256, toBeHex } from "ethers";
 import { SAVINGS_MODULE } from "../../../protocol/abi/savingsModule";
 import type { IndexedPlan, OpenPlans } from "../../../protocol/api/savingsApi";
-import { SAFE } from "../../../protocol/people/safe";
+import { SAFE } from "../../../protocol/abi/safe";
 import { ownersOf } from "../../../sdk/chain/safeOwners";
 import { ask } from "../../../sdk/site/server";
 import { Contract, timeOf } from "../chain/chain";
@@ -59,8 +59,8 @@ export interface Savings extends Waiting {
   readonly now: number;
 }
 
-export const moduleOf = (site: Site): Contract => site.contract("SavingsModule", SAVINGS_MODULE);
-export const safeAt = (site: Site, address: string): Contract => new Contract(site.home, address, SAFE);
+export const moduleOf = (site: Site) => site.contract("SavingsModule", SAVINGS_MODULE);
+export const safeAt = (site: Site, address: string) => new Contract(site.home, address, SAFE);
 
 /** Reads what waits in savings; null unless the address is a genuine Safe with the module, and has a key. */
 export async function readWaiting(site: Site, address: string): Promise<Waiting | null> {
@@ -71,7 +71,7 @@ export async function readWaiting(site: Site, address: string): Promise<Waiting 
   };
   const [listed, [key, delay, idle, activeAt, planCount]] = await Promise.all([
     ownersOf(chain, safe, module.address),
-    module.read<[string, bigint, bigint, bigint, bigint]>("accountOf", [safe]),
+    module.read("accountOf", [safe]),
   ]);
   const owners = listed?.map((owner) => getAddress(owner));
   if (!owners?.includes(key)) return null;
@@ -79,10 +79,10 @@ export async function readWaiting(site: Site, address: string): Promise<Waiting 
   const [plans, votes, [, readyAt]] = await Promise.all([
     plansOf(site, safe, Number(planCount)),
     gather(partners, async (partner) => {
-      const heir = await module.read<string>("voteOf", [safe, partner]);
+      const heir = await module.read("voteOf", [safe, partner]);
       return heir === ZeroAddress ? [] : [{ partner, heir }];
     }),
-    module.read<[string, bigint]>("recoveryOf", [safe]),
+    module.read("recoveryOf", [safe]),
   ]);
   const times = { delaySeconds: Number(delay), idleSeconds: Number(idle), activeAt: Number(activeAt) };
   return { safe, key, owners, partners, ...times, ...plans, votes, readyAt: Number(readyAt) };
@@ -98,7 +98,7 @@ async function plansOf(site: Site, safe: string, count: number): Promise<Pick<Wa
   const newest = Array.from({ length: Math.min(count, NEWEST_PLANS) }, (_, back) => count - back);
   const ids = new Set([...indexed.map(({ planId }) => planId), ...newest]);
   const plans = await gather([...ids], async (planId): Promise<Plan[]> => {
-    const [dueAt, runs] = await moduleOf(site).read<[bigint, bigint]>("planOf", [safe, planId]);
+    const [dueAt, runs] = await moduleOf(site).read("planOf", [safe, planId]);
     if (runs === 0n) return [];
     const { call } = indexed.find((plan) => plan.planId === planId) ?? {};
     return [{ ...(await storedPlan(site, safe, planId, call)), planId, dueAt: Number(dueAt), runs: Number(runs) }];
@@ -137,7 +137,7 @@ export async function readSavings(site: Site, address: string): Promise<Savings 
   const holdingOf = async (token: Token): Promise<Holding> => {
     const [amount, [perDay, left]] = await Promise.all([
       balanceOf(token, safe.address),
-      moduleOf(site).read<[bigint, bigint]>("allowanceOf", [safe.address, token.address]),
+      moduleOf(site).read("allowanceOf", [safe.address, token.address]),
     ]);
     return { token, amount, perDay, left };
   };

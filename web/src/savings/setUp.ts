@@ -1,5 +1,6 @@
 import { ZeroAddress, concat, getCreate2Address, id, keccak256, toBeHex } from "ethers";
-import { SAFE, SAFE_CONTRACTS, executionOf, safeTransaction } from "../../../protocol/people/safe";
+import { SAFE } from "../../../protocol/abi/safe";
+import { SAFE_CONTRACTS, executionOf, safeTransaction } from "../../../protocol/people/safe";
 import { coinBalance, isContract } from "../chain/chain";
 import { HolderError } from "../chain/holderError";
 import { coinOf, type Site } from "../chain/site";
@@ -17,8 +18,14 @@ const SETUP_GAS = 1_000_000n;
 
 const initializerOf = (key: string): string =>
   SAFE.encodeFunctionData("setup", [
-    ...[[key], 1, ZeroAddress, "0x", SAFE_CONTRACTS.CompatibilityFallbackHandler],
-    ...[ZeroAddress, 0, ZeroAddress],
+    [key],
+    1,
+    ZeroAddress,
+    "0x",
+    SAFE_CONTRACTS.CompatibilityFallbackHandler,
+    ZeroAddress,
+    0,
+    ZeroAddress,
   ]);
 
 /** Returns the Safes that begin with `key` as their only owner, whether they exist or not. Throws HolderError `NO_SAFE`. */
@@ -29,7 +36,7 @@ export async function ownSafes(site: Site, key: string) {
     throw new HolderError("NO_SAFE", sentence);
   }
   const factory = safeAt(site, SAFE_CONTRACTS.SafeProxyFactory);
-  const code = await site.constant<string>(factory, "proxyCreationCode");
+  const code = await site.constant(factory, "proxyCreationCode");
   const codeHash = keccak256(concat([code, toBeHex(SAFE_CONTRACTS.SafeL2, 32)]));
   const safeOf = async (salt: bigint) => {
     const mixed = keccak256(concat([keccak256(initializerOf(key)), toBeHex(salt, 32)]));

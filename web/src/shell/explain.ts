@@ -1,3 +1,4 @@
+import { errorWords } from "../../../protocol/contractErrors/words";
 import { HolderError } from "../chain/holderError";
 import { RpcError } from "../chain/rpc";
 import { t } from "../ui/language";
@@ -8,7 +9,7 @@ const SILENT = t("The server does not answer. Nothing is lost: try again in a mo
 export async function explain(error: unknown): Promise<string> {
   if (error instanceof HolderError && !error.isExplained) {
     const catalogue = await import("../../../protocol/contractErrors/all").catch(() => undefined);
-    const [means] = catalogue?.CONTRACT_ERRORS[error.code] ?? [];
+    const [means] = (catalogue && errorWords(catalogue.CONTRACT_ERRORS, error.code)) ?? [];
     if (means !== undefined) return t("The contract refuses this: {means}.", { means });
   }
   if (error instanceof HolderError) return error.message;

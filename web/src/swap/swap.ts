@@ -1,5 +1,6 @@
 import { ZeroAddress } from "ethers";
-import { QSC } from "../../../protocol/abi/qsc";
+import type { Args } from "../../../protocol/contractAbi";
+import { QSC, type QSCAbi } from "../../../protocol/abi/qsc";
 import { SwapRouter, HIGH_IMPACT_BPS, SWAP_SECONDS, leastOf, type SwapQuote } from "../../../sdk/chain/swapRouter";
 import { Contract, simulate, timeOf } from "../chain/chain";
 import { HolderError } from "../chain/holderError";
@@ -41,9 +42,13 @@ export const warningOf = ({ impactBps }: SwapQuote): string | undefined =>
 
 /** Tries the first and the last transfer by themselves, because the router hides a token's reason. */
 async function requireMovable({ from, to, pools, amountIn, amountOut }: Offer, account: string): Promise<void> {
-  const move = async ({ chain, address }: Token, sender: string | undefined, ...args: unknown[]): Promise<unknown> =>
+  const move = async (
+    { chain, address }: Token,
+    sender: string | undefined,
+    ...args: Args<QSCAbi, "transfer">
+  ): Promise<unknown> =>
     address === ZeroAddress || simulate(chain, new Contract(chain, address, QSC).call("transfer", args), sender);
-  await move(from, account, pools[0], amountIn);
+  await move(from, account, pools[0] as string, amountIn);
   await move(to, pools.at(-1), account, amountOut).catch((error: unknown) => {
     const words = t("The pool cannot pay out {to}: its issuer may have paused or frozen it.", { to: to.symbol });
     throw new HolderError("POOL_BLOCKED", words, { cause: asReverted(error) });

@@ -82,10 +82,12 @@ const isNumber = (text: string): boolean => /^\d+$/.test(text);
 /** Returns the ids of the items that an account has had on layer 1, by the index's word. */
 export async function itemIdsOf(site: Site, account: string): Promise<Found<string>> {
   const found = await Promise.all(
-    ["TransferSingle", "TransferBatch"].map((name) => eventsOf(site, account, name, PAGES)),
+    (["TransferSingle", "TransferBatch"] as const).map((name) => eventsOf(site, account, name, PAGES)),
   );
   // The index leaves out long lists, which any stranger can cause.
-  const named = found.flatMap(({ rows }) => rows.flatMap(({ args }) => (args.ids ?? args.id) as string));
+  const named = found.flatMap(({ rows }) =>
+    rows.flatMap(({ name, args }) => (name === "TransferBatch" ? args.ids : args.id)),
+  );
   const ids = [...new Set(named.filter(isNumber))];
   return {
     rows: ids.slice(0, MAX_ITEMS),
@@ -111,14 +113,14 @@ export async function itemsOf(site: Site, chain: Chain, account: string): Promis
   const assets = new Contract(chain, address, GAME_ASSETS);
   const { rows: ids, isComplete } = await (isHome ? itemIdsOf : idsAbroad)(site, account);
   const rows = await gather(ids, async (id): Promise<readonly HeldPieces[]> => {
-    const amount = await assets.read("balanceOf", [account, id]);
+    const amount = await assets.read("balanceOf", [account, BigInt(id)]);
     if (amount === 0n) return [];
-    const free = isHome ? await assets.read("transferableOf", [account, id]) : amount;
+    const free = isHome ? await assets.read("transferableOf", [account, BigInt(id)]) : amount;
     const unit = { symbol: await itemName(site, BigInt(id)), decimals: 0 };
     const send: Belonging["send"] = async (holder, to, wanted) => {
       await requireReceiver(site, chain, to);
       const pieces = wanted === "all" ? free : wanted;
-      const call = assets.call("safeTransferFrom", [account, to, id, pieces, "0x"]);
+      const call = assets.call("safeTransferFrom", [account, to, BigInt(id), pieces, "0x"]);
       return transact(holder, { ...paymentOf(pieces, unit, to, chain), call });
     };
     return [{ ...unit, id, key: `item-${chain.chainId}-${id}`, place: chain.name, amount, free, send }];

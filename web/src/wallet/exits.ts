@@ -114,7 +114,7 @@ export async function forceOut(holder: Holder, token: Token, to: string): Promis
   const refusal = await askToForce(site.server, signed).catch(({ code }: { readonly code: string }) => code);
   if (refusal === undefined) return;
   // A second entry for the same nonce would cost its price, and do nothing.
-  if (["FORCING_ANOTHER", "NOT_APPLICABLE"].includes(refusal))
+  if (refusal === "FORCING_ANOTHER" || refusal === "NOT_APPLICABLE")
     throw new HolderError(
       refusal,
       t("An earlier transaction of yours is still on its way. Try again after the next batch."),

@@ -25,8 +25,8 @@ export async function inTransit(holder: Holder): Promise<readonly Position[]> {
   const [{ pending }, leaves] = await Promise.all([api.info(), api.exitsOf(address.toLowerCase())]);
   const deposits = journal.entries().flatMap(({ id, logs = [] }): Position[] => {
     const { args } = emittedIn({ logs }, [site.contracts.RollupVault], ROLLUP_VAULT, "Deposited")[0] ?? {};
-    if (args === undefined || (args.entry as bigint) < pending.queue || !isSameAddress(args.to, address)) return [];
-    const holds = amountOf(args.amount as bigint, unitOf(site, Number(args.asset)));
+    if (args === undefined || args.entry < pending.queue || !isSameAddress(args.to, address)) return [];
+    const holds = amountOf(args.amount, unitOf(site, Number(args.asset)));
     const amount = amountText(holds.amount, holds);
     return [
       {
@@ -76,9 +76,7 @@ async function isPaid(site: Site, exit: AnyExit): Promise<boolean> {
   if (site.finished.has(id)) return true;
   const vault = vaultOf(site);
   const [payer, isClaimed] =
-    exit.kind === "Exit"
-      ? await vault.read<[string, boolean]>("advanceOf", [id])
-      : [ZeroAddress, await vault.read<boolean>("isClaimed", [id])];
+    typeof id === "string" ? await vault.read("advanceOf", [id]) : [ZeroAddress, await vault.read("isClaimed", [id])];
   if (isClaimed || payer !== ZeroAddress) site.finished.add(id);
   return site.finished.has(id);
 }

@@ -22,7 +22,7 @@ import { t } from "../ui/language";
 
 export type Balance = LeafNamed<"Balance">;
 
-export const vaultOf = (site: Site): Contract => site.contract("RollupVault", ROLLUP_VAULT, ROLLUP, COS_TOKEN);
+export const vaultOf = (site: Site) => site.contract("RollupVault", ROLLUP_VAULT, ROLLUP, COS_TOKEN);
 export const sequencerOf = (site: Site): SequencerApi => apiOf(site.server);
 
 /** Most accounts that are read beside the sequencer's short list; strangers can open any number. */
@@ -81,7 +81,7 @@ export async function requireKey(site: Site, account: string): Promise<void> {
 
 const challengeText = ({ network }: Site): string => durationText(BigInt(network.challengeSeconds));
 
-export const rollupOf = ({ home, network }: Site): Contract => new Contract(home, network.rollup, ROLLUP);
+export const rollupOf = ({ home, network }: Site) => new Contract(home, network.rollup, ROLLUP);
 
 /** Returns the most that a deposit costs beside gas, in wei. */
 export const depositFee = async (site: Site): Promise<bigint> =>
@@ -97,7 +97,7 @@ export async function deposit(
 ): Promise<void> {
   const { site, address } = holder;
   // Before the sequencer is asked, which may not run yet, and before a token is approved.
-  const head = await rollupOf(site).read<Readonly<Record<"number" | "queueLength", bigint>>>("head");
+  const head = await rollupOf(site).read("head");
   if (head.number === 0n && head.queueLength === 0n) throw new Reverted("RollupNotLaunched");
   const asset = token.asset as number;
   const [accounts, held] = await Promise.all([accountsOf(site, to), balanceOf(token, address), requireKey(site, to)]);
@@ -108,7 +108,7 @@ export async function deposit(
     balancesIn(accounts, asset)[0]?.index ??
     (first === undefined || to !== address
       ? 0
-      : (await (await ledgerAccount(holder, first.index)).openBalance(asset)).leaves[0]);
+      : ((await (await ledgerAccount(holder, first.index)).openBalance(asset)).leaves[0] as number));
   const value = fee + (token.address === ZeroAddress ? amount : 0n);
   const call = vaultOf(site).call("deposit", [asset, amount, to, balance], value);
   const terms = {

@@ -52,7 +52,7 @@ export async function owedOn(site: Site, chain: Chain, account: string): Promise
 async function owedItems(site: Site, account: string): Promise<readonly Position[]> {
   const vault = site.contract("RollupVault", ROLLUP_VAULT);
   const { rows } = await eventsOf(site, account, "ItemsOwed", 1);
-  return gather([...new Set(rows.map(({ args }) => BigInt(`${args.id}`)))], async (id) => {
+  return gather([...new Set(rows.map(({ args }) => BigInt(args.id)))], async (id) => {
     const amount = await vault.read("owedItems", [account, id]);
     const title = `${amount} × ${await itemName(site, id)}`;
     const action = { label: t("Withdraw {title}", { title }), call: vault.call("withdrawOwedItems", [id, account]) };

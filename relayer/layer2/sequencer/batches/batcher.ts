@@ -1,3 +1,5 @@
+import type { RollupAbi } from "../../../../protocol/abi/rollup";
+import type { ErrorName } from "../../../../protocol/contractAbi";
 import { same } from "../../../../protocol/layer2/transition/authority";
 import { RelayerError, retriableError } from "../../../../runtime/errors";
 import { hexlify } from "ethers";
@@ -16,9 +18,20 @@ export class RebaseNeeded extends Error {
 }
 
 /** Contract errors after which the same batch can be posted again later. */
-const RETRIABLE = new Set(["NotOnTheLatest", "WrongParentBlock", "QueueOutOfRange", "TooMuchWork", "TooManyLeaves"]);
+const RETRIABLE: ReadonlySet<string> = new Set<ErrorName<RollupAbi>>([
+  "NotOnTheLatest",
+  "WrongParentBlock",
+  "QueueOutOfRange",
+  "TooMuchWork",
+  "TooManyLeaves",
+]);
 /** Contract errors that need a new clock or another part of the queue. */
-const REBASING = new Set(["BatchTimeOutOfRange", "QueueTimeTooLate", "QueueTimeTooEarly", "QueueSkipped"]);
+const REBASING: ReadonlySet<string> = new Set<ErrorName<RollupAbi>>([
+  "BatchTimeOutOfRange",
+  "QueueTimeTooLate",
+  "QueueTimeTooEarly",
+  "QueueSkipped",
+]);
 
 /**
  * Posts sealed batches to layer 1, one after the other. Trusts the chain rather than its own state: posted batches are

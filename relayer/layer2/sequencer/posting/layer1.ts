@@ -1,4 +1,5 @@
 import { getBytes, hexlify } from "ethers";
+import type { Args, FunctionName, Returned } from "../../../../protocol/contractAbi";
 import { same } from "../../../../protocol/layer2/transition/authority";
 import {
   DATA_MODE,
@@ -15,9 +16,8 @@ import { versionedHash } from "../../../../protocol/layer2/batches/versionedHash
 import { RelayerError, retriableError } from "../../../../runtime/errors";
 import type { BodyReader, ChainReader, Clock, StateReader, VerifiedBlock } from "../../../../runtime/ports";
 import type { QueueReader } from "../../follower/queueReader";
-import { ROLLUP } from "../../../../protocol/abi/rollup";
+import { ROLLUP, type RollupAbi } from "../../../../protocol/abi/rollup";
 import { logsOfPostings, postingOf, postingsIn } from "../../contract/postings";
-import type { RollupHead } from "../../contract/rollupCalls";
 import type { RollupAt, RollupView } from "../../contract/rollupView";
 import { certainSeconds } from "../batches/nextHeader";
 import type { SealedBatch } from "../execution/engine";
@@ -81,7 +81,7 @@ export class Layer1 implements QueueSource, PostingChain {
   }
 
   async head(signal: AbortSignal): Promise<ChainHead> {
-    const head = await this.call<RollupHead>("head", [], signal);
+    const head = await this.call("head", [], signal);
     const hash = await this.batchHashOf(head.number, signal);
     const { block, head: settled, headHash } = await this.final(signal);
     const known = settled.number === head.number ? headHash === hexlify(hash) : settled.number < head.number;
@@ -140,7 +140,7 @@ export class Layer1 implements QueueSource, PostingChain {
   }
 
   async isProvenFalse(hash: Uint8Array, signal: AbortSignal): Promise<boolean> {
-    if (!(await this.call<boolean>("isProvenFalse", [hexlify(hash)], signal))) return false;
+    if (!(await this.call("isProvenFalse", [hexlify(hash)], signal))) return false;
     const { block } = await this.final(signal);
     if (await this.deps.view.isProvenFalse(hexlify(hash), block, signal)) return true;
     throw retriableError("an endpoint reports a batch of this sequencer as proven false, which is not final yet");
@@ -184,10 +184,14 @@ export class Layer1 implements QueueSource, PostingChain {
   }
 
   private batchHashOf(number: bigint, signal: AbortSignal): Promise<Uint8Array> {
-    return this.call<string>("batchHashOf", [number], signal).then((hash) => getBytes(hash));
+    return this.call("batchHashOf", [number], signal).then((hash) => getBytes(hash));
   }
 
-  private async call<Value>(name: string, args: readonly unknown[], signal: AbortSignal): Promise<Value> {
+  private async call<Name extends FunctionName<RollupAbi>>(
+    name: Name,
+    args: Args<RollupAbi, Name>,
+    signal: AbortSignal,
+  ): Promise<Returned<RollupAbi, Name>> {
     const answer = await this.deps.reader.call(this.deps.rollup, ROLLUP.encodeFunctionData(name, args), signal);
     return contractAnswer(ROLLUP, name, answer);
   }

@@ -1,6 +1,7 @@
 import { hexlify } from "ethers";
+import type { Args } from "../../../../protocol/contractAbi";
 import { encodeSegments } from "../../../../protocol/layer2/batches/batch";
-import { ROLLUP } from "../../../../protocol/abi/rollup";
+import { ROLLUP, type RollupAbi } from "../../../../protocol/abi/rollup";
 import { wordToHex } from "../../../../protocol/hex";
 import { abiState } from "../../contract/rollupCalls";
 import type { SealedBatch } from "../execution/engine";
@@ -23,7 +24,7 @@ export function blobCall(batch: SealedBatch, parent: ChainHead): string {
   return ROLLUP.encodeFunctionData("postBlobs", [claimOf(batch, parent), batch.segments.length]);
 }
 
-function claimOf({ state, header }: SealedBatch, parent: ChainHead): Record<string, unknown> {
+function claimOf({ state, header }: SealedBatch, parent: ChainHead): Args<RollupAbi, "postBatch">[0] {
   return {
     parent: hexlify(parent.hash),
     parentBlock: parent.blockNumber,

@@ -1,5 +1,5 @@
-import type { Interface } from "ethers";
 import { LRUCache } from "lru-cache";
+import type { AbiTypes, Args, ContractAbi, FunctionName, Returned } from "../../../../protocol/contractAbi";
 import { COS_STAKING } from "../../../../protocol/abi/cosStaking";
 import { GAME_REGISTRY } from "../../../../protocol/abi/gameRegistry";
 import { GAME_REVENUE } from "../../../../protocol/abi/gameRevenue";
@@ -64,9 +64,9 @@ export class ChainStakes implements StakeSource {
     private readonly reader: Pick<ChainReader, "call">,
     clock: Pick<Clock, "monotonic">,
   ) {
-    const total = new Answers(() => this.call<bigint>(contracts.staking, COS_STAKING, "totalStaked"), clock);
+    const total = new Answers(() => this.call(contracts.staking, COS_STAKING, "totalStaked"), clock);
     this.shares = new Answers(async (owner) => {
-      const stake = await this.call<bigint>(contracts.staking, COS_STAKING, "stakedOf", owner);
+      const stake = await this.call(contracts.staking, COS_STAKING, "stakedOf", owner);
       if (stake === 0n) return 0;
       const all = await total.fresh("all");
       if (all === undefined) throw new Error("the sum of all stakes cannot be read");
@@ -89,17 +89,22 @@ export class ChainStakes implements StakeSource {
 
   private async readDeveloper(gameId: string): Promise<string> {
     if (this.registry === undefined) {
-      const vault = await this.call<string>(this.contracts.rollup, ROLLUP, "vault");
-      const revenue = await this.call<string>(vault, ROLLUP_VAULT, "REVENUE");
-      this.registry = await this.call<string>(revenue, GAME_REVENUE, "REGISTRY");
+      const vault = await this.call(this.contracts.rollup, ROLLUP, "vault");
+      const revenue = await this.call(vault, ROLLUP_VAULT, "REVENUE");
+      this.registry = await this.call(revenue, GAME_REVENUE, "REGISTRY");
     }
-    const { developer } = await this.call<{ developer: string }>(this.registry, GAME_REGISTRY, "gameOf", gameId);
+    const { developer } = await this.call(this.registry, GAME_REGISTRY, "gameOf", BigInt(gameId));
     return developer.toLowerCase();
   }
 
-  private async call<Value>(to: string, abi: Interface, name: string, ...args: readonly unknown[]): Promise<Value> {
+  private async call<Abi extends AbiTypes, Name extends FunctionName<Abi>>(
+    to: string,
+    abi: ContractAbi<Abi>,
+    name: Name,
+    ...args: Args<Abi, Name>
+  ): Promise<Returned<Abi, Name>> {
     const answer = await this.reader.call(to, abi.encodeFunctionData(name, args), AbortSignal.timeout(READ_MS));
-    return contractAnswer<Value>(abi, name, answer);
+    return contractAnswer(abi, name, answer);
   }
 }
 

@@ -1,11 +1,15 @@
-import type { IndexedBatch, IndexedEvent, IndexedLeaf } from "../../../../protocol/api/indexApi";
+import type { NamedEvent } from "../../../../protocol/api/indexedEvents";
+import type { IndexedBatch, IndexedLeaf } from "../../../../protocol/api/indexApi";
 import { ONLY } from "../../facts";
 import type { IndexStore } from "../../indexStore";
-import { newestEvent } from "./events";
+import { eventsNamed } from "./events";
 
 /** Describes the batches of `BatchPosted` events. */
-export async function batchesOf(store: IndexStore, postings: readonly IndexedEvent[]): Promise<IndexedBatch[]> {
-  const hashes = postings.map(({ args }) => args.batchHash as string);
+export async function batchesOf(
+  store: IndexStore,
+  postings: readonly NamedEvent<"BatchPosted">[],
+): Promise<IndexedBatch[]> {
+  const hashes = postings.map(({ args }) => args.batchHash);
   // The cursor first: each fraud proof up to it is read below.
   const cursor = await store.fact("cursor", postings[0]?.chainId ?? "");
   const [certificates, executions, frauds, rollup] = await Promise.all([
@@ -15,7 +19,7 @@ export async function batchesOf(store: IndexStore, postings: readonly IndexedEve
     store.fact("rollup", ONLY),
   ]);
   return postings.map(({ key, args, block, time, transaction }) => {
-    const [number, hash] = [Number(args.number), args.batchHash as string];
+    const [number, hash] = [Number(args.number), args.batchHash];
     const [certified, execution] = [certificates.get(hash), executions.get(hash)];
     const finalAt = rollup && time + rollup.challengeSeconds;
     const statusOf = (): IndexedBatch["status"] => {
@@ -30,7 +34,7 @@ export async function batchesOf(store: IndexStore, postings: readonly IndexedEve
 
 /** Finds a batch by its hash, or the last one that was posted with a number. */
 export async function findBatch(store: IndexStore, id: string): Promise<IndexedBatch | undefined> {
-  const posting = await newestEvent(store, { subject: `batch:${id}`, name: "BatchPosted" });
+  const [posting] = (await eventsNamed(store, "BatchPosted", { limit: 1 }, `batch:${id}`)).rows;
   return posting && (await batchesOf(store, [posting]))[0];
 }
 

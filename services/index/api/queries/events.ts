@@ -1,3 +1,5 @@
+import type { KnownEventName } from "../../../../protocol/abi/all";
+import { type NamedEvent, isEvent } from "../../../../protocol/api/indexedEvents";
 import type { IndexedEvent, Page } from "../../../../protocol/api/indexApi";
 import type { IndexStore } from "../../indexStore";
 import { paged, type Paging } from "../route";
@@ -23,6 +25,17 @@ export async function eventsOf(
       : `select body from index_events where key in (select key from index_subjects ${where}) order by key desc`;
   const found = await store.bodies<IndexedEvent>(text, [...columns.map((column) => filter[column] ?? ""), before]);
   return paged(found, limit, ({ key }) => key);
+}
+
+/** Like {@link eventsOf}, for the events of one name. */
+export async function eventsNamed<Name extends KnownEventName>(
+  store: IndexStore,
+  name: Name,
+  paging: Paging,
+  subject?: string,
+): Promise<Page<NamedEvent<Name>>> {
+  const page = await eventsOf(store, { subject, name }, paging);
+  return { ...page, rows: page.rows.filter((event) => isEvent(event, name)) };
 }
 
 export const newestEvent = async (store: IndexStore, filter: EventFilter): Promise<IndexedEvent | undefined> =>

@@ -1,3 +1,5 @@
+import type { GatewayAbi } from "../../../../protocol/abi/gateway";
+import type { EventName } from "../../../../protocol/contractAbi";
 import type {
   IndexedDelivery,
   IndexedLane,
@@ -65,7 +67,7 @@ export async function messagesOf(
   }: Paging & { readonly lane?: string | undefined; readonly address?: string | undefined },
 ): Promise<Page<IndexedMessage>> {
   const page = `key < ? order by key desc limit ${limit + 1}`;
-  const ofAddress = `key in (select key from index_subjects where subject = ? and name = 'MessageSent' and ${page}) order by key desc`;
+  const ofAddress = `key in (select key from index_subjects where subject = ? and name = '${"MessageSent" satisfies EventName<GatewayAbi>}' and ${page}) order by key desc`;
   const [where, ...values] =
     address !== undefined ? [ofAddress, address] : lane !== undefined ? [`lane = ? and ${page}`, lane] : [page];
   const found = await store.query<MessageRow>(`select ${COLUMNS} from index_messages m where ${where}`, [

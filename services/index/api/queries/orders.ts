@@ -1,7 +1,8 @@
 import { ZeroAddress, recoverAddress, toBeHex } from "ethers";
-import { MARKETPLACE } from "../../../../protocol/abi/marketplace";
+import type { ErrorName, EventName } from "../../../../protocol/contractAbi";
+import { MARKETPLACE, type MarketplaceAbi } from "../../../../protocol/abi/marketplace";
 import type { IndexedOrder } from "../../../../protocol/api/indexApi";
-import { SIDE, orderHash, readOrderFile } from "../../../../protocol/game/marketOrder";
+import { SIDE, orderHash, readOrderFile, marketOrderOf } from "../../../../protocol/game/marketOrder";
 import { ContractRevert } from "../../../../runtime/errors";
 import { HttpError } from "../../../../runtime/http/httpError";
 import { Changes } from "../../changes";
@@ -15,7 +16,12 @@ const MOST_PAGES = 5;
 /** An order that ends sooner would be shown, and could not be bought. */
 const LEAST_SECONDS = 300;
 /** Refusals that last for ever. */
-const ENDS = ["OrderExpired", "OrderIsCancelled", "OrderExhausted", "CounterMismatch"];
+const ENDS: ReadonlySet<string> = new Set<ErrorName<MarketplaceAbi>>([
+  "OrderExpired",
+  "OrderIsCancelled",
+  "OrderExhausted",
+  "CounterMismatch",
+]);
 /** An account without code or key. */
 const TAKER = "0x000000000000000000000000000000000000dead";
 
@@ -81,10 +87,9 @@ async function current(index: Index, orders: readonly Stored[], signal: AbortSig
       kept.push(stored);
       continue;
     }
-    const refusal = isExpired ? "OrderExpired" : await refusalOf(index, stored, signal);
-    const next = ENDS.includes(refusal ?? "")
-      ? undefined
-      : { ...stored, checkedAt, isSuspended: refusal !== undefined };
+    const refusal = isExpired ? undefined : await refusalOf(index, stored, signal);
+    const next =
+      isExpired || ENDS.has(refusal ?? "") ? undefined : { ...stored, checkedAt, isSuspended: refusal !== undefined };
     if (next !== undefined) kept.push(next);
     isChanged = true;
     change(changes, stored, next);
@@ -97,7 +102,7 @@ const shown = ({ hash, order, signature }: Stored): IndexedOrder => ({ hash, ord
 
 /** Returns the key of the last event that can end an order: one that names its maker, or a new fee. */
 async function lastChange({ store }: Index, maker: string): Promise<string> {
-  const text = "select key from index_events where name = 'FeeSet' order by key desc limit 1";
+  const text = `select key from index_events where name = '${"FeeSet" satisfies EventName<MarketplaceAbi>}' order by key desc limit 1`;
   const [[fee], named] = [await store.query<{ key: string }>(text), await store.lastChainEvent(maker)];
   return fee !== undefined && fee.key > named ? fee.key : named;
 }
@@ -124,11 +129,11 @@ async function refusalOf(index: Index, { order, signature }: IndexedOrder, signa
   const call = {
     from: TAKER,
     to: venueOf(index).market,
-    data: MARKETPLACE.encodeFunctionData("fill", [order, signature, 1]),
+    data: MARKETPLACE.encodeFunctionData("fill", [marketOrderOf(order), signature, 1]),
   };
   const error = await index.home?.ask("eth_call", [call, "latest"], signal).catch((thrown: unknown) => thrown);
   if (!(error instanceof ContractRevert)) throw error;
-  const name = MARKETPLACE.getError(error.data.slice(0, 10).padEnd(10, "0"))?.name;
+  const name = MARKETPLACE.errorName(error.data);
   return name === "PaymentMismatch" ? undefined : (name ?? "its maker lacks the piece, or has not approved the market");
 }
 

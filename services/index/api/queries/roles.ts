@@ -41,7 +41,7 @@ function functionsOf(contract: string): ReadonlyMap<string, string> {
   const known = FUNCTIONS.get(contract);
   if (known !== undefined) return known;
   const names = new Map<string, string>();
-  CONTRACTS[contract]?.abi.forEachFunction(({ selector, name }) => names.set(selector, name));
+  CONTRACTS[contract]?.abi.dynamic.forEachFunction(({ selector, name }) => names.set(selector, name));
   FUNCTIONS.set(contract, names);
   return names;
 }

@@ -152,7 +152,7 @@ export async function signaturesOf(
   const leg = outwardLeg(message);
   const carried = async (transaction: string): Promise<SignedHeader | undefined> => {
     const input = await inputOf(chainOf(index, leg.to), transaction, signal);
-    const { header, signatures } = decodeDelivery(GATEWAY.decodeFunctionData("deliver", input)[0] as string);
+    const { header, signatures } = decodeDelivery(GATEWAY.decodeFunctionData("deliver", input)[0]);
     const signed = await signedHeader(index, leg, header, split(signatures));
     return covers(leg, header) && signed.signatures.length >= quorumOf(Math.max(1, signed.members.length))
       ? signed
@@ -177,7 +177,7 @@ export async function certifiersOf(
   const members = (await index.store.fact("epoch", `${chainId}:${epoch}`))?.signers ?? [];
   const call = ROLLUP.parseTransaction({ data: await inputOf(home, transaction, signal) });
   const signatures = known(
-    call?.name === "certify" ? (call.args.signatures as string) : undefined,
+    call?.name === "certify" ? call.args[3] : undefined,
     "signatures of a certificate that a contract sent",
   );
   const target = { chainId: BigInt(chainId), rollup: known(contracts.Rollup, "rollup").address };

@@ -1,15 +1,11 @@
-import { ZeroHash, concat, keccak256, type Result } from "ethers";
+import { ZeroHash, concat, keccak256 } from "ethers";
+import type { NamedEvent } from "../../../../protocol/api/indexedEvents";
+import { type ParsedCall, fieldsOf } from "../../../../protocol/contractAbi";
 import { CERTIFICATE_SLASHING } from "../../../../protocol/abi/certificateSlashing";
-import { SLASHING } from "../../../../protocol/abi/slashing";
+import { SLASHING, type SlashingAbi } from "../../../../protocol/abi/slashing";
 import { certificateDigest } from "../../../../protocol/layer2/batches/certificate";
-import {
-  headerDigest,
-  rotationDigest,
-  type Header,
-  type Rotation,
-  type Target,
-} from "../../../../protocol/crosschain/header";
-import type { IndexedEvent, IndexedSlashing, Statements } from "../../../../protocol/api/indexApi";
+import { headerDigest, rotationDigest } from "../../../../protocol/crosschain/header";
+import type { IndexedSlashing, Statements } from "../../../../protocol/api/indexApi";
 import { jsonOf } from "../../../../relayer/layer2/sequencer/api/leafJson";
 import type { IndexStore } from "../../indexStore";
 import { known, type Index } from "../route";
@@ -24,24 +20,26 @@ interface Statement {
 /** Describes an `OperatorSlashed` event, with the loss of the bond that follows it in its transaction. */
 export async function slashingOf(
   store: IndexStore,
-  { key, block, time, transaction, args }: IndexedEvent,
+  { key, block, time, transaction, args }: NamedEvent<"OperatorSlashed">,
 ): Promise<IndexedSlashing> {
-  const { operator, signer, offence, evidence, amount } = args as Record<string, string>;
-  const [loss] = await store.bodies<IndexedEvent>(
-    "select body from index_events where hash = ? and key > ? and name = 'BondSlashed' order by key limit 1",
-    [transaction, key],
+  const { operator, signer, offence, evidence, amount } = args;
+  const name = "BondSlashed";
+  const [loss] = await store.bodies<NamedEvent<typeof name>>(
+    "select body from index_events where hash = ? and key > ? and name = ? order by key limit 1",
+    [transaction, key, name],
   );
   return {
     ...{ key, block, time, transaction, offence: Number(offence) },
-    ...{ operator: `${operator}`, signer: `${signer}`, evidence: `${evidence}`, deposit: `${amount}` },
-    bond: loss !== undefined && loss.args.validator === operator ? `${loss.args.amount}` : "0",
+    ...{ operator, signer, evidence, deposit: amount },
+    bond: loss !== undefined && loss.args.validator === operator ? loss.args.amount : "0",
   };
 }
 
 export async function findSlashing(store: IndexStore, key: string): Promise<IndexedSlashing | undefined> {
-  const [event] = await store.bodies<IndexedEvent>(
-    "select body from index_events where key = ? and name = 'OperatorSlashed'",
-    [key],
+  const name = "OperatorSlashed";
+  const [event] = await store.bodies<NamedEvent<typeof name>>(
+    "select body from index_events where key = ? and name = ?",
+    [key, name],
   );
   return event && slashingOf(store, event);
 }
@@ -68,8 +66,8 @@ export async function statementsOf(
 function statementsIn(data: string, chainId: bigint, rollup = ""): Statement[] {
   try {
     const certificate = CERTIFICATE_SLASHING.parseTransaction({ data });
-    if (certificate === null) return gatewayStatements(SLASHING.parseTransaction({ data })?.args);
-    const [batchHash, number, epoch, signature] = certificate.args.toArray() as [string, bigint, bigint, string];
+    if (certificate?.name !== "proveFalseCertificate") return gatewayStatements(SLASHING.parseTransaction({ data }));
+    const [batchHash, number, epoch, signature] = certificate.args;
     const digest = certificateDigest({ batchHash, number, epoch }, { chainId, rollup });
     return [{ content: { batchHash, number, epoch, chainId, rollup }, digest, signature }];
   } catch {
@@ -77,17 +75,20 @@ function statementsIn(data: string, chainId: bigint, rollup = ""): Statement[] {
   }
 }
 
-function gatewayStatements(args: Result | undefined): Statement[] {
-  if (args === undefined) return [];
-  const { chainId, gateway } = (args.target as Result).toObject() as Target;
+function gatewayStatements(call: ParsedCall<SlashingAbi> | null): Statement[] {
+  if (call === null || call.args.length === 0) return [];
+  const [{ chainId, gateway }, first, second] = call.args;
   const target = { chainId, gateway: gateway.toLowerCase() };
-  const signed: Result[] = args.statement === undefined ? [args.first, args.second] : [args.statement];
-  return signed.map(({ header, rotation, signature }) => {
-    if (header !== undefined) {
-      const content = (header as Result).toObject() as Header;
+  // The last argument is either a second statement or the evidence against the first.
+  const last = second && fieldsOf(second);
+  const signed = last !== undefined && "signature" in last ? [fieldsOf(first), last] : [fieldsOf(first)];
+  return signed.map((statement) => {
+    const { signature } = statement;
+    if ("header" in statement) {
+      const content = fieldsOf(statement.header);
       return { content: { ...content, ...target }, digest: headerDigest(content, target), signature };
     }
-    const { epoch, validUntil, signers } = rotation as Rotation;
+    const { epoch, validUntil, signers } = statement.rotation;
     const content = { epoch, validUntil, signers: Array.from(signers, (signer) => signer.toLowerCase()) };
     return { content: { ...content, ...target }, digest: rotationDigest(content, target), signature };
   });

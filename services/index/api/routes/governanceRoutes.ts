@@ -1,5 +1,6 @@
-import { AbiCoder, Interface, keccak256, toBeHex, toQuantity } from "ethers";
+import { AbiCoder, keccak256, toBeHex, toQuantity } from "ethers";
 import * as z from "zod";
+import { ACCESS_MANAGER } from "../../../../protocol/abi/accessManager";
 import * as api from "../../../../protocol/api/governanceApi";
 import { pageOf } from "../../../../protocol/api/indexApi";
 import { GOVERNORS } from "../../../../protocol/governance/proposal";
@@ -12,7 +13,6 @@ const MOST_OPEN = 20;
 const SIMULATION_GAS = 2_000_000;
 /** Slot of `AccessManager._executionId`, which names the call that the manager is making. */
 const EXECUTION_SLOT = toBeHex(3, 32);
-const MANAGER = new Interface(["function canCall(address, address, bytes4) view returns (bool, uint32)"]);
 
 type Row = Record<"key" | "body" | "content", string> & Record<"deadline" | "eta", bigint | number>;
 const proposalOf = ({ body, deadline, eta }: Row): api.IndexedProposal => ({
@@ -57,7 +57,7 @@ async function simulate({ home }: Index, given: z.output<z.ZodObject<typeof simu
   const [{ to, data }, chain] = [given, known(home, "governor")];
   const [selector, { AccessManager, [GOVERNORS[given.governor]]: own }] = [data.slice(0, 10), chain.config.contracts];
   const [manager, governor] = [known(AccessManager, "access manager").address, known(own, "governor").address];
-  const question = { to: manager, data: MANAGER.encodeFunctionData("canCall", [governor, to, selector]) };
+  const question = { to: manager, data: ACCESS_MANAGER.encodeFunctionData("canCall", [governor, to, selector]) };
   const isManaged = BigInt(`${await chain.ask("eth_call", [question, "latest"], signal)}`) !== 0n;
   const execution = keccak256(AbiCoder.defaultAbiCoder().encode(["address", "bytes4"], [to, selector]));
   const call = { to, data, gas: toQuantity(SIMULATION_GAS) };
@@ -71,7 +71,7 @@ async function simulate({ home }: Index, given: z.output<z.ZodObject<typeof simu
   } catch (error) {
     if (!(error instanceof ContractRevert)) throw error;
     const reason = error.data.slice(0, 10).padEnd(10, "0");
-    const name = Object.values(CONTRACTS).flatMap(({ abi }) => abi.getError(reason)?.name ?? [])[0];
+    const name = Object.values(CONTRACTS).flatMap(({ abi }) => abi.dynamic.getError(reason)?.name ?? [])[0];
     return { succeeds: false, ...(name !== undefined && { error: name }) };
   }
 }

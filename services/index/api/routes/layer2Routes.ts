@@ -1,7 +1,7 @@
 import * as api from "../../../../protocol/api/indexApi";
 import { replayId } from "../../facts";
 import { batchesOf, findBatch, leavesWhere } from "../queries/batches";
-import { eventsOf } from "../queries/events";
+import { eventsNamed } from "../queries/events";
 import { anchorOf } from "../queries/evidence";
 import { BY_NUMBER, PAGING, PARAMETER, known, paged, route, type Index, type Route } from "../route";
 import { certifiersOf } from "../queries/signatures";
@@ -18,7 +18,7 @@ export const LAYER2_ROUTES: readonly Route[] = [
     input: PAGING,
     output: api.pageOf(api.batchSchema),
     async answer({ store }, paging) {
-      const { rows, next } = await eventsOf(store, { name: "BatchPosted" }, paging);
+      const { rows, next } = await eventsNamed(store, "BatchPosted", paging);
       return { rows: await batchesOf(store, rows), next };
     },
   }),

@@ -1,6 +1,6 @@
 import * as api from "../../../../protocol/api/indexApi";
 import { ONLY } from "../../facts";
-import { eventsOf } from "../queries/events";
+import { eventsNamed } from "../queries/events";
 import { PAGING, PARAMETER, known, route, type Index, type Route } from "../route";
 import { findSlashing, slashingOf, statementsOf } from "../queries/slashings";
 
@@ -24,7 +24,7 @@ export const VALIDATOR_ROUTES: readonly Route[] = [
     input: PAGING,
     output: api.pageOf(api.slashingSchema),
     async answer({ store }, paging) {
-      const { rows, next } = await eventsOf(store, { name: "OperatorSlashed" }, paging);
+      const { rows, next } = await eventsNamed(store, "OperatorSlashed", paging);
       return { rows: await Promise.all(rows.map((event) => slashingOf(store, event))), next };
     },
   }),

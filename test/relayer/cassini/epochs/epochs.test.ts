@@ -235,8 +235,8 @@ describe("epochs that nobody carries by hand", function () {
     }
     const registry = await registryOf().getAddress();
     // The first epoch was published by the deployment.
-    expect(await callsOf(home, registry, VALIDATOR_REGISTRY.getFunction("publishEpoch")?.selector)).to.equal(2);
-    expect(await callsOf(away, away.gateway, GATEWAY.getFunction("rotate")?.selector)).to.equal(1);
+    expect(await callsOf(home, registry, VALIDATOR_REGISTRY.getFunction("publishEpoch").selector)).to.equal(2);
+    expect(await callsOf(away, away.gateway, GATEWAY.getFunction("rotate").selector)).to.equal(1);
   });
 
   it("goes on under the new key, without one of the others", async () => {

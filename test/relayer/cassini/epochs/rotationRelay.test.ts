@@ -42,7 +42,7 @@ describe("RotationRelay", () => {
     });
     const estimateGas = chain.estimateGas.bind(chain);
     chain.estimateGas = async () => {
-      throw new ContractRevert(GATEWAY.encodeErrorResult("RotationTooEarly", [0n, 2n ** 60n]), "too early");
+      throw new ContractRevert(GATEWAY.dynamic.encodeErrorResult("RotationTooEarly", [0n, 2n ** 60n]), "too early");
     };
     await relay.step([], signal);
     chain.estimateGas = estimateGas;

@@ -203,8 +203,8 @@ describe("the relayer's part in liveness", () => {
       const answers: Readonly<Record<string, bigint>> = { SLOTS: 10_000n, openPeriod: 0n, currentSlot: 1_000_000n };
       const lies = new Map(
         Object.entries(answers).map(([name, value]) => [
-          LIVENESS.encodeFunctionData(name),
-          LIVENESS.encodeFunctionResult(name, [value]),
+          LIVENESS.dynamic.encodeFunctionData(name),
+          LIVENESS.dynamic.encodeFunctionResult(name, [value]),
         ]),
       );
       let asked = 0;
@@ -301,7 +301,7 @@ describe("the relayer's part in liveness", () => {
         ["PeriodStillOpen", [2n, 1n, 2n]],
         ["PeriodAlreadyClosed", [2n, 3n]],
       ] as const) {
-        home.refusal = LIVENESS.encodeErrorResult(error, args);
+        home.refusal = LIVENESS.dynamic.encodeErrorResult(error, args);
         await turns(await keepers());
       }
       expect([names(), events]).to.deep.equal([[], []]);

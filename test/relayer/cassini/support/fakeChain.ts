@@ -25,7 +25,7 @@ import {
   type Message,
 } from "../../../../protocol/crosschain/message";
 import { quorumOf } from "../../../../protocol/crosschain/quorum";
-import { ATTRIBUTES } from "../../../../protocol/crosschain/messageAttributes";
+import { ATTRIBUTES } from "../../../../protocol/abi/attributes";
 import { GATEWAY } from "../../../../protocol/abi/gateway";
 import { opposite } from "../../../../relayer/cassini/lane";
 import { ContractRevert } from "../../../../runtime/errors";
@@ -63,7 +63,7 @@ interface Lane {
 }
 
 const revert = (name: string, args: readonly unknown[]): never => {
-  throw new ContractRevert(GATEWAY.encodeErrorResult(name, args), name);
+  throw new ContractRevert(GATEWAY.dynamic.encodeErrorResult(name, args), name);
 };
 
 /**
@@ -231,7 +231,7 @@ export class FakeChain implements ChainReader, EpochReader {
       await this.estimateGas({ data });
       return "0x";
     }
-    return GATEWAY.encodeFunctionResult(call.name, [
+    return GATEWAY.dynamic.encodeFunctionResult(call.name, [
       this.answer(call.name, call.args.length > 0 ? (call.args[0] as bigint) : 0n),
     ]);
   }
@@ -391,7 +391,7 @@ export class FakeChain implements ChainReader, EpochReader {
   }
 
   private emit(name: string, args: readonly unknown[]): void {
-    const { topics, data } = GATEWAY.encodeEventLog(name, [...args]);
+    const { topics, data } = GATEWAY.dynamic.encodeEventLog(name, [...args]);
     const blockNumber = this.head + 1n;
     this.pending.push({
       address: this.gateway,

@@ -65,7 +65,7 @@ export class FakeHome implements ChainReader, EpochReader {
       const call = contract.parseTransaction({ data });
       if (call === null) continue;
       const argument = call.args.length > 0 ? (call.args[0] as bigint) : 0n;
-      return Promise.resolve(contract.encodeFunctionResult(call.name, [this.answer(call.name, argument)]));
+      return Promise.resolve(contract.dynamic.encodeFunctionResult(call.name, [this.answer(call.name, argument)]));
     }
     throw new Error("unknown call");
   }

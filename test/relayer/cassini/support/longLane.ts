@@ -10,11 +10,11 @@ import {
 } from "../../../../protocol/crosschain/message";
 import type { ChainLog, VerifiedBlock } from "../../../../runtime/ports";
 import { opposite } from "../../../../relayer/cassini/lane";
-import { ATTRIBUTES } from "../../../../protocol/crosschain/messageAttributes";
+import { ATTRIBUTES } from "../../../../protocol/abi/attributes";
 import { GATEWAY } from "../../../../protocol/abi/gateway";
 
 const ACCOUNT = "0x00000000000000000000000000000000000A11cE";
-const MESSAGE_SENT = GATEWAY.getEvent("MessageSent")?.topicHash ?? "";
+const MESSAGE_SENT = GATEWAY.getEvent("MessageSent").topicHash;
 const CADENCE = 4n;
 /** Block of the first epoch and of the lane's limits. */
 const BEGINNING = 1n;
@@ -44,7 +44,7 @@ export class LongLane {
     this.length = shape.blocks - (shape.blocks % CADENCE);
     const payload = `0x${"ab".repeat(shape.payloadBytes)}`;
     this.sent = { sender: ACCOUNT, recipient: ACCOUNT, gasLimit: 50_000n, deadline: 0n, reclaimable: false, payload };
-    this.sentData = GATEWAY.encodeEventLog("MessageSent", [
+    this.sentData = GATEWAY.dynamic.encodeEventLog("MessageSent", [
       toBeHex(0, 32),
       interoperableAddress(ends.sourceChainId, ACCOUNT),
       interoperableAddress(ends.targetChainId, ACCOUNT),
@@ -84,8 +84,8 @@ export class LongLane {
     const { every, messages } = this.shape;
     if (from <= BEGINNING && to >= BEGINNING) {
       const limits = [this.ends.targetChainId, CADENCE, 5_000_000, 48_000];
-      yield this.log(BEGINNING, 0, GATEWAY.encodeEventLog("EpochRotated", [1n, 2n ** 40n, [ACCOUNT]]));
-      yield this.log(BEGINNING, 1, GATEWAY.encodeEventLog("LimitsSet", limits));
+      yield this.log(BEGINNING, 0, GATEWAY.dynamic.encodeEventLog("EpochRotated", [1n, 2n ** 40n, [ACCOUNT]]));
+      yield this.log(BEGINNING, 1, GATEWAY.dynamic.encodeEventLog("LimitsSet", limits));
     }
     const first = from === 0n ? every : ((from + every - 1n) / every) * every;
     for (let block = first; block <= to; block += every) {

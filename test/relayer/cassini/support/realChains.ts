@@ -11,7 +11,7 @@ import {
 import type { LaneEnds } from "../../../../protocol/crosschain/hashChain";
 import type { Rotation } from "../../../../protocol/crosschain/header";
 import { interoperableAddress, messageId } from "../../../../protocol/crosschain/message";
-import { ATTRIBUTES } from "../../../../protocol/crosschain/messageAttributes";
+import { ATTRIBUTES } from "../../../../protocol/abi/attributes";
 import type { LocalNode } from "../../../../devnet/nodes/nodes";
 import { accountOf, providerAt } from "../../../support/localAccounts";
 import type { CassiniChain } from "../../../../relayer/cassini/cassiniRun";

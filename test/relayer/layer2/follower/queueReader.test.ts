@@ -21,7 +21,7 @@ function logOf(number: bigint, data: string, logIndex: number): ChainLog {
   return { address: TARGET.rollup, topics, data, logIndex, ...place };
 }
 
-const emitted = (entry: string): string => ROLLUP.encodeEventLog("EntryQueued", [0n, entry]).data;
+const emitted = (entry: string): string => ROLLUP.dynamic.encodeEventLog("EntryQueued", [0n, entry]).data;
 
 describe("queue reader", () => {
   let store: Store;

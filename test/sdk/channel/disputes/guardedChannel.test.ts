@@ -51,7 +51,7 @@ const fails = (): Promise<never> => Promise.reject(new Error("limit exceeded"));
 /** BSC's own endpoints refuse logs. */
 const withoutLogs = (provider: BrowserProvider): Provider => changed(provider, { getLogs: fails }, () => true);
 const tells = (phase: keyof typeof CHANNEL_PHASE) => async (): Promise<string> =>
-  STATE_CHANNELS.encodeFunctionResult("statusOf", [
+  STATE_CHANNELS.dynamic.encodeFunctionResult("statusOf", [
     [CHANNEL_PHASE[phase], 0, 0n, 2n ** 40n - 1n, 2n ** 40n - 1n, ethers.ZeroHash],
   ]);
 

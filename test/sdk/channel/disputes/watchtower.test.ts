@@ -43,7 +43,8 @@ describe("Watchtower, over a relayer's own API", () => {
   let history: SignedState[];
 
   const reader = {
-    call: async () => STATE_CHANNELS.encodeFunctionResult("statusOf", [[CHANNEL_PHASE[phase], 0, 0n, 0n, 0, ZERO]]),
+    call: async () =>
+      STATE_CHANNELS.dynamic.encodeFunctionResult("statusOf", [[CHANNEL_PHASE[phase], 0, 0n, 0n, 0, ZERO]]),
   };
 
   beforeEach(async () => {

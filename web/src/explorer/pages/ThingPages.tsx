@@ -1,5 +1,6 @@
 import { useEffect } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
+import { type NamedEvent, nameFilter } from "../../../../protocol/api/indexedEvents";
 import { itemOf, readAssetId } from "../../../../protocol/game/assetId";
 import type {
   IndexedBalance,
@@ -221,7 +222,7 @@ export function ItemPage({ id }: WithId) {
   const { gameId, kind, number, serial, unique, bound } = asset;
   const item = itemOf(BigInt(id));
   return (
-    <Read<Page<IndexedEvent>> path={`/events?subject=item:${item}&name=ItemDefined`}>
+    <Read<Page<NamedEvent<"ItemDefined">>> path={`/events?subject=item:${item}&${nameFilter("ItemDefined")}`}>
       {({ rows: [defined] }) =>
         defined === undefined ? (
           <NotKnown what={t("item")} />

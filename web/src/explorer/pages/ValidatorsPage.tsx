@@ -1,4 +1,5 @@
-import type { IndexedEvent, Validators } from "../../../../protocol/api/indexApi";
+import { type NamedEvent, nameFilter } from "../../../../protocol/api/indexedEvents";
+import type { Validators } from "../../../../protocol/api/indexApi";
 import { COS, amountOf, coinOn } from "../format";
 import { List } from "../List";
 import { Address, Ago, Status, Link, Read } from "../parts";
@@ -38,9 +39,9 @@ export function ValidatorsPage() {
         )}
       </Read>
       <Slashings />
-      <List<IndexedEvent>
+      <List<NamedEvent<"AttendanceMissed">>
         title={t("Absences")}
-        path="/events?name=AttendanceMissed"
+        path={`/events?${nameFilter("AttendanceMissed")}`}
         isOptional
         columns={{
           [t("Operator")]: ({ args }) => <Address id={String(args.operator)} />,

@@ -31,13 +31,13 @@ export interface Crossing extends Route, Price {
 export async function quote({ from, to }: Route): Promise<Quote> {
   const [fee, { available }] = await Promise.all([
     exchangeOf(from).read("qcpFee", [to.chain.chainId]),
-    exchangeOf(to).read<Pick<Quote, "available">>("inboundLimit", [from.chain.chainId]),
+    exchangeOf(to).read("inboundLimit", [from.chain.chainId]),
   ]);
   return { gasLimit: EXCHANGE_GAS, fee, available };
 }
 
 function spendingOf({ from, to, receiver, amount, gasLimit, fee }: Crossing): Spending {
-  const args = [interoperableAddress(BigInt(to.chain.chainId), receiver), amount, 0, gasLimit];
+  const args = [interoperableAddress(BigInt(to.chain.chainId), receiver), amount, 0, gasLimit] as const;
   return {
     token: from,
     amount,
@@ -69,8 +69,8 @@ export async function checkCrossing(sender: string, crossing: Crossing): Promise
 export async function requireOpenLane(from: Chain, to: Chain, receiver: string): Promise<bigint> {
   const target = gatewayOf(to);
   const [outbox, inbox, validUntil, now] = await Promise.all([
-    gatewayOf(from).read<{ readonly paused: boolean; readonly maxGas: bigint }>("laneState", [to.chainId]),
-    target.read<{ readonly paused: boolean }>("laneState", [from.chainId]),
+    gatewayOf(from).read("laneState", [to.chainId]),
+    target.read("laneState", [from.chainId]),
     target.read("currentEpoch").then((epoch) => target.read("epochValidUntil", [epoch])),
     timeOf(to),
     requireOnBoth(from, to, receiver),
@@ -108,8 +108,7 @@ async function deliveryGas(sender: string, crossing: Crossing, most: bigint): Pr
 
 /** Says when the target's next limit begins, if the present one never admits the amount: a new link has none. */
 async function waitingLimit({ from, to, amount }: Crossing): Promise<string | undefined> {
-  type Limits = Readonly<Record<"inbound" | "next", { readonly capacity: bigint }>> & { readonly from: bigint };
-  const limits = await exchangeOf(to).read<Limits>("inboundLimit", [from.chain.chainId]);
+  const limits = await exchangeOf(to).read("inboundLimit", [from.chain.chainId]);
   if (limits.from === 0n || amount <= limits.inbound.capacity) return undefined;
   return t("That is more than may cross now. From {time} on, up to {amount} may cross.", {
     time: momentText(limits.from),

@@ -32,7 +32,7 @@ export interface ItemCrossing extends ItemRoute {
 }
 
 /** Both ends have the lockbox's functions for transfers. */
-const endOn = (chain: Chain): Contract =>
+const endOn = (chain: Chain) =>
   new Contract(chain, chain.optional?.ItemLockbox ?? chain.optional?.BridgedItems ?? "", ITEM_LOCKBOX, [
     GAME_ASSETS,
     GATEWAY,
@@ -44,13 +44,12 @@ export const itemFee = ({ from, to }: ItemRoute): Promise<bigint> => endOn(from)
 
 /** Refuses a transfer that would not arrive now. Throws HolderError. */
 async function checkItemCrossing(sender: string, { from, to, receiver, id, amount }: ItemCrossing): Promise<void> {
-  type Limit = Readonly<Record<"capacity" | "available", bigint>>;
   const [source, target, { name }] = [endOn(from), endOn(to), to];
-  if (!isSameAddress(await source.read<string>("counterpartOn", [to.chainId]), target.address))
+  if (!isSameAddress(await source.read("counterpartOn", [to.chainId]), target.address))
     throw new HolderError("ItemChainNotLinked", t("The bridge for items to {name} is not open.", { name }));
   const [{ capacity }, { available }] = await Promise.all([
-    source.read<Limit>("inboundLimit", [to.chainId, id]),
-    target.read<Limit>("inboundLimit", [from.chainId, id]),
+    source.read("inboundLimit", [to.chainId, id]),
+    target.read("inboundLimit", [from.chainId, id]),
     requireOpenLane(from, to, receiver),
   ]);
   const most = capacity < available ? capacity : available;
@@ -64,9 +63,8 @@ async function checkItemCrossing(sender: string, { from, to, receiver, id, amoun
     (error: unknown) => {
       const { code, message } = asReverted(error);
       // Only the receiver's hook fails without a known error.
-      const reason = ["ERC1155InvalidReceiver", "REVERTED"].includes(code)
-        ? t("The receiver does not accept items.")
-        : message;
+      const reason =
+        code === "ERC1155InvalidReceiver" || code === "REVERTED" ? t("The receiver does not accept items.") : message;
       throw new HolderError(code, t("It would fail on {name}. {reason}", { name, reason }));
     },
   );
@@ -77,7 +75,7 @@ export async function crossItem(holder: Holder, crossing: ItemCrossing): Promise
   const [{ site, address }, { from, to, receiver, id, amount, fee }] = [holder, crossing];
   await checkItemCrossing(address, crossing);
   const [end, assets] = [endOn(from), site.contract("GameAssets", GAME_ASSETS)];
-  if (from === site.home && !(await assets.read<boolean>("isApprovedForAll", [address, end.address]))) {
+  if (from === site.home && !(await assets.read("isApprovedForAll", [address, end.address]))) {
     const call = assets.call("setApprovalForAll", [end.address, true]);
     await transact(holder, { label: t("Let the bridge take the items that you send it"), call });
   }
@@ -102,7 +100,7 @@ export function itemCrossingsOf(holder: Holder, indexed: readonly SentItem[]): P
   const own = journal
     .entries()
     .flatMap((entry) => emittedIn(entry, bridges, ITEM_LOCKBOX, "ItemSent"))
-    .map(({ args }) => args.toObject() as SentItem);
+    .map(({ args }) => args);
   const all = [...new Map([...own, ...indexed].map((sent) => [sent.sendId, sent])).values()];
   return gather([...all.entries()], async ([age, { sendId, id, amount }]): Promise<readonly Position[]> => {
     const [from, to] = [0, 8].map((at) =>
@@ -111,9 +109,9 @@ export function itemCrossingsOf(holder: Holder, indexed: readonly SentItem[]): P
     if (!from || !to || (age > 0 && site.finished.has(sendId))) return [];
     const words = { amount: amountText(BigInt(amount), await unitOf(holder, BigInt(id))), name: to.name };
     // The chain confirms the index's word: a transfer that is invented or reclaimed has no record.
-    const record = [sendId, address, to.chainId, id, amount];
+    const record = [sendId, address, to.chainId, BigInt(id), BigInt(amount)] as const;
     const [isRecorded, progress] = await Promise.all([
-      endOn(from).read<boolean>("isRecorded", record),
+      endOn(from).read("isRecorded", record),
       messageProgress(from, to, sendId),
     ]);
     if (progress?.isFinished) site.finished.add(sendId);

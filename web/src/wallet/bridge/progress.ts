@@ -26,10 +26,9 @@ export interface Route {
   readonly to: Token;
 }
 
-export const gatewayOf = (chain: Chain): Contract => new Contract(chain, chain.gateway, GATEWAY);
+export const gatewayOf = (chain: Chain) => new Contract(chain, chain.gateway, GATEWAY);
 /** A QSC has the same functions for exchanges as a lockbox, except the one with a permit. */
-export const exchangeOf = ({ chain, exchange = "" }: Token): Contract =>
-  new Contract(chain, exchange, LOCKBOX, [QSC, GATEWAY]);
+export const exchangeOf = ({ chain, exchange = "" }: Token) => new Contract(chain, exchange, LOCKBOX, [QSC, GATEWAY]);
 
 export function routesOf({ tokens }: Site): readonly Route[] {
   const linked = tokens.filter(({ exchange }) => exchange !== undefined);
@@ -50,7 +49,7 @@ interface Sent {
 export function sentBy({ tokens }: Site, entry: Entry): readonly Sent[] {
   const exchanges = tokens.map(({ exchange }) => exchange);
   return emittedIn(entry, exchanges, LOCKBOX, "Exchanged").map(({ emitter, args }) => {
-    const [id, , to, amount] = args.toArray() as [string, string, string, bigint];
+    const { sendId: id, to, amount } = args;
     return { chainId: entry.chainId, emitter, id, amount, to };
   });
 }
@@ -63,9 +62,9 @@ export async function crossingsOf({ site, address, journal }: Holder): Promise<F
     .map(({ chainId, emitter, args }) => ({
       chainId,
       emitter,
-      id: `${args.sendId}`,
-      amount: BigInt(`${args.amount}`),
-      to: `${args.to}`,
+      id: args.sendId,
+      amount: BigInt(args.amount),
+      to: args.to,
     }));
   const all = [
     ...new Map(
@@ -106,7 +105,7 @@ export async function messageProgress(from: Chain, to: Chain, id: string): Promi
   if (status === SUCCEEDED) return { state: t("Arrived."), isFinished: true };
   if (status === UNKNOWN) return { state: t("{name} does not show it now.", { name: from.name }) };
   if (status === PENDING) {
-    const { inSeq, paused } = await gatewayOf(to).read<{ inSeq: bigint; paused: boolean }>("laneState", [from.chainId]);
+    const { inSeq, paused } = await gatewayOf(to).read("laneState", [from.chainId]);
     if (inSeq >= messageIdSeq(id))
       return { state: t("Delivered. The result is on its way back."), isDelivered: true, isMoving: true };
     return {
@@ -121,7 +120,7 @@ export async function messageProgress(from: Chain, to: Chain, id: string): Promi
 export async function progressOf({ from, to }: Route, id: string): Promise<Progress> {
   const progress = await messageProgress(from.chain, to.chain, id);
   if (progress !== undefined) return progress;
-  const { amount } = await exchangeOf(from).read<{ readonly amount: bigint }>("exchangeOf", [id]);
+  const { amount } = await exchangeOf(from).read("exchangeOf", [id]);
   if (amount === 0n) return { state: t("It failed, and you have it back."), isFinished: true };
   const action = {
     label: t("Reclaim {amount}", { amount: amountText(amount, from) }),

@@ -19,7 +19,7 @@ export const assetsOf = (site: Site) => site.contract("GameAssets", GAME_ASSETS)
 export async function parcelOn(site: Site, { x, y }: Cell) {
   const [land, [digest, size, serial]] = await Promise.all([
     site.constant(worldOf(site), "LAND"),
-    worldOf(site).read<readonly [string, bigint, bigint]>("parcelAt", [x, y]),
+    worldOf(site).read("parcelAt", [x, y]),
   ]);
   return { id: land + serial, digest, size: Number(size) };
 }
@@ -36,7 +36,7 @@ export async function requireUnblocked(site: Site, id: bigint): Promise<void> {
 /** Buys one piece of a work, for at most the price that the review shows, and that a button has `shown`. */
 export async function buyWork(holder: Holder, id: bigint, name: string, shown?: bigint): Promise<void> {
   const { site } = holder;
-  const [, price] = await worldOf(site).read<readonly [string, bigint]>("workOf", [id]);
+  const [, price] = await worldOf(site).read("workOf", [id]);
   if (price === 0n) throw new HolderError("NOT_FOR_SALE", t("Its maker does not sell it here. Look in the market."));
   if (shown !== undefined && price > shown)
     throw new HolderError("OFFER_CHANGED", t("This offer has changed, or is sold. Nothing was paid."));

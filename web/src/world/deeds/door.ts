@@ -72,7 +72,11 @@ export async function modelOf(
       } catch (error) {
         if (asked === ASKINGS || (error as RelayError).code !== "NOT_HELD") throw error;
         // The key host may not have seen an earlier purchase yet.
-        if (asked === 1 && buy && (await assetsOf(holder.site).read("balanceOf", [holder.address, lock.item])) === 0n)
+        if (
+          asked === 1 &&
+          buy &&
+          (await assetsOf(holder.site).read("balanceOf", [holder.address, BigInt(lock.item)])) === 0n
+        )
           await buy(holder);
         else await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
       }

@@ -91,7 +91,7 @@ function Looks({
     const found = (await heldItems(holder)).map(async (id) => {
       const wearable = await readWearable(
         { origins: [site.server.origin] },
-        await assetsOf(site).read<string>("uri", [id]),
+        await assetsOf(site).read("uri", [BigInt(id)]),
       );
       return wearable ? [{ id, name: wearable.name }] : [];
     });

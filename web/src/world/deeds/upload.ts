@@ -1,7 +1,7 @@
 import type { NamedBy } from "../../../../protocol/api/hostApi";
 import { uploadFiles } from "../../../../sdk/files/uploadFiles";
 import type { ServerError } from "../../../../sdk/site/server";
-import { HolderError } from "../../chain/holderError";
+import { HolderError, dynamicCode } from "../../chain/holderError";
 import { server } from "../../shell/networkState";
 import { t } from "../../ui/language";
 
@@ -15,7 +15,7 @@ export const upload = (files: readonly Uint8Array[], namedBy: NamedBy): Promise<
   uploadFiles(server.origin, files, namedBy).catch(({ code }: ServerError) => {
     const why = REASONS[code] ?? t("This site has not taken its files.");
     throw new HolderError(
-      code,
+      dynamicCode(code),
       t("{why} They are kept in this browser: try again later, without paying again.", { why }),
     );
   });

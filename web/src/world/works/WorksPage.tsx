@@ -180,7 +180,7 @@ function Picture({
 function Price({ site, listed: { id, price } }: { readonly site: Site; readonly listed: ListedWork }) {
   const typed = useSignal("");
   const set = async (label: string, wanted: bigint): Promise<string> => {
-    await transact(await requireHolder(), { label, call: worldOf(site).call("setPrice", [id, wanted]) });
+    await transact(await requireHolder(), { label, call: worldOf(site).call("setPrice", [BigInt(id), wanted]) });
     return label;
   };
   const change = async (): Promise<string> => {

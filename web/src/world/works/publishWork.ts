@@ -55,7 +55,7 @@ export const keepFiles = (holder: Holder, work: Unsent, isKept: boolean): Promis
 export async function sendFiles(holder: Holder, work: Unsent): Promise<void> {
   const { site, address } = holder;
   const isIt = async (id: bigint): Promise<boolean> =>
-    (await assetsOf(site).read<string>("uri", [id]).catch(asReverted)) === work.uri;
+    (await assetsOf(site).read("uri", [id]).catch(asReverted)) === work.uri;
   let id = work.expected;
   if (!(await isIt(id))) {
     const { rows } = await ask<Page<IndexedWork>>(site.server, `/api/works?maker=${address.toLowerCase()}`);
@@ -77,7 +77,7 @@ export async function sendFiles(holder: Holder, work: Unsent): Promise<void> {
 /** Publishes a work, and uploads its files. */
 export async function publishWork(holder: Holder, given: NewWork): Promise<void> {
   const [{ site, address }, { kind, name, description, cap, bound, royaltyBps, price }] = [holder, given];
-  const [world, terms] = [worldOf(site), [cap, bound, royaltyBps, price]];
+  const [world, terms] = [worldOf(site), [cap, bound, royaltyBps, price] as const];
   // A work that is its own ticket must name its id before it has one.
   const expected = await world.read("publish", ["", ...terms], address);
   const locked = given.isLocked && given.model ? await lockWith(`${expected}`, given.model) : undefined;

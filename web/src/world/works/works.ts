@@ -44,7 +44,7 @@ export async function readWork(site: Site, id: string): Promise<ListedWork | und
 export async function heldItems({ site, address }: Holder): Promise<readonly string[]> {
   const named = (await itemIdsOf(site, address)).rows;
   const [amounts, inPlay] = await Promise.all([
-    assetsOf(site).read<readonly bigint[]>("balanceOfBatch", [named.map(() => address), named]),
+    assetsOf(site).read("balanceOfBatch", [named.map(() => address), named.map(BigInt)]),
     readItems(address.toLowerCase()).catch(() => []),
   ]);
   return [...new Set([...named.filter((_, at) => amounts[at] !== 0n), ...inPlay.map(({ id }) => `${id}`)])];

@@ -222,7 +222,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     await mine(2);
     const { hash, blockNumber } = await layer1.head(signal);
     const answers = (name: "head" | "batchHashOf" | "isProvenFalse", value: unknown): void => {
-      const data = ROLLUP.encodeFunctionResult(name, [value]);
+      const data = ROLLUP.dynamic.encodeFunctionResult(name, [value]);
       const selector = ROLLUP.getFunction(name)?.selector;
       rig.reader.lie = (asked) => (selector !== undefined && asked.startsWith(selector) ? data : undefined);
     };

@@ -49,7 +49,7 @@ class Bench {
 
   constructor(route: DataRoute, prices: GasPrices = { gas: 0n, blobGas: undefined, mostBlobGas: 0n }) {
     const revert = (name: string, args: readonly unknown[]): never => {
-      throw new ContractRevert(ROLLUP.encodeErrorResult(name, args), name);
+      throw new ContractRevert(ROLLUP.dynamic.encodeErrorResult(name, args), name);
     };
     const prover = {
       prove: async (blob: Uint8Array) => {
