@@ -11,7 +11,7 @@ import {
 import { CHAT_KINDS, FRIENDS, TEAM_SLOTS } from "../../../protocol/people/chat";
 import { openEngine } from "../../../runtime/sql/openEngine";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
-import { STORED_KINDS } from "../../../services/relay/mail/mail";
+import { Mail, STORED_KINDS } from "../../../services/relay/mail/mail";
 import { MailStore, type MailFilter, type MailTables } from "../../../services/relay/mail/mailStore";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
@@ -152,6 +152,20 @@ for (const database of ["sqlite", "postgres"] as const) {
           expect(await store.write({ key: "key9", source: "192.0.2.1" }, event)).to.equal("stored"),
         );
       }
+    });
+
+    it("counts the keys of a filter against the read limit, even if they match nothing", async () => {
+      const clock = { now: () => NOW_MS, monotonic: () => 0 };
+      const deps = { store, clock, realm: { chainId: 1, rollup: "" }, connectionsPerAddress: 1 };
+      const mail = new Mail({ ...deps, hasAccount: async () => true, onError: () => undefined }, 0);
+      const lastRefusal = async (keys: number) => {
+        const reader = { key: READER, source: `${keys}`, subscriptions: new Map(), send: () => undefined };
+        const filter = { kinds: [CHAT_KINDS.set], authors: Array.from({ length: keys }, (_, at) => `nobody${at}`) };
+        for (let request = 0; request < 20; request++) await mail.read(reader, "a", [filter]);
+        return mail.read(reader, "a", [filter]);
+      };
+      expect(await lastRefusal(1)).to.equal(undefined);
+      expect(await lastRefusal(240)).to.match(/^rate-limited/);
     });
 
     it("returns the newest matching events, and none that the reader may not read", async () => {
