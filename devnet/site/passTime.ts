@@ -31,13 +31,15 @@ export async function passTime(
     }
     onMoved(by);
   };
-  // Challengers freeze a rollup that was silent for days, so they sleep until there is a batch of the new time.
-  for (const relayer of network.relayers) relayer.signal("SIGSTOP");
+  // Challengers freeze a rollup that was silent for days, so they must not run until there is a batch of the new time.
+  // They are restarted instead of paused, because Windows has no signal that pauses a process.
+  const running = network.relayers.filter((relayer) => relayer.isRunning());
+  await Promise.all(running.map((relayer) => relayer.kill()));
   try {
     await move(seconds);
     await postBatch(network);
   } finally {
-    for (const relayer of network.relayers) relayer.signal("SIGCONT");
+    await Promise.all(running.map((relayer) => relayer.start()));
   }
   await restoreSigners(network, move);
   await skipPeriods(network, move);

@@ -83,7 +83,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
   });
 
   it("lets two years pass, claims both rewards and its revenue, and locks the node again", async () => {
-    // A validator misses the last sample, and has no time to add its signature. Moving the clock resumes its relayer.
+    // A validator misses the last sample, and has no time to add its signature. Moving the clock restarts its relayer.
     const { home, away, relayers } = local.network;
     const liveness = home.deployment.liveness!;
     const periodBefore = await liveness.openPeriod();
