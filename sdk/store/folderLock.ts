@@ -1,6 +1,7 @@
-import { createHash, randomBytes } from "node:crypto";
+import { randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { link, realpath, rm, symlink } from "node:fs/promises";
+import { closeSync, constants, openSync } from "node:fs";
+import { link, rm, symlink } from "node:fs/promises";
 import { connect, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
@@ -9,6 +10,8 @@ import { basename, dirname, join, resolve } from "node:path";
 const MAX_PATH_BYTES = 100;
 /** Errors of a connection to a socket that no process has open, or to a file that is none. */
 const UNANSWERED: ReadonlySet<string | undefined> = new Set(["ECONNREFUSED", "ENOTSOCK"]);
+/** libuv's flags `UV_FS_O_EXLOCK` and `UV_FS_O_TEMPORARY` on Windows, which Node accepts but does not export. */
+const WINDOWS_LOCK_FLAGS = 0x1000_0000 | 0x40;
 
 /** A lock that a process answers for, one that its process has left behind, or none. */
 type Found = "held" | "left" | "none";
@@ -17,25 +20,27 @@ type Found = "held" | "left" | "none";
  * An exclusive lock: a listening socket at a path. The kernel closes it however its process ends, and knows it in every
  * container that shares the folder. So a lock that answers is held, and any other is left over.
  *
- * Node has no such sockets on Windows. There, the lock is a named pipe, which disappears together with its process.
+ * Node has no such sockets on Windows. There, the lock is a file that no other process can open, and that the
+ * system deletes when its process closes it or ends.
  */
 export class FolderLock {
-  private constructor(
-    /** The socket's file. A named pipe has none. */
-    private readonly path: string | undefined,
-    private readonly server: Server,
-  ) {}
+  private released: Promise<void> | undefined;
+
+  private constructor(private readonly unlock: () => Promise<void>) {}
 
   /** Takes the lock at a path; undefined if a running process holds it or is about to take it. */
   static async take(path: string): Promise<FolderLock | undefined> {
     if (process.platform === "win32") {
-      const pipe = await listenOnPipe(path);
-      return pipe && new FolderLock(undefined, pipe);
+      const descriptor = openExclusively(path);
+      return descriptor === undefined ? undefined : new FolderLock(async () => closeSync(descriptor));
     }
     // It listens before it has the lock's name: otherwise another process could find it silent.
     const draft = `${path}.${randomBytes(4).toString("hex")}`;
     const server = await atShortPath(draft, listen);
-    const lock = new FolderLock(path, server);
+    const lock = new FolderLock(async () => {
+      await rm(path, { force: true });
+      server.close();
+    });
     try {
       while (!(await isLinked(draft, path))) {
         const found = await look(path);
@@ -53,9 +58,8 @@ export class FolderLock {
     }
   }
 
-  async release(): Promise<void> {
-    if (this.path !== undefined) await rm(this.path, { force: true });
-    this.server.close();
+  release(): Promise<void> {
+    return (this.released ??= this.unlock());
   }
 }
 
@@ -90,14 +94,12 @@ async function listen(path: string): Promise<Server> {
   return server.unref();
 }
 
-/** Listens on the Windows named pipe that stands for a path. Returns undefined if the pipe already has a server. */
-async function listenOnPipe(path: string): Promise<Server | undefined> {
-  // Every spelling of a path must lead to the same pipe.
-  const canonical = join(await realpath(dirname(path)), basename(path)).toLowerCase();
+/** Opens a lock file on Windows. Returns undefined if it is already open. */
+function openExclusively(path: string): number | undefined {
   try {
-    return await listen(`\\\\.\\pipe\\cos-${createHash("sha256").update(canonical).digest("hex")}`);
+    return openSync(path, constants.O_CREAT | constants.O_RDWR | WINDOWS_LOCK_FLAGS);
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === "EADDRINUSE") return undefined;
+    if ((error as NodeJS.ErrnoException).code === "EBUSY") return undefined;
     throw error;
   }
 }

@@ -362,7 +362,11 @@ describe("relayer configuration", () => {
   });
 
   it("lets the environment name the store and the password files", () => {
-    const document = { ...minimal(), signer: { keystore: "signer.json" }, sender: { keystore: "/a/sender.json" } };
+    const document = {
+      ...minimal(),
+      signer: { keystore: "signer.json" },
+      sender: { keystore: resolve("/a/sender.json") },
+    };
     const config = parsed(document, {
       DATABASE_URL: "postgres://user:secret@127.0.0.1/db",
       RELAYER_SIGNER_PASSWORD_FILE: "signer.password",
@@ -372,7 +376,7 @@ describe("relayer configuration", () => {
       keystore: resolve("/etc/relayer/signer.json"),
       passwordFile: resolve("/etc/relayer/signer.password"),
     });
-    expect(config.sender).to.deep.equal({ keystore: "/a/sender.json", passwordFile: undefined });
+    expect(config.sender).to.deep.equal({ keystore: resolve("/a/sender.json"), passwordFile: undefined });
   });
 
   it("is frozen to its leaves", () => {
