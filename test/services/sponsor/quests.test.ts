@@ -40,7 +40,8 @@ describe("The sponsor's quests on PostgreSQL", () => {
       };
       return sendOnce(deps as unknown as SendDeps, key, call, signal);
     };
-    const viewAll = async (_abi: unknown, to: string, name: string) => {
+    const view = async (_abi: unknown, to: string, name: string) => {
+      if (name === "hasClaimed") return false;
       if (to === BROKEN) throw new Error("malformed answer");
       return name === "questOf" ? { terms: TERMS, since: 0n, claimed: 0n } : [true, [10_000n, 0n]];
     };
@@ -51,7 +52,7 @@ describe("The sponsor's quests on PostgreSQL", () => {
     const quests = new Quests({
       ...{ db, clock, config: { games: [1] }, sequencer: { session }, log: { info: () => undefined } },
       budget: new Budget(db, { dailyGifts: 0n, dailyGas: 16_500_000n * GWEI, addressPercent: 10 }, clock),
-      account: { send, viewAll, view: async () => false, costOf: async (gas: bigint) => gas * GWEI },
+      account: { send, view, costOf: async (gas: bigint) => gas * GWEI },
       runner: { between: async () => ({ final: world.final, ended: world.ended.splice(0) }) },
     } as unknown as SponsorDeps);
     const sit = (leaf: number, client = `${leaf}`) => quests.request(1n, leaf, 0, client, signal);
