@@ -135,10 +135,10 @@ export class Mail {
     }
   }
 
-  /** Tells a connection the state of these keys, now and whenever one changes. */
+  /** Tells a connection the state of these keys, whenever one changes, and now if its read limit allows. */
   async watch(reader: Reader, keys: readonly string[]): Promise<void> {
     this.watched.set(reader, new Map(keys.map((key) => [key, undefined])));
-    this.limits.read.charge(reader.source, keys.length * LEAST_BYTES);
+    if (!this.limits.read.allows(reader.source, keys.length * LEAST_BYTES)) return;
     await this.inTurn(() => this.tellStates([reader], keys));
   }
 

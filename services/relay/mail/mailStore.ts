@@ -246,9 +246,12 @@ export class MailStore {
 const slotsOf = (kind: number, filter: MailFilter) => filter[kind === CHAT_KINDS.profile ? "#i" : "#d"];
 const orderOf = ({ before }: MailFilter) => (before === undefined ? "created_at" : "number");
 
-/** Counts the ids, authors and accounts in a filter. Each costs an index lookup, even if it matches nothing. */
+/** Counts the values in a filter's lists, except its kinds. Each adds work to a query, even if it matches nothing. */
 export const countKeys = (filter: MailFilter): number =>
-  [filter.ids, filter.authors, filter["#i"]].reduce((sum, keys) => sum + (keys?.length ?? 0), 0);
+  Object.entries(filter).reduce(
+    (sum, [name, list]) => sum + (name !== "kinds" && Array.isArray(list) ? list.length : 0),
+    0,
+  );
 
 const storedOf = ({ number, json }: Pick<Row, "number" | "json">): Stored => ({
   ...{ number: Number(number), bytes: Buffer.byteLength(json) },

@@ -154,18 +154,39 @@ for (const database of ["sqlite", "postgres"] as const) {
       }
     });
 
-    it("counts the keys of a filter against the read limit, even if they match nothing", async () => {
+    const newMail = (): Mail => {
       const clock = { now: () => NOW_MS, monotonic: () => 0 };
       const deps = { store, clock, realm: { chainId: 1, rollup: "" }, connectionsPerAddress: 1 };
-      const mail = new Mail({ ...deps, hasAccount: async () => true, onError: () => undefined }, 0);
-      const lastRefusal = async (keys: number) => {
-        const reader = { key: READER, source: `${keys}`, subscriptions: new Map(), send: () => undefined };
-        const filter = { kinds: [CHAT_KINDS.set], authors: Array.from({ length: keys }, (_, at) => `nobody${at}`) };
-        for (let request = 0; request < 20; request++) await mail.read(reader, "a", [filter]);
-        return mail.read(reader, "a", [filter]);
+      return new Mail({ ...deps, hasAccount: async () => true, onError: () => undefined }, 0);
+    };
+    const names = (count: number): string[] => Array.from({ length: count }, (_, at) => `nobody${at}`);
+
+    for (const field of ["ids", "authors", "#i", "#d", "#p"]) {
+      it(`counts the values of a filter's ${field} against the read limit, even if they match nothing`, async () => {
+        const mail = newMail();
+        const lastRefusal = async (keys: number) => {
+          const reader = { key: READER, source: `${keys}`, subscriptions: new Map(), send: () => undefined };
+          const filter = { kinds: [CHAT_KINDS.set], [field]: names(keys) };
+          for (let request = 0; request < 20; request++) await mail.read(reader, "a", [filter]);
+          return mail.read(reader, "a", [filter]);
+        };
+        expect(await lastRefusal(1)).to.equal(undefined);
+        expect(await lastRefusal(240)).to.match(/^rate-limited/);
+      });
+    }
+
+    it("stops looking up friends for an address that has used up its read limit", async () => {
+      const mail = newMail();
+      let replies = 0;
+      const reader = { key: READER, source: "flood", subscriptions: new Map(), send: () => void replies++ };
+      const repliesToLookup = async (): Promise<number> => {
+        const before = replies;
+        await mail.watch(reader, names(100));
+        return replies - before;
       };
-      expect(await lastRefusal(1)).to.equal(undefined);
-      expect(await lastRefusal(240)).to.match(/^rate-limited/);
+      expect(await repliesToLookup()).to.be.greaterThan(0);
+      for (let request = 0; request < 20; request++) await repliesToLookup();
+      expect(await repliesToLookup()).to.equal(0);
     });
 
     it("returns the newest matching events, and none that the reader may not read", async () => {
