@@ -233,6 +233,42 @@ describe("The lobby's socket", () => {
       },
     ));
 
+  it("keeps a guest in the queue if the opener leaves just before the guest sits down", () =>
+    withScene(
+      () => ({ state: new Uint8Array(3) }),
+      1_000n,
+      async ({ endpoint }) => {
+        const app = fastify({ forceCloseConnections: true });
+        app.post("/rpc", async () => ({ result: { timestamp: `${chainTime()}` } }));
+        let skippedMs = 0;
+        const clock = { ...systemClock, monotonic: () => performance.now() + skippedMs };
+        addLobby(app, { sequencer: endpoint, index: "http://127.0.0.1:9", proxies: [] }, clock);
+        const { server, guests } = await enterSite(app, endpoint);
+        const ended = new AbortController();
+        let isRequeued = false;
+        const seeking = guests.map((guest) => {
+          const opener = guests.find((other) => other !== guest) ?? guest;
+          const join = guest.account.joinSession.bind(guest.account);
+          let hasTried = false;
+          guest.account.joinSession = async (table, ...rest) => {
+            await opener.account.leaveSession(table, opener.balance);
+            hasTried = true;
+            return join(table, ...rest).finally(() => (skippedMs = SIT_MS));
+          };
+          const onStage = (stage: string): void => {
+            isRequeued ||= hasTried && stage === "waiting";
+            if (isRequeued) ended.abort();
+          };
+          // The opener is dropped, so only the guest's failure ends the test.
+          return findTable({ server, guest, wish: WISH, signal: ended.signal, onStage }).catch(
+            () => hasTried && ended.abort(),
+          );
+        });
+        await Promise.all(seeking).finally(() => app.close());
+        expect(isRequeued).to.equal(true);
+      },
+    ));
+
   it("seats two players, and takes no wish in another's name or beyond a key's budget", () =>
     withScene(
       () => ({ state: new Uint8Array(3) }),
