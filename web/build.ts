@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { brotliCompress, constants, gzipSync } from "node:zlib";
+import { brotliCompress, gzipSync } from "node:zlib";
 import { build as bundle } from "esbuild";
 import { SAMPLES_FILE, type Sample } from "../protocol/api/hostedGames";
 import { PAGE_PATHS_FILE, WORLD_FILE, type GameName } from "../protocol/api/siteNetwork";
@@ -15,8 +15,6 @@ import { ROUTES } from "./src/shell/routes";
 const [DRAFT = ""] = process.argv.slice(2);
 const SAMPLES = join(__dirname, "samples");
 const TEXTS = /\.(js|json|css|html|svg)$/;
-/** The maximum quality would double the time of a build, so only `npm run release` uses it. */
-const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 6 } };
 
 const STAKING_ABIS =
   /abi.(cosStaking|delegation|merkleAirdrop|nodeStaking|releaseSchedule|revenueSplitter|validatorRegistry|vesting)\.ts/;
@@ -103,7 +101,7 @@ async function compress(): Promise<void> {
   const writing = files.map(async (file) => {
     const text = readFileSync(join(DRAFT, file));
     writeFileSync(join(DRAFT, `${file}.gz`), gzipSync(text, { level: 9 }));
-    writeFileSync(join(DRAFT, `${file}.br`), await promisify(brotliCompress)(text, BROTLI));
+    writeFileSync(join(DRAFT, `${file}.br`), await promisify(brotliCompress)(text));
   });
   await Promise.all(writing);
 }

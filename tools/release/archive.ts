@@ -7,7 +7,7 @@ import { create } from "tar";
 const FIXED_TIME = new Date("2000-01-01T00:00:00Z");
 
 /** Lists the files below `folder` in sorted order, as relative paths with forward slashes. */
-export function filesBelow(folder: string): string[] {
+function filesBelow(folder: string): string[] {
   return readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((path) => statSync(join(folder, path)).isFile())
     .map((path) => path.replaceAll(sep, "/"))

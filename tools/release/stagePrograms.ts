@@ -1,10 +1,7 @@
-import { cpSync, existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
-import { promisify } from "node:util";
-import { brotliCompress } from "node:zlib";
 import { NATIVE_PACKAGES } from "../build/nativePackages";
 import { TARGETS, ensureBuilt } from "../build/targets.cjs";
-import { filesBelow } from "./archive";
 import { ROOT, readManifest } from "./manifest";
 
 /** Files that operators need beside the programs. Each has the same path in the archive as in the repository. */
@@ -41,7 +38,6 @@ export async function stagePrograms(folder: string): Promise<void> {
   const { name, version, license, engines } = readManifest(ROOT);
   const manifest = { name, version, private: true, license, engines, scripts };
   writeFileSync(join(folder, "package.json"), `${JSON.stringify(manifest, null, 2)}\n`);
-  await recompress(join(folder, "dist/web"));
 }
 
 /** Returns false for a package's nested packages, and for what node-gyp leaves behind when it compiles an addon. */
@@ -70,15 +66,4 @@ function findInstalled(packageName: string, folder: string): string | undefined 
   const candidate = join(folder, "node_modules", packageName);
   if (existsSync(join(candidate, "package.json"))) return candidate;
   return folder === ROOT ? undefined : findInstalled(packageName, dirname(folder));
-}
-
-/** Compresses the web app again at Brotli's maximum quality, which is too slow for everyday builds. */
-async function recompress(folder: string): Promise<void> {
-  const compressed = filesBelow(folder).filter((path) => path.endsWith(".br"));
-  await Promise.all(
-    compressed.map(async (path) => {
-      const original = readFileSync(join(folder, path.slice(0, -".br".length)));
-      writeFileSync(join(folder, path), await promisify(brotliCompress)(original));
-    }),
-  );
 }
