@@ -6,6 +6,9 @@ import type { EnvironmentReader } from "./environment";
 export const DEV_MNEMONIC = "test test test test test test test test test test test junk";
 const DEV_ACCOUNTS = 20;
 
+/** Addresses of the development accounts. They are derived only once, because that is slow. */
+let devAccounts: ReadonlySet<string> | undefined;
+
 /**
  * Checks on accounts of the parameters: none may be the deployer, which ends with nothing, and on a live network none
  * may have a publicly known key.
@@ -17,7 +20,7 @@ export class AccountRules {
     private readonly deployer: string,
     live: boolean,
   ) {
-    this.known = live ? devAccounts() : new Set();
+    this.known = live ? (devAccounts ??= deriveDevAccounts()) : new Set();
   }
 
   /** Refuses an account that would hold or receive something. */
@@ -44,7 +47,7 @@ export function readAccount(read: EnvironmentReader, key: string, fallback: stri
   return read.optional(key) === undefined ? fallback : read.address(key, "an account");
 }
 
-function devAccounts(): ReadonlySet<string> {
+function deriveDevAccounts(): ReadonlySet<string> {
   const root = HDNodeWallet.fromMnemonic(Mnemonic.fromPhrase(DEV_MNEMONIC), "m/44'/60'/0'/0");
   return new Set(Array.from({ length: DEV_ACCOUNTS }, (_, index) => root.deriveChild(index).address));
 }

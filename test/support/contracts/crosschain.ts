@@ -1,6 +1,6 @@
 import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import { ethers } from "hardhat";
-import { SigningKey, Wallet, concat, id, toBeHex, type BaseWallet, type Signer } from "ethers";
+import { type Wallet, concat, id, toBeHex, type BaseWallet, type Signer } from "ethers";
 import {
   messageId,
   encodeMessage,
@@ -26,6 +26,8 @@ import {
 import type { Delivery } from "../../../protocol/crosschain/delivery";
 import { quorumProof, sortSigners, type QuorumProof } from "../../../protocol/crosschain/quorum";
 import type { AccessManager, BurstSenderMock, Gateway, ReceiverMock } from "../../../typechain-types";
+import { signCompact } from "../signCompact";
+import { namedWallet } from "../namedWallet";
 
 /** Remote chain of the lane, which exists only as hash chains and signatures. */
 export const REMOTE_CHAIN = 56n;
@@ -38,12 +40,12 @@ export const OVERLAP = 600n;
 
 /** Deterministic signers, ascending by address as a gateway stores them. */
 export function signerWallets(count: number, label = "signer"): Wallet[] {
-  const wallets = Array.from({ length: count }, (_, index) => new Wallet(id(`${label} ${index}`)));
+  const wallets = Array.from({ length: count }, (_, index) => namedWallet(`${label} ${index}`));
   return wallets.sort((a, b) => (BigInt(a.address) < BigInt(b.address) ? -1 : 1));
 }
 
 export function signDigest(wallet: BaseWallet, digest: string): string {
-  return new SigningKey(wallet.privateKey).sign(digest).compactSerialized;
+  return signCompact(wallet, digest);
 }
 
 /** Signatures of exactly a quorum, the lowest addresses first. */

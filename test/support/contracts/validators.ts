@@ -1,6 +1,6 @@
 import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { ethers } from "hardhat";
-import { MaxUint256, TypedDataEncoder, Wallet, ZeroHash, getAddress, id, parseEther, type Signer } from "ethers";
+import { MaxUint256, TypedDataEncoder, type Wallet, ZeroHash, getAddress, parseEther, type Signer } from "ethers";
 import {
   headerDigest,
   rotationDigest,
@@ -30,6 +30,7 @@ import {
 } from "./crosschain";
 import { KIND, PRICE, pledgeNode } from "./staking";
 import { UNCAPPED_BPS, deployCOS } from "./token";
+import { namedWallet } from "../namedWallet";
 
 export const DAY = 86_400n;
 export const DEPOSIT = PRICE[Number(KIND.core)]!;
@@ -118,9 +119,9 @@ async function makeMembers(count: number, first: number): Promise<Member[]> {
     keys.map(async (key, index) => {
       const position = first + index;
       // The node signs for it, which takes a fifth of a wallet's time.
-      const account = await ethers.getImpersonatedSigner(new Wallet(id(`operator ${position}`)).address);
+      const account = await ethers.getImpersonatedSigner(namedWallet(`operator ${position}`).address);
       await setBalance(account.address, parseEther("1000"));
-      const payout = new Wallet(id(`payout ${position}`)).address;
+      const payout = namedWallet(`payout ${position}`).address;
       return { account, address: account.address, key, payout, position: BigInt(position) };
     }),
   );

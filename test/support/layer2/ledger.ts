@@ -30,6 +30,7 @@ import type { Value, Wire } from "../../../protocol/layer2/wireFormat";
 import { signingOf } from "../../../protocol/layer2/transactions/signing";
 import { NO_ADDRESS } from "../../../protocol/layer2/ledger/leaves";
 import { NO_HALT } from "../../../protocol/layer2/transition/gameClock";
+import { signCompact } from "../signCompact";
 
 /** Half the order of secp256k1: an `s` above it is high, which ethers accepts and the ledger does not. */
 const HALF_ORDER = 0x7fffffffffffffffffffffffffffffff5d576e7357a4501ddfe92f46681b20a0n;
@@ -56,9 +57,13 @@ export const DOMAIN = {
 
 export const digests = new TransactionDigests(crypto, getBytes(TypedDataEncoder.hashDomain(DOMAIN)));
 
-/** A player's key, by number. */
+const PLAYERS_ROOT = HDNodeWallet.fromSeed(keccak256("0x0505"));
+const players = new Map<number, HDNodeWallet>();
+
+/** A player's key, by number. Each key is derived once, because that is slow. */
 export function player(number: number): { readonly key: SigningKey; readonly address: Uint8Array } {
-  const wallet = HDNodeWallet.fromSeed(getBytes(keccak256(getBytes("0x0505")))).deriveChild(number);
+  const wallet = players.get(number) ?? PLAYERS_ROOT.deriveChild(number);
+  players.set(number, wallet);
   return { key: wallet.signingKey, address: getBytes(wallet.address) };
 }
 
@@ -132,7 +137,7 @@ export function signInContext(
   );
   const types = { [kind]: [...typedFields(kind)] };
   const digest = TypedDataEncoder.hash(domain, types, readable);
-  return getBytes(key.sign(digest).compactSerialized);
+  return getBytes(signCompact(key, digest));
 }
 
 /** Encodes a segment. */

@@ -43,6 +43,7 @@ import { deploy, deployGatewayFrom } from "../contracts/crosschain";
 import { crypto, leafContextIn, player, segmentOf, signerAccountIn, type Seen } from "./ledger";
 import { NO_HALT, type Halt } from "../../../protocol/layer2/transition/gameClock";
 import { WORK_RATES } from "../../../protocol/layer2/batches/workClock";
+import { signCompact } from "../signCompact";
 
 export const HOUR = 3_600n;
 export const DAY = 86_400n;
@@ -322,9 +323,7 @@ export class Layer2 {
   sign(key: SigningKey, transaction: Transaction, nonce: bigint, seen: Seen = this.ledger): Uint8Array {
     const leafContext = leafContextIn(seen, transaction);
     const signerAccount = signerAccountIn(seen, transaction, nonce);
-    return getBytes(
-      key.sign(hexlify(this.fixture.digests.digest(transaction, leafContext, signerAccount))).compactSerialized,
-    );
+    return getBytes(signCompact(key, this.fixture.digests.digest(transaction, leafContext, signerAccount)));
   }
 
   /** True if a transaction's leaves already exist. */

@@ -29,6 +29,7 @@ import {
   type Running,
   type StartOptions,
 } from "./sequencer";
+import { signCompact } from "../signCompact";
 
 export const GAME_ID = 1n;
 /** The configuration of a sequencer whose operator has set nothing. */
@@ -61,15 +62,6 @@ export function counting(call: RulesCall): RulesAnswer {
   if (call.call === "outcome") return { over: call.state[0] === EXPIRED, shareBps: [0n, 10_000n] };
   if (call.call !== "play") return { state: Uint8Array.of(call.call === "start" ? 0 : EXPIRED) };
   return call.move.length === 0 ? undefined : { state: Uint8Array.of(((call.state[0] ?? 0) + 1) % EXPIRED) };
-}
-
-const players = new Map<number, ReturnType<typeof player>>();
-
-/** Like `player`, derived once. */
-export function keysOf(number: number): ReturnType<typeof player> {
-  const found = players.get(number) ?? player(number);
-  players.set(number, found);
-  return found;
 }
 
 const codeOf = (result: SubmissionResult): string => ("refused" in result ? result.refused.code : "taken");
@@ -190,7 +182,7 @@ export class SequencerScene {
     const [signing, context] = [signingOf(this, transaction), leafContextOf(this, transaction)];
     if (signing === undefined || context === undefined) throw new Error("a leaf is missing");
     const digest = digests.digest(transaction, context, { ...signing, nonce: signing.nonce + BigInt(ahead) });
-    return joined(encodeTransaction(transaction), getBytes(keysOf(who).key.sign(digest).compactSerialized));
+    return joined(encodeTransaction(transaction), getBytes(signCompact(player(who).key, digest)));
   }
 
   /** Resolves to "taken", or to the code of the refusal. */

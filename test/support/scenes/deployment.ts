@@ -1,5 +1,5 @@
 import { artifacts, ethers } from "hardhat";
-import { Wallet, getAddress, id, type Signer } from "ethers";
+import { type Wallet, getAddress, id, type Signer } from "ethers";
 import { compiledName, type ArtifactSource, type ContractArtifact } from "../../../deploy/contracts";
 import { deploy, deployChain, type Deployment } from "../../../deploy/deployment";
 import type { DeploymentOptions } from "../../../deploy/deploymentRun";
@@ -8,6 +8,7 @@ import { localParameters, type DeploymentParameters } from "../../../deploy/para
 import { LOCAL_LANE_LIMITS, type LaneParameters } from "../../../deploy/parameters/lanes";
 import { memoryRecorder } from "../../../deploy/record/record";
 import { sortSigners } from "../../../protocol/crosschain/quorum";
+import { namedWallet } from "../namedWallet";
 
 /** Remote chain of a lane, simulated by signatures. */
 export const REMOTE_CHAIN = 56n;
@@ -37,7 +38,7 @@ export async function parts(): Promise<Parts> {
 
 /** Returns the attestation keys of the four operators. */
 export function attesters(): readonly Wallet[] {
-  return Array.from({ length: 4 }, (_, index) => new Wallet(id(`attester ${index}`)));
+  return Array.from({ length: 4 }, (_, index) => namedWallet(`attester ${index}`));
 }
 
 /** The test run's build, which is instrumented while measuring coverage. */

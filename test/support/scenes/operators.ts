@@ -1,4 +1,4 @@
-import { Wallet, id } from "ethers";
+import type { Wallet } from "ethers";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
@@ -12,9 +12,10 @@ import type { AttestationPeer, AttestationSigner, Clock } from "../../../runtime
 import { Store } from "../../../relayer/store/store";
 import { temporaryFolder } from "../temporaryFolder";
 import { KeySigner } from "../../../runtime/config/keystore";
+import { namedWallet } from "../namedWallet";
 
 export function walletOf(name: string): Wallet {
-  return new Wallet(id(`cassini test ${name}`));
+  return namedWallet(`cassini test ${name}`);
 }
 
 export const attestationSigner = (name: string): AttestationSigner => new KeySigner(walletOf(name).privateKey);

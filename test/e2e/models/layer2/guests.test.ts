@@ -8,9 +8,9 @@ import { liarsDice } from "../../../../sdk/games/liarsDice";
 import { simpleLiarsDice } from "../../../../sdk/games/simplePlayers";
 import { BookAnswers } from "../../../../sdk/rules/rulesAnswers";
 import { memorySecrets, rulesOf } from "../../../support/games/boardGames";
-import { DOMAIN } from "../../../support/layer2/ledger";
+import { DOMAIN, player as keysOf } from "../../../support/layer2/ledger";
 import { balanceOf } from "../../../support/layer2/sequencer";
-import { DEFAULTS, GAME_ID, LIVE_WORK, SequencerScene, keysOf, tally } from "../../../support/layer2/sequencerScene";
+import { DEFAULTS, GAME_ID, LIVE_WORK, SequencerScene, tally } from "../../../support/layer2/sequencerScene";
 import { Random } from "../../../support/random";
 
 const TABLES = 50;
