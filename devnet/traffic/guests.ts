@@ -96,8 +96,11 @@ export class Program {
   }
 }
 
-/** Lets two guests get coins, meet in the lobby, and play tic-tac-toe for the site's stake. Throws unless they are paid by the result. */
-export async function playAsGuests(origin: string): Promise<void> {
+/**
+ * Lets two guests get coins, meet in the lobby, and play tic-tac-toe for the site's stake. Returns their addresses.
+ * Throws unless they are paid by the result.
+ */
+export async function playAsGuests(origin: string): Promise<readonly string[]> {
   const server = serverAt(origin);
   const [stake, programs] = [BigInt((await networkOf(server)).stake), [new Program(server, 0), new Program(server, 0)]];
   const wish = {
@@ -116,6 +119,7 @@ export async function playAsGuests(origin: string): Promise<void> {
   );
   const gained = (await coins()).map((amount, at) => amount - (before[at] as bigint));
   if (`${gained}` !== `${due}`) throw new Error(`the game paid ${gained}, and not ${due}`);
+  return programs.map(({ address }) => address);
 }
 
 /** Gives opponents to people who wait alone at a sample game, and takes their rematches, until `signal`. */

@@ -14,7 +14,7 @@ import { exchange } from "../../../devnet/traffic/traffic";
 import { GATEWAY } from "../../../protocol/abi/gateway";
 import { QSC } from "../../../protocol/abi/qsc";
 import type { IndexedChain, IndexedEvent, Page as Rows, Replay } from "../../../protocol/api/indexApi";
-import { interoperableAddress } from "../../../protocol/crosschain/message";
+import { interoperableAddress, messageIdSeq } from "../../../protocol/crosschain/message";
 import { keystoreAddress } from "../../../runtime/config/keystore";
 import { BUILT_PAGES } from "../../../services/site/webConfig";
 import { ROLE_WORDS } from "../../../web/src/explorer/roleWords";
@@ -51,12 +51,14 @@ describe("The explorer", () => {
   const unpause = () => GATEWAY.encodeFunctionData("unpauseLane", [home.node.chainId]);
   const manager = () => away.deployment.accessManager.connect(away.account(ACCOUNTS.multisig));
   const sendGold = async () => (await exchange(site.tokens.gold, home, away, site.network)).sendId;
+  const arrivedTitle = () => `Home → Away #${messageIdSeq(arrived)}`;
   const status = (word: string) => page.locator(`.lead [data-word=${word}]`).waitFor();
 
   async function newest(name: string, fits = (_args: IndexedEvent["args"]) => true): Promise<IndexedEvent> {
     for (;;) {
       const { rows } = (await (await fetch(`${site.pages.url}/api/events?name=${name}`)).json()) as Rows<IndexedEvent>;
-      if (rows[0] !== undefined && fits(rows[0].args)) return rows[0];
+      const found = rows.find(({ args }) => fits(args));
+      if (found !== undefined) return found;
       await delay(250);
     }
   }
@@ -121,11 +123,14 @@ describe("The explorer", () => {
     // Its delay passes during the first tests.
     await mined(manager().schedule(away.deployment.gateway, unpause(), 0));
     arrived = await sendGold();
-    await Promise.all([playAsGuests(site.pages.url), playOnLayer1(), createLinkedToken(site.network, "MARK", MARKUP)]);
+    const [guests] = await Promise.all([
+      playAsGuests(site.pages.url),
+      playOnLayer1(),
+      createLinkedToken(site.network, "MARK", MARKUP),
+    ]);
     for (let count = 0; count < 5; count++) await sendGold();
-    const ticTacToe = `${await ticTacToeAt(site.pages.url)}`;
-    settled = await newest("SessionSettle", ({ gameId }) => gameId === ticTacToe);
-    await newest("ExchangeReceived");
+    settled = await newest("SessionSettle", ({ seats }) => (seats as string[]).some((seat) => guests.includes(seat)));
+    await newest("ExchangeReceived", ({ receiveId }) => receiveId === arrived);
     await exchange(site.tokens.gold, away, home, site.network);
   });
   beforeEach(async () => {
@@ -149,7 +154,7 @@ describe("The explorer", () => {
       ),
     );
     await phone.page.goto("/explorer");
-    await see(phone.page, "Home → Away #1");
+    await see(phone.page, arrivedTitle());
     await phone.page.evaluate("document.fonts.ready");
     const weight = async (pattern: RegExp): Promise<number> =>
       (await Promise.all([...loaded].flatMap(([url, kB]) => (pattern.test(url) ? [kB] : [])))).reduce(
@@ -231,7 +236,7 @@ describe("The explorer", () => {
     it(`shows each page to everybody on a ${device}, without jumps, and markup as text`, async () => {
       const visitor = await newPerson(browser, site.pages.url, device);
       const pages = {
-        "": "Home → Away #1",
+        "": arrivedTitle(),
         [`/messages/${arrived}`]: "by 3 of 4",
         "/batches": /^Batch \d/,
         [`/batches/${settled.block}`]: "The pot of table",

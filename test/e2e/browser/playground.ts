@@ -16,15 +16,30 @@ const POLL_MS = 900;
 const LAST_WARNINGS = 8;
 
 const directory = temporaryFolder("browser-");
-let started: Promise<Playground> | undefined;
+/** The network of this process. Test files share it, because starting one takes longer than most of them do. */
+let shared: { readonly started: Promise<Playground>; hasTravelled: boolean } | undefined;
 
-/** Returns the network shared by all browser tests, started as by `npm start`. */
+/**
+ * Returns a network, started as by `npm start`, on which everything works. If an earlier test has moved the clocks of
+ * the shared network, that network is replaced. A test must undo every other change that could affect another test.
+ */
 export function playground(): Promise<Playground> {
-  started ??= start();
+  if (shared === undefined || shared.hasTravelled) shared = { started: replace(shared?.started), hasTravelled: false };
+  return shared.started;
+}
+
+/**
+ * Returns a network for a test that moves the clocks, after which layer 2 and cross-chain messages may stop for good.
+ * Other tests of this kind may have used the network before, unless `mustBeIntact` is set.
+ */
+export function playgroundForTimeTravel({ mustBeIntact = false } = {}): Promise<Playground> {
+  const started = shared === undefined || mustBeIntact ? playground() : shared.started;
+  shared = { started, hasTravelled: true };
   return started;
 }
 
-function start(): Promise<Playground> {
+async function replace(previous: Promise<Playground> | undefined): Promise<Playground> {
+  await (await previous)?.stop();
   return startPlayground({
     directory,
     artifacts: () => presentArtifacts(buildArtifacts(), compileContracts),
@@ -36,7 +51,7 @@ function start(): Promise<Playground> {
 
 /** Moves the clocks of both chains and of the pages. */
 export async function passSeconds(seconds: number | bigint): Promise<void> {
-  const { network, pages } = await playground();
+  const { network, pages } = await playgroundForTimeTravel();
   for (const { node } of [network.away, network.home]) {
     await node.rpc("evm_increaseTime", [Number(seconds)]);
     await node.rpc("evm_mine");
@@ -59,6 +74,6 @@ export const mochaHooks = {
     if (this.currentTest?.state === "failed") printWarnings();
   },
   async afterAll(): Promise<void> {
-    await (await started)?.stop();
+    await (await shared?.started)?.stop();
   },
 };

@@ -6,6 +6,7 @@ import { AMPLE_GAS } from "../../../devnet/economy";
 import { ACCOUNTS } from "../../../devnet/network";
 import { until } from "../../../devnet/site/passTime";
 import type { Playground } from "../../../devnet/site/playground";
+import type { LaneFeesStruct } from "../../../typechain-types/contracts/crosschain/Gateway";
 import { audit, expectAccessible } from "./audit";
 import {
   SLOW,
@@ -41,7 +42,7 @@ const TRANSLATE = `for (const parent of document.querySelectorAll("body :not(opt
 
 const mined = async (sent: Promise<ContractTransactionResponse>): Promise<unknown> => (await sent).wait();
 
-/** Its tests take three of the four cellular places, and leave a fee on the lane from home. */
+/** Its tests pledge three of the four cellular nodes that open the core nodes. */
 describe("A holder with an installed wallet", () => {
   let browser: Browser;
   let local: Playground;
@@ -49,6 +50,7 @@ describe("A holder with an installed wallet", () => {
   let page: Page;
   let wallet: InstalledWallet;
   let raiseFee: () => Promise<unknown>;
+  let resetFee: () => Promise<unknown>;
   /** Undoes a change to the shared network, even if its test has failed. */
   let restore: (() => Promise<unknown>) | undefined;
 
@@ -56,18 +58,21 @@ describe("A holder with an installed wallet", () => {
     [browser, local] = await Promise.all([startBrowser(), playground()]);
     const { home, away } = local.network;
     const { gateway, accessManager, parameters } = home.deployment;
-    // Scheduled now, so that its delay passes during the other tests.
     const manager = accessManager.connect(home.account(ACCOUNTS.multisig));
-    const data = gateway.interface.encodeFunctionData("setFees", [
-      away.node.chainId,
-      { base: 10n ** 8n, perGas: 0, perByte: 0 },
-    ]);
-    await mined(manager.schedule(gateway, data, 0));
-    const due = (await local.tokens.cos.home.clock()) + parameters.delays.lanes;
-    raiseFee = async () => {
-      await until("the delay of the fee", async () => (await local.tokens.cos.home.clock()) > due);
-      return mined(manager.execute(gateway, data));
+    /** Schedules a change of the lane's fees, and returns a function that executes it. */
+    const scheduleFees = async (fees: LaneFeesStruct) => {
+      const data = gateway.interface.encodeFunctionData("setFees", [away.node.chainId, fees]);
+      await mined(manager.schedule(gateway, data, 0));
+      const due = (await local.tokens.cos.home.clock()) + parameters.delays.lanes;
+      return async () => {
+        await until("the delay of the fee", async () => (await local.tokens.cos.home.clock()) > due);
+        return mined(manager.execute(gateway, data));
+      };
     };
+    // Both are scheduled now, so that their delay passes during the other tests.
+    raiseFee = await scheduleFees({ base: 10n ** 8n, perGas: 0, perByte: 0 });
+    const { base, perGas, perByte } = await gateway.laneFees(away.node.chainId);
+    resetFee = await scheduleFees({ base, perGas, perByte });
 
     person = await newPerson(browser, local.pages.url);
     page = person.page;
@@ -415,6 +420,7 @@ describe("A holder with an installed wallet", () => {
     const send = await fillBridge(page, "COS: Home → Away", "30");
     await see(page, "Tried on both chains: they accept it now.");
     await see(page, /^about \d+ (second|minute)s?$/);
+    restore = resetFee;
     during(SEND, raiseFee);
     await pay(send);
     await page.getByRole("alert").getByText("The fee has changed since it was shown.").waitFor(SLOW);

@@ -30,12 +30,11 @@ import {
 } from "./holder";
 import { InstalledWallet } from "./installedWallet";
 import { newPerson, startBrowser, type Person } from "./person";
-import { playground } from "./playground";
+import { playgroundForTimeTravel } from "./playground";
 import { mark, meet, turn } from "./table";
 
 const A_DAY_OF_PERIODS = 1_440n;
 
-/** It moves the shared network's clocks, so it runs last. */
 describe("A newcomer with nothing but a phone's browser", () => {
   let browser: Browser;
   let local: Playground;
@@ -44,7 +43,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
   let address: string;
 
   before(async () => {
-    [browser, local] = await Promise.all([startBrowser(), playground()]);
+    [browser, local] = await Promise.all([startBrowser(), playgroundForTimeTravel({ mustBeIntact: true })]);
     person = await newPerson(browser, local.pages.url, "phone");
     page = person.page;
   });
@@ -93,7 +92,6 @@ describe("A newcomer with nothing but a phone's browser", () => {
     alice.reset();
     const recipient = interoperableAddress(BigInt(away.node.chainId), await alice.getAddress());
     const gold = local.tokens.gold.home.connect(alice);
-    // Earlier tests raise the lane's fee.
     const paid = { ...AMPLE_GAS, value: await gold.qcpFee(away.node.chainId) };
     let sentIn: bigint | undefined;
     await until("a sample", async () => {
@@ -219,10 +217,10 @@ describe("A newcomer with nothing but a phone's browser", () => {
   });
 });
 
-/** It moves the home chain's clock by a week, which layer 2 does not survive, so it is the last one. */
+/** It moves the home chain's clock by a week, which layer 2 does not survive. */
 describe("A complaint", () => {
   it("is filed, answered, and upheld by the arbiter a week later; the host then refuses the file", async () => {
-    const [browser, local] = await Promise.all([startBrowser(), playground()]);
+    const [browser, local] = await Promise.all([startBrowser(), playgroundForTimeTravel()]);
     try {
       const { home } = local.network;
       const { cid } = fileIdOf(Buffer.from("a stolen model"));

@@ -8,11 +8,10 @@ import type { Playground } from "../../../../devnet/site/playground";
 import { audit } from "../audit";
 import { SLOW, act, button, delegate, link, open, pay, region, see, useWallet } from "../holder";
 import { newPerson, startBrowser, type Person } from "../person";
-import { passSeconds, playground } from "../playground";
+import { passSeconds, playgroundForTimeTravel } from "../playground";
 
 const STUDIO = Wallet.createRandom().address;
 
-/** It moves the shared network's clocks, so it runs after all others. */
 describe("A holder who governs", () => {
   let browser: Browser;
   let local: Playground;
@@ -20,7 +19,7 @@ describe("A holder who governs", () => {
   let page: Page;
 
   before(async () => {
-    [browser, local] = await Promise.all([startBrowser(), playground()]);
+    [browser, local] = await Promise.all([startBrowser(), playgroundForTimeTravel()]);
     ({ page } = person = await newPerson(browser, local.pages.url, "phone"));
     await Promise.all([local.seedGovernance(passSeconds), useWallet(page)]);
   });
@@ -29,7 +28,7 @@ describe("A holder who governs", () => {
   it("changes the market's fee against its validator's vote, and pays a grant", async () => {
     const { home } = local.network;
     const { governors, games, token, delegation, parameters } = home.deployment;
-    // An earlier journey has slashed one validator: the first to register, which differs from run to run.
+    // An earlier journey may have slashed one validator: the first to register, which differs from run to run.
     const { closed } = await delegation!.poolOf(home.account(ACCOUNTS.operators + 3));
     const [validator, rules] = [home.account(ACCOUNTS.operators + (closed ? 2 : 3)), parameters.governance!.ordinary];
     await delegate(page, "9000", await validator.getAddress());

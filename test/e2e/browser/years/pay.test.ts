@@ -4,14 +4,14 @@ import { ACCOUNTS } from "../../../../devnet/network";
 import { audit } from "../audit";
 import { SLOW, accountOf, act, button, link, open, region, see, useWallet } from "../holder";
 import { newPerson, pressAsPlayer, startBrowser } from "../person";
-import { passSeconds, playground } from "../playground";
+import { passSeconds, playgroundForTimeTravel } from "../playground";
 
 const DAY_SECONDS = 86_400;
 
-/** It moves the shared network's clocks by a day without a batch, which freezes layer 2 for the tests after it. */
+/** It moves the clocks by a day without a batch, which freezes layer 2. */
 describe("A customer", () => {
   it("pays a shop by its link, and claims the next day; the shop sees a changed amount", async () => {
-    const [browser, { pages, network, tokens, seedCommerce }] = [await startBrowser(), await playground()];
+    const [browser, { pages, network, tokens, seedCommerce }] = [await startBrowser(), await playgroundForTimeTravel()];
     try {
       const people = [
         await newPerson(browser, pages.url, "phone"),

@@ -8,7 +8,7 @@ import type { Playground } from "../../../../devnet/site/playground";
 import { audit } from "../audit";
 import { SLOW, act, button, link, open, pay, region, useWallet, whileWatching } from "../holder";
 import { newPerson, startBrowser, type Person } from "../person";
-import { passSeconds, playground } from "../playground";
+import { passSeconds, playgroundForTimeTravel } from "../playground";
 
 const fileOf = (text: string) => ({ name: "bill.txt", mimeType: "text/plain", buffer: Buffer.from(text) });
 const watch = (page: Page, text: string | RegExp) => whileWatching(page, page.getByText(text).first().waitFor(SLOW));
@@ -26,10 +26,7 @@ async function reloadFor(wanted: Locator): Promise<Locator> {
   return wanted;
 }
 
-/**
- * Ada and Bob have browsers, and the other three only keys. It moves the shared network's clocks by weeks, which ends its
- * signer sets, so it runs after all journeys that need messages or layer 2.
- */
+/** Ada and Bob have browsers, and the other three only keys. It moves the clocks by weeks, so the signer sets expire. */
 describe("Five friends with mutual cover", () => {
   let browser: Browser;
   let local: Playground;
@@ -54,7 +51,7 @@ describe("Five friends with mutual cover", () => {
   }
 
   before(async () => {
-    [browser, local] = await Promise.all([startBrowser(), playground()]);
+    [browser, local] = await Promise.all([startBrowser(), playgroundForTimeTravel()]);
     const person = () => newPerson(browser, local.pages.url, "phone");
     people = await Promise.all([person(), person()]);
   });
