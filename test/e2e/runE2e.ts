@@ -1,63 +1,109 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { constants, setPriority } from "node:os";
+import { availableParallelism, setPriority } from "node:os";
 import { join, sep } from "node:path";
 import { Command } from "commander";
 import { testFilesIn } from "../../tools/testFiles";
+import { filesOfShard, parseShard, type Shard } from "../../tools/testShards";
 
-// Entry point of `npm run test:e2e`. Browsers and processes have deadlines and often wait for a block. Models only
-// compute, so they run meanwhile at a low priority.
+// Entry point of `npm run test:e2e`. Browser tests spend much of their time waiting for blocks, so several groups of
+// them run at once, each on a network of its own. The other tests that start programs follow. Model tests only
+// compute, so they run in the background from the start and use the CPU time that is left.
 
 const HARDHAT = require.resolve("hardhat/internal/cli/bootstrap.js");
-const PARALLEL = [HARDHAT, "test", "--parallel", "--no-compile"];
-/** One process and one network, in the order of the files' names: the last ones change its fees and clocks. */
-const SERIAL = [
-  ...[require.resolve("mocha/bin/mocha.js"), "--timeout", "300000", "--exit"],
-  ...["--require", "tsx/cjs", "--require", require.resolve("./browser/playground")],
+const IN_WORKERS = [HARDHAT, "test", "--parallel", "--no-compile"];
+const ON_ONE_NETWORK = [
+  ...["--max-semi-space-size=64", require.resolve("mocha/bin/mocha.js"), "--timeout", "300000", "--exit"],
+  ...["--require", "tsx/cjs", "--require", require.resolve("../support/beforeTests")],
+  ...["--require", require.resolve("./browser/playground")],
 ];
 
-/** Runs Node, and resolves to whether it succeeded. With `behind` it yields the processor, and prints after that. */
-async function run(args: readonly string[], behind?: Promise<unknown>): Promise<boolean> {
-  const child = spawn(process.execPath, args, { stdio: behind ? "pipe" : "inherit" });
-  if (behind && child.pid !== undefined) setPriority(child.pid, constants.priority.PRIORITY_BELOW_NORMAL);
-  const held: Buffer[] = [];
-  let print = (data: Buffer): void => void held.push(data);
-  for (const output of [child.stdout, child.stderr]) output?.on("data", (data: Buffer) => print(data));
-  const closed = once(child, "close");
-  await behind;
-  print = (data) => void process.stdout.write(data);
-  held.forEach(print);
-  return (await closed)[0] === 0;
+/** Number of browser test files that make it worth starting another network. */
+const FILES_PER_NETWORK = 6;
+/** Nice value of the model tests. With a much higher one they would time out while other tests keep all cores busy. */
+const BACKGROUND_PRIORITY = 5;
+
+interface Options {
+  readonly grep?: string;
+  readonly deep?: true;
+  readonly shard: Shard;
 }
 
-async function main(paths: string[], { grep, deep }: { readonly grep?: string; readonly deep?: true }): Promise<void> {
-  const files = testFilesIn(paths);
-  if (deep) process.env.DEEP = "1";
-  if (!(await run([HARDHAT, "compile"]))) process.exit(1);
+/** A child process whose output is held back, so that the reports of concurrent processes do not mix. */
+interface Job {
+  /** Prints the output so far, and all further output until the process ends. Resolves to true on success. */
+  report(): Promise<boolean>;
+}
 
+function startJob(name: string, args: readonly string[], priority?: number): Job {
+  const startedAt = performance.now();
+  const child = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "pipe"] });
+  if (priority !== undefined && child.pid !== undefined) setPriority(child.pid, priority);
+  const held: (Buffer | string)[] = [];
+  let print = (data: Buffer | string): void => void held.push(data);
+  for (const output of [child.stdout, child.stderr]) output.on("data", (data: Buffer) => print(data));
+  const done = once(child, "close").then(([code]) => {
+    const seconds = Math.round((performance.now() - startedAt) / 1_000);
+    print(`${name}: ${code === 0 ? "succeeded" : "FAILED"} after ${seconds} s\n`);
+    return code === 0;
+  });
+  return {
+    report() {
+      print = (data) => void process.stdout.write(data);
+      held.splice(0).forEach(print);
+      return done;
+    },
+  };
+}
+
+/** Sorts the files of a shard into the three kinds that are run differently. Each kind is divided evenly. */
+function selectFiles(paths: readonly string[], shard: Shard) {
+  const files = testFilesIn(paths);
   const under = (folder: string): string[] => files.filter((file) => file.startsWith(join(__dirname, folder) + sep));
   const [browser, models] = [under("browser"), under("models")];
   const others = files.filter((file) => !browser.includes(file) && !models.includes(file));
-  const test = async (runner: readonly string[], some: readonly string[], behind?: Promise<unknown>) =>
-    some.length === 0 || run([...runner, ...(grep === undefined ? [] : ["--grep", grep]), ...some], behind);
-
-  console.log(`Testing ${files.length} files; ${models.length} of models report last`);
-  const inBrowser = test(SERIAL, browser);
-  const asProcesses = inBrowser.then(() => test(PARALLEL, others));
-  const passed = {
-    models: await test(PARALLEL, models, asProcesses),
-    browser: await inBrowser,
-    others: await asProcesses,
+  return {
+    browser: filesOfShard(browser, shard),
+    models: filesOfShard(models, shard),
+    others: filesOfShard(others, shard),
   };
-  const failed = Object.entries(passed).filter(([, hasPassed]) => !hasPassed);
-  for (const [name] of failed) console.log(`${name}: FAILED, see above`);
-  process.exitCode = failed.length === 0 ? 0 : 1;
+}
+
+async function main(paths: string[], { grep, deep, shard }: Options): Promise<void> {
+  const { browser, models, others } = selectFiles(paths, shard);
+  if (deep) process.env.DEEP = "1";
+  if (!(await startJob("Compilation", [HARDHAT, "compile"]).report())) process.exit(1);
+
+  const filter = grep === undefined ? [] : ["--grep", grep];
+  const start = (name: string, runner: readonly string[], files: readonly string[], priority?: number): Job[] =>
+    files.length === 0 ? [] : [startJob(name, [...runner, ...filter, ...files], priority)];
+  const results: boolean[] = [];
+  const report = async (jobs: readonly Job[]): Promise<void> => {
+    for (const job of jobs) results.push(await job.report());
+  };
+
+  const count = Math.min(availableParallelism(), Math.ceil(browser.length / FILES_PER_NETWORK));
+  console.log(`Test files: ${browser.length} browser, ${others.length} other, ${models.length} model`);
+  const background = start("Model tests", IN_WORKERS, models, BACKGROUND_PRIORITY);
+  const networks = Array.from({ length: count }, (_, at) => ({ index: at + 1, count }));
+  await report(
+    networks.flatMap((network) =>
+      start(`Browser tests on network ${network.index} of ${count}`, ON_ONE_NETWORK, filesOfShard(browser, network)),
+    ),
+  );
+  await report(start("Other tests", IN_WORKERS, others));
+  await report(background);
+  if (results.includes(false)) {
+    console.log("Some tests FAILED. Their reports are above.");
+    process.exitCode = 1;
+  }
 }
 
 new Command("test:e2e")
   .argument("[paths...]", "test files or folders", [__dirname])
   .option("-g, --grep <text>", "only tests with this in their titles")
   .option("--deep", "models run all their operations, and a relayer crashes at every step")
+  .option("--shard <i/n>", "divide the files into n parts, and run part i", parseShard, { index: 1, count: 1 })
   .action(main)
   .parseAsync()
   .catch((error: Error) => {

@@ -1,0 +1,38 @@
+import { expect } from "chai";
+import { statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { filesOfShard, parseShard } from "../../tools/testShards";
+import { temporaryFolder } from "../support/temporaryFolder";
+
+describe("Shards of a test run", () => {
+  const folder = temporaryFolder("shards-");
+  const files = [10, 60, 0, 20, 30, 10, 50].map((bytes, index) => {
+    const file = join(folder, `${index}.test.ts`);
+    writeFileSync(file, "x".repeat(bytes));
+    return file;
+  });
+  const shardsOf = (count: number): string[][] =>
+    Array.from({ length: count }, (_, at) => filesOfShard(files, { index: at + 1, count }));
+
+  it("contain every file exactly once and in its order, for any number of shards", () => {
+    for (let count = 1; count <= files.length + 2; count++) {
+      const shards = shardsOf(count);
+      expect(shards.flat().sort()).to.deep.equal(files);
+      for (const shard of shards) expect(shard).to.deep.equal(shard.toSorted());
+    }
+  });
+
+  it("are balanced by file size", () => {
+    const bytes = shardsOf(3).map((shard) => shard.reduce((sum, file) => sum + statSync(file).size, 0));
+    expect(bytes).to.deep.equal([60, 60, 60]);
+  });
+
+  it("are written as i/n, with i between 1 and n", () => {
+    expect(["1/1", "2/12"].map(parseShard)).to.deep.equal([
+      { index: 1, count: 1 },
+      { index: 2, count: 12 },
+    ]);
+    for (const text of ["", "2", "0/4", "5/4", "1/0", "-1/4", "1.5/4", "1/4/8"])
+      expect(() => parseShard(text), text).to.throw(Error);
+  });
+});
