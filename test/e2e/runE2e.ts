@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { availableParallelism, setPriority } from "node:os";
 import { join, sep } from "node:path";
 import { Command } from "commander";
+import { ensureBuilt } from "../../tools/build/targets.cjs";
 import { testFilesIn } from "../../tools/testFiles";
 import { filesOfShard, parseShard, type Shard } from "../../tools/testShards";
 
@@ -73,6 +74,8 @@ async function main(paths: string[], { grep, deep, shard }: Options): Promise<vo
   const { browser, models, others } = selectFiles(paths, shard);
   if (deep) process.env.DEEP = "1";
   if (!(await startJob("Compilation", [HARDHAT, "compile"]).report())) process.exit(1);
+  // Otherwise each of the concurrent processes would build the same files.
+  if (browser.length > 0) await Promise.all([ensureBuilt("web"), ensureBuilt("programs")]);
 
   const filter = grep === undefined ? [] : ["--grep", grep];
   const start = (name: string, runner: readonly string[], files: readonly string[], priority?: number): Job[] =>
