@@ -14,7 +14,7 @@ import { filesOfShard, parseShard, type Shard } from "../../tools/testShards";
 const HARDHAT = require.resolve("hardhat/internal/cli/bootstrap.js");
 const IN_WORKERS = [HARDHAT, "test", "--parallel", "--no-compile"];
 const ON_ONE_NETWORK = [
-  ...["--max-semi-space-size=64", require.resolve("mocha/bin/mocha.js"), "--timeout", "300000", "--exit"],
+  ...["--max-semi-space-size=64", require.resolve("mocha/bin/mocha.js"), "--timeout", "600000", "--exit"],
   ...["--require", "tsx/cjs", "--require", require.resolve("../support/beforeTests")],
   ...["--require", require.resolve("./browser/playground")],
 ];

@@ -26,7 +26,6 @@ import { boardOf } from "./table";
 
 const MARKUP = "<img src=x onerror=alert(1)>";
 const RECIPIENT = `0x${"e1".repeat(20)}`;
-const PATIENCE_MS = 60_000;
 
 /** Script that returns the milliseconds until a page's largest paint. */
 const LARGEST_PAINT = `new Promise((resolve) =>
@@ -135,7 +134,6 @@ describe("The explorer", () => {
   });
   beforeEach(async () => {
     ({ page } = person = await newPerson(browser, site.pages.url));
-    page.setDefaultTimeout(PATIENCE_MS);
   });
   afterEach(() => person.leave());
   after(() => browser.close());

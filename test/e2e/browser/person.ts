@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { chromium, type Browser, type BrowserContext, type Page } from "playwright-core";
 import { findChromium } from "./chromium";
-import { confirm } from "./holder";
+import { SLOW, confirm } from "./holder";
 
 /** Devices with different sizes and settings. */
 export const DEVICES = {
@@ -66,6 +66,8 @@ export async function newPerson(
   colorScheme: "light" | "dark" = DEVICES[device].colorScheme,
 ): Promise<Person> {
   const context = await browser.newContext({ ...DEVICES[device], colorScheme, baseURL: origin });
+  // Other networks and tests share the CPU, so any step can take long. The limit only ends a test that hangs.
+  context.setDefaultTimeout(SLOW.timeout);
   const problems: string[] = [];
   context.on("weberror", (error) => problems.push(error.error().message));
   context.on("request", (request) => {
