@@ -1,15 +1,15 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { availableParallelism, setPriority } from "node:os";
+import { availableParallelism, constants, setPriority } from "node:os";
 import { join, sep } from "node:path";
 import { Command } from "commander";
 import { ensureBuilt } from "../../tools/build/targets.cjs";
 import { testFilesIn } from "../../tools/testFiles";
 import { filesOfShard, parseShard, type Shard } from "../../tools/testShards";
 
-// Entry point of `npm run test:e2e`. Browser tests spend much of their time waiting for blocks, so several groups of
-// them run at once, each on a network of its own. The other tests that start programs follow. Model tests only
-// compute, so they run in the background from the start and use the CPU time that is left.
+// Entry point of `npm run test:e2e`. Browser tests run first. On a machine with enough cores, several groups of them
+// run at once, each on a network of its own. The other tests that start programs follow. Model tests only compute, so
+// they run in the background from the start and use the CPU time that is left.
 
 const HARDHAT = require.resolve("hardhat/internal/cli/bootstrap.js");
 const IN_WORKERS = [HARDHAT, "test", "--parallel", "--no-compile"];
@@ -21,8 +21,8 @@ const ON_ONE_NETWORK = [
 
 /** Number of browser test files that make it worth starting another network. */
 const FILES_PER_NETWORK = 6;
-/** Nice value of the model tests. With a much higher one they would time out while other tests keep all cores busy. */
-const BACKGROUND_PRIORITY = 5;
+/** A network and its browsers need spare CPU time, because the lobby gives players only ten seconds to sit down. */
+const CORES_PER_NETWORK = 2;
 
 interface Options {
   readonly grep?: string;
@@ -85,9 +85,10 @@ async function main(paths: string[], { grep, deep, shard }: Options): Promise<vo
     for (const job of jobs) results.push(await job.report());
   };
 
-  const count = Math.min(availableParallelism(), Math.ceil(browser.length / FILES_PER_NETWORK));
+  const maxNetworks = Math.max(1, Math.floor(availableParallelism() / CORES_PER_NETWORK));
+  const count = Math.min(maxNetworks, Math.ceil(browser.length / FILES_PER_NETWORK));
   console.log(`Test files: ${browser.length} browser, ${others.length} other, ${models.length} model`);
-  const background = start("Model tests", IN_WORKERS, models, BACKGROUND_PRIORITY);
+  const background = start("Model tests", IN_WORKERS, models, constants.priority.PRIORITY_BELOW_NORMAL);
   const networks = Array.from({ length: count }, (_, at) => ({ index: at + 1, count }));
   await report(
     networks.flatMap((network) =>
