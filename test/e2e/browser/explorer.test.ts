@@ -1,11 +1,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { promisify } from "node:util";
-import { brotliCompress, gzipSync } from "node:zlib";
+import { gzipSync } from "node:zlib";
 import { expect } from "chai";
 import { ZeroAddress, ZeroHash, parseEther, toQuantity } from "ethers";
-import type { Browser, Page, Request } from "playwright-core";
+import type { Browser, Page } from "playwright-core";
 import { ROLES } from "../../../deploy/roles/roles";
 import { ticTacToeAt, playAsGuests } from "../../../devnet/traffic/guests";
 import { ACCOUNTS, type LocalChain } from "../../../devnet/network";
@@ -34,13 +33,6 @@ const LARGEST_PAINT = `new Promise((resolve) =>
 const SLOW_NETWORK = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 90_000 };
 
 const mined = async <Receipt>(sent: Promise<{ wait(): Promise<Receipt> }>) => (await (await sent).wait())!;
-
-/** Returns the size of a response on a public site. A release compresses scripts harder than the local build does. */
-async function releasedBytes(request: Request): Promise<number> {
-  const { pathname } = new URL(request.url());
-  if (!pathname.endsWith(".js")) return (await request.sizes()).responseBodySize;
-  return (await promisify(brotliCompress)(readFileSync(join(BUILT_PAGES, pathname)))).length;
-}
 
 describe("The explorer", () => {
   let browser: Browser;
@@ -154,7 +146,7 @@ describe("The explorer", () => {
     phone.page.on("requestfinished", (request) =>
       loaded.set(
         request.url(),
-        releasedBytes(request).then((bytes) => bytes / 1_024),
+        request.sizes().then(({ responseBodySize }) => responseBodySize / 1_024),
       ),
     );
     await phone.page.goto("/explorer");

@@ -161,12 +161,13 @@ for (const database of ["sqlite", "postgres"] as const) {
     };
     const names = (count: number): string[] => Array.from({ length: count }, (_, at) => `nobody${at}`);
 
-    for (const field of ["ids", "authors", "#i", "#d", "#p"]) {
+    for (const field of ["ids", "authors", "#i", "#d", "#p"] as const) {
       it(`counts the values of a filter's ${field} against the read limit, even if they match nothing`, async () => {
         const mail = newMail();
         const lastRefusal = async (keys: number) => {
           const reader = { key: READER, source: `${keys}`, subscriptions: new Map(), send: () => undefined };
-          const filter = { kinds: [CHAT_KINDS.set], [field]: names(keys) };
+          const filter: MailFilter = { kinds: [CHAT_KINDS.set] };
+          filter[field] = names(keys);
           for (let request = 0; request < 20; request++) await mail.read(reader, "a", [filter]);
           return mail.read(reader, "a", [filter]);
         };
