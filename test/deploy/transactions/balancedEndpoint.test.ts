@@ -12,6 +12,8 @@ import type { Listening } from "../../support/endpoints/loopback";
 import { accountOf, providerAt } from "../../support/localAccounts";
 
 const CHAIN_ID = 31_337;
+/** Numbers of blocks by which one node lags behind the other. */
+const LAGS = [3, 20];
 const account = (name: string): string => new Wallet(id(name)).address;
 
 describe("a deployment through an endpoint with several nodes", () => {
@@ -24,6 +26,8 @@ describe("a deployment through an endpoint with several nodes", () => {
     // BSC already has the proxy. Without it, the first deployment would send one more transaction to fund its creation.
     const direct = providerAt(node.url);
     await ensureCreate2Proxy(accountOf(0).connect(direct), direct, false).finally(() => direct.destroy());
+    // The node that lags behind must see the proxy too.
+    for (let block = 0; block < Math.max(...LAGS); block++) await node.rpc("evm_mine");
   });
   afterEach(async () => {
     provider.destroy();
@@ -31,7 +35,7 @@ describe("a deployment through an endpoint with several nodes", () => {
   });
   after(() => node.stop());
 
-  for (const behind of [3, 20]) {
+  for (const behind of LAGS) {
     it(`needs one run, and pays each step once, where they are ${behind} blocks apart`, async () => {
       nodes = await startBalancedNodes(node, behind);
       provider = providerAt(nodes.url);

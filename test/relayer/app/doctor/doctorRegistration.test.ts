@@ -25,11 +25,13 @@ describe("relayer doctor about a registration", () => {
     operator: { status: bigint; signer?: string; endpoint?: string },
     publicEndpoint: string | undefined = ENDPOINT,
   ): Promise<readonly [Finding, Finding]> {
-    const view = (_contract: unknown, to: string, name: string): Promise<unknown> => {
-      expect(to).to.equal(REGISTRY);
-      return Promise.resolve(name === "operators" ? [OPERATOR] : { signer: SIGNER, endpoint: ENDPOINT, ...operator });
-    };
-    const access = { config: { name: "home" }, view } as unknown as ChainAccess;
+    const views =
+      (_contract: unknown, to: string) =>
+      (name: string): Promise<unknown> => {
+        expect(to).to.equal(REGISTRY);
+        return Promise.resolve(name === "operators" ? [OPERATOR] : { signer: SIGNER, endpoint: ENDPOINT, ...operator });
+      };
+    const access = { config: { name: "home" }, views } as unknown as ChainAccess;
     const all = await Promise.all(registrationFindings(access, REGISTRY, { signer: SIGNER, publicEndpoint }, signal));
     return all as unknown as readonly [Finding, Finding];
   }
