@@ -40,14 +40,17 @@ describe("A release, beside the network of `npm start`", () => {
 
   /** Starts a program of the archive with the given configuration, and waits until `url` responds. */
   async function serve(command: string, config: object, url: string): Promise<void> {
-    const file = `config-${terminals.length}.yaml`;
+    const file = "config.yaml";
     writeFileSync(join(programs, file), stringify(config));
     const terminal = new Terminal(programs, `NODE_OPTIONS=--enable-source-maps ${command} --config ${file}`);
     terminals.push(terminal);
+    let hasExited = false;
+    void terminal.ended.then(() => (hasExited = true));
     await until(
-      () => isUp(url),
+      async () => hasExited || isUp(url),
       () => terminal.output,
     );
+    expect(hasExited, terminal.output).to.equal(false);
   }
 
   before(async () => {
@@ -57,8 +60,11 @@ describe("A release, beside the network of `npm start`", () => {
     await network.waitForLine(/ready for players/);
   });
 
+  afterEach(async () => {
+    for (const terminal of terminals.splice(0)) await terminal.interrupt();
+  });
+
   after(async () => {
-    for (const terminal of terminals) await terminal.interrupt();
     await network?.stop();
     rmSync(NETWORK_FOLDER, { recursive: true, force: true });
   });
@@ -82,10 +88,17 @@ describe("A release, beside the network of `npm start`", () => {
     const port = await freePort();
     const config = readYaml("site/site.yaml");
     const web = { ...config.web, port, airdrops: join(NETWORK_FOLDER, "site/airdrops") };
-    await serve("npm run site -- web", { ...config, web }, `http://127.0.0.1:${port}/health`);
+    // Like any further process of a site, it reuses what the site read from the chain at its first start.
+    const directory = join(NETWORK_FOLDER, "site/data/site");
+    await serve("npm run site -- web", { ...config, directory, web }, `http://127.0.0.1:${port}/health`);
     const response = await fetch(`http://127.0.0.1:${port}/`, { headers: { "accept-encoding": "br" } });
     expect(response.headers.get("content-encoding")).to.equal("br");
     expect(await response.text()).to.equal(readFileSync(join(REPOSITORY, "dist/web/index.html"), "utf8"));
+  });
+
+  it("runs both chains of `npm start` on Hardhat's node, and stops cleanly", async () => {
+    expect((await network.waitForLine(/chains:/)).match(/hardhat node/g)).to.have.lengthOf(2);
+    expect(await network.stop()).to.equal(0);
   });
 
   it("has an artifact for each contract, and compiler inputs that reproduce the bytecode", async () => {
@@ -98,10 +111,5 @@ describe("A release, beside the network of `npm start`", () => {
       contracts: Record<string, Record<string, { evm: { bytecode: { object: string } } }>>;
     };
     expect(`0x${output.contracts[source]?.[contract]?.evm.bytecode.object}`).to.equal(bytecode);
-  });
-
-  it("runs both chains of `npm start` on Hardhat's node, and stops cleanly", async () => {
-    expect((await network.waitForLine(/chains:/)).match(/hardhat node/g)).to.have.lengthOf(2);
-    expect(await network.stop()).to.equal(0);
   });
 });
