@@ -29,6 +29,8 @@ async function main(): Promise<void> {
     .opts<Options>();
   const stopped = new AbortController();
   for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => stopped.abort());
+  // Stopping cancels the requests of the background traffic, and ethers' NonceManager leaves such a rejection unhandled.
+  stopped.signal.addEventListener("abort", () => process.on("unhandledRejection", () => undefined));
 
   try {
     await run({ once, name }, stopped.signal);
