@@ -1,4 +1,5 @@
 import type { Command } from "commander";
+import { ensureExit } from "./ensureExit";
 import { RelayerError } from "./errors";
 import { runUntilStopped, type Started } from "./lifecycle";
 import type { Log } from "./log/log";
@@ -24,11 +25,17 @@ export async function serve(
   }
 }
 
-/** Runs this process's command line. A known error is printed by its code and remedy, any other with its stack. */
+/**
+ * Runs this process's command line, and exits when the command returns. A known error is printed with its code and
+ * remedy, and any other error with its stack.
+ */
 export function runCommand(program: Command): void {
-  program.parseAsync(process.argv).catch((error: unknown) => {
-    const known = error instanceof RelayerError;
-    process.stderr.write(`${known ? `${error.code}: ${error.message}` : String((error as Error).stack ?? error)}\n`);
-    process.exitCode = 1;
-  });
+  program
+    .parseAsync(process.argv)
+    .catch((error: unknown) => {
+      const known = error instanceof RelayerError;
+      process.stderr.write(`${known ? `${error.code}: ${error.message}` : String((error as Error).stack ?? error)}\n`);
+      process.exitCode = 1;
+    })
+    .finally(ensureExit);
 }

@@ -3,8 +3,10 @@ import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { Wallet, getAddress, isAddress, parseEther, toQuantity } from "ethers";
 import { networkSettings } from "../../deploy/parameters/networkFile";
+import { untilAborted } from "../../runtime/lifecycle";
 import { startBscNode } from "../bsc/bscNode";
 import { writeEnvironment } from "../environmentFile";
+import { runAndExit } from "../runAndExit";
 import { placeSafeContracts } from "../safeContracts";
 import { ReceiptProvider } from "../../sdk/chain/receiptProvider";
 import { rehearseSafe } from "./rehearsalSafe";
@@ -18,8 +20,7 @@ const COINS = parseEther("1000");
 const OPERATORS = 5;
 
 /** A chain to rehearse a live deployment on: the id, gas rules and block time of BSC's testnet, a Safe, and funded accounts. */
-async function main(): Promise<void> {
-  if (process.argv[2] === "safe") return rehearseSafe(process.argv.slice(3));
+async function runChain(signal: AbortSignal): Promise<void> {
   const { values, positionals: accounts } = parseArgs({
     options: { port: { type: "string" }, "chain-id": { type: "string", default: `${TESTNET}` } },
     allowPositionals: true,
@@ -33,7 +34,6 @@ async function main(): Promise<void> {
   const { endpoint, node, stop } = await started.catch((error: NodeJS.ErrnoException) => {
     throw error.code === "EADDRINUSE" ? new Error(`port ${port} is in use: name another one by --port`) : error;
   });
-  for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => void stop());
   const [deployer, guardian] = [Wallet.createRandom(), Wallet.createRandom()];
   await node.rpc("anvil_autoImpersonateAccount", [true]);
   for (const account of [deployer.address, guardian.address, ...accounts]) {
@@ -59,13 +59,15 @@ async function main(): Promise<void> {
     ...missingSettings(network, guardian.address),
     MULTISIG: safe,
   });
-  // Its ports are other programs' once the chain has ended.
-  for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => rmSync(environment, { force: true }));
   console.log(`chain ${chainId}, as the public has it: ${endpoint.url}`);
   console.log(`the node behind it, which sends as anybody (eth_sendTransaction) and moves its clock: ${node.url}`);
   console.log(`a Safe: ${safe}; ${accounts.length + 2} accounts hold 1000 coins each`);
   console.log(`in another terminal: . ${environment}`);
   console.log("Ctrl-C ends it");
+  await untilAborted(signal);
+  // Other programs may use these ports once the chain has ended.
+  rmSync(environment, { force: true });
+  await stop();
 }
 
 /** Values of a network that its file leaves empty, and a deployment needs. */
@@ -83,7 +85,11 @@ function missingSettings(network: string, guardian: string): Readonly<Record<str
   return Object.fromEntries(Object.entries(values).filter(([key]) => (settings[key] ?? "") === ""));
 }
 
-main().catch((error: unknown) => {
-  console.error((error as Error).message);
+/** Prints only the message of an error, because most errors are mistakes in the arguments. */
+function report(error: Error): void {
+  console.error(error.message);
   process.exitCode = 1;
-});
+}
+
+if (process.argv[2] === "safe") rehearseSafe(process.argv.slice(3)).catch(report);
+else runAndExit((signal) => runChain(signal).catch(report));

@@ -4,6 +4,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { Wallet } from "ethers";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { ACCOUNTS, type LocalChain, type LocalNetwork } from "../../devnet/network";
+import { INTERRUPTED, runAndExit } from "../../devnet/runAndExit";
 import { until } from "../../devnet/site/passTime";
 import { useFastKeccak } from "../../runtime/fastKeccak";
 import { urlOf } from "../../services/supervisor/siteConfig";
@@ -50,19 +51,15 @@ const FLOODER = 16;
 const FORCER = 17;
 const PAYER = 18;
 const RECLAIMER = 19;
-/** Exit code after Ctrl-C. */
-const INTERRUPTED = 130;
 
-async function main(): Promise<void> {
+async function main(signal: AbortSignal): Promise<void> {
   // The endpoints of all processes run here.
   await useFastKeccak();
   const options = readOptions(process.argv.slice(2));
   const { minutes, seed } = options;
   say(`seed ${seed}, ${minutes} minutes: npm run chaos -- --minutes ${minutes} --seed ${seed} repeats this run`);
-  const stopped = new AbortController();
-  for (const name of ["SIGINT", "SIGTERM"] as const) process.once(name, () => stopped.abort());
-  const passed = await run(options, stopped.signal).catch((error: unknown) => {
-    if (stopped.signal.aborted) return undefined;
+  const passed = await run(options, signal).catch((error: unknown) => {
+    if (signal.aborted) return undefined;
     throw error;
   });
   say(`seed ${seed}`);
@@ -264,8 +261,4 @@ function say(line: string): void {
   process.stdout.write(`[${((performance.now() - began) / 1000).toFixed(0).padStart(4)} s] ${line}\n`);
 }
 
-main().catch((error: unknown) => {
-  process.stderr.write(`${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`);
-  // This also ends the processes of a start that has failed.
-  process.exit(1);
-});
+runAndExit(main);
