@@ -25,7 +25,7 @@ export async function fundEconomy(
 ): Promise<void> {
   if (!token || !nodeStaking || !cosStaking || !governors) throw new Error("not the home chain");
   const { cos, ecosystemVault, airdropVault, airdrop } = token;
-  const end = Number(await cos.clock()) + FUNDED_SECONDS;
+  const end = Number(await cosStaking.clock()) + FUNDED_SECONDS;
   const sent = [
     await ecosystemVault.fund(cos, nodeStaking, POOL_FUNDS, end, AMPLE_GAS),
     await ecosystemVault.fund(cos, cosStaking, POOL_FUNDS, end, AMPLE_GAS),

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-import {IVotes} from "@openzeppelin/contracts/governance/utils/IVotes.sol";
 import {Votes} from "@openzeppelin/contracts/governance/utils/Votes.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
@@ -129,10 +128,10 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
         holding.voting += uint128(amount);
         _transferVotingUnits(address(0), msg.sender, amount);
         emit Pledged(position, msg.sender, term, amount, weight, uint64(_endOf(_stakes[position])));
+        if (delegates(msg.sender) == address(0)) _delegate(msg.sender, msg.sender);
 
         // Interaction
         COS.safeTransferFrom(msg.sender, address(this), amount);
-        if (delegates(msg.sender) == address(0)) _delegate(msg.sender, IVotes(address(COS)).delegates(msg.sender));
     }
 
     /// @inheritdoc ICOSStaking

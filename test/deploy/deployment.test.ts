@@ -161,7 +161,6 @@ describe("deployment", () => {
     ] as const) {
       const holder = record.contracts[name]?.address ?? ZeroAddress;
       expect(await token.cos.balanceOf(holder), name).to.equal(millions * 10n ** 24n);
-      expect(await token.cos.delegates(holder), name).to.equal(holder);
     }
     for (const wallet of Object.values(token.vesting)) expect(await wallet.owner()).to.equal(parameters.multisig);
     const { budget } = parameters.token?.release ?? { budget: 0n };

@@ -82,7 +82,6 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
     ["terms.queue.pushBack(bytes32(position))", "terms.queue.pushFront(bytes32(position))"],
     ["queue.popFront()", "queue.popBack()"],
     ["uint256(queue.front())", "uint256(queue.back())"],
-    ["IVotes(address(COS)).delegates(msg.sender)", "msg.sender"],
     ["COS.safeTransfer(to, amount);", "COS.safeTransfer(msg.sender, amount);"],
     ["uint256 free = _freeAt(stake);", "uint256 free = _endOf(stake);"],
     ["return Time.timestamp();", "return Time.blockNumber();"],

@@ -130,8 +130,7 @@ describe("StakeGovernor", () => {
       expect(await f.ordinary.getVotesWithParams(f.pia.address, moment, "0x")).to.equal(0);
     });
 
-    it("is none for COS that is held, delegated at the token, or locked after the snapshot", async () => {
-      await f.token.connect(f.zoe.signer).delegate(f.zoe.address);
+    it("is none for COS that is held in a wallet, or locked after the snapshot", async () => {
       const proposal = await opened();
       await f.pledges.connect(f.zoe.signer).pledge(0, millions(5), 0);
       await f.delegation.connect(f.zoe.signer).delegate(f.a.address, millions(5));

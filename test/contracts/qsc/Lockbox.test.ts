@@ -277,14 +277,6 @@ describe("Lockbox", function () {
   });
 
   describe("locked tokens", function () {
-    it("have no vote: COS that is locked is delegated to nobody", async function () {
-      const { token, lockbox, alice, bob } = await loadFixture(deployCOSBridge);
-      await token.connect(alice).delegate(alice);
-      await lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 30n);
-      expect(await token.delegates(lockbox)).to.equal(ZeroAddress);
-      expect(await token.getVotes(alice)).to.equal(HELD - 30n);
-      expect(await token.getVotes(lockbox)).to.equal(0n);
-    });
 
     it("are out of reach of every role: a holder of all has only limits, pauses and roles", async function () {
       const { lockbox } = await loadFixture(deployCOSBridge);

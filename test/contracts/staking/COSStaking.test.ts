@@ -575,24 +575,13 @@ describe("COSStaking", () => {
   });
 
   describe("votes", () => {
-    it("go on with the delegate at the token, without another transaction", async () => {
-      const { pool, cos, alice, bob } = await loadFixture(funded);
-      await cos.connect(alice).delegate(bob);
-      const before = await cos.getVotes(bob);
-      await pledgeCOS(pool, alice, QUARTER, AMOUNT);
-      expect(await pool.delegates(alice)).to.equal(await bob.getAddress());
-      expect(await cos.getVotes(bob)).to.equal(before - AMOUNT);
-      expect(await pool.getVotes(bob)).to.equal(AMOUNT);
-      expect(await cos.getVotes(pool)).to.equal(0);
-    });
 
-    it("follow a delegate chosen here, whatever the token's is", async () => {
-      const { pool, cos, alice, bob, carol } = await loadFixture(funded);
-      await cos.connect(alice).delegate(bob);
+    it("go to a delegate that was chosen before staking", async () => {
+      const { pool, alice, carol } = await loadFixture(funded);
       await pool.connect(alice).delegate(carol);
       await pledgeCOS(pool, alice, QUARTER, AMOUNT);
       expect(await pool.getVotes(carol)).to.equal(AMOUNT);
-      expect(await pool.getVotes(bob)).to.equal(0);
+      expect(await pool.getVotes(alice)).to.equal(0);
     });
 
     it("are the pledger's own while it has chosen nobody, or the zero address", async () => {
@@ -637,28 +626,11 @@ describe("COSStaking", () => {
       });
     }
 
-    it("are never counted at the token and here for one second", async () => {
-      const { pool, cos, alice } = await loadFixture(funded);
-      await cos.connect(alice).delegate(alice);
-      const whole = await cos.getVotes(alice);
-      await pledgeCOS(pool, alice, OPEN, AMOUNT);
-      const pledgedAt = await now();
-      await time.increase(DAY);
-      await pool.connect(alice).leave(1);
-      await time.increase(COOLDOWN);
-      await pool.connect(alice).withdraw(1, alice);
-      const withdrawnAt = await now();
-      await mine();
-      for (const second of [pledgedAt - 1n, pledgedAt, pledgedAt + 1n, withdrawnAt - 1n, withdrawnAt]) {
-        const sum = (await cos.getPastVotes(alice, second)) + (await pool.getPastVotes(alice, second));
-        expect(sum).to.equal(second === withdrawnAt - 1n ? whole - AMOUNT : whole);
-      }
-    });
 
-    it("run on the token's clock", async () => {
-      const { pool, cos } = await loadFixture(funded);
-      expect(await pool.CLOCK_MODE()).to.equal(await cos.CLOCK_MODE());
-      expect(await pool.clock()).to.equal(await cos.clock());
+    it("are checkpointed by timestamp", async () => {
+      const { pool } = await loadFixture(funded);
+      expect(await pool.CLOCK_MODE()).to.equal("mode=timestamp");
+      expect(await pool.clock()).to.equal(await now());
     });
   });
 

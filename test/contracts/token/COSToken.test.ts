@@ -6,7 +6,6 @@ import type { COSToken } from "../../../typechain-types";
 import type { COSAllocationStruct } from "../../../typechain-types/contracts/token/COSToken";
 import { type ERC20Subject, shouldBehaveLikeERC20 } from "../../support/contracts/behaviors/erc20";
 import { shouldBehaveLikeERC2612 } from "../../support/contracts/behaviors/erc2612";
-import { shouldBehaveLikeERC5805 } from "../../support/contracts/behaviors/erc5805";
 import { SUPPLY, actors, deployCOS } from "../../support/contracts/token";
 
 async function subject(): Promise<ERC20Subject> {
@@ -46,7 +45,6 @@ async function table(change: Partial<Record<number, Partial<COSAllocationStruct>
 describe("COSToken", function () {
   shouldBehaveLikeERC20(subject);
   shouldBehaveLikeERC2612(subject);
-  shouldBehaveLikeERC5805(subject);
 
   describe("constructor", function () {
     for (const [what, wei] of [
@@ -68,9 +66,7 @@ describe("COSToken", function () {
       const factory = await ethers.getContractFactory("COSToken");
       const first = { amount: MaxUint256 };
       const second = { amount: SUPPLY - parseEther("350000000") + 1n };
-      await expect(factory.deploy(await table({ 0: first, 1: second })))
-        .to.be.revertedWithCustomError(factory, "ERC20ExceededSafeSupply")
-        .withArgs(MaxUint256, 2n ** 208n - 1n);
+      await expect(factory.deploy(await table({ 0: first, 1: second }))).to.be.revertedWithPanic(0x11);
     });
 
     it("reverts with a vault that is the zero address", async function () {
@@ -80,16 +76,6 @@ describe("COSToken", function () {
         .withArgs(ZeroAddress);
     });
 
-    it("keeps a history of what the vaults hold, which a quorum can leave out", async function () {
-      const rows = await table();
-      const token = await ethers.deployContract("COSToken", [rows]);
-      const before = await token.clock();
-      await token.transfer(token, 7n);
-      for (const { vault, amount } of rows) {
-        expect(await token.getPastVotes(vault, before)).to.equal(amount);
-        expect(await token.getVotes(vault)).to.equal(await token.balanceOf(vault));
-      }
-    });
 
     it("mints a billion to the five vaults, once", async function () {
       const rows = await table();
@@ -104,7 +90,7 @@ describe("COSToken", function () {
     });
   });
 
-  it("has no way to change but transfer, approval, permit and delegation", async function () {
+  it("has no way to change but transfer, approval and permit", async function () {
     const { abi } = await artifacts.readArtifact("COSToken");
     const mutators = new Interface(abi).fragments.filter(
       (fragment): fragment is FunctionFragment =>
@@ -112,19 +98,10 @@ describe("COSToken", function () {
     );
     expect(mutators.map(({ name }) => name)).to.have.members([
       "approve",
-      "delegate",
-      "delegateBySig",
       "permit",
       "transfer",
       "transferFrom",
     ]);
   });
 
-  it("counts no votes that nobody delegated", async function () {
-    const { address, holder } = await loadFixture(subject);
-    const token = await ethers.getContractAt("COSToken", address);
-    expect(await token.getVotes(holder)).to.equal(0n);
-    await token.connect(holder).delegate(holder);
-    expect(await token.getVotes(holder)).to.equal(SUPPLY);
-  });
 });

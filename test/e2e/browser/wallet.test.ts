@@ -63,9 +63,9 @@ describe("A holder with an installed wallet", () => {
     const scheduleFees = async (fees: LaneFeesStruct) => {
       const data = gateway.interface.encodeFunctionData("setFees", [away.node.chainId, fees]);
       await mined(manager.schedule(gateway, data, 0));
-      const due = (await local.tokens.cos.home.clock()) + parameters.delays.lanes;
+      const due = (await local.network.home.deployment.cosStaking!.clock()) + parameters.delays.lanes;
       return async () => {
-        await until("the delay of the fee", async () => (await local.tokens.cos.home.clock()) > due);
+        await until("the delay of the fee", async () => (await local.network.home.deployment.cosStaking!.clock()) > due);
         return mined(manager.execute(gateway, data));
       };
     };

@@ -40,7 +40,7 @@ export async function deployVault(): Promise<TokenFixture> {
   return { ...of, manager, vault: vault.connect(of.treasurer), cos };
 }
 
-/** The token, with its whole supply in one account. That is an ordinary holder: only the first ones have a delegate. */
+/** Deploys the token, and sends its whole supply to `holder`. */
 export async function deployCOS(holder: string): Promise<COSToken> {
   const first = (await ethers.getSigners()).at(-1)!;
   const nothing = { vault: first, amount: 0n };

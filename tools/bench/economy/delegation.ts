@@ -15,15 +15,15 @@ const DEPARTED = 42;
 
 /**
  * Measures gas of delegations in COS. `delegate` is a new delegator's first delegation to a validator that has other
- * delegators, was slashed and has earned, so that every storage slot of the position is new. Variants: a delegator
- * whose COS has voting power, for which the token also records history, and a second delegation.
+ * delegators, was slashed and has earned, so that every storage slot of the position is new. The variants are an exact
+ * approval, and a second delegation.
  */
 export async function delegationGas(): Promise<GasFigures> {
   const fixture = await deployDelegation(MAX_YEARLY_BPS);
   const { delegation, token, address, registry, vault, validators, delegators } = fixture;
   const { delegate, undelegate, withdraw, claim, slash, fund, reseat } = actions(fixture);
   const [validator, other] = validators as [Account, Account];
-  const [first, second, third, probe] = delegators as [Account, Account, Account, Account];
+  const [first, second, probe] = delegators as [Account, Account, Account];
   const crowd = await deploy<DelegatorCrowdMock>("DelegatorCrowdMock");
   await token.connect(vault.signer).transfer(await crowd.getAddress(), cos(20_000));
 
@@ -42,11 +42,9 @@ export async function delegationGas(): Promise<GasFigures> {
 
   await claim(probe, validator);
 
-  await token.connect(second.signer).delegate(second.address);
   gas.delegate = await gasOf(delegate(first, validator, cos(100)));
-  gas.delegateWithVotes = await gasOf(delegate(second, validator, cos(100)));
-  await token.connect(third.signer).approve(address, cos(100));
-  gas.delegateExactApproval = await gasOf(delegate(third, validator, cos(100)));
+  await token.connect(second.signer).approve(address, cos(100));
+  gas.delegateExactApproval = await gasOf(delegate(second, validator, cos(100)));
   await settle([validator.address], validator.address);
   gas.delegateAgain = await gasOf(delegate(first, validator, cos(100)));
   gas.undelegate = await gasOf(undelegate(first, validator, cos(50)));

@@ -27,8 +27,6 @@ export async function miningGas(): Promise<GasFigures> {
   }
   await payByPermit();
   gas.miningPayRepeatedWithPermit = await payByPermit();
-  await cos.connect(payer).delegate(payer);
-  gas.miningPayRepeatedWithPermitAndVotes = await payByPermit();
   gas.miningClaim = await gasOf(payers.claim(token, false));
   return gas;
 }

@@ -111,25 +111,20 @@ async function walkGas(): Promise<GasFigures> {
   return { hundredEndings: await gasOf(pool.sync()) };
 }
 
-/** Measures pledges in a pool that has others, by an account that has some, with and without a delegate at the token. */
+/** Measures pledges in a pool that has others, by an account that has some. */
 async function cosGas(): Promise<GasFigures> {
-  const { pool, cos, alice, bob } = await streaming(await deployCOSPool(TERMS, undefined, MAX_YEARLY_BPS));
+  const { pool, alice, bob } = await streaming(await deployCOSPool(TERMS, undefined, MAX_YEARLY_BPS));
   const pledge = (): Promise<number> => gasOf(pool.connect(alice).pledge(1, MINIMUM, 0));
   for (const account of [alice, bob]) await pool.connect(account).pledge(1, MINIMUM, 0);
   await freshWeek();
   const cosPledgeFirstOfWeek = await pledge();
   const cosPledge = await pledge();
-  await cos.connect(alice).delegate(alice);
-  await pledge();
-  await time.increase(10);
-  const cosPledgeWithVotes = await pledge();
   await time.increase(TERMS[1]!);
   await pool.sync();
   await pool.connect(bob).claim(2, receiver());
   const cosClaim = await gasOf(pool.connect(alice).claim(1, receiver()));
-  const cosWithdrawWithVotes = await gasOf(pool.connect(alice).withdraw(1, alice));
   const cosWithdraw = await gasOf(pool.connect(bob).withdraw(2, bob));
-  return { cosPledge, cosPledgeFirstOfWeek, cosPledgeWithVotes, cosClaim, cosWithdraw, cosWithdrawWithVotes };
+  return { cosPledge, cosPledgeFirstOfWeek, cosClaim, cosWithdraw };
 }
 
 let receivers = 0;

@@ -149,11 +149,10 @@ class COSRun extends ModelRun<COSStaking> {
     const end = term === 0 ? undefined : this.clock + TERMS[term]!;
     this.pledges.push({ id, owner, term, amount, end, withdrawn: false, claimed: false });
     this.exact.open(id, (amount * this.multipliers[term]!) / 10_000n, end, term, amount);
-    if (!this.delegates.has(owner)) this.delegates.set(owner, this.tokenDelegates.get(owner) ?? owner);
+    if (!this.delegates.has(owner)) this.delegates.set(owner, owner);
   }
 
   /** Delegates chosen at the token before the first pledge. */
-  readonly tokenDelegates = new Map<Player, Player>();
 
   private async leave(pledge: Pledge): Promise<void> {
     const caller = this.ownerOr(pledge);
@@ -222,15 +221,12 @@ describe("COSStaking: model", function () {
 
   it("agrees with exact fractions through random operations", async () => {
     const fixture = await deployCOSPool(TERMS, undefined, YEARLY_BPS);
-    const { alice, bob, carol, timelock, cos } = fixture;
+    const { alice, bob, carol, timelock } = fixture;
     const [first, second, third] = await Promise.all(
       [alice, bob, carol].map(async (account): Promise<Player> => ({ address: await account.getAddress() })),
     );
     const players = [first!, second!, third!];
     const run = new COSRun(players, { address: await timelock.getAddress() }, SEED);
-    await cos.connect(alice).delegate(alice);
-    await cos.connect(bob).delegate(alice);
-    run.tokenDelegates.set(first!, first!).set(second!, first!);
     await run.prepare(fixture, fixture.pool);
     const wanted = [
       "pledge",
