@@ -202,7 +202,7 @@ function revenueCreation({ treasury, nodeShareBps, tokens }: RevenueParameters):
 function pledgeCreation(pledges: PledgeParameters): Creation {
   return {
     name: "COSStaking",
-    args: ({ AccessManager, COSToken, EcosystemVault }) => [AccessManager, COSToken, EcosystemVault, pledges],
+    args: ({ COSToken, EcosystemVault }) => [COSToken, EcosystemVault, pledges],
   };
 }
 

@@ -43,17 +43,14 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
 
     /// @notice Maximum number of terms.
     uint256 public constant MAX_TERMS = 8;
-    /// @notice Lowest weight of a pledge, in basis points of its amount.
-    uint256 public constant MIN_MULTIPLIER_BPS = 10_000;
-    /// @notice Highest weight of a pledge, in basis points of its amount.
-    uint256 public constant MAX_MULTIPLIER_BPS = 100_000;
-    /// @dev Initial multipliers: 10,000 + SLOPE_BPS · term / SLOPE_SECONDS.
+    /// @dev The multiplier of a term, in basis points, is 10,000 + SLOPE_BPS · term / SLOPE_SECONDS.
     uint256 private constant SLOPE_BPS = 30_000;
     uint256 private constant SLOPE_SECONDS = 730 days;
     uint256 private constant BPS = 10_000;
     /// @dev Above the supply of COS, and small enough for every sum of weights.
     uint256 private constant MAX_AMOUNT = type(uint96).max;
-    uint256 private constant MAX_TERM_SECONDS = 3_650 days;
+    /// @dev Six years, which limits the multiplier to ten.
+    uint256 private constant MAX_TERM_SECONDS = 2_190 days;
     uint256 private constant OPEN_ENDED = type(uint64).max;
 
     /// @notice Smallest pledge in wei of COS.
@@ -72,11 +69,10 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
     Term[] private _terms;
 
     constructor(
-        address authority,
         IERC20 cos,
         address ecosystem,
         COSStakingParams memory params
-    ) StakePool(authority, cos, ecosystem) EIP712("COSStaking", "1") {
+    ) StakePool(cos, ecosystem) EIP712("COSStaking", "1") {
         uint256 count = params.termSeconds.length;
         if (params.minimum < Accrual.MIN_WEIGHT) revert MinimumTooLow(params.minimum, Accrual.MIN_WEIGHT);
         if (count == 0 || count > MAX_TERMS) revert TermCountOutOfRange(count, 1, MAX_TERMS);
@@ -87,8 +83,9 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
             uint64 length = params.termSeconds[i];
             if (i != 0 && length <= params.termSeconds[i - 1]) revert TermsNotAscending(i, length);
             if (length > MAX_TERM_SECONDS) revert TermTooLong(length, MAX_TERM_SECONDS);
-            _terms.push().length = length;
-            _setMultiplier(i, BPS + Math.mulDiv(SLOPE_BPS, length, SLOPE_SECONDS));
+            Term storage terms = _terms.push();
+            terms.length = length;
+            terms.multiplierBps = uint64(BPS + Math.mulDiv(SLOPE_BPS, length, SLOPE_SECONDS));
         }
     }
 
@@ -167,11 +164,6 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
 
         // Interaction
         COS.safeTransfer(to, amount);
-    }
-
-    /// @inheritdoc ICOSStaking
-    function setMultiplier(uint256 term, uint256 multiplierBps) external restricted {
-        _setMultiplier(term, multiplierBps);
     }
 
     /// @inheritdoc ICOSStaking
@@ -268,15 +260,6 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
     function _endVotes(address owner, uint256 amount) private {
         _holdings[owner].voting -= uint128(amount);
         _transferVotingUnits(owner, address(0), amount);
-    }
-
-    function _setMultiplier(uint256 term, uint256 multiplierBps) private {
-        Term storage terms = _term(term);
-        if (multiplierBps < MIN_MULTIPLIER_BPS || multiplierBps > MAX_MULTIPLIER_BPS) {
-            revert MultiplierOutOfRange(multiplierBps, MIN_MULTIPLIER_BPS, MAX_MULTIPLIER_BPS);
-        }
-        terms.multiplierBps = uint64(multiplierBps);
-        emit MultiplierSet(term, multiplierBps);
     }
 
     function _term(uint256 term) private view returns (Term storage) {

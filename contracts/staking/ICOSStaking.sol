@@ -36,13 +36,11 @@ interface ICOSStaking is IStakePool {
     /// @dev The pledge no longer has weight and can be withdrawn from `withdrawableAt` on.
     event CooldownStarted(uint256 indexed position, uint64 withdrawableAt);
     event PledgeWithdrawn(uint256 indexed position, address indexed to, uint256 amount);
-    event MultiplierSet(uint256 indexed term, uint256 multiplierBps);
 
     error MinimumTooLow(uint256 minimum, uint256 min);
     error TermCountOutOfRange(uint256 count, uint256 min, uint256 max);
     error TermsNotAscending(uint256 index, uint256 termSeconds);
     error TermTooLong(uint256 termSeconds, uint256 max);
-    error MultiplierOutOfRange(uint256 multiplierBps, uint256 min, uint256 max);
     error UnknownTerm(uint256 term, uint256 count);
     error PledgeBelowMinimum(uint256 amount, uint256 minimum);
     error PledgeAboveLimit(uint256 amount, uint256 max);
@@ -74,10 +72,6 @@ interface ICOSStaking is IStakePool {
     /// @notice Pays the pledged COS to `to`, from `withdrawableAt` on. Depends on no reward, pause or queue. Owner
     /// only. Reverts with `UnknownPosition`, `NotPositionOwner`, `ZeroReceiver`, `AlreadyWithdrawn`, `PledgeLocked`.
     function withdraw(uint256 position, address to) external returns (uint256 amount);
-
-    /// @notice Sets the multiplier of later pledges for `term`: 10,000 to 100,000. Role PARAMETERS. Reverts with
-    /// `UnknownTerm`, `MultiplierOutOfRange`.
-    function setMultiplier(uint256 term, uint256 multiplierBps) external;
 
     /// @notice Number of terms; they are numbered from 0.
     function termCount() external view returns (uint256);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
+import {AccessManaged} from "@openzeppelin/contracts/access/manager/AccessManaged.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
@@ -12,7 +13,7 @@ import {StakePool} from "./StakePool.sol";
 /// @title NodeStaking
 /// @notice See `INodeStaking` and `DESIGN.md`. The lock is constant, so positions end in the order of
 /// their numbers: a counter replaces the queue.
-contract NodeStaking is INodeStaking, StakePool, RegistryBound {
+contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
     /// @dev `until` is BOUND while the node is bound, then the time from which it is free.
     struct Bond {
         uint64 position;
@@ -74,7 +75,8 @@ contract NodeStaking is INodeStaking, StakePool, RegistryBound {
         IERC20 cos,
         address ecosystem,
         NodeParams memory params
-    ) StakePool(authority, cos, ecosystem) {
+    ) AccessManaged(authority) StakePool(cos, ecosystem) {
+        if (authority.code.length == 0) revert NotAContract(authority);
         uint256 count = params.genesisOperators.length;
         uint256 least = Math.max(params.coreOpensAt, 1);
         if (params.cellularCap < least) revert CapOutOfRange(params.cellularCap, least);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-import {AccessManaged} from "@openzeppelin/contracts/access/manager/AccessManaged.sol";
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
@@ -14,7 +13,7 @@ import {WeekHistory} from "./libraries/WeekHistory.sol";
 /// @title StakePool
 /// @notice See `IStakePool` and `DESIGN.md`. Each pool defines the order of endings, the weights, and the part
 /// of the stream that it pays.
-abstract contract StakePool is IStakePool, AccessManaged, ReentrancyGuardTransient {
+abstract contract StakePool is IStakePool, ReentrancyGuardTransient {
     using Accrual for Accrual.State;
     using SafeERC20 for IERC20;
     using WeekHistory for WeekHistory.Knot[];
@@ -48,8 +47,7 @@ abstract contract StakePool is IStakePool, AccessManaged, ReentrancyGuardTransie
     Accrual.State internal _accrual;
     mapping(uint256 position => Stake) internal _stakes;
 
-    constructor(address authority, IERC20 cos, address ecosystem) AccessManaged(authority) {
-        if (authority.code.length == 0) revert NotAContract(authority);
+    constructor(IERC20 cos, address ecosystem) {
         if (address(cos).code.length == 0) revert NotAContract(address(cos));
         if (ecosystem.code.length == 0) revert NotAContract(ecosystem);
         COS = cos;

@@ -91,9 +91,8 @@ export const ROLES: readonly RoleDefinition[] = [
   {
     id: PARAMETERS_ROLE,
     name: "PARAMETERS",
-    purpose: "sets what later pledges weigh, the market's fee and the division of revenue; names no receiver of money",
+    purpose: "sets the market's fee and the division of revenue; names no receiver of money",
     functions: {
-      COSStaking: ["setMultiplier"],
       RevenueSplitter: ["setTokenAllowed", "setNodeShare"],
       GameRegistry: ["setShares"],
       Marketplace: ["setFee"],

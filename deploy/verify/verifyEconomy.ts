@@ -55,13 +55,12 @@ export async function verifyToken(
 }
 
 export async function verifyPledges(deployment: Deployment): Promise<readonly Finding[]> {
-  const { cosStaking, accessManager, parameters, record } = deployment;
+  const { cosStaking, parameters, record } = deployment;
   if (cosStaking === undefined || parameters.pledges === undefined) return [];
   const { minimum, cooldownSeconds, termSeconds, maxYearlyBps } = parameters.pledges;
   const count = Number(await cosStaking.termCount());
   const terms = await Promise.all(Array.from({ length: count }, (_, index) => cosStaking.termOf(index)));
   return [
-    finding("COSStaking authority", await accessManager.getAddress(), await cosStaking.authority()),
     finding("COSStaking COS", record.contracts.COSToken?.address, await cosStaking.COS()),
     finding("COSStaking ECOSYSTEM", record.contracts.EcosystemVault?.address, await cosStaking.ECOSYSTEM()),
     finding("COSStaking MINIMUM", minimum, await cosStaking.MINIMUM()),

@@ -35,7 +35,7 @@ describe("StakeGovernor", () => {
   let f: Awaited<ReturnType<typeof locked>>;
   beforeEach(async () => void (f = await loadFixture(locked)));
 
-  const setting = (bps = 20_000): ProposalCall => callTo(f.pledges, "setMultiplier", 0, bps);
+  const setting = (treasury = 1): ProposalCall => callTo(f.delegation, "setTreasury", toBeHex(treasury, 20));
   const stateOf = async ({ id }: { id: string }, governor = f.ordinary) =>
     PROPOSAL_STATES[Number(await governor.state(id))];
   const tallyOf = async ({ id }: { id: string }) =>
@@ -294,8 +294,8 @@ describe("StakeGovernor", () => {
         "GovernorUnmetDelay",
       );
       await expect(f.ordinary.execute(...proposal.args))
-        .to.emit(f.pledges, "MultiplierSet")
-        .withArgs(0, 20_000);
+        .to.emit(f.delegation, "TreasurySet")
+        .withArgs(toBeHex(1, 20));
       await time.increase(WEEK);
       expect(await stateOf(proposal)).to.equal("executed");
     });
@@ -314,16 +314,16 @@ describe("StakeGovernor", () => {
     });
 
     it("is cancelled with any of its calls in the access manager, also if another one schedules that again", async () => {
-      const calls = [callTo(f.token, "approve", f.zoe.address, 1), setting(30_000), setting()];
+      const calls = [callTo(f.token, "approve", f.zoe.address, 1), setting(2), setting()];
       const [first, second] = [await propose(f.ordinary, f.a.signer, calls), await opened()];
       for (const { vote } of [first, second]) await vote(f.a, FOR);
       await second.close();
       await f.ordinary.queue(...first.args);
-      await f.manager.connect(f.guardian.signer).cancel(f.ordinary, f.pledges, setting().data);
+      await f.manager.connect(f.guardian.signer).cancel(f.ordinary, f.delegation, setting().data);
       expect(await stateOf(first)).to.equal("cancelled");
       await f.ordinary.queue(...second.args);
       expect([await stateOf(first), await stateOf(second)]).to.deep.equal(["cancelled", "queued"]);
-      await f.manager.connect(f.guardian.signer).cancel(f.ordinary, f.pledges, setting().data);
+      await f.manager.connect(f.guardian.signer).cancel(f.ordinary, f.delegation, setting().data);
       expect(await stateOf(second)).to.equal("cancelled");
     });
   });

@@ -62,9 +62,9 @@ const USUAL = { minimum: MINIMUM, cooldownSeconds: COOLDOWN, termSeconds: TERMS,
 describe("COSStaking", () => {
   shouldBehaveLikeStakePool({
     deploy: (cos) => deployCOSPool(TERMS, cos),
-    construct: async (authority, cos, ecosystem) => {
+    construct: async (cos, ecosystem) => {
       const factory = await ethers.getContractFactory("COSStaking");
-      return factory.deploy(authority, cos, ecosystem, USUAL);
+      return factory.deploy(cos, ecosystem, USUAL);
     },
     pledge: (pool, owner) => pledgeCOS(pool, owner, TWO_YEARS, AMOUNT),
     weight: 4n * AMOUNT,
@@ -72,9 +72,9 @@ describe("COSStaking", () => {
 
   describe("constructor", () => {
     async function refused(change: Partial<typeof USUAL>, error: string, args: unknown[]): Promise<void> {
-      const { manager, cos, vault, pool } = await loadFixture(deployCOSPool);
+      const { cos, vault, pool } = await loadFixture(deployCOSPool);
       const factory = await ethers.getContractFactory("COSStaking");
-      await expect(factory.deploy(manager, cos, vault, { ...USUAL, ...change }))
+      await expect(factory.deploy(cos, vault, { ...USUAL, ...change }))
         .to.be.revertedWithCustomError(pool, error)
         .withArgs(...args);
     }
@@ -83,8 +83,8 @@ describe("COSStaking", () => {
       refused({ minimum: parseEther("1") - 1n }, "MinimumTooLow", [parseEther("1") - 1n, parseEther("1")]));
 
     it("takes a minimum of one COS", async () => {
-      const { manager, cos, vault } = await loadFixture(deployCOSPool);
-      await ethers.deployContract("COSStaking", [manager, cos, vault, { ...USUAL, minimum: parseEther("1") }]);
+      const { cos, vault } = await loadFixture(deployCOSPool);
+      await ethers.deployContract("COSStaking", [cos, vault, { ...USUAL, minimum: parseEther("1") }]);
     });
 
     it("reverts without terms, and for more than eight", async () => {
@@ -99,15 +99,16 @@ describe("COSStaking", () => {
       await refused({ termSeconds: [0n, 0n] }, "TermsNotAscending", [1, 0]);
     });
 
-    it("reverts for a term of more than ten years", () =>
-      refused({ termSeconds: [3_650n * DAY + 1n] }, "TermTooLong", [3_650n * DAY + 1n, 3_650n * DAY]));
+    it("reverts for a term of more than six years", () =>
+      refused({ termSeconds: [2_190n * DAY + 1n] }, "TermTooLong", [2_190n * DAY + 1n, 2_190n * DAY]));
 
-    it("reverts for a term whose first multiplier is out of range", async () => {
-      // 10 years: 10,000 + 150,000.
-      await refused({ termSeconds: [3_650n * DAY] }, "MultiplierOutOfRange", [160_000, 10_000, 100_000]);
+
+    it("gives the longest possible term a multiplier of ten", async () => {
+      const { pool } = await deployCOSPool([2_190n * DAY]);
+      expect(await pool.termOf(0)).to.deep.equal([2_190n * DAY, 100_000n]);
     });
 
-    it("starts with the formula's multipliers", async () => {
+    it("has the multipliers of the formula", async () => {
       const { pool } = await loadFixture(deployCOSPool);
       expect(await pool.termCount()).to.equal(5);
       for (const [term, multiplier] of [10_000n, 13_698n, 17_397n, 25_000n, 40_000n].entries()) {
@@ -177,10 +178,10 @@ describe("COSStaking", () => {
     });
 
     it("is refused to a token that re-enters while it is taken", async () => {
-      const { manager, vault, alice } = await loadFixture(deployCOSPool);
+      const { vault, alice } = await loadFixture(deployCOSPool);
       const hostile = await deploy<HostileERC20Mock>("HostileERC20Mock");
       const factory = await ethers.getContractFactory("COSStaking");
-      const pool = await factory.deploy(manager, hostile, vault, USUAL);
+      const pool = await factory.deploy(hostile, vault, USUAL);
       await hostile.mint(alice, AMOUNT);
       await hostile.connect(alice).approve(pool, AMOUNT);
       const calls = [
@@ -541,38 +542,6 @@ describe("COSStaking", () => {
     });
   });
 
-  describe("setMultiplier", () => {
-    it("reverts for anybody but the timelock, an unknown term, and out of range", async () => {
-      const { pool, alice, timelock } = await loadFixture(deployCOSPool);
-      await expect(pool.connect(alice).setMultiplier(OPEN, 10_000)).to.be.revertedWithCustomError(
-        pool,
-        "AccessManagedUnauthorized",
-      );
-      const governed = pool.connect(timelock);
-      await expect(governed.setMultiplier(5, 10_000)).to.be.revertedWithCustomError(pool, "UnknownTerm").withArgs(5, 5);
-      for (const multiplier of [9_999, 100_001]) {
-        await expect(governed.setMultiplier(OPEN, multiplier))
-          .to.be.revertedWithCustomError(pool, "MultiplierOutOfRange")
-          .withArgs(multiplier, 10_000, 100_000);
-      }
-      await governed.setMultiplier(OPEN, 10_000);
-    });
-
-    it("concerns new pledges only", async () => {
-      const { pool, alice, timelock, position } = await loadFixture(pledged);
-      const before = await pool.spanOf(position);
-      await expect(pool.connect(timelock).setMultiplier(QUARTER, 100_000))
-        .to.emit(pool, "MultiplierSet")
-        .withArgs(QUARTER, 100_000);
-      expect((await pool.spanOf(position)).weight).to.equal(before.weight);
-      const next = await pledgeCOS(pool, alice, QUARTER, AMOUNT);
-      expect((await pool.spanOf(next)).weight).to.equal(10n * AMOUNT);
-      expect(await pool.totalWeight()).to.equal(before.weight + 10n * AMOUNT);
-      await time.increase(91n * DAY);
-      await pool.sync();
-      expect(await pool.totalWeight()).to.equal(0);
-    });
-  });
 
   describe("votes", () => {
 

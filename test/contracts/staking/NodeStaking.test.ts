@@ -43,9 +43,10 @@ const USUAL = {
 describe("NodeStaking", () => {
   shouldBehaveLikeStakePool({
     deploy: (cos) => deployNodes({ cellularCap: 102, ...(cos === undefined ? {} : { cos }) }),
-    construct: async (authority, cos, ecosystem) => {
+    construct: async (cos, ecosystem) => {
+      const manager = await ethers.deployContract("AccessManager", [(await ethers.getSigners())[0]!]);
       const factory = await ethers.getContractFactory("NodeStaking");
-      return factory.deploy(authority, cos, ecosystem, USUAL);
+      return factory.deploy(manager, cos, ecosystem, USUAL);
     },
     pledge: (pool, owner) => pledgeNode(pool, owner, KIND.cellular),
     weight: PRICE[0],
@@ -59,6 +60,14 @@ describe("NodeStaking", () => {
         .to.be.revertedWithCustomError(pool, error)
         .withArgs(...args);
     }
+
+    it("reverts for an authority that is not a contract", async () => {
+      const { alice, cos, vault, pool } = await loadFixture(deployNodes);
+      const factory = await ethers.getContractFactory("NodeStaking");
+      await expect(factory.deploy(alice, cos, vault, USUAL))
+        .to.be.revertedWithCustomError(pool, "NotAContract")
+        .withArgs(alice);
+    });
 
     it("reverts without a cellular place", () => refused({ cellularCap: 0, coreOpensAt: 0 }, "CapOutOfRange", [0, 1]));
 

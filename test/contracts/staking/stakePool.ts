@@ -28,7 +28,7 @@ export interface PoolSubject<Kind extends Pool> {
   /** Deploys a pool without pledges and funding, for up to 102 pledges. `cos` replaces the fixture's token. */
   deploy(cos?: string): Promise<PoolFixture & { readonly pool: Kind }>;
   /** Deploys with valid parameters. */
-  construct(authority: string, cos: string, ecosystem: string): Promise<unknown>;
+  construct(cos: string, ecosystem: string): Promise<unknown>;
   /** Pledges and returns the position. */
   pledge(pool: Kind, owner: Signer): Promise<bigint>;
   readonly weight: bigint;
@@ -54,14 +54,13 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
   }
 
   describe("constructor", () => {
-    it("reverts for an authority, token or vault that is no contract", async () => {
-      const { manager, cos, vault, pool } = await loadFixture(deploy);
-      for (const [authority, token, ecosystem] of [
-        [NOBODY, await cos.getAddress(), await vault.getAddress()],
-        [await manager.getAddress(), NOBODY, await vault.getAddress()],
-        [await manager.getAddress(), await cos.getAddress(), NOBODY],
+    it("reverts for a token or vault that is not a contract", async () => {
+      const { cos, vault, pool } = await loadFixture(deploy);
+      for (const [token, ecosystem] of [
+        [NOBODY, await vault.getAddress()],
+        [await cos.getAddress(), NOBODY],
       ] as const) {
-        await expect(construct(authority, token, ecosystem))
+        await expect(construct(token, ecosystem))
           .to.be.revertedWithCustomError(pool, "NotAContract")
           .withArgs(NOBODY);
       }

@@ -18,12 +18,12 @@ export async function deployGovernors() {
   const fixture = await deployDelegation();
   const { manager, token, delegation, timelock: guardian } = fixture;
   const terms = { minimum: cos(1), cooldownSeconds: 7n * DAY, termSeconds: [0, 90n * DAY], maxYearlyBps: UNCAPPED_BPS };
-  const pledges = await ethers.deployContract("COSStaking", [manager, token, manager, terms]);
+  const pledges = await ethers.deployContract("COSStaking", [token, manager, terms]);
   const parts = [manager, pledges, delegation, await ethers.deployContract("VestingFactory")] as const;
   const ordinary = await ethers.deployContract("StakeGovernor", ["ordinary", ...parts, GOVERNANCE.ordinary]);
   const constitutional = await ethers.deployContract("StakeGovernor", ["other", ...parts, GOVERNANCE.constitutional]);
-  const { selector } = pledges.interface.getFunction("setMultiplier");
-  await manager.setTargetFunctionRole(pledges, [selector], PARAMETERS_ROLE);
+  const { selector } = delegation.interface.getFunction("setTreasury");
+  await manager.setTargetFunctionRole(delegation, [selector], PARAMETERS_ROLE);
   await manager.setRoleGuardian(PARAMETERS_ROLE, GUARDIAN_ROLE);
   await manager.grantRole(GUARDIAN_ROLE, guardian.address, 0);
   for (const governor of [ordinary, constitutional]) await manager.grantRole(PARAMETERS_ROLE, governor, 2n * DAY);

@@ -110,7 +110,6 @@ export async function deploySplitterOverPools(): Promise<PoolsFixture> {
   // The deployer binds and slashes nodes.
   await nodes.setRegistry((await ethers.getSigners())[0]!);
   const pledges = await deploy<COSStaking>("COSStaking", [
-    authority,
     await cos.getAddress(),
     authority,
     {

@@ -74,15 +74,6 @@ async function deployParts(): Promise<PoolFixture> {
   return { manager, cos, vault, admin, registry, timelock, treasury, alice, bob, carol, operators };
 }
 
-async function allowSetter(
-  { manager, timelock }: PoolFixture,
-  pool: NodeStaking | COSStaking,
-  name: string,
-): Promise<void> {
-  await manager.setTargetFunctionRole(pool, [pool.interface.getFunction(name as "fund").selector], SETTER_ROLE);
-  await manager.grantRole(SETTER_ROLE, timelock, 0);
-}
-
 /** A node pool with small capacities, without pledges and funding. */
 export async function deployNodes({
   cellularPrice = PRICE[0],
@@ -108,7 +99,8 @@ export async function deployNodes({
       genesisOperators: await Promise.all(parts.operators.map((operator) => operator.getAddress())),
     },
   ]);
-  await allowSetter(parts, pool, "setTreasury");
+  await parts.manager.setTargetFunctionRole(pool, [pool.interface.getFunction("setTreasury").selector], SETTER_ROLE);
+  await parts.manager.grantRole(SETTER_ROLE, parts.timelock, 0);
   await pool.setRegistry(parts.registry);
   return { ...parts, pool };
 }
@@ -121,12 +113,10 @@ export async function deployCOSPool(
 ): Promise<COSFixture> {
   const parts = await deployParts();
   const pool = await deploy<COSStaking>("COSStaking", [
-    await parts.manager.getAddress(),
     cos ?? (await parts.cos.getAddress()),
     await parts.vault.getAddress(),
     { minimum: MINIMUM, cooldownSeconds: COOLDOWN, termSeconds: terms, maxYearlyBps },
   ]);
-  await allowSetter(parts, pool, "setMultiplier");
   for (const account of [parts.alice, parts.bob, parts.carol]) {
     await parts.vault.transfer(parts.cos, account, parseEther("1000000"));
     await parts.cos.connect(account).approve(pool, ethers.MaxUint256);

@@ -63,7 +63,6 @@ async function argumentsOf({ deployment }: TasksFixture): Promise<Readonly<Recor
     "NodeStaking.setTreasury": somebody,
     "Delegation.setTreasury": somebody,
     "Delegation.setCommunity": somebody,
-    "COSStaking.setMultiplier": "1,20000",
     "RevenueSplitter.setTokenAllowed": `${cos},false`,
     "RevenueSplitter.setNodeShare": "1234",
     "RevenueSplitter.setTreasury": somebody,

@@ -1,3 +1,4 @@
+import { toBeHex } from "ethers";
 import { signedDescription } from "../../../protocol/governance/proposal";
 import type { Account } from "../../../test/support/contracts/delegation";
 import { callTo, deployGovernors, millions, propose } from "../../../test/support/contracts/governance";
@@ -12,14 +13,14 @@ export async function governanceGas(): Promise<GasFigures> {
   for (const { address } of three) await delegation.connect(voter.signer).delegate(address, millions(2));
   await delegation.connect(validator.signer).delegate(validator.address, millions(6));
   for (const { signer } of [validator, voter]) await pledges.connect(signer).pledge(0, millions(4), 0);
-  const make = (bps: number) =>
+  const make = (treasury: number) =>
     propose(
       ordinary,
       validator.signer,
-      [callTo(pledges, "setMultiplier", 0, bps)],
+      [callTo(delegation, "setTreasury", toBeHex(treasury, 20))],
       signedDescription(DESCRIPTION, validator.address),
     );
-  const [first, second, third] = [await make(20_000), await make(30_000), await make(40_000)];
+  const [first, second, third] = [await make(1), await make(2), await make(3)];
   await third.open();
   return {
     governPropose: await gasOf(Promise.resolve(first.sent)),

@@ -8,13 +8,13 @@ export const ROLE_WORDS: Readonly<Record<string, string>> = {
     "Can stop a lane, a validator or new sessions of a game, and cancel what other roles have scheduled. Stopping the world’s game ends the claiming of land and the sale of works for ever.",
   ),
   PAUSER: t("Can stop all lanes. Tokens on their way then wait."),
-  PARAMETERS: t("Can change fees, shares of revenue and the weight of new pledges."),
+  PARAMETERS: t("Can change fees, revenue shares and future issuance within its fixed budget."),
   RECOVERY: t(
     "Can resume a lane, and name new signers once a set has ended. With over a third of the old signers it could then forge messages.",
   ),
   CERTIFIER: t("Can allow somebody to create tokens."),
   TREASURER: t(
-    "Can spend the ecosystem’s and the airdrop’s COS, change future releases, and redirect the treasury’s income.",
+    "Can spend the ecosystem’s and the airdrop’s COS, and redirect the treasury’s income.",
   ),
   CREDITOR: t("Divides a game’s revenue. Only contracts should have it."),
   GAME_CREDITOR: t("Passes on what games have earned. Only contracts should have it."),

@@ -93,7 +93,6 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   Funded: "Rewards were funded with {amount_cos}",
   RewardFunded: "Rewards were funded with {amount_cos}",
   UndistributedSwept: "{amount_cos} that nobody earned went back to the vault",
-  MultiplierSet: "The weight of term {term} was set to {multiplierBps_percent}",
   NodePledged: "{owner} pledged node {position}",
   NodeRenewed: "Node {position} was locked again",
   NodeWithdrawn: "{to} got back {amount_coin} from node {position}",

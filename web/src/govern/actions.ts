@@ -33,7 +33,6 @@ const SENTENCES = untranslated({
     "Divide new games’ revenue: {developers} to the developer, {stakers} to nodes and pledges, {treasury} to the treasury",
   "RevenueSplitter.setNodeShare(uint16 nodes)": "Give nodes {nodes} of the stakers’ revenue, and pledges the rest",
   "RevenueSplitter.setTokenAllowed(address token, bool allowed)": "Accept revenue in {token}: {allowed}",
-  "COSStaking.setMultiplier(uint256 term, uint256 weight)": "Weigh new pledges of term {term} with {weight}",
   "ReleaseSchedule.setPhase(uint256 phase, uint128 cos)": "Release {cos} in phase {phase} of the issuance",
   "ReleaseSchedule.setRecipient(address to)": "Pay all further issuance to {to}",
   "RevenueSplitter.setTreasury(address to)": "Pay the treasury’s share of revenue to {to}",

@@ -115,8 +115,6 @@ export const FIELDS: Readonly<Record<string, readonly [label: string, kind: Kind
   stakers: [t("Nodes’ and pledges’ share in %"), percent],
   treasury: [t("Treasury’s share in %"), percent],
   nodes: [t("Nodes’ share in %"), percent],
-  weight: [t("Weight in %"), percent],
-  term: [t("Number of the term"), whole],
   phase: [t("Number of the phase"), whole],
   round: [t("Number of the airdrop"), whole],
   complaint: [t("Number of the complaint"), whole],

@@ -1,5 +1,4 @@
 import type { KnownEventName } from "../../../protocol/abi/all";
-import { COS_STAKING } from "../../../protocol/abi/cosStaking";
 import { GAME_REGISTRY } from "../../../protocol/abi/gameRegistry";
 import { MARKETPLACE } from "../../../protocol/abi/marketplace";
 import { RELEASE_SCHEDULE } from "../../../protocol/abi/releaseSchedule";
@@ -9,7 +8,7 @@ import { gather, upTo } from "../chain/position";
 import type { Site } from "../chain/site";
 import type { ActionName } from "./actions";
 import { t } from "../ui/language";
-import { amountText, dayText, durationText, percentText } from "../ui/text";
+import { amountText, dayText, percentText } from "../ui/text";
 
 /** `PHASES` of `EmissionSchedule`. */
 const PHASES = 7n;
@@ -75,26 +74,6 @@ export const PARAMETERS: readonly Parameter[] = [
         return [{ name, value: isAllowed ? t("yes") : t("no"), fields: { token, allowed: `${!isAllowed}` } }];
       }),
     }),
-  },
-  {
-    ...{ title: t("Weights of new pledges"), action: "COSStaking.setMultiplier", event: "MultiplierSet" },
-    async read(site) {
-      const pool = site.contract("COSStaking", COS_STAKING);
-      const [count, least, most] = await Promise.all([
-        site.constant(pool, "termCount"),
-        site.constant(pool, "MIN_MULTIPLIER_BPS"),
-        site.constant(pool, "MAX_MULTIPLIER_BPS"),
-      ]);
-      const settings = await gather(upTo(count), async (term) => {
-        const [seconds, bps] = await pool.read("termOf", [term]);
-        const name = t("Term {term}: {length}", {
-          term,
-          length: seconds === 0n ? t("Until I leave") : durationText(seconds),
-        });
-        return [{ name, value: percentText(bps), fields: { term: `${term}` } }];
-      });
-      return { bounds: between(least, most), settings };
-    },
   },
   {
     ...{ title: t("Issuance to validators"), action: "ReleaseSchedule.setPhase", event: "PhaseSet" },

@@ -32,14 +32,6 @@ class COSRun extends ModelRun<COSStaking> {
   readonly delegates = new Map<Player, Player>();
   private receivers = 0;
 
-  constructor(
-    players: readonly Player[],
-    readonly timelock: Player,
-    seed: number,
-  ) {
-    super(players, seed);
-  }
-
   async step(): Promise<void> {
     this.pass();
     const operations = [
@@ -53,7 +45,7 @@ class COSRun extends ModelRun<COSStaking> {
       () => this.onPledge((pledge) => this.withdraw(pledge)),
       () => this.onPledge((pledge) => this.withdraw(pledge)),
       () => this.delegate(),
-      () => (this.below(10) === 0 ? this.setMultiplier() : this.sync()),
+      () => this.sync(),
       () => this.fund(),
       () => (this.below(4) === 0 ? this.sweepUndistributed() : this.poke()),
     ];
@@ -205,15 +197,6 @@ class COSRun extends ModelRun<COSStaking> {
     const [owner, to] = [this.one(this.players), this.one(this.players)];
     if (await this.operate("delegate", owner, [to.address], undefined)) this.delegates.set(owner, to);
   }
-
-  private async setMultiplier(): Promise<void> {
-    const term = this.below(TERMS.length);
-    const multiplier = BigInt(9_000 + 500 * this.below(190));
-    const expected = multiplier < 10_000n || multiplier > 100_000n ? "MultiplierOutOfRange" : undefined;
-    if (await this.operate("setMultiplier", this.timelock, [term, multiplier], expected)) {
-      this.multipliers[term] = multiplier;
-    }
-  }
 }
 
 describe("COSStaking: model", function () {
@@ -221,12 +204,12 @@ describe("COSStaking: model", function () {
 
   it("agrees with exact fractions through random operations", async () => {
     const fixture = await deployCOSPool(TERMS, undefined, YEARLY_BPS);
-    const { alice, bob, carol, timelock } = fixture;
+    const { alice, bob, carol } = fixture;
     const [first, second, third] = await Promise.all(
       [alice, bob, carol].map(async (account): Promise<Player> => ({ address: await account.getAddress() })),
     );
     const players = [first!, second!, third!];
-    const run = new COSRun(players, { address: await timelock.getAddress() }, SEED);
+    const run = new COSRun(players, SEED);
     await run.prepare(fixture, fixture.pool);
     const wanted = [
       "pledge",
@@ -242,7 +225,6 @@ describe("COSStaking: model", function () {
       "withdraw: PledgeLocked",
       "withdraw: AlreadyWithdrawn",
       "delegate",
-      "setMultiplier",
       "fund",
       "fund: RateTooLow",
       "poke",
