@@ -99,8 +99,7 @@ export interface ContractTypes {
   Names: Names;
   SavingsModule: SavingsModule;
   VestingFactory: VestingFactory;
-  OrdinaryGovernor: StakeGovernor;
-  ConstitutionalGovernor: StakeGovernor;
+  StakeGovernor: StakeGovernor;
   Polls: Polls;
   QSCFactory: QSCFactory;
   Distributions: Distributions;
@@ -154,8 +153,7 @@ const SOURCES: Readonly<Record<ContractName, string>> = {
   Names: "contracts/people/Names.sol",
   SavingsModule: "contracts/people/SavingsModule.sol",
   VestingFactory: "contracts/token/VestingFactory.sol",
-  OrdinaryGovernor: "contracts/governance/StakeGovernor.sol",
-  ConstitutionalGovernor: "contracts/governance/StakeGovernor.sol",
+  StakeGovernor: "contracts/governance/StakeGovernor.sol",
   Polls: "contracts/polls/Polls.sol",
   QSCFactory: "contracts/qsc/QSCFactory.sol",
   Distributions: "contracts/distribution/Distributions.sol",

@@ -1,8 +1,7 @@
 import { ZeroAddress, keccak256 } from "ethers";
-import { GOVERNORS, GOVERNOR_KINDS } from "../protocol/governance/proposal";
 import type { ArtifactSource, ContractName } from "./contracts";
 import type { GameParameters } from "./parameters/games";
-import type { GovernanceParameters } from "./parameters/governance";
+import type { GovernorRules } from "./parameters/governance";
 import type { RollupParameters } from "./parameters/layer2";
 import type { DeploymentParameters } from "./parameters";
 import type { PeopleParameters } from "./parameters/people";
@@ -137,20 +136,21 @@ function peopleCreations({ namePrices, pollSeconds }: PeopleParameters): readonl
   ];
 }
 
-/** The governors, which hold no role until one is handed over to them. */
-function governanceCreations(rules: GovernanceParameters): readonly Creation[] {
-  const governors = GOVERNOR_KINDS.map((kind): Creation => ({
-    name: GOVERNORS[kind],
-    args: ({ AccessManager, COSStaking, Delegation, VestingFactory }) => [
-      `COS ${kind} governor`,
-      AccessManager,
-      COSStaking,
-      Delegation,
-      VestingFactory,
-      rules[kind],
-    ],
-  }));
-  return [{ name: "VestingFactory", args: () => [] }, ...governors];
+/** The governor, which holds no role until the multisig hands one over. */
+function governanceCreations(rules: GovernorRules): readonly Creation[] {
+  return [
+    { name: "VestingFactory", args: () => [] },
+    {
+      name: "StakeGovernor",
+      args: ({ AccessManager, COSStaking, Delegation, VestingFactory }) => [
+        AccessManager,
+        COSStaking,
+        Delegation,
+        VestingFactory,
+        rules,
+      ],
+    },
+  ];
 }
 
 /** Layer 2: who re-executes it, where its data is, its batches, what it holds, and who answers for false certificates. */

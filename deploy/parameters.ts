@@ -12,7 +12,7 @@ import {
   type CommerceParameters,
 } from "./parameters/commerce";
 import { LOCAL_GAMES, readGames, type GameParameters } from "./parameters/games";
-import { LOCAL_GOVERNANCE, readGovernance, type GovernanceParameters } from "./parameters/governance";
+import { LOCAL_GOVERNANCE, readGovernance, type GovernorRules } from "./parameters/governance";
 import { LANE_FEES, LANE_LIMITS, LOCAL_LANE_LIMITS, NO_FEES, readLanes, type LaneParameters } from "./parameters/lanes";
 import { localRollup, readRollup, type RollupParameters } from "./parameters/layer2";
 import {
@@ -81,7 +81,7 @@ export interface DeploymentParameters {
   /** On the home chain only, where COS is. */
   readonly people: PeopleParameters | undefined;
   /** On the home chain only, where COS is locked. */
-  readonly governance: GovernanceParameters | undefined;
+  readonly governance: GovernorRules | undefined;
   readonly commerce: CommerceParameters;
   /** Commission of a payment that mines. It never changes. */
   readonly miningCommissionBps: bigint;

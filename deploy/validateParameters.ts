@@ -45,7 +45,7 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
   if ((parameters.world === undefined) !== (games === undefined))
     refuse("HOME_CHAIN", "has land and games, or neither");
   if (parameters.people !== undefined && token === undefined) refuse("HOME_CHAIN", "has names only with COS");
-  if (parameters.governance !== undefined && token === undefined) refuse("HOME_CHAIN", "has governors only with COS");
+  if (parameters.governance !== undefined && token === undefined) refuse("HOME_CHAIN", "has a governor only with COS");
   if (delegation !== undefined) validateDelegation(delegation, accounts);
   if (token !== undefined) validateToken(token, accounts);
   if (games !== undefined) validateGames(games, live);

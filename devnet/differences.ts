@@ -1,6 +1,6 @@
 /**
  * All limits and times in which `npm start` and the browser tests differ from a public site and its operators. The contracts'
- * waiting times are those of `localParameters`, whose governors need a thousandth of the COS. Beside these, keys are plain, chains are asked once a block, and the front (`site/front.ts`) stands in the place of the
+ * waiting times are those of `localParameters`, whose governor needs a thousandth of the COS. Beside these, keys are plain, chains are asked once a block, and the front (`site/front.ts`) stands in the place of the
  * proxy with TLS. The addresses of Safe 1.4.1 have the code of 1.5.0 (`safeContracts.ts`).
  * Uniswap v2 and EAS play PancakeSwap and BAS (`externalContracts.ts`).
  * Two providers that believe any name (`site/standInProvider.ts`) play Google and Apple.

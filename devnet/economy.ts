@@ -20,16 +20,16 @@ export const LOCAL_AIRDROP = airdropFile(
 
 /** Funds both pools, the grants and the faucet, and opens an airdrop. The deployer does it before the hand-over, without a delay. */
 export async function fundEconomy(
-  { token, nodeStaking, cosStaking, governors }: Deployment,
+  { token, nodeStaking, cosStaking, governor }: Deployment,
   faucet: string,
 ): Promise<void> {
-  if (!token || !nodeStaking || !cosStaking || !governors) throw new Error("not the home chain");
+  if (!token || !nodeStaking || !cosStaking || !governor) throw new Error("not the home chain");
   const { cos, ecosystemVault, airdropVault, airdrop } = token;
   const end = Number(await cosStaking.clock()) + FUNDED_SECONDS;
   const sent = [
     await ecosystemVault.fund(cos, nodeStaking, POOL_FUNDS, end, AMPLE_GAS),
     await ecosystemVault.fund(cos, cosStaking, POOL_FUNDS, end, AMPLE_GAS),
-    await ecosystemVault.transfer(cos, governors.ordinary, GRANTS_BUDGET, AMPLE_GAS),
+    await ecosystemVault.transfer(cos, governor, GRANTS_BUDGET, AMPLE_GAS),
     await airdropVault.transfer(cos, faucet, FAUCET_FUNDS, AMPLE_GAS),
     await airdropVault.approve(cos, airdrop, LOCAL_AIRDROP.total, AMPLE_GAS),
     await airdrop.openRound(LOCAL_AIRDROP.root, LOCAL_AIRDROP.total, 0, end, AMPLE_GAS),

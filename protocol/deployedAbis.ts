@@ -7,6 +7,5 @@ export interface DeployedAbis extends Abis {
   ContributorsVesting: Abis["Vesting"];
   AdvisorsVesting: Abis["Vesting"];
   InvestorsVesting: Abis["Vesting"];
-  OrdinaryGovernor: Abis["StakeGovernor"];
-  ConstitutionalGovernor: Abis["StakeGovernor"];
+  StakeGovernor: Abis["StakeGovernor"];
 }

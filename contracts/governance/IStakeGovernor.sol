@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-/// @notice A governor's rules, which never change.
-/// @param threshold Wei of COS with which a proposer must vote: its pledges and, as a validator, its pool.
-/// @param quorum Wei of COS that must vote for a proposal or abstain.
-/// @param waitSeconds From a proposal until its snapshot, after which voting begins.
-/// @param voteSeconds Length of a vote without extensions.
-/// @param answerSeconds Time that is left after a change of the outcome. A vote grows by three times this at most.
-/// @param delaySeconds From queueing until execution; the access manager may ask for more.
-/// @param odds A proposal passes if for > `odds` · against.
-/// @param guarded True if the role GUARDIAN may cancel any proposal.
+/// @notice The voting rules of the governor. They are fixed at deployment.
+/// @param threshold Voting power that an account needs to make a proposal, in wei of COS. Its staked COS counts, and
+/// for a validator also all COS delegated to it.
+/// @param quorum Voting power that must vote for a proposal or abstain, in wei of COS.
+/// @param waitSeconds Voting delay: the time from a proposal to its snapshot, after which voting begins.
+/// @param voteSeconds Voting period, without extensions.
+/// @param answerSeconds Minimum voting time that remains after a vote changes the outcome. The deadline is extended
+/// when necessary, by at most three times this value in total.
+/// @param delaySeconds Time from queueing to execution. The access manager may require a longer delay for a call.
 struct GovernorRules {
     uint96 threshold;
     uint96 quorum;
@@ -17,50 +17,63 @@ struct GovernorRules {
     uint32 voteSeconds;
     uint32 answerSeconds;
     uint32 delaySeconds;
-    uint8 odds;
-    bool guarded;
 }
 
-/// @title Governance by locked COS
-/// @notice The additions of `StakeGovernor` to OpenZeppelin's `IGovernor`. Times are Unix seconds, and `support` is 0 against,
-/// 1 for, 2 abstain. An account votes once, with the pledges that are delegated to it and, as a validator, with its
-/// pool, as of the snapshot. A delegator passes its validators as `params`, `abi.encode(address[])` in ascending order,
-/// and so takes its own bonds out of their votes, whoever voted first. A proposal expires a week after it could first
-/// be queued or executed. While it is queued it counts as cancelled if the access manager has cancelled one of its
-/// calls. Source: COS paper 7.4 and 9, QOS paper 3.3.2, CHAOS paper 3.2.3.
+/// @title Governor for staked and delegated COS
+/// @notice The functions that `StakeGovernor` adds to OpenZeppelin's `IGovernor`. A proposal passes if it reaches the
+/// quorum and has more votes for it than against it. Members of the GUARDIAN role can cancel any proposal until it is
+/// executed.
+///
+/// Each account votes once, with its voting power at the proposal's snapshot. That is the staked COS whose votes are
+/// delegated to the account and, for a validator, all COS delegated to that validator. A delegator can override its
+/// validators by passing their addresses as `params`, encoded as `abi.encode(address[])` in ascending order. Its
+/// delegations then count for its own choice instead of theirs, regardless of who voted first.
+///
+/// A proposal expires one week after it could first be queued, or one week after it could first be executed. A queued
+/// proposal counts as cancelled if one of its calls was cancelled in the access manager.
+/// @dev Times are Unix seconds. `support` is 0 for against, 1 for in favor, and 2 for abstain. Source: COS paper 7.4
+/// and 9, QOS paper 3.3.2, CHAOS paper 3.2.3.
 interface IStakeGovernor {
-    /// @dev The outcome has changed, and the vote now ends at `extendedDeadline`.
+    /// @notice Emitted when a late vote changes the outcome, and voting is extended until `extendedDeadline`.
     event ProposalExtended(uint256 indexed proposalId, uint64 extendedDeadline);
-    /// @dev `wallet` has received the COS: the receiver itself, or its new `Vesting` wallet.
+    /// @notice Emitted when a grant is paid. `wallet` received the COS. It is the receiver itself, or the receiver's
+    /// new `Vesting` wallet if the grant vests.
     event GrantPaid(address indexed receiver, address wallet, uint256 amount, uint64 vestingSeconds, string purpose);
 
-    /// @dev The validators are not ascending, or the voter is among them: its pool includes its own bond.
+    /// @notice The validators in `params` are not in ascending order, or include the voter. A validator's own
+    /// delegation is already part of its voting power.
     error InvalidValidator(address validator);
-    /// @dev Nothing was counted, so the account can still vote, with its validators.
+    /// @notice The account had no voting power at the snapshot. A delegator can vote again with its validators in
+    /// `params`.
     error NoVotes(address account);
-    /// @dev A proposal has at most 32 calls, and 16,384 bytes of their data and its description together.
+    /// @notice The proposal has more than 32 calls, or its calldata and description together exceed 16,384 bytes.
     error ProposalTooLarge(uint256 calls, uint256 size);
+    /// @notice The voting rules cannot be changed. Deploy a new governor instead.
     error RulesFixed();
-    /// @dev A vote or a delay of no length, or odds of 0.
+    /// @notice The constructor was given a voting period or an execution delay of zero.
     error InvalidRules();
 
-    /// @notice Pays a grant from this contract's COS. Only as a call of an executed proposal. Reverts with
-    /// `GovernorOnlyExecutor`, and with the token's errors.
-    /// @param vestingSeconds 0 pays at once. Otherwise a new `Vesting` wallet releases the amount evenly from now on.
+    /// @notice Pays a grant from the governor's own COS balance. Only an executed proposal can call this.
+    /// @dev Reverts with `GovernorOnlyExecutor` for any other caller, and with `ERC20InsufficientBalance` if the
+    /// balance is too low.
+    /// @param amount Wei of COS.
+    /// @param vestingSeconds Zero to pay immediately. Otherwise the COS goes to a new `Vesting` wallet, which releases
+    /// it linearly over this time.
+    /// @param purpose A description of the grant, which is only logged.
     function grant(address receiver, uint256 amount, uint64 vestingSeconds, string calldata purpose) external;
 
-    /// @notice The rules.
+    /// @notice Returns the voting rules.
     function rules() external view returns (GovernorRules memory);
 
-    /// @notice Wei of COS that count now, after all overrides.
+    /// @notice Returns the current vote counts of a proposal in wei of COS, after all overrides by delegators.
     function proposalVotes(
         uint256 proposalId
     ) external view returns (uint256 againstVotes, uint256 forVotes, uint256 abstainVotes);
 
-    /// @notice An account's part in a vote.
-    /// @return voted True once it has voted.
-    /// @return support Its choice, if it has voted.
-    /// @return overridden Wei of COS in its pool whose delegators have voted themselves.
+    /// @notice Returns how an account has voted on a proposal.
+    /// @return voted True if the account has voted.
+    /// @return support The account's choice, if it has voted.
+    /// @return overridden For a validator, the wei of delegated COS whose owners have voted themselves.
     function ballotOf(
         uint256 proposalId,
         address account

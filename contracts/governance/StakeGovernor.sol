@@ -13,12 +13,13 @@ import {IDelegation} from "../validators/IDelegation.sol";
 import {GovernorRules, IStakeGovernor} from "./IStakeGovernor.sol";
 
 /// @title StakeGovernor
-/// @notice See `IStakeGovernor` and `DESIGN.md`. Votes are parts of the supply of COS, which fits 96 bits.
+/// @notice The on-chain governor, in which staked and delegated COS votes. See `IStakeGovernor`.
+/// @dev Vote counts are stored in 96 bits, which is enough for the whole supply of COS.
 contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
     using SafeERC20 for IERC20;
 
-    /// @dev The proposal writes the first slot, so the first vote for or against costs no more than the others.
-    /// `scheduled` has the calls that wait in the manager.
+    /// @dev The vote counts of a proposal. Creating the proposal writes the first storage slot, so the first vote for
+    /// or against costs no more than later ones. `scheduled` lists the calls that are queued in the access manager.
     struct Tally {
         uint96 againstVotes;
         uint96 forVotes;
@@ -35,7 +36,7 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
         uint96 overridden;
     }
 
-    /// @dev The manager numbers equal calls, so the nonce tells this one from a later one.
+    /// @dev A call that is scheduled in the access manager. The nonce distinguishes it from a later, identical call.
     struct Operation {
         bytes32 id;
         uint32 nonce;
@@ -46,19 +47,20 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
     uint8 private constant ABSTAIN = 2;
     uint64 private constant GUARDIAN_ROLE = 2;
     uint256 private constant MAX_EXTENSIONS = 3;
-    /// @dev Cancelling repeats the calls, so they must fit any transaction, also if a contract has made them up.
+    /// @dev `cancel` takes all calls of a proposal as arguments, so they must fit into one transaction. Without these
+    /// limits, a contract could generate a proposal that is too large to cancel.
     uint256 private constant MAX_CALLS = 32;
     uint256 private constant MAX_BYTES = 16_384;
     /// @dev The access manager's `expiration`.
     uint256 private constant EXPIRY_SECONDS = 1 weeks;
 
-    /// @notice The token of grants.
+    /// @notice The COS token, in which grants are paid.
     IERC20 public immutable COS;
-    /// @notice `COSStaking`.
+    /// @notice The `COSStaking` contract, which provides the voting power of staked COS.
     IVotes public immutable PLEDGES;
-    /// @notice `Delegation`.
+    /// @notice The `Delegation` contract, which provides the voting power of COS delegated to validators.
     IDelegation public immutable BONDS;
-    /// @notice Creates the wallets of grants that vest.
+    /// @notice The factory that creates a vesting wallet for each grant that vests.
     VestingFactory public immutable VESTINGS;
 
     uint96 private immutable THRESHOLD;
@@ -66,22 +68,19 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
     uint32 private immutable WAIT_SECONDS;
     uint32 private immutable VOTE_SECONDS;
     uint32 private immutable ANSWER_SECONDS;
-    uint8 private immutable ODDS;
-    bool private immutable GUARDED;
 
     mapping(uint256 proposalId => Tally) private _tallies;
 
     constructor(
-        string memory title,
         address manager,
         IVotes pledges,
         IDelegation bonds,
         VestingFactory vestings,
         GovernorRules memory given
-    ) Governor(title) GovernorTimelockAccess(manager, given.delaySeconds) {
-        if (given.voteSeconds == 0 || given.delaySeconds == 0 || given.odds == 0) revert InvalidRules();
+    ) Governor("COS governor") GovernorTimelockAccess(manager, given.delaySeconds) {
+        if (given.voteSeconds == 0 || given.delaySeconds == 0) revert InvalidRules();
         (COS, PLEDGES, BONDS, VESTINGS) = (bonds.COS(), pledges, bonds, vestings);
-        (THRESHOLD, QUORUM, ODDS, GUARDED) = (given.threshold, given.quorum, given.odds, given.guarded);
+        (THRESHOLD, QUORUM) = (given.threshold, given.quorum);
         (WAIT_SECONDS, VOTE_SECONDS, ANSWER_SECONDS) = (given.waitSeconds, given.voteSeconds, given.answerSeconds);
     }
 
@@ -101,7 +100,7 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
     /// @inheritdoc IStakeGovernor
     function rules() external view returns (GovernorRules memory) {
         uint32 delay = baseDelaySeconds();
-        return GovernorRules(THRESHOLD, QUORUM, WAIT_SECONDS, VOTE_SECONDS, ANSWER_SECONDS, delay, ODDS, GUARDED);
+        return GovernorRules(THRESHOLD, QUORUM, WAIT_SECONDS, VOTE_SECONDS, ANSWER_SECONDS, delay);
     }
 
     /// @inheritdoc IStakeGovernor
@@ -153,7 +152,8 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
         return _tallies[proposalId].deadline;
     }
 
-    /// @notice `getVotes`, and the account's own bonds with the validators in `params`. Reverts with `InvalidValidator`.
+    /// @notice Returns `getVotes` plus the COS that the account has delegated to the validators listed in `params`.
+    /// @dev Reverts with `InvalidValidator` if the list is not ascending or contains the account itself.
     function getVotesWithParams(
         address account,
         uint256 timepoint,
@@ -197,7 +197,7 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
         return "mode=timestamp";
     }
 
-    /// @notice Reverts with `RulesFixed`.
+    /// @notice Always reverts with `RulesFixed`, because the execution delay cannot be changed.
     function setBaseDelaySeconds(uint32) public pure override {
         revert RulesFixed();
     }
@@ -218,7 +218,7 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
         _tallies[proposalId].deadline = uint48(super.proposalDeadline(proposalId));
     }
 
-    /// @param weight The voter's pledges and pool. Its bonds are added here, so that each is read once.
+    /// @param weight The result of `_getVotes`. The voter's delegations are added here, so that each is read only once.
     function _countVote(
         uint256 proposalId,
         address account,
@@ -289,12 +289,12 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
 
     function _voteSucceeded(uint256 proposalId) internal view override returns (bool) {
         Tally storage tally = _tallies[proposalId];
-        return tally.forVotes > uint256(ODDS) * tally.againstVotes;
+        return tally.forVotes > tally.againstVotes;
     }
 
     function _validateCancel(uint256 proposalId, address caller) internal view override returns (bool) {
         (bool isGuardian, ) = accessManager().hasRole(GUARDIAN_ROLE, caller);
-        return (isGuardian && GUARDED) || super._validateCancel(proposalId, caller);
+        return isGuardian || super._validateCancel(proposalId, caller);
     }
 
     function _change(Tally storage tally, uint8 support, uint96 added, uint96 taken) private {

@@ -85,10 +85,8 @@ NAME_PRICES: "5000:1000:50"
 POLL_SECONDS: "86400:518400"
 
 # --- Governance ---
-# Rules of a governor, for good: whole COS to propose and for a quorum, then the days of wait, vote and delay.
-ORDINARY_GOVERNOR: "1000000:10000000:1:5:2"
-# The same for the governor of ADMIN and TREASURER.
-CONSTITUTIONAL_GOVERNOR: "5000000:50000000:2:14:7"
+# Permanent voting rules: proposal threshold and quorum in COS, then voting delay, voting period and execution delay in days.
+GOVERNOR_RULES: "1000000:10000000:1:5:2"
 
 # --- Commerce (docs/commerce.md) ---
 # Optional contracts. Remove those that you do not want.

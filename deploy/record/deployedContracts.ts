@@ -1,5 +1,4 @@
 import type { Provider, Signer } from "ethers";
-import type { GovernorKind } from "../../protocol/governance/proposal";
 import { buildArtifacts, connect, type ArtifactSource, type ContractName, type ContractTypes } from "../contracts";
 import { DeploymentError } from "../deploymentError";
 import type { VestingGroup } from "../parameters/token";
@@ -26,7 +25,7 @@ export interface DeployedContracts {
   readonly names: ContractTypes["Names"] | undefined;
   /** On the home chain, if the deployment has this part. */
   readonly mining: ContractTypes["ConsumptionMining"] | undefined;
-  readonly governors: Readonly<Record<GovernorKind, ContractTypes["OrdinaryGovernor"]>> | undefined;
+  readonly governor: ContractTypes["StakeGovernor"] | undefined;
   readonly mutual: ContractTypes["Mutual"] | undefined;
   readonly polls: ContractTypes["Polls"] | undefined;
   readonly games: GameContracts | undefined;
@@ -92,7 +91,6 @@ export async function connectContracts(
   const contract: Connect = (name) => connect(name, address(name), runner, artifacts);
   const ifDeployed = async <Name extends ContractName>(name: Name): Promise<ContractTypes[Name] | undefined> =>
     record.contracts[name] === undefined ? undefined : contract(name);
-  const [ordinary, constitutional] = [await ifDeployed("OrdinaryGovernor"), await ifDeployed("ConstitutionalGovernor")];
   return {
     record,
     accessManager: await contract("AccessManager"),
@@ -110,7 +108,7 @@ export async function connectContracts(
     files: await ifDeployed("Files"),
     names: await ifDeployed("Names"),
     mining: await ifDeployed("ConsumptionMining"),
-    governors: ordinary && constitutional && { ordinary, constitutional },
+    governor: await ifDeployed("StakeGovernor"),
     games: record.contracts.GameRegistry === undefined ? undefined : await gamesOf(contract),
     mutual: await ifDeployed("Mutual"),
     polls: await ifDeployed("Polls"),

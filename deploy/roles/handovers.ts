@@ -1,15 +1,10 @@
-import type { GovernorKind } from "../../protocol/governance/proposal";
 import { DeploymentError } from "../deploymentError";
 import { finding, type Finding } from "../finding";
 import type { DeployedContracts } from "../record/deployedContracts";
-import { ADMIN_ROLE, ARBITER_ROLE, MANAGER_FUNCTIONS, PARAMETERS_ROLE, TREASURER_ROLE, roleName } from "./roles";
+import { ARBITER_ROLE, MANAGER_FUNCTIONS, PARAMETERS_ROLE, roleName } from "./roles";
 
-/** The roles that the multisig can give to a governor. ADMIN is last, because each of the calls needs it. */
-export const HANDOVERS = {
-  parameters: { governor: "ordinary", roles: [PARAMETERS_ROLE] },
-  arbitration: { governor: "ordinary", roles: [ARBITER_ROLE] },
-  constitution: { governor: "constitutional", roles: [TREASURER_ROLE, ADMIN_ROLE] },
-} as const satisfies Record<string, { readonly governor: GovernorKind; readonly roles: readonly bigint[] }>;
+/** The roles that the multisig can hand over to the governor. */
+export const HANDOVERS = { parameters: PARAMETERS_ROLE, arbitration: ARBITER_ROLE } as const;
 export type Handover = keyof typeof HANDOVERS;
 
 /** Quorums that must be locked before a hand-over, so that a vote can pass although most holders stay away. */
@@ -23,29 +18,30 @@ export interface HandoverCall {
   readonly isDone: boolean;
 }
 
-/** Lists the calls by which `from` hands roles over: all grants, then all revocations. */
+/** Returns the two calls with which `from` hands a role over to the governor: the grant, and then the revocation. */
 export async function handoverCalls(
-  { accessManager: manager, governors }: DeployedContracts,
+  { accessManager: manager, governor }: DeployedContracts,
   handover: Handover,
   from: string,
 ): Promise<readonly HandoverCall[]> {
-  if (governors === undefined) throw new DeploymentError("the governors are on the home chain");
-  const { governor: kind, roles } = HANDOVERS[handover];
-  const [to, { delaySeconds }] = [await governors[kind].getAddress(), await governors[kind].rules()];
-  const grants = roles.map(async (role) => ({
-    what: `Give ${roleName(role)} to the ${kind} governor ${to}`,
-    data: manager.interface.encodeFunctionData("grantRole", [role, to, delaySeconds]),
-    isDone: (await manager.hasRole(role, to)).isMember,
-  }));
-  const revocations = roles.map(async (role) => ({
-    what: `Take ${roleName(role)} from ${from}`,
-    data: manager.interface.encodeFunctionData("revokeRole", [role, from]),
-    isDone: !(await manager.hasRole(role, from)).isMember,
-  }));
-  return Promise.all([...grants, ...revocations]);
+  if (governor === undefined) throw new DeploymentError("the governor exists only on the home chain");
+  const role = HANDOVERS[handover];
+  const [to, { delaySeconds }] = [await governor.getAddress(), await governor.rules()];
+  return [
+    {
+      what: `Give ${roleName(role)} to the governor ${to}`,
+      data: manager.interface.encodeFunctionData("grantRole", [role, to, delaySeconds]),
+      isDone: (await manager.hasRole(role, to)).isMember,
+    },
+    {
+      what: `Take ${roleName(role)} from ${from}`,
+      data: manager.interface.encodeFunctionData("revokeRole", [role, from]),
+      isDone: !(await manager.hasRole(role, from)).isMember,
+    },
+  ];
 }
 
-/** Reads the manager's settings for itself. With other ones the guardian could cancel ADMIN's calls, or a governor make none. */
+/** Reads the manager's settings for itself. With other ones the guardian could cancel ADMIN's calls. */
 export async function managerFindings({ accessManager: manager }: DeployedContracts): Promise<readonly Finding[]> {
   const roles = MANAGER_FUNCTIONS.map(async (name) => {
     const role = await manager.getTargetFunctionRole(manager, manager.interface.getFunction(name).selector);

@@ -91,11 +91,12 @@ export const ROLES: readonly RoleDefinition[] = [
   {
     id: PARAMETERS_ROLE,
     name: "PARAMETERS",
-    purpose: "sets the market's fee and the division of revenue; names no receiver of money",
+    purpose: "sets the marketplace fee, revenue shares and future issuance within its budget; cannot name a recipient",
     functions: {
       RevenueSplitter: ["setTokenAllowed", "setNodeShare"],
       GameRegistry: ["setShares"],
       Marketplace: ["setFee"],
+      ReleaseSchedule: ["setPhase"],
     },
     holders: [{ holder: "multisig", delay: "timelock" }],
     cancelledBy: GUARDIAN_ROLE,
@@ -120,12 +121,12 @@ export const ROLES: readonly RoleDefinition[] = [
     id: TREASURER_ROLE,
     name: "TREASURER",
     purpose:
-      "spends from the vaults, opens airdrop rounds, changes future phases, and names the receivers of the platform's income",
+      "spends from the vaults, opens airdrop rounds, and names the receivers of the platform's income",
     functions: {
       EcosystemVault: ["approve", "fund", "transfer"],
       AirdropVault: ["approve", "fund", "transfer"],
       MerkleAirdrop: ["openRound", "topUp"],
-      ReleaseSchedule: ["setPhase", "setRecipient"],
+      ReleaseSchedule: ["setRecipient"],
       NodeStaking: ["setTreasury"],
       Delegation: ["setTreasury", "setCommunity"],
       RevenueSplitter: ["setTreasury"],

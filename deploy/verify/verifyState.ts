@@ -13,7 +13,7 @@ import type { DeploymentRecord } from "../record/record";
 import { verifyCode } from "./verifyCode";
 import { verifyToken, verifyRevenue, verifyDelegation, verifyPledges, verifyMining } from "./verifyEconomy";
 import { verifyGames } from "./verifyGames";
-import { verifyGovernors } from "./verifyGovernors";
+import { verifyGovernor } from "./verifyGovernor";
 import { verifyItemBridge } from "./verifyItemBridge";
 import { verifyLanes } from "./verifyLanes";
 import { verifyNames, verifyPolls } from "./verifyPeople";
@@ -52,7 +52,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     verifyWorld(deployment),
     verifyNames(deployment),
     verifyMining(deployment),
-    verifyGovernors(deployment),
+    verifyGovernor(deployment),
     verifyPolls(deployment),
     verifyLayer2(deployment, provider),
     verifyDelegation(deployment),

@@ -24,8 +24,8 @@ export async function seedGovernance(
   pass = (seconds: bigint) => waitOut(home.provider, seconds),
 ): Promise<void> {
   const { deployment } = home;
-  const { accessManager, token, delegation, governors, parameters } = deployment;
-  if (!token || !delegation || !governors) throw new Error("not the home chain");
+  const { accessManager, token, delegation, governor, parameters } = deployment;
+  if (!token || !delegation || !governor) throw new Error("not the home chain");
   const multisig = home.account(ACCOUNTS.multisig);
   const manager = accessManager.connect(multisig);
   const calls = await handoverCalls(deployment, "parameters", parameters.multisig);
@@ -49,10 +49,10 @@ export async function seedGovernance(
     validator.reset();
     await token.cos.connect(validator).approve(delegation, BOND, AMPLE_GAS);
     await (await delegation.connect(validator).delegate(validator, BOND, AMPLE_GAS)).wait();
-    bonded.push(governors.ordinary.connect(validator));
+    bonded.push(governor.connect(validator));
   }
   await pass(1n);
-  const [first = governors.ordinary, second = first] = bonded;
+  const [first = governor, second = first] = bonded;
   const receiver = await home.account(ACCOUNTS.alice).getAddress();
   const data = first.interface.encodeFunctionData("grant", [
     receiver,

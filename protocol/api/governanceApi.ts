@@ -5,7 +5,6 @@ import { address, amount, count, time } from "./indexApi";
 
 export const proposalSchema = z
   .object({
-    governor: z.enum(["ordinary", "constitutional"]),
     id: amount.describe("The proposal's id, in decimal digits."),
     proposer: address,
     title: z.string().describe("The beginning of its description's first line."),

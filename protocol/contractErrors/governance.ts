@@ -6,7 +6,7 @@ export const GOVERNANCE_ERRORS: ErrorCatalogue = {
   NoVotes: ["the account had no votes at the snapshot", "name its validators, or lock COS for later proposals"],
   ProposalTooLarge: ["a proposal has at most 32 calls and 16,384 bytes", "shorten it, or split it"],
   RulesFixed: ["a governor's rules never change", "deploy another governor, and propose to give it the roles"],
-  InvalidRules: ["a governor needs a vote, a delay and odds above 0", "correct its rules"],
+  InvalidRules: ["a governor needs a voting period and an execution delay above 0", "correct its rules"],
   GovernorAlreadyCastVote: ["the account has voted on this proposal", "a vote cannot be changed"],
   GovernorAlreadyQueuedProposal: ["the proposal is queued already", "execute it after its delay"],
   GovernorDisabledDeposit: ["this governor takes no deposits", "send to another account"],
@@ -24,7 +24,7 @@ export const GOVERNANCE_ERRORS: ErrorCatalogue = {
   GovernorProposalQueueingNotRequired: ["the proposal needs no queue", "execute it"],
   GovernorRestrictedProposer: ["the description names another proposer", "send from that account"],
   GovernorUnableToCancel: [
-    "a proposer cancels before the vote, and the guardian only ordinary proposals",
+    "a proposer cancels before the vote, and the guardian until the execution",
     "vote against it",
   ],
   GovernorUnexpectedProposalState: ["the proposal exists already, or is not at this step", "look at its state"],

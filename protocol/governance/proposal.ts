@@ -1,10 +1,5 @@
 import { AbiCoder, Utf8ErrorFuncs, keccak256, toUtf8String } from "ethers";
 
-/** The governors' names in a deployment's record. */
-export const GOVERNORS = { ordinary: "OrdinaryGovernor", constitutional: "ConstitutionalGovernor" } as const;
-export type GovernorKind = keyof typeof GOVERNORS;
-export const GOVERNOR_KINDS = Object.keys(GOVERNORS) as readonly GovernorKind[];
-
 /** `IGovernor.ProposalState`, by its number. */
 export const PROPOSAL_STATES = [
   "pending",

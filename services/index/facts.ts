@@ -194,7 +194,7 @@ export interface Facts {
   blocked: number;
   /** By account. @property units Its pledged votes and shares, a sum that only tells whether it has any. */
   voter: { readonly units: string; readonly since: number };
-  /** By governor, proposal and voter. */
+  /** By proposal and voter. */
   voted: true;
   /** The rest has one value each, under the id {@link ONLY}. */
   head: string;

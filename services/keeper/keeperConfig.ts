@@ -1,4 +1,3 @@
-import type { GovernorKind } from "../../protocol/governance/proposal";
 import type { ChainConfig } from "../../relayer/config/config";
 import type { KeySource } from "../../runtime/config/keystore";
 import type { Listening } from "../../runtime/http/listen";
@@ -10,8 +9,8 @@ export interface KeeperConfig extends Listening {
   readonly module: string;
   /** Address of `Polls`. */
   readonly polls: string;
-  /** Their addresses. */
-  readonly governors: Readonly<Record<GovernorKind, string>>;
+  /** Address of `StakeGovernor`. */
+  readonly governor: string;
   readonly sender: KeySource;
   /** Path of its store. */
   readonly sqlite: string;

@@ -1,7 +1,7 @@
 import { toQuantity } from "ethers";
 import { STAKE_GOVERNOR } from "../../protocol/abi/stakeGovernor";
 import type { IndexedProposal, OpenProposals, WholeProposal } from "../../protocol/api/governanceApi";
-import { PROPOSAL_STATES, callArguments, type GovernorKind } from "../../protocol/governance/proposal";
+import { PROPOSAL_STATES, callArguments } from "../../protocol/governance/proposal";
 import { gasLimitFor } from "../../runtime/sender/fees/gasLimit";
 import { requireCoins, type KeeperDeps } from "./keeper";
 
@@ -11,7 +11,8 @@ const MOST_GAS = 2_000_000n;
 const PAUSE_MS = 600_000;
 
 export interface ProposalDeps extends Pick<KeeperDeps, "request" | "sender" | "clock" | "log"> {
-  readonly governors: Readonly<Record<GovernorKind, string>>;
+  /** Address of `StakeGovernor`. */
+  readonly governor: string;
   /** Returns an answer of the index, by its path below `/api`. */
   readonly ask: <Answer>(path: string, signal: AbortSignal) => Promise<Answer>;
 }
@@ -29,14 +30,14 @@ export class ProposalKeeper {
     const { rows, now } = await ask<OpenProposals>("/open-proposals", signal);
     const pauses = new Map<string, number>();
     for (const proposal of rows) {
-      const { governor, id, deadline, eta } = proposal;
+      const { id, deadline, eta } = proposal;
       const step = eta === 0 ? "queue" : "execute";
-      const name = `${step} ${governor} ${id}`;
+      const name = `${step} ${id}`;
       let until = this.pauses.get(name) ?? 0;
       if (now > Math.max(deadline, eta) && clock.monotonic() >= until) {
         const result = await this.attempt(name, step, proposal, signal);
         until = result === "over" ? Infinity : clock.monotonic() + PAUSE_MS;
-        if (result === "fails") log.warn({ governor, id, step }, "proposal passed over: its step would fail");
+        if (result === "fails") log.warn({ id, step }, "proposal passed over: its step would fail");
       }
       for (const each of [pauses, this.pauses]) each.set(name, until);
     }
@@ -47,11 +48,10 @@ export class ProposalKeeper {
   private async attempt(
     key: string,
     step: "queue" | "execute",
-    { governor, id }: IndexedProposal,
+    { id }: IndexedProposal,
     signal: AbortSignal,
   ) {
-    const { governors, ask, request, sender, log } = this.deps;
-    const to = governors[governor];
+    const { governor: to, ask, request, sender, log } = this.deps;
     const state = await request(
       "eth_call",
       [{ to, data: STAKE_GOVERNOR.encodeFunctionData("state", [BigInt(id)]) }, "latest"],
@@ -60,7 +60,7 @@ export class ProposalKeeper {
     // The endpoint may be behind the index.
     if (PROPOSAL_STATES[Number(state)] === "active") return "fails";
     if (PROPOSAL_STATES[Number(state)] !== (step === "queue" ? "succeeded" : "queued")) return "over";
-    const { calls, descriptionHash } = await ask<WholeProposal>(`/proposals/${governor}-${id}`, signal);
+    const { calls, descriptionHash } = await ask<WholeProposal>(`/proposals/${id}`, signal);
     const data = STAKE_GOVERNOR.encodeFunctionData(step, [...callArguments(calls), descriptionHash]);
     const simulated = { from: sender.address, to, data, gas: toQuantity(MOST_GAS) };
     const gas = await request("eth_estimateGas", [simulated], signal).then(
@@ -71,7 +71,7 @@ export class ProposalKeeper {
     const gasLimit = gasLimitFor(gas);
     await requireCoins(this.deps, gasLimit * (await sender.prices(signal)).gas, signal);
     const { hash, succeeded } = await sender.submit({ key, to, data, gasLimit }, signal);
-    log.info({ governor, id, step, hash, succeeded }, "proposal sent");
+    log.info({ id, step, hash, succeeded }, "proposal sent");
     return "sent";
   }
 }

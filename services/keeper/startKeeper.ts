@@ -54,7 +54,7 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
 
 /** Opens a keeper's key, store and endpoints. @param closables Receives what is open, in the order of closing. */
 export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, closables: Closable[]) {
-  const { chain, module, governors, sqlite } = config;
+  const { chain, module, governor, sqlite } = config;
   const warn = (message: string, context: object): void => log.warn(context, message);
   const signer = new Wallet(await loadPrivateKey(config.sender, { prompt: undefined, warn }));
   const lock = lockStore({ sqlite });
@@ -87,5 +87,5 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
   };
   const access = new ChainAccess(chain);
   const barred = await openBarredSafes(store);
-  return { module, governors, ask, duePlans, request: access.request.bind(access), sender, barred, clock, log };
+  return { module, governor, ask, duePlans, request: access.request.bind(access), sender, barred, clock, log };
 }

@@ -201,10 +201,7 @@ function keeperOf({ sender, store, api }: RelayerConfig, chain: SiteChain, index
     ...(store as { readonly sqlite: string }),
     module: chain.record.contracts.SavingsModule?.address as string,
     polls: chain.record.contracts.Polls?.address as string,
-    governors: {
-      ordinary: chain.record.contracts.OrdinaryGovernor?.address as string,
-      constitutional: chain.record.contracts.ConstitutionalGovernor?.address as string,
-    },
+    governor: chain.record.contracts.StakeGovernor?.address as string,
   };
 }
 

@@ -6,20 +6,20 @@ import { printStep, withSafeParam, type SafeArgs } from "../role/print";
 import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
 import { rehearse, submit } from "../transactions/submit";
-import { callsInWords, findProposal, openGovernors, stateOf, type Proposal } from "./proposals";
+import { callsInWords, findProposal, openGovernor, stateOf, type Proposal } from "./proposals";
 
 const STEPS = {
   queue: "Queues a proposal that has passed; anybody can",
   execute: "Executes a queued proposal, and enters it into the record, also if somebody else was faster",
-  cancel: "Cancels a proposal: its proposer before the vote, the guardian an ordinary one until it is executed",
+  cancel: "Cancels a proposal: its proposer before the vote, or the guardian until it is executed",
 } as const;
 
 for (const [step, description] of Object.entries(STEPS) as [keyof typeof STEPS, string][]) {
   withSafeParam(task(`govern:${step}`, description))
-    .addParam("proposal", "Its name, as govern:show prints it")
+    .addParam("proposal", "Proposal ID, as printed by govern:show")
     .setAction(async (args: SafeArgs & { readonly proposal: string }, hre): Promise<ProposalState> => {
       const session = await openSession(hre, args);
-      const governed = await openGovernors(session);
+      const governed = await openGovernor(session);
       const proposal = await findProposal(session, governed, args.proposal);
       const { governor, calls, descriptionHash } = proposal;
       const state = await stateOf(session, proposal);

@@ -16,15 +16,15 @@ import { knownAccounts } from "../role/holder";
 import { withSafeParam, type SafeArgs } from "../role/print";
 import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
-import { openGovernors, type Governed } from "./proposals";
+import { openGovernor, type Governed } from "./proposals";
 
-withSafeParam(task("govern:hand-over", "Gives roles of the multisig to a governor; run it again after the delay"))
-  .addParam("roles", "parameters, arbitration, or constitution: ADMIN and TREASURER, for good")
+withSafeParam(task("govern:hand-over", "Hands a role of the multisig over to the governor; run it again after the delay"))
+  .addParam("roles", "The role to hand over: parameters or arbitration")
   .setAction(async (args: SafeArgs & { readonly roles: string }, hre): Promise<readonly RoleOutcome["outcome"][]> => {
     if (!Object.hasOwn(HANDOVERS, args.roles))
       throw new TaskError(`--roles ${args.roles}: give one of ${Object.keys(HANDOVERS).join(", ")}`);
     const [session, handover] = [await openSession(hre, args), args.roles as Handover];
-    const governed = await openGovernors(session);
+    const governed = await openGovernor(session);
     const { accessManager: manager, record } = governed;
     const [to, multisig] = [`${manager.target}`, await presentHolder(session, governed, handover)];
     const open = [];
@@ -33,8 +33,8 @@ withSafeParam(task("govern:hand-over", "Gives roles of the multisig to a governo
       if (call.isDone) await enter(session, governed, operation);
       else open.push({ ...call, readyAt: await manager.getSchedule(operation) });
     }
-    if (open.length === 0) session.say(`${handover}: is the ${HANDOVERS[handover].governor} governor's`);
-    else await requireReady(governed, handover);
+    if (open.length === 0) session.say(`${handover}: the governor holds this role`);
+    else await requireReady(governed);
     // A revocation without its grant would leave the role to nobody: none is executed until all can be, in their order.
     const unscheduled = open.filter(({ readyAt }) => readyAt === 0n);
     const last = open.reduce((latest, { readyAt }) => (readyAt > latest ? readyAt : latest), 0n);
@@ -50,25 +50,22 @@ withSafeParam(task("govern:hand-over", "Gives roles of the multisig to a governo
     return outcomes;
   });
 
-/** Finds the account that still holds one of the roles beside the governors; the first multisig if none does. */
-async function presentHolder(session: Session, { accessManager, governors, record }: Governed, handover: Handover) {
-  const own = Object.values(governors).map(({ target }) => target);
-  for (const account of knownAccounts(session, record).filter((each) => !own.includes(each))) {
-    for (const role of HANDOVERS[handover].roles)
-      if ((await accessManager.hasRole(role, account)).isMember) return account;
+/** Finds the account that still holds the role besides the governor; the first multisig if none does. */
+async function presentHolder(session: Session, { accessManager, governor, record }: Governed, handover: Handover) {
+  for (const account of knownAccounts(session, record).filter((each) => each !== governor.target)) {
+    if ((await accessManager.hasRole(HANDOVERS[handover], account)).isMember) return account;
   }
   return record.holders?.multisig ?? record.deployer;
 }
 
-async function requireReady(governed: Governed, handover: Handover): Promise<void> {
+async function requireReady(governed: Governed): Promise<void> {
   const odd = (await managerFindings(governed)).find(({ verdict }) => verdict !== "same");
   if (odd !== undefined)
     throw new TaskError(`${odd.subject} is ${odd.found}, and votes need ${odd.expected}: restore that first`);
-  const { governor: kind } = HANDOVERS[handover];
-  const [locked, least] = [await lockedVotes(governed), LOCKED_QUORUMS * (await governed.governors[kind].quorum(0))];
+  const [locked, least] = [await lockedVotes(governed), LOCKED_QUORUMS * (await governed.governor.quorum(0))];
   if (locked >= least) return;
   throw new TaskError(
-    `${formatEther(locked)} COS are pledged and bonded, and the ${kind} governor needs ${formatEther(least)}, three ` +
+    `${formatEther(locked)} COS are pledged and bonded, and the governor needs ${formatEther(least)}, three ` +
       "times its quorum: with fewer no vote might ever pass. Wait until more are locked",
   );
 }

@@ -4,12 +4,9 @@ import { eventsSince } from "../../deploy/eventLogs";
 import type { DeployedContracts } from "../../deploy/record/deployedContracts";
 import type { DeploymentRecord } from "../../deploy/record/record";
 import {
-  GOVERNORS,
-  GOVERNOR_KINDS,
   PROPOSAL_STATES,
   contentOf,
   descriptionText,
-  type GovernorKind,
   type ProposalCall,
   type ProposalState,
 } from "../../protocol/governance/proposal";
@@ -18,11 +15,10 @@ import { callInWords } from "../role/functions";
 import { inWords, type Session } from "../session";
 import { TaskError } from "../taskError";
 
-export type Governor = ContractTypes["OrdinaryGovernor"];
-export type Governed = DeployedContracts & { readonly governors: Readonly<Record<GovernorKind, Governor>> };
+export type Governor = ContractTypes["StakeGovernor"];
+export type Governed = DeployedContracts & { readonly governor: Governor };
 
 export interface Proposal {
-  readonly kind: GovernorKind;
   readonly governor: Governor;
   readonly id: bigint;
   readonly block: number;
@@ -32,19 +28,16 @@ export interface Proposal {
   readonly descriptionHash: string;
 }
 
-export async function openGovernors(session: Session): Promise<Governed> {
-  const { governors, ...others } = await openDeployment(session);
-  if (governors === undefined) throw new TaskError(`the governors are on the home chain, not on ${session.network}`);
-  return { ...others, governors };
+export async function openGovernor(session: Session): Promise<Governed> {
+  const { governor, ...others } = await openDeployment(session);
+  if (governor === undefined) throw new TaskError(`the governor is on the home chain, not on ${session.network}`);
+  return { ...others, governor };
 }
 
 /** Reads all proposals from the logs, oldest first. */
-export async function proposalsOf(session: Session, { governors, record }: Governed): Promise<readonly Proposal[]> {
-  const found: Proposal[] = [];
-  for (const kind of GOVERNOR_KINDS) {
-    const governor = governors[kind];
+export async function proposalsOf(session: Session, { governor, record }: Governed): Promise<readonly Proposal[]> {
     const logs = await inWords(session, () =>
-      eventsSince(session.provider, record.contracts[GOVERNORS[kind]]?.block ?? 0, (from, to) =>
+      eventsSince(session.provider, record.contracts.StakeGovernor?.block ?? 0, (from, to) =>
         governor.queryFilter(governor.filters.ProposalCreated(), from, to),
       ),
     );
@@ -54,21 +47,16 @@ export async function proposalsOf(session: Session, { governors, record }: Gover
           "proposal's calls: name another one (.env.example), or use a site's page /govern",
       );
     }
-    for (const { data, blockNumber: block } of logs) {
+    return logs.map(({ data, blockNumber: block }) => {
       const { calls, description, descriptionHash } = contentOf(data);
       const text = descriptionText(description).replace(/[^\P{C}\n]/gu, " ");
-      found.push({ kind, governor, id: BigInt(data.slice(0, 66)), block, calls, text, descriptionHash });
-    }
-  }
-  return found.sort((one, other) => one.block - other.block);
+      return { governor, id: BigInt(data.slice(0, 66)), block, calls, text, descriptionHash };
+  });
 }
 
-/** Returns the name by which tasks take a proposal: its governor's initial, and its id. */
-export const nameOf = ({ kind, id }: Pick<Proposal, "kind" | "id">): string => `${kind.charAt(0)}${id}`;
-
-/** Finds a proposal by the beginning of its name. */
+/** Finds a proposal by its ID, or by the first digits of its ID. */
 export async function findProposal(session: Session, governed: Governed, name: string): Promise<Proposal> {
-  const [found, other] = (await proposalsOf(session, governed)).filter((each) => nameOf(each).startsWith(name));
+  const [found, other] = (await proposalsOf(session, governed)).filter(({ id }) => `${id}`.startsWith(name));
   if (found === undefined) throw new TaskError(`--proposal ${name}: there is none; govern:show lists all`);
   if (other !== undefined) throw new TaskError(`--proposal ${name}: several begin so; give more of its digits`);
   return found;

@@ -3,22 +3,22 @@ import { task } from "hardhat/config";
 import { timeInWords } from "../explain";
 import { openSession } from "../session";
 import { withSessionParams, type CommonArgs } from "../taskParams";
-import { callsInWords, findProposal, nameOf, openGovernors, proposalsOf, stateOf } from "./proposals";
+import { callsInWords, findProposal, openGovernor, proposalsOf, stateOf } from "./proposals";
 
-/** Characters of a name in the list: too many for a stranger to find another proposal that begins so. */
-const NAME_LENGTH = 32;
+/** Digits of an ID that the list shows. They are too many for an attacker to find another ID with the same prefix. */
+const SHOWN_DIGITS = 32;
 
 withSessionParams(task("govern:show", "Lists the proposals, or shows one with its calls and its tally"))
-  .addOptionalParam("proposal", "Its name in the list, or the beginning of that")
+  .addOptionalParam("proposal", "Proposal ID, or its first digits")
   .setAction(async (args: CommonArgs & { readonly proposal?: string }, hre): Promise<readonly string[]> => {
     const session = await openSession(hre, args);
-    const governed = await openGovernors(session);
+    const governed = await openGovernor(session);
     const one = args.proposal === undefined ? undefined : await findProposal(session, governed, args.proposal);
     const states: string[] = [];
     for (const proposal of one === undefined ? await proposalsOf(session, governed) : [one]) {
       states.push(await stateOf(session, proposal));
       const [title = ""] = proposal.text.split("\n");
-      session.say(`${nameOf(proposal).slice(0, NAME_LENGTH)}  ${states.at(-1)}  ${title.slice(0, 80)}`);
+      session.say(`${String(proposal.id).slice(0, SHOWN_DIGITS)}  ${states.at(-1)}  ${title.slice(0, 80)}`);
     }
     if (states.length === 0) session.say("nothing was proposed");
     if (one === undefined) return states;

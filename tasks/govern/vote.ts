@@ -5,7 +5,7 @@ import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { callsInWords, findProposal, openGovernors, stateOf } from "./proposals";
+import { callsInWords, findProposal, openGovernor, stateOf } from "./proposals";
 
 interface VoteArgs extends CommonArgs {
   readonly proposal: string;
@@ -14,14 +14,14 @@ interface VoteArgs extends CommonArgs {
 }
 
 withCommonParams(task("govern:vote", "Votes with all of the sender's pledges, pool and bonds"))
-  .addParam("proposal", "Its name, as govern:show prints it")
+  .addParam("proposal", "Proposal ID, as printed by govern:show")
   .addParam("choice", "for, against or abstain")
   .addOptionalParam("reason", "Public for ever", "")
   .setAction(async (args: VoteArgs, hre): Promise<bigint> => {
     const support = SUPPORTS.findIndex((name) => name === args.choice);
     if (support < 0) throw new TaskError(`--choice ${args.choice}: give for, against or abstain`);
     const session = await openSession(hre, args);
-    const governed = await openGovernors(session);
+    const governed = await openGovernor(session);
     const proposal = await findProposal(session, governed, args.proposal);
     const [{ governor, id }, state] = [proposal, await stateOf(session, proposal)];
     if (state !== "active") throw new TaskError(`this proposal is ${state}: govern:show tells when its vote is`);

@@ -5,7 +5,6 @@ import { enteredExecution } from "../../deploy/roles/decisions";
 import type { DeploymentRecord } from "../../deploy/record/record";
 import { holdingRecord } from "../../deploy/record/recordLock";
 import { ADMIN_ROLE, roleName } from "../../deploy/roles/roles";
-import { GOVERNORS, GOVERNOR_KINDS } from "../../protocol/governance/proposal";
 import { timeInWords } from "../explain";
 import { requireFuture } from "../transactions/future";
 import { TaskError } from "../taskError";
@@ -84,19 +83,18 @@ export function actForRole(context: RoleContext, what: string, call: Call): Prom
   });
 }
 
-/** Refuses a call whose role a governor holds, and names the command that proposes it. */
+/** Refuses a call whose role the governor holds, and names the command that proposes it. */
 async function refuseForGovernor(
   { session, record }: RoleContext,
   { what, call, role, holder }: Wanted,
 ): Promise<void> {
-  const kind = GOVERNOR_KINDS.find((each) => record.contracts[GOVERNORS[each]]?.address === holder.account);
-  if (kind === undefined) return;
+  if (record.contracts.StakeGovernor?.address !== holder.account) return;
   const known = (await restrictedFunctions(record, session.artifacts)).find(
     ({ address, fragment }) => address === call.to && call.data.startsWith(fragment.selector),
   );
   const calls = known === undefined ? "…" : `${known.contract}.${known.fragment.name}(${argsOf(known, call)})`;
   throw new TaskError(
-    `${what}: the ${kind} governor holds ${roleName(role)}, so this needs a vote: npx hardhat govern:propose ` +
+    `${what}: the governor holds ${roleName(role)}, so this needs a vote: npx hardhat govern:propose ` +
       `--network ${session.network} --calls '${calls}' --description '…'`,
   );
 }

@@ -161,11 +161,11 @@ describe("deployment parameters of a live network", () => {
     expect(inCos({ NAME_PRICES: "9:8:7" })).to.deep.equal([9n, 8n, 7n]);
   });
 
-  it("give the governors their rules, or those of the environment", () => {
-    const { ordinary, constitutional } = parameters({ ORDINARY_GOVERNOR: "1:2:3:4:5" }).governance!;
+  it("give the governor its default rules, or those of the environment", () => {
+    const rules = parameters({ GOVERNOR_RULES: "1:2:3:4:5" }).governance!;
     const days = { waitSeconds: 3n * 86_400n, voteSeconds: 4n * 86_400n, delaySeconds: 5n * 86_400n };
-    expect(ordinary).to.include({ threshold: 10n ** 18n, quorum: 2n * 10n ** 18n, ...days, guarded: true });
-    expect(constitutional).to.include({ quorum: 5n * 10n ** 25n, odds: 2n, guarded: false });
+    expect(rules).to.include({ threshold: 10n ** 18n, quorum: 2n * 10n ** 18n, ...days });
+    expect(parameters({}).governance).to.include({ quorum: 10n ** 25n });
   });
 
   it("put 100 BNB behind whoever posts batches, which are final after a week, or what the environment says", () => {
@@ -288,11 +288,11 @@ describe("deployment parameters of a live network", () => {
     ["shares of games that are not whole", "GAME_SHARES", { GAME_SHARES: "7000:2000:999" }],
     ["a market's fee that is no number", "MARKET_FEE_BPS", { MARKET_FEE_BPS: "2.5" }],
     ["names for nothing", "NAME_PRICES", { NAME_PRICES: "9:8:0" }],
-    ["a governor without a delay", "ORDINARY_GOVERNOR", { ORDINARY_GOVERNOR: "1:2:3:4:0" }],
+    ["a governor without a delay", "GOVERNOR_RULES", { GOVERNOR_RULES: "1:2:3:4:0" }],
     [
       "a quorum that nobody can hand over to",
-      "CONSTITUTIONAL_GOVERNOR",
-      { CONSTITUTIONAL_GOVERNOR: "1:300000001:3:4:5" },
+      "GOVERNOR_RULES",
+      { GOVERNOR_RULES: "1:300000001:3:4:5" },
     ],
     ["two prices of names", "NAME_PRICES", { NAME_PRICES: "9:8" }],
     ["a poll without time to register", "POLL_SECONDS", { POLL_SECONDS: "3599:3600" }],

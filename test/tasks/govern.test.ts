@@ -4,7 +4,7 @@ import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { Wallet, parseEther } from "ethers";
 import { ethers } from "hardhat";
-import { ADMIN_ROLE, GUARDIAN_ROLE, PARAMETERS_ROLE, ROLES, TREASURER_ROLE } from "../../deploy/roles/roles";
+import { PARAMETERS_ROLE, TREASURER_ROLE } from "../../deploy/roles/roles";
 import { callArguments } from "../../protocol/governance/proposal";
 import { callTo } from "../support/contracts/governance";
 import { parts } from "../support/scenes/deployment";
@@ -17,10 +17,10 @@ const [MULTISIG, GUARDIAN, VALIDATOR, HOLDER] = ["1", "2", "3", "7"];
 /** Longer than each of the local waits and delays, and than a local vote. */
 const [DELAY, VOTE] = [60, 300];
 
-/** The holder has bonded 20,000 COS and the validator 30,000: three ordinary quorums, and one constitutional. */
+/** The holder has bonded 20,000 COS and the validator 30,000, which is five times the quorum. */
 async function bonded(): Promise<TasksFixture> {
   const fixture = await running();
-  const [{ token, delegation, governors }, { operators, user }] = [fixture.deployment, await parts()];
+  const [{ token, delegation, governor }, { operators, user }] = [fixture.deployment, await parts()];
   const vault = token!.cos.connect(await signerAs(token!.ecosystemVault));
   for (const [signer, amount] of [
     [operators[0]!, parseEther("30000")],
@@ -30,7 +30,7 @@ async function bonded(): Promise<TasksFixture> {
     await token!.cos.connect(signer).approve(delegation!, parseEther("200000"));
     await delegation!.connect(signer).delegate(operators[0]!, amount);
   }
-  await vault.transfer(governors!.ordinary, parseEther("500"));
+  await vault.transfer(governor!, parseEther("500"));
   return fixture;
 }
 
@@ -55,7 +55,7 @@ describe("The tasks of governance", () => {
   }
 
   it("hand the parameters over, and change the market's fee by a vote that verify:state follows", async () => {
-    expect(await refusal(propose("Marketplace.setFee(300)"))).to.contain("no governor holds");
+    expect(await refusal(propose("Marketplace.setFee(300)"))).to.contain("does not have the role");
     await handedOver("parameters");
     const call = { contract: "Marketplace", function: "setFee", args: "300" };
     expect(await refusal(ask("role:call", MULTISIG, call))).to.contain("--calls 'Marketplace.setFee(300)'");
@@ -75,10 +75,10 @@ describe("The tasks of governance", () => {
   });
 
   it("execute no part of a hand-over while another part is not scheduled", async () => {
-    const { accessManager, governors } = fixture.deployment;
+    const { accessManager, governor } = fixture.deployment;
     const { multisig } = await parts();
     await handOver("parameters");
-    const { data } = callTo(accessManager, "grantRole", PARAMETERS_ROLE, governors!.ordinary.target, DELAY);
+    const { data } = callTo(accessManager, "grantRole", PARAMETERS_ROLE, governor!.target, DELAY);
     await accessManager.connect(multisig).cancel(multisig, accessManager, data);
     await time.increase(DELAY);
     expect(await handOver("parameters")).to.deep.equal(["scheduled"]);
@@ -124,67 +124,52 @@ describe("The tasks of governance", () => {
   });
 
   it("warn of a call that nobody can decode, and let the guardian cancel it although its description is no text", async () => {
-    const [{ ordinary }, { operators }] = [fixture.deployment.governors!, await parts()];
+    const [governor, { operators }] = [fixture.deployment.governor!, await parts()];
     const calls = callArguments([{ to: Wallet.createRandom().address, value: "0", data: "0x12345678" }]);
-    const data = ordinary.interface.encodeFunctionData("propose", [...calls, "~~~"]).replace("7e7e7e", "ff1bfe");
-    await operators[0]!.sendTransaction({ to: ordinary, data });
-    const { lines } = await recordingSay(() => ask<object>("govern:show", HOLDER, { proposal: "o", quiet: false }));
+    const data = governor.interface.encodeFunctionData("propose", [...calls, "~~~"]).replace("7e7e7e", "ff1bfe");
+    await operators[0]!.sendTransaction({ to: governor, data });
+    const proposal = `${await governor.hashProposal(...calls, ethers.keccak256("0xff1bfe"))}`;
+    const { lines } = await recordingSay(() => ask<object>("govern:show", HOLDER, { proposal, quiet: false }));
     expect(lines.join()).to.contain("cannot be decoded").and.not.contain("\u001b");
-    expect(await ask("govern:cancel", GUARDIAN, { proposal: "o" })).to.equal("cancelled");
+    expect(await ask("govern:cancel", GUARDIAN, { proposal })).to.equal("cancelled");
   });
 
-  it("let the votes replace the multisig and the guardian after both hand-overs, which the guardian cannot stop", async () => {
-    const { accessManager: manager, governors, delegation, token } = fixture.deployment;
-    const { multisig, guardian, operators, user } = await parts();
+  it("hand nothing over until three times the quorum is staked or delegated", async () => {
+    const { operators, user } = await parts();
+    const delegation = fixture.deployment.delegation!.connect(user);
+    await delegation.undelegate(operators[0]!, parseEther("20000"));
+    await delegation.connect(operators[0]).undelegate(operators[0]!, parseEther("1"));
+    expect(await refusal(handOver("parameters"))).to.contain("needs 30000.0");
+  });
+
+  it("change a future issuance phase within the budget, unless the guardian vetoes it", async () => {
+    const schedule = fixture.deployment.token!.releaseSchedule;
+    const { total } = await schedule.phaseOf(6);
     await handedOver("parameters");
-    expect(await refusal(handOver("constitution"))).to.contain("needs 150000.0");
-    await delegation!.connect(user).delegate(operators[0]!, parseEther("100000"));
-    await handedOver("constitution");
-    expect(await handOver("constitution")).to.deep.equal([]);
+    expect(await refusal(propose(`ReleaseSchedule.setPhase(6,${await schedule.BUDGET()})`))).to.match(/budget/i);
 
-    const spending = await propose(`EcosystemVault.transfer(${token!.cos.target},${await user.getAddress()},1)`);
-    await queued(spending);
-    const transfer = {
-      contract: "EcosystemVault",
-      function: "transfer",
-      args: `${token!.cos.target},${await user.getAddress()},1`,
-    };
-    await ask("role:call", GUARDIAN, { ...transfer, cancel: true });
-    expect(await ask("govern:show", HOLDER, { proposal: spending })).to.deep.equal(["cancelled"]);
+    const vetoed = await propose("ReleaseSchedule.setPhase(6,1)");
+    await queued(vetoed);
+    await ask("role:call", GUARDIAN, { contract: "ReleaseSchedule", function: "setPhase", args: "6,1", cancel: true });
+    expect(await ask("govern:show", HOLDER, { proposal: vetoed })).to.deep.equal(["cancelled"]);
+    expect((await schedule.phaseOf(6)).total).to.equal(total);
 
-    const heirs = new Map([
-      [await multisig.getAddress(), Wallet.createRandom().address],
-      [await guardian.getAddress(), Wallet.createRandom().address],
-    ]);
-    const changes: (readonly [bigint, string, string, bigint])[] = [];
-    for (const { id } of ROLES) {
-      for (const [old, heir] of heirs) {
-        const [isMember, delay] = await manager.hasRole(id, old);
-        if (isMember) changes.push([id, old, heir, delay]);
-      }
-    }
-    expect(changes.map(([role]) => role))
-      .to.include(GUARDIAN_ROLE)
-      .and.not.include(ADMIN_ROLE)
-      .and.not.include(TREASURER_ROLE);
-    const calls = changes.map(
-      ([role, old, heir, delay]) =>
-        `AccessManager.grantRole(${role},${heir},${delay}); AccessManager.revokeRole(${role},${old})`,
-    );
-    const proposal = await propose(calls.join(";"));
+    const proposal = await propose("ReleaseSchedule.setPhase(6,2)");
     await queued(proposal);
-    expect(await refusal(ask("govern:cancel", GUARDIAN, { proposal }))).to.contain("unable to cancel");
-    const { data } = callTo(manager, "revokeRole", GUARDIAN_ROLE, await guardian.getAddress());
-    for (const signer of [guardian, multisig]) {
-      const cancelling = manager.connect(signer).cancel(governors!.constitutional, manager, data);
-      await expect(cancelling).to.be.revertedWithCustomError(manager, "AccessManagerUnauthorizedCancel");
-    }
     await ask("govern:execute", HOLDER, { proposal });
-    for (const [role, old, heir] of changes)
-      expect([(await manager.hasRole(role, old))[0], (await manager.hasRole(role, heir))[0]]).to.deep.equal([
-        false,
-        true,
-      ]);
+    expect((await schedule.phaseOf(6)).total).to.equal(2n);
     expect(await differences(fixture)).to.deep.equal([]);
+  });
+
+  it("leave the vaults and the roles out of the governor's reach after both hand-overs", async () => {
+    const [cos, account] = [fixture.deployment.token!.cos.target, Wallet.createRandom().address];
+    for (const role of ["parameters", "arbitration"]) await handedOver(role);
+    expect(await handOver("parameters")).to.deep.equal([]);
+    for (const call of [
+      `EcosystemVault.transfer(${cos},${account},1)`,
+      `ReleaseSchedule.setRecipient(${account})`,
+      `AccessManager.grantRole(${TREASURER_ROLE},${account},0)`,
+    ])
+      expect(await refusal(propose(call)), call).to.contain("does not have the role");
   });
 });

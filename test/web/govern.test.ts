@@ -5,7 +5,7 @@ import { Wallet, id, parseEther } from "ethers";
 import { ethers } from "hardhat";
 import { interfaceOf } from "../../deploy/contracts";
 import { HANDOVERS, handoverCalls } from "../../deploy/roles/handovers";
-import { ADMIN_ROLE, MANAGER_FUNCTIONS, PUBLIC_ROLE, ROLES } from "../../deploy/roles/roles";
+import { ROLES } from "../../deploy/roles/roles";
 import type { DueVotes, OpenProposals, Simulation } from "../../protocol/api/governanceApi";
 import { callArguments, type ProposalCall } from "../../protocol/governance/proposal";
 import type { Closable } from "../../runtime/lifecycle";
@@ -16,7 +16,7 @@ import { ProposalKeeper } from "../../services/keeper/proposals";
 import { openKeeper } from "../../services/keeper/startKeeper";
 import { Site } from "../../web/src/chain/site";
 import { ACTIONS, actionNamed, callOf, callText } from "../../web/src/govern/actions";
-import { FIELDS, ROLE_NAMES, parseFields } from "../../web/src/govern/fields";
+import { FIELDS, parseFields } from "../../web/src/govern/fields";
 import { propose, readProposal, stepsOf, vote, weightOf } from "../../web/src/govern/governor";
 import { PARAMETERS } from "../../web/src/govern/parameters";
 import { startInProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
@@ -77,7 +77,7 @@ async function start() {
     { symbol: "COS", decimals: 18, contracts: [{ chainId: record.chainId, address: plain.cos.address }] },
   ];
   const site = new Site({ ...plain.server, fetcher }, plain.network, { ...plain, tokens });
-  const governor = home.governors!.ordinary.connect(validator);
+  const governor = home.governor!.connect(validator);
   return { home, site, holder: { ...holder, site }, reviews, validator, governor, index, endpoint, settle, lies };
 }
 
@@ -96,28 +96,20 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     (await scene.settle().then(() => scene.index.get<DueVotes>(`/voters/${account}`))).due;
 
   it("have words and fields for each function of the roles that votes can hold, and the value of each parameter", async () => {
-    const roles = ROLES.filter(({ id }) =>
-      Object.values(HANDOVERS).some(({ roles }) => roles.some((role) => role === id)),
+    const roles = ROLES.filter(({ id }) => Object.values(HANDOVERS).some((role) => role === id));
+    const wanted = roles.flatMap(({ functions }) =>
+      Object.entries(functions).flatMap(([contract, names]) => names.map((name) => `${contract}.${name}`)),
     );
-    const wanted = roles.flatMap(({ id, functions }) =>
-      Object.entries(id === ADMIN_ROLE ? { AccessManager: MANAGER_FUNCTIONS } : functions).flatMap(
-        ([contract, names]) => names.map((name) => `${contract}.${name}`),
-      ),
-    );
-    expect(ACTIONS.map(({ name }) => name)).to.have.members([...wanted, "OrdinaryGovernor.grant"]);
+    expect(ACTIONS.map(({ name }) => name)).to.have.members([...wanted, "StakeGovernor.grant"]);
     for (const { name, contract, fragment, sentence } of ACTIONS) {
       expect(interfaceOf((await testArtifacts(contract)).abi).getFunction(fragment.selector), name).not.to.equal(null);
       const names = fragment.inputs.map((input) => input.name);
       expect(FIELDS).to.include.all.keys(names);
-      // An amount is told with its token.
       expect(
-        names.filter((each) => !sentence.replace("{amount}", "{amount}{token}").includes(`{${each}}`)),
+        names.filter((each) => !sentence.includes(`{${each}}`)),
         name,
       ).to.deep.equal([]);
     }
-    expect(ROLE_NAMES).to.deep.equal(
-      Object.fromEntries([...ROLES.map(({ id, name }) => [id, name]), [PUBLIC_ROLE, "PUBLIC"]]),
-    );
     const values = await Promise.all(PARAMETERS.map((parameter) => parameter.read(scene.site)));
     expect(values.map(({ settings }) => settings[0]?.value).slice(0, 1)).to.deep.equal(["2.5 %"]);
     expect(values.at(-1)?.settings.map(({ fields }) => fields?.phase)).to.deep.equal([
@@ -134,7 +126,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
   it("tell a call from its bytes alone, and nothing of one that is not exactly a known one", async () => {
     const { site } = scene;
     const typed = { to: STRANGER.toLowerCase(), cos: "12.5", vesting: "30", purpose: "a game\u202e" };
-    const grant = call("OrdinaryGovernor.grant", ...(await parseFields(site, typed)));
+    const grant = call("StakeGovernor.grant", ...(await parseFields(site, typed)));
     expect(callText(site, grant)).to.equal(
       `Grant 12.5 COS from the budget to ${STRANGER}, vesting over 30 days, for: “a game ”`,
     );
@@ -153,22 +145,23 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
   it("simulate a call with the governor's rights", async () => {
     const errorOf = async ({ to, data }: ProposalCall) => {
       const { succeeds, error } = await scene.index.get<Simulation>(
-        `/governors/ordinary/simulation?to=${to}&data=${data}`,
+        `/governor/simulation?to=${to}&data=${data}`,
       );
       return succeeds || error;
     };
     expect(await errorOf(call("Marketplace.setFee", 300))).to.equal(true);
     expect(await errorOf(call("Marketplace.setFee", 1_001))).to.equal("FeeOutOfRange");
-    expect(await errorOf(call("ReleaseSchedule.setPhase", 6, 0))).to.equal("AccessManagedUnauthorized");
-    expect(await errorOf(call("OrdinaryGovernor.grant", STRANGER, 1, 1, ""))).to.equal(true);
-    expect(await errorOf(call("OrdinaryGovernor.grant", STRANGER, cos(2_000_000), 0, ""))).to.equal(
+    expect(await errorOf(call("ReleaseSchedule.setPhase", 6, 0))).to.equal(true);
+    expect(await errorOf(call("Files.rule", 1, true, 0))).to.equal("AccessManagedUnauthorized");
+    expect(await errorOf(call("StakeGovernor.grant", STRANGER, 1, 1, ""))).to.equal(true);
+    expect(await errorOf(call("StakeGovernor.grant", STRANGER, cos(2_000_000), 0, ""))).to.equal(
       "ERC20InsufficientBalance",
     );
   });
 
   it("let a delegator override its validator, and the keeper execute what has passed", async () => {
     const { site, holder, governor, validator, reviews, home } = scene;
-    const key = await propose(holder, "ordinary", [call("Marketplace.setFee", 300)], "Lower the fee to 1 %");
+    const key = await propose(holder, [call("Marketplace.setFee", 300)], "Lower the fee to 1 %");
     const read = () => readProposal(site, key);
     expect([await due(holder.address), (await stepsOf(site, await read(), holder.address)).length]).to.deep.equal([
       0, 1,
@@ -231,7 +224,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
 
   it("show no calls that an index has changed, and warn in the review", async () => {
     const { site, holder, lies, reviews } = scene;
-    const key = await propose(holder, "ordinary", [call("Marketplace.setFee", 0x3e8)], "why");
+    const key = await propose(holder, [call("Marketplace.setFee", 0x3e8)], "why");
     await time.increase(DELAY);
     lies.edit = (text) => text.replace("0003e8", "000001");
     const proposal = await readProposal(site, key);
@@ -243,7 +236,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
   it("keep a proposal with votes at the head of a flood, and can cancel one whose description is no text", async () => {
     const { site, holder, governor, validator, index } = scene;
     const calls = [call("Marketplace.setFee", 1)];
-    const key = await propose(holder, "ordinary", calls, "why");
+    const key = await propose(holder, calls, "why");
     for (let count = 0; count < 21; count++) {
       const data = governor.interface.encodeFunctionData("propose", [...callArguments(calls), `~~~${count}`]);
       await validator.sendTransaction({ to: governor, data: data.replace("7e7e7e", "ff00fe") });
@@ -253,7 +246,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     const now = await time.latest();
     const { rows, more } = await index.until<OpenProposals>("/open-proposals", (open) => open.now >= now);
     expect([rows[0]?.id, more]).to.deep.equal([key.id, 2]);
-    const odd = await readProposal(site, { governor: "ordinary", id: `${rows[1]?.id}` });
+    const odd = await readProposal(site, { id: `${rows[1]?.id}` });
     const [cancel] = await stepsOf(site, odd, scene.home.parameters.guardian);
     await (await parts()).guardian.sendTransaction({ to: governor, data: `${cancel?.call.data}` });
     expect([odd.content?.description, (await readProposal(site, odd)).state]).to.deep.equal(["", "cancelled"]);
@@ -261,7 +254,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     for (const { id } of (await index.get<OpenProposals>("/proposals?limit=30")).rows)
       if (id !== odd.id && id !== key.id) await governor.castVote(id, 1);
     await time.increase(2 * VOTE);
-    await propose(holder, "ordinary", calls, "after the flood");
+    await propose(holder, calls, "after the flood");
     await time.increase(DELAY);
     expect(await due(holder.address), "ended votes hide no running one").to.equal(1);
   });

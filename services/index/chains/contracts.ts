@@ -97,8 +97,7 @@ export const CONTRACTS: Readonly<Record<string, { readonly abi: AnyAbi; readonly
   Mutual: { abi: MUTUAL, handlers: COVER_HANDLERS },
   Names: { abi: NAMES, handlers: NAME_HANDLERS },
   Polls: { abi: POLLS, handlers: POLL_HANDLERS },
-  OrdinaryGovernor: { abi: STAKE_GOVERNOR, handlers: governorHandlers("ordinary") },
-  ConstitutionalGovernor: { abi: STAKE_GOVERNOR, handlers: governorHandlers("constitutional") },
+  StakeGovernor: { abi: STAKE_GOVERNOR, handlers: governorHandlers() },
   World: { abi: WORLD, handlers: WORLD_HANDLERS },
   Files: { abi: FILES, handlers: FILES_HANDLERS },
 };
@@ -118,8 +117,7 @@ const NAMING: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   BridgedItems: { id: "item", ids: "item", itemId: "item" } satisfies Naming<BridgedItemsAbi>,
   Marketplace: { id: "item" } satisfies Naming<MarketplaceAbi>,
   Mutual: { clubId: "club" } satisfies Naming<MutualAbi>,
-  OrdinaryGovernor: { proposalId: "ordinary" } satisfies Naming<StakeGovernorAbi>,
-  ConstitutionalGovernor: { proposalId: "constitutional" } satisfies Naming<StakeGovernorAbi>,
+  StakeGovernor: { proposalId: "proposal" } satisfies Naming<StakeGovernorAbi>,
   Rollup: { batchHash: "batch" } satisfies Naming<RollupAbi>,
   RollupVault: {
     id: "item",

@@ -4,7 +4,6 @@ import {
   SUPPORTS,
   descriptionText,
   contentOf,
-  type GovernorKind,
 } from "../../../protocol/governance/proposal";
 import { plus } from "../facts";
 import type { Handlers, Occurrence } from "./handler";
@@ -20,9 +19,9 @@ export function countVotes({ changes, time }: Occurrence, account: string, by: b
   });
 }
 
-/** Handlers of a `StakeGovernor`. A proposal's `lapse` is the time from which nothing can come of it. */
-export function governorHandlers(governor: GovernorKind): Handlers<StakeGovernorAbi> {
-  const idOf = ({ text }: Occurrence<"proposalId">): string => `${governor}-${text("proposalId")}`;
+/** Handlers of `StakeGovernor`. A proposal's `lapse` is the time from which nothing can come of it. */
+export function governorHandlers(): Handlers<StakeGovernorAbi> {
+  const idOf = ({ text }: Occurrence<"proposalId">): string => text("proposalId");
   const set = (event: Occurrence<"proposalId">, columns: string, ...values: number[]): void =>
     event.changes.run(`update index_proposals set ${columns} where id = ?`, ...values, idOf(event));
   const move = (event: Occurrence<"proposalId">, column: string, time: number): void =>
@@ -39,7 +38,7 @@ export function governorHandlers(governor: GovernorKind): Handlers<StakeGovernor
       const { changes, key, time: created, text, number } = event;
       const [line = ""] = descriptionText(text("description")).split("\n");
       const [title, snapshot, deadline] = [line.slice(0, TITLE_CHARACTERS), number("voteStart"), number("voteEnd")];
-      const body = { governor, id: text("proposalId"), proposer: text("proposer"), title, created, snapshot };
+      const body = { id: text("proposalId"), proposer: text("proposer"), title, created, snapshot };
       changes.run(
         "insert into index_proposals values (?, ?, 0, ?, 0, ?, ?, ?)",
         ...[

@@ -6,14 +6,14 @@ import { ethers } from "hardhat";
 import { GOVERNANCE } from "../../../deploy/parameters/governance";
 import { PROPOSAL_STATES, voteParams, type ProposalCall } from "../../../protocol/governance/proposal";
 import { DAY, at, now, type Account } from "../../support/contracts/delegation";
-import { callTo, deployGovernors, millions, propose } from "../../support/contracts/governance";
+import { callTo, deployGovernor, millions, propose } from "../../support/contracts/governance";
 
 const [AGAINST, FOR, ABSTAIN] = [0, 1, 2];
 const WEEK = 7n * DAY;
 
 /** Pool A has 5 M of its own, 3 M of Dan's and 2 M of Eve's; pool B 5 M of its own and 1 M of Dan's. Pia pledges 4 M. */
 async function locked() {
-  const fixture = await deployGovernors();
+  const fixture = await deployGovernor();
   const { delegation, pledges, validators, delegators } = fixture;
   const [[a, b], [dan, eve, pia, zoe]] = [
     validators as [Account, Account],
@@ -36,14 +36,14 @@ describe("StakeGovernor", () => {
   beforeEach(async () => void (f = await loadFixture(locked)));
 
   const setting = (treasury = 1): ProposalCall => callTo(f.delegation, "setTreasury", toBeHex(treasury, 20));
-  const stateOf = async ({ id }: { id: string }, governor = f.ordinary) =>
-    PROPOSAL_STATES[Number(await governor.state(id))];
+  const stateOf = async ({ id }: { id: string }) =>
+    PROPOSAL_STATES[Number(await f.governor.state(id))];
   const tallyOf = async ({ id }: { id: string }) =>
-    (await f.ordinary.proposalVotes(id)).map((votes) =>
+    (await f.governor.proposalVotes(id)).map((votes) =>
       votes % millions(1) === 0n ? Number(votes / millions(1)) : votes,
     );
-  async function opened(calls = [setting()], text?: string, governor = f.ordinary) {
-    const proposal = await propose(governor, f.a.signer, calls, text);
+  async function opened(calls = [setting()], text?: string) {
+    const proposal = await propose(f.governor, f.a.signer, calls, text);
     await proposal.open();
     return proposal;
   }
@@ -55,64 +55,63 @@ describe("StakeGovernor", () => {
   }
   async function queued(calls?: ProposalCall[], text?: string) {
     const proposal = await passed(calls, text);
-    await f.ordinary.queue(...proposal.args);
-    return { ...proposal, eta: await f.ordinary.proposalEta(proposal.id) };
+    await f.governor.queue(...proposal.args);
+    return { ...proposal, eta: await f.governor.proposalEta(proposal.id) };
   }
   async function executing(calls: ProposalCall[]) {
     const { args, eta } = await queued(calls);
     await at(eta);
-    return f.ordinary.execute(...args);
+    return f.governor.execute(...args);
   }
 
   describe("rules", () => {
     it("are those of its deployment, by OpenZeppelin's names", async () => {
-      const { ordinary: governor } = f;
-      expect(((await governor.rules()) as unknown as Result).toObject()).to.deep.equal(GOVERNANCE.ordinary);
+      const { governor } = f;
+      expect(((await governor.rules()) as unknown as Result).toObject()).to.deep.equal(GOVERNANCE);
       const views = [governor.proposalThreshold(), governor.quorum(0), governor.votingDelay(), governor.votingPeriod()];
       expect(await Promise.all(views)).to.deep.equal([millions(1), millions(10), DAY, 5n * DAY]);
       expect([await governor.clock(), await governor.CLOCK_MODE()]).to.deep.equal([await now(), "mode=timestamp"]);
       expect(await governor.COUNTING_MODE()).to.equal("support=bravo&quorum=for,abstain&params=validators");
     });
 
-    it("need a vote, a delay and odds", async () => {
-      for (const rule of ["voteSeconds", "delaySeconds", "odds"]) {
+    it("need a voting period and an execution delay", async () => {
+      for (const rule of ["voteSeconds", "delaySeconds"]) {
         const deploying = ethers.deployContract("StakeGovernor", [
-          "",
           ...f.parts,
-          { ...GOVERNANCE.ordinary, [rule]: 0 },
+          { ...GOVERNANCE, [rule]: 0 },
         ]);
-        await expect(deploying, rule).to.be.revertedWithCustomError(f.ordinary, "InvalidRules");
+        await expect(deploying, rule).to.be.revertedWithCustomError(f.governor, "InvalidRules");
       }
     });
 
     it("cannot be changed by a vote", async () => {
-      const call = callTo(f.ordinary, "setBaseDelaySeconds", 1);
-      await expect(executing([call])).to.be.revertedWithCustomError(f.ordinary, "RulesFixed");
+      const call = callTo(f.governor, "setBaseDelaySeconds", 1);
+      await expect(executing([call])).to.be.revertedWithCustomError(f.governor, "RulesFixed");
     });
 
     it("keep a proposal so small that any transaction can cancel it", async () => {
       const proposing = (calls: number, text: number) =>
         propose(
-          f.ordinary,
+          f.governor,
           f.a.signer,
           Array(calls).fill({ ...setting(), data: `0x${"00".repeat(500)}` }),
           "x".repeat(text),
         );
       await proposing(32, 384);
       await expect(proposing(32, 385))
-        .to.be.revertedWithCustomError(f.ordinary, "ProposalTooLarge")
+        .to.be.revertedWithCustomError(f.governor, "ProposalTooLarge")
         .withArgs(32, 16_385);
       const empty = Array(33).fill({ ...setting(), data: "0x" });
-      await expect(propose(f.ordinary, f.a.signer, empty, "")).to.be.revertedWithCustomError(
-        f.ordinary,
+      await expect(propose(f.governor, f.a.signer, empty, "")).to.be.revertedWithCustomError(
+        f.governor,
         "ProposalTooLarge",
       );
     });
 
     it("let nobody propose below the threshold", async () => {
       await f.pledges.connect(f.zoe.signer).pledge(0, millions(1) - 1n, 0);
-      await expect(propose(f.ordinary, f.zoe.signer, [setting()]))
-        .to.be.revertedWithCustomError(f.ordinary, "GovernorInsufficientProposerVotes")
+      await expect(propose(f.governor, f.zoe.signer, [setting()]))
+        .to.be.revertedWithCustomError(f.governor, "GovernorInsufficientProposerVotes")
         .withArgs(f.zoe.address, millions(1) - 1n, millions(1));
     });
   });
@@ -123,11 +122,11 @@ describe("StakeGovernor", () => {
       await f.delegation.connect(f.a.signer).delegate(f.b.address, millions(1));
       const [moment, both] = [await now(), voteParams([f.a.address, f.b.address, toBeHex(1, 20)])];
       await time.increase(1);
-      expect(await f.ordinary.getVotesWithParams(f.a.address, moment, voteParams([f.b.address]))).to.equal(
+      expect(await f.governor.getVotesWithParams(f.a.address, moment, voteParams([f.b.address]))).to.equal(
         millions(15),
       );
-      expect(await f.ordinary.getVotesWithParams(f.dan.address, moment, both)).to.equal(millions(4));
-      expect(await f.ordinary.getVotesWithParams(f.pia.address, moment, "0x")).to.equal(0);
+      expect(await f.governor.getVotesWithParams(f.dan.address, moment, both)).to.equal(millions(4));
+      expect(await f.governor.getVotesWithParams(f.pia.address, moment, "0x")).to.equal(0);
     });
 
     it("is none for COS that is held in a wallet, or locked after the snapshot", async () => {
@@ -135,7 +134,7 @@ describe("StakeGovernor", () => {
       await f.pledges.connect(f.zoe.signer).pledge(0, millions(5), 0);
       await f.delegation.connect(f.zoe.signer).delegate(f.a.address, millions(5));
       await expect(proposal.vote(f.zoe, FOR, f.a))
-        .to.be.revertedWithCustomError(f.ordinary, "NoVotes")
+        .to.be.revertedWithCustomError(f.governor, "NoVotes")
         .withArgs(f.zoe.address);
     });
 
@@ -144,7 +143,7 @@ describe("StakeGovernor", () => {
       await f.delegation.connect(f.eve.signer).undelegate(f.a.address, millions(2));
       const proposal = await opened();
       for (const voter of [f.pia, f.eve])
-        await expect(proposal.vote(voter, FOR, f.a)).to.be.revertedWithCustomError(f.ordinary, "NoVotes");
+        await expect(proposal.vote(voter, FOR, f.a)).to.be.revertedWithCustomError(f.governor, "NoVotes");
       await proposal.vote(f.a, FOR);
       expect(await tallyOf(proposal)).to.deep.equal([0, 8, 0]);
     });
@@ -154,16 +153,16 @@ describe("StakeGovernor", () => {
     it("takes a delegator's bonds out of its validators' votes, whoever was first", async () => {
       const proposal = await opened();
       await expect(proposal.vote(f.eve, ABSTAIN, f.a))
-        .to.emit(f.ordinary, "VoteCastWithParams")
+        .to.emit(f.governor, "VoteCastWithParams")
         .withArgs(f.eve.address, proposal.id, ABSTAIN, millions(2), "", anyValue);
       await expect(proposal.vote(f.a, FOR))
-        .to.emit(f.ordinary, "VoteCast")
+        .to.emit(f.governor, "VoteCast")
         .withArgs(f.a.address, proposal.id, FOR, millions(8), "");
       await proposal.vote(f.dan, AGAINST, f.a, f.b);
       expect(await tallyOf(proposal)).to.deep.equal([4, 5, 2]);
       await proposal.vote(f.b, FOR);
       expect(await tallyOf(proposal)).to.deep.equal([4, 10, 2]);
-      expect([...(await f.ordinary.ballotOf(proposal.id, f.a.address))]).to.deep.equal([true, 1n, millions(5)]);
+      expect([...(await f.governor.ballotOf(proposal.id, f.a.address))]).to.deep.equal([true, 1n, millions(5)]);
     });
 
     it("takes a bond out of any choice", async () => {
@@ -176,12 +175,12 @@ describe("StakeGovernor", () => {
 
     it("is cast once, with one of three choices", async () => {
       const proposal = await opened();
-      await expect(proposal.vote(f.dan, 3, f.a)).to.be.revertedWithCustomError(f.ordinary, "GovernorInvalidVoteType");
-      expect(await f.ordinary.hasVoted(proposal.id, f.dan.address)).to.equal(false);
+      await expect(proposal.vote(f.dan, 3, f.a)).to.be.revertedWithCustomError(f.governor, "GovernorInvalidVoteType");
+      expect(await f.governor.hasVoted(proposal.id, f.dan.address)).to.equal(false);
       await proposal.vote(f.dan, AGAINST, f.a);
-      expect(await f.ordinary.hasVoted(proposal.id, f.dan.address)).to.equal(true);
+      expect(await f.governor.hasVoted(proposal.id, f.dan.address)).to.equal(true);
       await expect(proposal.vote(f.dan, AGAINST, f.b))
-        .to.be.revertedWithCustomError(f.ordinary, "GovernorAlreadyCastVote")
+        .to.be.revertedWithCustomError(f.governor, "GovernorAlreadyCastVote")
         .withArgs(f.dan.address);
     });
 
@@ -196,8 +195,8 @@ describe("StakeGovernor", () => {
       ] as const;
       for (const [{ signer }, list] of lists) {
         const params = AbiCoder.defaultAbiCoder().encode(["address[]"], [list]);
-        await expect(f.ordinary.connect(signer).castVoteWithReasonAndParams(id, FOR, "", params))
-          .to.be.revertedWithCustomError(f.ordinary, "InvalidValidator")
+        await expect(f.governor.connect(signer).castVoteWithReasonAndParams(id, FOR, "", params))
+          .to.be.revertedWithCustomError(f.governor, "InvalidValidator")
           .withArgs(list.at(-1));
       }
     });
@@ -205,34 +204,27 @@ describe("StakeGovernor", () => {
 
   describe("the outcome", () => {
     /** Lets a pledge of each amount vote against, for and abstain. */
-    async function outcomeOf(governor: typeof f.ordinary, ...amounts: bigint[]) {
+    async function outcomeOf(...amounts: bigint[]) {
       const voters = (await ethers.getSigners()).slice(16);
       for (const [index, amount] of amounts.entries()) {
         await f.token.connect(f.vault.signer).transfer(voters[index]!, amount);
         await f.token.connect(voters[index]).approve(f.pledges, amount);
         await f.pledges.connect(voters[index]).pledge(0, amount, 0);
       }
-      const proposal = await opened(undefined, undefined, governor);
+      const proposal = await opened();
       for (const support of amounts.keys()) await proposal.vote({ signer: voters[support]! }, support);
       await proposal.close();
-      return stateOf(proposal, governor);
+      return stateOf(proposal);
     }
     const CASES = [
-      ["passes with the quorum of votes for and abstentions", "ordinary", [1, 2, 8], 0n, "succeeded"],
-      ["fails one wei below the quorum, whatever votes against", "ordinary", [1, 2, 8], -1n, "defeated"],
-      ["fails in a tie", "ordinary", [10, 10, 1], 0n, "defeated"],
-      [
-        "fails with twice the votes against in the constitutional governor",
-        "constitutional",
-        [30, 60, 1],
-        0n,
-        "defeated",
-      ],
-      ["passes there with one wei more", "constitutional", [30, 60, 1], 1n, "succeeded"],
+      ["passes with the quorum of votes for and abstentions", [1, 2, 8], 0n, "succeeded"],
+      ["fails one wei below the quorum, whatever votes against", [1, 2, 8], -1n, "defeated"],
+      ["fails in a tie", [10, 10, 1], 0n, "defeated"],
+      ["passes with one wei more than a tie", [10, 10, 1], 1n, "succeeded"],
     ] as const;
-    for (const [title, kind, [against, inFavour, abstain], more, state] of CASES) {
+    for (const [title, [against, inFavour, abstain], more, state] of CASES) {
       it(title, async () => {
-        expect(await outcomeOf(f[kind], millions(against), millions(inFavour) + more, millions(abstain))).to.equal(
+        expect(await outcomeOf(millions(against), millions(inFavour) + more, millions(abstain))).to.equal(
           state,
         );
       });
@@ -242,7 +234,7 @@ describe("StakeGovernor", () => {
   describe("an extension", () => {
     it("leaves a day after each change of the outcome, and three in all", async () => {
       const proposal = await opened();
-      const end = await f.ordinary.proposalDeadline(proposal.id);
+      const end = await f.governor.proposalDeadline(proposal.id);
       const turns = [
         [f.a, FOR],
         [f.eve, AGAINST, f.a],
@@ -251,28 +243,28 @@ describe("StakeGovernor", () => {
       for (const [day, [voter, support, ...validators]] of turns.entries()) {
         await at(end + BigInt(day) * DAY);
         await expect(proposal.vote(voter, support, ...validators))
-          .to.emit(f.ordinary, "ProposalExtended")
+          .to.emit(f.governor, "ProposalExtended")
           .withArgs(proposal.id, end + BigInt(day + 1) * DAY);
       }
       await at(end + 3n * DAY);
-      await expect(proposal.vote(f.dan, AGAINST, f.a, f.b)).not.to.emit(f.ordinary, "ProposalExtended");
+      await expect(proposal.vote(f.dan, AGAINST, f.a, f.b)).not.to.emit(f.governor, "ProposalExtended");
       await time.increase(1);
       expect(await stateOf(proposal)).to.equal("defeated");
     });
 
     it("does not follow an early change, or a late vote that changes nothing", async () => {
       const proposal = await opened();
-      const end = await f.ordinary.proposalDeadline(proposal.id);
+      const end = await f.governor.proposalDeadline(proposal.id);
       await at(end - DAY);
-      await expect(proposal.vote(f.a, FOR)).not.to.emit(f.ordinary, "ProposalExtended");
+      await expect(proposal.vote(f.a, FOR)).not.to.emit(f.governor, "ProposalExtended");
       await at(end);
       await proposal.vote(f.b, AGAINST);
-      expect(await f.ordinary.proposalDeadline(proposal.id)).to.equal(end);
+      expect(await f.governor.proposalDeadline(proposal.id)).to.equal(end);
     });
 
     it("follows a late loss of the majority", async () => {
       const proposal = await opened();
-      const end = await f.ordinary.proposalDeadline(proposal.id);
+      const end = await f.governor.proposalDeadline(proposal.id);
       for (const [voter, support] of [
         [f.a, FOR],
         [f.b, AGAINST],
@@ -280,7 +272,7 @@ describe("StakeGovernor", () => {
         await proposal.vote(voter, support);
       await at(end - 5n);
       await proposal.vote(f.pia, AGAINST);
-      expect(await f.ordinary.proposalDeadline(proposal.id)).to.equal(end - 5n + DAY);
+      expect(await f.governor.proposalDeadline(proposal.id)).to.equal(end - 5n + DAY);
     });
   });
 
@@ -289,11 +281,11 @@ describe("StakeGovernor", () => {
       const proposal = await queued();
       expect(proposal.eta).to.equal((await now()) + 2n * DAY);
       await at(proposal.eta - 1n);
-      await expect(f.ordinary.execute(...proposal.args)).to.be.revertedWithCustomError(
-        f.ordinary,
+      await expect(f.governor.execute(...proposal.args)).to.be.revertedWithCustomError(
+        f.governor,
         "GovernorUnmetDelay",
       );
-      await expect(f.ordinary.execute(...proposal.args))
+      await expect(f.governor.execute(...proposal.args))
         .to.emit(f.delegation, "TreasurySet")
         .withArgs(toBeHex(1, 20));
       await time.increase(WEEK);
@@ -302,7 +294,7 @@ describe("StakeGovernor", () => {
 
     it("expires a week after its vote, or after its delay", async () => {
       const first = await passed();
-      await time.increaseTo((await f.ordinary.proposalDeadline(first.id)) + WEEK - 1n);
+      await time.increaseTo((await f.governor.proposalDeadline(first.id)) + WEEK - 1n);
       expect(await stateOf(first)).to.equal("succeeded");
       await time.increase(1);
       expect(await stateOf(first)).to.equal("expired");
@@ -315,55 +307,55 @@ describe("StakeGovernor", () => {
 
     it("is cancelled with any of its calls in the access manager, also if another one schedules that again", async () => {
       const calls = [callTo(f.token, "approve", f.zoe.address, 1), setting(2), setting()];
-      const [first, second] = [await propose(f.ordinary, f.a.signer, calls), await opened()];
+      const [first, second] = [await propose(f.governor, f.a.signer, calls), await opened()];
       for (const { vote } of [first, second]) await vote(f.a, FOR);
       await second.close();
-      await f.ordinary.queue(...first.args);
-      await f.manager.connect(f.guardian.signer).cancel(f.ordinary, f.delegation, setting().data);
+      await f.governor.queue(...first.args);
+      await f.manager.connect(f.guardian.signer).cancel(f.governor, f.delegation, setting().data);
       expect(await stateOf(first)).to.equal("cancelled");
-      await f.ordinary.queue(...second.args);
+      await f.governor.queue(...second.args);
       expect([await stateOf(first), await stateOf(second)]).to.deep.equal(["cancelled", "queued"]);
-      await f.manager.connect(f.guardian.signer).cancel(f.ordinary, f.delegation, setting().data);
+      await f.manager.connect(f.guardian.signer).cancel(f.governor, f.delegation, setting().data);
       expect(await stateOf(second)).to.equal("cancelled");
     });
   });
 
   describe("cancel", () => {
-    it("is the guardian's in the ordinary governor", async () => {
+    it("is allowed for the guardian until the execution", async () => {
       const proposal = await queued();
-      await expect(f.ordinary.connect(f.a.signer).cancel(...proposal.args))
-        .to.be.revertedWithCustomError(f.ordinary, "GovernorUnableToCancel")
+      await expect(f.governor.connect(f.a.signer).cancel(...proposal.args))
+        .to.be.revertedWithCustomError(f.governor, "GovernorUnableToCancel")
         .withArgs(proposal.id, f.a.address);
-      await expect(f.ordinary.connect(f.guardian.signer).cancel(...proposal.args)).to.emit(
+      await expect(f.governor.connect(f.guardian.signer).cancel(...proposal.args)).to.emit(
         f.manager,
         "OperationCanceled",
       );
       expect(await stateOf(proposal)).to.equal("cancelled");
     });
 
-    it("is only the proposer's in the constitutional one, before the vote", async () => {
-      const { constitutional: governor } = f;
+    it("is allowed for the proposer before the vote, and for nobody else", async () => {
+      const { governor } = f;
       const { args } = await propose(governor, f.a.signer, [setting()]);
-      const byGuardian = governor.connect(f.guardian.signer).cancel(...args);
-      await expect(byGuardian).to.be.revertedWithCustomError(governor, "GovernorUnableToCancel");
+      const byOther = governor.connect(f.b.signer).cancel(...args);
+      await expect(byOther).to.be.revertedWithCustomError(governor, "GovernorUnableToCancel");
       await expect(governor.connect(f.a.signer).cancel(...args)).to.emit(governor, "ProposalCanceled");
     });
   });
 
   describe("grant", () => {
     const granting = (seconds: bigint) =>
-      executing([callTo(f.ordinary, "grant", f.zoe.address, 1_000, seconds, "a game")]);
-    beforeEach(() => f.token.connect(f.vault.signer).transfer(f.ordinary, 1_000));
+      executing([callTo(f.governor, "grant", f.zoe.address, 1_000, seconds, "a game")]);
+    beforeEach(() => f.token.connect(f.vault.signer).transfer(f.governor, 1_000));
 
     it("pays from the governor's balance", async () => {
       const sent = await granting(0n);
-      await expect(sent).to.emit(f.ordinary, "GrantPaid").withArgs(f.zoe.address, f.zoe.address, 1_000, 0, "a game");
-      await expect(sent).to.changeTokenBalances(f.token, [f.ordinary, f.zoe.address], [-1_000, 1_000]);
+      await expect(sent).to.emit(f.governor, "GrantPaid").withArgs(f.zoe.address, f.zoe.address, 1_000, 0, "a game");
+      await expect(sent).to.changeTokenBalances(f.token, [f.governor, f.zoe.address], [-1_000, 1_000]);
     });
 
     it("pays into a wallet that vests from then on", async () => {
       const { blockNumber } = await granting(100n * DAY);
-      const [paid] = await f.ordinary.queryFilter(f.ordinary.filters.GrantPaid(), blockNumber!);
+      const [paid] = await f.governor.queryFilter(f.governor.filters.GrantPaid(), blockNumber!);
       const wallet = await ethers.getContractAt("Vesting", paid!.args.wallet);
       expect(await wallet.cliff()).to.equal(await now());
       await at((await now()) + 25n * DAY);
@@ -375,8 +367,8 @@ describe("StakeGovernor", () => {
     });
 
     it("is made by a proposal alone", async () => {
-      const sending = f.ordinary.connect(f.a.signer).grant(f.a.address, 1, 0, "");
-      await expect(sending).to.be.revertedWithCustomError(f.ordinary, "GovernorOnlyExecutor");
+      const sending = f.governor.connect(f.a.signer).grant(f.a.address, 1, 0, "");
+      await expect(sending).to.be.revertedWithCustomError(f.governor, "GovernorOnlyExecutor");
     });
   });
 });

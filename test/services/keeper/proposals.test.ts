@@ -5,11 +5,11 @@ import { ProposalKeeper, type ProposalDeps } from "../../../services/keeper/prop
 
 describe("The keeper of proposals", () => {
   it("sends a step again after its pause if a reorg has undone it", async () => {
-    const rows = [{ governor: "ordinary", id: "7", deadline: 1, eta: 0 }];
+    const rows = [{ id: "7", deadline: 1, eta: 0 }];
     let now = 0;
     const keys: string[] = [];
     const keeper = new ProposalKeeper({
-      ...{ governors: { ordinary: ZeroAddress }, clock: { monotonic: () => now }, log: { info() {} } },
+      ...{ governor: ZeroAddress, clock: { monotonic: () => now }, log: { info() {} } },
       ask: async () => ({ rows, now: 2, calls: [], descriptionHash: ZeroHash }),
       request: async (method: string) => (method === "eth_call" ? PROPOSAL_STATES.indexOf("succeeded") : 100_000),
       sender: {
@@ -18,6 +18,6 @@ describe("The keeper of proposals", () => {
       },
     } as unknown as ProposalDeps);
     for (now of [0, 599_999, 600_000]) await keeper.round(new AbortController().signal);
-    expect(keys).to.deep.equal(["queue ordinary 7", "queue ordinary 7"]);
+    expect(keys).to.deep.equal(["queue 7", "queue 7"]);
   });
 });

@@ -11,25 +11,24 @@ import { UNCAPPED_BPS } from "./token";
 export const millions = (count: number): bigint => cos(count * 1_000_000);
 
 /**
- * Both governors with the live rules, over real pledges and bonds. The ordinary one may set the pledges' multipliers.
+ * Deploys the governor with the live rules, on real staking contracts. It has the role for `Delegation.setTreasury`.
  * Four validators and six delegators have 10 M COS each, and nothing is locked.
  */
-export async function deployGovernors() {
+export async function deployGovernor() {
   const fixture = await deployDelegation();
   const { manager, token, delegation, timelock: guardian } = fixture;
   const terms = { minimum: cos(1), cooldownSeconds: 7n * DAY, termSeconds: [0, 90n * DAY], maxYearlyBps: UNCAPPED_BPS };
   const pledges = await ethers.deployContract("COSStaking", [token, manager, terms]);
   const parts = [manager, pledges, delegation, await ethers.deployContract("VestingFactory")] as const;
-  const ordinary = await ethers.deployContract("StakeGovernor", ["ordinary", ...parts, GOVERNANCE.ordinary]);
-  const constitutional = await ethers.deployContract("StakeGovernor", ["other", ...parts, GOVERNANCE.constitutional]);
+  const governor = await ethers.deployContract("StakeGovernor", [...parts, GOVERNANCE]);
   const { selector } = delegation.interface.getFunction("setTreasury");
   await manager.setTargetFunctionRole(delegation, [selector], PARAMETERS_ROLE);
   await manager.setRoleGuardian(PARAMETERS_ROLE, GUARDIAN_ROLE);
   await manager.grantRole(GUARDIAN_ROLE, guardian.address, 0);
-  for (const governor of [ordinary, constitutional]) await manager.grantRole(PARAMETERS_ROLE, governor, 2n * DAY);
+  await manager.grantRole(PARAMETERS_ROLE, governor, 2n * DAY);
   for (const { signer } of [...fixture.validators, ...fixture.delegators])
     await token.connect(signer).approve(pledges, MaxUint256);
-  return { ...fixture, guardian, pledges, parts, ordinary, constitutional };
+  return { ...fixture, guardian, pledges, parts, governor };
 }
 
 export const callTo = ({ target, interface: abi }: BaseContract, method: string, ...args: unknown[]): ProposalCall => ({

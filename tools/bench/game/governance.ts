@@ -1,21 +1,21 @@
 import { toBeHex } from "ethers";
 import { signedDescription } from "../../../protocol/governance/proposal";
 import type { Account } from "../../../test/support/contracts/delegation";
-import { callTo, deployGovernors, millions, propose } from "../../../test/support/contracts/governance";
+import { callTo, deployGovernor, millions, propose } from "../../../test/support/contracts/governance";
 import { gasOf, type GasFigures } from "../receipts";
 
 const DESCRIPTION = "x".repeat(300);
 
 /** Measures whole transactions. Each vote is its proposal's first, and reaches the quorum: the dearest case. */
 export async function governanceGas(): Promise<GasFigures> {
-  const { ordinary, delegation, pledges, validators, delegators } = await deployGovernors();
+  const { governor, delegation, pledges, validators, delegators } = await deployGovernor();
   const [[validator], [voter], three] = [validators as [Account], delegators as [Account], validators.slice(1)];
   for (const { address } of three) await delegation.connect(voter.signer).delegate(address, millions(2));
   await delegation.connect(validator.signer).delegate(validator.address, millions(6));
   for (const { signer } of [validator, voter]) await pledges.connect(signer).pledge(0, millions(4), 0);
   const make = (treasury: number) =>
     propose(
-      ordinary,
+      governor,
       validator.signer,
       [callTo(delegation, "setTreasury", toBeHex(treasury, 20))],
       signedDescription(DESCRIPTION, validator.address),

@@ -1,7 +1,6 @@
 import { COS_STAKING } from "../../../protocol/abi/cosStaking";
 import type { IndexedProposal, OpenProposals } from "../../../protocol/api/governanceApi";
 import type { Page, Roles } from "../../../protocol/api/indexApi";
-import { GOVERNORS, GOVERNOR_KINDS, type GovernorKind } from "../../../protocol/governance/proposal";
 import { ask } from "../../../sdk/site/server";
 import { currentHolder } from "../account/holder";
 import { askLists } from "../chain/events";
@@ -19,7 +18,7 @@ import { Row, Section, Skeleton } from "../ui/parts";
 import { amountText, dayText, durationText, isSameAddress } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { pathOf, rulesOf, stateOf, weightOf } from "./governor";
-import { GovernFrame, KIND_NAMES, StateBadge, WeightRows, useGoverned, type SiteProps } from "./parts";
+import { GovernFrame, StateBadge, WeightRows, useGoverned, type SiteProps } from "./parts";
 
 const PAGE_ROWS = 10;
 
@@ -67,7 +66,7 @@ function Overview({ site }: SiteProps) {
                   {row.title.trim() || t("Without a title")}
                 </a>
               }
-              detail={`${KIND_NAMES[row.governor]} · ${accountText(row.proposer)} · ${dayText(row.created)}`}
+              detail={`${accountText(row.proposer)} · ${dayText(row.created)}`}
             >
               <StateBadge state={row.state} />
             </Row>
@@ -81,9 +80,7 @@ function Overview({ site }: SiteProps) {
         </p>
       </Section>
       {holder && <OwnWeight key={holder.address} holder={holder} />}
-      {GOVERNOR_KINDS.map((kind) => (
-        <Governor key={kind} site={site} kind={kind} />
-      ))}
+      <VotingRules site={site} />
     </>
   );
 }
@@ -119,29 +116,29 @@ function OwnWeight({ holder }: { readonly holder: Holder }) {
   );
 }
 
-function Governor({ site, kind }: SiteProps & { readonly kind: GovernorKind }) {
-  const rules = useReading(`rules ${kind}`, () => rulesOf(site, kind)).value;
+function VotingRules({ site }: SiteProps) {
+  const rules = useReading("voting rules", () => rulesOf(site)).value;
   const all = useReading("roles", () => ask<Roles[]>(site.server, "/api/roles"), {
     topics: [site.contracts.AccessManager],
   }).value;
   const roles = all
     ?.find(({ chainId }) => chainId === site.home.chainId)
     ?.roles.filter(({ holders }) =>
-      holders.some(({ account }) => isSameAddress(account, site.contracts[GOVERNORS[kind]])),
+      holders.some(({ account }) => isSameAddress(account, site.contracts.StakeGovernor)),
     );
   if (rules === undefined) return null;
   return (
-    <Section title={KIND_NAMES[kind]}>
-      {roles?.length === 0 && <p>{t("The multisig has not handed any role over to it yet.")}</p>}
+    <Section title={t("Voting rules")}>
+      {roles?.length === 0 && <p>{t("The multisig has not handed any role over to governance yet.")}</p>}
       {roles?.map(({ name }) => (
         <p key={name}>{Object.hasOwn(ROLE_WORDS, name) ? ROLE_WORDS[name] : name}</p>
       ))}
-      {kind === "ordinary" && <p>{t("Pays grants from its budget. The guardian can cancel its proposals.")}</p>}
+      <p>{t("Votes can pay grants from the governance budget. The guardian can cancel any proposal.")}</p>
       <Terms
         of={{
           [t("To propose")]: amountText(rules.threshold, site.cos),
           [t("Quorum")]: amountText(rules.quorum, site.cos),
-          [t("Majority")]: t("more than {odds} to 1", { odds: rules.odds }),
+          [t("Majority")]: t("More votes for than against"),
           [t("Before the vote")]: durationText(rules.waitSeconds),
           [t("The vote")]: durationText(rules.voteSeconds),
           [t("Before the execution")]: durationText(rules.delaySeconds),

@@ -21,7 +21,7 @@ export const GrantsPage = () => <GovernFrame title={t("Governance")} Content={Gr
 async function readGrants(site: Site, query: string) {
   const path = `/api/events${query || "?"}${query && "&"}${nameFilter("GrantPaid")}&limit=${PAGE_ROWS}`;
   const [budget, { rows, next }] = await Promise.all([
-    balanceOf(site.cos, site.contracts.OrdinaryGovernor),
+    balanceOf(site.cos, site.contracts.StakeGovernor),
     askLists<Page<NamedEvent<"GrantPaid">>>(site, path),
   ]);
   const grants = rows.map(async ({ key, time, args: grant }) => {
@@ -44,7 +44,7 @@ function Grants({ site }: SiteProps) {
         {budget === undefined ? <Skeleton /> : <p class="price">{cos(budget)}</p>}
         <p>
           {t(
-            "An ordinary vote pays a grant from it, at once or over time. The treasurer refills it from the ecosystem’s vault.",
+            "A vote pays a grant from it, at once or over time. The treasurer refills it from the ecosystem’s vault.",
           )}
         </p>
         <a class="button primary" href="/govern/propose">

@@ -7,9 +7,9 @@ import { t } from "../ui/language";
 import { Age, Row, Section, Skeleton } from "../ui/parts";
 import { momentText } from "../ui/text";
 import { actionNamed, sentenceOf, type Action } from "./actions";
-import { governorFor } from "./governor";
+import { isGoverned } from "./governor";
 import { PARAMETERS, type Parameter } from "./parameters";
-import { GovernFrame, KIND_NAMES, useGoverned, type SiteProps } from "./parts";
+import { GovernFrame, useGoverned, type SiteProps } from "./parts";
 
 type Props = SiteProps & { readonly parameter: Parameter };
 
@@ -21,9 +21,9 @@ export const ParametersPage = () => <GovernFrame title={t("Governance")} Content
 function Card({ site, parameter }: Props) {
   const [{ contract, fragment, name: action }, isOpen] = [actionNamed(parameter.action) as Action, useSignal(false)];
   const read = () =>
-    Promise.all([parameter.read(site), governorFor(site, { to: site.contracts[contract], data: fragment.selector })]);
+    Promise.all([parameter.read(site), isGoverned(site, { to: site.contracts[contract], data: fragment.selector })]);
   const reading = useGoverned(site, `parameter ${action}`, read);
-  const [values, governor] = reading.value ?? [];
+  const [values, canPropose] = reading.value ?? [];
   return (
     <Section title={parameter.title}>
       <Age of={reading} source={site.home.name} />
@@ -31,14 +31,14 @@ function Card({ site, parameter }: Props) {
         <Skeleton />
       ) : (
         <p class="muted">
-          {governor === undefined ? t("The multisig still decides this. No vote can.") : `${KIND_NAMES[governor]} ·`}{" "}
+          {!canPropose && `${t("The multisig still decides this. No vote can.")} `}
           {values.bounds}
         </p>
       )}
       <ul class="rows">
         {values?.settings.map(({ name, value, fields }) => (
           <Row key={name + value} title={value} detail={name}>
-            {governor && fields && (
+            {canPropose && fields && (
               <a class="button" href={`/govern/propose?${new URLSearchParams({ action, ...fields })}`}>
                 {t("Propose")}
               </a>

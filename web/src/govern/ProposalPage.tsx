@@ -5,7 +5,6 @@ import {
   EXPIRY_SECONDS,
   SUPPORTS,
   descriptionText,
-  type GovernorKind,
   type ProposalState,
   type Support,
 } from "../../../protocol/governance/proposal";
@@ -32,28 +31,20 @@ import {
   type Proposal,
   type Weight,
 } from "./governor";
-import { Calls, GovernFrame, KIND_NAMES, StateBadge, WeightRows, useGoverned, type SiteProps } from "./parts";
+import { Calls, GovernFrame, StateBadge, WeightRows, useGoverned, type SiteProps } from "./parts";
 
 type Props = SiteProps & { readonly proposal: Proposal };
 
 const CHOICES: readonly Support[] = ["for", "against", "abstain"];
 
 /** One proposal: what its calls do comes first, and its proposer's words after that. */
-export function ProposalPage({ id: name }: { readonly id: string }) {
-  const [, kind, id] = /^(ordinary|constitutional)-(\d{1,78})$/.exec(name) ?? [];
-  if (id === undefined) return <NoSuchPage />;
-  const governor = kind as GovernorKind;
-  return (
-    <GovernFrame
-      title={KIND_NAMES[governor]}
-      back="/govern"
-      Content={({ site }) => <Details {...{ site, governor, id }} />}
-    />
-  );
+export function ProposalPage({ id }: { readonly id: string }) {
+  if (!/^\d{1,78}$/.test(id)) return <NoSuchPage />;
+  return <GovernFrame title={t("Proposal")} back="/govern" Content={({ site }) => <Details site={site} id={id} />} />;
 }
 
-async function readView(site: Site, governor: GovernorKind, id: string, account: string | undefined) {
-  const proposal = await readProposal(site, { governor, id });
+async function readView(site: Site, id: string, account: string | undefined) {
+  const proposal = await readProposal(site, { id });
   const [weight, steps] = await Promise.all([
     account === undefined ? undefined : weightOf(site, account, proposal),
     stepsOf(site, proposal, account),
@@ -92,12 +83,12 @@ function meaningOf(proposal: Proposal): string {
   return meanings[state];
 }
 
-function Details({ site, governor, id }: SiteProps & Pick<Proposal, "governor" | "id">) {
+function Details({ site, id }: SiteProps & Pick<Proposal, "id">) {
   const account = currentHolder.value?.address;
   const reading = useGoverned(
     site,
-    `proposal ${governor} ${id} ${account}`,
-    () => readView(site, governor, id, account),
+    `proposal ${id} ${account}`,
+    () => readView(site, id, account),
     (view) => {
       const change = view && nextChange(view.proposal);
       return view && change
@@ -123,7 +114,7 @@ function Details({ site, governor, id }: SiteProps & Pick<Proposal, "governor" |
           <Calls
             site={site}
             calls={content.calls}
-            governor={nextChange(proposal) === undefined ? undefined : governor}
+            isSimulated={nextChange(proposal) !== undefined}
           />
         )}
         <div class="row">
@@ -176,8 +167,8 @@ function Ballot({ site, proposal, weight }: Props & { readonly weight: Weight | 
   );
 }
 
-function Tally({ site, proposal: { governor, id, votes, rules } }: Props) {
-  const path = `/api/events${usePageQuery() || "?limit=25"}&subject=${governor}:${id}`;
+function Tally({ site, proposal: { id, votes, rules } }: Props) {
+  const path = `/api/events${usePageQuery() || "?limit=25"}&subject=proposal:${id}`;
   const events = useGoverned(site, path, () => ask<Page<IndexedEvent>>(site.server, path)).value;
   const cos = (amount: unknown): string => amountText(BigInt(`${amount}`), site.cos);
   const [, inFavour = 0n, abstain = 0n] = votes;

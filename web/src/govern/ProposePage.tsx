@@ -1,7 +1,7 @@
 import { signal, useSignal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import type { GovernorKind, ProposalCall } from "../../../protocol/governance/proposal";
+import type { ProposalCall } from "../../../protocol/governance/proposal";
 import { requireHolder } from "../account/holder";
 import { timeOf } from "../chain/chain";
 import { HolderError } from "../chain/holderError";
@@ -15,48 +15,37 @@ import { ifValid } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { ACTIONS, actionNamed, type ActionName, callOf, sentenceOf, type Action } from "./actions";
 import { FIELDS, parseFields } from "./fields";
-import { governorFor, pathOf, propose } from "./governor";
-import { Calls, GovernFrame, KIND_NAMES, type SiteProps } from "./parts";
+import { isGoverned, pathOf, propose } from "./governor";
+import { Calls, GovernFrame, type SiteProps } from "./parts";
 
 /** Longest title and reasons: in any script they leave room for the calls. */
 const MOST_CHARACTERS = 4_000;
 
-interface Draft {
-  readonly governor: GovernorKind;
-  readonly calls: readonly ProposalCall[];
-}
-
 /** Puts a proposal together. `?action=Contract.function` chooses its first call, and further parameters fill it in. */
-const GRANT: ActionName = "OrdinaryGovernor.grant";
+const GRANT: ActionName = "StakeGovernor.grant";
 
 export const ProposePage = () => <GovernFrame title={t("Make a proposal")} back="/govern" Content={Composer} />;
 
-/** Adds a call. Throws HolderError unless the draft's governor can make it. */
+/** Adds a call. Throws HolderError if the governor cannot make it, or if the proposal already has it. */
 async function withCall(
   site: Site,
-  draft: Draft | undefined,
+  calls: readonly ProposalCall[],
   action: Action,
   values: readonly unknown[],
-): Promise<Draft> {
+): Promise<readonly ProposalCall[]> {
   if (action.name === GRANT) parseReceiver(site, `${values[0]}`);
   const call = ifValid(() => callOf(site, action, values));
   if (call === undefined) throw new HolderError("BAD_VALUE", t("A value is too large, or has the wrong length."));
-  const governor = await governorFor(site, call);
-  if (governor === undefined) throw new HolderError("NOT_GOVERNED", t("The multisig still decides this. No vote can."));
-  if (
-    draft !== undefined &&
-    (draft.governor !== governor || draft.calls.some(({ to, data }) => to + data === call.to + call.data))
-  )
-    throw new HolderError(
-      "OTHER_VOTE",
-      t("This call is there already, or needs the other kind of vote. Propose it by itself."),
-    );
-  return { governor, calls: [...(draft?.calls ?? []), call] };
+  if (!(await isGoverned(site, call)))
+    throw new HolderError("NOT_GOVERNED", t("The multisig still decides this. No vote can."));
+  if (calls.some(({ to, data }) => to + data === call.to + call.data))
+    throw new HolderError("DUPLICATE_CALL", t("The proposal already contains this call."));
+  return [...calls, call];
 }
 
 function Composer({ site }: SiteProps) {
   const { query, route } = useLocation();
-  const [draft, title, reasons] = [useSignal<Draft | undefined>(undefined), useSignal(""), useSignal("")];
+  const [draft, title, reasons] = [useSignal<readonly ProposalCall[]>([]), useSignal(""), useSignal("")];
   const chosen = useSignal(actionNamed(query.action ?? "")?.name ?? GRANT);
   const action = actionNamed(chosen.value) as Action;
   const fields = useMemo(
@@ -74,7 +63,7 @@ function Composer({ site }: SiteProps) {
     const values = await parseFields(site, Object.fromEntries(fields.map(({ name, value }) => [name, value.value])));
     draft.value = await withCall(site, draft.value, action, values);
   };
-  const send = async ({ governor, calls }: Draft): Promise<void> => {
+  const send = async (): Promise<void> => {
     const text = `${title.value.trim()}\n${reasons.value.trim()}`;
     if (title.value.trim() === "" || text.length > MOST_CHARACTERS)
       throw new HolderError(
@@ -83,11 +72,11 @@ function Composer({ site }: SiteProps) {
       );
     // The day makes it another proposal than an equal one that was defeated.
     const day = new Date(1_000 * Number(await timeOf(site.home))).toISOString().slice(0, 10);
-    route(pathOf(await propose(await requireHolder(), governor, calls, `${text.trim()}\n${day}`)));
+    route(pathOf(await propose(await requireHolder(), draft.value, `${text.trim()}\n${day}`)));
   };
-  const present = draft.value;
+  const calls = draft.value;
   const form = (
-    <ActionForm look={present ? undefined : "primary"} label={t("Add this call")} action={add}>
+    <ActionForm look={calls.length > 0 ? undefined : "primary"} label={t("Add this call")} action={add}>
       <SelectField
         label={t("What shall be done")}
         value={chosen}
@@ -98,18 +87,18 @@ function Composer({ site }: SiteProps) {
       )}
     </ActionForm>
   );
-  if (present === undefined) return form;
+  if (calls.length === 0) return form;
   return (
-    <Section title={KIND_NAMES[present.governor]}>
-      <Calls site={site} {...present} />
-      <button class="plain" onClick={() => (draft.value = undefined)}>
+    <Section title={t("Proposal")}>
+      <Calls site={site} calls={calls} isSimulated />
+      <button class="plain" onClick={() => (draft.value = [])}>
         {t("Begin anew")}
       </button>
-      <details key={present.calls.length}>
+      <details key={calls.length}>
         <summary>{t("Add another call")}</summary>
         {form}
       </details>
-      <ActionForm look="primary" label={t("Propose")} action={() => send(present)}>
+      <ActionForm look="primary" label={t("Propose")} action={send}>
         <TextField label={t("Title")} value={title} />
         <StatementField label={t("Your reasons")} value={reasons} />
       </ActionForm>

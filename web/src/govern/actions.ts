@@ -14,7 +14,7 @@ export type ActionName = {
   [Name in HolderContractName]: `${Name}.${FunctionName<DeployedAbis[Name]>}`;
 }[HolderContractName];
 
-/** A function that a governor may call, by `Contract.function`. */
+/** A function that the governor may call, by `Contract.function`. */
 export interface Action {
   readonly name: string;
   readonly contract: HolderContractName;
@@ -26,7 +26,7 @@ export interface Action {
 
 /** All functions of the roles that can be handed over, and grants. */
 const SENTENCES = untranslated({
-  "OrdinaryGovernor.grant(address to, uint256 cos, uint64 vesting, string purpose)":
+  "StakeGovernor.grant(address to, uint256 cos, uint64 vesting, string purpose)":
     "Grant {cos} from the budget to {to}, {vesting}, for: {purpose}",
   "Marketplace.setFee(uint16 fee)": "Set the market’s fee to {fee}",
   "GameRegistry.setShares(uint16 developers, uint16 stakers, uint16 treasury)":
@@ -34,39 +34,8 @@ const SENTENCES = untranslated({
   "RevenueSplitter.setNodeShare(uint16 nodes)": "Give nodes {nodes} of the stakers’ revenue, and pledges the rest",
   "RevenueSplitter.setTokenAllowed(address token, bool allowed)": "Accept revenue in {token}: {allowed}",
   "ReleaseSchedule.setPhase(uint256 phase, uint128 cos)": "Release {cos} in phase {phase} of the issuance",
-  "ReleaseSchedule.setRecipient(address to)": "Pay all further issuance to {to}",
-  "RevenueSplitter.setTreasury(address to)": "Pay the treasury’s share of revenue to {to}",
-  "NodeStaking.setTreasury(address to)": "Pay slashed deposits to {to}",
-  "Delegation.setTreasury(address to)": "Pay slashed bonds to {to}",
-  "Delegation.setCommunity(address to)": "Pay the community’s share of rewards to {to}",
-  "EcosystemVault.transfer(address token, address to, uint256 amount)":
-    "Send {amount} from the ecosystem’s vault to {to}",
-  "EcosystemVault.approve(address token, address to, uint256 amount)":
-    "Let {to} take {amount} from the ecosystem’s vault",
-  "EcosystemVault.fund(address token, address to, uint256 amount, uint64 until)":
-    "Fund the rewards of {to} until {until} with {amount} from the ecosystem’s vault",
-  "AirdropVault.transfer(address token, address to, uint256 amount)": "Send {amount} from the airdrop’s vault to {to}",
-  "AirdropVault.approve(address token, address to, uint256 amount)": "Let {to} take {amount} from the airdrop’s vault",
-  "AirdropVault.fund(address token, address to, uint256 amount, uint64 until)":
-    "Fund the rewards of {to} until {until} with {amount} from the airdrop’s vault",
-  "MerkleAirdrop.openRound(bytes32 root, uint256 cos, uint64 from, uint64 until)":
-    "Open an airdrop of {cos} from {from} until {until}, for the list {root}, whose receivers this page cannot see",
-  "MerkleAirdrop.topUp(uint256 round, uint256 cos)": "Add {cos} to airdrop {round}",
   "Files.rule(uint256 complaint, bool upheld, uint64 until)":
     "Uphold complaint {complaint}: {upheld}. If so, block its subject until {until}",
-  "AccessManager.grantRole(uint64 role, address to, uint32 delay)":
-    "Give the role {role} to {to}, with a notice of {delay}",
-  "AccessManager.revokeRole(uint64 role, address to)": "Take the role {role} from {to}",
-  "AccessManager.setRoleAdmin(uint64 role, uint64 other)": "Let the role {other} give and take the role {role}",
-  "AccessManager.setRoleGuardian(uint64 role, uint64 other)":
-    "Let the role {other} cancel the calls of the role {role}",
-  "AccessManager.setGrantDelay(uint64 role, uint32 delay)": "Let new holders of the role {role} wait {delay}",
-  "AccessManager.setTargetFunctionRole(address target, bytes4[] selectors, uint64 role)":
-    "Let the role {role} call the functions {selectors} of {target}",
-  "AccessManager.setTargetClosed(address target, bool closed)": "Shut all roles out of {target}: {closed}",
-  "AccessManager.setTargetAdminDelay(address target, uint32 delay)":
-    "Let changes of the roles for {target} wait {delay}",
-  "AccessManager.updateAuthority(address target, address to)": "Give all power over {target} to {to}",
 } satisfies Record<`${ActionName}(${string})`, string>);
 
 export const ACTIONS: readonly Action[] = Object.entries(SENTENCES).map(([key, sentence]) => {

@@ -13,7 +13,7 @@ export function useDueVotes(): number {
   const account = contracts && remembered.value?.address.toLowerCase();
   const read = async (): Promise<DueVotes> => (account ? ask(server, `/api/voters/${account}`) : { due: 0 });
   const { value } = useReading(`votes ${account}`, () => read().catch((): DueVotes => ({ due: 0 })), {
-    topics: account ? [contracts.OrdinaryGovernor, contracts.ConstitutionalGovernor] : [],
+    topics: account ? [contracts.StakeGovernor] : [],
     everyMs: (due) => due?.nextSeconds && SOON_MS + 1_000 * Math.min(due.nextSeconds, MOST_SECONDS),
   });
   return value?.due ?? 0;

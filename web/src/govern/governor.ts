@@ -8,15 +8,12 @@ import { STAKE_GOVERNOR, type StakeGovernorAbi } from "../../../protocol/abi/sta
 import { VALIDATOR_REGISTRY } from "../../../protocol/abi/validatorRegistry";
 import type { IndexedProposal, WholeProposal } from "../../../protocol/api/governanceApi";
 import {
-  GOVERNORS,
-  GOVERNOR_KINDS,
   PROPOSAL_STATES,
   SUPPORTS,
   callArguments,
   proposalIdOf,
   signedDescription,
   voteParams,
-  type GovernorKind,
   type ProposalCall,
   type ProposalContent,
   type ProposalState,
@@ -36,16 +33,16 @@ const GUARDIAN_ROLE = 2;
 
 /** `GovernorRules` of the contract. */
 export type Rules = Returned<StakeGovernorAbi, "rules">;
-type Key = Pick<IndexedProposal, "governor" | "id">;
+type Key = Pick<IndexedProposal, "id">;
 
-const governorOf = (site: Site, kind: GovernorKind) =>
-  site.contract(GOVERNORS[kind], STAKE_GOVERNOR, ACCESS_CHECKS, COS_TOKEN);
-export const rulesOf = (site: Site, kind: GovernorKind): Promise<Rules> =>
-  site.constant(governorOf(site, kind), "rules");
-export const pathOf = ({ governor, id }: Key): string => `/govern/${governor}-${id}`;
+const governorOf = (site: Site) =>
+  site.contract("StakeGovernor", STAKE_GOVERNOR, ACCESS_CHECKS, COS_TOKEN);
+export const rulesOf = (site: Site): Promise<Rules> =>
+  site.constant(governorOf(site), "rules");
+export const pathOf = ({ id }: Key): string => `/govern/${id}`;
 
-export const stateOf = async (site: Site, { governor, id }: Key): Promise<ProposalState> =>
-  PROPOSAL_STATES[Number(await governorOf(site, governor).read("state", [BigInt(id)]))] as ProposalState;
+export const stateOf = async (site: Site, { id }: Key): Promise<ProposalState> =>
+  PROPOSAL_STATES[Number(await governorOf(site).read("state", [BigInt(id)]))] as ProposalState;
 
 /** A proposal as the chain has it. Times are Unix seconds. */
 export interface Proposal extends Key, Readonly<Record<"snapshot" | "deadline" | "eta" | "now", bigint>> {
@@ -60,8 +57,8 @@ export interface Proposal extends Key, Readonly<Record<"snapshot" | "deadline" |
 
 /** Reads a proposal. Only its content is the index's, so that a wrong index can hide a call but not forge one. */
 export async function readProposal(site: Site, key: Key): Promise<Proposal> {
-  const [governor, id] = [governorOf(site, key.governor), BigInt(key.id)];
-  const given = await ask<WholeProposal>(site.server, `/api/proposals/${key.governor}-${key.id}`);
+  const [governor, id] = [governorOf(site), BigInt(key.id)];
+  const given = await ask<WholeProposal>(site.server, `/api/proposals/${key.id}`);
   const [state, proposer, votes, snapshot, deadline, eta, rules, now] = await Promise.all([
     stateOf(site, key),
     governor.read("proposalProposer", [id]),
@@ -69,7 +66,7 @@ export async function readProposal(site: Site, key: Key): Promise<Proposal> {
     governor.read("proposalSnapshot", [id]),
     governor.read("proposalDeadline", [id]),
     governor.read("proposalEta", [id]),
-    rulesOf(site, key.governor),
+    rulesOf(site),
     timeOf(site.home),
   ]);
   const { calls, descriptionHash } = given;
@@ -101,7 +98,7 @@ export async function weightOf(site: Site, account: string, proposal?: Proposal)
   const moment = isFixed ? proposal.snapshot : (proposal?.now ?? (await timeOf(site.home))) - 1n;
   const ballotOf = async (voter: string) => {
     if (!isFixed) return { choice: undefined, overridden: 0n };
-    const governor = governorOf(site, proposal.governor);
+    const governor = governorOf(site);
     const [voted, support, overridden] = await governor.read("ballotOf", [BigInt(proposal.id), voter]);
     return { choice: voted ? SUPPORTS[Number(support)] : undefined, overridden };
   };
@@ -151,18 +148,18 @@ export async function vote(holder: Holder, proposal: Proposal, choice: Support, 
   ] as const;
   await transact(holder, {
     label: t("Vote “{choice}” with {amount}", { choice: CHOICE_NAMES[choice], amount: amountText(total, site.cos) }),
-    call: governorOf(site, proposal.governor).call("castVoteWithReasonAndParams", args),
+    call: governorOf(site).call("castVoteWithReasonAndParams", args),
     terms: { ...effectOf(site, proposal.content?.calls), when: t("A vote cannot be changed.") },
   });
 }
 
 /** Returns the steps that an account can take beside voting: anybody's next one, and cancelling. */
 export async function stepsOf(site: Site, proposal: Proposal, account?: string): Promise<readonly Action[]> {
-  const { content, state, governor, eta, now, proposer } = proposal;
+  const { content, state, eta, now, proposer } = proposal;
   if (content === undefined || !["pending", "active", "succeeded", "queued"].includes(state)) return [];
   const manager = site.contract("AccessManager", ACCESS_CHECKS);
   const isGuardian =
-    account !== undefined && governor === "ordinary" && (await manager.read("hasRole", [GUARDIAN_ROLE, account]))[0];
+    account !== undefined && (await manager.read("hasRole", [GUARDIAN_ROLE, account]))[0];
   const possible = [
     [state === "succeeded", "queue", t("Queue it")],
     [state === "queued" && eta <= now, "execute", t("Execute it")],
@@ -171,34 +168,28 @@ export async function stepsOf(site: Site, proposal: Proposal, account?: string):
   const args = [...callArguments(content.calls), content.descriptionHash] as const;
   return possible.flatMap(([isPossible, method, label]) =>
     isPossible
-      ? [{ label, call: governorOf(site, governor).call(method, args), terms: { ...effectOf(site, content.calls) } }]
+      ? [{ label, call: governorOf(site).call(method, args), terms: { ...effectOf(site, content.calls) } }]
       : [],
   );
 }
 
-/** Finds the governor that can make a call; undefined while the multisig holds its role. */
-export async function governorFor(
-  site: Site,
-  { to, data }: Pick<ProposalCall, "to" | "data">,
-): Promise<GovernorKind | undefined> {
-  if (isSameAddress(to, site.contracts.OrdinaryGovernor)) return "ordinary";
-  for (const kind of GOVERNOR_KINDS) {
-    const args = [site.contracts[GOVERNORS[kind]], to, data.slice(0, 10)] as const;
-    const [immediate, delay] = await site.contract("AccessManager", ACCESS_CHECKS).read("canCall", args);
-    if (immediate || delay > 0n) return kind;
-  }
-  return undefined;
+/** Returns true if a proposal can make this call. It cannot while the multisig holds the role for the call. */
+export async function isGoverned(site: Site, { to, data }: Pick<ProposalCall, "to" | "data">): Promise<boolean> {
+  const governor = site.contracts.StakeGovernor;
+  if (isSameAddress(to, governor)) return true;
+  const manager = site.contract("AccessManager", ACCESS_CHECKS);
+  const [immediate, delay] = await manager.read("canCall", [governor, to, data.slice(0, 10)]);
+  return immediate || delay > 0n;
 }
 
 /** Makes a proposal, and returns its key. Throws HolderError. */
 export async function propose(
   holder: Holder,
-  kind: GovernorKind,
   calls: readonly ProposalCall[],
   text: string,
 ): Promise<Key> {
   const { site, address } = holder;
-  const [{ threshold }, { pledges, pool }] = await Promise.all([rulesOf(site, kind), weightOf(site, address)]);
+  const [{ threshold }, { pledges, pool }] = await Promise.all([rulesOf(site), weightOf(site, address)]);
   if (pledges + pool < threshold) {
     const [needed, held] = [threshold, pledges + pool].map((amount) => amountText(amount, site.cos));
     throw new HolderError(
@@ -207,7 +198,7 @@ export async function propose(
     );
   }
   const description = signedDescription(text, address);
-  const call = governorOf(site, kind).call("propose", [...callArguments(calls), description]);
+  const call = governorOf(site).call("propose", [...callArguments(calls), description]);
   await transact(holder, { label: t("Propose"), call, terms: { ...effectOf(site, calls) } });
-  return { governor: kind, id: proposalIdOf(calls, hashOf(description)) };
+  return { id: proposalIdOf(calls, hashOf(description)) };
 }

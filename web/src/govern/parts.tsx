@@ -2,7 +2,7 @@ import { dynamicCode } from "../chain/holderError";
 import "./govern.css";
 import type { ComponentType } from "preact";
 import type { Simulation } from "../../../protocol/api/governanceApi";
-import type { GovernorKind, ProposalCall, ProposalState } from "../../../protocol/governance/proposal";
+import type { ProposalCall, ProposalState } from "../../../protocol/governance/proposal";
 import { ask } from "../../../sdk/site/server";
 import { SiteFrame } from "../account/HolderFrame";
 import { currentSite } from "../chain/currentSite";
@@ -43,19 +43,14 @@ export function GovernFrame({ Content, ...frame }: FrameProps) {
   );
 }
 
-/** Reads a value, and again after each event of a governor. */
+/** Reads a value, and again after each event of the governor. */
 export const useGoverned = <Value,>(
   { contracts }: Site,
   key: string,
   read: () => Promise<Value>,
   everyMs: (value: Value | undefined) => number | undefined = () => undefined,
 ): Reading<Value> =>
-  useReading(key, read, { topics: [contracts.OrdinaryGovernor, contracts.ConstitutionalGovernor], everyMs });
-
-export const KIND_NAMES: Readonly<Record<GovernorKind, string>> = {
-  ordinary: t("Ordinary vote"),
-  constitutional: t("Constitutional vote"),
-};
+  useReading(key, read, { topics: [contracts.StakeGovernor], everyMs });
 
 /** Each state's name, and the word that has its colour. */
 const STATES: Readonly<Record<ProposalState, readonly [name: string, colour: string]>> = {
@@ -75,8 +70,8 @@ export const StateBadge = ({ state }: { readonly state: ProposalState }) => (
 
 interface CallsProps extends SiteProps {
   readonly calls: readonly ProposalCall[];
-  /** The governor as which they are simulated; none once that tells nothing. */
-  readonly governor: GovernorKind | undefined;
+  /** False once the proposal is closed, because a simulation then says nothing about it. */
+  readonly isSimulated: boolean;
 }
 
 /** Lists calls in plain words. */
@@ -91,9 +86,9 @@ export const Calls = ({ calls, ...props }: CallsProps) => (
 /** Simulations run one after another: the index lets few of one visitor's wait. */
 let lastSimulation: Promise<unknown> = Promise.resolve();
 
-async function simulationText(site: Site, governor: GovernorKind, { to, data }: ProposalCall) {
+async function simulationText(site: Site, { to, data }: ProposalCall) {
   const asking = lastSimulation.then(() =>
-    ask<Simulation>(site.server, `/api/governors/${governor}/simulation?to=${to}&data=${data}`),
+    ask<Simulation>(site.server, `/api/governor/simulation?to=${to}&data=${data}`),
   );
   lastSimulation = asking.catch(() => undefined);
   const { succeeds, error } = await asking;
@@ -104,10 +99,10 @@ async function simulationText(site: Site, governor: GovernorKind, { to, data }: 
   };
 }
 
-function Call({ site, governor, call }: Omit<CallsProps, "calls"> & { readonly call: ProposalCall }) {
+function Call({ site, isSimulated, call }: Omit<CallsProps, "calls"> & { readonly call: ProposalCall }) {
   const text = callText(site, call);
-  const { value: simulation, failure } = useReading(`simulation ${governor} ${call.to} ${call.data}`, async () =>
-    governor !== undefined && text !== undefined ? simulationText(site, governor, call) : null,
+  const { value: simulation, failure } = useReading(`simulation ${isSimulated} ${call.to} ${call.data}`, async () =>
+    isSimulated && text !== undefined ? simulationText(site, call) : null,
   );
   return (
     <li>

@@ -3,7 +3,6 @@ import * as z from "zod";
 import { ACCESS_MANAGER } from "../../../../protocol/abi/accessManager";
 import * as api from "../../../../protocol/api/governanceApi";
 import { pageOf } from "../../../../protocol/api/indexApi";
-import { GOVERNORS } from "../../../../protocol/governance/proposal";
 import { ContractRevert } from "../../../../runtime/errors";
 import { CONTRACTS } from "../../chains/contracts";
 import { PAGING, PARAMETER, chainTime, known, paged, route, type Index, type Route } from "../route";
@@ -38,7 +37,7 @@ async function dueVotes(index: Index, account: string): Promise<api.DueVotes> {
   // Neither ended proposals nor newer ones that still wait push out a running one.
   const running = `lapse > 0 and deadline >= ? order by support desc, key limit ${MOST_OPEN}`;
   const rows = (await rowsOf(index, running, now)).map(proposalOf);
-  const idOf = ({ governor, id }: api.IndexedProposal): string => `${governor}-${id}:${account}`;
+  const idOf = ({ id }: api.IndexedProposal): string => `${id}:${account}`;
   const voted = await index.store.facts("voted", rows.map(idOf));
   const own = rows.filter((row) => voter.since <= row.snapshot && !voted.has(idOf(row)));
   const waits = own.map(({ snapshot, deadline }) => (now <= snapshot ? snapshot : deadline) + 1 - now);
@@ -47,7 +46,6 @@ async function dueVotes(index: Index, account: string): Promise<api.DueVotes> {
 }
 
 const simulated = {
-  governor: z.enum(["ordinary", "constitutional"]),
   to: PARAMETER.address,
   data: z.string().regex(/^0x([0-9a-f]{2}){4,2048}$/, "give 4 to 2,048 bytes in lowercase hex"),
 };
@@ -55,7 +53,7 @@ const simulated = {
 /** Makes a call as `execute` would: through the access manager if the governor has its role, and directly otherwise. */
 async function simulate({ home }: Index, given: z.output<z.ZodObject<typeof simulated>>, signal: AbortSignal) {
   const [{ to, data }, chain] = [given, known(home, "governor")];
-  const [selector, { AccessManager, [GOVERNORS[given.governor]]: own }] = [data.slice(0, 10), chain.config.contracts];
+  const [selector, { AccessManager, StakeGovernor: own }] = [data.slice(0, 10), chain.config.contracts];
   const [manager, governor] = [known(AccessManager, "access manager").address, known(own, "governor").address];
   const question = { to: manager, data: ACCESS_MANAGER.encodeFunctionData("canCall", [governor, to, selector]) };
   const isManaged = BigInt(`${await chain.ask("eth_call", [question, "latest"], signal)}`) !== 0n;
@@ -80,7 +78,7 @@ async function simulate({ home }: Index, given: z.output<z.ZodObject<typeof simu
 export const GOVERNANCE_ROUTES: readonly Route[] = [
   route({
     path: "/proposals",
-    summary: "The proposals of both governors, newest first",
+    summary: "All proposals, newest first",
     cost: "stored",
     input: PAGING,
     output: pageOf(api.proposalSchema),
@@ -92,9 +90,9 @@ export const GOVERNANCE_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/proposals/:id",
-    summary: "A proposal with its description and calls. Its events have the subject `<governor>:<id>`",
+    summary: "A proposal with its description and calls. Its events have the subject `proposal:<id>`",
     cost: "stored",
-    input: { id: z.string().regex(/^(ordinary|constitutional)-\d{1,78}$/, "give <governor>-<id>") },
+    input: { id: z.string().regex(/^\d{1,78}$/, "expected a proposal ID in decimal digits") },
     output: api.wholeProposalSchema,
     async answer({ store }, { id }) {
       const row = known(
@@ -121,7 +119,7 @@ export const GOVERNANCE_ROUTES: readonly Route[] = [
     answer: (index, { account }) => dueVotes(index, account),
   }),
   route({
-    path: "/governors/:governor/simulation",
+    path: "/governor/simulation",
     summary: "The outcome of one call without a value, if a proposal made it now; one endpoint's word",
     cost: "remote",
     input: simulated,

@@ -99,7 +99,7 @@ export const ROUTES: readonly Route[] = [
       subject: z
         .string()
         .regex(
-          /^(batch|club|clubmoney|constitutional|exit|game|item|leaf|ordinary|record|session|table):(0x)?[0-9a-f]{1,78}$/,
+          /^(batch|club|clubmoney|exit|game|item|leaf|proposal|record|session|table):(0x)?[0-9a-f]{1,78}$/,
           "give a kind and an id, such as leaf:7",
         )
         .optional(),

@@ -27,10 +27,10 @@ describe("A holder who governs", () => {
 
   it("changes the market's fee against its validator's vote, and pays a grant", async () => {
     const { home } = local.network;
-    const { governors, games, token, delegation, parameters } = home.deployment;
+    const { governor, games, token, delegation, parameters } = home.deployment;
     // An earlier journey may have slashed one validator: the first to register, which differs from run to run.
     const { closed } = await delegation!.poolOf(home.account(ACCOUNTS.operators + 3));
-    const [validator, rules] = [home.account(ACCOUNTS.operators + (closed ? 2 : 3)), parameters.governance!.ordinary];
+    const [validator, rules] = [home.account(ACCOUNTS.operators + (closed ? 2 : 3)), parameters.governance!];
     await delegate(page, "9000", await validator.getAddress());
     await link(page.getByRole("main"), "Pledge COS").click();
     await page.getByLabel("COS to lock").fill("1000");
@@ -47,7 +47,7 @@ describe("A holder who governs", () => {
     await page.getByLabel("Fee in %").fill("1.5");
     await button(page, "Add this call").click();
     await page.getByText("Add another call").click();
-    await page.getByLabel("What shall be done").selectOption("OrdinaryGovernor.grant");
+    await page.getByLabel("What shall be done").selectOption("StakeGovernor.grant");
     for (const [label, value] of Object.entries({
       "Account or name": STUDIO,
       "Amount of COS": "700",
@@ -61,23 +61,23 @@ describe("A holder who governs", () => {
     await pay(button(page, "Propose"));
     await region(page, "What it does").getByText("Set the market’s fee to 1.5 %").waitFor(SLOW);
 
-    const id = page.url().split("-").at(-1) ?? "";
+    const id = page.url().split("/").at(-1) ?? "";
     await passSeconds(rules.waitSeconds + 1n);
     validator.reset();
-    await (await governors!.ordinary.connect(validator).castVote(id, 0, AMPLE_GAS)).wait();
+    await (await governor!.connect(validator).castVote(id, 0, AMPLE_GAS)).wait();
     await region(page, "Your vote").getByText("It has voted “Against”").waitFor(SLOW);
     await page.locator("header .count").waitFor(SLOW);
     await audit(page, "govern-ballot");
     await act(button(page, "For"));
     await see(page, "You have voted “For”.");
-    expect([...(await governors!.ordinary.proposalVotes(id))]).to.deep.equal([
+    expect([...(await governor!.proposalVotes(id))]).to.deep.equal([
       parseEther("8000"),
       parseEther("10000"),
       0n,
     ]);
 
     await passSeconds(rules.voteSeconds + rules.answerSeconds);
-    await until("the keeper's queueing", async () => (await governors!.ordinary.proposalEta(id)) !== 0n);
+    await until("the keeper's queueing", async () => (await governor!.proposalEta(id)) !== 0n);
     await passSeconds(rules.delaySeconds + 1n);
     await page.getByText("Its calls were made.").waitFor(SLOW);
     await audit(page, "govern-executed");

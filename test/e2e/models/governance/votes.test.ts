@@ -1,13 +1,13 @@
 import { expect } from "chai";
 import { SCALE, type Account } from "../../../support/contracts/delegation";
-import { callTo, deployGovernors, millions, propose } from "../../../support/contracts/governance";
+import { callTo, deployGovernor, millions, propose } from "../../../support/contracts/governance";
 import { operationCount } from "../../../support/operationCount";
 import { Random } from "../../../support/random";
 
 const ROUNDS = 60;
 const BPS = 10_000n;
 
-type Fixture = Awaited<ReturnType<typeof deployGovernors>>;
+type Fixture = Awaited<ReturnType<typeof deployGovernor>>;
 
 /** COS that is locked at a snapshot, in parts that cannot overlap. A part's first voter in `claims` that votes has it. */
 interface Part {
@@ -79,13 +79,13 @@ class Locks {
 
 describe("The votes of a governor, beside a model of pledges, bonds and slashes", () => {
   it("count each locked COS once at most, for the voter that is nearest to it", async () => {
-    const [f, random] = [await deployGovernors(), new Random(1)];
+    const [f, random] = [await deployGovernor(), new Random(1)];
     const [locks, proposer] = [new Locks(f, random), f.vault.signer];
     await f.delegation.connect(f.registry.signer).open(f.vault.address, 0, 0, 0);
     await f.delegation.connect(proposer).delegate(f.vault.address, millions(1));
     const overrides = { before: 0, after: 0 };
     for (let round = 0; round < operationCount(ROUNDS); round++) {
-      const proposal = await propose(f.ordinary, proposer, [callTo(f.token, "approve", f.vault.address, round)]);
+      const proposal = await propose(f.governor, proposer, [callTo(f.token, "approve", f.vault.address, round)]);
       for (let count = 0; count < 12; count++) await locks.change();
       await proposal.open();
       const [parts, ballots] = [locks.parts(), new Map<Account, { support: number; named: readonly Account[] }>()];
@@ -102,20 +102,20 @@ describe("The votes of a governor, beside a model of pledges, bonds and slashes"
         const named = f.validators.filter((validator) => validator !== voter && random.below(4) !== 0);
         const voting = proposal.vote(voter, support, ...named);
         if (ballots.has(voter)) {
-          await expect(voting).to.be.revertedWithCustomError(f.ordinary, "GovernorAlreadyCastVote");
+          await expect(voting).to.be.revertedWithCustomError(f.governor, "GovernorAlreadyCastVote");
           continue;
         }
         ballots.set(voter, { support, named });
         if (sumOf((each) => each === voter) === 0n) {
           ballots.delete(voter);
-          await expect(voting).to.be.revertedWithCustomError(f.ordinary, "NoVotes");
+          await expect(voting).to.be.revertedWithCustomError(f.governor, "NoVotes");
           continue;
         }
         await voting;
         for (const { voter: holder, naming } of parts.flatMap((part) => holderOf(part) ?? []))
           if (holder === voter && naming) overrides[ballots.has(naming) ? "after" : "before"]++;
         const tally = [0, 1, 2].map((choice) => sumOf((each) => ballots.get(each)?.support === choice));
-        expect([...(await f.ordinary.proposalVotes(proposal.id))], `round ${round}`).to.deep.equal(tally);
+        expect([...(await f.governor.proposalVotes(proposal.id))], `round ${round}`).to.deep.equal(tally);
       }
     }
     expect(Math.min(overrides.before, overrides.after)).to.be.above(0);
