@@ -3,19 +3,28 @@ pragma solidity 0.8.30;
 
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 
-/// @title Mutual cover: clubs whose members vote on each other's claims (CHAOS 4.5)
-/// @notice Each member has a balance of its own. Claims take at most the club's cap from it in any 30 days, and at most
-/// one cap after its notice. No role has any power here. Amounts are in the token's smallest unit, times in seconds
-/// since 1970. A set of seats has bit `i` for seat `i`.
+/// @title Mutual cover
+/// @notice Lets a club of up to 64 members share each other's losses. There is no common pool: each member deposits
+/// into its own balance. When a member files a claim, the other covered members (the claim's payers) vote on an amount
+/// per payer, and each of them pays that amount to the claimant.
+///
+/// Each club has a fixed token and a fixed cap. Claims take at most the cap from a member in any 30 days, and at most
+/// one cap in total after the member gives notice to leave. A member is covered if its balance is at least the cap, its
+/// 30-day waiting period is over, and it is not leaving. The contract has no privileged roles.
+/// @dev Amounts are in the token's smallest unit, and times are Unix seconds. Each member occupies a numbered seat, and
+/// sets of members are bitmaps in which bit `i` stands for seat `i`. Source: CHAOS paper (4.5).
 interface IMutual {
     /// @notice An account's state in one club.
-    /// @param coveredFrom Start of the cover, which also needs the cap in the balance, and no notice.
-    /// @param paidAt Time of its last payment for a claim.
-    /// @param leavesAt End of the membership: 0 before it has joined, 2^40 - 1 until a notice.
-    /// @param invitedUntil The account can join before this time.
-    /// @param motionEndsAt End of the motion to admit or expel this account.
-    /// @param backers Seats that have voted for that motion.
-    /// @param claimId Its last claim, or 0.
+    /// - `balance`: Its deposits and received awards, minus its payments and withdrawals.
+    /// - `coveredFrom`: The time at which its waiting period ends.
+    /// - `paidAt`: The time at which it last paid toward a claim.
+    /// - `leavesAt`: The time at which its membership ends. This is 0 if it never joined, and `type(uint40).max` until
+    ///   it gives notice or is expelled.
+    /// - `seat`: Its seat number.
+    /// - `invitedUntil`: The time at which its invitation expires.
+    /// - `motionEndsAt`: The time at which the motion to admit or expel this account expires.
+    /// - `backers`: The bitmap of the seats that voted for that motion.
+    /// - `claimId`: The ID of its latest claim, or 0 if it has none.
     struct Member {
         uint128 balance;
         uint40 coveredFrom;
@@ -28,7 +37,11 @@ interface IMutual {
         uint64 claimId;
     }
 
-    /// @param seats The last holder of each seat. A seat is free from its holder's `leavesAt`.
+    /// @notice The settings and seats of a club.
+    /// - `token`: The token of all its balances and claims.
+    /// - `cap`: The maximum that a member pays in any 30 days, which is also the balance required for cover.
+    /// - `name`: Its display name, which need not be unique.
+    /// - `seats`: The latest occupant of each seat. A seat is free from its occupant's `leavesAt`.
     struct Club {
         IERC20 token;
         uint96 cap;
@@ -36,11 +49,16 @@ interface IMutual {
         address[] seats;
     }
 
-    /// @param asked Amount per head that the claimant asks for.
-    /// @param payers Seats of the other members that were covered at the opening. They alone vote and pay.
-    /// @param voters Seats that have voted.
-    /// @param document SHA-256 of the file that shows the loss.
-    /// @param votes Amount per head, by seat.
+    /// @notice A member's request for compensation.
+    /// - `claimant`: The member that opened the claim.
+    /// - `asked`: The amount that the claimant requests from each payer.
+    /// - `clubId`: The club in which the claim was opened.
+    /// - `payers`: The bitmap of the other members that were covered when the claim was opened. Only they vote and pay.
+    /// - `voters`: The bitmap of the payers that have voted.
+    /// - `openedAt`: The time at which the claim was opened.
+    /// - `isSettled`: True once the claim has been settled.
+    /// - `document`: The SHA-256 hash of a file that documents the loss.
+    /// - `votes`: The amount per payer that each seat voted for.
     struct Claim {
         address claimant;
         uint96 asked;
@@ -53,15 +71,26 @@ interface IMutual {
         uint96[64] votes;
     }
 
+    /// @notice Emitted when a club is created.
     event ClubFounded(uint64 indexed clubId, address indexed founder, IERC20 token, uint96 cap, string name);
+    /// @notice Emitted when `member` votes to invite `account`.
     event AdmissionBacked(uint64 indexed clubId, address indexed member, address indexed account);
+    /// @notice Emitted when `member` votes to expel `account`.
     event ExpulsionBacked(uint64 indexed clubId, address indexed member, address indexed account);
+    /// @notice Emitted when an account is invited. It can join before the Unix time `until`.
     event MemberInvited(uint64 indexed clubId, address indexed account, uint40 until);
+    /// @notice Emitted when the club's creator or an invited account becomes a member.
     event MemberJoined(uint64 indexed clubId, address indexed member, uint8 seat);
+    /// @notice Emitted when a motion to expel `member` passes. Its membership ends at `leavesAt`.
     event MemberExpelled(uint64 indexed clubId, address indexed member, uint40 leavesAt);
+    /// @notice Emitted when a member gives notice to leave. Its membership ends at `leavesAt`.
     event NoticeGiven(uint64 indexed clubId, address indexed member, uint40 leavesAt);
+    /// @notice Emitted when a member adds to its balance.
     event CoverDeposited(uint64 indexed clubId, address indexed member, IERC20 token, uint256 amount);
+    /// @notice Emitted when an account withdraws from its balance.
+    /// @param amount The amount deducted from the balance, including any fee that the token charged this contract.
     event CoverWithdrawn(uint64 indexed clubId, address indexed member, address to, IERC20 token, uint256 amount);
+    /// @notice Emitted when `member` opens a claim for `asked` from each seat in the `payers` bitmap.
     event ClaimOpened(
         uint64 indexed clubId,
         address indexed member,
@@ -71,6 +100,7 @@ interface IMutual {
         uint64 payers,
         bytes32 document
     );
+    /// @notice Emitted when a payer casts or changes its vote. `amount` is the amount per payer that it supports.
     event ClaimVoted(
         uint64 indexed clubId,
         address indexed member,
@@ -78,7 +108,7 @@ interface IMutual {
         IERC20 token,
         uint96 amount
     );
-    /// @notice A member has paid its part of a claim.
+    /// @notice Emitted for each payer when its part of a claim is deducted from its balance.
     event ClaimShared(
         uint64 indexed clubId,
         address indexed member,
@@ -86,7 +116,7 @@ interface IMutual {
         IERC20 token,
         uint96 amount
     );
-    /// @notice The claimant's balance has grown by the sum of the parts, which may be 0.
+    /// @notice Emitted when a claim is settled. `amount` is the total added to the claimant's balance, and can be 0.
     event ClaimSettled(
         uint64 indexed clubId,
         address indexed member,
@@ -95,36 +125,53 @@ interface IMutual {
         uint256 amount
     );
 
-    /// @dev The token has no code, the cap is 0, or the name or the list of friends is too short or too long.
+    /// @notice The token has no code, the cap is 0, the name is not 1 to 64 bytes long, or the list of initial invitees
+    /// does not have 2 to 63 entries.
     error InvalidClubTerms();
-    /// @dev The account has not joined, has given notice, or was expelled.
+    /// @notice The account has not joined the club, has given notice, or was expelled.
     error NotClubMember(address account);
-    /// @dev The account is invited, is a member, or its notice still runs.
+    /// @notice The account has a pending invitation, is a member, or is still in its notice period.
     error AlreadyInClub(address account);
+    /// @notice The account was not invited, or its invitation has expired or been used.
     error NoClubInvitation(address account);
+    /// @notice All 64 seats of the club are occupied.
     error ClubFull();
-    /// @dev The token takes a fee on transfer.
+    /// @notice The contract did not receive exactly the deposited amount. Tokens with a transfer fee cannot be
+    /// deposited.
     error DepositNotExact(uint256 received, uint256 amount);
-    /// @dev The token has taken from this contract's balance, so a deposit would pay for the exits of others.
+    /// @notice The contract holds less of the token than it owes, for example because the issuer confiscated some.
+    /// Deposits are rejected because they would fund other members' withdrawals.
     error TokenShortfall(uint256 held, uint256 owed);
+    /// @notice The withdrawal, including any fee that the token charges this contract, exceeds `freeBalanceOf`.
     error AboveFreeBalance(uint256 amount, uint256 free);
+    /// @notice The account is not a member, is leaving, has less than the cap, or is still in its waiting period.
     error NotCovered(address account);
+    /// @notice The caller's previous claim must be settled or expire before it can open another.
     error ClaimStillOpen(uint64 claimId);
+    /// @notice A claim asks for more than the club's cap, or a vote is for more than the claim asks for.
     error PerHeadTooHigh(uint256 amount, uint256 most);
+    /// @notice The club has fewer than two other covered members to pay the claim.
     error TooFewPayers(uint256 payers, uint256 least);
+    /// @notice The account is not one of the claim's payers, so it cannot vote.
     error NotClaimPayer(address account);
+    /// @notice The claim's 7-day voting period is over.
     error ClaimVotingEnded(uint256 endedAt);
+    /// @notice The claim cannot be settled before its voting period ends at `endsAt`.
     error ClaimVotingRuns(uint256 endsAt);
-    /// @dev The claim is settled, has lapsed, or does not exist.
+    /// @notice The claim was settled, has expired, or does not exist.
     error ClaimNotOpen(uint64 claimId);
-    /// @dev Only the claimant may accept less than was voted.
+    /// @notice The award per payer exceeds the club's remaining cap. Only the claimant can settle for the lower amount.
     error AwardAboveRoom(uint256 award, uint256 room);
 
-    /// @notice Founds a club with the caller as its first member, and invites its friends. Anyone may call.
-    /// @param cap The most that a member pays in any 30 days. Like the token, it never changes.
-    /// @param name 1 to 64 bytes; not unique.
-    /// @param friends 2 to 63 different accounts, without the caller.
-    /// @return clubId Counted from 1.
+    /// @notice Creates a club with the caller as its first member, and invites the initial members. Anyone can call
+    /// this.
+    /// @dev Reverts with `InvalidClubTerms` if a parameter is out of range, and with `AlreadyInClub` if `friends`
+    /// contains the caller or a duplicate.
+    /// @param token The ERC-20 token of the club. It cannot be changed.
+    /// @param cap The maximum that a member pays in any 30 days. It cannot be changed.
+    /// @param name A display name of 1 to 64 bytes, which need not be unique.
+    /// @param friends The 2 to 63 accounts to invite.
+    /// @return clubId The ID of the new club. IDs start at 1.
     function found(
         IERC20 token,
         uint96 cap,
@@ -132,62 +179,91 @@ interface IMutual {
         address[] calldata friends
     ) external returns (uint64 clubId);
 
-    /// @notice Votes to invite an account. A motion lasts 7 days from its first vote, and passes with the vote after
-    /// which more than half of the members back it. Only members without a notice may call, and only they count.
+    /// @notice Votes to invite `account` to the club. The first vote starts a motion that lasts 7 days. The motion
+    /// passes as soon as a vote is cast that leaves more than half of the members in favor. Members that are leaving
+    /// cannot vote and are not counted.
+    /// @dev Reverts with `NotClubMember` if the caller cannot vote, and with `AlreadyInClub` if the account is already
+    /// invited or in the club.
     function admit(uint64 clubId, address account) external;
 
-    /// @notice Votes to give a member notice, by the rules of `admit`. It keeps its balance and its open claim.
+    /// @notice Votes to expel a member, under the same voting rules as `admit`. If the motion passes, the effect is the
+    /// same as if the member had called `giveNotice`. It keeps its balance and any open claim.
+    /// @dev Reverts with `NotClubMember` if the caller or `account` is not a member or is already leaving.
     function expel(uint64 clubId, address account) external;
 
-    /// @notice Accepts an invitation within its 14 days, and takes one of the 64 seats.
+    /// @notice Accepts the caller's invitation, which is valid for 14 days, and gives it one of the club's 64 seats.
+    /// @dev Reverts with `NoClubInvitation` without a valid invitation, and with `ClubFull` if no seat is free.
     function join(uint64 clubId) external;
 
-    /// @notice Ends the caller's cover now, and its membership in 14 days. It still votes on and pays for the claims that
-    /// are open. Only a member may call; a notice is final.
+    /// @notice Ends the caller's cover immediately, and its membership after 14 days. The caller still votes on and
+    /// pays for claims that are already open. A notice cannot be revoked.
+    /// @dev Reverts with `NotClubMember` if the caller is not a member or is already leaving.
     function giveNotice(uint64 clubId) external;
 
-    /// @notice Adds to the caller's balance, by an allowance. Only a member may call. Cover starts 30 days after the
-    /// balance reaches the cap; a member who refills it within 14 days of paying for a claim does not wait again.
+    /// @notice Adds tokens to the caller's balance in a club. Cover starts 30 days after the balance reaches the cap. A
+    /// member that refills its balance within 14 days of paying toward a claim does not have to wait again.
+    /// @dev Reverts with `NotClubMember` if the caller is not a member or is leaving, with `TokenShortfall` if the
+    /// contract holds less of the token than it owes, and with `DepositNotExact` if a different amount arrives.
+    /// @param amount The amount, which the caller must have approved to this contract.
     function deposit(uint64 clubId, uint256 amount) external;
 
-    /// @notice Sends up to `freeBalanceOf` the caller to `to`. The balance falls by what the transfer costs this contract.
+    /// @notice Sends tokens from the caller's balance to `to`. If the token charges this contract a fee on top of
+    /// `amount`, the fee is also deducted from the caller's balance.
+    /// @dev Reverts with `AboveFreeBalance` if the amount or the total deduction exceeds `freeBalanceOf`.
     function withdraw(uint64 clubId, uint256 amount, address to) external;
 
-    /// @notice Opens a claim against the other covered members, who must be at least two. Only a covered member without
-    /// an open claim may call.
-    /// @param asked Amount per head, up to the cap.
-    /// @return claimId Counted from 1, over all clubs.
+    /// @notice Opens a claim for a loss. The other members that are covered at this moment become its payers, and have
+    /// 7 days to vote. Only a covered member can call this.
+    /// @dev Reverts with `NotCovered` if the caller is not covered, and with `ClaimStillOpen` if it has an open claim
+    /// in this club. Reverts with `PerHeadTooHigh` if `asked` exceeds the cap, and with `TooFewPayers` if there are
+    /// fewer than two payers.
+    /// @param asked The amount requested from each payer.
+    /// @param document The SHA-256 hash of a file that documents the loss. The contract does not verify it.
+    /// @return claimId The ID of the new claim. IDs start at 1 and are unique across clubs.
     function openClaim(uint64 clubId, uint96 asked, bytes32 document) external returns (uint64 claimId);
 
-    /// @notice Names an amount per head, up to what is asked, within 7 days of the opening. Only the claim's payers may
-    /// call. A later vote replaces an earlier one, and silence counts as 0.
+    /// @notice Votes on how much each payer should pay for a claim. Only the claim's payers can call this. A new vote
+    /// replaces the caller's previous one, and not voting counts as a vote for 0.
+    /// @dev Reverts with `ClaimNotOpen` or `ClaimVotingEnded` unless the claim was opened less than 7 days ago. Reverts
+    /// with `NotClaimPayer` if the caller is not a payer, and with `PerHeadTooHigh` if `amount` exceeds what was asked.
+    /// @param amount The amount per payer.
     function vote(uint64 claimId, uint96 amount) external;
 
-    /// @notice Moves `awardOf` the claim from each payer's balance to the claimant's, in the 7 days after the voting; then
-    /// the claim lapses. Anyone may call. If `roomOf` the club is less, only the claimant may, and gets that per head.
+    /// @notice Settles a claim by moving the award (`awardOf`) from each payer's balance to the claimant's. This must
+    /// happen within 7 days after the voting ends, or the claim expires.
+    ///
+    /// Anyone can call this, unless the award exceeds the club's remaining cap (`roomOf`). In that case only the
+    /// claimant can, and each payer pays the remaining cap instead.
+    /// @dev Reverts with `ClaimNotOpen` if the claim is settled, expired or unknown, and with `ClaimVotingRuns` during
+    /// the voting period. Reverts with `AwardAboveRoom` if only the claimant can settle and the caller is someone else.
     function settle(uint64 claimId) external;
 
-    /// @notice A club, whose cap is 0 if there is none, and the state of the holder of each seat.
+    /// @notice Returns a club and its members.
+    /// @return club The club. Its `cap` is 0 if it does not exist.
+    /// @return members The state of the latest occupant of each seat, in the order of `club.seats`.
     function clubOf(uint64 clubId) external view returns (Club memory club, Member[] memory members);
 
-    /// @notice An account's state, also before it joins and after it has left.
+    /// @notice Returns an account's state in a club. This also works for invited accounts and former members.
     function memberOf(uint64 clubId, address account) external view returns (Member memory);
 
-    /// @notice A claim; its claimant is the zero address if there is none.
+    /// @notice Returns a claim. Its `claimant` is the zero address if it does not exist.
     function claimOf(uint64 claimId) external view returns (Claim memory);
 
-    /// @notice The highest amount per head that more than half of a claim's payers have reached with their votes.
+    /// @notice Returns a claim's award per payer under the current votes. This is the highest amount that more than
+    /// half of the payers voted for or exceeded. For example, votes of 0, 5, 8 and 10 give an award of 5.
     function awardOf(uint64 claimId) external view returns (uint96);
 
-    /// @notice The cap, less the amounts per head that the club has paid in the last 30 days.
+    /// @notice Returns the club's remaining cap, which is its cap minus the amounts per payer settled in the last 30
+    /// days.
     function roomOf(uint64 clubId) external view returns (uint96);
 
-    /// @notice The part of a balance that is above the cap; all of it once the membership has ended.
+    /// @notice Returns the amount that an account can withdraw. This is the part of its balance above the cap, or the
+    /// whole balance once its membership has ended.
     function freeBalanceOf(uint64 clubId, address account) external view returns (uint256);
 
-    /// @notice Sum of the balances in a token, over all clubs.
+    /// @notice Returns the sum of all balances in `token`, across all clubs.
     function owed(IERC20 token) external view returns (uint256);
 
-    /// @notice Number of clubs.
+    /// @notice Returns the number of clubs created so far, which is also the highest club ID.
     function clubCount() external view returns (uint64);
 }

@@ -11,7 +11,9 @@ import {Checkpoints} from "@openzeppelin/contracts/utils/structs/Checkpoints.sol
 import {IMutual} from "./IMutual.sol";
 
 /// @title Mutual
-/// @notice See `IMutual` and `DESIGN.md`.
+/// @notice Manages mutual cover clubs, whose members vote on each other's claims and share the cost. See `IMutual` for
+/// the rules.
+/// @dev The invariants, design decisions and limitations are in `contracts/cover/DESIGN.md`.
 contract Mutual is IMutual, ReentrancyGuardTransient {
     using Checkpoints for Checkpoints.Trace208;
     using SafeERC20 for IERC20;
@@ -20,7 +22,8 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
     uint256 private constant LEAST_PAYERS = 2;
     uint256 private constant MOST_NAME_BYTES = 64;
     uint40 private constant VOTING_SECONDS = 7 days;
-    /// @dev Also the life of a claim, so that no claim outlives a payer's membership, or its seat.
+    /// @dev The notice period, which is also the lifetime of a claim. A claim therefore always expires before any of
+    /// its payers can leave or be replaced in its seat.
     uint40 private constant NOTICE_SECONDS = 14 days;
     uint40 private constant INVITATION_SECONDS = 14 days;
     uint40 private constant REFILL_SECONDS = 14 days;
@@ -36,7 +39,7 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
 
     mapping(uint64 clubId => Club) private _clubs;
     mapping(uint64 clubId => mapping(address account => Member)) private _members;
-    /// @dev Running total of the amounts per head, by time.
+    /// @dev The history of each club's cumulative amount paid per payer, keyed by time.
     mapping(uint64 clubId => Checkpoints.Trace208) private _paid;
     mapping(uint64 claimId => Claim) private _claims;
 
@@ -119,7 +122,8 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
         // Check
         _requireFree(clubId, amount);
 
-        // Interaction, before the effect: a tax on the sender must fall on this member, and not on other clubs.
+        // Interaction: comes before the effect, so that a fee that the token charges the sender is measured and
+        // deducted from this member's balance instead of from other clubs' funds.
         IERC20 token = _clubs[clubId].token;
         uint256 held = token.balanceOf(address(this));
         token.safeTransfer(to, amount);
@@ -212,7 +216,7 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
     function awardOf(uint64 claimId) public view returns (uint96) {
         Claim storage claim = _claims[claimId];
         if (claim.voters == 0) return 0;
-        // Seats that do not pay have the vote 0, so they sort below the majority.
+        // Seats that are not payers have a vote of 0, so they sort first and do not affect the result.
         uint256[] memory votes = new uint256[](_clubs[claim.clubId].seats.length);
         for (uint256 seat; seat < votes.length; ++seat) votes[seat] = claim.votes[seat];
         return uint96(Arrays.sort(votes)[votes.length - _majorityOf(claim.payers)]);
@@ -239,7 +243,7 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
     function _takeSeat(uint64 clubId) private {
         address[] storage seats = _clubs[clubId].seats;
         Member storage member = _members[clubId][msg.sender];
-        // A member who returns takes its old seat while that has its name: it must not be listed twice.
+        // A returning member reuses its old seat if nobody else has taken it, so that it is never listed twice.
         uint8 seat = member.seat;
         if (member.leavesAt == 0 || seats[seat] != msg.sender) {
             seat = 0;
@@ -253,8 +257,9 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
         emit MemberJoined(clubId, msg.sender, seat);
     }
 
-    /// @dev A motion is shorter than a notice. So no seat changes hands under a vote, and no vote to expel an account
-    /// becomes one to admit it.
+    /// @dev Records the caller's vote on the motion about `subject`, starting a new motion if none is running. A motion
+    /// is shorter than the notice period. A voter's seat therefore cannot change hands during a motion, and a vote to
+    /// expel an account can never be counted as a vote to admit it.
     function _back(uint64 clubId, Member storage subject) private returns (bool hasPassed) {
         if (_now() >= subject.motionEndsAt) (subject.backers, subject.motionEndsAt) = (0, _now() + VOTING_SECONDS);
         subject.backers |= _bit(_member(clubId, msg.sender).seat);
@@ -267,7 +272,8 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
         if (hasPassed) delete subject.motionEndsAt;
     }
 
-    /// @dev Each payer had the cap at the opening, cannot withdraw it, and has paid at most the cap less the room since.
+    /// @dev Deducts `perHead` from each payer. This cannot underflow, because each payer had at least the cap when the
+    /// claim was opened, cannot withdraw it, and has since paid at most the cap minus `roomOf`.
     function _collect(uint64 clubId, uint64 claimId, uint96 perHead) private {
         _paid[clubId].push(_now(), _paid[clubId].latest() + perHead);
         Club memory club = _clubs[clubId];
@@ -281,7 +287,9 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
         }
     }
 
-    /// @dev Without the wait, a member would stay below the cap, pay nothing, and fill up on the day of its own loss.
+    /// @dev Adds to a member's balance. If the balance was below the cap, the waiting period restarts, unless the
+    /// member paid toward a claim in the last 14 days. Without this rule, a member could stay below the cap, pay for no
+    /// claims, and top up on the day of its own loss.
     function _credit(Member storage member, uint256 amount, uint96 cap) private {
         if (member.balance < cap && _now() >= member.paidAt + REFILL_SECONDS)
             member.coveredFrom = _now() + WAITING_SECONDS;

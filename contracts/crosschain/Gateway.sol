@@ -15,25 +15,35 @@ import {Lane, LaneStorage} from "./types/Lane.sol";
 import {tagOf} from "./types/MessageId.sol";
 import {LaneFees, Rotation} from "./types/QCP.sol";
 
-/// @title Gateway: opens, limits, pauses and restores the lanes of this chain
-/// @notice Roles are set in the AccessManager that the constructor names; `deploy/` lists each function's role.
+/// @title Gateway
+/// @notice The cross-chain messaging contract of one chain. It combines `Outbox`, `Inbox` and `Quorum` with the
+/// administrative functions that open, limit and pause lanes and restore an expired signer set. See `IGateway`.
+/// @dev Roles are assigned in the `AccessManager` passed to the constructor. `deploy/` lists the role of each function.
 contract Gateway is IGateway, Inbox, AccessManaged, RegistryBound {
     using FeeLedger for Lane;
 
-    /// @notice Lanes that `pauseAll` can reach in one transaction.
+    /// @notice Maximum number of connected chains. The limit lets `pauseAll` fit in one transaction.
     uint256 public constant MAX_LANES = 64;
-    /// @dev Largest transaction that every target is assumed to accept: gas by EIP-7825, bytes by the nodes' own limit.
+    /// @dev The largest transaction that every target chain is assumed to accept. The gas limit comes from EIP-7825,
+    /// and the size limit from the nodes' transaction pools.
     uint256 private constant TARGET_TX_GAS = 16_777_216;
     uint256 private constant TARGET_TX_BYTES = 131_072;
-    /// @dev Gas to deliver one empty message with 14 signatures and all other leaves in flight: measured, rounded up.
+    /// @dev Measured gas, rounded up, to deliver one empty message with 14 signatures and the hashes of all other
+    /// messages in a full lane.
     uint256 private constant DELIVERY_GAS = 2_500_000;
-    /// @dev Calldata at EIP-7623's floor price, plus the copies made of it.
+    /// @dev Gas per payload byte: calldata at the floor price of EIP-7623, plus the cost of copying it.
     uint256 private constant DELIVERY_GAS_PER_BYTE = 64;
     uint256 private constant DELIVERY_BYTES = 32 * MAX_IN_FLIGHT + 4_096;
 
     uint64[] private _chainIds;
 
-    /// @param genesis First epoch; if its number is 0, none is installed until the registry sets one.
+    /// @notice Deploys a gateway without any lanes.
+    /// @param authority The `AccessManager` that controls the restricted functions.
+    /// @param minSigners Minimum size of a signer set. It must be at least 4, except on local development chains.
+    /// @param rotationDelay Rate limit on signed rotations, in seconds per rotation.
+    /// @param overlap Seconds for which the previous epoch stays valid after a rotation, at most `rotationDelay`.
+    /// @param genesis The first epoch. If its number is 0, the gateway has no epoch until the validator registry sets
+    /// one.
     constructor(
         address authority,
         uint256 minSigners,

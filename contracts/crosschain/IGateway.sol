@@ -7,7 +7,17 @@ import {IOutbox} from "./IOutbox.sol";
 import {IQuorum} from "./IQuorum.sol";
 import {LaneFees} from "./types/QCP.sol";
 
-/// @notice State of a lane, both directions, with its limits.
+/// @notice The state and limits of the lane pair between this gateway and one other chain.
+/// @dev The fields are:
+/// - `remoteGateway`: the gateway on the other chain.
+/// - `outSeq` and `outAcc`: the sequence number of the last message sent, and the hash chain head over all sent
+///   messages.
+/// - `ackSeq` and `ackAcc`: the last sent message that has been acknowledged, and the hash chain head over the
+///   acknowledgments received.
+/// - `inSeq` and `resAcc`: the last incoming message delivered here, and the hash chain head over the acknowledgments
+///   created here.
+/// - `cadence`, `maxGas` and `maxBytes`: see `LaneLimits`.
+/// - `paused`: true while sending, delivery and retries are paused.
 struct LaneView {
     address remoteGateway;
     uint64 outSeq;
@@ -22,56 +32,77 @@ struct LaneView {
     bool paused;
 }
 
-/// @notice Limits of a lane. They apply to new messages only.
-/// @param cadence A header may exist for every `cadence`-th block, 1 or more.
-/// @param maxGas Largest gas limit of a message.
-/// @param maxBytes Longest payload.
+/// @notice Limits of an outgoing lane. A change does not affect messages that were already sent.
+/// @param cadence The header interval in blocks, at least 1. Validators sign lane headers only for block numbers that
+/// are multiples of it.
+/// @param maxGas Maximum gas limit of a message.
+/// @param maxBytes Maximum payload length in bytes.
 struct LaneLimits {
     uint16 cadence;
     uint32 maxGas;
     uint24 maxBytes;
 }
 
-/// @title Gateway: the outbox, the inbox and the quorum of one chain
+/// @title Gateway
+/// @notice A chain's entry point to the cross-chain messaging protocol (QCP). It sends messages (`IOutbox`), delivers
+/// incoming ones (`IInbox`), and tracks the validators whose signatures authorize deliveries (`IQuorum`).
+///
+/// A lane is an ordered, one-way path for messages between two gateways. This interface adds the functions that manage
+/// lanes. They identify a lane pair, meaning both directions, by the ID of the other chain.
+/// @dev Roles are assigned in an OpenZeppelin `AccessManager`.
 interface IGateway is IOutbox, IInbox, IQuorum, IRegistryBound {
+    /// @notice Emitted when a lane pair to `gateway` on another chain is opened.
     event LaneAdded(uint64 indexed chainId, address gateway);
+    /// @notice Emitted when a lane's limits are set, including when it is opened. See `LaneLimits`.
     event LimitsSet(uint64 indexed chainId, uint16 cadence, uint32 maxGas, uint24 maxBytes);
+    /// @notice Emitted when a lane's prices are set. They are in units of 10^6 wei, as in `LaneFees`.
     event FeesSet(uint64 indexed chainId, uint48 base, uint32 perGas, uint32 perByte);
+    /// @notice Emitted when a lane pair is paused or unpaused.
     event LanePauseSet(uint64 indexed chainId, bool paused);
 
+    /// @notice A lane pair to this chain already exists.
     error LaneExists(uint64 chainId);
+    /// @notice The chain ID is zero or that of this chain, or the low 64 bits of the gateway's address are zero.
     error InvalidLane(uint64 chainId, address gateway);
+    /// @notice The gateway already has the maximum number of lane pairs.
     error TooManyLanes(uint256 max);
+    /// @notice The header interval (`cadence`) must be at least 1.
     error ZeroCadence();
+    /// @notice `maxGas` is below the default gas limit of a message.
     error GasBelowDefault(uint32 maxGas, uint32 defaultGas);
-    /// @dev One message at these limits, delivered alone with 21 signatures, would not fit into a transaction of the
-    /// target.
+    /// @notice The limits are too high. A single message at these limits, delivered with the signatures of a quorum of
+    /// 21 validators, would exceed the gas or size limit of a transaction on the target chain.
     error LimitsUndeliverable(uint256 gas, uint256 maxGas, uint256 bytesLength, uint256 maxBytes);
 
-    /// @notice Opens a lane to the gateway of another chain. The remote gateway can never be changed. Lane admin only.
+    /// @notice Opens a lane pair to the gateway of another chain. Requires the `LANE_ADMIN` role.
+    /// @dev Reverts with `InvalidLane`, `LaneExists` or `TooManyLanes`, and validates the limits as `setLimits` does.
+    /// @param gateway Address of the gateway on the other chain. It can never be changed.
     function addLane(uint64 chainId, address gateway, LaneLimits calldata limits) external;
 
-    /// @notice Changes a lane's limits. Lane admin only.
+    /// @notice Sets the limits for new messages to a chain. Requires the `LANE_ADMIN` role.
+    /// @dev Reverts with `ZeroCadence`, `GasBelowDefault` or `LimitsUndeliverable` if the limits are out of range.
     function setLimits(uint64 chainId, LaneLimits calldata limits) external;
 
-    /// @notice Sets the price of a lane's new messages; a lane opens without fees. Lane admin only.
+    /// @notice Sets the prices of new messages to a chain. They are zero when a lane is opened. Requires the
+    /// `LANE_ADMIN` role.
     function setFees(uint64 chainId, LaneFees calldata fees) external;
 
-    /// @notice Stops sending and delivering on a lane. Guardian only.
+    /// @notice Pauses sending, delivery and retries between this chain and another. Requires the `GUARDIAN` role.
     function pauseLane(uint64 chainId) external;
 
-    /// @notice Stops all lanes. Guardian, or the validator registry when a third of a set is slashed.
+    /// @notice Pauses every lane pair. Requires the `PAUSER` role, which the guardian and the validator registry have.
+    /// The registry calls this when a third of a signer set has been slashed.
     function pauseAll() external;
 
-    /// @notice Resumes a lane. Role RECOVERY.
+    /// @notice Unpauses a lane pair. Requires the `RECOVERY` role.
     function unpauseLane(uint64 chainId) external;
 
-    /// @notice Chain ids of all lanes, in the order of their addition.
+    /// @notice Returns the IDs of all connected chains, in the order in which they were added.
     function laneChainIds() external view returns (uint64[] memory);
 
-    /// @notice Prices of a lane's messages; reverts with UnknownLane if there is no such lane.
+    /// @notice Returns the prices of messages to a chain. Reverts with `UnknownLane` if there is no lane to it.
     function laneFees(uint64 chainId) external view returns (LaneFees memory);
 
-    /// @notice State of a lane; reverts with UnknownLane if there is no such lane.
+    /// @notice Returns the state of the lane pair to a chain. Reverts with `UnknownLane` if there is none.
     function laneState(uint64 chainId) external view returns (LaneView memory);
 }

@@ -3,72 +3,104 @@ pragma solidity 0.8.30;
 
 import {Rotation} from "./types/QCP.sol";
 
-/// @title Epochs of signer sets
-/// @notice `k` distinct signers of an epoch's set of `n` suffice iff `3k ≥ 2n`. A set is valid for at most 7 days; the
-/// one before stays valid for a short overlap. Source: QOS paper (Cassini, two thirds of independent relayers).
+/// @title Quorum
+/// @notice Tracks the validators whose signatures a gateway accepts. An epoch is a numbered set of signing keys with an
+/// expiry time, and a rotation replaces the current epoch with a new one. A quorum is at least two thirds of an epoch's
+/// signers: `k` distinct signers out of `n`, where `3k ≥ 2n`.
+/// @dev An epoch is valid for at most 7 days. After a rotation, the previous epoch stays valid for up to `OVERLAP`
+/// seconds. Source: QOS paper (Cassini, two thirds of independent relayers).
 interface IQuorum {
-    /// @dev `epoch` is now the current one.
+    /// @notice Emitted when `epoch` becomes the current epoch.
     event EpochRotated(uint64 indexed epoch, uint64 validUntil, address[] signers);
-    /// @dev Every epoch below `floor` is now void.
+    /// @notice Emitted when all epochs below `floor` are invalidated.
     event FloorRaised(uint64 floor);
 
+    /// @notice The epoch has expired, was invalidated, or is unknown to this gateway.
     error EpochNotAccepted(uint64 epoch, uint64 validUntil, uint256 timestamp);
+    /// @notice The new epoch's number is not greater than the current one.
     error EpochNotNewer(uint64 epoch, uint64 current);
+    /// @notice The new epoch's number exceeds the current one by more than `MAX_EPOCH_STEP`.
     error EpochTooFar(uint64 epoch, uint64 max);
+    /// @notice `restoreEpoch` was called before the current epoch expired.
     error EpochStillValid(uint64 epoch, uint64 validUntil);
+    /// @notice The validator registry cannot be set because an epoch has already been installed.
     error EpochsBegun();
-    /// @dev A restored set has too few keys of the latest set that was not restored.
+    /// @notice The restored signer set shares too few keys with the last set that was installed normally. See
+    /// `restoreEpoch`.
     error TooFewSignersKept(uint256 kept, uint256 needed);
+    /// @notice `floor` is above the current epoch, which cannot be invalidated.
     error FloorAboveCurrent(uint64 floor, uint64 current);
-    /// @dev Signed rotations arrived faster than one per `ROTATION_DELAY`.
+    /// @notice Signed rotations are arriving faster than one per `ROTATION_DELAY`. Try again at the Unix time
+    /// `earliest`.
     error RotationTooEarly(uint256 timestamp, uint256 earliest);
+    /// @notice The new epoch's expiry is not in the future, or is more than 7 days away.
     error ValidityOutOfRange(uint64 validUntil, uint256 latest);
+    /// @notice The signer set has fewer than `MIN_SIGNERS` or more than `MAX_SIGNERS` members.
     error SetSizeOutOfRange(uint256 size, uint256 min, uint256 max);
+    /// @notice The signer at `index` is the zero address, a duplicate, or not in ascending order.
     error SignersNotAscending(uint256 index, address signer);
+    /// @notice The signer bitmap has a bit set beyond the size of the signer set.
     error SignerBitOutOfRange(uint256 signers, uint256 setSize);
-    /// @dev `given` is counted up to `needed + 1` at most.
+    /// @notice The number of bits set in the signer bitmap is not exactly a quorum. Counting stops at `needed + 1`, so
+    /// `given` is never higher.
     error WrongSignatureCount(uint256 given, uint256 needed);
+    /// @notice The signatures are not 64 bytes for each member of the quorum.
     error SignaturesLength(uint256 length, uint256 expected);
+    /// @notice The signature for the signer at `index` in the set is malformed or was made by another key.
     error InvalidSignature(uint256 index, address recovered, address expected);
+    /// @notice The constructor was given a minimum set size below 4, or below 1 on a local development chain.
     error MinSignersTooFew(uint256 minSigners, uint256 floor);
+    /// @notice The constructor was given an overlap that is longer than the rotation delay.
     error OverlapTooLong(uint256 overlap, uint256 rotationDelay);
 
-    /// @notice Installs the next epoch, signed by a quorum of the current one. Anyone may call; no pause stops it.
-    /// @param signers Bitmap over the current set, ascending by address; exactly a quorum of bits.
-    /// @param signatures 64-byte EIP-2098 signatures in the order of the bits.
+    /// @notice Installs the next epoch, authorized by a quorum of the current one. Anyone can call this, even while
+    /// lanes are paused.
+    /// @dev Reverts with `EpochNotAccepted` if the current epoch has expired, and with `RotationTooEarly` if rotations
+    /// arrive faster than `ROTATION_DELAY` allows.
+    /// @param signers Bitmap in which bit `i` is set if signer `i` of the current set, sorted by address, signed.
+    /// Exactly a quorum of bits must be set.
+    /// @param signatures Concatenated 64-byte EIP-2098 signatures over `rotationDigest(rotation)`, in the order of the
+    /// bits.
     function rotate(Rotation calldata rotation, uint256 signers, bytes calldata signatures) external;
 
-    /// @notice Installs the next epoch without signatures. Only the validator registry of this chain.
+    /// @notice Installs the next epoch without signatures. Only the validator registry on this chain can call this.
     function setEpoch(Rotation calldata rotation) external;
 
-    /// @notice Installs the next epoch after the current one has expired. Role RECOVERY. Every quorum of the new set
-    /// must contain more than a third of the latest set that was not restored: with `m` and `n` keys in them, they share
-    /// at least `⌊m/3⌋ + ⌊n/3⌋ + 1`, or it reverts with TooFewSignersKept.
+    /// @notice Installs a new epoch after the current one has expired and can no longer sign a rotation. Requires the
+    /// `RECOVERY` role.
+    /// @dev To keep this role from replacing the validators, every quorum of the new set must contain more than a third
+    /// of the last set that was not itself restored. If the two sets have `m` and `n` keys, they must share at least
+    /// `⌊m/3⌋ + ⌊n/3⌋ + 1`, or the call reverts with `TooFewSignersKept`. Reverts with `EpochStillValid` if the current
+    /// epoch has not expired.
     function restoreEpoch(Rotation calldata rotation) external;
 
-    /// @notice Voids all epochs below `floor`, the overlap included. Role RECOVERY.
+    /// @notice Immediately invalidates all epochs below `floor`, including one that is still in its overlap period.
+    /// Requires the `RECOVERY` role.
+    /// @dev Reverts with `FloorAboveCurrent` if `floor` is above the current epoch.
     function raiseFloor(uint64 floor) external;
 
-    /// @notice Number of the epoch that was installed last; 0 before the first.
+    /// @notice Returns the number of the most recently installed epoch, or 0 if there has been none.
     function currentEpoch() external view returns (uint64);
 
-    /// @notice Unix seconds until which signatures of `epoch` are valid; 0 if they never were or no longer are.
+    /// @notice Returns the last Unix time at which an epoch's signatures are accepted, which may be in the past.
+    /// Returns 0 if the epoch is unknown, was invalidated by `raiseFloor`, or is older than the previous epoch.
     function epochValidUntil(uint64 epoch) external view returns (uint64);
 
-    /// @notice Signer set of `epoch`, ascending by address; empty if unknown.
+    /// @notice Returns an epoch's signers, sorted by address, or an empty array if the epoch is unknown.
     function signersOf(uint64 epoch) external view returns (address[] memory);
 
-    /// @notice EIP-712 digest of a rotation for this gateway.
+    /// @notice Returns the EIP-712 digest that validators sign to authorize a rotation on this gateway.
     function rotationDigest(Rotation calldata rotation) external view returns (bytes32);
 
     // solhint-disable func-name-mixedcase
-    /// @notice Smallest signer set that is accepted.
+    /// @notice Returns the minimum size of a signer set.
     function MIN_SIGNERS() external view returns (uint256);
 
-    /// @notice Seconds between two signed rotations. Rotations that were due within the last seven days but did not
-    /// arrive may be installed at once, so a lagging gateway catches up even if it receives an older rotation first.
+    /// @notice Returns the rate limit on signed rotations, in seconds per rotation. Unused time accumulates for up to
+    /// seven days. A gateway that has fallen behind can therefore install several rotations at once, and catches up
+    /// even if it receives an older rotation first.
     function ROTATION_DELAY() external view returns (uint64);
 
-    /// @notice Seconds for which the previous epoch stays valid.
+    /// @notice Returns the maximum number of seconds for which the previous epoch stays valid after a rotation.
     function OVERLAP() external view returns (uint64);
 }

@@ -14,16 +14,19 @@ import {Lane, LaneStorage} from "./types/Lane.sol";
 import {messageId} from "./types/MessageId.sol";
 import {Header} from "./types/QCP.sol";
 
-/// @title Inbox: executes messages whose header a quorum signed, in the order of the lane
+/// @title Inbox
+/// @notice Verifies incoming messages against a lane header signed by the validators, and executes them in the order in
+/// which they were sent. See `IInbox`.
 abstract contract Inbox is Outbox, IInbox, Quorum {
     using DeliveryCodec for bytes;
     using MessageCodec for bytes;
     using QCPHash for Header;
     using RecipientCall for RecipientCall.Buffer;
 
-    /// @notice Maximum number of messages in a delivery; a result's failure map has as many bits.
+    /// @notice Maximum number of messages in one delivery. An acknowledgment's failure bitmap has one bit for each.
     uint256 public constant MAX_BATCH = 256;
-    /// @dev Gas beyond the recipient's own: a cold account, the copy of the calldata, and the work after the call.
+    /// @dev Gas reserved in addition to a message's gas limit, for the cold account access, the calldata copy and the
+    /// work after the call.
     uint256 private constant CALL_OVERHEAD_GAS = 10_000;
 
     uint256 private immutable DEPLOYED_CHAIN_ID = block.chainid;
@@ -39,7 +42,7 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
         if (count > MAX_BATCH) revert BatchTooLarge(count, MAX_BATCH);
         Lane storage lane = _openLane(delivery.source());
         uint64 inSeq = lane.inSeq;
-        // Before any verification: a second delivery of the same content then fails cheaply.
+        // Check this before verifying signatures, so that a duplicate delivery reverts cheaply.
         if (
             (count == 0 || delivery.toSeq() <= inSeq) &&
             (delivery.resultCount() == 0 || delivery.ackSeq() <= lane.ackSeq)
@@ -94,27 +97,29 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
 
     function _openLane(uint64 chainId) private view returns (Lane storage lane) {
         lane = LaneStorage.lanes()[chainId];
-        // A lane without a remote gateway has tag 0. `addLane` refuses gateways whose tag would be 0.
+        // A tag of 0 means that the lane does not exist, because `addLane` rejects a gateway whose tag is 0.
         if (lane.remoteTag == 0) revert UnknownLane(chainId);
         if (lane.inPaused) revert LanePaused(chainId);
     }
 
-    /// @dev Verifies the quorum's signatures of the header; returns the offset of the messages.
+    /// @dev Verifies the quorum's signatures over the lane header, and returns the offset of the first message.
     function _checkHeader(bytes calldata delivery) private view returns (uint256 start) {
         bytes32 digest = MessageHashUtils.toTypedDataHash(_domainSeparator(), QCPHash.headerStructHash(delivery));
         return _checkQuorum(delivery.epoch(), digest, delivery.signers(), delivery, DeliveryCodec.HEAD_BYTES);
     }
 
-    /// @dev Cached for the chain id of the deployment; computed live after a fork that changes the chain id.
+    /// @dev Returns the cached EIP-712 domain separator, or recomputes it if a fork has changed the chain ID.
     function _domainSeparator() private view returns (bytes32) {
         if (block.chainid == DEPLOYED_CHAIN_ID) return DEPLOYED_DOMAIN;
         return QCPHash.domainSeparator(block.chainid, address(this));
     }
 
-    /// @dev Verifies the messages from `start` on: together with the leaves after them they must reproduce the header's
-    /// accumulator. Returns the last sequence and the offset of the results. The first message may be the next one or
-    /// any that was delivered before. `accBefore` needs no signature: keccak256 is collision resistant, so only one
-    /// value leads to the signed accumulator in this number of steps.
+    /// @dev Verifies the `count` messages at offset `start`. Together with the hashes of the later messages, they must
+    /// reproduce the hash chain head in the lane header. The first message can be the next undelivered one or any
+    /// earlier one. Returns the last message's sequence number and the offset of the acknowledgments.
+    ///
+    /// `accBefore` does not need to be signed. Because keccak256 is collision resistant, only one starting value can be
+    /// found that leads to the signed head in this number of steps.
     function _acceptMessages(
         uint64 inSeq,
         bytes calldata delivery,
@@ -124,8 +129,8 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
         bytes32 acc = delivery.accBefore();
         end = start;
         unchecked {
-            // Counts are bounded by the calldata, and sequences never reach 2^64. If the first is 0, `last` wraps to
-            // the maximum.
+            // Counts are bounded by the calldata size, and sequence numbers never reach 2^64. If the first sequence
+            // number is 0, `last` wraps around to the maximum and the next check reverts.
             (bytes calldata message, ) = delivery.messageAt(start);
             last = message.seqOf() - 1;
             if (last > inSeq) revert MessageOutOfOrder(last + 1, inSeq + 1);
@@ -143,7 +148,7 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
         if (acc != delivery.acc()) revert AccumulatorMismatch(acc, delivery.acc());
     }
 
-    /// @dev Replays the results from `start` to the end; false if none of them is new.
+    /// @dev Records the acknowledgments from offset `start` to the end of the delivery. Returns false if none is new.
     function _acceptResults(Lane storage lane, bytes calldata delivery, uint256 start) private returns (bool) {
         uint256 count = delivery.resultCount();
         if (count == 0) {
@@ -157,7 +162,7 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
         return true;
     }
 
-    /// @dev Executes the messages after `inSeq` up to `last`, and adds their result to the chain.
+    /// @dev Executes the messages `inSeq + 1` to `last`, and appends their acknowledgment to the hash chain `resAcc`.
     function _executeAndRecord(
         Lane storage lane,
         uint64 inSeq,
@@ -167,7 +172,7 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
     ) private {
         uint256 failures = _executeBatch(lane, inSeq + 1, delivery, start, last - inSeq);
 
-        // Effect: only `deliver`, which is locked, writes `resAcc`.
+        // Effect: writing after the calls is safe, because only `deliver` updates `resAcc` and it is not reentrant.
         bytes32 leaf = HashChain.resultLeaf(inSeq + 1, last, failures, delivery.payout());
         bytes32 acc = HashChain.extend(lane.resAcc, leaf);
         lane.resAcc = acc;
@@ -187,7 +192,7 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
     ) private returns (uint256 failures) {
         // No message is longer than the delivery; memory grows only by the bytes that a message fills.
         RecipientCall.Buffer memory buffer = RecipientCall.prepare(delivery.source());
-        // Consecutive ids differ by one: the sequence is their lowest part.
+        // The sequence number is the lowest part of a message ID, so consecutive IDs differ by one.
         uint256 receiveId = uint256(
             messageId(delivery.source(), uint64(block.chainid), lane.remoteTag, first).unwrap()
         );
@@ -220,7 +225,9 @@ abstract contract Inbox is Outbox, IInbox, Quorum {
         return buffer.invoke(recipient, gasLimit, length);
     }
 
-    /// @dev A call gets 63/64 of the remaining gas (EIP-150): with less than this, a relayer could make a message fail.
+    /// @dev Reverts unless enough gas is left to forward the full `gasLimit`, given that a call receives at most 63/64
+    /// of the remaining gas (EIP-150). Without this check, a deliverer could make a message fail by supplying too
+    /// little gas.
     function _requireGas(bytes calldata message, uint256 gasLimit) private view {
         uint256 required;
         unchecked {

@@ -14,7 +14,9 @@ import {Lane, LaneStorage} from "./types/Lane.sol";
 import {MessageId, messageId, tagOf} from "./types/MessageId.sol";
 import {Envelope, Status} from "./types/QCP.sol";
 
-/// @title Outbox: one FIFO queue per lane, committed to by a hash chain
+/// @title Outbox
+/// @notice Queues outgoing messages and records their acknowledgments. Each lane commits to its messages with a hash
+/// chain, whose head the validators sign. See `IOutbox`.
 abstract contract Outbox is IOutbox, Payouts {
     using MessageCodec for Envelope;
     using DeliveryCodec for bytes;
@@ -23,14 +25,15 @@ abstract contract Outbox is IOutbox, Payouts {
     bytes4 private constant GAS_LIMIT = bytes4(keccak256("gasLimit(uint256)"));
     bytes4 private constant DEADLINE = bytes4(keccak256("deadline(uint256)"));
     bytes4 private constant RECLAIMABLE = bytes4(keccak256("reclaimable(bool)"));
-    /// @dev Selector and one word.
+    /// @dev Length of an encoded attribute: a 4-byte selector and one 32-byte word.
     uint256 private constant ATTRIBUTE_BYTES = 36;
 
-    /// @notice Gas for the recipient if a message sets no limit.
+    /// @notice The gas that a recipient is called with if the message has no `gasLimit` attribute.
     uint32 public constant DEFAULT_GAS_LIMIT = 200_000;
-    /// @notice Maximum number of unacknowledged messages in a lane, so that one delivery can always cover them.
+    /// @notice Maximum number of unacknowledged messages in a lane. The limit ensures that the hashes needed to prove
+    /// any of them fit in one delivery.
     uint64 public constant MAX_IN_FLIGHT = 2_048;
-    /// @notice Number of messages between two checkpoints.
+    /// @notice Number of messages between two stored hash chain heads. See `checkpoint`.
     uint64 public constant CHECKPOINT_INTERVAL = 256;
 
     /// @inheritdoc IERC7786GatewaySource
@@ -102,14 +105,15 @@ abstract contract Outbox is IOutbox, Payouts {
         return LaneStorage.lanes()[chainId].checkpoints[index];
     }
 
-    /// @dev Fees are in the native coin only.
+    /// @dev Ignores the token argument, because fees are always paid in the native token.
     function _transferOut(address, address to, uint256 amount) internal override {
         Address.sendValue(payable(to), amount);
     }
 
-    /// @dev Replays the first `count` of `records`, 68 bytes each, and skips those that are known. Together with the
-    /// leaves after them they must reproduce `resAcc`, which a quorum signed. Returns the last acknowledged message,
-    /// which the caller stores in a slot that it writes anyway.
+    /// @dev Records the first `count` acknowledgments in `records`, which are 68 bytes each, and skips those already
+    /// recorded. Together with the hashes that follow them, they must reproduce the signed hash chain head `resAcc`.
+    /// Returns the sequence number of the last acknowledged message. The caller stores it, because it writes the same
+    /// slot anyway.
     function _acknowledge(
         uint64 chainId,
         Lane storage lane,
@@ -130,7 +134,7 @@ abstract contract Outbox is IOutbox, Payouts {
             seq = _record(chainId, lane, seq, ackSeq, record);
             acc = HashChain.extend(acc, keccak256(record));
         }
-        // Without a new record nothing is stored, so the leaves need no check.
+        // Nothing is stored if no acknowledgment is new, so the remaining hashes need no verification.
         if (seq == known) return seq;
         lane.ackAcc = acc;
         bytes calldata leavesAfter = records[cursor:];
@@ -152,7 +156,7 @@ abstract contract Outbox is IOutbox, Payouts {
             revert ResultOutOfOrder(first, last, seq + 1);
         }
         uint256 failures = uint256(record.wordAt(16));
-        // A bit beyond the batch would mark a message that has no result yet.
+        // A bit beyond the batch would mark a message as failed before it has been acknowledged.
         if ((failures >> (last - first)) >> 1 != 0) revert FailureOutOfRange(failures, last - first + 1);
         address payout = address(bytes20(record.wordAt(48)));
         if (failures != 0) _recordFailures(lane, first, failures);
@@ -160,8 +164,9 @@ abstract contract Outbox is IOutbox, Payouts {
         if (lane.hasFees) _credit(lane, first, last, payout);
     }
 
-    /// @dev A record is replayed once, so each message's fee is credited once. If the deliverer named no payout
-    /// account, the caller who brings the result earns the fee.
+    /// @dev Credits the fees of the messages `first` to `last` to `payout`. If the deliverer specified no payout
+    /// account, they go to the caller who relays the acknowledgment. Each acknowledgment is recorded once, so each fee
+    /// is credited once.
     function _credit(Lane storage lane, uint64 first, uint64 last, address payout) private {
         uint256 amount = lane.sum(first, last) * FeeLedger.UNIT;
         if (amount == 0) return;
@@ -170,13 +175,14 @@ abstract contract Outbox is IOutbox, Payouts {
         emit FeesCredited(payee, amount);
     }
 
-    /// @dev Credits the value of the call, which is a multiple of the unit.
+    /// @dev Adds `msg.value`, which must be a multiple of `FeeLedger.UNIT`, to a message's fee.
     function _fund(Lane storage lane, uint64 seq, bytes32 sendId) private {
         lane.add(seq, msg.value / FeeLedger.UNIT);
         emit MessageFunded(sendId, msg.value);
     }
 
-    /// @dev A batch's map starts at its first message, a stored word at a multiple of 256: the map can span two words.
+    /// @dev Copies a batch's failure bitmap into storage. The bitmap starts at the batch's first message, while stored
+    /// words start at multiples of 256, so it can span two words.
     function _recordFailures(Lane storage lane, uint64 first, uint256 failures) private {
         uint64 shift = first & 0xff;
         lane.failures[first >> 8] |= failures << shift;
@@ -186,8 +192,8 @@ abstract contract Outbox is IOutbox, Payouts {
         }
     }
 
-    /// @dev Builds the envelope of the lane's next message. Reverts unless the lane is open and not full, accepts a
-    /// payload of `length` bytes with `attributes`, and the value of the call is the fee.
+    /// @dev Builds the envelope of the lane's next message. Reverts if the lane is unknown, paused or full, if the
+    /// payload length or the attributes are invalid, or if `msg.value` is not the fee.
     function _admit(
         uint64 chainId,
         uint256 length,

@@ -7,7 +7,9 @@ import {QCPHash} from "./libraries/QCPHash.sol";
 import {SignerSet} from "./libraries/SignerSet.sol";
 import {Rotation} from "./types/QCP.sol";
 
-/// @title Quorum: epochs of signer sets, rotation, and the check that two thirds signed
+/// @title Quorum
+/// @notice Stores the validators' signer sets by epoch, rotates them, and verifies that two thirds of a set signed a
+/// digest. See `IQuorum`.
 abstract contract Quorum is IQuorum {
     using QCPHash for Rotation;
 
@@ -23,7 +25,7 @@ abstract contract Quorum is IQuorum {
         uint64 previous;
         // Unix seconds from which the next signed rotation is accepted.
         uint64 opensAt;
-        // The latest epoch that was not restored: validators chose its set.
+        // The latest epoch that was installed normally, rather than by `restoreEpoch`.
         uint64 elected;
         mapping(uint64 epoch => Epoch) epochs;
     }
@@ -31,11 +33,12 @@ abstract contract Quorum is IQuorum {
     /// @dev keccak256(abi.encode(uint256(keccak256("gamenet.storage.Quorum")) - 1)) & ~bytes32(uint256(0xff))
     bytes32 private constant STORAGE_SLOT = 0x3f24966cf8d851f5d9cd461e4d2255b27b77ff506672c6a2b35c63d9a4efa800;
 
-    /// @notice Largest size of a signer set.
+    /// @notice Maximum size of a signer set.
     uint256 public constant MAX_SIGNERS = 21;
-    /// @notice Longest validity of a signer set.
+    /// @notice Maximum time in seconds from the installation of an epoch to its expiry.
     uint64 public constant MAX_VALIDITY = 7 days;
-    /// @notice Largest step from one epoch number to the next, so that the numbers cannot be exhausted.
+    /// @notice Maximum increase of the epoch number in one rotation. It keeps a malicious quorum from exhausting the
+    /// numbers.
     uint64 public constant MAX_EPOCH_STEP = 1 << 32;
 
     /// @inheritdoc IQuorum
@@ -46,7 +49,7 @@ abstract contract Quorum is IQuorum {
     uint64 public immutable OVERLAP;
 
     constructor(uint256 minSigners, uint64 rotationDelay, uint64 overlap) {
-        // Sets of fewer than four tolerate no fault; local chains may use them.
+        // A set of fewer than four cannot tolerate a faulty signer, so only local development chains allow one.
         uint256 least = block.chainid == 31337 || block.chainid == 31338 ? 1 : 4;
         if (minSigners < least) revert MinSignersTooFew(minSigners, least);
         // Ensures that at most two epochs are valid at a time.
@@ -64,9 +67,9 @@ abstract contract Quorum is IQuorum {
         uint256 end = _checkQuorum($.current, rotationDigest(rotation), signers, signatures, 0);
         if (end != signatures.length) revert SignaturesLength(signatures.length, end);
         _installEpoch(rotation);
-        // The delay counts from the time the gateway could accept a rotation, not from now. Otherwise an older
-        // rotation, shown to a lagging gateway, would block the newest one. A set is valid for MAX_VALIDITY at most, so
-        // no gateway lags further.
+        // Count the delay from when the gateway could first accept a rotation, not from now. Otherwise an attacker
+        // could submit an older rotation to a lagging gateway and so block the newest one. Unused time is capped at
+        // `MAX_VALIDITY`, because a gateway that lags further has no valid signer set.
         uint64 since = uint64(block.timestamp) - MAX_VALIDITY;
         $.opensAt = (opensAt > since ? opensAt : since) + ROTATION_DELAY;
     }
@@ -106,7 +109,7 @@ abstract contract Quorum is IQuorum {
         }
         _checkSet(rotation.signers);
 
-        // The previous epoch ends now, the current one after the overlap.
+        // Invalidate the previous epoch now, and let the outgoing one expire after the overlap at the latest.
         $.epochs[$.previous].validUntil = 0;
         Epoch storage ending = $.epochs[current];
         uint64 end = uint64(block.timestamp) + OVERLAP;
@@ -119,7 +122,8 @@ abstract contract Quorum is IQuorum {
         emit EpochRotated(rotation.epoch, rotation.validUntil, rotation.signers);
     }
 
-    /// @dev Compares with the elected set, not with the current one: otherwise two restorations would replace all keys.
+    /// @dev Compares the new set with the last one that was installed normally (`elected`). If it were compared with
+    /// the current set, two restorations in a row could replace every key.
     function _restoreEpoch(Rotation memory rotation) internal {
         QuorumStorage storage $ = _quorum();
         (uint64 current, uint64 elected) = ($.current, $.elected);
@@ -134,12 +138,13 @@ abstract contract Quorum is IQuorum {
         for (uint256 i = 0; i < size; ++i) {
             for (uint256 k = 0; k < known.length; ++k) if (rotation.signers[i] == known[k]) ++kept;
         }
-        // A quorum can leave out `size / 3` keys. The kept keys that remain must be more than a third of the elected set.
+        // A quorum can omit `size / 3` keys. Even if all of those are shared keys, the shared keys left in the quorum
+        // must be more than a third of the `elected` set.
         uint256 needed = size / 3 + known.length / 3 + 1;
         if (kept < needed) revert TooFewSignersKept(kept, needed);
     }
 
-    /// @dev At most two epochs are valid, so voiding the previous one voids all below.
+    /// @dev Only the current and previous epochs can be valid, so invalidating the previous one is enough.
     function _raiseFloor(uint64 floor) internal {
         QuorumStorage storage $ = _quorum();
         if (floor > $.current) revert FloorAboveCurrent(floor, $.current);
@@ -147,8 +152,8 @@ abstract contract Quorum is IQuorum {
         emit FloorRaised(floor);
     }
 
-    /// @dev Reverts unless exactly a quorum of `epoch`'s set signed `digest`. The signatures are in `data` from
-    /// `offset` on; returns the offset of their end. Epoch 0 and unknown epochs have no set.
+    /// @dev Reverts unless exactly a quorum of the epoch's signers signed `digest`. The signatures start at `offset` in
+    /// `data`, and the function returns the offset at which they end. It always reverts for epoch 0 and unknown epochs.
     function _checkQuorum(
         uint64 epoch,
         bytes32 digest,

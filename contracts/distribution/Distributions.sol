@@ -6,9 +6,10 @@ import {Vesting} from "../token/Vesting.sol";
 import {Allocation, IDistributions} from "./IDistributions.sol";
 
 /// @title Distributions
-/// @notice See `IDistributions` and `DESIGN.md`.
+/// @notice Publishes the allocations of new bridgeable tokens, and creates their vesting wallets. See `IDistributions`.
+/// @dev The invariants and limitations are in `contracts/distribution/DESIGN.md`.
 contract Distributions is IDistributions {
-    /// @dev So many wallets fit into one transaction on BSC, with a margin of gas.
+    /// @dev This many wallets can be deployed in one transaction on BSC, with gas to spare.
     uint256 private constant MAX_ALLOCATIONS = 16;
     uint256 private constant MAX_LABEL_BYTES = 40;
 
@@ -18,6 +19,8 @@ contract Distributions is IDistributions {
     mapping(address token => address[] wallets) private _wallets;
     mapping(address token => uint256 count) private _walletsEverCreated;
 
+    /// @notice Deploys the contract.
+    /// @param factory The factory that certifies issuers and creates their tokens.
     constructor(IQSCFactory factory) {
         FACTORY = factory;
     }
@@ -52,7 +55,8 @@ contract Distributions is IDistributions {
         return _wallets[token];
     }
 
-    /// @dev By CREATE2: after a reorg, a plain CREATE could put another issuer's wallet where this token is minted to.
+    /// @dev Deploys a vesting wallet with CREATE2, so that its address depends on the token and the vesting terms. With
+    /// CREATE, a reorg could put another issuer's wallet at the address to which this token is minted.
     function _createWallet(address token, Allocation calldata row) private returns (address wallet) {
         bytes32 salt = keccak256(abi.encode(token, _walletsEverCreated[token]++));
         wallet = address(new Vesting{salt: salt}(row.beneficiary, row.start, row.duration, row.cliff));

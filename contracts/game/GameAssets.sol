@@ -18,12 +18,14 @@ import {AssetId} from "./libraries/AssetId.sol";
 import {AttributeKey} from "./libraries/AttributeKey.sol";
 
 /// @title GameAssets
-/// @notice See `IGameAssets` and `DESIGN.md`.
+/// @notice The ERC-1155 contract for the items of all games. See `IGameAssets` for the API and `DESIGN.md` for the
+/// invariants.
 contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
     using AssetId for uint256;
     using BitMaps for BitMaps.BitMap;
 
-    /// @dev Equipment of a character: while `pieces` is not zero, the character cannot leave `holder`.
+    /// @dev A character's holder and number of occupied slots. While any slot is occupied, the character cannot be
+    /// transferred or burned.
     struct Outfit {
         address holder;
         uint16 pieces;
@@ -55,6 +57,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
     mapping(uint256 character => Outfit) private _outfits;
     mapping(uint256 gameId => BitMaps.BitMap) private _usedNonces;
 
+    /// @param registry The registry that stores each game's developer and operators.
     constructor(IGameRegistry registry) ERC1155("") EIP712("GameAssets", "1") {
         if (address(registry).code.length == 0) revert NotAContract(address(registry));
         REGISTRY = registry;
@@ -184,7 +187,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
 
         // Effect
         for (uint256 i = 0; i < nonces.length; ++i) {
-            // Skip, not revert: a redemption of one voucher must not save the others.
+            // Skip used nonces. Reverting would let someone block the whole call by redeeming one voucher first.
             if (_usedNonces[gameId].get(nonces[i])) continue;
             _usedNonces[gameId].set(nonces[i]);
             emit VoucherVoided(gameId, nonces[i]);
@@ -341,14 +344,15 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
         return _requireItem(id.itemOf()).uri;
     }
 
-    /// @notice ERC-165: ERC-1155 with its metadata, and ERC-2981. Does not claim ERC-4906 and ERC-5192, whose ids imply
-    /// an ERC-721 token.
+    /// @notice Returns true for the interface IDs of ERC-165, ERC-1155, the ERC-1155 metadata extension and ERC-2981.
+    /// @dev ERC-4906 and ERC-5192 are not reported, because their interface IDs imply an ERC-721 token.
     function supportsInterface(bytes4 interfaceId) public view override(ERC1155, IERC165) returns (bool) {
         return interfaceId == type(IERC2981).interfaceId || super.supportsInterface(interfaceId);
     }
 
-    /// @dev Called by every mint, burn and transfer. Bound assets cannot be transferred; worn equipment and dressed
-    /// characters cannot leave their holder. Checks balances afterwards, because a batch may name one id twice.
+    /// @dev Runs on every mint, burn and transfer. Soulbound tokens cannot be transferred. Equipped units and
+    /// characters that wear equipment cannot be transferred or burned. Balances are checked after the update, because
+    /// a batch may contain the same ID twice.
     function _update(address from, address to, uint256[] memory ids, uint256[] memory values) internal override {
         super._update(from, to, ids, values);
         if (from == address(0)) return;
@@ -379,7 +383,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
         }
     }
 
-    /// @dev Adds `amount` to the minted pieces; returns the first id.
+    /// @dev Counts `amount` against the item's cap and returns the first token ID to mint.
     function _reserve(uint256 itemId, uint256 amount) private returns (uint256 firstId) {
         // Check
         Item storage item = _requireItem(itemId);
@@ -416,7 +420,8 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
         emit ConsentSet(holder, gameId, given);
     }
 
-    /// @dev For the id of a unique item, announces all of its pieces.
+    /// @dev Emits the ERC-4906 metadata event for `id`. For the item ID of a unique item, the event covers all of the
+    /// item's tokens.
     function _announce(uint256 id) private {
         if (id.isUnique() && id.serialOf() == 0) emit BatchMetadataUpdate(id, id + type(uint128).max);
         else emit MetadataUpdate(id);
@@ -440,7 +445,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
         if (item.cap == 0) revert UnknownAsset(itemId);
     }
 
-    /// @dev Reverts unless `id` is an item or a minted piece.
+    /// @dev Reverts unless `id` is a defined item or a unique token that has been minted.
     function _requireAsset(uint256 id) private view {
         Item storage item = _items[id.itemOf()];
         uint256 minted = id.isUnique() ? item.minted : 0;

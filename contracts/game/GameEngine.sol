@@ -14,7 +14,8 @@ import {IGameRevenue} from "./IGameRevenue.sol";
 import {GameCall, Rules} from "./libraries/GameCall.sol";
 
 /// @title GameEngine
-/// @notice See `IGameEngine` and `DESIGN.md`.
+/// @notice Runs game sessions on chain and holds their wagers. See `IGameEngine` for the API and `DESIGN.md` for the
+/// invariants.
 contract GameEngine is IGameEngine, Payouts {
     using SafeERC20 for IERC20;
 
@@ -41,6 +42,8 @@ contract GameEngine is IGameEngine, Payouts {
     mapping(uint256 sessionId => address[]) private _accounts;
     mapping(uint256 sessionId => mapping(address account => uint8)) private _seats;
 
+    /// @param registry The registry that provides each game's rules and rake.
+    /// @param revenue The contract that receives the rake. Its splitter determines which tokens can be wagered.
     constructor(IGameRegistry registry, IGameRevenue revenue) {
         REGISTRY = registry;
         REVENUE = revenue;
@@ -283,7 +286,7 @@ contract GameEngine is IGameEngine, Payouts {
         uint256 invited = terms.invited.length;
         if (invited != 0 && invited != players - 1) revert InvitedOutOfRange(invited, players - 1);
         if (terms.moveSeconds == 0) revert ZeroMoveTime();
-        // With too short a life, a losing player could stop moving and get its stake back at the end.
+        // If the maximum duration were too short, a losing player could stall until the end and get a refund.
         uint256 least = MIN_MOVES_IN_LIFE * terms.moveSeconds;
         if (terms.lifeSeconds < least || terms.lifeSeconds > MAX_LIFE_SECONDS) {
             revert SessionLifeOutOfRange(terms.lifeSeconds, least, MAX_LIFE_SECONDS);

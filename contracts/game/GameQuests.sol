@@ -15,12 +15,13 @@ import {AssetId} from "./libraries/AssetId.sol";
 import {GameCall, Rules} from "./libraries/GameCall.sol";
 
 /// @title GameQuests
-/// @notice See `IGameQuests` and `DESIGN.md`.
+/// @notice Records achievements and mints quest rewards. See `IGameQuests` for the API and `DESIGN.md` for the design
+/// decisions.
 contract GameQuests is IGameQuests {
     using LedgerLeaves for bytes;
     using LedgerProof for LeafProof;
 
-    /// @dev An account's part in a finished session of layer 2.
+    /// @dev One account's result in a finished layer 2 session.
     struct Layer2Result {
         uint64 gameId;
         uint64 endedAt;
@@ -57,7 +58,8 @@ contract GameQuests is IGameQuests {
     mapping(uint256 questId => mapping(address account => bool)) public hasClaimed;
     mapping(uint256 questId => Quest) private _quests;
     mapping(uint256 opening => mapping(address account => Layer2Result)) private _layer2Results;
-    /// @dev An account of layer 2 can change its owner, but a seat counts for one.
+    /// @dev The owner for whom each seat was first recorded. A layer 2 account can change owners, and this prevents
+    /// one seat from counting for several of them.
     mapping(uint256 opening => mapping(uint256 seat => address)) private _layer2Seats;
 
     modifier onlyAuthorized(uint256 gameId) {
@@ -65,6 +67,10 @@ contract GameQuests is IGameQuests {
         _;
     }
 
+    /// @param registry The registry that stores each game's developer and operators.
+    /// @param engine The on-chain game engine whose settled sessions count.
+    /// @param assets The ERC-1155 contract in which rewards are minted.
+    /// @param rollup The rollup whose finished sessions count, or the zero address if this chain has no layer 2.
     constructor(IGameRegistry registry, IGameEngine engine, IGameAssets assets, IRollup rollup) {
         REGISTRY = registry;
         ENGINE = engine;
@@ -175,14 +181,14 @@ contract GameQuests is IGameQuests {
         _layer2Seats[sessionId][seat] = account;
     }
 
-    /// @dev Verifies the leaves of a seat on layer 2.
+    /// @dev Verifies the four Merkle proofs, and returns the session leaf, the game leaf and the seat's owner.
     function _open(
         Layer2Seat calldata proof
     ) private view returns (bytes memory session, bytes memory game, address owner) {
         bytes32 root = ROLLUP.finalState(proof.batch).root;
         session = proof.session.openNamed(root, proof.session.index, LedgerLeaves.FINISHED_SESSION);
         game = proof.game.openNamed(root, session.get(LedgerLeaves.SESSION_GAME), LedgerLeaves.GAME);
-        // Leaf 0 cannot be proven.
+        // A seat that is out of range maps to leaf 0. That leaf cannot be proven, so the next line reverts.
         uint256 seated = proof.seat < session.get(LedgerLeaves.PLAYERS) ? session.seat(proof.seat) : 0;
         uint256 holder = proof.balance.openNamed(root, seated, LedgerLeaves.BALANCE).get(LedgerLeaves.HOLDER);
         owner = address(uint160(proof.account.openNamed(root, holder, LedgerLeaves.ACCOUNT).get(LedgerLeaves.OWNER)));

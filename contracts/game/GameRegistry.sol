@@ -9,7 +9,8 @@ import {GameCall} from "./libraries/GameCall.sol";
 import {PurityChecker} from "./libraries/PurityChecker.sol";
 
 /// @title GameRegistry
-/// @notice See `IGameRegistry` and `DESIGN.md`.
+/// @notice Stores each game's rules, developer, operators and revenue split. See `IGameRegistry` for the API and
+/// `DESIGN.md` for the invariants.
 contract GameRegistry is IGameRegistry, AccessManaged {
     struct CurrentShares {
         uint16 developerBps;
@@ -20,7 +21,7 @@ contract GameRegistry is IGameRegistry, AccessManaged {
     /// @inheritdoc IGameRegistry
     uint256 public constant MAX_RAKE_BPS = 1_000;
     uint256 private constant BPS = 10_000;
-    /// @dev Longest answer of a function of `IGame`: a state.
+    /// @dev Maximum size of the return data of an `IGame` function, which is that of an ABI-encoded state.
     uint256 private constant MAX_ANSWER_BYTES = 64 + GameCall.MAX_STATE_BYTES;
 
     /// @inheritdoc IGameRegistry
@@ -40,6 +41,8 @@ contract GameRegistry is IGameRegistry, AccessManaged {
         _;
     }
 
+    /// @notice Sets the initial revenue split. The three shares are in basis points and must sum to 10,000.
+    /// @param authority The `AccessManager` that controls who can call `retireUnsafe` and `setShares`.
     constructor(
         address authority,
         uint16 developerBps,

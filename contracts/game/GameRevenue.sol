@@ -10,7 +10,8 @@ import {IGameRegistry} from "./IGameRegistry.sol";
 import {IGameRevenue} from "./IGameRevenue.sol";
 
 /// @title GameRevenue
-/// @notice See `IGameRevenue` and `DESIGN.md`.
+/// @notice Forwards each game's revenue to the revenue splitter. See `IGameRevenue` for the API and `DESIGN.md` for
+/// the invariants.
 contract GameRevenue is IGameRevenue, AccessManaged, ReentrancyGuardTransient {
     using SafeERC20 for IERC20;
 
@@ -22,6 +23,9 @@ contract GameRevenue is IGameRevenue, AccessManaged, ReentrancyGuardTransient {
     /// @inheritdoc IGameRevenue
     IRevenueSplitter public immutable SPLITTER;
 
+    /// @param authority The `AccessManager` that controls who can call `credit` for any game.
+    /// @param registry The registry that stores each game's revenue split.
+    /// @param splitter The revenue splitter. This contract needs the CREDITOR role to call it.
     constructor(address authority, IGameRegistry registry, IRevenueSplitter splitter) AccessManaged(authority) {
         REGISTRY = registry;
         SPLITTER = splitter;

@@ -4,13 +4,15 @@ pragma solidity 0.8.30;
 import {Shares} from "../staking/IRevenueSplitter.sol";
 import {IGame} from "./IGame.sol";
 
-/// @notice A registered game.
-/// @param rules Its pure rule contract.
-/// @param rakeBps Share of a pot that is the game's revenue; never changes.
-/// @param callGas Gas that each call of its rules gets, in every venue; never changes.
-/// @param retired True if no new session, channel or item can begin; running ones continue to their end.
-/// @param developer Receives the developer's part and administers the game.
-/// @param developerBps Division of its revenue, fixed at registration. The three parts sum to 10,000.
+/// @notice A registered game. Its three revenue shares are fixed at registration and sum to 10,000.
+/// @param rules The registry's copy of the game's rules contract.
+/// @param rakeBps The share of each pot that is taken as the game's revenue, in basis points. It never changes.
+/// @param callGas Gas that each call to the rules receives, on chain, in channels and on layer 2. It never changes.
+/// @param retired True if the game accepts no new sessions, channels or items. Games in progress can still finish.
+/// @param developer The account that administers the game and receives the developer's share of its revenue.
+/// @param developerBps The developer's share of the revenue, in basis points.
+/// @param stakersBps The stakers' share of the revenue, in basis points.
+/// @param treasuryBps The treasury's share of the revenue, in basis points.
 struct Game {
     IGame rules;
     uint16 rakeBps;
@@ -22,10 +24,16 @@ struct Game {
     uint16 treasuryBps;
 }
 
-/// @title Registry of games
-/// @notice Numbers games from 1. It holds no assets and no roles. Source: COS paper (`registerGame`,
-/// `callGameFunction`).
+/// @title Game registry
+/// @notice The list of all games. Anyone can register a rules contract (`IGame`) and becomes that game's developer.
+/// The developer can appoint game operators, which are accounts that can mint and update the game's items, grant its
+/// achievements and pay in its revenue.
+/// @dev Game IDs start at 1. The registry holds no assets and has no role in other contracts.
+///
+/// Source: COS paper (`registerGame`, `callGameFunction`).
 interface IGameRegistry {
+    /// @notice Emitted when a game is registered.
+    /// @param rules The address of the registry's copy of the rules, not the address that the developer submitted.
     event GameRegistered(
         uint256 indexed gameId,
         address indexed developer,
@@ -33,39 +41,55 @@ interface IGameRegistry {
         uint16 rakeBps,
         uint32 callGas
     );
-    /// @dev Applies to games registered from now on.
+    /// @notice Emitted when the revenue split is set. The split applies only to games that are registered afterwards.
     event SharesSet(uint256 developerBps, uint256 stakersBps, uint256 treasuryBps);
+    /// @notice Emitted when a game's metadata URI is set, including at registration.
     event MetadataSet(uint256 indexed gameId, string uri);
+    /// @notice Emitted when a game is retired by its developer or by the guardian.
     event GameRetired(uint256 indexed gameId, address by);
-    /// @dev While `developer` is the game's developer, an admitted `operator` can mint and change its items, grant its
-    /// achievements and pay in revenue.
+    /// @notice Emitted when a developer adds or removes a game operator. The operator's rights apply only while
+    /// `developer` is the game's developer.
     event OperatorSet(uint256 indexed gameId, address indexed developer, address indexed operator, bool admitted);
+    /// @notice Emitted when a game is offered to a new developer. The zero address means that the offer was
+    /// cancelled.
     event DeveloperOffered(uint256 indexed gameId, address indexed developer);
+    /// @notice Emitted when a new developer accepts a game.
     event DeveloperChanged(uint256 indexed gameId, address indexed developer);
 
+    /// @notice No game is registered with this ID.
     error UnknownGame(uint256 gameId);
-    /// @dev Another game was registered first.
+    /// @notice The game would receive the ID `gameId` instead of `expected`, usually because another game was
+    /// registered first.
     error OtherGameId(uint256 gameId, uint256 expected);
+    /// @notice The game has been permanently retired.
     error GameIsRetired(uint256 gameId);
+    /// @notice The caller is not the game's developer.
     error NotDeveloper(address caller, address developer);
+    /// @notice The game has not been offered to the caller.
     error NotOfferedDeveloper(address caller, address offered);
-    /// @dev The three parts sum to `bps`.
+    /// @notice The three revenue shares sum to `bps`, but they must sum to `whole` (10,000).
     error RevenueNotWhole(uint256 bps, uint256 whole);
+    /// @notice The rake exceeds `MAX_RAKE_BPS`.
     error RakeTooHigh(uint256 rakeBps, uint256 max);
+    /// @notice `callGas` is outside the allowed range of 10,000 to 1,000,000.
     error CallGasOutOfRange(uint256 callGas, uint256 least, uint256 most);
-    /// @dev `callGameFunction` forwards to the functions of `IGame` only.
+    /// @notice The selector passed to `callGameFunction` does not belong to a function of `IGame`.
     error NotAGameFunction(bytes4 selector);
-    /// @dev The rules reverted, ran out of gas, or returned too much.
+    /// @notice The rules contract reverted, ran out of gas, or returned no data or too much data.
     error GameCallFailed(uint256 gameId, bytes4 selector);
 
-    /// @notice Registers the caller's game. Anyone may call; reverts if the code of `rules` is not pure. The registry
-    /// deploys a copy of that code and uses only the copy, so later changes at `rules` have no effect.
-    /// @param rakeBps At most `MAX_RAKE_BPS`.
-    /// @param callGas Gas of each call of the rules, 10,000 to 1,000,000. A call that needs more fails; layer 2 charges
-    /// all of it, whatever a call uses.
-    /// @param uri URI of the game's description: metadata JSON as in ERC-1155.
-    /// @param expectedId Number that the game must get (`gameCount` + 1), for rules that know their items by it; 0 for
-    /// any.
+    /// @notice Registers a game with the caller as its developer. Anyone can call this. The registry checks that the
+    /// bytecode at `rules` is pure and deploys a copy of it. Only the copy is used, so later changes at `rules` have
+    /// no effect.
+    /// @dev Reverts with `NoCode` or `ImpureCode` if the bytecode fails the check, and with `RakeTooHigh`,
+    /// `CallGasOutOfRange` or `OtherGameId` if the corresponding argument is not accepted.
+    /// @param rakeBps The share of each pot that is taken as revenue, in basis points. At most `MAX_RAKE_BPS`.
+    /// @param callGas Gas for each call to the rules, from 10,000 to 1,000,000. A call that needs more fails. Layer 2
+    /// charges the full amount, regardless of how much a call uses.
+    /// @param uri URI of the game's metadata, a JSON file in the ERC-1155 format.
+    /// @param expectedId The ID that the game must receive (`gameCount` + 1), or 0 to accept any. Set it if the rules
+    /// contain the game's ID in order to recognize their own items.
+    /// @return gameId The ID of the new game.
     function registerGame(
         IGame rules,
         uint16 rakeBps,
@@ -74,59 +98,71 @@ interface IGameRegistry {
         uint256 expectedId
     ) external returns (uint256 gameId);
 
-    /// @notice Calls a function of the game's rules without value, and returns its raw result.
-    /// @param call ABI-encoded call of one of the functions of `IGame`.
+    /// @notice Makes a static call to a game's rules with the game's `callGas`, and returns the raw return data.
+    /// @dev Reverts with `UnknownGame`, with `NotAGameFunction` if the selector is not part of `IGame`, with
+    /// `NotEnoughGas` if too little gas is left for the call, and with `GameCallFailed` if the call fails.
+    /// @param call ABI-encoded call to one of the functions of `IGame`.
     function callGameFunction(uint256 gameId, bytes calldata call) external view returns (bytes memory result);
 
-    /// @notice Sets the URI of the game's description. Developer of the game only.
+    /// @notice Sets a game's metadata URI. Only the game's developer can call this.
     function setMetadata(uint256 gameId, string calldata uri) external;
 
-    /// @notice Admits or dismisses an operator. Developer of the game only. A change of the developer dismisses all
-    /// operators.
+    /// @notice Adds or removes a game operator. Only the game's developer can call this.
+    /// @dev Operators are stored per developer, so they lose their rights when the game changes hands. They regain
+    /// them if the game returns to the developer who added them.
+    /// @param admitted True to add the operator, or false to remove it.
     function setOperator(uint256 gameId, address operator, bool admitted) external;
 
-    /// @notice Retires the game, permanently: no new session, channel or item can begin. Developer of the game only.
+    /// @notice Permanently retires a game. No new sessions or channels can start, and no items can be defined or
+    /// minted. Games in progress can still finish. Only the game's developer can call this.
+    /// @dev Reverts with `GameIsRetired` if the game is already retired.
     function retire(uint256 gameId) external;
 
-    /// @notice Retires a game that harms its players. Role GUARDIAN.
+    /// @notice Permanently retires a game that harms its players, with the same effect as `retire`. Requires the
+    /// GUARDIAN role.
     function retireUnsafe(uint256 gameId) external;
 
-    /// @notice Changes the revenue division of games registered later, in basis points that sum to 10,000. Role
-    /// PARAMETERS.
+    /// @notice Sets the revenue split for games that are registered from now on. Requires the PARAMETERS role.
+    /// @dev The shares are in basis points. Reverts with `RevenueNotWhole` unless they sum to 10,000.
     function setShares(uint16 developerBps, uint16 stakersBps, uint16 treasuryBps) external;
 
-    /// @notice Offers the game to another developer, who must accept; zero withdraws the offer. Developer of the game
-    /// only.
+    /// @notice Starts a two-step transfer of a game to a new developer, who completes it with `acceptDeveloper`. Only
+    /// the game's current developer can call this.
+    /// @param developer The new developer, or the zero address to cancel a pending offer.
     function offerDeveloper(uint256 gameId, address developer) external;
 
-    /// @notice Takes over an offered game. Offered developer only.
+    /// @notice Makes the caller the developer of a game.
+    /// @dev Reverts with `NotOfferedDeveloper` unless the game is currently offered to the caller.
     function acceptDeveloper(uint256 gameId) external;
 
-    /// @notice A registered game; reverts for an unknown one.
+    /// @notice Returns a registered game. Reverts with `UnknownGame` for an unknown ID.
     function gameOf(uint256 gameId) external view returns (Game memory);
 
-    /// @notice The game's rules and their gas, for something new to begin; reverts if it is unknown or retired.
+    /// @notice Returns a game's rules contract and gas per call, provided that the game is still active. Other
+    /// contracts call this before they start a session, open a channel or mint an item.
+    /// @dev Reverts with `UnknownGame` or `GameIsRetired`.
     function rulesForNew(uint256 gameId) external view returns (IGame rules, uint32 callGas);
 
-    /// @notice True if `account` is the game's developer or one of its operators; false for an unknown game.
+    /// @notice Returns true if `account` is the game's developer or one of its operators. Returns false for an
+    /// unknown game.
     function speaksFor(uint256 gameId, address account) external view returns (bool);
 
-    /// @notice Division of the game's revenue.
+    /// @notice Returns a game's developer and revenue split. Reverts with `UnknownGame` for an unknown ID.
     function sharesOf(uint256 gameId) external view returns (Shares memory);
 
-    /// @notice Account to which the game is offered; zero if there is no offer.
+    /// @notice Returns the account to which a game is offered, or the zero address if there is no pending offer.
     function offeredDeveloper(uint256 gameId) external view returns (address);
 
-    /// @notice Revenue division of games registered now.
+    /// @notice Returns the revenue split that a game would receive if it were registered now, in basis points.
     function currentShares() external view returns (uint16 developerBps, uint16 stakersBps, uint16 treasuryBps);
 
-    /// @notice URI of the game's description, set by its developer. Reverts for an unknown game.
+    /// @notice Returns the metadata URI that the game's developer set. Reverts with `UnknownGame` for an unknown ID.
     function metadataOf(uint256 gameId) external view returns (string memory);
 
-    /// @notice Number of games registered so far, which is also the latest game's number.
+    /// @notice Returns the number of games registered so far, which is also the ID of the latest game.
     function gameCount() external view returns (uint256);
 
     // solhint-disable-next-line func-name-mixedcase
-    /// @notice Highest possible rake, in basis points of the stakes.
+    /// @notice Returns the maximum rake that a game can charge, in basis points of the pot.
     function MAX_RAKE_BPS() external view returns (uint256);
 }

@@ -6,20 +6,24 @@ import {IPayouts} from "../token/IPayouts.sol";
 import {IGameAssets} from "./IGameAssets.sol";
 import {IGameRevenue} from "./IGameRevenue.sol";
 
-/// @notice An ask sells its maker's pieces, a bid buys pieces for its maker.
+/// @notice The direction of an order. The maker of an `Ask` sells tokens, and the maker of a `Bid` buys them.
 enum Side {
     Ask,
     Bid
 }
 
-/// @notice An order, signed by its maker. It can be filled in parts, each at exactly `unitPrice` per piece.
-/// @param taker The only account that may fill it; zero for anyone.
-/// @param amount Total number of pieces.
-/// @param token Token of the payment: an ERC-20 that the revenue splitter allows, or zero for BNB.
-/// @param maxFeeBps Highest fee at which it can be filled.
-/// @param expiry Unix seconds from which it is void.
-/// @param salt Distinguishes otherwise identical orders.
-/// @param counter The maker's `counterOf`; raising that voids the order.
+/// @notice An offer to buy or sell game assets. It can be filled in parts, always at exactly `unitPrice` per unit.
+/// @param side Whether the maker sells or buys.
+/// @param maker The EOA or ERC-1271 contract that signs the order.
+/// @param taker The only account that can fill the order, or the zero address to allow anyone.
+/// @param id The token ID in `GameAssets`.
+/// @param amount Total number of units to trade.
+/// @param token The payment token: an ERC-20 token that the revenue splitter allows, or the zero address for BNB.
+/// @param unitPrice The price of one unit, in the payment token's smallest unit. It includes the fee and the royalty.
+/// @param maxFeeBps The highest marketplace fee that the maker accepts, in basis points.
+/// @param expiry Unix timestamp from which the order can no longer be filled.
+/// @param salt An arbitrary number that distinguishes otherwise identical orders.
+/// @param counter The maker's current `counterOf` value. The order becomes invalid when that counter is incremented.
 struct Order {
     Side side;
     address maker;
@@ -34,21 +38,28 @@ struct Order {
     uint256 counter;
 }
 
-/// @notice One fill of `fillMany`.
-/// @param amount Pieces to fill now.
+/// @notice One entry of a `fillMany` call: an order, its maker's signature and the amount to fill.
+/// @param amount Number of units to fill in this call.
 struct Fill {
     Order order;
     bytes signature;
     uint256 amount;
 }
 
-/// @title Marketplace for the games' assets
-/// @notice Orders are signed (EIP-712) and stored off chain; the market holds no assets. It holds BNB of accounts,
-/// royalties in other tokens, and fees that are not credited yet. A token is an ERC-20, or BNB as address zero. Source:
-/// COS paper (trade of assets among players, commission into the platform's revenue).
+/// @title Game asset marketplace
+/// @notice Settles trades of `GameAssets` tokens. A maker signs an order with EIP-712 and shares it off chain, and a
+/// taker fills it on chain. The item's royalty and the marketplace fee are deducted from the price, and the seller
+/// receives the rest. The fee becomes revenue of the item's game.
+///
+/// Sellers receive ERC-20 payments immediately. BNB proceeds and all royalties are credited to their recipients, who
+/// collect them with `withdraw`.
+/// @dev The marketplace never holds game assets. It holds users' BNB balances, unclaimed ERC-20 royalties and fees
+/// that have not been forwarded yet. A payment token is an ERC-20 address, or the zero address for BNB.
+///
+/// Source: COS paper (trade of assets among players, commission into the platform's revenue).
 interface IMarketplace is IPayouts {
-    /// @dev The buyer paid `total`: `royalty` to `royaltyReceiver`, `fee` to the game's revenue, the rest to the
-    /// seller.
+    /// @notice Emitted when an order is filled in whole or in part. The buyer paid `total`. Of that, `royalty` goes
+    /// to `royaltyReceiver`, `fee` goes to the game's revenue, and the rest goes to the seller.
     event OrderFilled(
         bytes32 indexed orderHash,
         address indexed maker,
@@ -62,87 +73,120 @@ interface IMarketplace is IPayouts {
         uint256 royalty,
         address royaltyReceiver
     );
+    /// @notice Emitted when a maker cancels an order.
     event OrderCancelled(bytes32 indexed orderHash, address indexed maker);
+    /// @notice Emitted when a maker increments their counter, which invalidates orders that contain the previous
+    /// value.
     event CounterRaised(address indexed maker, uint256 counter);
+    /// @notice Emitted when an account deposits BNB to fund its bids.
     event Deposited(address indexed account, uint256 amount);
+    /// @notice Emitted when a game's accumulated fees are forwarded to `REVENUE`.
     event FeesCredited(uint256 indexed gameId, address indexed token, uint256 amount);
+    /// @notice Emitted when the marketplace fee is set, including at deployment.
     event FeeSet(uint16 bps);
 
+    /// @notice An address passed to the constructor has no code.
     error NotAContract(address account);
+    /// @notice The fee exceeds `MAX_FEE_BPS`.
     error FeeOutOfRange(uint256 bps, uint256 max);
 
+    /// @notice The amount to fill is zero.
     error FillsNothing(bytes32 orderHash);
+    /// @notice The order's unit price is zero.
     error ZeroPrice(bytes32 orderHash);
-    /// @dev The whole order's price would exceed 128 bits.
+    /// @notice The price of the whole order would not fit in 128 bits. The unit price can be at most `max`.
     error PriceOutOfRange(uint256 unitPrice, uint256 max);
+    /// @notice The order has expired.
     error OrderExpired(uint256 timestamp, uint256 expiry);
+    /// @notice The order is reserved for another taker.
     error NotTheTaker(address caller, address taker);
+    /// @notice The caller is the order's maker. Makers cannot fill their own orders.
     error SelfTrade(address account);
+    /// @notice The current marketplace fee is higher than the order's `maxFeeBps`.
     error FeeAboveSigned(uint256 feeBps, uint256 maxFeeBps);
+    /// @notice The order's counter differs from the maker's current counter. See `raiseCounter`.
     error CounterMismatch(uint256 signed, uint256 current);
+    /// @notice The order's ERC-20 payment token is not on the revenue splitter's list of allowed tokens.
     error PaymentTokenNotAllowed(address token);
+    /// @notice The signature is not a valid signature of the order by its maker.
     error OrderNotSigned(address maker);
+    /// @notice The maker has cancelled the order.
     error OrderIsCancelled(bytes32 orderHash);
-    /// @dev `left` pieces of the order can still be filled.
+    /// @notice The requested amount exceeds the unfilled part of the order. Only `left` units remain.
     error OrderExhausted(uint256 amount, uint256 left);
+    /// @notice The caller tried to cancel another account's order.
     error NotTheMaker(address caller, address maker);
-    /// @dev The value of the call must be the total cost of the fills in BNB.
+    /// @notice `msg.value` differs from `cost`, the total price of the BNB asks that the call fills.
     error PaymentMismatch(uint256 value, uint256 cost);
+    /// @notice The bidder's BNB balance in the marketplace does not cover the fill. See `deposit`.
     error DepositTooSmall(address account, uint256 deposit, uint256 cost);
-    /// @dev The token transferred a different amount than it was told to.
+    /// @notice An ERC-20 transfer delivered a different amount than requested, for example because of a transfer fee.
     error TokenMovedOther(address token, uint256 received, uint256 amount);
+    /// @notice The game has no accumulated fees in this token.
     error NoFees(uint256 gameId, address token);
 
-    /// @notice Fills `amount` pieces of the order, or reverts. The buyer of an ask in BNB sends exactly its cost as the
-    /// value of the call. Other tokens are taken from the buyer, who must have approved this contract. A bid in BNB is
-    /// paid from its maker's deposit. The seller must have approved this contract in `ASSETS`.
+    /// @notice Fills exactly `amount` units of an order, with the caller as the taker. The seller must have approved
+    /// the marketplace in `ASSETS`.
+    ///
+    /// To fill an ask priced in BNB, send the exact price as `msg.value`. A bid priced in BNB is paid from its
+    /// maker's deposit. An ERC-20 payment is collected from the buyer, who must have approved the marketplace.
+    /// @dev Reverts with `OrderExhausted` if fewer than `amount` units remain, and with `PaymentMismatch` or
+    /// `DepositTooSmall` if the BNB payment is wrong. An order that is no longer valid reverts with `OrderExpired`,
+    /// `OrderIsCancelled`, `CounterMismatch` or `FeeAboveSigned`.
+    /// @param signature The maker's signature of `hashOf(order)`: 65 bytes of ECDSA, or an ERC-1271 signature.
     function fill(Order calldata order, bytes calldata signature, uint256 amount) external payable;
 
-    /// @notice Executes all of `fills`, or reverts.
+    /// @notice Fills several orders as `fill` does, and reverts if any of them fails. `msg.value` must equal the
+    /// total price of the asks that are priced in BNB.
     function fillMany(Fill[] calldata fills) external payable;
 
-    /// @notice Voids orders of the caller, permanently.
+    /// @notice Permanently cancels the given orders. Reverts with `NotTheMaker` unless the caller made all of them.
     function cancel(Order[] calldata orders) external;
 
-    /// @notice Voids all orders that the caller has signed so far.
+    /// @notice Increments the caller's counter, which invalidates all orders that were signed with its current value.
+    /// @return counter The value that new orders must contain.
     function raiseCounter() external returns (uint256 counter);
 
-    /// @notice Adds the value of the call to the caller's BNB, from which its bids in BNB are paid.
+    /// @notice Adds `msg.value` to the caller's BNB balance in the marketplace. That balance pays for the caller's
+    /// BNB bids and can be withdrawn with `withdraw`.
     function deposit() external payable;
 
-    /// @notice Credits the collected fees of a game as its revenue. Anyone may call. Reverts while the splitter does
-    /// not allow the token: the fees stay here.
+    /// @notice Forwards a game's accumulated fees in `token` to `REVENUE`. Anyone can call this.
+    /// @dev Reverts with `NoFees` if there are none. It also reverts while the revenue splitter does not allow the
+    /// token, in which case the fees stay in the marketplace.
+    /// @return amount The amount forwarded, in the token's smallest unit.
     function creditRevenue(uint256 gameId, address token) external returns (uint256 amount);
 
-    /// @notice Changes the fee of all later fills, up to each order's `maxFeeBps`. Role PARAMETERS.
-    /// @param bps At most `MAX_FEE_BPS`.
+    /// @notice Sets the fee for all future fills. Orders with a lower `maxFeeBps` cannot be filled while this fee
+    /// applies. Requires the PARAMETERS role.
+    /// @param bps The fee in basis points. Reverts with `FeeOutOfRange` above `MAX_FEE_BPS`.
     function setFee(uint16 bps) external;
 
-    /// @notice Share of each sale that is the game's revenue, in basis points.
+    /// @notice Returns the marketplace fee, in basis points of the sale price.
     function feeBps() external view returns (uint16);
 
-    /// @notice EIP-712 digest that the maker of an order signs; it identifies the order.
+    /// @notice Returns the EIP-712 digest that the maker signs. The digest also serves as the order's ID.
     function hashOf(Order calldata order) external view returns (bytes32);
 
-    /// @notice Number of filled pieces of an order; all bits set if it was cancelled.
+    /// @notice Returns how many units of an order have been filled, or `type(uint256).max` if it was cancelled.
     function filled(bytes32 orderHash) external view returns (uint256);
 
-    /// @notice Counter that the maker's orders must contain to be valid.
+    /// @notice Returns the counter value that a maker's orders must contain to be valid.
     function counterOf(address maker) external view returns (uint256);
 
-    /// @notice Fees of a game's sales that are not credited yet.
+    /// @notice Returns a game's accumulated fees in `token` that `creditRevenue` has not forwarded yet.
     function feesOf(uint256 gameId, address token) external view returns (uint256);
 
     // solhint-disable func-name-mixedcase
-    /// @notice Contract of the traded assets.
+    /// @notice Returns the ERC-1155 contract whose tokens are traded.
     function ASSETS() external view returns (IGameAssets);
 
-    /// @notice Receiver of the games' fees.
+    /// @notice Returns the contract that receives the fees and forwards them to the revenue splitter.
     function REVENUE() external view returns (IGameRevenue);
 
-    /// @notice Splitter whose list of allowed tokens applies.
+    /// @notice Returns the revenue splitter, whose allowlist determines which ERC-20 payment tokens are accepted.
     function SPLITTER() external view returns (IRevenueSplitter);
 
-    /// @notice Highest possible fee, in basis points.
+    /// @notice Returns the maximum marketplace fee, in basis points.
     function MAX_FEE_BPS() external view returns (uint16);
 }

@@ -14,12 +14,12 @@ import {AccountSignature} from "./libraries/AccountSignature.sol";
 import {AssetId} from "./libraries/AssetId.sol";
 
 /// @title Marketplace
-/// @notice See `IMarketplace` and `DESIGN.md`.
+/// @notice Settles signed orders for game assets. See `IMarketplace` for the API and `DESIGN.md` for the invariants.
 contract Marketplace is IMarketplace, AccessManaged, EIP712, Payouts {
     using SafeERC20 for IERC20;
 
-    /// @dev One slot, so that a sale in BNB reads the maker's counter and writes its balance together. `known` keeps
-    /// the slot non-zero: a sale after a withdrawal costs 17,100 gas less.
+    /// @dev Packed into one storage slot, so that a BNB sale reads the maker's counter and updates their balance in
+    /// the same slot. `known` keeps the slot non-zero after a withdrawal, which saves 17,100 gas on the next sale.
     struct Account {
         uint128 bnb;
         uint120 counter;
@@ -61,6 +61,10 @@ contract Marketplace is IMarketplace, AccessManaged, EIP712, Payouts {
     mapping(uint256 gameId => mapping(address token => uint256)) public feesOf;
     mapping(address account => Account) private _accounts;
 
+    /// @param authority The `AccessManager` that controls who can call `setFee`.
+    /// @param assets The ERC-1155 contract whose tokens are traded.
+    /// @param revenue The contract that receives the fees.
+    /// @param bps The initial fee in basis points, at most `MAX_FEE_BPS`.
     constructor(
         address authority,
         IGameAssets assets,
@@ -215,7 +219,7 @@ contract Marketplace is IMarketplace, AccessManaged, EIP712, Payouts {
         if (feeBps > order.maxFeeBps) revert FeeAboveSigned(feeBps, order.maxFeeBps);
         uint256 counter = _accounts[maker].counter;
         if (order.counter != counter) revert CounterMismatch(order.counter, counter);
-        // BNB is always accepted: if the splitter does not allow it, its fees wait here.
+        // BNB is always accepted. If the splitter does not allow BNB, the fees stay in this contract until it does.
         if (order.token != BNB && !SPLITTER.isTokenAllowed(order.token)) revert PaymentTokenNotAllowed(order.token);
         if (!AccountSignature.isBy(maker, orderHash, signature)) revert OrderNotSigned(maker);
     }
@@ -227,7 +231,8 @@ contract Marketplace is IMarketplace, AccessManaged, EIP712, Payouts {
         (sale.royaltyReceiver, sale.royalty) = ASSETS.royaltyInfo(order.id, sale.total);
     }
 
-    /// @dev Books the amounts owed to seller, royalty receiver and game.
+    /// @dev Credits the royalty, the game's fee and, in a BNB sale, the seller's proceeds. Returns the BNB that the
+    /// caller must send.
     function _account(Order calldata order, Sale memory sale) private returns (uint256 cost) {
         if (order.token == BNB) {
             if (order.side == Side.Ask) cost = sale.total;

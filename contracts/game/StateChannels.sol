@@ -14,7 +14,8 @@ import {GameCall, Rules} from "./libraries/GameCall.sol";
 import {RoundPayout} from "./libraries/RoundPayout.sol";
 
 /// @title StateChannels
-/// @notice See `IStateChannels` and `DESIGN.md`.
+/// @notice Holds the deposits of game state channels and resolves their disputes. See `IStateChannels` for the API
+/// and `DESIGN.md` for the invariants.
 contract StateChannels is IStateChannels, EIP712, Payouts {
     using SafeERC20 for IERC20;
     using ChannelHash for bytes32;
@@ -23,23 +24,27 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
     uint256 public constant MIN_PARTICIPANTS = 2;
     /// @notice Maximum number of participants.
     uint256 public constant MAX_PARTICIPANTS = 16;
-    /// @notice Shortest time to answer: with less, finality and a fee bump would take up a relevant part of it.
+    /// @notice Minimum length of the challenge window, in seconds. In a shorter window, waiting for finality and
+    /// replacing an underpriced transaction would use up a significant part of the time.
     uint256 public constant MIN_CHALLENGE_SECONDS = 5 minutes;
-    /// @notice Longest time to answer: with more, a stuck channel would hold its deposits for too long.
+    /// @notice Maximum length of the challenge window, in seconds. It limits how long an abandoned channel locks its
+    /// deposits.
     uint256 public constant MAX_CHALLENGE_SECONDS = 3 days;
-    /// @notice Minimum duration of all moves on chain, in moves that take their full time. The end guards against rules
-    /// that never end a round; it must not help a losing player.
+    /// @notice Minimum ratio of a channel's `lifeSeconds` to its `challengeSeconds`. The time limit on on-chain play
+    /// protects against rules that never end a round. It must be long enough that a losing player cannot stall until
+    /// the wagers are refunded.
     uint256 public constant MIN_MOVES_IN_LIFE = 100;
-    /// @notice Maximum duration of all moves on chain.
+    /// @notice Upper limit for a channel's `lifeSeconds`, the maximum duration of on-chain play.
     uint256 public constant MAX_LIFE_SECONDS = 365 days;
     /// @notice Maximum total deposit of a channel, so that no payout overflows.
     uint256 public constant MAX_DEPOSITS = type(uint128).max;
 
-    /// @notice Registry of the games.
+    /// @notice The registry against which a channel's game, rules and `callGas` are checked at the first deposit.
     IGameRegistry public immutable REGISTRY;
 
     mapping(bytes32 channelId => ChannelStatus) private _channels;
 
+    /// @param registry The game registry.
     constructor(IGameRegistry registry) EIP712("StateChannels", "1") {
         REGISTRY = registry;
     }
@@ -279,8 +284,9 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
         if (isOver) payouts = RoundPayout.settle(state.balances, state.stake, shareBps);
     }
 
-    /// @dev Payouts of a round that was not over at its end. If a move was missed before the end, the rules decide, so
-    /// that its player gains nothing by a missing `expire`. Otherwise all stakes are returned.
+    /// @dev Returns the payouts for a round that is unfinished at `end`. If a move deadline before `end` was missed,
+    /// `IGame.expire` is applied, so the late player gains nothing when nobody called `expire` in time. If no
+    /// deadline was missed, or the rules do not end the round, the wagers are refunded.
     function _lapsed(
         Channel calldata channel,
         bytes32 channelId,
@@ -334,7 +340,8 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
         return _moveDeadline(channel, status);
     }
 
-    /// @dev Struct hash of a state that all participants signed, or of the deposits.
+    /// @dev Validates a state and returns its struct hash. It must be signed by all participants or be the initial
+    /// state.
     function _acceptedHash(
         Channel calldata channel,
         bytes32 channelId,

@@ -10,9 +10,12 @@ import {IOutbox} from "../crosschain/IOutbox.sol";
 import {AssetId} from "../game/libraries/AssetId.sol";
 import {ItemBridge} from "./ItemBridge.sol";
 
-/// @title The home chain's items on another chain
-/// @notice An ERC-1155 token with the ids of `GameAssets`. Only the lockbox that its constructor names can make it mint.
-/// See `IItemBridge` and `DESIGN.md`.
+/// @title Bridged game items
+/// @notice The remote chain's end of the item bridge (see `IItemBridge`). It is an ERC-1155 token that represents
+/// items locked on the home chain, with the same token IDs as `GameAssets`. Tokens are minted when they arrive and
+/// burned when they are sent back.
+/// @dev The contract accepts messages only from the lockbox that is set in the constructor, and no other chain can be
+/// linked. See `DESIGN.md` for the message formats and invariants.
 contract BridgedItems is ItemBridge, ERC1155Supply, IERC2981 {
     using AssetId for uint256;
 
@@ -26,6 +29,11 @@ contract BridgedItems is ItemBridge, ERC1155Supply, IERC2981 {
 
     mapping(uint256 itemId => Description) private _descriptions;
 
+    /// @notice Deploys the token and permanently links it to the home chain's lockbox.
+    /// @param manager The `AccessManager` that controls who can call `raiseLimit`.
+    /// @param gateway The cross-chain gateway on this chain.
+    /// @param homeChainId The ID of the chain on which `GameAssets` is deployed.
+    /// @param lockbox The address of the `ItemLockbox` on the home chain.
     constructor(
         address manager,
         IOutbox gateway,
@@ -35,18 +43,20 @@ contract BridgedItems is ItemBridge, ERC1155Supply, IERC2981 {
         _link(homeChainId, lockbox);
     }
 
-    /// @notice The royalty that `IItemLockbox.describe` copied last; none before.
+    /// @notice Returns the royalty for a sale (ERC-2981), as last received from `IItemLockbox.describe`. Both values
+    /// are zero until the item has been described.
     function royaltyInfo(uint256 id, uint256 salePrice) external view returns (address receiver, uint256 amount) {
         Description storage description = _descriptions[id.itemOf()];
         return (description.royaltyReceiver, Math.mulDiv(salePrice, description.royaltyBps, BPS));
     }
 
-    /// @notice The URI that `IItemLockbox.describe` copied last; empty before.
+    /// @notice Returns the item's metadata URI, as last received from `IItemLockbox.describe`. It is empty until the
+    /// item has been described.
     function uri(uint256 id) public view override returns (string memory) {
         return _descriptions[id.itemOf()].uri;
     }
 
-    /// @notice ERC-165: ERC-1155 with its metadata, and ERC-2981.
+    /// @notice Returns true for the interface IDs of ERC-165, ERC-1155, the ERC-1155 metadata extension and ERC-2981.
     function supportsInterface(bytes4 interfaceId) public view override(ERC1155, IERC165) returns (bool) {
         return interfaceId == type(IERC2981).interfaceId || super.supportsInterface(interfaceId);
     }
@@ -61,7 +71,8 @@ contract BridgedItems is ItemBridge, ERC1155Supply, IERC2981 {
         _mint(to, id, amount, "");
     }
 
-    /// @dev A description consists of whole words, so it never has the length of a transfer.
+    /// @dev Handles a transfer or an item description (URI and royalty), and distinguishes them by length. A
+    /// description is ABI-encoded, so its length is a multiple of 32 and never equals the 80 bytes of a transfer.
     function _processMessage(
         address gateway,
         bytes32 receiveId,

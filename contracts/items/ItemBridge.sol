@@ -12,25 +12,32 @@ import {InboundLimit} from "../qsc/libraries/InboundLimit.sol";
 import {IItemBridge} from "./IItemBridge.sol";
 
 /// @title ItemBridge
-/// @notice Messages, records and limits of both ends. The inheriting contract moves the pieces: see `_take` and `_give`.
+/// @notice The logic that both ends of the item bridge share: sending and receiving messages, storing outgoing
+/// transfers for refunds, and rate limiting. See `IItemBridge`.
+/// @dev The inheriting contract moves the tokens by implementing `_take` and `_give`.
 abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
     using AssetId for uint256;
     using InboundLimit for InboundLimit.Limit;
 
-    /// @dev A sent transfer, in one slot. `room` is the part of the limit that it has refilled.
+    /// @dev An outgoing transfer, packed into one storage slot. `digest` is a truncated hash of its sender, target
+    /// chain, token ID and amount. `room` is the number of units by which it refilled the inbound limit.
     struct Transfer {
         bytes24 digest;
         uint64 room;
     }
 
-    /// @dev `address from ‖ address to ‖ uint256 id ‖ uint64 amount`
+    /// @dev Length of a transfer payload, which is
+    /// `abi.encodePacked(address from, address to, uint256 id, uint64 amount)`.
     uint256 internal constant TRANSFER_BYTES = 80;
-    /// @dev A release in which every slot is new leaves more than half of it to the receiver's hook.
+    /// @dev Minimum gas limit of a message. Even a delivery that writes only new storage slots leaves more than half
+    /// of this for the recipient's ERC-1155 hook.
     uint256 internal constant MIN_MESSAGE_GAS = 250_000;
     uint24 private constant WINDOW_SECONDS = 1 days;
-    /// @dev Units of a limit in one piece. Each second refills whole units, so frequent transfers round nothing away.
+    /// @dev Scale factor of the rate limits, which store token amounts multiplied by this value. It equals the window
+    /// length, so each second refills a whole number and frequent transfers lose nothing to rounding.
     uint96 private constant PIECE = WINDOW_SECONDS;
-    /// @dev 20 and 1,000 pieces. A product with `PIECE` would be computed at each send.
+    /// @dev The initial capacities, already scaled: 20 units of a unique item and 1,000 of a stackable item. They use
+    /// `1 days` because a product with `PIECE` would be computed at run time on every send.
     uint96 private constant FIRST_UNIQUE_CAPACITY = 20 * 1 days;
     uint96 private constant FIRST_STACKABLE_CAPACITY = 1_000 * 1 days;
 
@@ -42,6 +49,8 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
     mapping(bytes32 sendId => Transfer) private _transfers;
     mapping(uint64 chainId => mapping(uint256 itemId => InboundLimit.Limit)) private _limits;
 
+    /// @param manager The `AccessManager` that controls the restricted functions.
+    /// @param gateway The cross-chain gateway on this chain.
     constructor(address manager, IOutbox gateway) AccessManaged(manager) {
         GATEWAY = gateway;
     }
@@ -61,7 +70,8 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
         // Effect
         uint64 room = _makeRoom(chainId, id, amount);
 
-        // Interaction: neither call reaches a stranger's code. The gateway creates the id, so the record follows.
+        // Interaction: neither call runs untrusted code. The transfer is stored afterwards because the gateway
+        // assigns its ID.
         _take(chainId, id, amount);
         sendId = _post(
             chainId,
@@ -88,7 +98,8 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
         Status status = GATEWAY.statusOf(sendId);
         if (status != Status.FailedFinal) revert NotReclaimable(sendId, status);
 
-        // Effect: the room that the send made counts as an arrival, or forged failures would lift the limit.
+        // Effect: undo the refill that the send added to the inbound limit. Otherwise forged failure acknowledgments
+        // could be used to bypass the limit.
         _useRoom(chainId, id, _transfers[sendId].room);
         delete _transfers[sendId];
         emit ItemReclaimed(sendId, receiver, id, amount);
@@ -131,10 +142,11 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
         return _transfers[sendId].digest == _digest(from, chainId, id, amount);
     }
 
-    /// @dev Takes pieces of the caller that leave for a chain.
+    /// @dev Locks or burns the caller's tokens for a transfer to `chainId`.
     function _take(uint64 chainId, uint256 id, uint64 amount) internal virtual;
 
-    /// @dev Releases pieces that come from a chain, or did not reach it. Calls the receiver's hook last.
+    /// @dev Unlocks or mints tokens that arrived from `chainId`, or that are refunded after a failed transfer to it.
+    /// Implementations must call the recipient's ERC-1155 hook last.
     function _give(uint64 chainId, address to, uint256 id, uint64 amount) internal virtual;
 
     function _link(uint64 chainId, address counterpart) internal {
@@ -147,7 +159,8 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
         emit ItemChainLinked(chainId, counterpart);
     }
 
-    /// @dev Sends a message to the counterpart. Its failure is final: it is never executed later, out of order.
+    /// @dev Sends a message to the counterpart and forwards `msg.value` as the fee. The message is marked as
+    /// reclaimable, so a failed delivery is final and cannot be retried later, out of order.
     function _post(
         uint64 chainId,
         bytes memory payload,
@@ -162,7 +175,8 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
         return GATEWAY.sendMessage{value: msg.value}(recipient, payload, attributes);
     }
 
-    /// @dev Inbound transfer. A revert fails the message, so that its sender can reclaim.
+    /// @dev Handles an incoming transfer. A revert marks the message as failed, which lets the sender reclaim the
+    /// tokens on the source chain.
     function _processMessage(
         address,
         bytes32 receiveId,
@@ -183,7 +197,8 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
         _give(uint64(chainId), to, id, amount);
     }
 
-    /// @dev The gateway's chain ids have 64 bits.
+    /// @dev Accepts only messages that `GATEWAY` delivers from the counterpart on a linked chain. The cast is safe
+    /// because the gateway's chain IDs have 64 bits.
     function _isAuthorizedGateway(address gateway, bytes calldata sender) internal view override returns (bool) {
         (uint256 chainId, address account) = CompactAddress.parse(sender);
         return gateway == address(GATEWAY) && account == _requireLinked(uint64(chainId));
@@ -196,7 +211,9 @@ abstract contract ItemBridge is IItemBridge, AccessManaged, ERC7786Recipient {
         limit.fill(present, amount * PIECE);
     }
 
-    /// @dev Leaving pieces refill the limit, or one piece that goes back and forth could use it up for everybody.
+    /// @dev Validates an outgoing amount and refills the inbound limit by up to that amount. Without the refill, an
+    /// attacker could exhaust the limit for everyone by sending one token back and forth.
+    /// @return room The number of units refilled, rounded up.
     function _makeRoom(uint64 chainId, uint256 id, uint64 amount) private returns (uint64 room) {
         (InboundLimit.Limit storage limit, InboundLimit.Limit memory present) = _limit(chainId, id);
         uint256 capacity = present.capacity / PIECE;

@@ -10,15 +10,20 @@ import {ItemBridge} from "./ItemBridge.sol";
 import {ItemCustody} from "./ItemCustody.sol";
 
 /// @title ItemLockbox
-/// @notice See `IItemLockbox` and `DESIGN.md`.
+/// @notice Locks game items on the home chain while they are bridged to a remote chain. See `IItemLockbox` for the
+/// API and `DESIGN.md` for the invariants.
 contract ItemLockbox is IItemLockbox, ItemBridge {
-    /// @dev The counterpart stores a URI at 22,100 gas a word, and emits it.
+    /// @dev Extra delivery gas per byte of a URI. The counterpart stores the URI, at 22,100 gas per 32 bytes, and
+    /// emits it in an event.
     uint256 private constant GAS_PER_URI_BYTE = 750;
 
     /// @inheritdoc IItemLockbox
     IGameAssets public immutable ASSETS;
     bytes32 private immutable CUSTODY_HASH;
 
+    /// @param manager The `AccessManager` that controls who can call `link` and `raiseLimit`.
+    /// @param gateway The cross-chain gateway on the home chain.
+    /// @param assets The ERC-1155 contract whose tokens are bridged.
     constructor(address manager, IOutbox gateway, IGameAssets assets) ItemBridge(manager, gateway) {
         ASSETS = assets;
         CUSTODY_HASH = keccak256(abi.encodePacked(type(ItemCustody).creationCode, abi.encode(assets)));

@@ -25,8 +25,11 @@ contract CalldataSegments is IBatchData {
     uint256 private constant LENGTH_BYTES = 2;
     uint256 private constant HASH_BYTES = 32;
 
+    /// @notice The data ends before the length, body or state hash that starts at `offset` is complete.
     error SegmentsMalformed(uint256 offset);
+    /// @notice A segment's body is longer than `MAX_BODY`.
     error SegmentTooLong(uint256 segment, uint256 length, uint256 most);
+    /// @notice The batch has more than `MAX_SEGMENTS` segments.
     error TooManySegments(uint256 most);
 
     /// @notice Commits to segments. Each has a `u16` length and a body, followed, except for the last, by 32 bytes: the

@@ -8,8 +8,8 @@ import {ICertificateSlashing} from "./ICertificateSlashing.sol";
 import {IRollup} from "./IRollup.sol";
 
 /// @title CertificateSlashing
-/// @notice See `ICertificateSlashing`. It holds no state: the rollup knows the false batches, the registry takes the
-/// deposit.
+/// @notice Slashes validators who certified an invalid batch. It has no storage, because the rollup records invalid
+/// batches and the validator registry does the slashing. See `ICertificateSlashing`.
 contract CertificateSlashing is ICertificateSlashing {
     /// @inheritdoc ICertificateSlashing
     IValidatorRegistry public immutable REGISTRY;

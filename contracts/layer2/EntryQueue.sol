@@ -11,17 +11,18 @@ import {LedgerQueue} from "./libraries/LedgerQueue.sol";
 import {LedgerTransaction} from "./libraries/LedgerTransaction.sol";
 import {QueuedEntry, nextQueueHash} from "./types/Batch.sol";
 
-/// @title The forced queue, whose entries every batch must consume in time
-/// @notice The vault queues deposits; anyone can queue transactions. The queue's clock says when half of the work
-/// clock has time for an entry: its backlog sets the price, and an entry's age counts from there.
+/// @title L1 queue
+/// @notice Queues deposits from the vault and forced transactions from anyone, which batches must consume in order.
+/// @dev Entries are budgeted half of the batch rate limit. A backlog beyond that raises their price, and does not count
+/// toward the waiting time that opens posting.
 abstract contract EntryQueue is IRollup, AccessManaged {
     /// @notice Maximum length of a forced transaction; every valid one is shorter.
     uint256 public constant MAX_FORCED_BYTES = 512;
-    /// @notice Highest `entryPrice`, so that no role can make the queue dear.
+    /// @notice Maximum `entryPrice`, so that no role can make the L1 queue unaffordable.
     uint256 public constant MAX_ENTRY_PRICE = 1 gwei;
-    /// @notice Price per unit of the meter at a long backlog.
+    /// @notice Price in wei per metered gas once the backlog reaches 11 minutes.
     uint256 public constant PEAK_ENTRY_PRICE = 10 gwei;
-    /// @notice Maximum number of old entries that a batch must consume.
+    /// @notice Maximum number of overdue entries that one batch is required to consume.
     uint256 public constant MAX_FORCED = 128;
     /// @dev Receives burned bonds and prices.
     address internal constant BURNED = 0x000000000000000000000000000000000000dEaD;
@@ -153,7 +154,7 @@ abstract contract EntryQueue is IRollup, AccessManaged {
         queueUntil = uint64(block.timestamp * MICROS + backlog + _ENTRY_MICROS + calls * _CALL_MICROS);
         emit EntryQueued(number, entry);
 
-        // Interaction: the role that receives the lowest price must not get back what it pays for a flood.
+        // Interaction: burn the surcharge, so that the fee recipient cannot flood the queue and recover its cost.
         uint256 burned = price - meter * entryPrice;
         if (burned != 0) Address.sendValue(payable(BURNED), burned);
         if (msg.value != price) Address.sendValue(payable(msg.sender), msg.value - price);

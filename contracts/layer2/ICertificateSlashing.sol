@@ -4,23 +4,27 @@ pragma solidity 0.8.30;
 import {IValidatorRegistry} from "../validators/IValidatorRegistry.sol";
 import {IRollup} from "./IRollup.sol";
 
-/// @title Slashing of certifiers
-/// @notice Certifiers must re-execute a batch before they sign it. A certificate over a batch that was proven false is
-/// therefore an offence. Descendants of such a batch are rolled back, but not proven false. Errors about the signer are
-/// those of `ISlashing`. Source: COS paper (rollup).
+/// @title Certificate slashing
+/// @notice Slashes validators who approved an invalid batch. A validator must re-execute a batch before signing a
+/// certificate for it, so a signature for a batch that is later proven invalid is a slashable offence.
+/// @dev Batches built on an invalid batch are rolled back but not marked invalid, so signing them is not slashable.
+/// Errors about the signer are declared in `ISlashing`. Source: COS paper (rollup).
 interface ICertificateSlashing {
+    /// @notice The batch has not been proven invalid. Call `IRollup.proveFraud` first.
     error BatchNotProvenFalse(bytes32 batchHash);
 
-    /// @notice Slashes the deposit behind the key that signed this certificate. Anyone may call.
-    /// @param number Batch number in the certificate.
-    /// @param epoch Epoch in the certificate; the registry must have published it with the signer.
-    /// @param signature 64 bytes (EIP-2098) over `IRollup.certificateDigest(batchHash, number, epoch)`.
+    /// @notice Slashes the validator whose signing key signed a certificate for an invalid batch. Anyone can call this.
+    /// @dev Reverts with `BatchNotProvenFalse`, with `MalformedSignature` if no signer can be recovered, with
+    /// `UnknownSigner` if the key is not registered, and with `NotInEpoch` if it was not in the epoch's signer set.
+    /// @param number The batch number in the certificate.
+    /// @param epoch The epoch in the certificate. The validator registry must have published it with this signer.
+    /// @param signature A 64-byte EIP-2098 signature over `IRollup.certificateDigest(batchHash, number, epoch)`.
     function proveFalseCertificate(bytes32 batchHash, uint64 number, uint64 epoch, bytes calldata signature) external;
 
     // solhint-disable func-name-mixedcase
-    /// @notice Registry that slashes the deposit.
+    /// @notice Returns the validator registry, which slashes the validator's collateral.
     function REGISTRY() external view returns (IValidatorRegistry);
 
-    /// @notice Rollup that knows the batches proven false.
+    /// @notice Returns the rollup, which records the batches that were proven invalid.
     function ROLLUP() external view returns (IRollup);
 }

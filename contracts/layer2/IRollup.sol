@@ -10,14 +10,14 @@ import {Halt} from "./libraries/MovesHalts.sol";
 import {Batch, BatchClaim, QueuedEntry} from "./types/Batch.sol";
 import {LedgerState} from "./types/Ledger.sol";
 
-/// @notice The latest batch and the end of the queue, in one slot.
+/// @notice A summary of the latest batch and of the L1 queue, packed into one storage slot.
 /// @param number Number of the latest batch.
-/// @param time Its clock.
-/// @param queue Number of entries consumed by it and the batches before it.
-/// @param postedAt Unix seconds at which it was posted.
-/// @param blockNumber Block in which it was posted.
-/// @param queueLength Number of entries queued so far; they are numbered from 0.
-/// @param frozen True once posting has ended permanently.
+/// @param time Layer 2 timestamp of the latest batch, in Unix seconds.
+/// @param queue Total number of L1 queue entries that batches have consumed.
+/// @param postedAt Timestamp of the block in which the latest batch was posted.
+/// @param blockNumber Number of that block.
+/// @param queueLength Total number of entries ever added to the L1 queue. Entries are numbered from 0.
+/// @param frozen True once the rollup is frozen, which ends posting permanently.
 struct Head {
     uint40 number;
     uint40 time;
@@ -28,26 +28,27 @@ struct Head {
     bool frozen;
 }
 
-/// @notice An account that can post batches.
-/// @param bond Its bond in wei of BNB.
-/// @param leavingAt Unix seconds at which it announced to leave; 0 if it stays. A leaving account cannot post.
-/// @param sequencer True if it may post at any time.
+/// @notice The bond and permissions of a batch poster.
+/// @param bond The bond that the account has paid, in wei of BNB.
+/// @param leavingAt Unix time at which the account called `announceLeaving`, or 0. While it is set, the account cannot
+/// post.
+/// @param sequencer True if the account is a sequencer, which can post without waiting for posting to open to everyone.
 struct Poster {
     uint128 bond;
     uint64 leavingAt;
     bool sequencer;
 }
 
-/// @notice Proof that one segment of a batch does not lead to the claimed state.
-/// @param batch The false batch.
+/// @notice A proof that executing one segment of a batch does not produce the state that the batch claims.
+/// @param batch The invalid batch.
 /// @param parent The batch before it.
-/// @param segment Index of the false segment.
-/// @param before State before the segment: the parent's for the first one, else the state claimed after the previous
-/// segment.
-/// @param opening Proof of the segment's bytes (`IBatchData.open`).
-/// @param witness Leaves and queue entries that the execution reads.
-/// @param prover Receives the reward.
-/// @param salt Salt of the prover's commitment.
+/// @param segment Index of the invalid segment.
+/// @param before State before the segment. For segment 0, this is the parent's state. Otherwise it is the state that
+/// the batch claims after the previous segment.
+/// @param opening Proof that the segment's bytes were posted. See `IBatchData.open`.
+/// @param witness The state leaves and L1 queue entries that the segment reads.
+/// @param prover Account that receives the reward.
+/// @param salt The salt in the commitment that was passed to `commitProof`.
 struct FraudProof {
     Batch batch;
     Batch parent;
@@ -59,12 +60,13 @@ struct FraudProof {
     bytes32 salt;
 }
 
-/// @notice Time of layer 1 that a batch is charged for the work that it causes followers. None is zero.
-/// @param batchMicros Microseconds per batch.
-/// @param blobMicros Microseconds per blob.
-/// @param segmentMicros Microseconds per segment.
-/// @param gasPerMicro Gas granted to rules per microsecond.
-/// @param leafMillis Milliseconds of the growth clock per new leaf.
+/// @notice Parameters of the batch rate limit: how much time each part of a batch is charged. See `Work`.
+/// @dev Every rate is greater than zero.
+/// @param batchMicros Microseconds charged per batch.
+/// @param blobMicros Microseconds charged per blob.
+/// @param segmentMicros Microseconds charged per segment.
+/// @param gasPerMicro Amount of gas granted to game rules contracts for which one microsecond is charged.
+/// @param leafMillis Milliseconds charged to the state growth limit per new leaf.
 struct WorkRates {
     uint32 batchMicros;
     uint32 blobMicros;
@@ -73,12 +75,15 @@ struct WorkRates {
     uint32 leafMillis;
 }
 
-/// @notice The clocks that batches are charged to, in one slot. Neither may pass layer 1's time.
-/// @param gas `gas` of the latest batch's state.
-/// @param nextLeaf `nextLeaf` of the latest batch's state.
-/// @param busyUntil The work clock, in Unix microseconds. It never falls.
-/// @param grownUntil The growth clock, in Unix milliseconds. A rollback resets it.
-/// @param postingGwei A lower bound of what all batches have cost their posters, in gwei.
+/// @notice State of the batch rate limit, which lets nodes that re-execute batches keep up. It fits in one storage
+/// slot.
+/// @dev Each batch moves two timestamps forward, one for execution work and one for state growth. Posting reverts if
+/// either would exceed `block.timestamp`.
+/// @param gas The `gas` counter of the latest batch's state.
+/// @param nextLeaf The `nextLeaf` counter of the latest batch's state.
+/// @param busyUntil Time up to which execution work has been charged, in Unix microseconds. It never decreases.
+/// @param grownUntil Time up to which state growth has been charged, in Unix milliseconds. A rollback resets it.
+/// @param postingGwei A lower bound on the total transaction fees that posters have paid for batches, in gwei.
 struct Work {
     uint64 gas;
     uint32 nextLeaf;
@@ -87,11 +92,12 @@ struct Work {
     uint56 postingGwei;
 }
 
-/// @notice Parameters of a rollup, fixed at deployment.
-/// @param bond Bond of a poster, in wei of BNB.
-/// @param challengeSeconds Seconds after which an unchallenged batch is final.
-/// @param openSeconds Seconds without a batch, or with an unconsumed entry, after which every bonded account may post.
-/// @param rates Time that batches are charged.
+/// @notice Parameters of a rollup, which cannot be changed after deployment.
+/// @param bond The bond required to post batches, in wei of BNB.
+/// @param challengeSeconds Length of the challenge window, after which a batch is final.
+/// @param openSeconds Any bonded account can post after this many seconds without a batch, or after an L1 queue entry
+/// has waited this long.
+/// @param rates Parameters of the batch rate limit.
 struct RollupParams {
     uint128 bond;
     uint32 challengeSeconds;
@@ -100,13 +106,26 @@ struct RollupParams {
 }
 
 /// @title Rollup
-/// @notice Batches of layer 2: posted with a bond, and final after a window in which anyone can prove them false.
-/// Source: COS paper (layer 2, rollup). Signatures use its EIP-712 domain: `COS GameNet`, `1`.
+/// @notice The layer 1 (L1) contract of an optimistic rollup for games. A poster, which is an account that has paid a
+/// bond, submits batches of layer 2 transactions together with the resulting state. A batch is divided into segments,
+/// each small enough to re-execute on L1. During the challenge window, anyone can prove a segment invalid, which rolls
+/// the batch back and slashes the bond. After the window, the batch is final. A batch is canonical if it was posted and
+/// has not been rolled back.
+///
+/// Normally only sequencers, which are posters approved by `ROLLUP_ADMIN`, can post. Deposits and forced transactions
+/// enter through the L1 queue, which batches must consume in order. If batches stop or the queue is not served, posting
+/// opens to every bonded account. If that does not help, anyone can freeze the rollup, and users withdraw through the
+/// escape hatch of `IRollupVault`.
+/// @dev Signatures use this contract's EIP-712 domain, with the name `COS GameNet` and version `1`. Queue prices are
+/// per metered gas, a fixed upper bound on the cost of proving each type of entry (see `LedgerMeter`). Source: COS
+/// paper (layer 2, rollup).
 interface IRollup is IPayouts {
-    /// @dev The rest of the batch is in the calldata of the call.
+    /// @notice Emitted when a batch is posted, and for batch 0 at deployment. The rest of a posted batch is in the
+    /// calldata of the posting transaction.
     event BatchPosted(uint64 indexed number, bytes32 indexed batchHash);
+    /// @notice Emitted when `certify` records that a quorum of the validators of `epoch` approved a batch.
     event BatchCertified(uint64 indexed number, bytes32 indexed batchHash, uint64 epoch);
-    /// @dev This batch and all after it were rolled back.
+    /// @notice Emitted when a batch is proven invalid. That batch and all later ones are rolled back.
     event FraudProven(
         uint64 indexed number,
         bytes32 indexed batchHash,
@@ -114,227 +133,305 @@ interface IRollup is IPayouts {
         address prover,
         uint256 reward
     );
-    /// @dev `entry` in the format of `DESIGN.md`, from `queuedAt` on.
+    /// @notice Emitted when an entry is added to the L1 queue.
+    /// @param entry The packed entry, starting with its `queuedAt` timestamp. `DESIGN.md` defines the format.
     event EntryQueued(uint64 indexed number, bytes entry);
+    /// @notice Emitted when an account commits to a fraud proof.
     event ProofCommitted(bytes32 indexed commitment, address by);
+    /// @notice Emitted when a poster pays its bond.
     event BondPaid(address indexed poster, uint256 bond);
+    /// @notice Emitted when a poster stops posting. It can withdraw its bond from the Unix time `withdrawableAt`.
     event LeavingAnnounced(address indexed poster, uint256 withdrawableAt);
+    /// @notice Emitted when a poster withdraws its bond.
     event BondWithdrawn(address indexed poster, address indexed to, uint256 bond);
+    /// @notice Emitted when an account is added or removed as a sequencer.
     event SequencerSet(address indexed sequencer, bool admitted);
+    /// @notice Emitted when the base price of L1 queue entries is set.
     event EntryPriceSet(uint256 weiPerGas);
+    /// @notice Emitted when the collected L1 queue fees are withdrawn.
     event EntryFeesWithdrawn(address indexed to, uint256 amount);
+    /// @notice Emitted when the vault is set, which happens once.
     event VaultSet(address indexed vault);
-    /// @dev Batches with a clock from `from` to before `to` do not call rules.
+    /// @notice Emitted when a halt of game moves is scheduled for the Unix times `from` (inclusive) to `to`
+    /// (exclusive).
     event MovesHaltSet(uint64 from, uint64 to);
-    /// @dev The last final batch: all exits use its state.
+    /// @notice Emitted when the rollup is frozen. The arguments identify the last final batch, whose state all
+    /// remaining withdrawals use.
     event RollupFrozen(uint64 indexed number, bytes32 indexed batchHash);
 
+    /// @notice The operation is not available because the rollup is frozen.
     error RollupIsFrozen();
+    /// @notice The operation is available only after the rollup is frozen.
     error RollupIsNotFrozen();
-    /// @dev No sequencer has posted the first batch yet.
+    /// @notice No sequencer has posted the first batch yet.
     error RollupNotLaunched();
-    /// @dev A batch must build on the latest one.
+    /// @notice The batch's parent is not the latest batch. Rebuild it on `latest`.
     error NotOnTheLatest(bytes32 parent, bytes32 latest);
+    /// @notice `parentBlock` is not the block in which the latest batch was posted.
     error WrongParentBlock(uint64 given, uint64 expected);
-    /// @dev The batch never existed, or was rolled back.
+    /// @notice The batch was never posted, or was rolled back.
     error NotCanonical(uint64 number, bytes32 batchHash);
-    /// @dev A batch must be posted by an account without code (EIP-7702 included) that calls this contract itself, so
-    /// that its data is found in a transaction to this contract.
+    /// @notice The poster is not the transaction's sender, or has code (including an EIP-7702 delegation). Direct calls
+    /// are required so that batch data can always be found in a transaction to this contract.
     error NotPostedDirectly(address caller);
-    /// @dev The caller is not a sequencer, and posting opens to others at `openAt` unless a batch is posted before.
+    /// @notice The caller is not a sequencer. Posting opens to other accounts at `openAt`, unless a new batch postpones
+    /// it.
     error PostingNotOpen(address caller, uint256 openAt);
+    /// @notice The account has not paid the full bond. Call `payBond` first.
     error BondMissing(address poster, uint256 bond, uint256 required);
+    /// @notice The poster has already called `announceLeaving`.
     error PosterIsLeaving(address poster);
+    /// @notice The poster must call `announceLeaving` before it can withdraw its bond.
     error PosterIsNotLeaving(address poster);
+    /// @notice The bond is locked until the Unix time `until`, because the poster's batches may still be challenged.
     error BondInUse(uint256 until);
-    /// @dev `required` is 0 if the bond is already paid.
+    /// @notice `msg.value` is not the missing part of the bond. `required` is 0 if the bond is already paid.
     error WrongBond(uint256 value, uint256 required);
+    /// @notice The constructor was given a bond of zero.
     error ZeroBond();
+    /// @notice The constructor was given a `challengeSeconds` or `openSeconds` below the minimum.
     error WindowTooShort(uint256 seconds_, uint256 least);
+    /// @notice The batch's timestamp is in the future, before its parent's, or more than `MAX_CLOCK_LAG` in the past.
     error BatchTimeOutOfRange(uint256 time, uint256 least, uint256 most);
+    /// @notice The batch's `queueTime` is later than its timestamp.
     error QueueTimeTooLate(uint256 queueTime, uint256 time);
-    /// @dev The batch's `queueTime` is too far in the past, which would prevent timeouts.
+    /// @notice The batch's `queueTime` is too far in the past, which would prevent game timeouts from taking effect.
     error QueueTimeTooEarly(uint256 queueTime, uint256 least);
-    /// @dev The batch must consume more entries of the queue.
+    /// @notice The batch must also consume entry number `queue`, which is overdue or not later than its `queueTime`.
     error QueueSkipped(uint256 queue, uint256 queuedAt);
+    /// @notice The batch's count of consumed entries is below its parent's, or above the length of the L1 queue.
     error QueueOutOfRange(uint256 queue, uint256 least, uint256 most);
-    /// @dev An entry in a proof does not match the queue.
+    /// @notice The supplied bytes do not match the L1 queue entry with this number.
     error WrongEntry(uint256 number, bytes27 given, bytes27 expected);
+    /// @notice Only the vault can call `enqueue`.
     error NotTheVault(address caller);
+    /// @notice The vault is already set and cannot be changed.
     error VaultIsSet(address vault);
+    /// @notice The address given as the vault has no code.
     error NotAVault(address account);
+    /// @notice The number of segments is zero, or more than the transaction's blobs can hold.
     error SegmentsOutOfRange(uint256 segments, uint256 most);
-    /// @dev The batch comes too early for its work. Both times are Unix microseconds.
+    /// @notice The batch exceeds the rate limit on execution work. Post it later, or post a smaller batch. Both
+    /// arguments are in Unix microseconds.
     error TooMuchWork(uint256 busyUntil, uint256 most);
-    /// @dev The batch comes too early for its new leaves. Both times are Unix milliseconds.
+    /// @notice The batch exceeds the rate limit on new state leaves. Post it later, or post a smaller batch. Both
+    /// arguments are in Unix milliseconds.
     error TooManyLeaves(uint256 grownUntil, uint256 most);
-    /// @dev The claimed `gas` or `nextLeaf` is below the latest batch's.
+    /// @notice The claimed `gas` or `nextLeaf` counter is lower than that of the latest batch.
     error CounterFalls(uint256 claimed, uint256 least);
+    /// @notice The constructor was given a `WorkRates` value of zero.
     error ZeroRate();
+    /// @notice The batch's challenge window has ended, so it can no longer be proven invalid.
     error BatchIsFinal(uint64 number);
+    /// @notice The batch is in its challenge window until the Unix time `finalAt`.
     error BatchNotFinal(uint64 number, uint256 finalAt);
+    /// @notice The `parent` in the fraud proof is not the parent of the challenged batch.
     error WrongParent(bytes32 given, bytes32 expected);
+    /// @notice The batch has no segment with this index.
     error SegmentOutOfRange(uint256 segment, uint256 segments);
+    /// @notice A fraud proof for segment 0 does not start from the parent batch's state.
     error WrongStateBefore(bytes32 given, bytes32 expected);
+    /// @notice The fraud proof has no matching commitment. Call `commitProof` first.
     error NoCommitment(bytes32 commitment);
+    /// @notice The commitment is too recent. Submit the proof in block `provableFrom` or later.
     error CommitmentTooYoung(bytes32 commitment, uint256 provableFrom);
-    /// @dev The segment leads to the claimed state.
+    /// @notice The fraud proof failed because the segment does produce the claimed state.
     error BatchIsTrue(uint64 number, uint256 segment);
+    /// @notice The forced transaction is longer than `MAX_FORCED_BYTES`.
     error EntryTooLong(uint256 length, uint256 max);
-    /// @dev The value of the call is below the price of the entry.
+    /// @notice `msg.value` is less than the current price of the L1 queue entry.
     error WrongEntryFee(uint256 value, uint256 fee);
+    /// @notice The requested base price exceeds `MAX_ENTRY_PRICE`.
     error EntryPriceTooHigh(uint256 weiPerGas, uint256 most);
+    /// @notice The rollup cannot be frozen before the Unix time `at`.
     error FreezeTooEarly(uint256 at);
+    /// @notice The supplied batch is not the last final batch.
     error NotTheLastFinal(uint64 number);
+    /// @notice The account has no bond to withdraw or, if `account` is the rollup, no fees have been collected.
     error NothingToWithdraw(address account);
+    /// @notice The epoch that signed the certificate has expired or is unknown to the gateway.
     error CertificateFromOldEpoch(uint64 epoch, uint64 validUntil);
 
-    /// @notice Posts the next batch, with its segments in calldata. Bonded accounts only: sequencers at any time,
-    /// others once posting is open. `segments`: each has a `u16` length and a body, followed, except for the last, by
-    /// 32 bytes: the hash of the state after it. Reverts with `TooMuchWork` or `TooManyLeaves` if it comes too early.
+    /// @notice Posts the next batch, with its segments in calldata. The caller must be a bonded EOA. Sequencers can
+    /// post at any time, and other accounts once posting is open (see `OPEN_SECONDS`).
+    /// @dev Reverts with `NotOnTheLatest` unless the batch extends the latest one, with `QueueSkipped` if it omits a
+    /// required L1 queue entry, and with `TooMuchWork` or `TooManyLeaves` if it exceeds the batch rate limit.
+    /// @param segments The concatenated segments. Each is a `uint16` length and a body. Every segment except the last
+    /// is followed by the 32-byte hash of the state after it.
     function postBatch(BatchClaim calldata claim, bytes calldata segments) external returns (bytes32 batchHash);
 
-    /// @notice Like `postBatch`, with the segments in the transaction's blobs (EIP-4844).
+    /// @notice Posts the next batch, with its segments in the transaction's blobs (EIP-4844). The rules of `postBatch`
+    /// apply.
+    /// @param segments Number of segments, from 1 to 64 times the number of blobs.
     function postBlobs(BatchClaim calldata claim, uint32 segments) external returns (bytes32 batchHash);
 
-    /// @notice Certifies a canonical batch with the signatures of at least two thirds of a gateway epoch, whose members
-    /// re-executed it. Does not shorten the challenge window. Anyone may call.
-    /// @param signers Bitmap over the epoch's set; exactly a quorum of bits.
-    /// @param signatures 64 bytes each (EIP-2098) over `BatchCertificate(bytes32 batchHash,uint64 number,uint64
-    /// epoch)`.
+    /// @notice Records that at least two thirds of the validators of a gateway epoch re-executed and approved a
+    /// canonical batch. This is not finality and does not shorten the challenge window. Anyone can call this.
+    /// @dev Reverts with `NotCanonical`, `CertificateFromOldEpoch`, or one of the signature errors of `IQuorum`.
+    /// @param signers Bitmap of the epoch's signers who signed. Exactly a quorum of bits must be set.
+    /// @param signatures Concatenated 64-byte EIP-2098 signatures, in the order of the bits, over
+    /// `BatchCertificate(bytes32 batchHash,uint64 number,uint64 epoch)`.
     function certify(Batch calldata batch, uint64 epoch, uint256 signers, bytes calldata signatures) external;
 
-    /// @notice Commits to a proof that follows at least two blocks later: keccak256(abi.encode(batchHash, segment,
-    /// prover, salt)). Anyone may call.
+    /// @notice Commits to a fraud proof, which can be submitted two or more blocks later. The delay protects the
+    /// prover's reward from front-running. Anyone can call this.
+    /// @param commitment `keccak256(abi.encode(batchHash, segment, prover, salt))`.
     function commitProof(bytes32 commitment) external;
 
-    /// @notice Rolls back to the parent of a batch that is proven false and takes its poster's bond: half is burned,
-    /// half goes to the prover (`withdraw`). Anyone may call for the prover. Reverts if the batch is correct,
-    /// final or rolled back, or if the witness does not fit. Freezes the rollup if that is overdue.
+    /// @notice Proves a batch invalid, rolls back to its parent and slashes its poster's bond. Half of the bond is
+    /// burned, and `proof.prover` can collect the other half with `withdraw`. Anyone can submit the proof on the
+    /// prover's behalf.
+    /// @dev Requires an earlier `commitProof`. Reverts with `BatchIsTrue` if the segment is valid, `BatchIsFinal` if
+    /// the challenge window has ended, and `NotCanonical` if the batch was rolled back. It also reverts if the opening
+    /// or the witness does not match. If the parent was posted at least `OPEN_SECONDS + CHALLENGE_SECONDS` ago, the
+    /// rollup is frozen as well. If the parent is batch 0, that time counts from the first L1 queue entry.
     function proveFraud(FraudProof calldata proof) external;
 
-    /// @notice Pays the caller's bond as a poster. The value of the call must be exactly the missing amount.
+    /// @notice Pays the bond that the caller needs to post batches. `msg.value` must be exactly the missing amount.
     function payBond() external payable;
 
-    /// @notice Ends the caller's right to post; its bond can be withdrawn once its last batch is final.
+    /// @notice Ends the caller's right to post. It can call `withdrawBond` one challenge window later, when all its
+    /// batches are final.
     function announceLeaving() external;
 
-    /// @notice Pays the caller's bond to `to`, a challenge window after `announceLeaving`.
+    /// @notice Sends the caller's bond to `to`.
+    /// @dev Reverts with `PosterIsNotLeaving` before `announceLeaving`, and with `BondInUse` for one challenge window
+    /// after it.
     function withdrawBond(address payable to) external;
 
-    /// @notice Queues a transaction of at most `MAX_FORCED_BYTES`. Anyone may call, once the first batch is posted. The
-    /// value of the call must be at least `forcePrice(transaction)`; the rest returns to the caller.
-    /// @param transaction With its signature, or without one: then the caller counts as its signer, and may add the
-    /// hash of its context and a last nonce (`DESIGN.md`). That nonce prevents a second execution if the caller has
-    /// signed the same transaction before.
+    /// @notice Adds a layer 2 transaction to the L1 queue, so that it is included without the sequencer's cooperation.
+    /// Anyone can call this once the first batch is posted. `msg.value` must be at least `forcePrice(transaction)`, and
+    /// any excess is refunded.
+    /// @param transaction The packed transaction, at most `MAX_FORCED_BYTES` long. If it has no signature, the caller
+    /// counts as its signer and can append a context hash and a last nonce, as defined in `DESIGN.md`. The nonce
+    /// prevents a second execution if the caller previously signed the same transaction.
+    /// @return number Position of the entry in the L1 queue.
     function force(bytes calldata transaction) external payable returns (uint64 number);
 
-    /// @notice Queues an entry of the vault; the value of the call must be at least `depositPrice()`. Vault only.
-    /// @param entry Entry without `queuedAt`.
+    /// @notice Adds a deposit or another vault entry to the L1 queue. Only the vault can call this. `msg.value` must be
+    /// at least `depositPrice()`.
+    /// @param entry The packed entry without its leading `queuedAt`, which this function adds.
+    /// @return number Position of the entry in the L1 queue.
     function enqueue(bytes calldata entry) external payable returns (uint64 number);
 
-    /// @notice Ends posting permanently, if posting was open for a whole challenge window and no batch was posted, or
-    /// the queue was not served; never before the first batch. Anyone may call. Rolls back all batches that are not final.
+    /// @notice Freezes the rollup, which ends posting permanently and rolls back every batch that is not final. Anyone
+    /// can call this once posting has been open to all bonded accounts for a full challenge window, either because no
+    /// batch was posted or because the L1 queue was not served.
+    /// @dev Reverts with `FreezeTooEarly` before that time, and with `RollupNotLaunched` before the first batch.
     /// @param last The last final batch.
-    /// @param next The batch after it; ignored if `last` is the latest.
+    /// @param next The batch after `last`, which must not be final. Ignored if `last` is the latest batch.
     function freeze(Batch calldata last, Batch calldata next) external;
 
-    /// @notice Admits or dismisses a sequencer. Role ROLLUP_ADMIN.
+    /// @notice Adds or removes a sequencer. Requires the `ROLLUP_ADMIN` role.
     function setSequencer(address sequencer, bool admitted) external;
 
-    /// @notice Sets the lowest price of entries, in wei per unit of the meter; at most `MAX_ENTRY_PRICE`. Role ROLLUP_ADMIN.
+    /// @notice Sets the base price of L1 queue entries, which applies while there is no backlog. Requires the
+    /// `ROLLUP_ADMIN` role.
+    /// @param weiPerGas Price in wei per metered gas, at most `MAX_ENTRY_PRICE`.
     function setEntryPrice(uint256 weiPerGas) external;
 
-    /// @notice Stops calls of rules by transactions whose clock is in [from, to), and the deadlines of sessions, for a
-    /// hard fork that reprices instructions of rules. Transactions that were forced before `from` still call rules.
-    /// `from` must be at least a challenge window and a day ahead, and a day after the end of the previous halt. A halt
-    /// lasts at most 30 days. Role ROLLUP_ADMIN.
+    /// @notice Schedules a halt of game moves, intended for an L1 hard fork that reprices opcodes used by game rules
+    /// contracts. Transactions with a timestamp inside the halt do not call these contracts, and the deadlines of game
+    /// sessions are suspended. Transactions that were forced before `from` still call them. Requires the `ROLLUP_ADMIN`
+    /// role.
+    /// @dev Reverts with `MovesHaltOutOfRange` if the period does not meet the conditions below.
+    /// @param from Start in Unix seconds, inclusive. It must be at least one challenge window plus one day from now,
+    /// and at least one day after the previous halt ends.
+    /// @param to End in Unix seconds, exclusive. It must be after `from`, by at most 30 days.
     function setMovesHalt(uint64 from, uint64 to) external;
 
-    /// @notice Pays what entries have paid at the lowest price to `to`. Role ROLLUP_ADMIN.
+    /// @notice Sends the collected L1 queue fees to `to`. Only the base price is collected, because the backlog
+    /// surcharge is burned. Requires the `ROLLUP_ADMIN` role.
     function withdrawEntryFees(address payable to) external;
 
-    /// @notice Sets the vault, once: only the vault can queue deposits. Role ADMIN, at deployment.
+    /// @notice Sets the vault, the only account that can queue deposits. It is called once, during deployment, and
+    /// requires the `ADMIN` role.
     function setVault(address vault) external;
 
-    /// @notice State of a final canonical batch; reverts for any other. After a freeze only the frozen batch and those
-    /// before it are canonical.
+    /// @notice Returns the state of a batch that is canonical and final.
+    /// @dev Reverts with `NotCanonical` or `BatchNotFinal` otherwise. After a freeze, only the last final batch and its
+    /// ancestors are canonical.
     function finalState(Batch calldata batch) external view returns (LedgerState memory);
 
-    /// @notice The latest batch and the end of the queue.
+    /// @notice Returns a summary of the latest batch and of the L1 queue.
     function head() external view returns (Head memory);
 
-    /// @notice The clocks after the latest batch.
+    /// @notice Returns the state of the batch rate limit after the latest batch.
     function work() external view returns (Work memory);
 
-    /// @notice Time that batches are charged; fixed at deployment.
+    /// @notice Returns the parameters of the batch rate limit, which are fixed at deployment.
     function workRates() external view returns (WorkRates memory);
 
-    /// @notice Hash of a canonical batch; zero beyond the latest.
+    /// @notice Returns the hash of the canonical batch with this number, or zero if there is none.
     function batchHashOf(uint64 number) external view returns (bytes32);
 
-    /// @notice An entry of the queue; zero beyond its end.
+    /// @notice Returns the stored hash and timestamp of an L1 queue entry, or zeros if there is no such entry.
     function entryOf(uint64 number) external view returns (QueuedEntry memory);
 
-    /// @notice Bond and rights of an account as a poster.
+    /// @notice Returns an account's bond and its permission to post.
     function posterOf(address account) external view returns (Poster memory);
 
-    /// @notice True if a quorum certified the batch, even if it was rolled back later.
+    /// @notice Returns true if a quorum of validators certified the batch, even if it was rolled back later.
     function isCertified(bytes32 batchHash) external view returns (bool);
 
-    /// @notice True if the batch was proven false: its certifiers can be slashed.
+    /// @notice Returns true if the batch was proven invalid. Validators who signed a certificate for it can be slashed.
     function isProvenFalse(bytes32 batchHash) external view returns (bool);
 
-    /// @notice The halt that a batch with this clock is executed with: the latest one that begins at most
-    /// `MAX_CLOCK_LAG` after it. All zero if there is none.
+    /// @notice Returns the halt of game moves that is used to execute a batch with the timestamp `time`. This is the
+    /// latest halt that starts no later than `time + MAX_CLOCK_LAG`, or all zeros if there is none.
     function movesHaltAt(uint64 time) external view returns (Halt memory);
 
-    /// @notice Price in wei to queue an entry of the vault now; it rises with the queue's backlog.
+    /// @notice Returns the current price in wei of a deposit or another vault entry. It rises with the L1 queue's
+    /// backlog.
     function depositPrice() external view returns (uint256);
 
-    /// @notice Price in wei to force this transaction now.
+    /// @notice Returns the current price in wei of passing this transaction to `force`.
     function forcePrice(bytes calldata transaction) external view returns (uint256);
 
-    /// @notice EIP-712 digest of a certificate.
+    /// @notice Returns the EIP-712 digest that validators sign to certify a batch.
     function certificateDigest(bytes32 batchHash, uint64 number, uint64 epoch) external view returns (bytes32);
 
-    /// @notice EIP-712 domain of the signatures.
+    /// @notice Returns the EIP-712 domain separator for layer 2 transactions and batch certificates.
     function domainSeparator() external view returns (bytes32);
 
-    /// @notice Block in which the commitment was first made; 0 if never.
+    /// @notice Returns the number of the block in which a fraud proof commitment was first made, or 0 if it never was.
     function committedAt(bytes32 commitment) external view returns (uint256);
 
-    /// @notice Price of entries without a backlog, in wei per unit of the meter.
+    /// @notice Returns the base price of L1 queue entries, in wei per metered gas. It applies while there is no
+    /// backlog.
     function entryPrice() external view returns (uint256);
 
-    /// @notice The queue's clock: Unix microseconds at which half of the work clock has had time for all entries.
+    /// @notice Returns the time, in Unix microseconds, by which all queued entries could be executed with half of the
+    /// batch rate limit. The amount by which it exceeds the current time is the L1 queue's backlog.
     function queueUntil() external view returns (uint64);
 
-    /// @notice Seconds of backlog before an entry, which do not count for its age; 0 if there was at most a minute.
+    /// @notice Returns the backlog in seconds when an entry was queued, or 0 if it was at most one minute. This time is
+    /// not counted as waiting when the rollup decides whether posting is open or a freeze is allowed.
     function delayOf(uint256 number) external view returns (uint256);
 
-    /// @notice Contract that queues deposits; zero until it is set.
+    /// @notice Returns the vault that queues deposits, or the zero address until it is set.
     function vault() external view returns (address);
 
     // solhint-disable func-name-mixedcase
-    /// @notice Bond of a poster, in wei.
+    /// @notice Returns the bond required to post batches, in wei of BNB.
     function BOND() external view returns (uint256);
 
-    /// @notice Seconds after which an unchallenged batch is final.
+    /// @notice Returns the length of the challenge window in seconds. A batch is final this long after it was posted.
     function CHALLENGE_SECONDS() external view returns (uint256);
 
-    /// @notice Seconds without a batch, or with an unconsumed entry, after which every bonded account may post.
+    /// @notice Returns the number of seconds after which any bonded account can post, if no batch was posted or an L1
+    /// queue entry was left waiting for that long.
     function OPEN_SECONDS() external view returns (uint256);
 
-    /// @notice Gateway whose epochs certify batches.
+    /// @notice Returns the cross-chain gateway, whose signer sets (epochs) certify batches.
     function GATEWAY() external view returns (IGateway);
 
-    /// @notice Contract that executes a challenged segment.
+    /// @notice Returns the contract that re-executes a challenged segment.
     function VERIFIER() external view returns (RollupVerifier);
 
-    /// @notice Contract that opens segments in calldata.
+    /// @notice Returns the contract that verifies segments posted in calldata.
     function CALLDATA_SEGMENTS() external view returns (CalldataSegments);
 
-    /// @notice Contract that opens segments in blobs.
+    /// @notice Returns the contract that verifies segments posted in blobs.
     function BLOB_SEGMENTS() external view returns (IBatchData);
 }

@@ -7,8 +7,8 @@ import {Payouts} from "../token/Payouts.sol";
 import {IRollup, Poster} from "./IRollup.sol";
 
 /// @title Bonds of batch posters
-/// @notice A bond can be withdrawn a challenge window after its poster stopped posting, when its last batch is final.
-/// So posting does not write here.
+/// @notice Holds posters' bonds. A bond unlocks one challenge window after `announceLeaving`, when all of the poster's
+/// batches are final, so posting does not need to update it.
 abstract contract PosterBonds is IRollup, AccessManaged, Payouts {
     /// @inheritdoc IRollup
     uint256 public immutable BOND;

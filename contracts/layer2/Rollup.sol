@@ -19,19 +19,19 @@ import {Batch, BatchClaim, DataMode} from "./types/Batch.sol";
 import {LedgerState} from "./types/Ledger.sol";
 
 /// @title Rollup
-/// @notice See `IRollup` and `DESIGN.md`.
+/// @notice Accepts layer 2 batches, verifies fraud proofs and tracks finality. See `IRollup` and `DESIGN.md`.
 contract Rollup is IRollup, EntryQueue, PosterBonds, WorkClock, EIP712 {
     using MovesHalts for Halt[];
 
-    /// @notice Longest time by which a batch's clock may lag behind its block.
+    /// @notice Maximum seconds by which a batch's timestamp can lag behind its block's.
     uint256 public constant MAX_CLOCK_LAG = 15 minutes;
-    /// @notice Age at which batches must consume an entry.
+    /// @notice Age in seconds at which an L1 queue entry is overdue and batches must consume it.
     uint256 public constant FORCED_AFTER = 1 hours;
     /// @notice Segments per blob: each takes a slot of 64 field elements.
     uint256 public constant SEGMENTS_PER_BLOB = 64;
     /// @notice Minimum number of blocks between a commitment and its proof.
     uint256 public constant PROOF_DELAY_BLOCKS = 2;
-    /// @notice Notice of a halt beyond the challenge window, so that it is known before the batches that it applies to.
+    /// @notice Notice required for a halt of moves, in seconds, in addition to one challenge window.
     uint256 public constant HALT_NOTICE = 1 days;
 
     /// @inheritdoc IRollup
@@ -138,7 +138,7 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, WorkClock, EIP712 {
         // Effect
         isProvenFalse[batchHash] = true;
         (uint256 reward, uint256 burned) = _takeBond(batch.poster, proof.prover);
-        // Uses the parent's clock: a poster who is rolled back every day must not delay a freeze.
+        // Count from the parent, so that repeatedly posting invalid batches cannot delay a freeze.
         uint256 since = _servedAt(proof.parent.number, proof.parent.postedAt);
         bool overdue = since != 0 && block.timestamp >= since + OPEN_SECONDS + CHALLENGE_SECONDS;
         _setLatest(proof.parent, _head.queueLength, overdue);
@@ -257,8 +257,8 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, WorkClock, EIP712 {
         if (queueTime < least) revert QueueTimeTooEarly(queueTime, least);
     }
 
-    /// @dev Time from which every bonded account may post: `OPEN_SECONDS` after the latest batch or the time at
-    /// which the queue's clock reached the first unconsumed entry, whichever is earlier. Reverts before the launch.
+    /// @dev Returns when posting opens to all bonded accounts: `OPEN_SECONDS` after the latest batch, or after the
+    /// oldest unconsumed entry's `queuedAt` plus `delayOf`, whichever is earlier. Reverts before the first batch.
     function _openAt(Head memory latest) private view returns (uint256 since) {
         since = _servedAt(latest.number, latest.postedAt);
         if (since == 0) revert RollupNotLaunched();
@@ -269,8 +269,8 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, WorkClock, EIP712 {
         since += OPEN_SECONDS;
     }
 
-    /// @dev Time from which a missing batch counts. The deployment starts no clock: if the first batch is rolled back,
-    /// the first entry does. Zero before the launch.
+    /// @dev Returns the time from which poster inactivity is measured. For batch 0, this is the time of the first L1
+    /// queue entry (zero if there is none), so that deployment alone does not start the countdown.
     function _servedAt(uint256 number, uint256 postedAt) private view returns (uint256) {
         return number == 0 ? _queuedAt(0) : postedAt;
     }

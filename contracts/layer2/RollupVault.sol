@@ -28,7 +28,7 @@ import {VaultEntry} from "./libraries/VaultEntry.sol";
 import {Batch, nextQueueHash} from "./types/Batch.sol";
 
 /// @title RollupVault
-/// @notice See `IRollupVault` and `DESIGN.md`.
+/// @notice Holds the funds of layer 2 and pays withdrawals. See `IRollupVault` and `DESIGN.md`.
 contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     using BitMaps for BitMaps.BitMap;
     using LedgerLeaves for bytes;
@@ -52,7 +52,7 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     uint256 public constant MAX_REPAYMENT_BPS = 2_000;
     uint256 private constant BPS = 10_000;
     uint32 private constant BNB_ASSET = 0;
-    /// @dev Listings that are possible at once; each second adds one. Every follower fetches the code of each.
+    /// @dev Burst size of the limit of one game listing per second. Every node must fetch each listed game's code.
     uint256 private constant MAX_SAVED_LISTINGS = 16;
 
     /// @inheritdoc IRollupVault
@@ -83,7 +83,7 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     BitMaps.BitMap private _refunded;
     /// @dev Leaves of markets whose royalties are paid; their fees may still wait.
     BitMaps.BitMap private _royaltiesPaid;
-    /// @dev Unix seconds up to which listings have used layer 1's time.
+    /// @dev Unix time up to which the rate limit on game listings has been used.
     uint256 private _listedUntil;
 
     constructor(address authority, VaultParams memory params) AccessManaged(authority) {
@@ -358,7 +358,7 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         return IERC1155Receiver.onERC1155Received.selector;
     }
 
-    /// @notice Always reverts: a deposit has one item.
+    /// @notice Always reverts, because items are deposited one ID at a time.
     function onERC1155BatchReceived(
         address operator,
         address,
@@ -524,7 +524,7 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         _payOrOwe(repayment.receiver, BNB, amount);
     }
 
-    /// @dev Queues an entry from the value of the call, of which `kept` stays here; the rest returns to the caller.
+    /// @dev Queues an entry and pays its price from `msg.value`. Retains `kept` wei and refunds the rest.
     function _enqueue(bytes memory entry, uint256 kept) private returns (uint64 number) {
         uint256 price = ROLLUP.depositPrice();
         if (msg.value < price + kept) revert WrongDepositPayment(msg.value, price + kept);
@@ -532,7 +532,7 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         if (msg.value != price + kept) Address.sendValue(payable(msg.sender), msg.value - price - kept);
     }
 
-    /// @dev Requires a listed asset, in which the splitter takes revenue unless there is none.
+    /// @dev Reverts if the asset is not listed, or if `bps` is not zero and the revenue splitter rejects its token.
     function _requireEarnable(uint32 asset, uint256 bps) private view {
         address token = tokenOf(asset);
         if (bps != 0 && !_SPLITTER.isTokenAllowed(token)) revert IRevenueSplitter.TokenNotAllowed(token);

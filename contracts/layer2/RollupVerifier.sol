@@ -8,11 +8,11 @@ import {LedgerLeaves, Leaves} from "./libraries/LedgerLeaves.sol";
 import {LedgerTree} from "./libraries/LedgerTree.sol";
 import {LedgerState} from "./types/Ledger.sol";
 
-/// @notice Leaves and queue entries that an execution reads.
+/// @notice The state leaves and L1 queue entries needed to re-execute one segment.
 /// @param indices Indices of the leaves, strictly ascending, including those that the segment may append.
-/// @param leaves Bytes of the leaves before the execution; empty for an empty leaf.
-/// @param siblings Siblings of the leaves' joint path, level by level, ascending.
-/// @param entries The queue's entries that the segment consumes, in order.
+/// @param leaves Bytes of each leaf before execution. An empty leaf has no bytes.
+/// @param siblings The sibling hashes of the leaves' Merkle multiproof, level by level in ascending order.
+/// @param entries The L1 queue entries that the segment consumes, in order.
 struct Witness {
     uint256[] indices;
     bytes[] leaves;
@@ -20,15 +20,16 @@ struct Witness {
     bytes[] entries;
 }
 
-/// @title RollupVerifier: re-executes one segment of a batch
-/// @notice It has no state and no roles; callers interpret the result. A witness that does not fit reverts; it never
-/// makes a transaction invalid.
+/// @title RollupVerifier
+/// @notice Re-executes one segment of a batch for a fraud proof. It has no storage or roles. A wrong or incomplete
+/// witness reverts, so it can never make a valid transaction appear invalid.
 contract RollupVerifier {
     using LedgerLeaves for Leaves;
 
     /// @notice Contract that executes the transactions of sessions.
     SessionExecutor public immutable SESSIONS;
 
+    /// @notice The witness does not match the state root before the segment.
     error WrongRoot(bytes32 given, bytes32 expected);
 
     constructor(SessionExecutor sessions) {

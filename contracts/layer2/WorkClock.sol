@@ -5,9 +5,10 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {IRollup, Work, WorkRates} from "./IRollup.sol";
 import {LedgerState} from "./types/Ledger.sol";
 
-/// @title Bounds by layer 1's time on the work and the leaves that batches cause followers
-/// @notice Without them a poster could hide a false batch behind more true ones than a challenger can execute in a
-/// window. Twin of `protocol/layer2/batches/workClock.ts`.
+/// @title Batch rate limit
+/// @notice Limits the execution work and new state leaves that batches can add per second. Otherwise a poster could
+/// hide an invalid batch behind more valid ones than a challenger can execute within the challenge window.
+/// @dev Mirrors `protocol/layer2/batches/workClock.ts`.
 abstract contract WorkClock is IRollup {
     /// @dev Idle time that can be spent later as work, unless half the challenge window is less.
     uint256 private constant MAX_SAVED_WORK = 1 hours;
@@ -55,7 +56,7 @@ abstract contract WorkClock is IRollup {
         return WorkRates(_BATCH_MICROS, _BLOB_MICROS, _SEGMENT_MICROS, _GAS_PER_MICRO, _LEAF_MILLIS);
     }
 
-    /// @dev Charges a batch that claims `state` and consumes `entries`; reverts if a clock would pass layer 1's.
+    /// @dev Charges a batch to both rate limits (see `Work`), and reverts if it exceeds either.
     function _charge(LedgerState calldata state, uint256 entries, uint256 segments, uint256 blobs) internal {
         Work memory before = _work;
         (uint64 gas, uint32 nextLeaf) = (state.gas, state.nextLeaf);
@@ -86,8 +87,8 @@ abstract contract WorkClock is IRollup {
         }
     }
 
-    /// @dev Counts from `state` on. The work clock stays, because followers have done that work. The growth clock is
-    /// reset: otherwise one false claim would use up the leaves of a week.
+    /// @dev Resets the counters to `state`. `busyUntil` is kept, because nodes have already done that work.
+    /// `grownUntil` is cleared, so that one invalid batch cannot use up a week's budget of new leaves.
     function _countFrom(LedgerState memory state) internal {
         (_work.gas, _work.nextLeaf, _work.grownUntil) = (state.gas, state.nextLeaf, 0);
     }

@@ -10,7 +10,10 @@ import {Permit, Permits} from "../qsc/libraries/Permits.sol";
 import {IConsumptionMining} from "./IConsumptionMining.sol";
 
 /// @title ConsumptionMining
-/// @notice See `IConsumptionMining` and `DESIGN.md`. Each sum of COS is held here, so the supply keeps it below 2^96.
+/// @notice Processes payments in COS, and rewards the payer and payee with tokens from a campaign. See
+/// `IConsumptionMining` for how commissions, points and rewards work.
+/// @dev Every COS total in storage is backed by this contract's balance, so the COS supply keeps it below 2^96. The
+/// formulas, invariants and limitations are in `contracts/mining/DESIGN.md`.
 contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
     using Permits for Permit;
     using SafeERC20 for IERC20;
@@ -24,12 +27,13 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
     uint256 private constant OPERATOR_BPS = 2_000;
     uint256 private constant BPS = 10_000;
     uint256 private constant DAY_SECONDS = 86_400;
-    /// @dev Above every sum of locked tokens, so that sharing loses less than a wei.
+    /// @dev The fixed-point scale of `earnedPerLocked`. It exceeds any total of locked tokens, so each distribution
+    /// loses less than one wei to rounding.
     uint256 private constant SCALE = 2 ** 128;
 
-    /// @notice Token of payments and commissions.
+    /// @notice The COS token, in which payments and commissions are made.
     IERC20 public immutable COS;
-    /// @notice Commission of every programme, in basis points of a payment.
+    /// @notice The commission rate of all campaigns, in basis points of the payment.
     uint256 public immutable COMMISSION_BPS;
 
     /// @inheritdoc IConsumptionMining
@@ -38,6 +42,10 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
     mapping(IERC20 token => mapping(address holder => Account)) private _accounts;
     mapping(IERC20 token => mapping(uint256 day => ClosedDay)) private _days;
 
+    /// @notice Deploys the contract with no campaigns.
+    /// @dev Reverts with `MiningCommissionOutOfRange` if the rate is out of range.
+    /// @param cos The COS token.
+    /// @param commissionBps The commission rate, from 1 to 1,000 basis points.
     constructor(IERC20 cos, uint256 commissionBps) {
         if (commissionBps == 0 || commissionBps > MAX_COMMISSION_BPS) {
             revert MiningCommissionOutOfRange(commissionBps, MAX_COMMISSION_BPS);
@@ -48,7 +56,7 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
 
     /// @inheritdoc IConsumptionMining
     function create(IERC20 token, address operator, uint128 dailyIssue, uint128 ceiling) external {
-        // Check: COS has no owner, so no programme's tokens mix with the commissions.
+        // Check: COS has no `owner()`, so it cannot be a reward token, and rewards never mix with commissions.
         (bool answered, bytes memory owner) = address(token).staticcall(abi.encodeCall(IERC5313.owner, ()));
         if (!answered || keccak256(owner) != keccak256(abi.encode(msg.sender))) revert NotTokenOwner(msg.sender);
         Programme storage programme = _programmes[token];
@@ -193,8 +201,9 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
         account.earnedPerLocked = programme.earnedPerLocked;
     }
 
-    /// @dev Advances a programme to today's first second, unless it is there. Every payment does, so no day but the open
-    /// one can have points, and any pause takes one step.
+    /// @dev Closes the campaign's open day and advances to the start of today, unless today is already open. Every
+    /// payment that earns points calls this, so only the open day can have points, and any number of inactive days can
+    /// be skipped in one step.
     function _openToday(IERC20 token) private returns (Programme storage programme) {
         programme = _programmes[token];
         (uint256 day, uint256 today) = (programme.settledAt / DAY_SECONDS, block.timestamp / DAY_SECONDS);
@@ -205,7 +214,7 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
         (programme.settledAt, programme.points, programme.stream) = (uint40(today * DAY_SECONDS), 0, stream);
     }
 
-    /// @dev Fixes a day's issue, credits the operator, and returns the COS that stream on the day after it.
+    /// @dev Fixes the day's reward total, credits the operator, and returns the COS to stream on the following day.
     function _closeDay(IERC20 token, Programme storage programme, uint256 day) private returns (uint96) {
         (uint256 points, uint256 unmined) = (programme.points, programme.unmined);
         if (points == 0) return 0;
@@ -227,7 +236,7 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
         else programme.earnedPerLocked += (streamed * SCALE) / programme.locked;
     }
 
-    /// @dev Turns an account's points of a past day into tokens. The programme's open day must be today.
+    /// @dev Converts an account's points from a past day into reward tokens. `_openToday` must be called first.
     function _convertPoints(IERC20 token, address holder) private returns (Account storage account) {
         account = _accounts[token][holder];
         uint256 today = block.timestamp / DAY_SECONDS;
@@ -239,7 +248,8 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
         (account.day, account.points) = (uint32(today), 0);
     }
 
-    /// @dev The guard keeps one transfer from being measured by two calls.
+    /// @dev Transfers tokens from the caller, and reverts if the token charges a fee. The reentrancy guard prevents two
+    /// nested calls from counting the same balance change.
     function _take(IERC20 token, uint256 amount) private nonReentrant {
         if (amount == 0) revert NothingToTransfer();
         (uint256 held, uint256 callers) = (token.balanceOf(address(this)), token.balanceOf(msg.sender));
@@ -248,7 +258,8 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
         _requireBalance(token, msg.sender, callers - amount);
     }
 
-    /// @dev A caller may accept a fee from its own amount, but never one from the tokens of others.
+    /// @dev Transfers tokens to the caller. The caller can accept a fee that is taken out of `amount`. A fee charged on
+    /// top always reverts, because it would be paid from other accounts' tokens.
     function _give(IERC20 token, uint256 amount, bool acceptsFee) private nonReentrant {
         if (amount == 0) revert NothingToTransfer();
         (uint256 held, uint256 callers) = (token.balanceOf(address(this)), token.balanceOf(msg.sender));

@@ -3,43 +3,69 @@ pragma solidity 0.8.30;
 
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 
-/// @title Names below `.cos`, bought once
-/// @notice A name is an ERC-721 token that resolves to its holder. Its id, the node, is the ERC-137 hash of its ENS
-/// form: `ada.cos`, or `ada.dice.cos` below the domain `dice`. The contract is its own ENS registry and resolver. A
-/// label has 3 to 32 characters of `a-z`, `0-9` and single inner hyphens, and does not begin with `0x`. Source: CPS
-/// paper (names and domains).
+/// @title Names
+/// @notice A name service for names under `.cos`, which are bought once and never expire. Each name is an ERC-721 token
+/// and resolves to its holder. Buying takes two steps, `commit` and `register`, to prevent front-running.
+///
+/// A purchased name such as `dice.cos` is also a domain, whose holder can give away subnames such as `ada.dice.cos`. An
+/// account can choose one of its names as its primary name, which reverse lookups return.
+/// @dev A name's token ID, called its node, is the ERC-137 namehash of the full name. The contract acts as its own ENS
+/// registry and resolver. A label, such as `ada`, has 3 to 32 characters from `a-z`, `0-9` and the hyphen. It cannot
+/// start or end with a hyphen, contain two in a row, or start with `0x`. Source: CPS paper (names and domains).
 interface INames {
+    /// @notice Emitted when a commitment to register a name is stored.
     event NameCommitted(bytes32 indexed commitment);
-    /// @dev `name` is the ENS form. `price` is in wei of COS, and 0 for a name that was given.
+    /// @notice Emitted when a name is bought or a subname is given away.
+    /// @param name The full name, such as `ada.cos`.
+    /// @param price The price paid in wei of COS, or 0 for a subname.
     event NameCreated(bytes32 indexed node, address indexed holder, string name, uint256 price);
-    /// @dev The node 0 is no name.
+    /// @notice Emitted when an account's primary name is set. A `node` of 0 means that it was cleared.
     event PrimaryNameSet(address indexed account, bytes32 indexed node);
 
+    /// @notice The label is not 3 to 32 characters from `a-z`, `0-9` and single inner hyphens, or it starts with `0x`.
     error InvalidLabel(string label);
+    /// @notice The name is already registered.
     error NameTaken(bytes32 node);
-    /// @dev It was never made, was used, or is older than `MAX_COMMITMENT_SECONDS`.
+    /// @notice The commitment was never made, was already used, or is older than `MAX_COMMITMENT_SECONDS`. Call
+    /// `commit` again.
     error UnknownCommitment(bytes32 commitment);
+    /// @notice The commitment is too recent. Register at the Unix time `from` or later.
     error CommitmentTooYoung(uint256 timestamp, uint256 from);
+    /// @notice The account does not hold this name.
     error NotNameHolder(address account, bytes32 node);
-    /// @dev Only a name that was bought is a domain.
+    /// @notice The name is itself a subname. Only purchased names can have subnames.
     error NotADomain(bytes32 node);
+    /// @notice The deadline of the receiver's consent has passed.
     error ConsentExpired(uint256 timestamp, uint256 deadline);
+    /// @notice The consent is not the receiver's signature for this name and deadline.
     error InvalidConsent(address account);
 
-    /// @notice Announces a registration without showing its name. A commitment that is still valid keeps its time.
-    /// Anyone may call.
-    /// @param commitment `keccak256(abi.encode(label, to, secret))`.
+    /// @notice Commits to registering a name without revealing it. Repeating a commitment that has not expired has no
+    /// effect. Anyone can call this.
+    /// @param commitment `keccak256(abi.encode(label, to, secret))`, with the arguments that will be passed to
+    /// `register`.
     function commit(bytes32 commitment) external;
 
-    /// @notice Buys a name for `priceOf(label)`, which the caller has approved, from `MIN_COMMITMENT_SECONDS` to
-    /// `MAX_COMMITMENT_SECONDS` after its commitment. A caller that buys for itself and shows no name shows this one.
-    /// Anyone may call.
+    /// @notice Buys the name `<label>.cos` for `to`. The caller pays `priceOf(label)` in COS and must have approved
+    /// that amount. If the caller buys for itself and has no primary name, this becomes its primary name. Anyone can
+    /// call this.
+    /// @dev The matching commitment must be between `MIN_COMMITMENT_SECONDS` and `MAX_COMMITMENT_SECONDS` old, or the
+    /// call reverts with `CommitmentTooYoung` or `UnknownCommitment`. It also reverts with `InvalidLabel` or
+    /// `NameTaken`.
+    /// @param secret The random value used in the commitment.
+    /// @return node The namehash of the new name, which is also its token ID.
     function register(string calldata label, address to, bytes32 secret) external returns (bytes32 node);
 
-    /// @notice Gives a name below a domain away for good. Only the domain's holder may call.
-    /// @param deadline Unix seconds until which the consent counts.
-    /// @param consent Empty, or the receiver's EIP-712 or ERC-1271 signature of `Consent(bytes32 node,uint256 deadline)`
-    /// in the domain `COS names`, version `1`. With it the receiver shows this name, and needs no gas.
+    /// @notice Creates a subname under `domain` and gives it to `to`. It cannot be taken back. Only the domain's holder
+    /// can call this.
+    /// @dev Reverts with `NotADomain` if `domain` is itself a subname, and with `InvalidLabel`, `NameTaken`,
+    /// `ConsentExpired` or `InvalidConsent`.
+    /// @param domain The node of a purchased name.
+    /// @param deadline Last Unix time at which the consent is valid. Ignored if `consent` is empty.
+    /// @param consent Optional. The receiver's EIP-712 or ERC-1271 signature of
+    /// `Consent(bytes32 node,uint256 deadline)`, in the EIP-712 domain `COS names`, version `1`. It makes the subname
+    /// the receiver's primary name, without the receiver paying gas.
+    /// @return node The namehash of the new subname, which is also its token ID.
     function give(
         bytes32 domain,
         string calldata label,
@@ -48,40 +74,43 @@ interface INames {
         bytes calldata consent
     ) external returns (bytes32 node);
 
-    /// @notice Chooses the name that the caller shows, among those that it holds; 0 for none.
+    /// @notice Sets the caller's primary name. Reverts with `NotNameHolder` unless the caller holds the name.
+    /// @param node The name's node, or 0 to clear the primary name.
     function setPrimary(bytes32 node) external;
 
-    /// @notice Price of a label in wei of COS. Reverts with `InvalidLabel`.
+    /// @notice Returns the price of a label in wei of COS, which depends on its length. Reverts with `InvalidLabel` if
+    /// the label is not allowed.
     function priceOf(string calldata label) external view returns (uint256);
 
-    /// @notice Unix seconds at which a commitment was made; 0 if it was not, or was used.
+    /// @notice Returns the Unix time at which a commitment was made, or 0 if it was never made or has been used.
     function committedAt(bytes32 commitment) external view returns (uint256);
 
-    /// @notice ENS form of a name; empty if nobody has it.
+    /// @notice Returns the full name of a node, such as `ada.cos`, or an empty string if it is not registered.
     function nameOf(bytes32 node) external view returns (string memory);
 
-    /// @notice ENS form of the name that an account shows; empty if it has chosen none, or no longer holds it.
+    /// @notice Returns an account's primary name. Returns an empty string if it has not set one or no longer holds it.
     function primaryOf(address account) external view returns (string memory);
 
-    /// @notice This contract, for any node (ERC-137).
+    /// @notice Returns this contract's address, because it is the resolver for every node (ERC-137).
     function resolver(bytes32 node) external view returns (address);
 
-    /// @notice Holder of a name, or the zero address (ERC-137).
+    /// @notice Resolves a name to its holder, or to the zero address if it is not registered (ERC-137).
     function addr(bytes32 node) external view returns (address);
 
-    /// @notice `primaryOf` by the node of `<address>.addr.reverse` (ERC-181).
+    /// @notice Returns an account's primary name as `primaryOf` does, given the node of `<address>.addr.reverse`
+    /// (ERC-181).
     function name(bytes32 reverseNode) external view returns (string memory);
 
     // solhint-disable func-name-mixedcase
-    /// @notice The token of the prices.
+    /// @notice Returns the COS token, in which names are paid for.
     function COS() external view returns (IERC20);
 
-    /// @notice Receiver of the prices: the ecosystem's vault.
+    /// @notice Returns the ecosystem vault, which receives all payments for names.
     function VAULT() external view returns (address);
 
-    /// @notice Least age of a commitment.
+    /// @notice Returns the number of seconds that must pass between `commit` and `register`.
     function MIN_COMMITMENT_SECONDS() external view returns (uint256);
 
-    /// @notice Greatest age of a commitment.
+    /// @notice Returns the number of seconds after which a commitment expires.
     function MAX_COMMITMENT_SECONDS() external view returns (uint256);
 }

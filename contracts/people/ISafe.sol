@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-/// @title The part of a Safe that its savings module calls
-/// @notice The same in Safe 1.4.1 and 1.5.0.
+/// @title Safe
+/// @notice The functions of a Safe multisig wallet that `SavingsModule` calls. They are the same in Safe 1.4.1 and
+/// 1.5.0.
 interface ISafe {
-    /// @notice Has the Safe make a call. Only an enabled module may call.
-    /// @param operation 0 for a call, 1 for a delegate call.
+    /// @notice Executes a transaction from the Safe, and returns its success flag and return data. Only an enabled
+    /// module can call this.
+    /// @param operation 0 for a call, or 1 for a delegate call.
     function execTransactionFromModuleReturnData(
         address to,
         uint256 value,
@@ -13,13 +15,13 @@ interface ISafe {
         uint8 operation
     ) external returns (bool success, bytes memory returnData);
 
-    /// @notice Replaces an owner. Only the Safe may call.
-    /// @param prevOwner The owner before `oldOwner` in `getOwners`, or the address 1.
+    /// @notice Replaces `oldOwner` with `newOwner`. Only the Safe itself can call this.
+    /// @param prevOwner The owner that precedes `oldOwner` in `getOwners`, or `address(1)` if `oldOwner` is the first.
     function swapOwner(address prevOwner, address oldOwner, address newOwner) external;
 
-    /// @notice The owners, in the order of the Safe's list.
+    /// @notice Returns the Safe's owners, in the order of its linked list.
     function getOwners() external view returns (address[] memory);
 
-    /// @notice True for an owner.
+    /// @notice Returns true if the account is an owner of the Safe.
     function isOwner(address owner) external view returns (bool);
 }

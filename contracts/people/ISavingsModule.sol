@@ -3,14 +3,26 @@ pragma solidity 0.8.30;
 
 import {ISafe} from "./ISafe.sol";
 
-/// @title Savings in a Safe: what the holder's key may do without its partners, and they without it
-/// @notice The Safe's owners are the key and the partners, and all of them sign. This module gives the key a daily
-/// allowance and delayed calls, and the partners a veto and the recovery of a lost key. One contract serves all Safes,
-/// and knows callers by `msg.sender` alone. Each call of the key is a sign of life. Source: CPS paper (owner, active and
-/// recovery rights; delayed and scheduled transactions).
+/// @title Savings module
+/// @notice A Safe module that protects savings against a stolen or lost key. One owner of the Safe is the user's own
+/// key, called the savings key. The other owners are recovery partners. The Safe is meant to require the signatures of
+/// all owners, and this module lets each side do a few things alone.
+///
+/// The savings key can spend a daily allowance immediately, and can schedule any other transaction (a "plan" in
+/// identifiers) to execute after a delay. A recovery partner can cancel a scheduled transaction, unless it is
+/// administrative, meaning a call to the Safe itself or to this module. If the savings key is inactive for long enough,
+/// all partners together can replace it with a new owner (the "heir").
+///
+/// Every call by the savings key to `pay`, `prove`, `schedule`, `cancel`, `cancelAll` or `run` counts as a check-in,
+/// which restarts the inactivity period and cancels any recovery in progress.
+/// @dev One deployment serves all Safes, and it authenticates callers only by `msg.sender`. It does not check the
+/// Safe's threshold. Source: CPS paper (owner, active and recovery rights; delayed and scheduled transactions).
 interface ISavingsModule {
-    /// @param value Wei of BNB.
-    /// @param tip Wei of BNB for whoever runs it, each time.
+    /// @notice A transaction that the Safe is scheduled to execute.
+    /// @param to The address to call.
+    /// @param value BNB to send with the call, in wei.
+    /// @param data The calldata.
+    /// @param tip BNB in wei that the Safe pays the caller of `run` for each execution.
     struct Call {
         address to;
         uint256 value;
@@ -18,11 +30,21 @@ interface ISavingsModule {
         uint256 tip;
     }
 
-    /// @dev All earlier plans and votes are void.
+    /// @notice Emitted when a Safe is configured, or its savings key is replaced by a recovery. All earlier scheduled
+    /// transactions and recovery votes are cancelled.
     event SavingsConfigured(ISafe indexed safe, address indexed key, uint24 delaySeconds, uint32 idleSeconds);
+    /// @notice Emitted when a Safe sets its daily allowance for a token. The zero address stands for BNB.
     event AllowanceSet(ISafe indexed safe, address indexed token, uint112 perDay);
+    /// @notice Emitted when the savings key makes a payment from the daily allowance.
     event AllowanceSpent(ISafe indexed safe, address indexed token, address indexed to, uint112 amount);
+    /// @notice Emitted when the savings key checks in by calling `prove`.
     event KeyProven(ISafe indexed safe);
+    /// @notice Emitted when a transaction is scheduled. Only a hash of `call` is stored, so callers of `run` read it
+    /// from this event.
+    /// @param dueAt Unix time of the first execution.
+    /// @param everySeconds Interval between executions.
+    /// @param runs Total number of executions.
+    /// @param administers True if the call is to the Safe itself or to this module.
     event PlanScheduled(
         ISafe indexed safe,
         uint64 indexed planId,
@@ -32,53 +54,83 @@ interface ISavingsModule {
         uint32 runs,
         bool administers
     );
-    /// @dev `dueAt` is the time of the next run, if `runs` are left.
+    /// @notice Emitted when a scheduled transaction is executed.
+    /// @param dueAt Unix time of the next execution, if any remain.
+    /// @param runs Number of executions that remain.
     event PlanRun(ISafe indexed safe, uint64 indexed planId, address indexed runner, uint40 dueAt, uint32 runs);
+    /// @notice Emitted when one scheduled transaction is cancelled.
     event PlanCancelled(ISafe indexed safe, uint64 indexed planId, address indexed by);
-    /// @dev All earlier plans are void; unless `by` is the key, those that administer stay.
+    /// @notice Emitted when `cancelAll` cancels a Safe's scheduled transactions. If `by` is a recovery partner,
+    /// administrative transactions are not cancelled.
     event PlansCancelled(ISafe indexed safe, address indexed by);
-    /// @dev `readyAt` is as in `recoveryOf`.
+    /// @notice Emitted when a recovery partner casts or withdraws a vote for a new owner.
+    /// @param readyAt Unix time from which `recover` can be called, or 0 if the partners do not all agree.
     event HeirNamed(ISafe indexed safe, address indexed partner, address indexed heir, uint256 readyAt);
 
+    /// @notice Only the Safe's savings key can perform this action.
     error NotSavingsKey(address account);
+    /// @notice The account is not an owner of the Safe, or the scheduled transaction would remove it as one.
     error NotSafeOwner(address account);
+    /// @notice The caller is not a recovery partner, or the Safe has no savings key among its owners.
     error NotPartner(address account);
+    /// @notice The delay exceeds `ADMIN_DELAY_SECONDS`.
     error DelayOutOfRange(uint256 delaySeconds, uint256 max);
+    /// @notice The inactivity period is shorter than `MIN_IDLE_SECONDS`.
     error IdleTooShort(uint256 idleSeconds, uint256 min);
+    /// @notice The payment exceeds what is left of today's allowance, or nothing is left.
     error AllowanceExceeded(uint256 amount, uint256 left);
-    /// @dev No run; or several, of a call that administers or less than `MIN_REPEAT_SECONDS` apart.
+    /// @notice `runs` is zero, or the transaction repeats although it is administrative or its interval is shorter than
+    /// `MIN_REPEAT_SECONDS`.
     error InvalidRepetition(uint32 runs, uint32 everySeconds);
-    /// @dev It was never scheduled, has run, has lapsed, or is void.
+    /// @notice The transaction was never scheduled, has no executions left, has expired, or was cancelled. This also
+    /// applies while the savings key is not an owner of the Safe.
     error PlanNotOpen(uint64 planId);
+    /// @notice The scheduled transaction cannot be executed before the Unix time `dueAt`.
     error PlanNotDue(uint256 timestamp, uint256 dueAt);
+    /// @notice The supplied call differs from the one that was scheduled.
     error WrongCall(uint64 planId);
+    /// @notice The savings key was active too recently. Recovery can start at the Unix time `idleAt`.
     error KeyNotIdle(uint256 timestamp, uint256 idleAt);
+    /// @notice The proposed new owner is already an owner, is the Safe itself, or is `address(1)`.
     error InvalidHeir(address heir);
-    /// @dev `readyAt` is 0 unless all partners name the same heir.
+    /// @notice The notice period lasts until `readyAt` or, if `readyAt` is 0, the partners have not all voted for the
+    /// same new owner.
     error RecoveryNotReady(uint256 timestamp, uint256 readyAt);
-    /// @dev `reason` is what the Safe's call has returned.
+    /// @notice The Safe's call reverted, or a token transfer returned false. `reason` is the call's return data.
     error SafeCallFailed(bytes reason);
 
-    /// @notice Sets the key and the waiting times of the calling Safe, and voids its plans and its partners' votes.
-    /// @param key One of the Safe's owners. The others are the partners.
-    /// @param delaySeconds Wait of a plan, at most `ADMIN_DELAY_SECONDS`.
-    /// @param idleSeconds Time without a sign of life before a recovery can begin, at least `MIN_IDLE_SECONDS`.
+    /// @notice Sets the savings key and waiting periods of the calling Safe. This cancels all its scheduled
+    /// transactions and recovery votes.
+    /// @dev Reverts with `NotSafeOwner`, `DelayOutOfRange` or `IdleTooShort` for invalid arguments.
+    /// @param key The savings key, which must be an owner of the Safe. All other owners become recovery partners.
+    /// @param delaySeconds Minimum delay of a scheduled transaction, at most `ADMIN_DELAY_SECONDS`.
+    /// @param idleSeconds Time without a check-in after which recovery can start, at least `MIN_IDLE_SECONDS`.
     function configure(address key, uint24 delaySeconds, uint32 idleSeconds) external;
 
-    /// @notice Sets what the key may pay from the calling Safe in each day of UTC. The day's payments still count.
-    /// @param token An ERC-20, or the zero address for BNB.
+    /// @notice Sets how much of a token the savings key can spend from the calling Safe per UTC day. Payments already
+    /// made today count toward the new allowance.
+    /// @param token An ERC-20 token, or the zero address for BNB.
+    /// @param perDay The allowance, in the token's smallest unit.
     function setAllowance(address token, uint112 perDay) external;
 
-    /// @notice Pays at once, within the day's allowance. Only the key may call.
+    /// @notice Sends tokens from the Safe immediately, within the daily allowance. Only the savings key can call this.
+    /// @dev Reverts with `AllowanceExceeded` if too little is left today, and with `SafeCallFailed` if the transfer
+    /// fails.
+    /// @param token An ERC-20 token, or the zero address for BNB.
     function pay(ISafe safe, address token, address to, uint112 amount) external;
 
-    /// @notice Gives a sign of life, which ends a recovery. Only the key may call.
+    /// @notice Checks in, which restarts the inactivity period and cancels any recovery in progress. Only the savings
+    /// key can call this.
     function prove(ISafe safe) external;
 
-    /// @notice Plans a call of the Safe, after the Safe's delay. A call to the Safe or to this module
-    /// administers: it waits `ADMIN_DELAY_SECONDS`, and runs once. Only the key may call.
-    /// @param notBefore Unix seconds of the first run, if that is later than its delay.
-    /// @return planId Counts from 1 in each Safe.
+    /// @notice Schedules a one-time or recurring transaction, which can be executed with `run` after the Safe's delay.
+    /// A call to the Safe itself or to this module is administrative: it is delayed by `ADMIN_DELAY_SECONDS` and cannot
+    /// recur. Only the savings key can call this.
+    /// @dev Reverts with `InvalidRepetition` if `runs` or `everySeconds` is not allowed.
+    /// @param notBefore Unix time of the first execution. It is ignored if the delay ends later.
+    /// @param everySeconds Interval between executions. It must be at least `MIN_REPEAT_SECONDS` if `runs` is above 1.
+    /// @param runs Total number of executions, at least 1.
+    /// @return planId ID of the scheduled transaction. IDs start at 1 for each Safe.
     function schedule(
         ISafe safe,
         Call calldata call,
@@ -87,61 +139,78 @@ interface ISavingsModule {
         uint32 runs
     ) external returns (uint64 planId);
 
-    /// @notice Ends a plan. The key may end any, and a partner any that does not administer.
+    /// @notice Cancels a scheduled transaction. The savings key can cancel any of them. A recovery partner can cancel
+    /// any that is not administrative.
+    /// @dev Reverts with `PlanNotOpen` if the transaction is no longer pending.
     function cancel(ISafe safe, uint64 planId) external;
 
-    /// @notice Ends all plans that the caller could `cancel`, however many they are.
+    /// @notice Cancels every scheduled transaction that the caller could cancel with `cancel`. The gas cost does not
+    /// depend on their number.
     function cancelAll(ISafe safe) external;
 
-    /// @notice Makes a plan's next run, within `WINDOW_SECONDS` of its time, and pays the tip to the caller. A run that
-    /// was missed is left out. If the call fails, or removes the key from the owners, nothing changes. Anyone may call,
-    /// but only the key for a plan that administers.
-    /// @param call As in `PlanScheduled`.
+    /// @notice Executes a scheduled transaction that is due, and pays its tip to the caller. Anyone can call this,
+    /// except that only the savings key can execute an administrative transaction.
+    ///
+    /// Each execution must happen within `WINDOW_SECONDS` of its due time. A missed execution is skipped, and later
+    /// ones stay scheduled.
+    /// @dev Reverts with `PlanNotOpen`, `PlanNotDue` or `WrongCall` if the transaction cannot be executed. Reverts with
+    /// `SafeCallFailed` if the call fails, and with `NotSafeOwner` if it removes the savings key from the Safe's
+    /// owners.
+    /// @param call The call exactly as it was emitted in `PlanScheduled`.
     function run(ISafe safe, uint64 planId, Call calldata call) external;
 
-    /// @notice Votes for the new key of a Safe whose key is idle. Only a partner may call.
-    /// @param heir No owner of the Safe; the zero address takes the vote back.
+    /// @notice Votes to replace an inactive savings key with a new owner. Only a recovery partner can call this.
+    /// @dev Reverts with `KeyNotIdle` until the Safe's `idleSeconds` have passed since the last check-in.
+    /// @param heir The new owner, which must not already own the Safe. Pass the zero address to withdraw the vote.
     function nameHeir(ISafe safe, address heir) external;
 
-    /// @notice Replaces the key by its heir, from the time that `recoveryOf` names. Anyone may call.
+    /// @notice Completes a recovery. The new owner that all partners voted for replaces the savings key, both in the
+    /// Safe and in this module, and all scheduled transactions are cancelled. Anyone can call this.
+    /// @dev Reverts with `RecoveryNotReady` before the time that `recoveryOf` returns.
     function recover(ISafe safe) external;
 
-    /// @notice A Safe's settings; zeros if it has none.
-    /// @return key The holder's key. It has no rights while it is no owner.
-    /// @return delaySeconds Wait of a plan.
-    /// @return idleSeconds Time without a sign of life before a recovery.
-    /// @return activeAt Unix seconds of the last sign of life.
-    /// @return planCount Number of plans so far.
+    /// @notice Returns a Safe's settings, or zeros if it has not been configured.
+    /// @return key The savings key. It has no rights while it is not an owner of the Safe.
+    /// @return delaySeconds Minimum delay of a scheduled transaction.
+    /// @return idleSeconds Time without a check-in after which recovery can start.
+    /// @return activeAt Unix time of the last check-in or configuration.
+    /// @return planCount Number of transactions ever scheduled.
     function accountOf(
         ISafe safe
     ) external view returns (address key, uint24 delaySeconds, uint32 idleSeconds, uint40 activeAt, uint64 planCount);
 
-    /// @notice A token's allowance, and what is left of it today, in the token's units.
+    /// @notice Returns a Safe's daily allowance for a token and the amount left today, both in the token's smallest
+    /// unit.
     function allowanceOf(ISafe safe, address token) external view returns (uint256 perDay, uint256 left);
 
-    /// @notice A plan's next run in Unix seconds, and the runs that are left with it; zeros unless it is open.
+    /// @notice Returns the status of a scheduled transaction, or zeros if it is not pending.
+    /// @return dueAt Unix time at which the next execution is due.
+    /// @return runs Number of executions that remain, including the next one.
     function planOf(ISafe safe, uint64 planId) external view returns (uint40 dueAt, uint32 runs);
 
-    /// @notice The heir that a partner has named since the key's last sign of life, or the zero address.
+    /// @notice Returns the new owner that a recovery partner has voted for since the last check-in, or the zero
+    /// address.
     function voteOf(ISafe safe, address partner) external view returns (address heir);
 
-    /// @notice The heir that all partners name, and the Unix seconds from which it can take over: `NOTICE_SECONDS` after
-    /// the last vote. Zeros if they do not agree.
+    /// @notice Returns the status of a recovery, or zeros unless all partners have voted for the same new owner.
+    /// @return heir The new owner.
+    /// @return readyAt Unix time from which `recover` can be called, which is `NOTICE_SECONDS` after the last vote.
     function recoveryOf(ISafe safe) external view returns (address heir, uint256 readyAt);
 
     // solhint-disable func-name-mixedcase
-    /// @notice Wait of a plan that administers.
+    /// @notice Returns the delay in seconds of an administrative transaction, which is a call to the Safe or to this
+    /// module.
     function ADMIN_DELAY_SECONDS() external view returns (uint256);
 
-    /// @notice Time in which a run can be made.
+    /// @notice Returns the number of seconds after its due time during which a scheduled transaction can be executed.
     function WINDOW_SECONDS() external view returns (uint256);
 
-    /// @notice Least time between two runs of a plan.
+    /// @notice Returns the minimum interval of a recurring transaction, in seconds.
     function MIN_REPEAT_SECONDS() external view returns (uint256);
 
-    /// @notice Least idle time that a Safe may choose.
+    /// @notice Returns the shortest inactivity period that a Safe can configure, in seconds.
     function MIN_IDLE_SECONDS() external view returns (uint256);
 
-    /// @notice Time from the last partner's vote to a recovery.
+    /// @notice Returns the number of seconds between the last partner's vote and the earliest recovery.
     function NOTICE_SECONDS() external view returns (uint256);
 }

@@ -11,11 +11,12 @@ import {AccountSignature} from "../game/libraries/AccountSignature.sol";
 import {INames} from "./INames.sol";
 
 /// @title Names
-/// @notice See `INames` and `DESIGN.md`.
+/// @notice A name service for permanent `.cos` names, which are ERC-721 tokens and resolve through the ENS interfaces.
+/// `INames` documents its functions, and `DESIGN.md` its invariants.
 contract Names is INames, ERC721, EIP712 {
     using SafeERC20 for IERC20;
 
-    /// @dev The domain of a name that was bought is 0.
+    /// @dev A name's label and the node of its parent domain. `domain` is 0 for a purchased name.
     struct Name {
         string label;
         bytes32 domain;
@@ -45,7 +46,10 @@ contract Names is INames, ERC721, EIP712 {
     mapping(bytes32 node => Name) private _names;
     mapping(bytes32 reverseNode => bytes32 node) private _primaries;
 
-    /// @param prices Wei of COS for a label of three characters, of four, and of more.
+    /// @notice Deploys the name service. The token, the vault and the prices cannot be changed.
+    /// @param cos The COS token, in which names are paid for.
+    /// @param vault The account that receives the payments.
+    /// @param prices Prices in wei of COS for labels of three characters, four characters, and five or more.
     constructor(
         IERC20 cos,
         address vault,
@@ -57,7 +61,7 @@ contract Names is INames, ERC721, EIP712 {
 
     /// @inheritdoc INames
     function commit(bytes32 commitment) external {
-        // Whoever saw it could otherwise keep it young for ever.
+        // Keep the original time. Otherwise anyone could block the registration by repeating its commitment.
         if (_isValid(commitment)) return;
         committedAt[commitment] = block.timestamp;
         emit NameCommitted(commitment);
@@ -146,13 +150,14 @@ contract Names is INames, ERC721, EIP712 {
         return _reverseNode(addr(node)) == reverseNode ? nameOf(node) : "";
     }
 
-    /// @notice A name's metadata as a data URI, so that wallets show it. Reverts if nobody has the name.
+    /// @notice Returns a data URI with JSON metadata that contains the full name, for display in wallets. Reverts if
+    /// the name is not registered.
     function tokenURI(uint256 tokenId) public view override returns (string memory) {
         _requireOwned(tokenId);
         return string.concat("data:application/json,%7B%22name%22:%22", nameOf(bytes32(tokenId)), "%22%7D");
     }
 
-    /// @notice True for ERC-721, and for the resolvers of ERC-137 and ERC-181.
+    /// @notice Returns true for the ERC-721 interfaces and for the resolver interfaces of ERC-137 and ERC-181.
     function supportsInterface(bytes4 interfaceId) public view override returns (bool) {
         return
             interfaceId == INames.addr.selector ||
@@ -160,7 +165,7 @@ contract Names is INames, ERC721, EIP712 {
             super.supportsInterface(interfaceId);
     }
 
-    /// @dev Mints without calling the receiver: a Safe without a fallback handler may have a name too.
+    /// @dev Mints without calling `onERC721Received`, so that a Safe without a fallback handler can hold a name.
     function _create(bytes32 domain, string calldata label, address to, uint256 price) private returns (bytes32 node) {
         node = keccak256(abi.encode(domain == 0 ? TOP : domain, keccak256(bytes(label))));
         if (addr(node) != address(0)) revert NameTaken(node);
@@ -184,7 +189,7 @@ contract Names is INames, ERC721, EIP712 {
 
     function _requireLabel(string calldata label) private pure {
         bytes calldata text = bytes(label);
-        // A name that began like an address could pass for a shortened one.
+        // A label that starts with "0x" could be mistaken for a shortened address.
         if (text.length < 3 || text.length > 32 || bytes2(text) == "0x") revert InvalidLabel(label);
         bytes1 last = "-";
         for (uint256 i = 0; i < text.length; ++i) {

@@ -7,9 +7,11 @@ import {ISafe} from "./ISafe.sol";
 import {ISavingsModule} from "./ISavingsModule.sol";
 
 /// @title SavingsModule
-/// @notice See `ISavingsModule` and `DESIGN.md`.
+/// @notice A Safe module that provides daily allowances, scheduled transactions and recovery of a lost key.
+/// `ISavingsModule` documents its functions, and `DESIGN.md` its invariants and limitations.
 contract SavingsModule is ISavingsModule {
-    /// @dev Plans up to `voidPlans` are void, and up to `vetoedPlans` those that do not administer.
+    /// @dev A Safe's settings. Scheduled transactions with an ID up to `voidPlans` are cancelled. Those with an ID up
+    /// to `vetoedPlans` are cancelled unless they are administrative.
     struct Account {
         address key;
         uint24 delaySeconds;
@@ -50,7 +52,7 @@ contract SavingsModule is ISavingsModule {
     /// @inheritdoc ISavingsModule
     uint256 public constant NOTICE_SECONDS = 7 days;
 
-    /// @dev Head of a Safe's list of owners.
+    /// @dev The sentinel at the head of a Safe's linked list of owners.
     address private constant SENTINEL = address(1);
 
     mapping(ISafe safe => Account) private _accounts;
@@ -148,14 +150,15 @@ contract SavingsModule is ISavingsModule {
         if (runs == 0) revert PlanNotOpen(planId);
         if (block.timestamp < dueAt) revert PlanNotDue(block.timestamp, dueAt);
         if (keccak256(abi.encode(call)) != plan.callHash) revert WrongCall(planId);
-        // A partner could otherwise choose the order of two removals, and with it a threshold that it meets alone.
+        // Only the savings key can execute administrative transactions. Otherwise a partner could reorder two owner
+        // removals and end up with a threshold that it meets alone.
         if (plan.administers || msg.sender == _accounts[safe].key) _actAsKey(safe);
 
         // Effect
         (plan.dueAt, plan.runs) = (dueAt + plan.everySeconds, runs - 1);
         emit PlanRun(safe, planId, msg.sender, plan.dueAt, plan.runs);
 
-        // Interaction: the tip first, because the call may disable this module.
+        // Interaction: pay the tip first, because the call may disable this module.
         if (call.tip != 0) _call(safe, msg.sender, call.tip, "");
         _call(safe, call.to, call.value, call.data);
         address key = _accounts[safe].key;
@@ -256,7 +259,7 @@ contract SavingsModule is ISavingsModule {
         _actAsOwner(safe);
     }
 
-    /// @dev Requires an owner as the caller, and notes a sign of life if it is the key.
+    /// @dev Reverts unless the caller is an owner of the Safe. If the caller is the savings key, records a check-in.
     function _actAsOwner(ISafe safe) private returns (bool isKey) {
         if (!safe.isOwner(msg.sender)) revert NotSafeOwner(msg.sender);
         isKey = msg.sender == _accounts[safe].key;

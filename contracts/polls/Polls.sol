@@ -9,7 +9,8 @@ import {IPolls} from "./IPolls.sol";
 import {Point, RingSignature} from "./RingSignature.sol";
 
 /// @title Polls
-/// @notice See `IPolls` and `DESIGN.md`.
+/// @notice Runs anonymous polls with linkable ring signatures. See `IPolls` for the API and `DESIGN.md` for the
+/// formats and invariants.
 contract Polls is IPolls, EIP712("COS polls", "1") {
     using RingSignature for Point;
 
@@ -27,10 +28,12 @@ contract Polls is IPolls, EIP712("COS polls", "1") {
     uint32 public immutable VOTING_SECONDS;
 
     mapping(bytes32 pollId => Poll) private _polls;
-    /// @dev By x alone, so that a point and its negative count as one.
+    /// @dev Keys and tags are indexed by their x coordinate only, so that a point and its negation count as the same.
     mapping(bytes32 pollId => mapping(uint256 x => bool)) private _hasKey;
     mapping(bytes32 pollId => mapping(uint256 x => bool)) private _hasTag;
 
+    /// @param registrationSeconds Seconds from a poll's creation to its registration deadline.
+    /// @param votingSeconds Seconds from a poll's registration deadline to its voting deadline.
     constructor(uint32 registrationSeconds, uint32 votingSeconds) {
         (REGISTRATION_SECONDS, VOTING_SECONDS) = (registrationSeconds, votingSeconds);
     }
@@ -73,7 +76,7 @@ contract Polls is IPolls, EIP712("COS polls", "1") {
         address member = poll.members[seat];
         if (msg.sender != member && _signerOf(pollId, registration) != member) revert NoMemberConsent(member);
         Point memory key = _valid(registration.key);
-        // Without the proof, a member could register another's key first, and so lock it out.
+        // Without this proof, a member could front-run another member by registering their key and lock them out.
         bytes32 context = keccak256(abi.encode(KEY_LABEL, block.chainid, this, pollId, member));
         if (!key.isPossessed(context, registration.challenge, registration.response)) revert RingKeyNotProven();
         if (_hasKey[pollId][key.x]) revert RingKeyRepeated();
@@ -94,7 +97,7 @@ contract Polls is IPolls, EIP712("COS polls", "1") {
         Poll storage poll = _inStage(pollId, Stage.Voting);
         if (ballot.choice >= poll.choices.length) revert UnknownChoice(ballot.choice, poll.choices.length);
         Point memory tag = _valid(ballot.tag);
-        // Before the signature, so that a sender who comes second loses little.
+        // Check the tag before the expensive signature, so that submitting a duplicate ballot wastes little gas.
         if (_hasTag[pollId][tag.x]) revert TagUsed();
         Point[] memory ring = poll.ring;
         bytes32 scope = keccak256(abi.encode(SCOPE_LABEL, block.chainid, this, pollId, ring));
@@ -140,7 +143,8 @@ contract Polls is IPolls, EIP712("COS polls", "1") {
         return block.timestamp < poll.endsAt && keys >= LEAST_KEYS && poll.votes < keys ? Stage.Voting : Stage.Ended;
     }
 
-    /// @dev A pay that is refused stays in the poll, for its creator.
+    /// @dev Sends a gas reimbursement. If the transfer fails, the amount stays in the poll for its creator to
+    /// reclaim.
     function _pay(Poll storage poll, address payee, uint256 amount) private returns (uint256 paid) {
         poll.funds -= amount;
         if (BoundedPayment.push(BoundedPayment.BNB, payee, amount)) return amount;
@@ -153,7 +157,9 @@ contract Polls is IPolls, EIP712("COS polls", "1") {
         return _polls[pollId];
     }
 
-    /// @dev Keys only: a contract could agree in a simulation, and then burn its sender's gas. Zero for no signature.
+    /// @dev Returns the signer of a registration's consent, or the zero address for an invalid signature. ERC-1271 is
+    /// not supported, because a contract could accept the signature in a simulation and then consume all of the
+    /// submitter's gas on chain.
     function _signerOf(bytes32 pollId, Registration calldata registration) private view returns (address signer) {
         bytes32 data = keccak256(abi.encode(REGISTRATION_TYPEHASH, pollId, registration.key, registration.payee));
         (signer, , ) = ECDSA.tryRecoverCalldata(_hashTypedDataV4(data), registration.consent);

@@ -9,7 +9,8 @@ import {QCPExchange} from "./QCPExchange.sol";
 import {Permit, Permits} from "./libraries/Permits.sol";
 
 /// @title Lockbox
-/// @notice See `ILockbox` and `DESIGN.md`.
+/// @notice Locks an existing ERC-20 token on its origin chain while bridged tokens circulate on other chains.
+/// `ILockbox` documents its functions, and `DESIGN.md` its invariants.
 contract Lockbox is ILockbox, QCPExchange {
     using Permits for Permit;
     using SafeERC20 for IERC20;
@@ -18,6 +19,11 @@ contract Lockbox is ILockbox, QCPExchange {
 
     uint256 public locked;
 
+    /// @notice Deploys a lockbox for one token. The token, the gateway and the links can never be changed.
+    /// @param token The ERC-20 token to lock. Reverts with `InvalidToken` if it has no code.
+    /// @param gateway The cross-chain gateway on this chain.
+    /// @param roles The initial role members.
+    /// @param links The counterparts on other chains. Their rate limits apply immediately.
     constructor(
         IERC20 token,
         IOutbox gateway,
@@ -72,14 +78,17 @@ contract Lockbox is ILockbox, QCPExchange {
         TOKEN.safeTransfer(to, amount);
         int256 left = _surplus();
         int256 moved = before - left;
-        // A token may begin to take fees or pay dividends after it was locked: an exact amount would bar the way out.
-        // If nothing moved, the holder would get nothing, and is better off with a failure.
+        // A token may start to charge fees or pay dividends after it was locked, so requiring an exact amount could
+        // block withdrawals permanently. If nothing moved, revert so that the sender can get a refund.
         if ((moved > int256(amount) && left < 0) || moved == 0) revert InexactTransfer(moved, amount);
     }
 
-    /// @dev Balance beyond what is locked. A token may call anyone during a transfer, and so start another exchange,
-    /// delivery or reclaim. Each of these moves balance and `locked` alike, so the surplus shows what this transfer moved.
-    /// A reentrancy lock instead would let a holder make the exchanges of others fail, by delivering them from a transfer.
+    /// @dev Returns the token balance minus `locked`. The change in this value measures what a single transfer moved,
+    /// even if the token reenters with another bridge transfer, delivery or refund, because each of those changes the
+    /// balance and `locked` equally.
+    ///
+    /// A reentrancy guard is deliberately not used. With one, a holder could deliver other users' bridge transfers from
+    /// inside a token hook and make them fail.
     function _surplus() private view returns (int256) {
         return int256(TOKEN.balanceOf(address(this))) - int256(locked);
     }

@@ -6,16 +6,21 @@ import {Address} from "@openzeppelin/contracts/utils/Address.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {Lockbox} from "./Lockbox.sol";
 
-/// @title Trial of a token's way into a lockbox and out of it, before the lockbox exists
-/// @notice Never deployed. `qsc:lockbox` puts this code in the place of a holder and of the gateway, for one `eth_call`.
+/// @title LockboxTrial
+/// @notice Simulates locking and unlocking a token before its lockbox is deployed, to check that the token can be
+/// withdrawn again.
+/// @dev This contract is never deployed. For a single `eth_call`, the `qsc:lockbox` task overrides the code of a token
+/// holder and of the gateway with it.
 contract LockboxTrial {
-    /// @dev An account that no token exempts from its fees or rules.
+    /// @dev An arbitrary recipient, which no token exempts from its fees or restrictions.
     address private constant STRANGER = address(uint160(uint256(keccak256("gamenet.LockboxTrial.stranger"))));
 
-    /// @notice As the holder: creates the lockbox, locks `amount`, and unlocks it to a stranger. Passes on every error.
-    /// @param creation Call of `creator` that creates `lockbox`.
-    /// @param counterpart ERC-7930 address of a counterpart of the lockbox.
-    /// @return gas Gas of the costlier direction: the way out alone would seem cheaper than it is, on warm storage.
+    /// @notice Runs at the holder's address. It deploys the lockbox, locks `amount`, and unlocks it to an unrelated
+    /// account. Any revert bubbles up.
+    /// @param creation Calldata that makes `creator` deploy `lockbox`.
+    /// @param counterpart ERC-7930 address of one of the lockbox's counterparts.
+    /// @return gas Gas used by locking or by unlocking, whichever is higher. Unlocking alone would underestimate the
+    /// cost, because its storage is already warm.
     function lockAndUnlock(
         address creator,
         bytes calldata creation,
@@ -32,17 +37,17 @@ contract LockboxTrial {
         return Math.max(start - middle, middle - gasleft());
     }
 
-    /// @notice As the gateway: delivers an exchange of `amount` from the counterpart.
+    /// @notice Runs at the gateway's address, and delivers a bridge transfer of `amount` from the counterpart.
     function unlock(Lockbox lockbox, bytes calldata counterpart, uint96 amount) external {
         lockbox.receiveMessage(0, counterpart, abi.encodePacked(STRANGER, STRANGER, amount));
     }
 
-    /// @notice As the gateway: accepts a message, without a fee.
+    /// @notice Runs at the gateway's address, and accepts any message without a fee.
     function sendMessage(bytes calldata, bytes calldata, bytes[] calldata) external pure returns (bytes32 sendId) {
         return 0;
     }
 
-    /// @notice As the gateway: answers the check that a lockbox makes when it links a counterpart.
+    /// @notice Runs at the gateway's address, and returns true. A lockbox calls this when it links a counterpart.
     function supportsAttribute(bytes4) external pure returns (bool) {
         return true;
     }

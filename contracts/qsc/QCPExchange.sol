@@ -13,26 +13,28 @@ import {IQCPExchange, Inbound} from "./IQCPExchange.sol";
 import {InboundLimit} from "./libraries/InboundLimit.sol";
 
 /// @title QCPExchange
-/// @notice Messages, records and limits of exchanges. The inheriting contract moves the tokens: see `_debit`, `_credit`
-/// and `_refund`.
+/// @notice The bridge logic shared by `QSC` and `Lockbox`. It sends and receives transfer messages, stores outgoing
+/// transfers for refunds, and enforces the rate limits. See `IQCPExchange`.
+/// @dev The inheriting contract moves the tokens by implementing `_debit`, `_credit` and `_refund`.
 abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdminRules, CrosschainLinked {
     using InboundLimit for InboundLimit.Limit;
     using InteroperableAddress for bytes;
 
-    /// @dev Tokens that a failed exchange returns: one slot.
+    /// @dev The sender and amount of an outgoing transfer, stored in one slot in case it must be refunded.
     struct Exchange {
         address holder;
         uint96 amount;
     }
 
-    /// @notice Pauses and unpauses; lowers the limits of inbound exchanges.
+    /// @notice The role that can pause, unpause, and lower the rate limits on incoming transfers.
     bytes32 public constant PAUSER_ROLE = keccak256("PAUSER_ROLE");
-    /// @notice Sets the limits of inbound exchanges; links the counterparts of a QSC.
+    /// @notice The role that can set the rate limits on incoming transfers and, on a `QSC`, link counterparts.
     bytes32 public constant LINKER_ROLE = keccak256("LINKER_ROLE");
 
-    /// @dev `address from ‖ address to ‖ uint96 amount`
+    /// @dev Length of a transfer's payload: `address from ‖ address to ‖ uint96 amount`.
     uint256 private constant PAYLOAD_BYTES = 52;
-    /// @dev Least gas of a message. A QSC's first inbound exchange, to a new holder with a delegate, takes about 203,000.
+    /// @dev Minimum gas limit of a transfer message. The first incoming transfer of a `QSC`, to a new holder who has a
+    /// delegate, uses about 203,000 gas.
     uint256 private constant EXCHANGE_GAS = 250_000;
     bytes4 private constant GAS_LIMIT = bytes4(keccak256("gasLimit(uint256)"));
     bytes4 private constant RECLAIMABLE = bytes4(keccak256("reclaimable(bool)"));
@@ -40,7 +42,7 @@ abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdm
 
     IOutbox public immutable GATEWAY;
 
-    /// @dev The linked counterparts in one slot each: reading a link of `CrosschainLinked` costs 4,000 gas more.
+    /// @dev A copy of each linked counterpart's address. Reading the link from `CrosschainLinked` costs 4,000 gas more.
     mapping(uint256 chainId => address counterpart) private _counterparts;
     mapping(bytes32 sendId => Exchange exchange) private _exchanges;
     mapping(uint64 chainId => InboundLimit.Limit limit) private _inbound;
@@ -132,8 +134,8 @@ abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdm
         attributes[1] = abi.encodeWithSelector(GAS_LIMIT, Math.max(gasLimit, EXCHANGE_GAS));
         if (deadline != 0) attributes[2] = abi.encodeWithSelector(DEADLINE, deadline);
         _debit(msg.sender, amount);
-        // The gateway creates the id, so the record follows the call. The gateway makes no external call and never
-        // repeats an id.
+        // The transfer is stored after this call because the gateway assigns its ID. That is safe, because
+        // `sendMessage` makes no external call and never repeats an ID.
         sendId = GATEWAY.sendMessage{value: msg.value}(
             // No overflow: linked chains have ids of 64 bits.
             CompactAddress.format(uint64(chainId), counterpart),
@@ -150,13 +152,13 @@ abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdm
         return GATEWAY.quote(chainId, PAYLOAD_BYTES, Math.max(gasLimit, EXCHANGE_GAS));
     }
 
-    /// @dev Takes exactly `amount` from an account that exchanges it; reverts during a pause.
+    /// @dev Burns or locks exactly `amount` of the sender's tokens for an outgoing transfer. Must revert while paused.
     function _debit(address from, uint256 amount) internal virtual;
 
-    /// @dev Releases `amount` of an inbound exchange; reverts during a pause.
+    /// @dev Mints or unlocks `amount` for an incoming transfer. Must revert while paused.
     function _credit(address to, uint256 amount) internal virtual;
 
-    /// @dev Returns `amount` of a failed exchange, also during a pause.
+    /// @dev Returns `amount` to the sender of a failed transfer. Must work while paused.
     function _refund(address holder, uint256 amount) internal virtual;
 
     /// @dev Links a counterpart permanently. Its limit is zero until `delay` seconds have passed.
@@ -167,7 +169,8 @@ abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdm
         _setNextInbound(chainId, inbound, delay);
     }
 
-    /// @dev Inbound exchange. `CrosschainLinked` accepts only messages of the linked counterpart, from the gateway.
+    /// @dev Handles an incoming transfer. `CrosschainLinked` has already checked that the caller is the gateway and
+    /// that the sender is the linked counterpart.
     function _processMessage(
         address,
         bytes32 receiveId,
@@ -189,7 +192,8 @@ abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdm
         if (account != address(0)) _grantRole(role, account);
     }
 
-    /// @dev Charges `amount` to the chain's limit; above it, reverts, so that the message fails and can be reclaimed.
+    /// @dev Counts `amount` against the source chain's rate limit. If the limit is exceeded, the revert makes the
+    /// message fail, so that the transfer can be refunded.
     function _release(uint64 chainId, uint256 amount) private {
         InboundLimit.Limit storage limit = _inbound[chainId];
         InboundLimit.Limit memory present = limit.atTime(block.timestamp);
@@ -198,7 +202,8 @@ abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdm
         limit.fill(present, amount);
     }
 
-    /// @dev The delay leaves time to stop a stolen linker key before the limit applies.
+    /// @dev Schedules a rate limit to take effect after `delay` seconds, which leaves time to react if the linker's key
+    /// is stolen.
     function _setNextInbound(uint64 chainId, Inbound memory inbound, uint256 delay) private {
         (uint96 capacity, uint24 window) = _checkInbound(inbound);
         uint256 from = block.timestamp + delay;

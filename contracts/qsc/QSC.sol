@@ -15,13 +15,14 @@ import {IQSC, QSCParams} from "./IQSC.sol";
 import {QCPExchange} from "./QCPExchange.sol";
 
 /// @title QSC
-/// @notice See `IQSC` and `DESIGN.md`.
+/// @notice A bridgeable ERC-20 token with capped issuance, freezing, pausing, permits and votes. `IQSC` documents its
+/// functions, and `DESIGN.md` its invariants.
 contract QSC is IQSC, ERC20, ERC20Permit, ERC20Votes, QCPExchange {
     using Checkpoints for Checkpoints.Trace208;
 
-    /// @notice Freezes and unfreezes.
+    /// @notice The role that can freeze and unfreeze tokens in any account.
     bytes32 public constant FREEZER_ROLE = keccak256("FREEZER_ROLE");
-    /// @notice Issues, on the home chain only.
+    /// @notice The role that can issue new tokens, on the origin chain only.
     bytes32 public constant BANKER_ROLE = keccak256("BANKER_ROLE");
 
     uint64 public immutable HOME_CHAIN_ID;
@@ -32,6 +33,10 @@ contract QSC is IQSC, ERC20, ERC20Permit, ERC20Votes, QCPExchange {
     mapping(address account => uint256 amount) private _frozen;
     mapping(address account => Checkpoints.Trace208 history) private _balances;
 
+    /// @notice Deploys the token and grants its roles. On the origin chain, it also mints the initial balances.
+    /// @dev Reverts with `CapOutOfRange` or `CapExceeded` on the origin chain if the cap is too high or too low. On any
+    /// other chain, it reverts with `HomeChainOnly` if a cap or initial balances are given.
+    /// @param gateway The cross-chain gateway on this chain. It cannot be changed.
     constructor(
         QSCParams memory params,
         IOutbox gateway
@@ -83,7 +88,7 @@ contract QSC is IQSC, ERC20, ERC20Permit, ERC20Votes, QCPExchange {
 
     /// @inheritdoc IQSC
     function issue(address to, uint256 amount) external onlyRole(BANKER_ROLE) {
-        // Read live: after a fork that changes the chain id, the fork cannot issue.
+        // Check the current chain ID, so that a fork with a different chain ID cannot issue tokens.
         if (block.chainid != HOME_CHAIN_ID) revert HomeChainOnly(block.chainid, HOME_CHAIN_ID);
         _issue(to, amount, CAP);
     }
@@ -134,7 +139,8 @@ contract QSC is IQSC, ERC20, ERC20Permit, ERC20Votes, QCPExchange {
         return "mode=timestamp";
     }
 
-    /// @dev Called by every movement of tokens except a reclaim: transfer, issue, exchange and inbound exchange.
+    /// @dev Enforces the pause and frozen amounts. Transfers, issuance and bridge transfers in both directions pass
+    /// through here, but refunds do not.
     function _update(address from, address to, uint256 value) internal override(ERC20, ERC20Votes) whenNotPaused {
         if (from != address(0) && _frozen[from] != 0) {
             uint256 free = spendable(from);

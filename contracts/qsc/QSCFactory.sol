@@ -8,6 +8,8 @@ import {QSCParams} from "./IQSC.sol";
 import {Certificate, IQSCFactory} from "./IQSCFactory.sol";
 
 /// @title QSCFactory
+/// @notice Lets certified issuers deploy bridgeable ERC-20 tokens (QSC) at deterministic addresses, using CREATE3. See
+/// `IQSCFactory`.
 contract QSCFactory is IQSCFactory, AccessManaged {
     uint256 private constant MAX_SYMBOL_BYTES = 11;
 
@@ -18,6 +20,10 @@ contract QSCFactory is IQSCFactory, AccessManaged {
     mapping(address token => address issuer) public issuerOf;
     mapping(address issuer => Certificate certificate) private _certificates;
 
+    /// @notice Deploys a factory without any certified issuers.
+    /// @param initialAuthority The `AccessManager` that controls `certify` and `revoke`.
+    /// @param gateway The cross-chain gateway that every created token uses.
+    /// @param creationCodeHash The keccak256 hash of the creation code of `QSC`, without constructor arguments.
     constructor(address initialAuthority, IOutbox gateway, bytes32 creationCodeHash) AccessManaged(initialAuthority) {
         GATEWAY = gateway;
         CREATION_CODE_HASH = creationCodeHash;

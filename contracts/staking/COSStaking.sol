@@ -16,8 +16,11 @@ import {StakePool} from "./StakePool.sol";
 import {Accrual} from "./libraries/Accrual.sol";
 
 /// @title COSStaking
-/// @notice See `ICOSStaking` and `DESIGN.md`. Pledges of one term end in the order in which they were
-/// made, so each term has a queue; the next pledge to end is at the head of one of them.
+/// @notice Locks COS in exchange for COS rewards and voting power. See `ICOSStaking` for how lock periods, weights and
+/// votes work.
+/// @dev Positions with the same lock period expire in the order in which they were opened, so each lock period has its
+/// own queue. The next position to expire is always at the head of one of them. The invariants and design decisions are
+/// in `contracts/staking/DESIGN.md`.
 contract COSStaking is ICOSStaking, StakePool, Votes {
     using DoubleEndedQueue for DoubleEndedQueue.Bytes32Deque;
     using Permits for Permit;
@@ -29,20 +32,22 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
         DoubleEndedQueue.Bytes32Deque queue;
     }
 
-    /// @dev A lot is kept after its withdrawal: the span may not have been ended yet.
+    /// @dev The amount and weight of a position. They stay stored after a withdrawal, because the position may not have
+    /// been settled yet.
     struct Lot {
         uint96 amount;
         uint128 weight;
         bool withdrawn;
     }
 
-    /// @dev COS of an account: all that is not withdrawn, and the part of it that votes.
+    /// @dev An account's totals. `staked` is all COS that it has not withdrawn, and `voting` is the part that has
+    /// votes.
     struct Holding {
         uint128 staked;
         uint128 voting;
     }
 
-    /// @notice Maximum number of terms.
+    /// @notice The maximum number of lock periods.
     uint256 public constant MAX_TERMS = 8;
     /// @notice Lowest weight of a pledge, in basis points of its amount.
     uint256 public constant MIN_MULTIPLIER_BPS = 10_000;
@@ -52,16 +57,16 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
     uint256 private constant SLOPE_BPS = 30_000;
     uint256 private constant SLOPE_SECONDS = 730 days;
     uint256 private constant BPS = 10_000;
-    /// @dev Above the supply of COS, and small enough for every sum of weights.
+    /// @dev The largest stake. It exceeds the COS supply, and is small enough that sums of weights cannot overflow.
     uint256 private constant MAX_AMOUNT = type(uint96).max;
     uint256 private constant MAX_TERM_SECONDS = 3_650 days;
     uint256 private constant OPEN_ENDED = type(uint64).max;
 
-    /// @notice Smallest pledge in wei of COS.
+    /// @notice The smallest stake, in wei of COS.
     uint256 public immutable MINIMUM;
-    /// @notice Seconds between `leave` and the withdrawal of an open-ended pledge.
+    /// @notice The number of seconds between `leave` and the earliest withdrawal of a flexible position.
     uint64 public immutable COOLDOWN_SECONDS;
-    /// @notice Most that the pool pays in 365 days, in basis points of `totalEarning`.
+    /// @notice The cap on the pool's rewards per 365 days, in basis points of `totalEarning`.
     uint256 public immutable MAX_YEARLY_BPS;
 
     /// @inheritdoc ICOSStaking
@@ -72,6 +77,14 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
     mapping(uint256 position => Lot) private _lots;
     Term[] private _terms;
 
+    /// @notice Deploys the pool. Each lock period is given a multiplier of `10_000 + 30_000 * length / 730 days` basis
+    /// points, which is 1x for flexible staking and 4x for two years.
+    /// @dev Reverts with `NotAContract`, `MinimumTooLow`, `TermCountOutOfRange`, `TermsNotAscending` or `TermTooLong`
+    /// if a parameter is invalid. It also reverts if a lock period is long enough for its multiplier to exceed 10x.
+    /// @param authority The `AccessManager` that controls the restricted functions.
+    /// @param cos The COS token, which is both staked and paid as the reward.
+    /// @param ecosystem The vault that funds the rewards.
+    /// @param params The remaining settings. See `COSStakingParams`.
     constructor(
         address authority,
         IERC20 cos,
@@ -219,7 +232,7 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
         return "mode=timestamp";
     }
 
-    /// @dev Every pledger has a delegate, so that no locked COS is silent by omission.
+    /// @dev Treats delegating to the zero address as delegating to oneself, so that staked COS always has a delegate.
     function _delegate(address account, address delegatee) internal override {
         super._delegate(account, delegatee == address(0) ? account : delegatee);
     }
@@ -235,7 +248,7 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
         _terms[_stakes[position].class].queue.popFront();
     }
 
-    /// @dev If two heads end at the same time, the shorter term's comes first.
+    /// @dev Returns the earliest expiry among the heads of the queues. In a tie, the shorter lock period comes first.
     function _nextEnd() internal view override returns (uint256 position, uint256 end) {
         end = type(uint256).max;
         for (uint256 i = 0; i < _terms.length; ++i) {

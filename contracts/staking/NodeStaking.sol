@@ -10,46 +10,53 @@ import {INodeStaking, NodeKind, NodeParams, NodeState} from "./INodeStaking.sol"
 import {StakePool} from "./StakePool.sol";
 
 /// @title NodeStaking
-/// @notice See `INodeStaking` and `DESIGN.md`. The lock is constant, so positions end in the order of
-/// their numbers: a counter replaces the queue.
+/// @notice Locks BNB for two years in exchange for COS rewards, and holds the validators' collateral. See
+/// `INodeStaking` for how cellular and core nodes work.
+/// @dev All nodes have the same lock period, so they expire in the order of their IDs, and a counter serves as the
+/// expiry queue. The invariants and design decisions are in `contracts/staking/DESIGN.md`.
 contract NodeStaking is INodeStaking, StakePool, RegistryBound {
-    /// @dev `until` is BOUND while the node is bound, then the time from which it is free.
+    /// @dev An operator's collateral. `until` is `BOUND` while the node is bound, and afterward the Unix time at which
+    /// unbonding ends.
     struct Bond {
         uint64 position;
         uint64 until;
     }
 
-    /// @dev Core place of a genesis operator: Kept until its first core node, then Used.
+    /// @dev The state of a genesis operator's reservation. It is `Kept` until the operator stakes its first core node,
+    /// and `Used` afterward. All other accounts have `None`.
     enum GenesisPlace {
         None,
         Kept,
         Used
     }
 
-    /// @notice Lock of a node's principal: 730 days.
+    /// @notice The lock period of a node, in seconds (730 days).
     uint256 public constant LOCK_SECONDS = 730 days;
-    /// @notice Seconds from unbinding a node to its withdrawal: longer than its operator's signatures are valid.
+    /// @notice The unbonding period of a validator's collateral, in seconds. It is longer than the validity of a signer
+    /// set, which leaves time to prove an offence.
     uint256 public constant BOND_SECONDS = 15 days;
     uint64 private constant BOUND = type(uint64).max;
-    /// @dev Weights are the paper's prices on every chain: a testnet's prices are too small for the accumulators.
+    /// @dev On every chain, the weights equal the COS paper's prices in wei. The actual prices are not used, because
+    /// those of a testnet are too small for the accumulators.
     uint256 private constant CELLULAR_WEIGHT = 1 ether;
     uint256 private constant CORE_WEIGHT = 100 ether;
     uint256 private constant BSC_CHAIN_ID = 56;
     uint256 private constant BPS = 10_000;
 
-    /// @notice Price of a cellular node, in wei of BNB.
+    /// @notice The stake of a cellular node, in wei of BNB.
     uint256 public immutable CELLULAR_PRICE;
-    /// @notice Price of a core node, in wei of BNB.
+    /// @notice The stake of a core node, in wei of BNB.
     uint256 public immutable CORE_PRICE;
-    /// @notice Total weight from which the pool pays its whole stream; below it, the same part of the stream.
+    /// @notice The total weight at which the pool pays its whole reward stream. Below it, the pool pays the fraction
+    /// `totalWeight / FLOOR_WEIGHT`.
     uint256 public immutable FLOOR_WEIGHT;
     /// @notice Maximum number of cellular nodes.
     uint32 public immutable CELLULAR_CAP;
     /// @notice Maximum number of core nodes, including the genesis operators'.
     uint32 public immutable CORE_CAP;
-    /// @notice Number of cellular pledges in all from which anyone can open a core node.
+    /// @notice The number of cellular nodes that must have been created before anyone can create a core node.
     uint32 public immutable CORE_OPENS_AT;
-    /// @notice Seconds for which a node keeps its place after it can be withdrawn.
+    /// @notice The number of seconds after a node becomes withdrawable before anyone can `release` it.
     uint64 public immutable IDLE_SECONDS;
 
     /// @dev Shares one slot with the next four variables.
@@ -58,17 +65,24 @@ contract NodeStaking is INodeStaking, StakePool, RegistryBound {
     uint32 private _corePlaces;
     /// @inheritdoc INodeStaking
     uint32 public genesisPlaces;
-    /// @dev Cellular nodes ever pledged, counted up to `CORE_OPENS_AT`.
+    /// @dev The number of cellular nodes ever created, excluding renewals. Counting stops at `CORE_OPENS_AT`.
     uint32 private _cellularPledges;
     /// @inheritdoc INodeStaking
     address public treasury;
     /// @inheritdoc INodeStaking
     uint256 public unswept;
-    /// @dev The latest position that was taken out of the queue.
+    /// @dev The ID of the last position that was removed from the expiry queue.
     uint256 private _ended;
     mapping(address operator => Bond) private _bonds;
     mapping(address operator => GenesisPlace) private _genesis;
 
+    /// @notice Deploys the pool and reserves one core node for each genesis operator.
+    /// @dev Reverts with `NotAContract`, `CapOutOfRange`, `InvalidPrice`, `InvalidGenesisOperator` or `ZeroTreasury` if
+    /// a parameter is invalid.
+    /// @param authority The `AccessManager` that controls the restricted functions.
+    /// @param cos The COS token, in which rewards are paid.
+    /// @param ecosystem The vault that funds the rewards.
+    /// @param params The remaining settings. See `NodeParams`.
     constructor(
         address authority,
         IERC20 cos,
@@ -343,7 +357,7 @@ contract NodeStaking is INodeStaking, StakePool, RegistryBound {
         _corePlaces += 1;
     }
 
-    /// @dev Removes the principal from the position, and frees its place if it still has one.
+    /// @dev Removes the principal from the position, and lowers the node count unless the node was already released.
     function _takePrincipal(Stake storage stake, NodeState state, uint256 amount) private {
         if (NodeState(stake.state) == NodeState.Held) _vacate(NodeKind(stake.class));
         stake.state = uint8(state);

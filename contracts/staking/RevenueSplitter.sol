@@ -10,21 +10,24 @@ import {INTEGRAL_SCALE, WEEK_SECONDS, IRevenuePool, Span} from "./IRevenuePool.s
 import {IRevenueSplitter, Pool, Shares, SplitterParams} from "./IRevenueSplitter.sol";
 
 /// @title RevenueSplitter
-/// @notice See `IRevenueSplitter` and `DESIGN.md`.
+/// @notice Divides the platform's revenue among game developers, the treasury and the stakers of both pools. See
+/// `IRevenueSplitter` for how revenue periods and claims work.
+/// @dev The formulas, invariants and design decisions are in `contracts/staking/DESIGN.md`.
 contract RevenueSplitter is IRevenueSplitter, AccessManaged, Payouts {
     using SafeERC20 for IERC20;
 
-    /// @dev `bps` applies in epochs before `from`, `next` from then on.
+    /// @dev The BNB pool's part of the stakers' revenue. `bps` applies before the period `from`, and `next` from then
+    /// on.
     struct NodeShare {
         uint16 bps;
         uint16 next;
         uint64 from;
     }
 
-    /// @notice Maximum number of epochs that a claim closes.
+    /// @notice The maximum number of revenue periods that one call of `claim` finalizes.
     uint256 public constant MAX_CLOSED_BY_CLAIM = 100;
     uint256 private constant BPS = 10_000;
-    /// @dev Limits each stream, and with it the prefix sums.
+    /// @dev The maximum unpaid total per token. It bounds each stream, which keeps `prefixOf` from overflowing.
     uint256 private constant MAX_OUTSTANDING = type(uint128).max;
 
     /// @inheritdoc IRevenueSplitter
@@ -48,9 +51,15 @@ contract RevenueSplitter is IRevenueSplitter, AccessManaged, Payouts {
     mapping(Pool pool => mapping(address token => mapping(uint256 epoch => uint256))) public prefixOf;
     /// @inheritdoc IRevenueSplitter
     mapping(Pool pool => mapping(uint256 position => mapping(address token => uint256))) public claimed;
-    /// @dev Amounts that stream to each pool in an epoch: one slot, so that a credit writes once.
+    /// @dev The amounts that stream to the two pools in a period. They share a storage slot, so `credit` writes once.
     mapping(address token => mapping(uint256 epoch => uint128[2])) private _streams;
 
+    /// @notice Deploys the splitter for the two staking pools.
+    /// @dev Reverts with `NotAContract`, `ZeroTreasury` or `NodeShareOutOfRange` if a parameter is invalid.
+    /// @param authority The `AccessManager` that controls the restricted functions.
+    /// @param nodePool The BNB staking pool.
+    /// @param cosPool The COS staking pool.
+    /// @param params The initial settings. See `SplitterParams`.
     constructor(
         address authority,
         IRevenuePool nodePool,
@@ -202,7 +211,7 @@ contract RevenueSplitter is IRevenueSplitter, AccessManaged, Payouts {
         emit RevenueCredited(source, token, shares.developer, epoch, developerPart, treasuryPart, nodes, pledges);
     }
 
-    /// @dev Closes the open epochs before `end`. They must be over, and the pool must be synced.
+    /// @dev Finalizes all open periods before `end`. They must have ended, and the pool must be synced.
     function _close(Pool pool, IRevenuePool target, address token, uint256 end) private returns (uint256 epoch) {
         epoch = openEpoch[pool][token];
         if (epoch == 0) revert TokenNeverAllowed(token);
@@ -229,7 +238,8 @@ contract RevenueSplitter is IRevenueSplitter, AccessManaged, Payouts {
         return Math.mulDiv(span.weight, until - since, INTEGRAL_SCALE * WEEK_SECONDS);
     }
 
-    /// @dev The prefix sum at `timestamp`. All epochs before it must be closed; `integral` is the pool's at that time.
+    /// @dev Returns the cumulative revenue per unit of weight at `timestamp`, on the scale of `prefixOf`. All earlier
+    /// periods must be finalized, and `integral` must be the pool's integral at that time.
     function _paidPerWeight(
         Pool pool,
         IRevenuePool target,

@@ -12,15 +12,18 @@ import {Accrual} from "./libraries/Accrual.sol";
 import {WeekHistory} from "./libraries/WeekHistory.sol";
 
 /// @title StakePool
-/// @notice See `IStakePool` and `DESIGN.md`. Each pool defines the order of endings, the weights, and the part
-/// of the stream that it pays.
+/// @notice Base contract of `NodeStaking` and `COSStaking`. It implements reward funding, reward accounting, the
+/// settlement of expired positions, and claims. See `IStakePool` for the concepts.
+/// @dev Each pool defines the weights of its positions, the order in which they expire, and how much of the reward
+/// stream it pays. The invariants and design decisions are in `contracts/staking/DESIGN.md`.
 abstract contract StakePool is IStakePool, AccessManaged, ReentrancyGuardTransient {
     using Accrual for Accrual.State;
     using SafeERC20 for IERC20;
     using WeekHistory for WeekHistory.Knot[];
 
-    /// @dev `to` is 0 while the position has weight. `class` and `state` belong to the pool. A claim raises
-    /// `rewardFrom` to `rewardTo`.
+    /// @dev The stored state of a position. It earns from the time `from` until `to`, which is 0 until its end is
+    /// recorded. The reward and integral fields are snapshots of the pool's accumulators at those two times. A claim
+    /// sets `rewardFrom` to `rewardTo`. The inheriting pool defines the meaning of `class` and `state`.
     struct Stake {
         address owner;
         uint40 from;
@@ -33,12 +36,12 @@ abstract contract StakePool is IStakePool, AccessManaged, ReentrancyGuardTransie
         uint128 integralTo;
     }
 
-    /// @notice Maximum number of spans that a call other than `poke` ends.
+    /// @notice The maximum number of expired positions that any call other than `poke` settles.
     uint256 public constant MAX_STEPS = 100;
 
-    /// @notice Token of the rewards.
+    /// @notice The COS token, in which rewards are paid.
     IERC20 public immutable COS;
-    /// @notice Vault that funds the pool.
+    /// @notice The ecosystem vault, which funds the rewards and receives back the undistributed part.
     address public immutable ECOSYSTEM;
 
     /// @inheritdoc IStakePool
@@ -48,6 +51,10 @@ abstract contract StakePool is IStakePool, AccessManaged, ReentrancyGuardTransie
     Accrual.State internal _accrual;
     mapping(uint256 position => Stake) internal _stakes;
 
+    /// @dev Reverts with `NotAContract` if any of the addresses has no code.
+    /// @param authority The `AccessManager` that controls the restricted functions.
+    /// @param cos The COS token.
+    /// @param ecosystem The vault that funds the rewards.
     constructor(address authority, IERC20 cos, address ecosystem) AccessManaged(authority) {
         if (authority.code.length == 0) revert NotAContract(authority);
         if (address(cos).code.length == 0) revert NotAContract(address(cos));
@@ -201,7 +208,8 @@ abstract contract StakePool is IStakePool, AccessManaged, ReentrancyGuardTransie
         return rate == 0 || weight == 0 ? 0 : _paidOf(rate, weight);
     }
 
-    /// @dev Opens a position now; the pool must be synced. The caller stores `weight` for `_weightOf`.
+    /// @dev Opens a position that starts earning now. The pool must be synced first, and the caller must make
+    /// `_weightOf` return `weight` for the new position.
     function _open(address owner, uint8 class, uint256 weight) internal returns (uint256 position) {
         position = ++lastPosition;
         Stake storage stake = _stakes[position];
@@ -210,7 +218,7 @@ abstract contract StakePool is IStakePool, AccessManaged, ReentrancyGuardTransie
         _accrual.weight += uint112(weight);
     }
 
-    /// @dev Ends the span of a position with weight at the time of the last sync.
+    /// @dev Ends the earning period of a position as of `syncedAt`, and removes its weight from the pool.
     function _endSpan(uint256 position, Stake storage stake) internal virtual {
         uint256 weight = _weightOf(position);
         uint64 at = _accrual.syncedAt;
@@ -241,29 +249,30 @@ abstract contract StakePool is IStakePool, AccessManaged, ReentrancyGuardTransie
         if (end < minEmissionEnd) revert EmissionEndsTooEarly(end, minEmissionEnd);
     }
 
-    /// @dev The next position to end, and its end; position 0 if there is none.
+    /// @dev Returns the next position to expire and its expiry time. The position is 0 if there is none.
     function _nextEnd() internal view virtual returns (uint256 position, uint256 end);
 
     /// @dev Removes the position that `_nextEnd` returned from the queue.
     function _dequeue(uint256 position) internal virtual;
 
-    /// @dev Regular end of the position, as if never slashed; the largest uint64 if it is open-ended.
+    /// @dev Returns the position's end time, ignoring slashes, or `type(uint64).max` if it has no end yet.
     function _endOf(Stake storage stake) internal view virtual returns (uint256);
 
-    /// @dev Weight of a position in its span, also after it has ended.
+    /// @dev Returns the weight that a position has while it earns. It must return the same value afterward.
     function _weightOf(uint256 position) internal view virtual returns (uint256);
 
-    /// @dev Part of the stream's `rate` that positions of the total `weight` share; neither is zero.
+    /// @dev Returns the part of the stream's `rate` that is paid when the total weight is `weight`. Neither is zero.
     function _paidOf(uint256 rate, uint256 weight) internal view virtual returns (uint256);
 
-    /// @dev Ends up to `maxSteps` spans that are over. Returns the first one left, or 0.
+    /// @dev Settles up to `maxSteps` expired positions, and returns the first one that remains. If none remains, it
+    /// advances the accounting to the current time and returns 0.
     function _walk(uint256 maxSteps) private returns (uint256) {
         (uint256 position, uint256 end) = _nextEnd();
         for (uint256 step = 0; position != 0 && end <= block.timestamp; ++step) {
             if (step == maxSteps) return position;
             _dequeue(position);
             Stake storage stake = _stakes[position];
-            // A slash has already ended the span: only dequeue it.
+            // A slashed position has already stopped earning, so it only needs to be removed from the queue.
             if (stake.to == 0) {
                 _accrual.advance(end, paidRate());
                 _endSpan(position, stake);

@@ -7,7 +7,10 @@ import {IEmission} from "./IEmission.sol";
 import {EmissionSchedule, PHASES} from "./libraries/EmissionSchedule.sol";
 
 /// @title Emission
-/// @notice See `IEmission` and `DESIGN.md`. Each variant defines the source of the tokens.
+/// @notice Base contract that releases a token budget over seven phases of four years. See `IEmission` for the
+/// schedule.
+/// @dev The inheriting contract implements `_pay`, which determines where the tokens come from. The invariants and
+/// design decisions are in `contracts/token/DESIGN.md`.
 abstract contract Emission is IEmission, AccessManaged, ReentrancyGuardTransient {
     /// @inheritdoc IEmission
     uint128 public immutable BUDGET;
@@ -22,6 +25,11 @@ abstract contract Emission is IEmission, AccessManaged, ReentrancyGuardTransient
     EmissionSchedule.Cursor private _cursor;
     uint128[PHASES] private _totals;
 
+    /// @dev Splits the budget over the seven phases. Reverts with `ZeroRecipient` if the recipient is zero.
+    /// @param authority The `AccessManager` that controls the restricted functions.
+    /// @param budget The total to release, in the token's smallest unit.
+    /// @param start The Unix time at which the first phase begins.
+    /// @param initialRecipient The account that receives the releases.
     constructor(address authority, uint128 budget, uint64 start, address initialRecipient) AccessManaged(authority) {
         BUDGET = budget;
         START = start;

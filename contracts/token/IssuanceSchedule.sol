@@ -4,15 +4,26 @@ pragma solidity 0.8.30;
 import {IQSC} from "../qsc/IQSC.sol";
 import {Emission} from "./Emission.sol";
 
-/// @title IssuanceSchedule: an emission that issues tokens of a QSC, within the token's cap
-/// @notice See `IEmission` and `DESIGN.md`. It needs the token's BANKER_ROLE, on the token's home chain.
+/// @title IssuanceSchedule
+/// @notice An emission schedule that mints a bridgeable ERC-20 token (QSC) over time, within the token's supply cap.
+/// See `IEmission` for the schedule.
+/// @dev It must be deployed on the token's origin chain and hold the token's `BANKER_ROLE`. The budget is checked
+/// against the cap only at deployment, so `release` reverts if another minter later uses up the cap.
 contract IssuanceSchedule is Emission {
-    /// @notice Token that it issues.
+    /// @notice The token that this schedule mints.
     IQSC public immutable TOKEN;
 
-    /// @dev The budget exceeds the amount that the cap still allows.
+    /// @notice The budget exceeds `issuable`, the amount that can still be minted under the token's cap.
     error BudgetBeyondCap(uint256 budget, uint256 issuable);
 
+    /// @notice Deploys the schedule.
+    /// @dev Reverts with `BudgetBeyondCap` if the budget does not fit under the cap, and with `ZeroRecipient` if the
+    /// recipient is zero.
+    /// @param authority The `AccessManager` that controls the restricted functions.
+    /// @param token The token to mint.
+    /// @param budget The total to mint, in the token's smallest unit.
+    /// @param start The Unix time at which the first phase begins.
+    /// @param initialRecipient The account that receives the minted tokens.
     constructor(
         address authority,
         IQSC token,

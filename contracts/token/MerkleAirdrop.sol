@@ -13,7 +13,8 @@ import {BitMaps} from "@openzeppelin/contracts/utils/structs/BitMaps.sol";
 import {AirdropRound, IMerkleAirdrop} from "./IMerkleAirdrop.sol";
 
 /// @title MerkleAirdrop
-/// @notice See `IMerkleAirdrop` and `DESIGN.md`.
+/// @notice Distributes tokens in rounds, in which listed accounts claim with a Merkle proof. See `IMerkleAirdrop`.
+/// @dev The tree format, invariants and design decisions are in `contracts/token/DESIGN.md`.
 contract MerkleAirdrop is IMerkleAirdrop, AccessManaged, EIP712, ReentrancyGuardTransient {
     using BitMaps for BitMaps.BitMap;
     using SafeERC20 for IERC20;
@@ -33,6 +34,10 @@ contract MerkleAirdrop is IMerkleAirdrop, AccessManaged, EIP712, ReentrancyGuard
     mapping(uint256 round => AirdropRound) private _rounds;
     mapping(uint256 round => BitMaps.BitMap) private _claimed;
 
+    /// @notice Deploys the airdrop with no rounds.
+    /// @param authority The `AccessManager` that controls the restricted functions.
+    /// @param token The token to distribute.
+    /// @param vault The account that funds the rounds and receives their unclaimed tokens.
     constructor(address authority, IERC20 token, address vault) AccessManaged(authority) EIP712("MerkleAirdrop", "1") {
         TOKEN = token;
         VAULT = vault;
@@ -129,7 +134,7 @@ contract MerkleAirdrop is IMerkleAirdrop, AccessManaged, EIP712, ReentrancyGuard
         if (block.timestamp < start) revert RoundNotStarted(block.timestamp, start);
         if (block.timestamp >= end) revert RoundEnded(block.timestamp, end);
         if (_claimed[round].get(index)) revert AlreadyClaimed(round, index);
-        // Hashed twice, so that an inner node of the tree is never a leaf.
+        // The leaf is hashed twice, so that an inner node of the tree cannot be passed off as a leaf.
         bytes32 leaf = keccak256(bytes.concat(keccak256(abi.encode(index, account, amount))));
         bytes32 root = MerkleProof.processProofCalldata(proof, leaf);
         if (root != open.root) revert ProofMismatch(root, open.root);

@@ -9,9 +9,11 @@ import {IPayouts} from "./IPayouts.sol";
 import {BoundedPayment} from "./libraries/BoundedPayment.sol";
 
 /// @title Payouts
-/// @notice See `IPayouts` and `DESIGN.md`.
+/// @notice Base contract that tracks amounts owed to accounts and lets them withdraw. See `IPayouts`.
+/// @dev An inheriting contract holds the funds itself. It calls `_owe` to record a debt, or `_payOrOwe` to try a direct
+/// payment first.
 abstract contract Payouts is IPayouts, ReentrancyGuardTransient {
-    /// @dev Stands for BNB among the tokens.
+    /// @dev The token address that represents BNB.
     address internal constant BNB = address(0);
 
     mapping(address account => mapping(address token => uint256)) private _payouts;
@@ -41,14 +43,15 @@ abstract contract Payouts is IPayouts, ReentrancyGuardTransient {
         if (amount != 0) _setOwed(account, token, _owedTo(account, token) + amount);
     }
 
-    /// @dev Pays `account` with bounded gas; if that fails, owes it the amount.
+    /// @dev Tries to pay `account` with a limited amount of gas. If that fails, the amount is stored for withdrawal.
     function _payOrOwe(address account, address token, uint256 amount) internal {
         if (amount == 0 || BoundedPayment.push(token, account, amount)) return;
         _owe(account, token, amount);
         emit PayoutKept(account, token, amount);
     }
 
-    /// @dev Transfers with all gas, or reverts. A contract that keeps a total of its debts lowers it here.
+    /// @dev Sends the amount with no gas limit, and reverts on failure. A contract that tracks its total debt overrides
+    /// this to lower that total.
     function _transferOut(address token, address to, uint256 amount) internal virtual {
         if (token == BNB) Address.sendValue(payable(to), amount);
         else SafeERC20.safeTransfer(IERC20(token), to, amount);

@@ -6,20 +6,29 @@ import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol
 import {Emission} from "./Emission.sol";
 import {ICreditable} from "./ICreditable.sol";
 
-/// @title ReleaseSchedule: an emission of existing tokens, from a vault that has approved it
-/// @notice See `IEmission` and `DESIGN.md`. The recipient is an `ICreditable`, which counts each payment
-/// as it arrives.
+/// @title ReleaseSchedule
+/// @notice An emission schedule that releases existing tokens from a vault. See `IEmission` for the schedule.
+/// @dev The tokens stay in the vault until they are released, so the vault must give this contract an allowance. The
+/// recipient must implement `ICreditable`, through which it accounts for each payment.
 contract ReleaseSchedule is Emission {
     using SafeERC20 for IERC20;
 
-    /// @notice Token that it releases.
+    /// @notice The token that this schedule releases.
     IERC20 public immutable TOKEN;
-    /// @notice Vault that it takes the tokens from.
+    /// @notice The vault from which the tokens are taken.
     address public immutable VAULT;
 
-    /// @dev The recipient took a different amount than it was credited with.
+    /// @notice The recipient's `credit` function took `taken` instead of exactly `amount`.
     error CreditMismatch(uint256 taken, uint256 amount);
 
+    /// @notice Deploys the schedule.
+    /// @dev Reverts with `ZeroRecipient` if the recipient is zero.
+    /// @param authority The `AccessManager` that controls the restricted functions.
+    /// @param token The token to release.
+    /// @param vault The account that holds the tokens.
+    /// @param budget The total to release, in the token's smallest unit.
+    /// @param start The Unix time at which the first phase begins.
+    /// @param initialRecipient The `ICreditable` contract that receives the releases.
     constructor(
         address authority,
         IERC20 token,

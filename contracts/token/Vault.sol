@@ -9,10 +9,13 @@ import {IFundable} from "./IFundable.sol";
 import {IVault} from "./IVault.sol";
 
 /// @title Vault
-/// @notice See `IVault` and `DESIGN.md`.
+/// @notice Holds ERC-20 tokens, which only the `TREASURER` role can transfer, approve or use to fund rewards. See
+/// `IVault`.
 contract Vault is IVault, AccessManaged, ReentrancyGuardTransient {
     using SafeERC20 for IERC20;
 
+    /// @notice Deploys an empty vault.
+    /// @param authority The `AccessManager` that controls who can spend the vault's tokens.
     constructor(address authority) AccessManaged(authority) {}
 
     /// @inheritdoc IVault

@@ -4,14 +4,17 @@ pragma solidity 0.8.30;
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {IAdmission, Proposal} from "./IAdmission.sol";
 
-/// @title Admission: proposals and votes; the registry decides who is a candidate or a member
+/// @title Admission
+/// @notice Implements the proposals and votes by which existing validators admit new ones. See `IAdmission`.
+/// @dev The inheriting registry defines who is a candidate or a member, and keeps `members` up to date.
 abstract contract Admission is IAdmission {
     uint256 private constant BPS = 10_000;
-    /// @dev At least half must vote for an admission; a higher threshold can at most require all.
+    /// @dev The threshold ranges from a simple majority (more than 5,000) to unanimity (more than 9,999).
     uint256 private constant MIN_ADMISSION_BPS = 5_000;
     uint256 private constant MAX_ADMISSION_BPS = 9_999;
     uint64 private constant MAX_VOTING_SECONDS = 90 days;
-    /// @notice Smallest electorate: the threshold is computed as if there were at least this many members.
+    /// @notice The minimum number of members that the admission threshold assumes. It prevents a few remaining members
+    /// from admitting their own accounts.
     uint256 public constant MIN_ELECTORATE = 4;
 
     /// @inheritdoc IAdmission
@@ -23,9 +26,13 @@ abstract contract Admission is IAdmission {
     uint256 public members;
 
     mapping(address candidate => Proposal) private _proposals;
-    /// @dev The end of the proposal in which a voter voted last. A later proposal of the same candidate ends later.
+    /// @dev The expiry of the candidate's proposal on which the voter last voted. The expiry identifies a proposal,
+    /// because each new proposal of a candidate expires later than the one before.
     mapping(address candidate => mapping(address voter => uint64 expiresAt)) private _votedIn;
 
+    /// @dev Reverts with `AdmissionShareOutOfRange` or `VotingPeriodOutOfRange` if a parameter is out of range.
+    /// @param admissionBps The share of members that votes must exceed, from 5,000 to 9,999 basis points.
+    /// @param votingSeconds How long a proposal stays open, from 1 second to 90 days.
     constructor(uint256 admissionBps, uint64 votingSeconds) {
         if (admissionBps < MIN_ADMISSION_BPS || admissionBps > MAX_ADMISSION_BPS) {
             revert AdmissionShareOutOfRange(admissionBps, MIN_ADMISSION_BPS, MAX_ADMISSION_BPS);

@@ -16,15 +16,22 @@ import {RegistryBound} from "./RegistryBound.sol";
 import {BondMath} from "./libraries/BondMath.sol";
 
 /// @title Delegation
-/// @notice See `IDelegation` and `DESIGN.md`.
+/// @notice Holds the COS delegated to validators, applies slashes to it, and distributes the validators' rewards. See
+/// `IDelegation` for how pools, shares and settlements work.
+/// @dev The reward formula, invariants and design decisions are in `contracts/validators/DESIGN.md`.
 contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, RegistryBound {
     using Checkpoints for Checkpoints.Trace208;
     using Permits for Permit;
     using SafeERC20 for IERC20;
 
-    /// @dev `index` 0: never opened, or wiped. `commissionSetAt` 0: never opened. `leastBps` is the lowest commission
-    /// during the epoch `leastIn`, which is charged for it. `credits[n]` has the earnings after n credits; `credits[0]`
-    /// is zero.
+    /// @dev The stored state of a validator's pool.
+    /// - `index`: The value of a share (see `BondMath`). It is 0 if the pool was never opened or is fully slashed.
+    /// - `commissionSetAt`: The time of the last commission change or the opening. It is 0 if the pool was never
+    ///   opened.
+    /// - `leastBps`: The lowest commission since the last settlement, which the next settlement charges. It is valid
+    ///   only while `leastIn` equals `nextRewardEpoch`.
+    /// - `credits`: Entry `n` is the reward checkpoint after the pool's `n`-th credit, meaning the `n`-th settlement
+    ///   that accounted for its time in the active set. Entry 0 is all zero.
     struct Pool {
         uint96 index;
         uint48 commissionSetAt;
@@ -41,9 +48,11 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         mapping(uint256 number => Credit) credits;
     }
 
-    /// @dev Seat time of a pool, counted up to `countedAt`, which is 0 while the pool has no seat. `time` is its total
-    /// seconds with a seat, `shareSeconds` the active shares times their seconds with a seat since the last of its
-    /// `credits`.
+    /// @dev Tracks a pool's active time, which is the time that its validator has spent in the active set.
+    /// - `shareSeconds`: The active shares multiplied by their active time, since the pool's last credit.
+    /// - `time`: The total active time, in seconds.
+    /// - `countedAt`: The Unix time up to which both are counted, or 0 while the validator is outside the active set.
+    /// - `credits`: The number of credits so far.
     struct Seat {
         uint160 shareSeconds;
         uint32 time;
@@ -51,14 +60,18 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         uint24 credits;
     }
 
-    /// @dev Earnings of a share that was active from the start, and the pool's seat time at the credit.
+    /// @dev A reward checkpoint. `perShare` is the cumulative reward of a share that was active from the start, scaled
+    /// by `ACC`. `time` is the pool's total active time at the checkpoint.
     struct Credit {
         uint216 perShare;
         uint40 time;
     }
 
-    /// @dev `accrued` includes the pool's first `credited` credits. `shareSeconds` counts the shares times their seat
-    /// time since then, up to the seat time `time`. `past` holds the shares before `since`.
+    /// @dev The stored state of one account's delegation to one validator.
+    /// - `accrued`: The unclaimed reward, covering the pool's first `credited` credits.
+    /// - `shareSeconds`: The position's shares multiplied by their active time, from that credit until the pool's
+    ///   active time reached `time`.
+    /// - `past`: The history of the position's shares before the Unix time `since`, when they last changed.
     struct Position {
         uint128 shares;
         uint40 since;
@@ -70,7 +83,8 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         Checkpoints.Trace208 past;
     }
 
-    /// @dev A settlement: its epoch, the first epoch that it pays for, and the seconds since the previous settlement.
+    /// @dev A settlement in progress. It covers the reward periods `first` to `epoch`, and `elapsed` is the number of
+    /// seconds since the previous settlement.
     struct Settlement {
         uint256 epoch;
         uint256 first;
@@ -82,19 +96,20 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         uint48 readyAt;
     }
 
-    /// @notice Seconds between undelegating and withdrawing.
+    /// @notice The number of seconds between `undelegate` and the earliest `withdraw`.
     uint256 public constant UNBONDING_SECONDS = 15 days;
-    /// @notice Seconds between two changes of a commission.
+    /// @notice The minimum number of seconds between two changes of a validator's commission.
     uint256 public constant COMMISSION_SECONDS = 24 hours;
-    /// @notice Highest commission of any validator.
+    /// @notice The highest commission that any validator can charge, in basis points.
     uint256 public constant MAX_COMMISSION_BPS = 3_000;
-    /// @notice Largest single change of any validator's commission.
+    /// @notice The largest single change of any validator's commission, in basis points.
     uint256 public constant MAX_COMMISSION_CHANGE_BPS = 100;
-    /// @notice Maximum number of validators without a seat that a settlement pays: limits its cost.
+    /// @notice The maximum number of validators that a settlement pays after they have left the active set. This bounds
+    /// the gas cost of a settlement.
     uint256 public constant MAX_DEPARTED = 42;
-    /// @notice Share of an epoch's reward that goes to the proposer's pool first, in basis points.
+    /// @notice The share of each settlement's reward that is reserved for the proposer's pool, in basis points.
     uint256 public constant PROPOSER_BPS = 400;
-    /// @notice Scale of a pool's reward per share, and per share and second.
+    /// @notice The fixed-point scale of the reward per share, and of the reward per share per second.
     uint256 public constant ACC = 1e27;
 
     /// @inheritdoc IDelegation
@@ -131,13 +146,18 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
     /// @inheritdoc IDelegation
     uint120 public undistributed;
 
-    /// @dev Number of entries in `_departed`: validators that lost their seat since the last settlement.
+    /// @dev The number of entries in `_departed`, the validators that left the active set since the last settlement.
     uint8 private _departedCount;
     address[MAX_DEPARTED] private _departed;
     mapping(address validator => Pool) private _pools;
     mapping(address validator => mapping(address delegator => Position)) private _positions;
     mapping(address validator => mapping(address delegator => mapping(uint256 id => Unbonding))) private _unbondings;
 
+    /// @notice Deploys the contract with no pools. The registry and the liveness contract are set afterward.
+    /// @dev Reverts with `NotAContract`, `ZeroVault`, `ZeroEpochSeconds`, `ZeroTreasury` or `ZeroCommunity` if a
+    /// parameter is invalid.
+    /// @param initialAuthority The `AccessManager` that controls the restricted functions.
+    /// @param params The remaining settings. See `DelegationParams`.
     constructor(address initialAuthority, DelegationParams memory params) AccessManaged(initialAuthority) {
         if (initialAuthority.code.length == 0) revert NotAContract(initialAuthority);
         if (address(params.cos).code.length == 0) revert NotAContract(address(params.cos));
@@ -540,8 +560,8 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         if (received == 0) revert ZeroFunding();
     }
 
-    /// @dev Adds the position's earnings since its last change to `accrued`. Its time since the pool's last credit
-    /// stays in `shareSeconds` and is paid later.
+    /// @dev Adds the position's settled rewards to `accrued`. The time since the pool's last credit is not settled yet,
+    /// and is paid after a later credit.
     function _accrue(address validator, address delegator) private returns (Position storage position) {
         Pool storage pool = _pools[validator];
         position = _positions[validator][delegator];
@@ -555,8 +575,9 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         position.credited = credits;
     }
 
-    /// @dev Sets the shares of a position, which must have accrued. The current shares are stored in the position; only
-    /// the replaced ones are written to the history. No product overflows: shares have 128 bits, seat times 32.
+    /// @dev Sets the shares of a position. `_accrue` must be called first. The current value is stored in the position,
+    /// and only replaced values are written to its history. The products cannot overflow, because shares have 128 bits
+    /// and active times have 32.
     function _setShares(Pool storage pool, Position storage position, uint256 shares) private {
         Seat memory seat = _seatNow(pool);
         pool.seat = seat;
@@ -572,13 +593,13 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         pool.activeShares.push(uint48(block.timestamp), SafeCast.toUint128(active));
     }
 
-    /// @dev Lists a validator for the next settlement, once.
+    /// @dev Adds a validator that left the active set to the list for the next settlement, unless it is already listed.
     function _depart(address validator) private {
         uint256 count = _departedCount;
         for (uint256 i = 0; i < count; ++i) {
             if (_departed[i] == validator) return;
         }
-        // A validator that does not fit into the list is paid by the first settlement after it has a seat again.
+        // If the list is full, the validator is paid by the first settlement after it reenters the active set.
         if (count == MAX_DEPARTED) return;
         _departed[count] = validator;
         _departedCount = uint8(count + 1);
@@ -624,8 +645,9 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         }
     }
 
-    /// @dev Pays a pool its reward, and starts a new period of its seat time.
-    /// @return assigned Part of `reward` that was paid; zero if the bond is wiped.
+    /// @dev Credits `reward` to a pool, split into commission and delegator rewards, and writes a reward checkpoint.
+    /// @return assigned The part of `reward` that was credited. It is zero if the pool is fully slashed or had no
+    /// active time since its last credit.
     function _credit(
         Settlement memory settlement,
         address validator,
@@ -671,7 +693,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         if (pool.commissionSetAt == 0) revert UnknownPool(validator);
     }
 
-    /// @dev Seat time of the pool up to now.
+    /// @dev Returns the pool's active time counters, advanced to the current time. It does not store them.
     function _seatNow(Pool storage pool) private view returns (Seat memory seat) {
         seat = pool.seat;
         if (seat.countedAt == 0 || seat.countedAt == block.timestamp) return seat;
@@ -681,7 +703,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         seat.countedAt = uint40(block.timestamp);
     }
 
-    /// @dev Part of `amount` in proportion to the validator's seat time in the period of the settlement.
+    /// @dev Scales `amount` by the fraction of the settled time that the validator spent in the active set.
     function _stoodPart(
         Settlement memory settlement,
         address validator,
@@ -699,8 +721,9 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         return pool.leastIn == first ? pool.leastBps : pool.commissionBps;
     }
 
-    /// @dev Earnings of a position that are not in `accrued` yet. The first credit after its last change is paid by the
-    /// time for which its shares were active; at later ones they were active throughout.
+    /// @dev Returns the settled rewards of a position that are not in `accrued` yet. The shares may have changed before
+    /// the first new credit, so that credit is paid by shares multiplied by active time. The shares were constant
+    /// during all later credits, which are paid per share.
     function _pending(Pool storage pool, Position storage position) private view returns (uint256) {
         (uint256 credited, uint256 credits) = (position.credited, pool.seat.credits);
         if (credited == credits) return 0;

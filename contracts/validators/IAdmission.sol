@@ -1,55 +1,80 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-/// @notice A candidate's request for admission.
-/// @param expiresAt Unix seconds from which it is void; 0: there was none.
-/// @param voters Operators that voted for it, including those that are no longer members.
+/// @notice A candidate's request to be admitted as a validator.
+/// @param expiresAt The Unix time at which the proposal expires, or 0 if the account never had one.
+/// @param voters The operators that voted for it, including any that are no longer members.
 struct Proposal {
     uint64 expiresAt;
     address[] voters;
 }
 
-/// @title Admission of validators by votes of the current members
-/// @notice Votes can only be in favour. They count if the voter is a member when the admission is executed. Source: COS
-/// paper (admission by more than half).
+/// @title Validator admission
+/// @notice Lets the existing validators vote on admitting new ones. A candidate is an operator that has registered and
+/// is waiting for admission. A member is an admitted operator that is in the active set or on standby.
+///
+/// Each member has one vote, and can only vote in favor. A vote counts only if the voter is a member when `admit` is
+/// called.
+/// @dev Source: COS paper (admission by more than half).
 interface IAdmission {
+    /// @notice Emitted when a proposal to admit `candidate` opens. It expires at the Unix time `expiresAt`.
     event AdmissionProposed(address indexed candidate, uint64 expiresAt);
+    /// @notice Emitted when a member votes for a candidate.
     event AdmissionVoted(address indexed candidate, address indexed voter);
+    /// @notice Emitted when a candidate is admitted.
+    /// @param votes The number of votes that counted.
+    /// @param members The number of members before the admission.
     event AdmissionExecuted(address indexed candidate, uint256 votes, uint256 members);
 
+    /// @notice The admission threshold given at deployment is outside `min` to `max` basis points.
     error AdmissionShareOutOfRange(uint256 bps, uint256 min, uint256 max);
+    /// @notice The voting period given at deployment is outside `min` to `max` seconds.
     error VotingPeriodOutOfRange(uint256 duration, uint256 min, uint256 max);
+    /// @notice The account is neither in the active set nor on standby.
     error NotAMember(address account);
+    /// @notice The account is not waiting for admission.
     error NotACandidate(address account);
+    /// @notice The candidate's previous proposal is still open. A new one can be opened from `expiresAt`.
     error ProposalOpen(address candidate, uint256 timestamp, uint256 expiresAt);
+    /// @notice The proposal has expired. The candidate can open a new one with `propose`.
     error ProposalExpired(address candidate, uint256 timestamp, uint256 expiresAt);
+    /// @notice The member has already voted on this proposal.
     error VotedAlready(address candidate, address voter);
-    /// @dev `votesInBps` is the number of valid votes times 10,000; it must exceed `needed`.
+    /// @notice The candidate does not have enough votes from current members.
+    /// @param votesInBps The number of valid votes multiplied by 10,000.
+    /// @param needed The value that `votesInBps` must exceed, which is `ADMISSION_BPS * max(members, 4)`.
     error TooFewVotes(address candidate, uint256 votesInBps, uint256 needed);
 
-    /// @notice Opens a new proposal after the caller's last one expired; old votes are void. Candidates only.
+    /// @notice Opens a new admission proposal for the caller after its previous one has expired. Earlier votes do not
+    /// carry over. Only a candidate can call this.
+    /// @dev Reverts with `NotACandidate` for any other caller, and with `ProposalOpen` if the previous proposal has not
+    /// expired.
     function propose() external;
 
-    /// @notice Votes for a candidate, once per proposal. Members only.
+    /// @notice Votes to admit a candidate. Only a member can call this, once per proposal.
+    /// @dev Reverts with `NotAMember` or `VotedAlready` if the caller cannot vote, and with `NotACandidate` or
+    /// `ProposalExpired` if `candidate` has no open proposal.
     function vote(address candidate) external;
 
-    /// @notice Admits a candidate once the votes of current members exceed `ADMISSION_BPS` of `max(members, 4)`. Anyone
-    /// may call.
+    /// @notice Admits a candidate whose votes exceed `ADMISSION_BPS` of the current members. Anyone can call this.
+    /// @dev If there are fewer than 4 members, the threshold is computed as if there were 4. Reverts with
+    /// `NotACandidate` or `ProposalExpired` if there is no open proposal, and with `TooFewVotes` if the threshold is
+    /// not exceeded.
     function admit(address candidate) external;
 
-    /// @notice Number of current members: admitted, and neither inactive, closed nor slashed.
+    /// @notice Returns the number of current members, which excludes inactive, closed and slashed operators.
     function members() external view returns (uint256);
 
-    /// @notice The candidate's latest proposal; all zero if there was none.
+    /// @notice Returns the candidate's latest proposal. All fields are zero if it never had one.
     function proposalOf(address candidate) external view returns (Proposal memory);
 
-    /// @notice Number of current members that voted for the candidate.
+    /// @notice Returns the number of voters on the candidate's latest proposal that are currently members.
     function presentVotes(address candidate) external view returns (uint256);
 
     // solhint-disable func-name-mixedcase
-    /// @notice Share of the members that votes must exceed, in basis points.
+    /// @notice Returns the share of members that a candidate's votes must exceed, in basis points.
     function ADMISSION_BPS() external view returns (uint256);
 
-    /// @notice Seconds for which a proposal is open.
+    /// @notice Returns the number of seconds for which a proposal stays open.
     function VOTING_SECONDS() external view returns (uint64);
 }

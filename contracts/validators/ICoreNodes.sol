@@ -1,28 +1,36 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-/// @title The registry's interface to the staked nodes
-/// @notice A core node's principal, 100 BNB on BSC, is the deposit that its owner's signatures put at stake. Implemented by
-/// `NodeStaking`.
+/// @title Validator collateral
+/// @notice The functions of `NodeStaking` that the validator registry uses to manage collateral. A validator's
+/// collateral is the principal of a core node, which is a staking position of 100 BNB on BSC. It is confiscated if the
+/// validator is proven to have signed a conflicting or invalid statement.
 interface ICoreNodes {
-    /// @notice Binds `operator`'s open core node `position` as its deposit. Only the registry may call. Reverts unless
-    /// it is a core node that `operator` owns, neither slashed nor bound.
+    /// @notice Binds the core node `position` as the collateral of `operator`. Only the registry can call this.
+    /// @dev Reverts unless the position is a core node that `operator` owns, is in the `Held` state and is not already
+    /// bound. See `INodeStaking.bind` for the errors.
     function bind(address operator, uint256 position) external;
 
-    /// @notice Starts the 15 days after which a bound principal can be withdrawn. Only the registry may call.
+    /// @notice Starts the 15-day unbonding period of the operator's collateral, during which it cannot be withdrawn.
+    /// Only the registry can call this.
     function unbind(address operator) external;
 
-    /// @notice Takes the whole principal of `operator`'s node, bound or unbound, unless it was withdrawn. Only the
-    /// registry may call; reverts if there is no principal left.
+    /// @notice Confiscates the operator's whole collateral, even if it has been unbound. Only the registry can call
+    /// this.
+    /// @dev Reverts if the collateral was already withdrawn or slashed.
+    /// @return amount The confiscated amount, in wei of BNB.
     function slash(address operator) external returns (uint256 amount);
 
-    /// @notice The position that is or was last bound for `operator`, also after a renewal or `unbind`; 0 if there was
-    /// none. Also the Unix seconds from which it is free; the largest uint64 while it is bound.
+    /// @notice Returns the core node that is, or last was, the operator's collateral.
+    /// @return position The ID of the position, or 0 if there never was one. It follows renewals, and remains set after
+    /// `unbind`.
+    /// @return bondedUntil The Unix time at which unbonding ends, or `type(uint64).max` while the position is bound.
     function depositOf(address operator) external view returns (uint256 position, uint64 bondedUntil);
 
-    /// @notice Wei held for `position`; 0 once it is paid out or slashed.
+    /// @notice Returns the BNB held for `position` in wei, or 0 once it has been withdrawn, renewed or slashed.
     function principalOf(uint256 position) external view returns (uint256);
 
-    /// @notice True for a configured genesis operator, whose key can be in the first set.
+    /// @notice Returns true if `account` was listed at deployment as a genesis operator. These operators need no
+    /// admission vote, so their keys can form the first signer set.
     function isGenesisOperator(address account) external view returns (bool);
 }

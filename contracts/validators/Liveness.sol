@@ -12,17 +12,20 @@ import {IValidatorRegistry, OperatorStatus} from "./IValidatorRegistry.sol";
 import {RoundRobin} from "./libraries/RoundRobin.sol";
 
 /// @title Liveness
-/// @notice See `ILiveness` and `DESIGN.md`.
+/// @notice Measures the uptime of validators, triggers their rewards, and jails those that miss too many signatures.
+/// See `ILiveness` for how liveness checks and reward periods work.
+/// @dev The invariants and design decisions are in `contracts/validators/DESIGN.md`.
 contract Liveness is ILiveness {
     using RoundRobin for RoundRobin.Turns;
 
-    /// @notice Number of attestations that a sample represents.
+    /// @notice The number of attestations that one liveness check counts as.
     uint256 public constant ATTESTATIONS_PER_SAMPLE = 100;
-    /// @notice Number of samples in the window: 10,000 attestations.
+    /// @notice The number of recent checks over which uptime is measured, equivalent to 10,000 attestations.
     uint256 public constant WINDOW_SAMPLES = 100;
-    /// @notice Maximum number of missed samples in the window: 3,000 attestations.
+    /// @notice The number of checks in the window that an operator can miss without being jailed, equivalent to 3,000
+    /// attestations.
     uint256 public constant MAX_MISSED_SAMPLES = 30;
-    /// @notice Maximum age of a sampled header in blocks, so that it cannot have been signed long ago.
+    /// @notice The maximum age in blocks of a header used for a check, which ensures that it was signed recently.
     uint256 public constant FRESH_BLOCKS = 256;
     uint256 private constant WINDOW_MASK = (1 << WINDOW_SAMPLES) - 1;
 
@@ -30,7 +33,7 @@ contract Liveness is ILiveness {
     IValidatorRegistry public immutable REGISTRY;
     /// @inheritdoc ILiveness
     IDelegation public immutable DELEGATION;
-    /// @notice Gateway whose headers are sampled.
+    /// @notice The gateway on this chain, whose lane headers are used for the checks.
     IGateway public immutable GATEWAY;
     /// @inheritdoc ILiveness
     IEmission public immutable SCHEDULE;
@@ -45,15 +48,21 @@ contract Liveness is ILiveness {
     uint256 public openPeriod;
     /// @inheritdoc ILiveness
     address public proposer;
-    /// @notice Source block of the last sample.
+    /// @notice The source block of the latest check's header. The next check must use a later block.
     uint64 public lastSampledBlock;
-    /// @dev Number of samples in closed periods that are not paid yet.
+    /// @dev The number of checks in periods that are closed but whose payment was deferred.
     uint32 private _unpaidSamples;
 
     mapping(uint256 slot => Sample) private _samples;
     mapping(address operator => Attendance) private _attendance;
     RoundRobin.Turns private _turns;
 
+    /// @notice Deploys the contract, with the current reward period as the first open one.
+    /// @dev Reverts with `InvalidSlots`, `GraceTooLong` or `NotAContract` if a parameter is invalid.
+    /// @param registry The validator registry, which also provides the gateway and the delegation contract.
+    /// @param schedule The release schedule that funds the validators' rewards.
+    /// @param slots The number of slots in a period. It must evenly divide the period's length in seconds.
+    /// @param grace The seconds between the end of a period and the time when it can be closed, at most one period.
     constructor(IValidatorRegistry registry, IEmission schedule, uint64 slots, uint64 grace) {
         IDelegation delegation = registry.DELEGATION();
         uint64 period = delegation.EPOCH_SECONDS();
@@ -118,8 +127,8 @@ contract Liveness is ILiveness {
         uint256 first = DELEGATION.nextRewardEpoch();
         uint256 samples = _countSamples(period, first);
         uint256 unpaidSamples = _unpaidSamples + samples;
-        // Periods that are paid together are judged together: otherwise a late caller could choose which period's
-        // attendance decides.
+        // If the next period can be closed too, defer the payment and evaluate uptime over all unpaid periods together.
+        // Otherwise a late caller could choose which period's uptime decides the rewards of several.
         if (block.timestamp >= closableAt()) {
             _unpaidSamples = uint32(unpaidSamples);
             emit PeriodClosed(period, samples, address(0), new address[](0));
@@ -132,9 +141,9 @@ contract Liveness is ILiveness {
         emit PeriodClosed(period, samples, paid, signed);
         _electProposer(seated);
 
-        // Interaction: if the vault approved too little, the period is closed all the same, and a later one releases
-        // the amount. A caller cannot make only the release run out of gas: the settlement needs more than the 1/64
-        // that would be left.
+        // Interaction: a failed release, for example because the vault's allowance is too low, does not block closing.
+        // A later period releases the amount. The caller cannot make only the release run out of gas, because the
+        // settlement needs more than the 1/64 of the gas that would be left.
         try SCHEDULE.release() {} catch {}
         DELEGATION.settle(period, paid, signed, absent);
     }
@@ -164,8 +173,8 @@ contract Liveness is ILiveness {
         return block.timestamp / (PERIOD / SLOTS);
     }
 
-    /// @dev Counts each operator in the set of each sample, in the order of the slots.
-    /// @param first Oldest period that is not paid: attendance is summed up from it on.
+    /// @dev Updates the uptime of every operator that had to sign a check of `period`, in slot order.
+    /// @param first The oldest unpaid period, from which each operator's totals are accumulated.
     function _countSamples(uint256 period, uint256 first) private returns (uint256 samples) {
         uint64 known = 0;
         address[] memory operators;
@@ -202,7 +211,8 @@ contract Liveness is ILiveness {
         if (tooMany && !_isGone(operator)) REGISTRY.jailMissing(operator);
     }
 
-    /// @dev Uses the average bond with a seat, so that a bond added just before the election has little effect.
+    /// @dev Chooses the next proposer from the active set. The weights are time-averaged bonds, so that COS delegated
+    /// just before the election has little effect.
     function _electProposer(address[] memory seated) private {
         uint256[] memory bonds = new uint256[](seated.length);
         for (uint256 i = 0; i < seated.length; ++i) {
@@ -212,8 +222,9 @@ contract Liveness is ILiveness {
         emit ProposerElected(openPeriod, proposer);
     }
 
-    /// @dev Divides the operators that had a seat since the last payment, `seated` and departed: `signed` has those
-    /// that signed at least seven tenths of their samples, or all if there were no samples.
+    /// @dev Splits the operators that were in the active set since the last payment, including those that have left it.
+    /// `signed` lists those that signed at least 70% of their checks, or all of them if there were no checks. `absent`
+    /// lists the others.
     function _judge(
         uint256 first,
         uint256 samples,
@@ -241,7 +252,8 @@ contract Liveness is ILiveness {
             uint256(attendance.missed) * WINDOW_SAMPLES <= uint256(attendance.sampled) * MAX_MISSED_SAMPLES;
     }
 
-    /// @dev Inactive operators still count, because their key is still in the set.
+    /// @dev Returns true for a closed or slashed operator. An inactive operator can still be penalized, because it must
+    /// keep signing while its key is in the published set.
     function _isGone(address operator) private view returns (bool) {
         return REGISTRY.operatorOf(operator).status >= OperatorStatus.Closed;
     }
@@ -253,8 +265,8 @@ contract Liveness is ILiveness {
         }
     }
 
-    /// @dev Requires a recent header that was not sampled before: one that was signed long ago does not prove liveness
-    /// now.
+    /// @dev Reverts unless the header is from this chain, recent, and newer than that of the previous check. An old
+    /// signature would not prove that a validator is online now.
     function _requireFresh(Header calldata header) private view {
         if (header.source != block.chainid) revert WrongSource(header.source, block.chainid);
         uint256 min = uint256(lastSampledBlock) + 1;
@@ -264,7 +276,7 @@ contract Liveness is ILiveness {
         }
     }
 
-    /// @dev Set of an epoch that the registry published and the gateway still accepts.
+    /// @dev Returns the signers of `epoch`. Reverts unless the registry published it and the gateway still accepts it.
     function _setOf(uint64 epoch) private view returns (address[] memory set) {
         (, set) = REGISTRY.epochRecord(epoch);
         if (set.length == 0) revert NotAnEpochOfRegistry(epoch);

@@ -4,7 +4,9 @@ pragma solidity 0.8.30;
 import {IRegistryBound} from "./IRegistryBound.sol";
 
 /// @title RegistryBound
-/// @notice See `IRegistryBound` and `DESIGN.md`.
+/// @notice Base contract that stores the validator registry's address, which can be set only once, and provides the
+/// `onlyRegistry` modifier. See `IRegistryBound`.
+/// @dev The inheriting contract implements `setRegistry` with access control, and calls `_setRegistry`.
 abstract contract RegistryBound is IRegistryBound {
     /// @inheritdoc IRegistryBound
     address public registry;

@@ -10,14 +10,18 @@ import {Equivocation} from "./libraries/Equivocation.sol";
 import {Falsehood} from "./libraries/Falsehood.sol";
 
 /// @title Slashing
-/// @notice See `ISlashing` and `DESIGN.md`. It has no state: it verifies proofs against the registry and the gateway,
-/// and reports offences to the registry.
+/// @notice Verifies proofs that a validator signed conflicting or invalid statements, and reports the offence to the
+/// registry, which slashes the validator. See `ISlashing` for the proofs.
+/// @dev This contract has no storage. It checks proofs against the state of the registry and the gateway. The design
+/// decisions are in `contracts/validators/DESIGN.md`.
 contract Slashing is ISlashing {
     /// @inheritdoc ISlashing
     IValidatorRegistry public immutable REGISTRY;
     /// @inheritdoc ISlashing
     IGateway public immutable GATEWAY;
 
+    /// @notice Deploys the verifier. Its proofs take effect once the registry accepts it through `setSlashers`.
+    /// @param registry The validator registry, which also provides the gateway's address.
     constructor(IValidatorRegistry registry) {
         REGISTRY = registry;
         GATEWAY = registry.GATEWAY();
@@ -107,7 +111,7 @@ contract Slashing is ISlashing {
         REGISTRY.slash(signer, offence, _evidence(firstDigest, secondDigest));
     }
 
-    /// @dev Signer of both statements, which must be one registered key.
+    /// @dev Returns the key that signed both statements. Reverts unless it is the same registered key.
     function _sameSigner(
         bytes32 firstDigest,
         bytes calldata firstSignature,
@@ -120,7 +124,8 @@ contract Slashing is ISlashing {
         _requireKnown(signer);
     }
 
-    /// @dev Requires the signer in the epoch as the registry published it. Epochs from elsewhere do not count.
+    /// @dev Reverts unless the key is in the signer set that the registry published for `epoch`. Epochs that were
+    /// installed in the gateway in any other way do not count.
     function _requireInEpoch(address signer, uint64 epoch) private view {
         (, address[] memory signers) = REGISTRY.epochRecord(epoch);
         for (uint256 i = 0; i < signers.length; ++i) {
@@ -129,8 +134,8 @@ contract Slashing is ISlashing {
         revert NotInEpoch(signer, epoch);
     }
 
-    /// @dev Requires that the signer was in an earlier epoch: a gateway accepts a rotation from its own current epoch,
-    /// which can be any before the new one.
+    /// @dev Reverts unless the key could have been in a signer set before `epoch`. Any earlier epoch counts, because a
+    /// gateway accepts a rotation signed by its current set, and a lagging gateway can be at any earlier epoch.
     function _requireInEpochBefore(address signer, uint64 epoch) private view {
         uint64 since = REGISTRY.keyOf(signer).since;
         if (since == 0 || since >= epoch) revert NotInEpochBefore(signer, epoch);

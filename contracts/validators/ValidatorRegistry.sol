@@ -23,12 +23,19 @@ import {
 } from "./IValidatorRegistry.sol";
 
 /// @title ValidatorRegistry
-/// @notice See `IValidatorRegistry` and `DESIGN.md`.
+/// @notice Registers validators, maintains the active set of up to 21, and publishes their signing keys to the
+/// cross-chain gateway. See `IValidatorRegistry` for the concepts, and `IAdmission` for how new validators are
+/// admitted.
+/// @dev The invariants and design decisions are in `contracts/validators/DESIGN.md`.
 contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP712 {
     using SignerSet for bytes;
 
-    /// @dev `slashed`: number of slashed members of the latest set. `recent`: the same, plus those of earlier sets back
-    /// to one without a slash, counted since the last pause. `changed`: the seats have changed since the publication.
+    /// @dev The state of the most recently published signer set.
+    /// - `slashed`: The number of its validators that have been slashed.
+    /// - `recent`: The number of slashes that count toward the automatic pause. It covers this set and the sets before
+    ///   it, back to the most recent one without a slash, and is reset by each pause.
+    /// - `changed`: True if the active set or one of its keys has changed since the publication.
+    /// - `pauseDue`: True if the lanes must be paused and the pause has not been executed.
     struct Latest {
         uint64 epoch;
         uint64 publishedAt;
@@ -38,19 +45,19 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         bool pauseDue;
     }
 
-    /// @notice Maximum number of seats, as in the gateway.
+    /// @notice The maximum size of the active set, which equals the gateway's maximum number of signers.
     uint256 public constant MAX_SEATS = 21;
-    /// @notice Validity of a published set in seconds: the longest that a gateway accepts.
+    /// @notice How long a published signer set is valid, in seconds. This is the longest that a gateway accepts.
     uint64 public constant VALIDITY_SECONDS = 7 days;
-    /// @notice Seconds within which an inactive operator can return.
+    /// @notice How long an inactive operator has to return with `unjail`, in seconds (8 hours).
     uint64 public constant RETURN_SECONDS = 28_800;
-    /// @notice Minimum seconds between two jailings by the guardian.
+    /// @notice The minimum number of seconds between two calls of `jail` by the guardian.
     uint64 public constant JAIL_INTERVAL_SECONDS = 1 days;
-    /// @notice Part of the bond that is slashed for an offence, in basis points.
+    /// @notice The share of a validator's delegated COS that is slashed for a proven offence, in basis points.
     uint256 public constant OFFENCE_BPS = 2_000;
-    /// @notice Part of the bond that is slashed for missing too many attestations, in basis points.
+    /// @notice The share of a validator's delegated COS that is slashed for missed signatures, in basis points.
     uint256 public constant MISSED_BPS = 1;
-    /// @notice Maximum length of an endpoint.
+    /// @notice The maximum length of an operator's public URL, in bytes.
     uint256 public constant MAX_ENDPOINT_BYTES = 256;
     bytes32 private constant CLAIM_TYPEHASH = keccak256("SignerClaim(address operator,address signer)");
 
@@ -62,10 +69,11 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     IDelegation public immutable DELEGATION;
     /// @inheritdoc IValidatorRegistry
     uint64 public immutable RENEW_AFTER;
-    /// @notice Minimum seconds between two publications without a slash: twice the gateway's rotation delay, so that
-    /// lagging gateways on other chains catch up by one epoch each time.
+    /// @notice The minimum number of seconds between two publications, unless a validator in the latest set was
+    /// slashed. It is twice the gateway's rotation delay, so that a lagging gateway on another chain can install two
+    /// epochs for each one published here, and catch up.
     uint64 public immutable MIN_INTERVAL;
-    /// @notice Minimum number of seats to publish: the gateway's smallest set.
+    /// @notice The smallest active set that can be published, which equals the gateway's minimum number of signers.
     uint256 public immutable MIN_SEATS;
 
     /// @inheritdoc IValidatorRegistry
@@ -77,14 +85,21 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     /// @inheritdoc IValidatorRegistry
     uint64 public jailableFrom;
     Latest private _latest;
-    /// @dev The signers with a seat, ascending, stored as code, because every publication reads them all.
+    /// @dev The address of a contract whose code holds the keys of the active set in ascending order. Every publication
+    /// reads all of them, and code is cheaper to read than storage.
     address private _seats;
     address[] private _accounts;
     mapping(address account => Operator) private _operators;
     mapping(address signer => SignerKey) private _keys;
-    /// @dev Zero for an epoch that was not published here. The gateway stores the set of every epoch.
+    /// @dev The original expiry of each epoch, or zero if it was not published here. The gateway stores the signers.
     mapping(uint64 epoch => uint64) private _validUntil;
 
+    /// @notice Deploys the registry with no operators.
+    /// @dev Reverts with `NotAContract` if an address has no code, and with `RenewalOutOfRange`,
+    /// `AdmissionShareOutOfRange` or `VotingPeriodOutOfRange` if a parameter is out of range.
+    /// @param authority The `AccessManager` that controls the restricted functions.
+    /// @param gateway The cross-chain gateway on this chain, in which epochs are installed.
+    /// @param params The remaining settings. See `RegistryParams`.
     constructor(
         address authority,
         IGateway gateway,
@@ -185,7 +200,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     /// @inheritdoc IValidatorRegistry
     function jailMissing(address operator) external {
         if (msg.sender != liveness) revert WrongCaller(msg.sender, liveness);
-        // An operator that leaves just before it is counted loses the same part of its bond.
+        // An inactive operator is still slashed, so leaving just before the period closes does not avoid the penalty.
         if (_operators[operator].status != OperatorStatus.Inactive) _deactivate(operator, Absence.Missed);
         DELEGATION.slash(operator, MISSED_BPS);
     }
@@ -220,7 +235,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         epoch = GATEWAY.currentEpoch() + 1;
         uint64 validUntil = uint64(block.timestamp) + VALIDITY_SECONDS;
         _validUntil[epoch] = validUntil;
-        // Keeps the count of slashes, so that a new set does not prevent the pause.
+        // Carry the slash count over, so that publishing a set after each slash cannot prevent the pause.
         uint32 recent = _latest.slashed == 0 ? 0 : _latest.recent;
         _latest = Latest(epoch, uint64(block.timestamp), 0, recent, false, _latest.pauseDue);
         emit EpochPublished(epoch, validUntil, keccak256(abi.encodePacked(signers)));
@@ -355,7 +370,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         return _latest.pauseDue;
     }
 
-    /// @dev Makes the operator a member: with a seat if one is free, otherwise on standby.
+    /// @dev Makes the operator a member. It enters the active set if there is room, and otherwise goes on standby.
     function _enter(address operator) internal override {
         ++members;
         bool free = _seated() < MAX_SEATS;
@@ -406,14 +421,15 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         emit StatusSet(account, status, operator.absence);
     }
 
-    /// @dev Removes a member and its seat; the caller sets the new status.
+    /// @dev Ends a membership and removes the operator from the active set. The caller must set the new status.
     function _leave(address account) private {
         --members;
         Operator storage operator = _operators[account];
         if (operator.status == OperatorStatus.Active) _reseat(operator.signer, address(0));
     }
 
-    /// @dev Removes the key `leaving` from the seats and adds `entering`; zero for none.
+    /// @dev Removes the key `leaving` from the active set and inserts the key `entering`, keeping the keys sorted.
+    /// Either can be zero for none.
     function _reseat(address leaving, address entering) private {
         (address from, address to) = (_keys[leaving].operator, _keys[entering].operator);
         if (from != to) DELEGATION.reseat(from, to);
@@ -452,8 +468,9 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         DELEGATION.close(operator);
     }
 
-    /// @dev Pauses the lanes once a third of the latest set is slashed. Slashes outside of the latest set do not count,
-    /// so that they cannot undo a resumption by RECOVERY.
+    /// @dev Counts the slash of `account`, and pauses all lanes if the count reaches a third of the latest set. An
+    /// operator outside the latest set is not counted, so that slashing it cannot pause the lanes again after the
+    /// `RECOVERY` role has resumed them.
     function _pauseIfThirdSlashed(address account) private {
         (bool held, uint256 size) = _inLatest(account);
         if (!held) return;
@@ -462,20 +479,22 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         if (3 * recent < size) return;
         _latest.pauseDue = true;
         emit PauseDue(_latest.epoch, recent, size);
-        // A failing pause, for example because the caller kept back gas, must not prevent the slash: it stays due.
+        // The slash must succeed even if the pause fails, for example because the caller supplied too little gas. The
+        // pause then stays pending, and anyone can execute it with `pauseLanes`.
         try GATEWAY.pauseAll() {
             _endPauseDue();
         } catch {}
     }
 
-    /// @dev Resets the count, so that one more slash cannot undo a resumption by RECOVERY.
+    /// @dev Marks the pause as executed and resets the slash count. Without the reset, a single further slash would
+    /// pause the lanes again after the `RECOVERY` role has resumed them.
     function _endPauseDue() private {
         _latest.pauseDue = false;
         _latest.recent = 0;
         emit PauseDone();
     }
 
-    /// @dev True if the latest set contains a key of `account`, with the set's size.
+    /// @dev Returns whether the latest published set contains a key of `account`, and the size of that set.
     function _inLatest(address account) private view returns (bool held, uint256 size) {
         address[] memory signers = GATEWAY.signersOf(_latest.epoch);
         size = signers.length;
@@ -488,7 +507,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         return SignerSet.load(_seats).count();
     }
 
-    /// @dev The seated operator with the lowest bond; among equals the one with the highest key.
+    /// @dev Returns the active operator with the lowest bond, and that bond. In a tie, the highest key is chosen.
     function _weakestSeated() private view returns (address weakest, uint256 least) {
         least = type(uint256).max;
         address[] memory signers = activeSigners();

@@ -10,7 +10,8 @@ import {IRevenueSplitter} from "../staking/IRevenueSplitter.sol";
 import {IFiles} from "./IFiles.sol";
 
 /// @title Files
-/// @notice See `IFiles` and `DESIGN.md`.
+/// @notice Lists pinned files and handles complaints about content. See `IFiles` for the API and `DESIGN.md` for the
+/// invariants.
 contract Files is IFiles, AccessManaged {
     using SafeERC20 for IERC20;
 
@@ -47,6 +48,11 @@ contract Files is IFiles, AccessManaged {
     /// @inheritdoc IFiles
     uint256 public complaintCount;
 
+    /// @param authority The `AccessManager` that controls who can call `rule`.
+    /// @param cos The COS token, in which complaint fees are paid.
+    /// @param staking The staking contract in which an account needs a stake in order to pin files.
+    /// @param splitter The revenue splitter, whose treasury receives the fees of dismissed complaints.
+    /// @param complaintFee The fee for filing a complaint, in the smallest unit of COS. It cannot be changed later.
     constructor(
         address authority,
         IERC20 cos,

@@ -14,7 +14,8 @@ import {IRevenueSplitter} from "../staking/IRevenueSplitter.sol";
 import {IWorld} from "./IWorld.sol";
 
 /// @title World
-/// @notice See `IWorld` and `DESIGN.md`.
+/// @notice Sells the virtual world's land parcels and user creations. See `IWorld` for the API and `DESIGN.md` for
+/// the invariants.
 contract World is IWorld {
     using SafeERC20 for IERC20;
 
@@ -33,10 +34,11 @@ contract World is IWorld {
     int16 public constant EDGE = 150;
     /// @inheritdoc IWorld
     uint32 public constant MAX_SCENE_BYTES = 16_384;
-    /// @dev All but the plaza.
+    /// @dev Number of parcels that can be claimed, which is the whole grid except for the plaza.
     uint128 private constant PARCELS = 301 * 301 - 1;
     uint256 private constant BPS = 10_000;
-    /// @dev Creates the code INVALID: a game needs rules, and these refuse every call.
+    /// @dev Init code of a contract that consists of one INVALID opcode. Every registered game needs a rules
+    /// contract, but the world's game is not playable, so its rules fail on every call.
     bytes private constant NO_RULES = hex"60fe_5f_53_6001_5f_f3";
 
     /// @inheritdoc IWorld
@@ -56,10 +58,15 @@ contract World is IWorld {
     mapping(int16 x => mapping(int16 y => Parcel)) public parcelAt;
     /// @inheritdoc IWorld
     mapping(uint256 itemId => Work) public workOf;
-    /// @dev One more than the minted pieces of `LAND`, which cost more to read.
+    /// @dev Serial number of the next parcel. It equals the minted amount of `LAND` plus one, and is tracked here
+    /// because reading that amount from `ASSETS` costs more gas.
     uint32 private _nextSerial = 1;
 
-    /// @param landUri URI of the land's metadata, which never changes.
+    /// @notice Registers the world's game, with this contract as its developer, and defines the land item.
+    /// @param cos The COS token, in which all prices are paid.
+    /// @param market The marketplace. It also supplies the addresses of the asset and revenue contracts.
+    /// @param landPrice The price of a parcel, in the smallest unit of COS. It cannot be changed later.
+    /// @param landUri The metadata URI of the land item. It cannot be changed later.
     constructor(IERC20 cos, IMarketplace market, uint256 landPrice, string memory landUri) {
         (COS, MARKET, ASSETS, LAND_PRICE) = (cos, market, market.ASSETS(), landPrice);
         IGame rules = IGame(Create2.deploy(0, 0, NO_RULES));
@@ -89,7 +96,7 @@ contract World is IWorld {
 
     /// @inheritdoc IWorld
     function build(int16 x, int16 y, bytes32 digest, uint32 size) external {
-        // Check: a free parcel has the serial 0, which is never minted.
+        // Check: an unclaimed parcel has serial 0. That token is never minted, so nobody passes the balance check.
         Parcel storage parcel = parcelAt[x][y];
         if (ASSETS.balanceOf(msg.sender, LAND + parcel.serial) == 0) revert NotParcelHolder(msg.sender);
         if (size > MAX_SCENE_BYTES) revert SceneTooLarge(size, MAX_SCENE_BYTES);
@@ -107,7 +114,7 @@ contract World is IWorld {
         uint16 royaltyBps,
         uint96 price
     ) external returns (uint256 itemId) {
-        // Interaction: comes first, because it determines the id; it calls no stranger.
+        // Interaction: this call comes first because it assigns the item ID. It runs no untrusted code.
         itemId = ASSETS.defineItem(GAME, ItemParams(Kind.Item, false, bound, cap, msg.sender, royaltyBps, uri));
 
         // Effect
@@ -145,7 +152,7 @@ contract World is IWorld {
 
     /// @inheritdoc IWorld
     function creditRevenue() external {
-        // A balance of zero would cost the next buyer 17,100 gas more.
+        // Keep one wei, because a zero balance would cost the next buyer 17,100 more gas.
         uint256 amount = Math.saturatingSub(COS.balanceOf(address(this)), 1);
         IGameRevenue revenue = MARKET.REVENUE();
         COS.forceApprove(address(revenue), amount);

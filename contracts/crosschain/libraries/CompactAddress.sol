@@ -3,8 +3,9 @@ pragma solidity 0.8.30;
 
 import {DeliveryCodec} from "./DeliveryCodec.sol";
 
-/// @title ERC-7930 addresses of EVM accounts, encoded and parsed with little gas
-/// @notice Same bytes as OpenZeppelin's `InteroperableAddress.formatEvmV1` at a tenth of its gas.
+/// @title CompactAddress
+/// @notice Encodes and parses ERC-7930 addresses of EVM accounts. It produces the same bytes as OpenZeppelin's
+/// `InteroperableAddress.formatEvmV1` for a tenth of the gas.
 library CompactAddress {
     using DeliveryCodec for bytes;
 
@@ -26,8 +27,10 @@ library CompactAddress {
         }
     }
 
-    /// @notice Chain id and account of an address; the zero account for anything malformed or followed by more bytes.
-    /// OpenZeppelin's parser accepts trailing bytes, which would be emitted and read by every relayer for nothing.
+    /// @notice Returns the chain ID and account in an ERC-7930 address. Returns zeros if the address is malformed or
+    /// has trailing bytes.
+    /// @dev OpenZeppelin's parser accepts trailing bytes. They are rejected here because they would be emitted in an
+    /// event that every relayer has to read.
     function parse(bytes calldata encoded) internal pure returns (uint256 chainId, address account) {
         unchecked {
             // Below 26 bytes this wraps around to more than any reference's length.
@@ -41,7 +44,7 @@ library CompactAddress {
         }
     }
 
-    /// @notice Bytes of the shortest big-endian form; one for zero.
+    /// @notice Returns the length in bytes of a chain ID's shortest big-endian encoding, which is 1 for zero.
     function referenceLength(uint64 chainId) internal pure returns (uint256 length) {
         unchecked {
             length = 1;

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-/// @title EIP-2098 signatures: `r ‖ yParityAndS`, 64 bytes
-/// @notice The only accepted form: a signature of another length or with a high `s` is invalid.
+/// @title CompactSignature
+/// @notice Verifies 64-byte EIP-2098 signatures (`r ‖ yParityAndS`). A signature of any other length, or with a high
+/// `s` value, is invalid.
 library CompactSignature {
     uint256 internal constant BYTES = 64;
     /// @dev Largest `s` of a canonical signature: half the order of secp256k1.
@@ -10,28 +11,31 @@ library CompactSignature {
 
     uint256 private constant S_MASK = (1 << 255) - 1;
 
-    /// @notice Signer of `digest`; zero for another length, a high `s` or an invalid signature.
+    /// @notice Returns the signer of `digest`, or the zero address if the signature is invalid, has the wrong length or
+    /// has a high `s` value.
     function recover(bytes32 digest, bytes calldata signature) internal pure returns (address) {
         if (signature.length != BYTES) return address(0);
         (bytes32 r, uint256 vs) = abi.decode(signature, (bytes32, uint256));
         return recover(digest, r, vs);
     }
 
-    /// @notice Signer of `digest`, from the signature's two words; zero for a high `s` or an invalid signature.
+    /// @notice Returns the signer of `digest` from a signature's two words, or the zero address if the signature is
+    /// invalid or has a high `s` value.
     function recover(bytes32 digest, bytes32 r, uint256 vs) internal pure returns (address) {
         uint256 s = vs & S_MASK;
         if (s > MAX_S) return address(0);
         return ecrecover(digest, uint8(27 + (vs >> 255)), r, bytes32(s));
     }
 
-    /// @notice Verifies the signature of each member of `set` (packed, 20 bytes each) whose bit is set in `bits`, in
-    /// order, as far as `signatures` reach. Bits must not reach beyond the set, and `signatures` must be a multiple of
-    /// 64 bytes.
-    /// @return given Number of bits, at most one more than there are signatures.
-    /// @return bad One more than the index of the first member whose signature is wrong; 0 if all are right.
-    /// @return recovered Address that signed in that member's place.
-    /// @dev Plain twin: `recover` in a loop (contracts/mocks). The assembly costs 200 gas a signature besides the
-    /// precompile, a third of the twin's cost.
+    /// @notice Verifies one signature for each member of `set` whose bit is set in `bits`, in order. It stops at the
+    /// first invalid signature, or when the signatures run out.
+    /// @dev The caller must ensure that `bits` has no bit beyond the set, and that the length of `signatures` is a
+    /// multiple of 64. This is equivalent to calling `recover` in a loop, as the reference in `contracts/mocks` does.
+    /// Excluding the precompile, it costs 200 gas per signature, a third of the cost of that loop.
+    /// @param set The members' addresses, packed at 20 bytes each.
+    /// @return given Number of set bits that were visited, at most one more than the number of signatures.
+    /// @return bad One plus the index of the first member whose signature is invalid, or 0 if all are valid.
+    /// @return recovered If `bad` is not 0, the address recovered from the invalid signature.
     function check(
         bytes memory set,
         uint256 bits,

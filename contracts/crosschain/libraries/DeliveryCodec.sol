@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-/// @title Packed deliveries; twin of `protocol/crosschain/delivery.ts`
-/// @notice Big-endian and without padding, because zero bytes of ABI padding cost gas too:
+/// @title DeliveryCodec
+/// @notice Reads the argument of `IInbox.deliver`: a signed lane header, followed by messages and acknowledgments.
+/// `protocol/crosschain/delivery.ts` is the TypeScript equivalent. Fields are big-endian and packed, because ABI
+/// padding would cost calldata gas:
 ///
 /// | offset | bytes | field |
 /// | --- | --- | --- |
@@ -16,19 +18,19 @@ pragma solidity 0.8.30;
 /// | 104 | 20 | payout: account on the source chain that earns the fees |
 /// | 124 | 3 | signers: bitmap over the epoch's ascending set, exactly a quorum of bits |
 /// | 127 | 2 | number of messages to execute, at most 256 |
-/// | 129 | 2 | number of result records to replay |
-/// | 131 | 32 | accBefore: accumulator of the source's outbox before the messages; ignored if there are none |
+/// | 129 | 2 | number of acknowledgments |
+/// | 131 | 32 | accBefore: hash chain head before the first message, ignored if there are no messages |
 /// | 163 | 64 each | EIP-2098 signatures, in the order of the bits |
-/// | then | 3 + length each | messages: length, packed message; from the inbox's next sequence on |
-/// | then | 32 each | if there are messages: the leaves of the header's messages after them |
-/// | then | 68 each | result records: first, last, failures, payout; from the one after the last acknowledged on |
-/// | then | 32 each | the leaves of the header's records after them, to the end |
+/// | then | 3 + length each | messages: length and packed message, starting at or before the next undelivered one |
+/// | then | 32 each | if there are messages: the hashes of all later messages up to toSeq |
+/// | then | 68 each | acknowledgments (first, last, failures, payout), starting at or before the next unrecorded one |
+/// | then | 32 each | the hashes of all later acknowledgments up to ackSeq |
 library DeliveryCodec {
     uint256 internal constant HEAD_BYTES = 163;
     uint256 internal constant LENGTH_BYTES = 3;
     uint256 internal constant RESULT_BYTES = 68;
 
-    /// @dev The bytes end before the announced content does, or continue after it.
+    /// @notice The delivery is shorter or longer than its counts and length prefixes imply.
     error DeliveryMalformed(uint256 length, uint256 expected);
 
     function source(bytes calldata delivery) internal pure returns (uint64) {
@@ -75,7 +77,7 @@ library DeliveryCodec {
         return wordAt(delivery, 131);
     }
 
-    /// @notice The message at `cursor`, and the offset of the next one.
+    /// @notice Returns the length-prefixed message at offset `cursor`, and the offset that follows it.
     function messageAt(
         bytes calldata delivery,
         uint256 cursor
@@ -91,7 +93,7 @@ library DeliveryCodec {
         }
     }
 
-    /// @notice `length` bytes from `cursor` on.
+    /// @notice Returns `length` bytes starting at `cursor`. Reverts with `DeliveryMalformed` if they are out of bounds.
     function section(
         bytes calldata delivery,
         uint256 cursor,
@@ -107,7 +109,8 @@ library DeliveryCodec {
         }
     }
 
-    /// @notice Word at `offset`. Past the end it reads zeros, as calldata does: callers check the length.
+    /// @notice Returns the 32 bytes at `offset` without a bounds check, so callers must check the length. Beyond the
+    /// end of `data`, it reads the calldata that follows, and then zeros.
     function wordAt(bytes calldata data, uint256 offset) internal pure returns (bytes32 word) {
         assembly ("memory-safe") {
             word := calldataload(add(data.offset, offset))

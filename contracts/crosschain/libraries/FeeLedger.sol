@@ -5,20 +5,22 @@ import {SafeCast} from "@openzeppelin/contracts/utils/math/SafeCast.sol";
 import {Lane} from "../types/Lane.sol";
 import {LaneFees} from "../types/QCP.sol";
 
-/// @title Fees: the amount that the deliverer of each message earns
-/// @notice One amount per message in units of 10^6 wei, four to a word. A send with a fee writes a new word once in
-/// four times, and crediting 256 messages reads 64 words. A lane that never took a fee reads and writes nothing.
+/// @title FeeLedger
+/// @notice Prices messages, and stores the fee that the deliverer of each message earns.
+/// @dev Fees are 64-bit amounts in units of 10^6 wei, packed four per storage word. Only one in four paid messages
+/// initializes a new word, and crediting 256 messages reads about 64 words. A lane on which no fee was ever paid does
+/// not access these words when it sends or records acknowledgments.
 library FeeLedger {
-    /// @notice Wei of one unit (1 mwei).
+    /// @notice The size of one fee unit in wei (1 mwei).
     uint256 internal constant UNIT = 1e6;
     uint256 private constant PER_WORD = 4;
     uint256 private constant BITS = 64;
 
-    /// @notice Price of a message in units, at the lane's current prices.
+    /// @notice Returns the fee for a message at the lane's current prices, in fee units.
     function price(Lane storage lane, uint256 gasLimit, uint256 payloadBytes) internal view returns (uint256 units) {
         (uint256 base, uint256 perGas, uint256 perByte) = (lane.feeBase, lane.feePerGas, lane.feePerByte);
         unchecked {
-            // 48 bits + 32 · 32 + 32 · 24: far below 256.
+            // With a 32-bit gas limit and a 24-bit length, the terms have at most 48, 64 and 56 bits.
             units = base + perGas * gasLimit + perByte * payloadBytes;
         }
     }
@@ -41,7 +43,7 @@ library FeeLedger {
         if (!lane.hasFees) lane.hasFees = true;
     }
 
-    /// @notice Fees of messages `first … last`, in units.
+    /// @notice Returns the total fees of the messages `first` to `last`, inclusive, in fee units.
     function sum(Lane storage lane, uint64 first, uint64 last) internal view returns (uint256 units) {
         unchecked {
             // 256 messages at most, 64 bits each.

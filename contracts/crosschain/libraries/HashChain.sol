@@ -3,12 +3,16 @@ pragma solidity 0.8.30;
 
 import {Hashes} from "@openzeppelin/contracts/utils/cryptography/Hashes.sol";
 
-/// @title Hash chains over a lane's messages and results; twin of `protocol/crosschain/hashChain.ts`
+/// @title HashChain
+/// @notice Computes the hash chains that commit to a lane's messages and acknowledgments. A leaf is the hash of one
+/// message or acknowledgment, and appending it changes the head to `keccak256(head ‖ leaf)`.
+/// @dev `protocol/crosschain/hashChain.ts` is the TypeScript equivalent.
 library HashChain {
     bytes32 internal constant MESSAGES = keccak256("QCP.messages");
     bytes32 internal constant RESULTS = keccak256("QCP.results");
 
-    /// @notice Accumulator before the first leaf. Source and target are those of the messages, for both kinds.
+    /// @notice Returns the head of an empty hash chain. For both values of `kind`, source and target refer to the
+    /// direction of the messages.
     function seed(
         bytes32 kind,
         uint64 sourceChainId,
@@ -23,7 +27,7 @@ library HashChain {
         return Hashes.efficientKeccak256(acc, leaf);
     }
 
-    /// @notice Extends by packed leaves, 32 bytes each.
+    /// @notice Appends concatenated 32-byte leaves to a hash chain and returns the new head.
     function extendAll(bytes32 acc, bytes calldata leaves) internal pure returns (bytes32 extended) {
         extended = acc;
         assembly ("memory-safe") {
@@ -40,7 +44,7 @@ library HashChain {
         }
     }
 
-    /// @notice Leaf of a result: `keccak256(abi.encodePacked(first, last, failures, payout))`.
+    /// @notice Returns the leaf of an acknowledgment: `keccak256(abi.encodePacked(first, last, failures, payout))`.
     function resultLeaf(
         uint64 first,
         uint64 last,

@@ -3,11 +3,12 @@ pragma solidity 0.8.30;
 
 import {Envelope} from "../types/QCP.sol";
 
-/// @title Packed messages; twin of `protocol/crosschain/message.ts`
-/// @notice Bytes: `uint64 seq ‖ address sender ‖ address recipient ‖ uint32 gasLimit ‖ uint40 deadline ‖ uint8 flags ‖
-/// payload`
+/// @title MessageCodec
+/// @notice Encodes and reads packed messages. The format is
+/// `uint64 seq ‖ address sender ‖ address recipient ‖ uint32 gasLimit ‖ uint40 deadline ‖ uint8 flags ‖ payload`.
+/// @dev `protocol/crosschain/message.ts` is the TypeScript equivalent.
 library MessageCodec {
-    /// @notice Bytes before the payload.
+    /// @notice Length of the fixed fields that precede the payload.
     uint256 internal constant OVERHEAD_BYTES = 58;
     uint8 internal constant RECLAIMABLE = 1;
 
@@ -25,7 +26,7 @@ library MessageCodec {
             );
     }
 
-    // Readers of a packed message, one load each. Callers have checked that it has at least `OVERHEAD_BYTES`.
+    // The functions below each read one field. Callers must check that the message has at least `OVERHEAD_BYTES`.
 
     function seqOf(bytes calldata message) internal pure returns (uint64 seq) {
         assembly ("memory-safe") {

@@ -4,9 +4,11 @@ pragma solidity 0.8.30;
 import {MessageHashUtils} from "@openzeppelin/contracts/utils/cryptography/MessageHashUtils.sol";
 import {Header, Rotation} from "../types/QCP.sol";
 
-/// @title EIP-712 hashes of headers and rotations, which relayers sign; twin of `protocol/crosschain/header.ts`
-/// @notice The domain is the target gateway's, wherever the hash is computed: the registry verifies signatures that
-/// were made for the gateways of other chains.
+/// @title QCPHash
+/// @notice Computes the EIP-712 digests of lane headers and rotations, which validators sign.
+/// @dev The domain is always that of the target gateway. It is passed as an argument because the validator registry
+/// verifies signatures that were made for gateways on other chains. `protocol/crosschain/header.ts` is the TypeScript
+/// equivalent.
 library QCPHash {
     bytes32 private constant DOMAIN_TYPEHASH = keccak256(
         "EIP712Domain(string name,string version,uint256 chainId,address verifyingContract)"
@@ -28,7 +30,8 @@ library QCPHash {
         return keccak256(abi.encode(HEADER_TYPEHASH, header));
     }
 
-    /// @notice Struct hash of the header at the start of a packed delivery. Plain twin: `structHash(Header)`.
+    /// @notice Returns the struct hash of the lane header at the start of a packed delivery. It equals `structHash` of
+    /// the decoded `Header`.
     function headerStructHash(bytes calldata delivery) internal pure returns (bytes32 hash) {
         bytes32 typehash = HEADER_TYPEHASH;
         assembly ("memory-safe") {

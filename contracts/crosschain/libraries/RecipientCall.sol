@@ -5,9 +5,10 @@ import {IERC7786Recipient} from "@openzeppelin/contracts/interfaces/draft-IERC77
 import {CompactAddress} from "./CompactAddress.sol";
 import {MessageCodec} from "./MessageCodec.sol";
 
-/// @title The call of `receiveMessage`, built in one buffer for a whole batch
-/// @notice Plain twin: `abi.encodeCall(receiveMessage, (receiveId, sender, payload))`. Only the id, the sender's
-/// account and the payload differ between the messages of a lane; the rest is written once.
+/// @title RecipientCall
+/// @notice Calls `receiveMessage` on the recipients of a batch, reusing one memory buffer for the calldata.
+/// @dev The calldata equals `abi.encodeCall(receiveMessage, (receiveId, sender, payload))`. Only the ID, the sender's
+/// account and the payload differ between the messages of a lane, so the rest is written once.
 library RecipientCall {
     using MessageCodec for bytes;
 
@@ -20,8 +21,9 @@ library RecipientCall {
         uint256 payload;
     }
 
-    /// @notice Buffer for messages from `source`. Payloads are written beyond the free memory pointer, which does not
-    /// move: allocate nothing between a `fill` and its `invoke`.
+    /// @notice Allocates the buffer for messages from the chain `source`.
+    /// @dev Payloads are written beyond the free memory pointer without advancing it. Do not allocate memory between a
+    /// `fill` and its `invoke`.
     function prepare(uint64 source) internal pure returns (Buffer memory buffer) {
         bytes memory sender = CompactAddress.format(source, address(0));
         bytes32 selector = IERC7786Recipient.receiveMessage.selector;
@@ -65,8 +67,8 @@ library RecipientCall {
         }
     }
 
-    /// @notice Calls `recipient` with exactly `gasLimit`. True iff it returned the ERC-7786 selector; copies at most
-    /// one word of the returned data.
+    /// @notice Calls `recipient` with exactly `gasLimit` gas. Returns true only if the call succeeded and returned the
+    /// ERC-7786 selector. At most one word of return data is copied.
     function invoke(
         Buffer memory buffer,
         address recipient,

@@ -3,14 +3,16 @@ pragma solidity 0.8.30;
 
 import {Errors} from "@openzeppelin/contracts/utils/Errors.sol";
 
-/// @title Signer sets, stored as contract code
-/// @notice One cold account access (2,600 gas) reads the whole set; 21 storage slots would cost 44,100.
+/// @title SignerSet
+/// @notice Stores a signer set as the code of a new contract. Reading the whole set then takes one cold account access
+/// (2,600 gas), whereas 21 storage slots would cost 44,100 gas.
 library SignerSet {
     /// @dev The code starts with STOP, so that it can never run.
     uint256 private constant PREFIX_BYTES = 1;
     uint256 private constant SIGNER_BYTES = 20;
 
-    /// @notice Stores a set of at most 3,276 signers, in the given order.
+    /// @notice Stores the signers in the given order, and returns the address of the contract that holds them.
+    /// @dev The 16-bit length allows 3,276 signers, but the code size limit of EIP-170 allows only 1,228.
     function store(address[] memory signers) internal returns (address pointer) {
         uint256 length = PREFIX_BYTES + signers.length * SIGNER_BYTES;
         // PUSH2 length, DUP1, PUSH1 10, RETURNDATASIZE, CODECOPY, RETURNDATASIZE, RETURN: returns what follows, which
@@ -35,7 +37,7 @@ library SignerSet {
         if (pointer == address(0)) revert Errors.FailedDeployment();
     }
 
-    /// @notice The packed set: `length / 20` signers, 20 bytes each.
+    /// @notice Returns the stored signers, packed at 20 bytes each. The result is empty if `pointer` has no code.
     function load(address pointer) internal view returns (bytes memory set) {
         uint256 length = pointer.code.length;
         if (length == 0) return set;

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-/// @notice State of one remote chain, both directions. A send touches the first two slots, a delivery the next two.
-/// `protocol/crosschain/laneStorage.ts` proves slots 0 to 3 against a block's state root.
+/// @notice The storage of a lane pair: both directions between this gateway and one other chain. `LaneView` explains
+/// the main fields.
+/// @dev Fields are grouped so that sending uses slots 0 and 1, and delivering uses slots 2 and 3. The layout matters
+/// off chain, because `protocol/crosschain/laneStorage.ts` proves slots 0 to 3 against a block's state root.
 struct Lane {
     // slot 0
     bytes32 outAcc;
@@ -12,7 +14,7 @@ struct Lane {
     uint32 maxGas;
     uint24 maxBytes;
     bool outPaused;
-    // Prices of a message, in units of 10^6 wei: `libraries/FeeLedger.sol`.
+    // The lane's prices, in units of 10^6 wei. See `libraries/FeeLedger.sol`.
     uint48 feeBase;
     uint32 feePerGas;
     uint32 feePerByte;
@@ -22,28 +24,30 @@ struct Lane {
     uint64 inSeq;
     uint64 ackSeq;
     uint64 remoteTag;
-    // Equals `outPaused`: each direction reads it from a slot that it reads anyway.
+    // Always equal to `outPaused`. The copy saves each direction a storage read.
     bool inPaused;
-    // True once a message of the outbox has carried a fee.
+    // True once a fee has been paid for any outgoing message.
     bool hasFees;
     // slot 4
     bytes32 ackAcc;
     // slot 5
     address remoteGateway;
-    // Accumulator after every 256th message.
+    // The hash chain head after every 256th outgoing message.
     mapping(uint64 index => bytes32 acc) checkpoints;
-    // Bit per message, 256 to a word.
+    // Two bitmaps with one bit per outgoing message, 256 messages per word.
     mapping(uint64 word => uint256 bits) reclaimable;
     mapping(uint64 word => uint256 bits) failures;
-    // Leaves of received messages that failed and may be retried.
+    // Hashes of incoming messages that failed and can be retried.
     mapping(uint64 seq => bytes32 leaf) retriable;
-    // Fees of sent messages, four to a word.
+    // Fees of outgoing messages, packed four per word.
     mapping(uint64 word => uint256 amounts) fees;
-    // Accumulator of the results after the batch that reached each 256th message.
+    // The hash chain head over the acknowledgments, after each batch that contained a 256th incoming message.
     mapping(uint64 index => bytes32 acc) resultCheckpoints;
 }
 
-/// @title The lanes of a gateway, at a fixed slot (ERC-7201), so that storage proofs survive a change of inheritance
+/// @title LaneStorage
+/// @notice Keeps a gateway's lanes at a fixed ERC-7201 storage location, so that changing the gateway's base contracts
+/// does not break storage proofs.
 library LaneStorage {
     /// @dev keccak256(abi.encode(uint256(keccak256("gamenet.storage.Lanes")) - 1)) & ~bytes32(uint256(0xff))
     bytes32 private constant SLOT = 0xfc9184e4f6e9572110eb5f8eecfbcb5cb99d52d9a4f33429bd7ceef1ce2fd400;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-/// @notice Id of a message, equal on both chains:
+/// @dev The ID of a message, which is the same on the source and target chains. It is the concatenation
 /// `uint64 sourceChainId ‖ uint64 targetChainId ‖ low 64 bits of the source gateway ‖ uint64 seq`.
 type MessageId is bytes32;
 
@@ -14,6 +14,7 @@ function messageId(uint64 source, uint64 target, uint64 tag, uint64 sequence) pu
         );
 }
 
+/// @dev Returns a gateway's tag, the low 64 bits of its address, which identifies it in message IDs.
 function tagOf(address gateway) pure returns (uint64) {
     return uint64(uint160(gateway));
 }

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-/// @notice State of a source gateway for one lane at the end of a finalized block. Relayers sign it.
-/// @param source Chain id of the source gateway.
-/// @param sourceBlock Number of that block; a multiple of the lane's cadence.
-/// @param epoch Current epoch of the source gateway at that block, whose signers must sign.
-/// @param toSeq Sequence of the outbox's last message to the target.
-/// @param acc Hash chain over the leaves of all messages up to `toSeq`.
-/// @param ackSeq Last message from the target that the source's inbox has delivered.
-/// @param resAcc Hash chain over the source inbox's results up to `ackSeq`.
+/// @notice A lane header: the state of a source gateway's lane pair at the end of a finalized block. Validators sign
+/// it, and the target gateway verifies messages and acknowledgments against it.
+/// @param source Chain ID of the source gateway.
+/// @param sourceBlock Number of that block, which is a multiple of the lane's header interval (`cadence`).
+/// @param epoch The source gateway's current epoch at that block. Its signers must sign the header.
+/// @param toSeq Sequence number of the last message sent to the target chain.
+/// @param acc Head of the hash chain over all messages up to `toSeq`.
+/// @param ackSeq Sequence number of the last message from the target chain that the source gateway has delivered.
+/// @param resAcc Head of the hash chain over the source gateway's acknowledgments up to `ackSeq`.
 struct Header {
     uint64 source;
     uint64 sourceBlock;
@@ -19,21 +20,23 @@ struct Header {
     bytes32 resAcc;
 }
 
-/// @notice The signer set that follows the current one.
-/// @param epoch Its number, above the current one.
-/// @param validUntil Unix seconds; at most 7 days ahead.
-/// @param signers Distinct, non-zero, strictly ascending.
+/// @notice A new epoch, whose signer set replaces the current one.
+/// @param epoch The new epoch's number, which must be greater than the current one.
+/// @param validUntil Expiry in Unix seconds, at most 7 days in the future.
+/// @param signers Addresses of the signing keys. They must be non-zero and in strictly ascending order.
 struct Rotation {
     uint64 epoch;
     uint64 validUntil;
     address[] signers;
 }
 
-/// @notice A message without its payload.
-/// @param seq Place in its lane, from 1.
-/// @param gasLimit Gas for the recipient, exactly.
-/// @param deadline Unix seconds after which it fails without execution; 0: never.
-/// @param reclaimable True if a failure is final.
+/// @notice All fields of a message except its payload.
+/// @param seq The message's sequence number in its lane, starting at 1.
+/// @param sender The account that sent the message on the source chain.
+/// @param recipient The contract that is called on the target chain.
+/// @param gasLimit The exact gas that the recipient is called with.
+/// @param deadline Unix time after which the message fails without being executed, or 0 for no deadline.
+/// @param reclaimable True if the message can never be retried after a failure.
 struct Envelope {
     uint64 seq;
     address sender;
@@ -43,20 +46,22 @@ struct Envelope {
     bool reclaimable;
 }
 
-/// @notice Price of a lane's messages, in units of 10^6 wei (1 mwei) of the source's coin:
-/// `base + perGas * gasLimit + perByte * payload bytes`.
+/// @notice The prices of a lane, in units of 10^6 wei (1 mwei) of the source chain's native token. A message costs
+/// `base + perGas * gasLimit + perByte * payload length`.
 struct LaneFees {
     uint48 base;
     uint32 perGas;
     uint32 perByte;
 }
 
-/// @notice Status of a message on its source chain.
-/// - Unknown: this gateway never sent it.
-/// - Pending: sent, no result yet.
-/// - Succeeded: it executed on the target.
-/// - Failed: its first attempt failed; anyone may retry it on the target.
-/// - FailedFinal: it failed and can never execute; its sender may reclaim the value that it moved, once.
+/// @notice The status of a message, as recorded on its source chain.
+/// - `Unknown`: this gateway did not send the message.
+/// - `Pending`: the message was sent, and no acknowledgment has arrived yet.
+/// - `Succeeded`: the message was executed on the target chain.
+/// - `Failed`: the first attempt failed. Anyone can retry the message on the target chain until its deadline. A
+///   successful retry does not change this status.
+/// - `FailedFinal`: the message failed and can never be executed. Its sender can refund, once, whatever the message was
+///   transferring.
 enum Status {
     Unknown,
     Pending,

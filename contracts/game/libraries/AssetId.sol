@@ -3,9 +3,11 @@ pragma solidity 0.8.30;
 
 import {Kind} from "../IGameAssets.sol";
 
-/// @title Ids of assets: `game 64 | kind 8 | traits 8 | number 48 | serial 128`
-/// @notice Serial 0 is the *item id*. All pieces of a stackable item have it as their id; pieces of a unique item have
-/// serials from 1. Kind and traits are part of the id, so that a transfer does not read the definition.
+/// @title Token ID encoding
+/// @notice From the highest bit down, an ID consists of the game ID (64 bits), kind (8), trait flags (8), item number
+/// (48) and serial number (128). The ID with serial 0 is the item ID, which all units of a stackable item share.
+/// Tokens of a unique item have serials from 1.
+/// @dev The kind and traits are part of the ID so that a transfer does not have to read the item's definition.
 library AssetId {
     uint256 private constant GAME_SHIFT = 192;
     uint256 private constant KIND_SHIFT = 184;
@@ -30,7 +32,7 @@ library AssetId {
         return id >> GAME_SHIFT;
     }
 
-    /// @notice Item id of the piece `id`; an item id is returned as it is.
+    /// @notice Returns the item ID of a token by clearing its serial number.
     function itemOf(uint256 id) internal pure returns (uint256) {
         return id ^ uint128(id);
     }

@@ -11,8 +11,10 @@ enum AttributeType {
     Address
 }
 
-/// @title Keys of attributes: a name of 1 to 31 bytes, zeros, and the type in the last byte
-/// @notice The key determines the type, so that all readers display a value alike.
+/// @title Attribute key encoding
+/// @notice Validates the keys and values of item attributes. A key consists of a name of 1 to 31 bytes, zero padding,
+/// and an `AttributeType` in the last byte. The type is part of the key so that all clients display a value in the
+/// same way.
 library AttributeKey {
     uint256 private constant TYPE_MASK = 0xff;
 

@@ -3,7 +3,9 @@ pragma solidity 0.8.30;
 
 import {Channel, ChannelState} from "../IStateChannels.sol";
 
-/// @title Channel ids, and EIP-712 struct hashes of the data that participants sign; twin of `protocol/game/channel.ts`
+/// @title State channel hashes
+/// @notice Computes channel IDs and the EIP-712 struct hashes of the messages that participants sign.
+/// @dev `protocol/game/channel.ts` computes the same hashes in TypeScript.
 library ChannelHash {
     bytes32 private constant STATE_TYPEHASH = keccak256(
         "State(bytes32 channelId,uint64 version,uint256 stake,uint256[] balances,bytes gameState)"

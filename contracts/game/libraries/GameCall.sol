@@ -21,7 +21,7 @@ type Rules is uint256;
 /// - `outcome`: word 0 is 0 or 1, word 1 is 64, word 2 the number of players, followed by one word for each. If the
 /// game is over, they sum to `TOTAL_BPS`.
 library GameCall {
-    /// @notice Least `callGas` of a game: it covers the time that a call takes off chain before its first instruction.
+    /// @notice Minimum `callGas` of a game. It accounts for the fixed overhead of executing a call off chain.
     uint256 internal constant MIN_GAS = 10_000;
     /// @notice Highest `callGas` of a game.
     uint256 internal constant MAX_GAS = 1_000_000;
@@ -34,8 +34,8 @@ library GameCall {
     uint256 internal constant MAX_PLAYERS = 16;
     uint256 internal constant TOTAL_BPS = 10_000;
 
-    /// @dev With less gas the rules could fail although they would not otherwise: the caller could make them fail on
-    /// purpose.
+    /// @notice Too little gas is left to give the rules their full `callGas`. Retry with a higher gas limit.
+    /// @dev Without this check, a caller could make the rules fail on purpose by supplying too little gas.
     error NotEnoughGas(uint256 left, uint256 required);
 
     /// @param callGas At most `MAX_GAS`, as the registry has checked.

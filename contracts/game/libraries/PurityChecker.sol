@@ -3,11 +3,13 @@ pragma solidity 0.8.30;
 
 import {Errors} from "@openzeppelin/contracts/utils/Errors.sol";
 
-/// @title Check that bytecode is pure and can be a game's rules
-/// @notice A linear scan against an allowlist of instructions whose result never differs between machines or times.
-/// Undefined opcodes are refused, because a fork may define them. The scan parses code like the EVM: the bytes after a
-/// PUSH are its data, and a jump can only reach a JUMPDEST outside of such data. So instructions that the scan did not
-/// see can never run. Data after the last instruction is scanned as instructions too.
+/// @title Bytecode purity checker
+/// @notice Checks that a contract's bytecode is pure, which is required of a game's rules. It scans the code once
+/// against an allowlist of opcodes whose results are the same on every machine and at any time. Undefined opcodes are
+/// rejected, because a future hard fork may define them.
+/// @dev The scan parses code as the EVM does: the bytes after a PUSH are its data, and a jump can only reach a
+/// JUMPDEST outside such data. An instruction that the scan did not see can therefore never run. Data after the last
+/// instruction, such as compiler metadata, is also scanned as instructions.
 library PurityChecker {
     /// @dev Distance from each opcode to the next one; 0 if the opcode is refused. Admitted:
     /// - 0x00 STOP, ADD … SIGNEXTEND; LT … SAR
@@ -34,25 +36,31 @@ library PurityChecker {
 
     /// @notice The account has no code: it is not a contract, or its constructor is still running.
     error NoCode(address account);
-    /// @notice The first refused instruction. 0xEF at offset 0 is an account with a delegation (EIP-7702).
+    /// @notice The code contains a forbidden opcode, and `offset` is the position of the first one. The opcode 0xEF
+    /// at offset 0 indicates an EOA with delegated code (EIP-7702).
     error ImpureCode(address account, uint256 offset, uint8 opcode);
 
-    /// @notice True if the code of `account` is admitted; otherwise offset and opcode of the first refused instruction.
-    /// Both are 0 if there is no code: a STOP is never refused.
+    /// @notice Checks the code of `account` without reverting.
+    /// @return isPure True if the account has code and all of its opcodes are allowed.
+    /// @return offset The position of the first forbidden opcode. Zero if the code is pure or the account has no
+    /// code.
+    /// @return opcode The first forbidden opcode. Zero if the code is pure or the account has no code, which is
+    /// unambiguous because opcode 0 (STOP) is allowed.
     function inspect(address account) internal view returns (bool isPure, uint256 offset, uint8 opcode) {
         bytes memory code = _load(account);
         if (code.length == 0) return (false, 0, 0);
         return _scan(code);
     }
 
-    /// @notice Reverts unless the code of `account` is admitted.
+    /// @notice Reverts with `NoCode` or `ImpureCode` unless the code of `account` is pure.
     function requirePure(address account) internal view {
         _requirePure(account, _load(account));
     }
 
-    /// @notice Deploys a copy of the code of `account`, if it is admitted, and returns its address.
-    /// @dev The original code may disappear: a constructor that delegates to a SELFDESTRUCT leaves code which vanishes
-    /// at the end of the transaction, and other code can then take its address. The copy has no such constructor.
+    /// @notice Checks that the code of `account` is pure, deploys a copy of it and returns the copy's address.
+    /// @dev The original cannot be trusted to stay in place. A contract whose constructor delegatecalls a
+    /// SELFDESTRUCT is deleted at the end of the transaction, and different code can then be deployed at its address.
+    /// The copy has no such constructor.
     function copyOf(address account) internal returns (address copy) {
         bytes memory code = _load(account);
         _requirePure(account, code);

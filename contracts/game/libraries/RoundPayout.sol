@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-/// @title Balances after a round; twin of `roundResult` in `protocol/game/channel.ts`
+/// @title State channel round payout
+/// @notice Computes the balances of a state channel after a round has ended.
+/// @dev `roundResult` in `protocol/game/roundResult.ts` is the TypeScript equivalent.
 library RoundPayout {
     uint256 private constant BPS = 10_000;
 
-    /// @notice Each balance minus the stake, plus its share of the pot, rounded down; the last one gets the remainder.
-    /// @param stake Stake of each, at most the lowest balance; the number of balances times the stake must be below
-    /// 2^242.
-    /// @param shareBps One per balance, summing to 10,000.
+    /// @notice Deducts the wager from each balance and adds that participant's share of the pot, rounded down. The
+    /// last participant receives the rounding remainder.
+    /// @param stake Each participant's wager. It must not exceed the lowest balance, and the pot must be below 2^242.
+    /// @param shareBps One share per balance, in basis points. The shares must sum to 10,000.
     function settle(
         uint256[] memory balances,
         uint256 stake,

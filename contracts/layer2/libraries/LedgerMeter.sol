@@ -19,7 +19,8 @@ library LedgerMeter {
     uint256 private constant LEAF = 118_000;
     /// @dev Limited by bytes: an account with four keys, or any shorter leaf.
     uint256 private constant ACCOUNT = 144_000;
-    /// @dev Limited by bytes: a running session. Any index that a transaction names may be one, if only to be refused.
+    /// @dev Limited by bytes: a running session. Any leaf index in a transaction, even an invalid one, may point to
+    /// one.
     uint256 private constant LONG_LEAF = 253_000;
     /// @dev A transfer, and the least for anything signed.
     uint256 private constant SIGNED = BASE + 2 * LEAF + 2 * ACCOUNT;

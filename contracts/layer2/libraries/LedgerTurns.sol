@@ -20,7 +20,7 @@ library LedgerTurns {
     uint256 internal constant PROTECTED_MOVE_SECONDS = 1 hours;
     /// @notice Time after a deadline within which a running sequencer times out; a later time-out follows an outage.
     uint256 internal constant PROMPT_SECONDS = 15 minutes;
-    /// @notice Times that one turn is given again, so that no poster can put a time-out off for ever.
+    /// @notice Maximum number of restarts of one turn, so that a poster cannot postpone a timeout forever.
     uint256 internal constant MAX_EXTENSIONS = 3;
     uint256 internal constant MAX_EXTENSION_SECONDS = 7 days;
     uint256 private constant BPS = 10_000;
@@ -109,7 +109,7 @@ library LedgerTurns {
 
     function _isOverdue(Step memory step, bytes memory session) private pure returns (bool) {
         if (step.forced) {
-            // A running sequencer's time-out comes first: otherwise a player could give itself the turn again.
+            // Let a live sequencer's timeout come first. Otherwise a player could force one to restart their own turn.
             uint256 late = session.get(LedgerLeaves.DEADLINE) + PROMPT_SECONDS;
             return gameTime(step, step.clock) > Math.max(late, _turnBegan(session) + PROTECTED_MOVE_SECONDS);
         }
@@ -136,8 +136,8 @@ library LedgerTurns {
         session.set(LedgerLeaves.EXTENSIONS, session.get(LedgerLeaves.EXTENSIONS) + 1);
     }
 
-    /// @dev Begins the turn after a step. The past turn counts for the session's life until the step was sent, and at
-    /// most until its deadline: otherwise a poster could run the life out for the loser.
+    /// @dev Starts the next turn. The previous turn counts toward the maximum game duration only until the step was
+    /// sent, and at most until its deadline. Otherwise a poster could run out the clock for the losing player.
     function _nextTurn(Step memory step, uint256 index, bytes memory session, bytes memory state) private pure {
         uint256 time = gameTime(step, step.context.time);
         uint256 end = Math.min(Math.min(gameTime(step, step.clock), time), session.get(LedgerLeaves.DEADLINE));
@@ -146,7 +146,7 @@ library LedgerTurns {
         step.leaves.put(index, session.withState(state));
     }
 
-    /// @dev Begins a turn at `time`; the life has lost only `used` seconds since the last one began.
+    /// @dev Starts a turn at `time`, and counts only `used` seconds toward the maximum game duration.
     function _beginTurn(bytes memory session, uint256 time, uint256 used) private pure {
         session.set(LedgerLeaves.ENDS_BY, session.get(LedgerLeaves.ENDS_BY) + time - _turnBegan(session) - used);
         session.set(LedgerLeaves.DEADLINE, time + session.get(LedgerLeaves.MOVE_SECONDS));
@@ -182,7 +182,7 @@ library LedgerTurns {
         return session.get(LedgerLeaves.PHASE) == LedgerLeaves.RUNNING;
     }
 
-    /// @dev True if a running session's life is used up: it has no further turn.
+    /// @dev Returns true if a running session has reached its maximum duration, so no further turn can start.
     function _hasEnded(bytes memory session) private pure returns (bool) {
         return _turnBegan(session) >= session.get(LedgerLeaves.ENDS_BY);
     }

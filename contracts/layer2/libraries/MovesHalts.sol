@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-/// @notice A halt of moves: transactions with a clock in [from, to) do not call rules, and the game clock stands still.
-/// @param before Seconds of all earlier halts together.
+/// @notice A period in which transactions do not call game rules contracts and game deadlines are suspended.
+/// @param from Start in Unix seconds, inclusive.
+/// @param to End in Unix seconds, exclusive.
+/// @param before Total duration of all earlier halts, in seconds.
 struct Halt {
     uint64 from;
     uint64 to;
@@ -17,6 +19,7 @@ library MovesHalts {
     /// @notice Minimum time between two halts, so that games go on.
     uint256 internal constant PAUSE_SECONDS = 1 days;
 
+    /// @notice The halt starts before the Unix time `least`, is empty, or lasts more than 30 days.
     error MovesHaltOutOfRange(uint64 from, uint64 to, uint256 least);
 
     /// @param earliest Earliest start, apart from the limit by the previous halt.

@@ -3,25 +3,26 @@ pragma solidity 0.8.30;
 
 import {LedgerState} from "./Ledger.sol";
 
-/// @notice Location of a batch's segments.
+/// @notice Where a batch's segments are published: in the posting transaction's calldata, or in its EIP-4844 blobs.
 enum DataMode {
     Calldata,
     Blobs
 }
 
-/// @notice A batch as it was posted. Layer 1 stores only its hash, keccak256(abi.encode(batch)), so callers pass the
-/// whole batch.
-/// @param number Numbered from 1; 0 is the initial batch.
+/// @notice The header of a posted batch. The rollup stores only `keccak256(abi.encode(batch))`, so functions that need
+/// a batch take the whole struct.
+/// @param number The batch number. Batch 0 is created at deployment, and posted batches start at 1.
 /// @param parent Hash of the previous batch.
-/// @param state Claimed state after its last segment.
-/// @param time The clock of layer 2, in Unix seconds.
-/// @param queueTime Time up to which it consumes all queued entries.
-/// @param postedAt Unix seconds of the block in which it was posted.
+/// @param state The state that the poster claims after the last segment.
+/// @param time The layer 2 timestamp of the batch, in Unix seconds.
+/// @param queueTime The batch consumes all L1 queue entries that were queued up to this Unix time.
+/// @param postedAt Timestamp of the block in which the batch was posted.
 /// @param blockNumber Number of that block.
-/// @param poster Account whose bond covers it.
-/// @param mode Location of its segments.
+/// @param poster The account that posted the batch. Its bond is slashed if the batch is invalid.
+/// @param mode Whether the segments are in calldata or in blobs.
 /// @param segments Number of segments.
-/// @param data Calldata: keccak256 of all segment hashes. Blobs: keccak256 of all versioned hashes.
+/// @param data Commitment to the segments: the keccak256 of all segment hashes (calldata), or of all versioned hashes
+/// (blobs).
 struct Batch {
     uint64 number;
     bytes32 parent;
@@ -36,12 +37,13 @@ struct Batch {
     bytes32 data;
 }
 
-/// @notice The part of a batch that its poster supplies.
-/// @param parent Hash of the latest batch, on which it builds.
-/// @param parentBlock Block of that batch: so every batch can be found from the latest one backwards, without logs.
-/// @param state Claimed state after the batch.
-/// @param time Its clock.
-/// @param queueTime Time up to which it consumes all queued entries.
+/// @notice The fields of a new batch that the poster supplies. The rollup fills in the rest.
+/// @param parent Hash of the latest batch, which the new batch extends.
+/// @param parentBlock Number of the block in which the parent was posted. It lets a node find every batch by walking
+/// back from the latest one, without querying logs.
+/// @param state The state that the poster claims after the batch.
+/// @param time The layer 2 timestamp of the batch, in Unix seconds.
+/// @param queueTime The batch consumes all L1 queue entries that were queued up to this Unix time.
 struct BatchClaim {
     bytes32 parent;
     uint64 parentBlock;
@@ -50,24 +52,24 @@ struct BatchClaim {
     uint64 queueTime;
 }
 
-/// @notice An entry of the queue, as stored on layer 1.
-/// @param queueHash Hash of the queue up to this entry (`nextQueueHash`).
-/// @param queuedAt Unix seconds; also the first field of the entry.
+/// @notice What the rollup stores for an L1 queue entry. The entry's full bytes are in the `EntryQueued` event.
+/// @param queueHash Head of the hash chain over all entries up to and including this one. See `nextQueueHash`.
+/// @param queuedAt Unix time at which the entry was queued. This is also the first field of the entry's bytes.
 struct QueuedEntry {
     bytes27 queueHash;
     uint40 queuedAt;
 }
 
-/// @dev Hash of the queue after one more entry; zero before the first. With this chain a follower verifies all entries
-/// of a batch by two stored hashes.
+/// @dev Extends the L1 queue's hash chain by one entry. The chain starts at zero. It lets a node verify all entries of
+/// a batch by reading only two stored hashes.
 function nextQueueHash(bytes27 before, bytes32 entryHash) pure returns (bytes27) {
     return bytes27(keccak256(abi.encode(before, entryHash)));
 }
 
 using {batchHash} for Batch global;
 
-/// @dev keccak256(abi.encode(batch)) in assembly: the compiler's encoding costs 600 gas more for each posted batch. The
-/// third word points to the state.
+/// @dev Computes `keccak256(abi.encode(batch))` in assembly, which saves 600 gas per posted batch. In memory, the
+/// struct's third word is a pointer to `state`.
 function batchHash(Batch memory batch) pure returns (bytes32 hash) {
     assembly ("memory-safe") {
         let words := mload(0x40)

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-/// @notice A state of the ledger.
-/// @param root Root of the tree of leaves.
-/// @param nextLeaf First index that was never used.
-/// @param queue Number of consumed entries of the queue.
-/// @param gas Gas granted to calls of rules so far: each adds its game's `callGas`, whatever it uses or answers.
+/// @notice The layer 2 state (the ledger): a Merkle root and three counters.
+/// @param root Root of the Merkle tree whose leaves are accounts, balances, items, games, sessions and withdrawals.
+/// @param nextLeaf The lowest leaf index that has never been used.
+/// @param queue Total number of L1 queue entries consumed.
+/// @param gas Total gas granted to game rules contracts. Each call adds its game's full `callGas`, regardless of the
+/// gas that it uses or the result that it returns.
 struct LedgerState {
     bytes32 root;
     uint32 nextLeaf;
@@ -15,7 +16,7 @@ struct LedgerState {
 
 using {stateHash} for LedgerState global;
 
-/// @dev keccak256(root ‖ nextLeaf ‖ queue ‖ gas): commits to the entire state.
+/// @dev Returns `keccak256(root ‖ nextLeaf ‖ queue ‖ gas)`, which commits to the entire state.
 function stateHash(LedgerState memory state) pure returns (bytes32) {
     return keccak256(abi.encodePacked(state.root, state.nextLeaf, state.queue, state.gas));
 }

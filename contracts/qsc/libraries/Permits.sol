@@ -4,8 +4,8 @@ pragma solidity 0.8.30;
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {IERC20Permit} from "@openzeppelin/contracts/token/ERC20/extensions/IERC20Permit.sol";
 
-/// @notice ERC-2612 signature by the caller, for the called contract and the exact amount of the call.
-/// @param deadline Unix seconds until which the signature is valid.
+/// @notice An ERC-2612 signature by the caller, which approves the called contract for exactly the amount in the call.
+/// @param deadline Last Unix time at which the signature is valid.
 struct Permit {
     uint256 deadline;
     uint8 v;
@@ -13,10 +13,12 @@ struct Permit {
     bytes32 s;
 }
 
-/// @title Permits that come with the call that spends them
+/// @title Permits
+/// @notice Lets a function accept an ERC-2612 permit, so that approving and spending take one transaction.
 library Permits {
-    /// @notice Uses the caller's permit to approve this contract for `amount` of `token`. It never reverts: anyone can
-    /// use a permit first, and some tokens have none. The transfer that follows shows whether the allowance suffices.
+    /// @notice Submits the caller's permit to approve this contract for `amount` of `token`.
+    /// @dev A failing permit is ignored, because anyone can submit it first and some tokens do not support permits. If
+    /// the allowance is insufficient, the transfer that follows reverts.
     function approve(Permit calldata permit, IERC20 token, uint256 amount) internal {
         try
             IERC20Permit(address(token)).permit(

@@ -5,10 +5,15 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {WeekHistory} from "./WeekHistory.sol";
 import {IStakePool} from "../IStakePool.sol";
 
-/// @title Accrual: a stream of COS and an integral of time, both shared by weight
-/// @notice Pure arithmetic; the contract decides who may fund, whose weight it is and when it ends. Bounds: a weight is
-/// zero or at least `MIN_WEIGHT`, and the total funding is at most `MAX_FUNDED`. So the reward per weight stays below
-/// 2^128, as does the integral for 10^18 seconds: no overflow can block an exit.
+/// @title Reward accrual
+/// @notice Maintains a staking pool's two accumulators: the COS reward per unit of weight, and the integral that is
+/// used to share revenue (see `IRevenuePool`).
+/// @dev This library only does the arithmetic. The pool decides who can fund it, who owns each weight, and when a
+/// position ends.
+///
+/// The total weight is either zero or at least `MIN_WEIGHT`, and the total funding is at most `MAX_FUNDED`. The reward
+/// per weight therefore stays below 2^128, as does the integral for 10^18 seconds, so an overflow cannot block a staker
+/// from leaving.
 library Accrual {
     using WeekHistory for WeekHistory.Knot[];
 
@@ -19,10 +24,13 @@ library Accrual {
     /// @dev Maximum total funding in wei of COS: 340 times the supply.
     uint256 internal constant MAX_FUNDED = type(uint128).max / (ACC / MIN_WEIGHT);
 
-    /// @param undistributed Wei of COS that streamed and were not shared, plus the fundings' remainders.
-    /// @param rate Wei of COS per second; 0 from `emissionEnd` on.
-    /// @param idle Seconds without weight up to `syncedAt`.
-    /// @param funded Total funding in wei of COS, less what went back.
+    /// @dev The reward accounting of a pool, as of the Unix time `syncedAt`.
+    /// - `weight`: The total weight of the earning positions.
+    /// - `undistributed`: The wei of COS that streamed but were not earned, plus the rounding remainders of fundings.
+    /// - `rate`: The stream's rate in wei of COS per second, or 0 from `emissionEnd`.
+    /// - `idle`: The total number of seconds in which the pool had no weight.
+    /// - `funded`: The total funding in wei of COS, minus what was returned to the vault.
+    /// - `knots`: The weekly history of `integral` and `idle`.
     struct State {
         uint112 weight;
         uint40 syncedAt;
@@ -36,8 +44,8 @@ library Accrual {
         WeekHistory.Knot[] knots;
     }
 
-    /// @notice Advances to time `to`, not before `syncedAt`, with the current weight.
-    /// @param paidRate Part of the rate that is shared, in wei of COS per second; 0 without weight.
+    /// @notice Advances the accounting to the Unix time `to` at the current weight. `to` must not be before `syncedAt`.
+    /// @param paidRate The part of the rate that positions earn, in wei of COS per second. It must be 0 without weight.
     function advance(State storage self, uint256 to, uint256 paidRate) internal {
         uint256 from = self.syncedAt;
         if (to == from) return;
@@ -48,7 +56,8 @@ library Accrual {
         _stream(self, from, to, paidRate);
     }
 
-    /// @notice Spreads `amount` and the rest of the stream from the last sync, which must be now, until `newEnd`.
+    /// @notice Spreads `amount` and the rest of the current stream evenly from now until `newEnd`.
+    /// @dev The state must have been advanced to the current time.
     function fund(State storage self, uint256 amount, uint64 newEnd) internal {
         // Check
         (uint256 rate, uint256 start, uint256 oldEnd) = (self.rate, self.syncedAt, self.emissionEnd);
@@ -67,25 +76,25 @@ library Accrual {
         self.funded = uint128(funded);
     }
 
-    /// @notice Takes the undistributed COS out of the funding, and returns their amount.
+    /// @notice Resets `undistributed`, subtracts it from the total funding, and returns the amount.
     function takeUndistributed(State storage self) internal returns (uint256 amount) {
         amount = self.undistributed;
         self.undistributed = 0;
         self.funded -= uint128(amount);
     }
 
-    /// @notice Wei of COS that the stream has not paid out yet.
+    /// @notice Returns the wei of COS that remain to be streamed after `syncedAt`.
     function unelapsed(State storage self) internal view returns (uint256) {
         uint256 rate = self.rate;
         return rate == 0 ? 0 : rate * (self.emissionEnd - self.syncedAt);
     }
 
-    /// @notice Wei of COS that a weight earned while the reward per weight rose from `start` to `end`.
+    /// @notice Returns the wei of COS that `weight` earned while `rewardPerWeight` rose from `start` to `end`.
     function earned(uint256 weight, uint256 start, uint256 end) internal pure returns (uint256) {
         return Math.mulDiv(weight, end - start, ACC);
     }
 
-    /// @dev A non-zero rate implies an end after `from`.
+    /// @dev Accounts for the stream between `from` and `to`. If the rate is not zero, the stream ends after `from`.
     function _stream(State storage self, uint256 from, uint256 to, uint256 paidRate) private {
         uint256 rate = self.rate;
         if (rate == 0) return;

@@ -4,12 +4,14 @@ pragma solidity 0.8.30;
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {INTEGRAL_SCALE, WEEK_SECONDS} from "../IRevenuePool.sol";
 
-/// @title WeekHistory: the integral and the idle seconds at the start of each week
-/// @notice Both are linear in time while the weight is constant. So one knot covers all week starts within a period of
-/// constant weight: recording costs the same after a minute and after years, and any week reads exactly as if it had
-/// been recorded when it began.
+/// @title Weekly pool history
+/// @notice Stores a staking pool's integral (see `IRevenuePool`) and its idle seconds as of the start of each week.
+/// @dev Both values grow linearly while the pool's weight is constant, so one checkpoint (a `Knot`) covers all week
+/// starts in such an interval. Recording years therefore costs no more than recording one week, and every week reads
+/// exactly as if it had been recorded when it began.
 library WeekHistory {
-    /// @dev Values at the start of `week`; `weight` applies from then on, up to the next knot.
+    /// @dev A checkpoint of the values at the start of `week`. Later weeks are extrapolated with `weight`, up to the
+    /// next checkpoint.
     struct Knot {
         uint32 week;
         uint64 idle;
@@ -17,11 +19,12 @@ library WeekHistory {
         uint128 integral;
     }
 
-    /// @notice Advances from `from` to `to` under a constant weight and records the week starts in between. The
-    /// integral is rounded down at each of them, as if every week had been recorded when it began: so over a week, too,
-    /// never more is shared than has streamed.
-    /// @param integral Its value at `from`.
-    /// @param idle Seconds without weight at `from`.
+    /// @notice Advances both values from the time `from` to `to` at a constant weight, and stores a checkpoint if a
+    /// week starts in between.
+    /// @dev The integral is rounded down at each week start, as if every week had been recorded when it began. This
+    /// ensures that positions never earn more in a week than was streamed in it.
+    /// @param integral The integral at `from`.
+    /// @param idle The total seconds without weight at `from`.
     function record(
         Knot[] storage knots,
         uint256 from,
@@ -39,8 +42,9 @@ library WeekHistory {
         return grow(integralThen, idleThen, weight, to % WEEK_SECONDS);
     }
 
-    /// @notice Integral and idle seconds at the start of `week`, which the last record must have reached. Zero before
-    /// the first record.
+    /// @notice Returns the integral and the idle seconds at the start of `week`. Both are zero before the first
+    /// checkpoint.
+    /// @dev `record` must already have advanced to the start of that week.
     function at(Knot[] storage knots, uint256 week) internal view returns (uint256 integral, uint256 idle) {
         uint256 count = knots.length;
         if (count == 0 || week < knots[0].week) return (0, 0);
@@ -48,7 +52,8 @@ library WeekHistory {
         return growWeeks(knot.integral, knot.idle, knot.weight, week - knot.week);
     }
 
-    /// @notice Both values after `elapsed` seconds of constant weight. The integral is rounded down.
+    /// @notice Returns the integral, rounded down, and the idle seconds after `elapsed` more seconds at a constant
+    /// weight.
     function grow(
         uint256 integral,
         uint256 idle,
@@ -70,8 +75,9 @@ library WeekHistory {
         return (integral + weekCount * integralThen, idle + weekCount * idleThen);
     }
 
-    /// @dev Index of the last knot not after `week`. Direct if no week was skipped, else a binary search over as many
-    /// knots as weeks were skipped.
+    /// @dev Returns the index of the last checkpoint at or before `week`. If every week has a checkpoint, the index is
+    /// computed directly. Otherwise it is found by a binary search over a range no larger than the number of skipped
+    /// weeks.
     function _indexOf(Knot[] storage knots, uint256 last, uint256 week) private view returns (uint256) {
         uint256 first = knots[0].week;
         uint256 lastWeek = knots[last].week;

@@ -3,24 +3,30 @@ pragma solidity 0.8.30;
 
 import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 
-/// @title Payments with bounded gas, which no receiver and no token can make revert
-/// @notice A payment gets a fixed amount of gas, copies at most one word of the returned data, and reports a failure as
-/// `false`: the caller then records the amount as owed. Token zero is BNB.
+/// @title Gas-limited payments
+/// @notice Sends BNB or ERC-20 tokens in such a way that neither the receiver nor the token can make the calling
+/// contract revert. Each payment gets a fixed amount of gas, and at most one word of return data is copied. A failure
+/// is reported as `false`, so that the caller can record the amount as owed.
+/// @dev The zero address stands for BNB.
 library BoundedPayment {
     address internal constant BNB = address(0);
-    /// @notice Gas beyond the stipend of 2,300: enough for a wallet contract that logs the receipt.
+    /// @dev The gas for a BNB payment, in addition to the 2,300 stipend. It is enough for a smart wallet that emits an
+    /// event on receipt.
     uint256 internal constant BNB_GAS = 30_000;
-    /// @notice Twice the gas of a transfer of a QSC with histories and votes of both sides.
+    /// @dev The gas for a token payment. It is twice the cost of transferring a bridgeable token (QSC) when the
+    /// histories and votes of both sides are updated.
     uint256 internal constant TOKEN_GAS = 400_000;
-    /// @notice Gas besides the receiver's own: creation of a cold account with this value, and the code before the
-    /// call.
+    /// @dev The gas needed on top of what is forwarded. It covers sending value to a new, cold account, and the code
+    /// that runs before the call.
     uint256 private constant RESERVE_GAS = 50_000;
 
-    /// @dev With less gas the payment could fail although it would not otherwise: the caller could make it fail on
-    /// purpose.
+    /// @notice Too little gas is left to give the payment its full allowance. Retry with a higher gas limit.
+    /// @dev Without this check, a caller could make a payment fail on purpose by supplying too little gas.
     error NotEnoughGasToPay(uint256 left, uint256 required);
 
-    /// @notice Pays `amount` to `to`; returns true if it succeeded.
+    /// @notice Tries to send `amount` of `token` to `to`.
+    /// @dev Reverts with `NotEnoughGasToPay` if too little gas is left.
+    /// @return paid True if the payment succeeded.
     function push(address token, address to, uint256 amount) internal returns (bool paid) {
         uint256 limit = token == BNB ? BNB_GAS : TOKEN_GAS;
         uint256 required = (limit * 64) / 63 + RESERVE_GAS;

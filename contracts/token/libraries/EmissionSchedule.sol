@@ -6,24 +6,28 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 /// @dev Number of phases of every emission.
 uint256 constant PHASES = 7;
 
-/// @title Arithmetic of seven phases: each has half the rate of the one before, the last two the same rate
-/// @notice Emission depends on the clock, not on the time of the calls: a phase that is over is released to the last
-/// unit, and a running phase releases its rest in equal parts per second. Source: QOS paper (issuance).
+/// @title Emission schedule arithmetic
+/// @notice Computes how much of a budget is due over seven phases. Each phase has half the rate of the one before,
+/// except that the last two have the same rate.
+/// @dev A running phase spreads its remaining amount evenly over its remaining seconds, and an ended phase is released
+/// in full. Rounding errors therefore do not accumulate, however often tokens are released. Source: QOS paper
+/// (issuance).
 library EmissionSchedule {
-    /// @dev Four years of 365 days, like the node lock's two of 730 days.
+    /// @dev Four years of 365 days. The two-year lock in `NodeStaking` (730 days) also ignores leap days.
     uint64 internal constant PHASE_SECONDS = 1_460 days;
 
-    /// @notice Progress of the emission.
-    /// @param last Unix seconds up to which everything was emitted.
-    /// @param phase Phase that `last` lies in; PHASES once all are over.
-    /// @param applied Amount already emitted in that phase.
+    /// @notice The progress of an emission.
+    /// - `last`: The Unix time up to which tokens have been released.
+    /// - `phase`: The phase that contains `last`, or `PHASES` once all phases have ended.
+    /// - `applied`: The amount already released in that phase.
     struct Cursor {
         uint64 last;
         uint8 phase;
         uint128 applied;
     }
 
-    /// @notice 50, 25, 12.5, 6.25, 3.125, 1.5625 and 1.5625 % of `budget`; the last phase takes the rounding remainder.
+    /// @notice Splits `budget` into phases of 50%, 25%, 12.5%, 6.25%, 3.125%, 1.5625% and 1.5625%. The last phase also
+    /// receives the rounding remainder.
     function split(uint128 budget) internal pure returns (uint128[PHASES] memory totals) {
         uint128 left = budget;
         for (uint256 i = 0; i < PHASES - 1; ++i) {
@@ -33,12 +37,12 @@ library EmissionSchedule {
         totals[PHASES - 1] = left;
     }
 
-    /// @notice Unix seconds at which `phase` begins; for PHASES, the end of the schedule.
+    /// @notice Returns the Unix time at which `phase` begins. Passing `PHASES` returns the end of the schedule.
     function startOf(uint64 start, uint256 phase) internal pure returns (uint256) {
         return start + phase * PHASE_SECONDS;
     }
 
-    /// @notice The cursor at `timestamp`, and the amount emitted since `cursor`.
+    /// @notice Advances `cursor` to `timestamp`, and returns the new cursor and the amount that became due in between.
     function advance(
         Cursor memory cursor,
         uint64 start,

@@ -3,29 +3,31 @@ pragma solidity 0.8.30;
 
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 
-/// @title Arithmetic of the shares of a validator's bond
-/// @notice A pool's index is the value of a share, in wei of COS times `SCALE`. It starts at 1 and only slashes lower
-/// it: deposits of any size and donations do not change it.
+/// @title Delegation share arithmetic
+/// @notice Converts between COS and the shares of a validator's delegation pool. A pool's index is the value of one
+/// share in wei of COS, multiplied by `SCALE`. A share starts at one wei, and only slashes lower its value. Deposits
+/// and direct transfers cannot change it.
 library BondMath {
-    /// @notice Scale of an index: at this index a share is worth one wei.
+    /// @dev The fixed-point scale of an index. At this index, one share is worth one wei.
     uint256 internal constant SCALE = 1e27;
-    /// @notice Lowest index above 0. If a slash leads below it, it takes the rest too, so that shares and rewards per
-    /// share keep their precision.
+    /// @dev The lowest nonzero index. A slash that would go below it takes the whole pool, so that shares and rewards
+    /// per share keep their precision.
     uint256 internal constant MIN_INDEX = 1e18;
-    /// @notice The whole, in basis points.
+    /// @dev 100% in basis points.
     uint256 internal constant BPS = 10_000;
 
-    /// @notice Shares for a deposit of `amount` wei, at least `amount`. Reverts at index 0.
+    /// @notice Returns the shares for a deposit of `amount` wei, rounded down. The result is at least `amount`.
+    /// @dev Reverts if `index` is 0.
     function toSharesDown(uint256 amount, uint256 index) internal pure returns (uint256) {
         return Math.mulDiv(amount, SCALE, index);
     }
 
-    /// @notice Value of `shares` in wei.
+    /// @notice Returns the value of `shares` in wei of COS, rounded down.
     function toBondDown(uint256 shares, uint256 index) internal pure returns (uint256) {
         return Math.mulDiv(shares, index, SCALE);
     }
 
-    /// @notice Index after a slash of `bps`; 0 if nothing is left.
+    /// @notice Returns the index after a slash of `bps` basis points, or 0 if it would be below `MIN_INDEX`.
     function slashedIndex(uint256 index, uint256 bps) internal pure returns (uint256 left) {
         left = Math.mulDiv(index, BPS - bps, BPS);
         if (left < MIN_INDEX) left = 0;

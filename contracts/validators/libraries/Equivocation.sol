@@ -5,30 +5,35 @@ import {QCPHash} from "../../crosschain/libraries/QCPHash.sol";
 import {Header, Rotation} from "../../crosschain/types/QCP.sol";
 import {ISlashing} from "../ISlashing.sol";
 
-/// @title Predicates for pairs of contradictory statements
-/// @notice One per offence. Each returns if the two statements cannot both be true for one target, and otherwise
-/// reverts with the reason. Callers verify the signatures.
+/// @title Equivocation checks
+/// @notice Checks whether two statements for the same target gateway contradict each other. There is one function for
+/// each offence. It returns if the statements cannot both be true, and otherwise reverts with the reason.
+/// @dev The caller must verify the signatures.
 library Equivocation {
-    /// @notice Equal `toSeq`, different accumulators: the messages up to a sequence never change.
+    /// @notice Reverts unless the headers have the same source and `toSeq`, but different `acc`. This is a
+    /// contradiction because the messages up to a sequence number never change.
     function requireMessagesConflict(Header calldata first, Header calldata second) internal pure {
         _requireSame(first, second, first.toSeq, second.toSeq);
         if (first.acc == second.acc) revert ISlashing.NoConflict(first.acc);
     }
 
-    /// @notice Equal `ackSeq`, different result chains: a batch has one record, and later ones do not change it.
+    /// @notice Reverts unless the headers have the same source and `ackSeq`, but different `resAcc`. This is a
+    /// contradiction because each batch has one acknowledgment, which later ones do not change.
     function requireResultsConflict(Header calldata first, Header calldata second) internal pure {
         _requireSame(first, second, first.ackSeq, second.ackSeq);
         if (first.resAcc == second.resAcc) revert ISlashing.NoConflict(first.resAcc);
     }
 
-    /// @notice Equal `sourceBlock`, different headers: a block has one final state.
+    /// @notice Reverts unless the headers have the same source and `sourceBlock`, but differ in another field. This is
+    /// a contradiction because a finalized block has only one state.
     function requireBlockConflict(Header calldata first, Header calldata second) internal pure {
         _requireSame(first, second, first.sourceBlock, second.sourceBlock);
         bytes32 content = QCPHash.structHash(first);
         if (content == QCPHash.structHash(second)) revert ISlashing.NoConflict(content);
     }
 
-    /// @notice Equal epoch, different validities or sets: the registry publishes an epoch once.
+    /// @notice Reverts unless the rotations have the same epoch, but a different expiry or signer set. This is a
+    /// contradiction because the registry publishes each epoch only once.
     function requireRotationsConflict(Rotation calldata first, Rotation calldata second) internal pure {
         if (first.epoch != second.epoch) revert ISlashing.DifferentPositions(first.epoch, second.epoch);
         bytes32 content = QCPHash.structHash(first);

@@ -9,19 +9,23 @@ import {Header, Rotation} from "../../crosschain/types/QCP.sol";
 import {HeadEvidence, ISlashing, ResultEvidence, Target} from "../ISlashing.sol";
 import {IValidatorRegistry} from "../IValidatorRegistry.sol";
 
-/// @title Predicates for single statements that contradict this chain
-/// @notice One per offence. Each returns if the signed statement was never true of this chain's gateway or registry,
-/// and otherwise reverts with the reason. Past states of the gateway stay provable, and a true statement about a past
-/// block stays true. So an honest signature of a final block can never become evidence.
-/// @dev keccak256 is collision resistant: if leaves lead from an accumulator to a later one of the gateway, it was the
-/// gateway's accumulator at that sequence.
+/// @title Invalid statement checks
+/// @notice Checks whether a single statement contradicts this chain's gateway or registry. There is one function for
+/// each offence. It returns if the statement was never true, and otherwise reverts with the reason.
+///
+/// Past states of the gateway remain provable, and a true statement about a past block remains true. An honest
+/// signature about a finalized block can therefore never be used as evidence.
+/// @dev The proofs rely on the collision resistance of keccak256. If extending a hash chain head with the given leaves
+/// produces a later head that the gateway stores, then the starting head was the gateway's at that sequence number. The
+/// caller must verify the signature.
 library Falsehood {
     using DeliveryCodec for bytes;
 
-    /// @dev The gateway stores its outbox's accumulator after this many messages.
+    /// @dev The gateway stores the head of an outbox's hash chain each time this many messages have been added.
     uint64 private constant CHECKPOINT_INTERVAL = 256;
 
-    /// @notice False state of this chain's outbox: beyond its end, or with a wrong accumulator at that sequence.
+    /// @notice Reverts unless the header misstates this chain's outbox, meaning that `toSeq` is beyond its end or that
+    /// `acc` is not the hash chain head at `toSeq`.
     function requireFalseHead(
         IGateway gateway,
         Target calldata target,
@@ -43,7 +47,8 @@ library Falsehood {
         if (evidence.acc == header.acc) revert ISlashing.NotFalse(header.acc);
     }
 
-    /// @notice False result of this chain's inbox: beyond its end, within a batch, or with a wrong accumulator.
+    /// @notice Reverts unless the header misstates this chain's inbox, meaning that `ackSeq` is beyond its end or in
+    /// the middle of a batch, or that `resAcc` is not the hash chain head at `ackSeq`.
     function requireFalseResult(
         IGateway gateway,
         Target calldata target,
@@ -67,13 +72,14 @@ library Falsehood {
         if (first > header.ackSeq + 1 || last <= header.ackSeq) {
             revert ISlashing.WrongRecord(first, last, header.ackSeq);
         }
-        // There is no result between two sequences of one batch.
+        // If `ackSeq` is in the middle of a batch, the header is invalid regardless of its `resAcc`, because only whole
+        // batches are acknowledged.
         if (first == header.ackSeq + 1 && evidence.resAcc == header.resAcc) revert ISlashing.NotFalse(header.resAcc);
     }
 
-    /// @notice False rotation: another set or validity than the registry published, or, for an epoch that it did not
-    /// publish, another set than in this chain's gateway. Any rotation of this chain's own gateway to an unpublished
-    /// epoch is false.
+    /// @notice Reverts unless the rotation is invalid. If the registry published the epoch, the rotation is invalid if
+    /// its signers or expiry differ. Otherwise it is invalid if it targets this chain's own gateway, or if its signers
+    /// differ from those that this gateway stores for the epoch.
     function requireFalseRotation(
         IGateway gateway,
         IValidatorRegistry registry,
@@ -85,7 +91,8 @@ library Falsehood {
         (uint64 validUntil, address[] memory signers) = registry.epochRecord(rotation.epoch);
         if (validUntil == 0) {
             if (home) return;
-            // RECOVERY may have restored the epoch: a signature of what the gateway has is not false.
+            // The `RECOVERY` role may have installed this epoch, so a rotation that matches the gateway's signers is
+            // valid.
             (validUntil, signers) = (rotation.validUntil, gateway.signersOf(rotation.epoch));
         }
         bytes32 content = QCPHash.structHash(rotation);
@@ -94,7 +101,7 @@ library Falsehood {
         }
     }
 
-    /// @dev Lane of a header whose source must be this chain.
+    /// @dev Returns the lane to `target`. Reverts unless `source` is this chain.
     function _laneTo(
         IGateway gateway,
         Target calldata target,
@@ -104,7 +111,8 @@ library Falsehood {
         return _lane(gateway, target);
     }
 
-    /// @dev Signatures for a gateway without a lane, such as that of a test deployment, prove nothing here.
+    /// @dev Returns the lane to `target`, and reverts if there is none. A signature for an unrelated gateway, such as
+    /// one of a test deployment, is not evidence against this deployment.
     function _lane(IGateway gateway, Target calldata target) private view returns (LaneView memory lane) {
         if (target.chainId > type(uint64).max) revert ISlashing.UnknownTarget(target.chainId, target.gateway);
         lane = gateway.laneState(uint64(target.chainId));

@@ -3,18 +3,21 @@ pragma solidity 0.8.30;
 
 import {SignedMath} from "@openzeppelin/contracts/utils/math/SignedMath.sol";
 
-/// @title RoundRobin: turns in proportion to weight
-/// @notice In each turn every member's credit rises by its weight. The member with the highest credit takes the turn
-/// and pays the sum of all weights. Over any number of turns of an unchanged set, a member's turns differ from its
-/// exact share by at most one. If weights fall, credits and debts are limited to one turn at the current weights.
+/// @title Weighted round robin
+/// @notice Selects one member per turn, so that each is selected in proportion to its weight. In each turn, every
+/// member's credit increases by its weight. The member with the highest credit is selected, and the sum of all weights
+/// is subtracted from its credit.
+/// @dev Over any number of turns with unchanged members and weights, a member's number of turns differs from its exact
+/// share by at most one. If weights fall, stored credits and debts are clamped to the current sum of weights.
 library RoundRobin {
     struct Turns {
         mapping(address member => int256) credit;
     }
 
-    /// @notice Member whose turn is next; zero if there are no members. Among equals the first.
-    /// @param weights One per member, each below 2^128. One is added to each, so that members without weight take turns
-    /// too.
+    /// @notice Advances by one turn and returns the selected member. In a tie, the first in the list is selected.
+    /// @param weights One weight per member, each below 2^128. Every weight is increased by 1, so that members with no
+    /// weight also get turns.
+    /// @return chosen The selected member, or the zero address if the list is empty.
     function next(
         Turns storage self,
         address[] memory members,
