@@ -4,23 +4,35 @@ import { SdkError } from "./errors";
 const CONTRACT = z.object({ address: z.string().regex(/^0x[0-9a-fA-F]{40}$/), block: z.number().int().nonnegative() });
 const RECORD = z.object({ chainId: z.number().int().positive(), contracts: z.record(z.string(), CONTRACT) });
 
-/** A deployed contract. */
+/** A contract's entry in a deployment file. */
 export interface DeployedContract {
+  /** The contract's address. */
   readonly address: string;
-  /** Block from which on it has logs. */
+  /** The first block that can contain the contract's logs. Start log queries here. */
   readonly block: number;
 }
 
-/** Contracts of one chain, as a deployment has recorded them. */
+/**
+ * The contracts that are deployed on one chain, read from a deployment file.
+ *
+ * @example
+ * ```ts
+ * const deployment = DeploymentRecord.read(JSON.parse(fileContents));
+ * const { address } = deployment.contract("GameEngine");
+ * ```
+ */
 export class DeploymentRecord {
   private constructor(
+    /** The ID of the chain that the contracts are deployed on. */
     readonly chainId: bigint,
     private readonly contracts: Readonly<Record<string, DeployedContract>>,
   ) {}
 
   /**
-   * Reads the record that `npx hardhat deploy` writes (`deploy/deployments/<network>.json`).
-   * @param record The file's content, parsed. Throws DEPLOYMENT_MALFORMED.
+   * Validates a deployment file, which `npx hardhat deploy` writes to `deploy/deployments/<network>.json`.
+   *
+   * @param record The file's contents, parsed as JSON.
+   * @throws `DEPLOYMENT_MALFORMED` if the value does not have the format of a deployment file.
    */
   static read(record: unknown): DeploymentRecord {
     const parsed = RECORD.safeParse(record);
@@ -28,7 +40,11 @@ export class DeploymentRecord {
     return new DeploymentRecord(BigInt(parsed.data.chainId), parsed.data.contracts);
   }
 
-  /** Returns a contract by its name, such as `GameEngine` or `Rollup`. Throws NOT_DEPLOYED. */
+  /**
+   * Looks up a contract by its name, such as `GameEngine` or `Rollup`.
+   *
+   * @throws `NOT_DEPLOYED` if the file has no contract with this name.
+   */
   contract(name: string): DeployedContract {
     const found = this.contracts[name];
     if (found === undefined) throw new SdkError("NOT_DEPLOYED", { context: { name, chainId: this.chainId } });

@@ -1,4 +1,7 @@
-/** Meaning and remedy of each error code. Peers also send the codes to each other. */
+/**
+ * Maps every SDK error code to a pair of texts: what the error means, and what to do about it. State channel peers also
+ * send these codes to each other when they reject a message.
+ */
 export const SDK_ERRORS = {
   // Rules
   RULES_MISSING: [
@@ -130,18 +133,46 @@ export const SDK_ERRORS = {
   ],
 } as const satisfies Readonly<Record<string, readonly [means: string, remedy: string]>>;
 
+/** The code of an `SdkError`. `SDK_ERRORS` lists all codes with their meanings. */
 export type SdkErrorCode = keyof typeof SDK_ERRORS;
 
+/** Returns true if a string is one of the codes in `SDK_ERRORS`. */
 export function isSdkErrorCode(code: string): code is SdkErrorCode {
   return Object.hasOwn(SDK_ERRORS, code);
 }
 
+/**
+ * An error thrown by the SDK. Use `code` to tell errors apart. The message consists of the code and its meaning,
+ * followed by `context.error` and `context.message` if they are strings.
+ *
+ * Failed requests to a site's HTTP API throw `ServerError` instead.
+ *
+ * @example
+ * ```ts
+ * try {
+ *   await sessions.play(wallet, sessionId, "0x04");
+ * } catch (error) {
+ *   if (!(error instanceof SdkError)) throw error;
+ *   console.error(error.code, error.remedy, error.context);
+ * }
+ * ```
+ */
 export class SdkError extends Error {
+  /** Identifies the kind of failure. */
   readonly code: SdkErrorCode;
-  /** The remedy. */
+  /** A short suggestion for what to do about the error. */
   readonly remedy: string;
+  /**
+   * Details of the failure, which depend on the code. For example, `CHAIN_REVERTED` has the name of the contract's
+   * error in `error` and its arguments in `args`. The object is empty if there are no details.
+   */
   readonly context: Readonly<Record<string, unknown>>;
 
+  /**
+   * Creates an error with the meaning and remedy that `SDK_ERRORS` lists for `code`.
+   *
+   * @param options The details to expose as `context`, and the underlying error as `cause`.
+   */
   constructor(
     code: SdkErrorCode,
     options: { readonly context?: Readonly<Record<string, unknown>>; readonly cause?: unknown } = {},

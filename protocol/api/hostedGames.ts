@@ -4,25 +4,30 @@ import type { GameName } from "./siteNetwork";
 /** File of the built pages that describes the sample games. Their own files are in the folder `files` beside it. */
 export const SAMPLES_FILE = "samples.json";
 
-/** A game in a site's answer to `GET /games`. */
+/** A game that a site hosts, as listed in the response to `GET /games`. */
 export interface HostedGame {
-  /** Number in `GameRegistry`; 0 while a local network starts. */
+  /** The game's ID in `GameRegistry`. It is 0 while a local network is starting. */
   readonly id: number;
-  /** The game's part of `/play/…`: a sample's name, or else the number. */
+  /** The game's URL segment after `/play/`. This is the name for a sample game, and the ID for any other game. */
   readonly path: string;
-  /** CID of the manifest. */
+  /** The content identifier (CID) of the manifest. */
   readonly cid: string;
+  /** The manifest that the game's developer published, which describes the game, its board and its table sizes. */
   readonly manifest: Manifest;
-  /** True if the operator has listed this manifest. Other games open by their links, and without stakes. */
+  /** True if the site's operator has listed this manifest. Unlisted games can be opened by link, without wagers. */
   readonly isListed: boolean;
 }
 
-/** A site's answer to `GET /games/{path or number}`. */
+/** A hosted game together with its rules, as returned by `GET /games/{path or ID}`. */
 export interface GameWithRules extends HostedGame {
-  /** Deployed bytecode of the rules, in hex. */
+  /** The deployed bytecode of the rules contract, in hex. Pass it to `rulesOfCode`. */
   readonly code: string;
+  /** The gas limit for each call to the rules. */
   readonly callGas: number;
-  /** CID of the board that the operator has listed, if that is not the manifest's. Tables with a stake show this one. */
+  /**
+   * The CID of the board that the operator has listed, if it differs from the board in the manifest. Tables with a
+   * wager use this board.
+   */
   readonly listedBoard?: string | undefined;
 }
 

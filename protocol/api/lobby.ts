@@ -5,24 +5,33 @@ export const SIT_MS = 10_000;
 /** Time in which a table can start, and a join be used. After it the sequencer returns the stakes. */
 export const START_SECONDS = 60;
 
-/** Terms of a table, which all its players have wished for. */
+/** The settings of a table. The lobby only matches players who request the same settings. */
 export interface TableTerms {
-  /** Number in `GameRegistry`. */
+  /** The game's ID in `GameRegistry`. */
   readonly gameId: number;
-  /** Each player's stake, in wei, decimal. */
+  /** Each player's wager in wei, as a decimal string. */
   readonly stake: string;
+  /** The number of players. */
   readonly seats: number;
+  /** The time limit for each move, in seconds. */
   readonly moveSeconds: number;
+  /** The maximum duration of the game, in seconds. */
   readonly lifeSeconds: number;
-  /** True if each player may show an item. */
+  /** True if each player may bring an item to the game. */
   readonly allowsItems: boolean;
 }
 
-/** A wish to play. It stakes nothing, and ends with its socket. */
+/**
+ * A matchmaking ticket: a request to play at a table with the given settings. Submitting a ticket locks no funds, and
+ * the lobby drops the ticket when its WebSocket closes.
+ */
 export interface Wish extends TableTerms {
-  /** Only wishes with the same room meet: the secret of an invitation, or the table before a rematch. */
+  /**
+   * Restricts matching to tickets with the same value, such as an invitation's secret or, for a rematch, the name of
+   * the previous table.
+   */
   readonly room?: string | undefined;
-  /** The owners who are to play, in lower case. The first one opens. */
+  /** Restricts the match to these owner addresses, in lower case. The first one opens the table. */
   readonly players?: readonly string[] | undefined;
 }
 

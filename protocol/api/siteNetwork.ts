@@ -26,35 +26,42 @@ export interface Tournament {
   readonly until: number;
 }
 
-/** A site's answer to `GET /network`. */
+/** The configuration of a running site and its rollup, as returned by `GET /network`. */
 export interface ReadyNetwork {
+  /** Distinguishes this response from that of a local network that is still starting. */
   readonly state: "ready";
+  /** The name of the network. */
   readonly name: string;
-  /** Hash of the rollup's first block. Another deployment has another one, also at the same addresses. */
+  /** The hash of the rollup's first block. It tells deployments apart even if they have the same addresses. */
   readonly id: string;
+  /** The chain ID of layer 1. */
   readonly chainId: number;
-  /** Address of `Rollup`. */
+  /** The address of the `Rollup` contract. */
   readonly rollup: string;
-  /** Seconds from the posting of a batch until it is final. */
+  /** The challenge period: the time from posting a batch until it is final, in seconds. */
   readonly challengeSeconds: number;
-  /** True if coins are worth nothing, and the sponsor gives some. */
+  /** True if the native token has no value on this network, and the sponsor gives some to players. */
   readonly testCoins: boolean;
-  /** Highest stake of a player at a table, in wei, decimal. */
+  /** The maximum wager per player at a table, in wei, as a decimal string. */
   readonly stake: string;
-  /** Fixed part of the sponsor's fee for an advance, in wei, decimal. */
+  /** The fixed part of the sponsor's fee for a fast withdrawal, in wei, as a decimal string. */
   readonly exitFee: string;
-  /** Highest stake, in wei, decimal, at which a secret choice is revealed before all commitments are certified. */
+  /**
+   * For wagers above this amount, a player's secret choice is held back until all commitments are certified. The amount
+   * is in wei, as a decimal string.
+   */
   readonly certifiedAbove?: string;
-  /** Game numbers in `GameRegistry`. */
+  /** The IDs of the sample games in `GameRegistry`, by contract name. */
   readonly games: Readonly<Partial<Record<GameName, number>>>;
+  /** The site's tournaments, which are periods in which a game's free tables award points. */
   readonly tournaments?: readonly Tournament[];
-  /** Domain that passkeys belong to (WebAuthn's `rp.id`); absent: the page's host name. */
+  /** The domain that passkeys belong to (WebAuthn's `rp.id`). Defaults to the page's host name. */
   readonly passkeyDomain?: string | undefined;
-  /** Absent on a site that is for playing only. */
+  /** The configuration of the web app's pages for token holders. It is absent on a site that only offers games. */
   readonly holders?: HolderNetwork;
-  /** Seconds by which a local network's clocks were moved. */
+  /** The number of seconds by which a local network's clocks have been moved forward. */
   readonly secondsAhead?: number;
-  /** Owners that are programs of a local network, in lower case. */
+  /** The owner addresses of a local network's bots, in lower case. */
   readonly programs?: readonly string[];
 }
 

@@ -1,47 +1,60 @@
 import { AbiCoder, ZeroAddress, concat, dataLength, id, keccak256, zeroPadValue } from "ethers";
 import { hexToBytes, wordToHex } from "../hex";
 
-/** A channel's participant; its index is its player number. */
+/** A participant in a state channel. Its index in `Channel.participants` is its player number. */
 export interface Participant {
-  /** Account that pays the deposit and receives the payout. */
+  /** The address that pays the deposit and receives the payout. */
   readonly account: string;
-  /** Address of the key that signs states. */
+  /** The address of the key that signs states. This can be a session key or the account itself. */
   readonly signer: string;
-  /** In units of the token. */
+  /** The participant's deposit, in the token's smallest unit. It must be above 0. */
   readonly deposit: bigint;
 }
 
-/** Terms of a channel, agreed on by its participants; `contracts/game/IStateChannels.sol` documents each field. */
+/**
+ * The terms of a state channel, which all participants agree on before they deposit. This mirrors the `Channel` struct
+ * in `contracts/game/IStateChannels.sol`.
+ */
 export interface Channel {
+  /** The game's ID in `GameRegistry`. */
   readonly gameId: bigint;
-  /** Address of the game's rules, as registered. */
+  /** The address of the game's rules contract, as registered. */
   readonly rules: string;
-  /** Gas of each call to the rules, as registered. */
+  /** The gas limit for each call to the rules, as registered. */
   readonly callGas: bigint;
-  /** Token of the deposits; the zero address is BNB. */
+  /** The address of the token that deposits are paid in, or `CHANNEL_BNB` for BNB. */
   readonly token: string;
+  /** The 2 to 16 participants, in player order. */
   readonly participants: readonly Participant[];
+  /**
+   * The challenge period, in seconds. It is the time for responding to a challenge, and then for each on-chain move.
+   */
   readonly challengeSeconds: bigint;
+  /** The maximum duration of all on-chain moves in a dispute, in seconds. It is at least 100 challenge periods. */
   readonly lifeSeconds: bigint;
+  /** Any number. It distinguishes channels whose terms are otherwise identical. */
   readonly nonce: bigint;
 }
 
-/** The `StateChannels` contract of one chain. */
+/** Identifies the `StateChannels` contract that holds a channel's deposits. */
 export interface ChannelVenue {
+  /** The ID of the chain that the contract is deployed on. */
   readonly chainId: bigint;
+  /** The address of the contract. */
   readonly channels: string;
 }
 
-/** Channel state that all participants sign. */
+/** A state of a channel, which all participants sign. A channel can host many rounds, each of them one full game. */
 export interface ChannelState {
+  /** The ID of the channel that the state belongs to. */
   readonly channelId: string;
-  /** Increases with each state; 0 is the state after the deposits and needs no signature. */
+  /** Increases with each state. Version 0 is the state right after the deposits, and needs no signatures. */
   readonly version: bigint;
-  /** Stake of each participant in the running round; 0 if none runs. */
+  /** Each participant's wager in the current round, or 0 between rounds. */
   readonly stake: bigint;
-  /** Each participant's share of the deposits, including its stake in the running round. */
+  /** Each participant's share of the deposits, including its wager in the current round. */
   readonly balances: readonly bigint[];
-  /** Encoded state of the running round; `0x` if none runs. */
+  /** The game state of the current round in hex, or `0x` between rounds. */
   readonly gameState: string;
 }
 
@@ -59,7 +72,16 @@ export interface SignedClose {
   readonly signatures: readonly string[];
 }
 
-/** Values of the contract's `ChannelPhase`. */
+/**
+ * The numeric values of the contract's `ChannelPhase` enum:
+ * - `none`: nobody has deposited yet.
+ * - `funding`: some participants have deposited, but not all.
+ * - `cancelled`: a participant withdrew its deposit before the channel was fully funded.
+ * - `open`: all participants have deposited, and they play off chain.
+ * - `disputed`: a participant submitted a state on chain. A newer state can replace it during the challenge period.
+ * - `playing`: at least one move was played or timed out on chain.
+ * - `closed`: the channel has been paid out.
+ */
 export const CHANNEL_PHASE = {
   none: 0,
   funding: 1,
@@ -70,7 +92,7 @@ export const CHANNEL_PHASE = {
   closed: 6,
 } as const;
 
-/** Token address of channels in BNB. */
+/** The value of `Channel.token` for a channel whose deposits are in BNB. It is the zero address. */
 export const CHANNEL_BNB = ZeroAddress;
 
 export const CHANNEL_STATE_TYPES = {
@@ -108,7 +130,11 @@ function hashOf(...parts: readonly string[]): string {
   return keccak256(hexToBytes(`0x${parts.map((part) => part.slice(2)).join("")}`));
 }
 
-/** Permanent id of a channel: commits to the chain, the contract and all terms. */
+/**
+ * Computes a channel's ID, which is the hash of the chain ID, the contract's address and all of the channel's terms.
+ *
+ * @returns The 32-byte ID in hex. It equals the result of the contract's `channelIdOf`.
+ */
 export function channelId(channel: Channel, venue: ChannelVenue): string {
   const types = ["uint256", "address", CHANNEL_ABI_TYPE];
   return keccak256(AbiCoder.defaultAbiCoder().encode(types, [venue.chainId, venue.channels, channel]));

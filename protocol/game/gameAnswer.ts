@@ -8,10 +8,11 @@ import { isHexBytes } from "../hex";
 /** Bounds of the gas that a game may name for each call to its rules. */
 export const MIN_CALL_GAS = 10_000;
 export const MAX_CALL_GAS = 1_000_000;
+/** The maximum size of a game state, in bytes. A state must also have at least one byte. */
 export const MAX_STATE_BYTES = 1_024;
 /**
- * Max size of a move or a setup. Layer 2 encodes the length in one byte, and a game must work in every venue, so this is
- * the limit for everything that a player sends or a studio tests.
+ * The maximum size of a move or a setup, in bytes. Layer 2 encodes the length in one byte. Because a game must work on
+ * layer 1, in state channels and on layer 2, use this limit for everything that a player sends or a studio tests.
  */
 export const MAX_MOVE_BYTES = 255;
 /**
@@ -22,9 +23,13 @@ export const MAX_INPUT_BYTES = 256;
 export const MAX_PLAYERS = 16;
 export const TOTAL_BPS = 10_000n;
 
+/** The result of a game, as reported by its rules. */
 export interface Outcome {
+  /** True once the game has ended. */
   readonly over: boolean;
-  /** Each player's share of the pot; meaningless before the game is over. */
+  /**
+   * Each player's share of the pot, in basis points. The shares sum to 10,000 if `over`, and are meaningless before.
+   */
   readonly shareBps: readonly bigint[];
 }
 

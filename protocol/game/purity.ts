@@ -1,6 +1,11 @@
 import { opcodeName } from "./opcodes";
 
-/** Verdict on the bytecode of a game's rules. Twin of `PurityChecker`. */
+/**
+ * The result of checking a rules contract's bytecode. The `PurityChecker` contract makes the same check on chain.
+ * - `pure`: the code contains only allowed opcodes.
+ * - `empty`: there is no code.
+ * - `impure`: the code contains a forbidden `opcode`, first at the byte position `offset`.
+ */
 export type Purity =
   | { readonly kind: "pure" }
   | { readonly kind: "empty" }
@@ -20,11 +25,21 @@ const ADMITTED: readonly boolean[] = Array.from({ length: 256 }, (_, opcode) => 
   return ADMITTED_NAMES.has(name) || /^(PUSH|DUP|SWAP)/.test(name);
 });
 
+/**
+ * Returns true if a rules contract may contain this opcode. The allowed opcodes cover computation, control flow, the
+ * stack, memory, the call's own input and the contract's own code. Storage, external calls, logs and block data are
+ * forbidden, so that rules give the same result wherever they run.
+ */
 export function isAdmitted(opcode: number): boolean {
   return ADMITTED[opcode] ?? false;
 }
 
-/** Decodes deployed code as the EVM does and finds the first forbidden instruction. */
+/**
+ * Checks a rules contract for forbidden opcodes, and reports the first one. Like the EVM, it skips the data of `PUSH`
+ * instructions. Unreachable bytes are checked too, so compile the rules without appended metadata.
+ *
+ * @param code The deployed bytecode, not the creation code.
+ */
 export function inspectCode(code: Uint8Array): Purity {
   if (code.length === 0) return { kind: "empty" };
   let offset = 0;

@@ -2,57 +2,84 @@ import { MAX_MOVE_BYTES } from "./gameAnswer";
 
 /* The messages between a board and its host, as JSON. Bytes are hex with `0x`. `sdk/BOARDS.md` explains them. */
 
-/** A table as one seat sees it. States may be skipped, and the player's own move is shown before it is confirmed. */
+/**
+ * A table update that the host sends to a board, from the perspective of one seat. A board may not receive every
+ * intermediate state, and it receives the result of its own move before that move is confirmed.
+ */
 export interface TableMessage {
+  /** Identifies the message as a table update. */
   readonly type: "table";
-  /** From 0; null for a spectator. */
+  /** The player's seat, counted from 0, or `null` for a spectator. */
   readonly seat: number | null;
+  /** The number of players. */
   readonly seats: number;
+  /** The game state in the game's own encoding, as 0x-prefixed hex. */
   readonly state: string;
-  /** The note of this seat's last move that had one. */
+  /** The private data stored with this seat's most recent move that had a note, in hex, or `null` if there is none. */
   readonly note: string | null;
-  /** Rises with each confirmed move of this seat; absent for a spectator. */
+  /** A counter that increases with each confirmed move of this seat. It is absent for a spectator. */
   readonly nonce?: number | undefined;
-  /** Each seat's share of the pot in basis points; null before the end. */
+  /** Each seat's share of the pot in basis points, or `null` until the game is over. */
   readonly shares: readonly number[] | null;
-  /** False while the host would refuse any move: one is on its way, the game has just begun, or it is over. */
+  /**
+   * False while the host would reject any move, because a move is being sent, the game has only just started, or it is
+   * over. True does not mean that it is this seat's turn.
+   */
   readonly canPlay: boolean;
-  /** True if nobody sees this board, and it is to play the seat by itself. */
+  /** True if the board is hidden and should play this seat as a bot. */
   readonly isProgram: boolean;
-  /** The player's language, as a tag of BCP 47. */
+  /** The player's language, as a BCP 47 tag such as `en`. */
   readonly language: string;
 }
 
+/**
+ * A request from a board to its host. `play` makes a move, and `hash` computes the Keccak-256 hash of `data`. The board
+ * chooses the `id`, and the host repeats it in the response. Bytes are 0x-prefixed hex.
+ */
 export type BoardRequest =
   | {
       readonly type: "play";
       readonly id: number;
+      /** The move in the game's own encoding. */
       readonly move: string;
-      /** The `nonce` of the table that the move was made for. A late copy of an earlier move could be legal too. */
+      /**
+       * The `nonce` of the table update that the move was made for. It stops the host from applying a delayed copy of
+       * an earlier move, which might still be legal.
+       */
       readonly nonce?: number;
-      /** Secrets that a later move needs. The host stores them before it signs. */
+      /** Private data that a later move needs, such as a secret. The host stores it before it signs the move. */
       readonly note?: string;
-      /** True if the move opens a commitment. At a high stake it waits until the others' commitments are certified. */
+      /**
+       * True if the move reveals a committed secret. With a high wager, the host holds the move back until validators
+       * have certified the other players' commitments.
+       */
       readonly reveals?: boolean;
     }
   | { readonly type: "hash"; readonly id: number; readonly data: string };
 
 /**
- * `MALFORMED`: a value is not hex, or exceeds `BOARD_LIMITS`.
- * `ILLEGAL`: the rules refuse the move. `BUSY`: `canPlay` is false, or the seat has moved since that `nonce`.
- * `NOT_STORED`: the note could not be kept.
+ * The reason why a host rejected a board's request:
+ * - `MALFORMED`: a value is not hex, or exceeds its size in `BOARD_LIMITS`.
+ * - `RATE_LIMITED`: the board sent more than ten requests in a second.
+ * - `ILLEGAL`: the game's rules reject the move.
+ * - `BUSY`: `canPlay` is false, or the seat has moved since the request's `nonce`.
+ * - `NOT_STORED`: the host could not store the move and its note.
  */
 export type BoardError = "MALFORMED" | "RATE_LIMITED" | "ILLEGAL" | "BUSY" | "NOT_STORED";
 
-/** The answer to a request. A move without an error is the host's business from then on. */
+/** The host's response to a `BoardRequest`. If it accepts a move, the host is responsible for delivering it. */
 export interface AnswerMessage {
+  /** Identifies the message as a response. */
   readonly type: "answer";
+  /** The `id` of the request. */
   readonly id: number;
-  /** Keccak-256 of the data. */
+  /** The Keccak-256 hash of the data, in response to a `hash` request. */
   readonly hash?: string;
+  /** The reason for a rejection. It is absent if the request succeeded. */
   readonly error?: BoardError;
 }
 
+/** A message from a host to its board: a table update, or the response to a request. */
 export type HostMessage = TableMessage | AnswerMessage;
 
 /** Most bytes in a request, and most requests in a second. */

@@ -1,17 +1,19 @@
 import type { TypedDataField } from "ethers";
 
 /**
- * A staker's statement that another owner, or the players of a game, may use a part of its quota (CPS paper: lending
- * resources). It is signed over the rollup's EIP-712 domain, and binds sequencers only.
+ * A quota delegation. It lets another address, or the players of one game, use part of the layer 2 quota that a COS
+ * staker gets. No money is lent. The CPS paper calls this lending resources.
+ *
+ * The staker signs it in the rollup's EIP-712 domain. Only sequencers apply it, and the contracts do not enforce it.
  */
 export interface Loan {
-  /** Owner that may use it; the zero address if it is for a game. */
+  /** The address that may use the quota, or the zero address if the delegation is for a game. */
   readonly borrower: string;
-  /** Game whose players may use it; 0 if it is for an owner. */
+  /** The ID of the game whose players may use the quota, or 0 if the delegation is for an address. */
   readonly gameId: bigint;
-  /** Part of the lender's stake, whatever that is at the time. */
+  /** The delegated share of the staker's stake, in basis points. It applies to the current stake, which can change. */
   readonly shareBps: number;
-  /** Unix second at which it ends. It cannot be ended sooner. */
+  /** The Unix second at which the delegation expires. It cannot be revoked earlier. */
   readonly until: bigint;
 }
 

@@ -33,13 +33,28 @@ export function labelsOf(text: string): readonly string[] {
   return labels.filter((label) => label !== undefined);
 }
 
-/** Returns the ENS form of a name in any form, such as `ada.dice.cos`; undefined if the text is no name. */
+/**
+ * Converts a name to its ENS form. Surrounding whitespace and ASCII letter case are ignored.
+ *
+ * @returns The ENS form, or `undefined` if the text is not a valid name. Each label must have 3 to 32 characters from
+ *   `a-z`, `0-9` and `-`. It cannot start with `0x`, start or end with a hyphen, or contain two hyphens in a row.
+ * @example
+ * ```ts
+ * ensName("@Ada"); // "ada.cos"
+ * ensName("ada@dice"); // "ada.dice.cos"
+ * ```
+ */
 export function ensName(text: string): string | undefined {
   const labels = labelsOf(text);
   return labels.some(labelFault) ? undefined : [...labels, "cos"].join(".");
 }
 
-/** Returns the node of an ENS form (ERC-137), which is also its token's id. ethers' `namehash` would bring Unicode's tables. */
+/**
+ * Computes the namehash (ERC-137) of a name, which is also the name's token ID. Unlike the `namehash` of ethers, it
+ * does not normalize the name, which keeps Unicode tables out of the bundle.
+ *
+ * @param name A name in ENS form, as returned by `ensName`.
+ */
 export const nodeOf = (name: string): string =>
   name.split(".").reduceRight((parent, label) => keccak256(concat([parent, id(label)])), ZeroHash);
 

@@ -6,7 +6,10 @@ const HASH_BYTES = 32;
 /** Time that a program seems to think. */
 const THINK_MS = 700;
 
-/** Reads the one secret in a table's note, which is a commitment and its opening. */
+/**
+ * Returns a read-only `Secrets` store for the one secret in a table's note. `choose` and `moveUnasked` write that note
+ * as a 32-byte commitment followed by its secret. Calling `keep` on the returned store does nothing.
+ */
 export function secretsOf({ note }: Pick<BoardTable, "note">): Secrets {
   const isUnder = (commitment: string): boolean =>
     note !== null && bytesToHex(note.subarray(0, HASH_BYTES)) === commitment;
@@ -34,7 +37,13 @@ async function playWith(
   return move !== undefined;
 }
 
-/** Makes a player's choice in a game that has a `GameBoard`. */
+/**
+ * Encodes a player's choice as a move and sends it to the host. If the move is a commitment, its secret is stored in
+ * the seat's note. A rejection by the host is not reported, so use `BoardTable.play` if you need the reason.
+ *
+ * @param game The game's state decoder and move encoder, such as `ticTacToe`.
+ * @param choice One of the values that `game.choices` returns.
+ */
 export async function choose<View, Choice>(
   game: GameBoard<View, Choice>,
   table: BoardTable,
@@ -44,8 +53,12 @@ export async function choose<View, Choice>(
 }
 
 /**
- * Makes the move that needs no person, if one is due: one without a choice, or the program's. Call it for each table.
- * Throws SECRET_MISSING if the player committed on another device.
+ * Makes any move that needs no user input. This is either a move without a choice, such as revealing a secret, or the
+ * bot's move if `table.isProgram` is true. Call it for every table update. It does nothing if no such move is due.
+ *
+ * @param program The bot that chooses moves when the board plays without a user.
+ * @param thinkMs The delay before the bot moves, in milliseconds. Defaults to 700.
+ * @throws `SECRET_MISSING` if a secret has to be revealed but the player committed to it on another device.
  */
 export async function moveUnasked<View, Choice>(
   game: GameBoard<View, Choice>,

@@ -10,16 +10,33 @@ import { bytesToHex, hexToBytes } from "../../protocol/hex";
 const RETRY_MS = 250;
 const ATTEMPTS = 8;
 
-/** A table as a board sees it: a `TableMessage` with bytes, and the two requests. */
+/**
+ * A table update as a board receives it. It has the fields of `TableMessage`, with bytes instead of hex strings, and
+ * methods that send requests to the host.
+ */
 export interface BoardTable extends Omit<TableMessage, "type" | "state" | "note"> {
+  /** The game state, in the game's own encoding. */
   readonly state: Uint8Array;
+  /** The private data stored with this seat's most recent move that had a note, or `null` if there is none. */
   readonly note: Uint8Array | null;
-  /** Makes a move, unless the seat has made one since this table. Resolves to undefined once the host has taken it, or else to the reason. */
+  /**
+   * Asks the host to make a move. The host rejects it with `BUSY` if the seat has moved since this update. A
+   * rate-limited request is tried up to eight times.
+   *
+   * @param move The move in the game's own encoding, at most 255 bytes.
+   * @param options `note` is up to 1,024 bytes of private data that a later move needs, such as a commitment's secret.
+   *   Set `reveals` if the move reveals a secret.
+   * @returns `undefined` once the host has accepted the move, or else the reason for the rejection.
+   */
   play(
     move: Uint8Array,
     options?: { readonly note?: Uint8Array | undefined; readonly reveals?: boolean },
   ): Promise<BoardError | undefined>;
-  /** Returns the Keccak-256 of at most 2 kB. */
+  /**
+   * Asks the host for the Keccak-256 hash of at most 2,048 bytes, so that a board needs no hashing library.
+   *
+   * @throws `RangeError` if the host rejects the request.
+   */
   hash(data: Uint8Array): Promise<Uint8Array>;
 }
 
@@ -29,7 +46,20 @@ export interface Port {
   postMessage(message: unknown): void;
 }
 
-/** Calls `show` with each table that the site sends to this board. Call it while the board's script first runs. */
+/**
+ * Connects a board that runs in an iframe to its host page. Call it synchronously when the board's script first runs,
+ * because the host offers the connection only once, when the frame has loaded.
+ *
+ * @param show Called with every table update.
+ * @example
+ * ```ts
+ * connect((table) => {
+ *   draw(table.state);
+ *   button.disabled = !table.canPlay;
+ *   button.onclick = () => table.play(Uint8Array.of(4));
+ * });
+ * ```
+ */
 export function connect(show: (table: BoardTable) => void): void {
   type Offer = { readonly source: unknown; readonly ports: readonly Port[] };
   const frame = globalThis as unknown as {
@@ -43,7 +73,13 @@ export function connect(show: (table: BoardTable) => void): void {
   });
 }
 
-/** Speaks the table protocol as a board, over any transport. Returns the function that takes the host's messages. */
+/**
+ * Implements the board's side of the table protocol over any transport. In an iframe, use `connect` instead.
+ *
+ * @param send Delivers a request to the host.
+ * @param show Called with every table update.
+ * @returns The function to call with each message from the host.
+ */
 export function boardClient(
   send: (request: BoardRequest) => void,
   show: (table: BoardTable) => void,

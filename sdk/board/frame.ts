@@ -11,20 +11,37 @@ export interface Frame {
   remove(): void;
 }
 
+/** Options of `frameBoard`. */
 export interface FrameOptions extends Pick<TableMessage, "isProgram" | "language"> {
-  /** URL of the board, which must be served with `BOARD_HEADERS`. */
+  /** The URL of the board. It must be served with the HTTP headers in `BOARD_HEADERS`, which complete the sandbox. */
   readonly url: string;
+  /** Handles the board's moves, for example by passing them to `Table.play` or `LocalTable.play`. */
   readonly play: Play;
-  /** Called after the frame was removed because the board has loaded another page. */
+  /** Called after the frame has been removed because the board navigated to another page. */
   readonly onEscape?: () => void;
 }
 
+/** The host's handle for a board in an iframe. */
 export interface FramedBoard {
+  /** Sends a position to the board. Until the frame has loaded, the latest two positions are buffered. */
   show(position: Position): void;
+  /** Closes the connection and removes the frame from the page. */
   close(): void;
 }
 
-/** Loads a board into a sandboxed frame, and gives it one `MessagePort`. Add the frame to the page afterwards. */
+/**
+ * Loads an untrusted board into a sandboxed iframe and connects to it through a `MessagePort`. If the board navigates
+ * to another page, the frame is removed.
+ *
+ * @param frame A new iframe element. Add it to the document only after this call.
+ * @example
+ * ```ts
+ * const frame = document.createElement("iframe");
+ * const board = frameBoard(frame, { url, play: (move) => table.play(move), isProgram: false, language: "en" });
+ * document.body.append(frame);
+ * board.show(position);
+ * ```
+ */
 export function frameBoard(frame: Frame, { url, play, onEscape, isProgram, language }: FrameOptions): FramedBoard {
   const { port1, port2 } = new MessageChannel();
   const host = new BoardHost((message) => port1.postMessage(message), play, { isProgram, language });

@@ -11,7 +11,10 @@ export async function sharesOf(rules: Rules, state: string, seats: number): Prom
   return outcome?.over === true ? outcome.shareBps.map(Number) : null;
 }
 
-/** A game in memory, by the rules' bytecode: for practice, and while a studio works on its board. */
+/**
+ * Runs a game in memory with its real rules, without a network, wagers or deadlines. Use it for practice games and for
+ * developing a board.
+ */
 export class LocalTable {
   private readonly notes: (string | undefined)[] = [];
   private readonly nonces: number[] = [];
@@ -25,9 +28,12 @@ export class LocalTable {
   ) {}
 
   /**
-   * Starts a game; undefined if the rules refuse.
-   * @param items The id of each seat's item, or 0.
-   * @param onChange Gets each seat's position, and the rules' `turn`.
+   * Starts a game with the default setup.
+   *
+   * @param items One item ID per seat, or 0 for a seat without an item. Its length sets the number of players.
+   * @param onChange Called at the start and after each move, with the position of every seat and the result of
+   *   `Rules.turn`.
+   * @returns The table, or `undefined` if the rules reject this number of players or these items.
    */
   static async start(
     rules: Rules,
@@ -43,6 +49,12 @@ export class LocalTable {
     return table;
   }
 
+  /**
+   * Applies a move for a seat, counted from 0. Concurrent calls are processed in order.
+   *
+   * @returns `undefined` if the move was applied. Otherwise, returns `MALFORMED` if it is not hex or is too long,
+   *   `BUSY` if its `nonce` is not the seat's current one, or `ILLEGAL` if the rules reject it.
+   */
   play(seat: number, { move, note, nonce }: Move): Promise<BoardError | undefined> {
     return this.turns.next(async () => {
       if (!isEncodableMove(move)) return "MALFORMED";

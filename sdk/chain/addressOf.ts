@@ -2,12 +2,18 @@ import type { Provider } from "ethers";
 import { ensName, meansAddress } from "../../protocol/people/names";
 import { SdkError } from "../errors";
 
-/** A provider whose network is a `namesNetwork`. */
+/** A name resolver, usually an ethers provider that was created with `namesNetwork`. */
 export type NameSource = Pick<Provider, "resolveName">;
 
 /**
- * Returns the holder of a name such as `ada` or `ada@dice`; an address is returned as it is. Throws INVALID_NAME,
- * UNKNOWN_NAME, NO_NAMES or CHAIN_FAILED.
+ * Resolves a name, such as `ada` or `ada@dice`, to the address that holds it. Names can be transferred, so show the
+ * address to the user before a payment.
+ *
+ * @param account A name or an address. Text that starts with `0x` or consists of 40 hex digits is returned unchanged,
+ *   and is not validated.
+ * @param provider An ethers provider that was created with `namesNetwork`. It is not needed for an address.
+ * @throws `INVALID_NAME` if the text is not a valid name, `UNKNOWN_NAME` if nobody holds it, `NO_NAMES` if the provider
+ *   is missing or cannot resolve names, or `CHAIN_FAILED` if the lookup fails.
  */
 export async function addressOf(account: string, provider: NameSource | undefined): Promise<string> {
   if (meansAddress(account)) return account;

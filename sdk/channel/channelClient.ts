@@ -21,8 +21,26 @@ import type { RoundTerms } from "./steps/step";
 const REPEAT_MS = 5_000;
 
 /**
- * Takes part in a channel for one participant. It handles commands and messages one at a time, stores each signature
- * before it sends it, and never signs two states of one version. Invariants and decisions: sdk/DESIGN.md.
+ * Runs one participant's side of a state channel.
+ *
+ * After all participants have deposited through `ChannelContract`, they play any number of rounds off chain. Each round
+ * consists of `begin`, a `play` for every move, and `settle`. `close` then pays out the final balances. Meanwhile, a
+ * background task called the guard watches the chain and responds if a peer submits an outdated state.
+ *
+ * The client handles calls and peer messages one at a time. It stores each signature before sending it, and never signs
+ * two different states with the same version. Never use the same key for a channel in two clients at once. See
+ * `sdk/DESIGN.md` for all invariants.
+ *
+ * @example
+ * ```ts
+ * const client = await ChannelClient.open(options);
+ * await contract.deposit(wallet, client.me);
+ * await client.begin({ stake, setup: "0x" });
+ * await client.play("0x04"); // Repeat on each of your turns until the game is over.
+ * await client.settle();
+ * await client.close();
+ * await client.leaveChannel();
+ * ```
  */
 export class ChannelClient implements DisputedClient {
   private readonly participant: Participant;
@@ -53,7 +71,13 @@ export class ChannelClient implements DisputedClient {
     this.inbox = new Inbox(participant, messenger, { handshake, proposals, requests, invitations, closings });
   }
 
-  /** Resumes from the stored record, or starts with the deposits. Throws NOT_A_PARTICIPANT or STORE_CORRUPT. */
+  /**
+   * Creates a client, joins the peer links, and starts the guard. It resumes from the stored channel state if there is
+   * one, and otherwise starts at version 0. This does not pay the deposit.
+   *
+   * @throws `NOT_A_PARTICIPANT` if `options.key` is not a participant's signer, or `STORE_CORRUPT` if the stored
+   *   channel state cannot be read.
+   */
   static async open(options: ChannelOptions): Promise<ChannelClient> {
     const { channel, venue, store, key, peers } = options;
     const stored = await store.load(channelId(channel, venue));
@@ -65,47 +89,56 @@ export class ChannelClient implements DisputedClient {
     return client;
   }
 
+  /** The channel's ID. See `channelId`. */
   get id(): string {
     return this.participant.checks.id;
   }
 
-  /** This participant's number. */
+  /** This participant's player number, which is its index in `Channel.participants`. */
   get me(): number {
     return this.participant.me;
   }
 
-  /** The newest state signed by all. */
+  /** The latest state that all participants have signed, together with their signatures. */
   get agreed(): SignedState {
     return this.participant.record.agreed;
   }
 
+  /** The latest state that all participants have signed, without the signatures. */
   get state(): ChannelState {
     return this.participant.state;
   }
 
-  /** The newest states that this participant has signed, or that all have: one of them may be in dispute. */
+  /** The recent states that this participant, or all participants, have signed. A dispute may be about any of them. */
   get known(): readonly ChannelState[] {
     return this.participant.known;
   }
 
-  /** True once this participant has signed to close, or the channel is in dispute: it signs no more states. */
+  /** True once this participant has signed to close or the channel is in dispute. The client signs no more states. */
   get isEnding(): boolean {
     return this.participant.isEnding;
   }
 
-  /** The final balances with all signatures; undefined while one is missing. */
+  /** The final balances with every participant's signature to close, or `undefined` while a signature is missing. */
   get signedClose(): SignedClose | undefined {
     return this.closings.signed;
   }
 
-  /** True while there is a guard, and one of its endpoints has not said that the channel is closed or cancelled. */
+  /**
+   * True while the guard has to keep running, because at least one of its RPC endpoints has not reported the channel as
+   * closed or cancelled. It is always false for a client without a guard.
+   */
   get needsGuard(): boolean {
     return this.participant.phase.needsGuard;
   }
 
   /**
-   * Resolves once every peer has sent its record, which detects a restored old backup, and the guard has seen that the
-   * channel is open on chain, or will not be again. Until then nothing is signed.
+   * Waits until the client can sign states. Every peer must first send its stored channel state, which reveals whether
+   * this client was restored from an old backup. The guard must also see that the channel is open on chain.
+   *
+   * This also resolves if the channel will never be open again, so check `isEnding` afterwards.
+   *
+   * @throws `PEER_SILENT` if `signal` is aborted first.
    */
   async ready(signal?: AbortSignal): Promise<void> {
     const { participant } = this;
@@ -113,28 +146,52 @@ export class ChannelClient implements DisputedClient {
   }
 
   /**
-   * Plays a move; resolves when all have signed the resulting state. If the signal is aborted, it rejects with
-   * PEER_SILENT: the move is called off, unless the context has `isSigned`. The same holds for `begin` and `settle`.
+   * Makes a move, and resolves when all participants have signed the resulting state.
+   *
+   * If you abort `signal`, the client cancels the move and throws `PEER_SILENT`. A state that you already signed can
+   * still take effect. In that case, the error's `context.isSigned` is true.
+   *
+   * @param move The move in the game's own encoding, as 0x-prefixed hex.
+   * @throws `NO_ROUND` between rounds, `NOT_YOUR_TURN` or `ILLEGAL_MOVE` if the move is not allowed, and `CLOSING` or
+   *   `STOPPED` if the channel is ending. If a peer rejects the move, the error has that peer's code.
    */
   async play(move: string, signal?: AbortSignal): Promise<void> {
     await this.steps.take({ kind: "move", player: this.me, move: move.toLowerCase() }, signal);
   }
 
-  /** Invites all to a round; resolves when it has begun. Rejects with TERMS_DECLINED if one declines. */
+  /**
+   * Invites the other participants to a round with a wager (`stake`) and game options (`setup`, in hex). Resolves when
+   * all of them have accepted and signed the round's first state.
+   *
+   * @throws `TERMS_DECLINED` if a participant declines, `ROUND_RUNS` if a round is in progress, `STAKE_TOO_HIGH` if a
+   *   balance is below the wager, or `BAD_SETUP` if the setup is invalid.
+   * @throws `PEER_SILENT` if `signal` is aborted. See `play` for what happens to a state that you already signed.
+   */
   async begin({ stake, setup }: RoundTerms, signal?: AbortSignal): Promise<void> {
     await this.steps.take({ kind: "begin", stake, setup: setup.toLowerCase() }, signal);
   }
 
-  /** Pays out a finished round; resolves when all have signed the new balances. */
+  /**
+   * Applies the outcome of a finished round to the channel's balances, and resolves when all participants have signed
+   * them. No funds move on chain until the channel is closed.
+   *
+   * @throws `NO_ROUND` between rounds, or `NOT_OVER` if the game has not ended.
+   * @throws `PEER_SILENT` if `signal` is aborted. See `play` for what happens to a state that you already signed.
+   */
   async settle(signal?: AbortSignal): Promise<void> {
     await this.steps.take({ kind: "settle" }, signal);
   }
 
   /**
-   * Signs to close with the agreed balances; nothing else is signed afterwards. Only between rounds. The guard submits
-   * the closing, and the call resolves when the chain has closed the channel; `ChannelContract.payouts` says with which
-   * balances. If the signal is aborted, it rejects with PEER_SILENT before the own signature, and with NOT_CLOSED after
-   * it. Without a guard it resolves, and `signedClose` is set, when all have signed.
+   * Closes the channel cooperatively with the current balances. After signing to close, the client signs nothing else.
+   *
+   * The guard submits the signatures, and the call resolves when the channel is closed on chain. Until then, a peer can
+   * still start a dispute, so read the actual amounts from `ChannelContract.payouts`. Without a guard, the call
+   * resolves as soon as all participants have signed, and you must submit `signedClose` yourself.
+   *
+   * @throws `NOT_CLOSABLE` if a round is in progress, or `STOPPED` if the channel is in dispute or has ended.
+   * @throws `PEER_SILENT` if `signal` is aborted before this participant has signed. After that, aborting throws
+   *   `NOT_CLOSED`, or `PEER_SILENT` with `context.isSigned` if there is no guard.
    */
   async close(signal?: AbortSignal): Promise<void> {
     const { participant } = this;
@@ -144,12 +201,17 @@ export class ChannelClient implements DisputedClient {
     await participant.changed.until(() => this.signedClose !== undefined, signal, { isSigned: true });
   }
 
-  /** Stops signing for good because of a dispute on chain. Waits for no message of a peer. */
+  /** Permanently stops signing states, without waiting for any peer. `Dispute.challenge` calls this. */
   async stop(): Promise<void> {
     await this.participant.update({ stopped: true });
   }
 
-  /** Notes the phase that an endpoint of the chain tells: only while the channel is open, anything is signed. */
+  /**
+   * Records the channel's on-chain phase as reported by one RPC endpoint. The client signs only while the channel is
+   * reported as open. `Dispute` calls this on every poll, so applications do not need to.
+   *
+   * @param endpoint An object that identifies the source of the report, normally its `ChannelContract`.
+   */
   observe(endpoint: object, phase: ChannelPhase): void {
     const { isReady } = this.participant;
     this.participant.phase.note(endpoint, phase);
@@ -157,14 +219,20 @@ export class ChannelClient implements DisputedClient {
     if (!isReady && this.participant.isReady) this.participant.enqueue(() => this.goOn()).catch(() => undefined);
   }
 
-  /** Exchanges records with every peer, as when a connection opens. */
+  /**
+   * Exchanges stored channel states with every peer, to recover from lost messages. The client does this automatically
+   * when a connection opens, and periodically while it waits for a peer.
+   */
   sync(): void {
     for (const peer of this.participant.options.peers.keys()) this.handshake.greet(peer);
   }
 
   /**
-   * Waits until the chain has closed or cancelled the channel, and then ends the client as `abandon` does; without a
-   * guard, at once. If the signal is aborted first, it rejects with NOT_CLOSED, and the guard goes on.
+   * Waits until the channel is closed or cancelled on chain, and then shuts the client down. This is the safe way to
+   * stop a client. Without a guard, it does not wait.
+   *
+   * @throws `NOT_CLOSED` if `signal` is aborted first, in which case the guard keeps running, or if `abandon` is called
+   *   first.
    */
   async leaveChannel(signal?: AbortSignal): Promise<void> {
     await this.closedOnChain(signal);
@@ -172,8 +240,10 @@ export class ChannelClient implements DisputedClient {
   }
 
   /**
-   * Stops the guard now and takes no more messages; resolves when all pending work is stored. Unless the channel is
-   * opened again within its challenge time, a peer can take what is at stake.
+   * Shuts the client down immediately, including its guard. Resolves when all pending work is stored.
+   *
+   * If the channel is not closed yet, this puts your funds at risk, because nobody responds to a peer's challenge. Open
+   * the client again within the challenge period, or use `leaveChannel` instead.
    */
   async abandon(): Promise<void> {
     this.left.abort();

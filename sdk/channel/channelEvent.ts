@@ -2,15 +2,23 @@ import type { ChannelState } from "../../protocol/game/channel";
 import type { SdkErrorCode } from "../errors";
 import type { RoundTerms, Step } from "./steps/step";
 
-/** Events of a channel, for a program to show or log. */
+/**
+ * An event that `ChannelOptions.onEvent` receives, for display or logging. In each event, `by` is the player number of
+ * the participant that caused it, and `of` is the type of the rejected message.
+ */
 export type ChannelEvent =
-  /** All have signed the state. `step` is undefined if the state was received from a peer's record. */
+  /** All participants have signed a new state. `step` is `undefined` if the state came from syncing with a peer. */
   | { readonly kind: "agreed"; readonly state: ChannelState; readonly step: Step | undefined }
+  /** A participant proposed a new round. */
   | { readonly kind: "invited"; readonly by: number; readonly terms: RoundTerms }
+  /** A participant declined a proposed round. */
   | { readonly kind: "declined"; readonly by: number; readonly terms: RoundTerms }
-  /** A peer sent an invalid message, which was refused without effect. */
+  /** A peer sent an invalid message. This client rejected it, and it had no effect. */
   | { readonly kind: "fault"; readonly by: number; readonly code: SdkErrorCode; readonly of: string }
-  /** A peer refuses a message of this participant. */
+  /** A peer rejected a message from this client. */
   | { readonly kind: "refused"; readonly by: number; readonly code: SdkErrorCode; readonly of: string }
-  /** All have signed to close. The guard submits it; nothing is paid, or safe, before the chain has closed. */
+  /**
+   * All participants have signed to close, and the guard submits the signatures. The balances are neither paid nor
+   * guaranteed until the channel is closed on chain.
+   */
   | { readonly kind: "closable"; readonly balances: readonly bigint[] };

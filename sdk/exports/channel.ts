@@ -1,4 +1,9 @@
-// State channels: moves between players, disputes on chain.
+/**
+ * State channels. Players lock deposits in the `StateChannels` contract and then exchange signed game states directly.
+ * They need the chain again only to close the channel or to resolve a dispute. Start with `ChannelClient.open`.
+ *
+ * @packageDocumentation
+ */
 export { CHANNEL_BNB, CHANNEL_PHASE, channelId } from "../../protocol/game/channel";
 export type { Channel, ChannelVenue } from "../../protocol/game/channel";
 export { ChannelClient } from "../channel/channelClient";

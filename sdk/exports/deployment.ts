@@ -1,3 +1,7 @@
-// Addresses of a deployment, from its record.
+/**
+ * Reads contract addresses from a deployment file. See `DeploymentRecord`.
+ *
+ * @packageDocumentation
+ */
 export { DeploymentRecord } from "../deploymentRecord";
 export type { DeployedContract } from "../deploymentRecord";

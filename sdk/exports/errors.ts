@@ -1,3 +1,7 @@
-// Everything that can go wrong: a code, its meaning, and what to do.
+/**
+ * `SdkError` and its error codes. Each code comes with an explanation and a suggested remedy.
+ *
+ * @packageDocumentation
+ */
 export { SDK_ERRORS, SdkError, isSdkErrorCode } from "../errors";
 export type { SdkErrorCode } from "../errors";

@@ -1,4 +1,8 @@
-// Boards of the sample games, and simple players.
+/**
+ * State decoders, move encoders and simple bots for the four sample games. See `GameBoard`.
+ *
+ * @packageDocumentation
+ */
 export type { GameBoard, Secrets, SimplePlayer } from "../games/gameBoard";
 export { heist } from "../games/heist";
 export { liarsDice } from "../games/liarsDice";

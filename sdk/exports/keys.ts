@@ -1,4 +1,8 @@
-// Keys and signatures that need no wallet.
+/**
+ * Signing with local private keys, and deriving keys from recovery phrases and passkeys. No wallet is needed.
+ *
+ * @packageDocumentation
+ */
 export type { ChannelKey, Signatures } from "../keys/channelKey";
 export { nobleSignatures } from "../keys/nobleSignatures";
 export { PASSKEY_INPUT, keyOfWords, wordsOfEntropy, wordsOfPasskey } from "../keys/recoveryWords";

@@ -1,4 +1,11 @@
-// Layer 2: connect, deposit, play, withdraw.
+/**
+ * Client for the layer 2 rollup: deposits, transfers, items, games and withdrawals. Start with `Layer2.connect`.
+ *
+ * The layer 2 state is a Merkle tree. Each account, balance, item, game and game session is a leaf of that tree, and
+ * transactions refer to it by its leaf index.
+ *
+ * @packageDocumentation
+ */
 export { SCOPE } from "../../protocol/layer2/transactions/transactions";
 export type { LeafContext, Transaction } from "../../protocol/layer2/transactions/transactions";
 export { Layer2 } from "../layer2/layer2";

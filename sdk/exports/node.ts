@@ -1,4 +1,9 @@
-// Parts for Node only: native signatures, a journal on disk, a server for peers.
+/**
+ * The parts of the SDK that require Node.js: native signatures, channel storage on disk, and WebSocket connections
+ * between channel peers. Do not import this module in a browser.
+ *
+ * @packageDocumentation
+ */
 export { nodeSignatures } from "../keys/nativeSignatures";
 export { FileStore } from "../store/fileStore";
 export { connectPeer, servePeers } from "../transport/webSocketServer";

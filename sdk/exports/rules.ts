@@ -1,4 +1,9 @@
-// A game's rules off chain: its bytecode, run as the contracts run it.
+/**
+ * Runs a game's rules contract off chain in an embedded EVM, with the same results as on chain. Use `RuleBook` for
+ * deployed rules, `rulesOfCode` for compiler output, and `inspectCode` to check bytecode for forbidden opcodes.
+ *
+ * @packageDocumentation
+ */
 export { MAX_MOVE_BYTES, MAX_STATE_BYTES } from "../../protocol/game/gameAnswer";
 export { inspectCode, isAdmitted } from "../../protocol/game/purity";
 export type { Purity } from "../../protocol/game/purity";

@@ -1,3 +1,7 @@
-// Sessions on chain, a transaction for each move.
+/**
+ * Game sessions on layer 1, where every move is a transaction to the `GameEngine` contract. See `SessionClient`.
+ *
+ * @packageDocumentation
+ */
 export { SessionClient } from "../session/sessionClient";
 export type { SessionPhase, SessionPrice, SessionTerms, SessionView } from "../session/sessionClient";

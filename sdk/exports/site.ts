@@ -1,4 +1,11 @@
-// A site's sponsor, lobby and tables, for a studio's own page or program.
+/**
+ * Sign-in, matchmaking and gameplay through a site, for a game studio's own page or bot. A site is the set of services
+ * that one operator hosts for players, including a layer 2 sequencer, a matchmaking lobby and a gas sponsor.
+ *
+ * Sign in with `logIn` or `enter`, find a match with `findTable`, and play it with `Table` and `watch`.
+ *
+ * @packageDocumentation
+ */
 export type { GameWithRules, HostedGame } from "../../protocol/api/hostedGames";
 export type { Wish } from "../../protocol/api/lobby";
 export type { ReadyNetwork } from "../../protocol/api/siteNetwork";

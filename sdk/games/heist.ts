@@ -42,6 +42,11 @@ export type HeistChoice = number;
 const placesIn = (bits = 0): number[] => PLACES.filter((place) => (bits >> place) & 1);
 const haveAllChosen = ({ players }: HeistView): boolean => players.every(({ commitment }) => commitment !== undefined);
 
+/**
+ * The state decoder and move encoder for Heist, a sample game for two players. In each round, both players secretly
+ * send one of their seven thieves to a safe and then reveal their choices. A choice is the thief's position in the
+ * crew, from 0 to 6.
+ */
 export const heist: GameBoard<HeistView, HeistChoice> = {
   read(state) {
     const players = PLAYERS.map((player): HeistPlayer => {

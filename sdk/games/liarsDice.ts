@@ -46,6 +46,10 @@ export interface LiarsDiceShowdown extends LiarsDiceBid {
   readonly hands: readonly (readonly number[])[];
 }
 
+/**
+ * The state decoder and move encoder for the Liar's Dice sample game. A choice is a bid (`quantity` and `face`), or
+ * `"doubt"` to challenge the previous bid. `followUp` produces the commit-reveal moves that roll and show the dice.
+ */
 export const liarsDice: GameBoard<LiarsDiceView, LiarsDiceChoice> = {
   read(state) {
     const at = (index: number): number => state[index] ?? 0;

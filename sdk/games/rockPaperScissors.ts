@@ -31,6 +31,10 @@ export interface RockPaperScissorsRound {
   readonly choices: readonly RockPaperScissorsChoice[] | undefined;
 }
 
+/**
+ * The state decoder and move encoder for the rock-paper-scissors sample game. A choice is `"rock"`, `"paper"` or
+ * `"scissors"`. `move` commits to the choice, and `followUp` reveals it once both players have committed.
+ */
 export const rockPaperScissors: GameBoard<RockPaperScissorsView, RockPaperScissorsChoice> = {
   read(state) {
     const at = (index: number): number => state[index] ?? 0;

@@ -8,7 +8,10 @@ import { lineIn, ticTacToe, type TicTacToeChoice, type TicTacToeView } from "./t
 /** The middle and the corners, on which most lines meet. */
 const GOOD_CELLS: readonly number[] = [0, 2, 4, 6, 8];
 
-/** Completes a line, or blocks one, or takes the middle or a corner. Two threats at once beat it. */
+/**
+ * A tic-tac-toe bot. It completes its own line if it can, and otherwise blocks the opponent's line. Failing that, it
+ * picks at random and prefers the center and the corners. It loses to two simultaneous threats.
+ */
 export const simpleTicTacToe: SimplePlayer<TicTacToeView, TicTacToeChoice> = async (view, player, { random }) => {
   const free = ticTacToe.choices(view, player);
   const completes = (who: number): number | undefined =>
@@ -19,7 +22,7 @@ export const simpleTicTacToe: SimplePlayer<TicTacToeView, TicTacToeChoice> = asy
   return pick(good.length > 0 ? good : free, random);
 };
 
-/** Plays at random, which cannot be beaten in the long run. */
+/** A rock-paper-scissors bot. It chooses at random, which no strategy can beat in the long run. */
 export const simpleRockPaperScissors: SimplePlayer<RockPaperScissorsView, RockPaperScissorsChoice> = async (
   view,
   player,
@@ -27,8 +30,9 @@ export const simpleRockPaperScissors: SimplePlayer<RockPaperScissorsView, RockPa
 ) => pick(rockPaperScissors.choices(view, player), random);
 
 /**
- * Expects each face on a sixth of the hidden dice: it never bids more than that, and doubts a bid that is more than one
- * die higher.
+ * A Liar's Dice bot. It expects each face on one sixth of the dice that it cannot see, and challenges a bid that
+ * exceeds the expected count by more than one. Otherwise, it makes a random bid within the expected count. If there is
+ * no such bid, it challenges, or makes any bid if it has to open the round.
  */
 export const simpleLiarsDice: SimplePlayer<LiarsDiceView, LiarsDiceChoice> = async (
   view,
@@ -46,7 +50,10 @@ export const simpleLiarsDice: SimplePlayer<LiarsDiceView, LiarsDiceChoice> = asy
   return canDoubt ? "doubt" : pick(choices, random);
 };
 
-/** Sends a thief whose rank in the crew is within two of the loot's among the safes that are left. */
+/**
+ * A Heist bot. It ranks the current loot among the remaining safes, and sends a thief whose rank in the remaining crew
+ * is within two places of that rank.
+ */
 export const simpleHeist: SimplePlayer<HeistView, HeistChoice> = async (view, player, { random }) => {
   const thieves = heist.choices(view, player);
   const rank = view.safes.filter((value) => value < view.loot).length + Math.round(4 * random() - 2);

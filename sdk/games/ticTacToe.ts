@@ -28,6 +28,10 @@ export interface TicTacToeView {
 /** A cell from 0 to 8, row by row. */
 export type TicTacToeChoice = number;
 
+/**
+ * The state decoder and move encoder for the tic-tac-toe sample game. A choice is a cell from 0 to 8, counted row by
+ * row. Player 0 moves first.
+ */
 export const ticTacToe: GameBoard<TicTacToeView, TicTacToeChoice> = {
   read(state) {
     // The cells of player 0, those of player 1, then the player who was late, counted from 1.

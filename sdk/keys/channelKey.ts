@@ -1,18 +1,23 @@
-/** A participant's key in a channel: signs states, holds no money and sends no transactions. */
+/**
+ * A key that signs raw digests, such as channel states or, through `keySigner`, layer 2 transactions. It needs no funds
+ * and sends no transactions itself. Create one with `Signatures.keyOf`.
+ */
 export interface ChannelKey {
-  /** The participant's `signer`. */
+  /** The key's address. In a state channel, this is the participant's `signer`. */
   readonly address: string;
-  /** Returns the 64-byte signature (EIP-2098) of a 32-byte digest, both as 0x hex. */
+  /** Signs a 32-byte digest, and returns the 64-byte compact signature (EIP-2098). Both are 0x-prefixed hex. */
   sign(digest: string): string | Promise<string>;
 }
 
-/** ECDSA over secp256k1: in JavaScript in browsers, and native in Node if `secp256k1` is installed. */
+/** An implementation of ECDSA over secp256k1. Use `nobleSignatures` in browsers, and `nodeSignatures()` in Node.js. */
 export interface Signatures {
-  /** Returns the key of a 32-byte secret, given as 0x hex. */
+  /** Creates a key from a 32-byte private key, given as 0x-prefixed hex. */
   keyOf(secret: string): ChannelKey;
   /**
-   * Recovers the signer's address in lower case; undefined if malformed, with a high `s`, or unrecoverable, as
-   * contracts refuse these.
+   * Recovers the signer of a digest from a 64-byte compact signature (EIP-2098). Both are 0x-prefixed hex.
+   *
+   * @returns The signer's address in lower case, or `undefined` for a signature that the contracts would reject because
+   *   it is malformed, has a high `s` value, or cannot be recovered.
    */
   recover(digest: string, signature: string): string | undefined;
 }

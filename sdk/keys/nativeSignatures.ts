@@ -38,8 +38,9 @@ function native(secp256k1: Secp256k1): Signatures {
 }
 
 /**
- * Signatures for Node: by libsecp256k1 if the optional package is installed, twenty times as fast as JavaScript; else
- * in JavaScript.
+ * Returns the fastest ECDSA implementation that is available in Node.js. If the optional `secp256k1` package is
+ * installed, this is libsecp256k1, which is about twenty times as fast as JavaScript. Otherwise, it is
+ * `nobleSignatures`.
  */
 export function nodeSignatures(): Signatures {
   try {

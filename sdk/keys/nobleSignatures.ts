@@ -4,7 +4,7 @@ import { hexToBytes } from "../../protocol/hex";
 import type { ChannelKey, Signatures } from "./channelKey";
 import { addressOfKey, joinSignature, splitSignature } from "./compactSignature";
 
-/** Signatures in JavaScript, for browsers and for Node without the native module. */
+/** ECDSA in pure JavaScript, based on `@noble/curves`. It works in browsers, and in Node.js without native modules. */
 export const nobleSignatures: Signatures = {
   keyOf(secret: string): ChannelKey {
     const key = hexToBytes(secret);

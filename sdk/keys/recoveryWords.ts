@@ -11,26 +11,40 @@ const PRF_BYTES = 32;
 /** Path of a wallet's first account (BIP-44). */
 const PATH = "m/44'/60'/0'/0/0";
 
-/** Input of a passkey's PRF. Never change it or the derivation below: players would lose their keys. */
+/**
+ * The input to evaluate with a passkey's WebAuthn PRF extension. Pass the output to `wordsOfPasskey`.
+ *
+ * Never change this value or the key derivation in this module, because players would lose access to their keys.
+ */
 export const PASSKEY_INPUT: Uint8Array = new TextEncoder().encode(LABEL);
 
 /**
- * Derives twelve recovery words (BIP-39, English) from a passkey: HKDF-SHA-256 without salt over the 32 bytes that its
- * PRF returns for {@link PASSKEY_INPUT}. The same passkey gives the same words on every device that it is synced to.
+ * Derives a 12-word recovery phrase (BIP-39, English) from a passkey, using HKDF-SHA-256 without a salt. A passkey
+ * gives the same phrase on every device that it is synced to.
+ *
+ * @param prfOutput The 32 bytes that the passkey's PRF returns for {@link PASSKEY_INPUT}.
+ * @throws `RangeError` if `prfOutput` is not 32 bytes long.
  */
 export async function wordsOfPasskey(prfOutput: Uint8Array): Promise<string> {
   if (prfOutput.length !== PRF_BYTES) throw new RangeError(`a PRF answers ${PRF_BYTES} bytes, not ${prfOutput.length}`);
   return wordsOfEntropy(await hkdf(prfOutput, LABEL, ENTROPY_BYTES));
 }
 
-/** Encodes 16 random bytes as twelve recovery words, for a key without a passkey. */
+/**
+ * Encodes random bytes as a recovery phrase (BIP-39, English), for an account that has no passkey.
+ *
+ * @param entropy 16 cryptographically random bytes, which give 12 words.
+ */
 export function wordsOfEntropy(entropy: Uint8Array): string {
   return entropyToMnemonic(entropy, wordlist);
 }
 
 /**
- * Derives the private key of recovery words, as 0x hex; any wallet derives it as its first account. Case and spaces do
- * not matter. Throws BAD_WORDS for words with a typing error.
+ * Derives the private key from a recovery phrase. It uses the path `m/44'/60'/0'/0/0`, so the key is the first account
+ * that a standard wallet derives from the same phrase. Letter case and extra whitespace are ignored.
+ *
+ * @returns The private key, as 0x-prefixed hex.
+ * @throws `BAD_WORDS` if the phrase has an unknown word, an invalid length or a wrong checksum.
  */
 export async function keyOfWords(words: string): Promise<string> {
   const phrase = words.trim().toLowerCase().split(/\s+/).join(" ");

@@ -2,7 +2,13 @@ import { getBytes, hexlify } from "ethers";
 import { encodeLeaf } from "../../protocol/layer2/ledger/leaves";
 import type { LeafNamed } from "./sequencerApi";
 
-/** A withdrawal, which layer 1 pays once its batch is final. A rollback may change its `index`, but nothing else. */
+/**
+ * A withdrawal from layer 2, which can be claimed on layer 1 once its batch is final.
+ * - `index` is its leaf index. This is the only field that a rollback can change.
+ * - `owner`, `account` and `nonce` identify who made it, from which account, and with which transaction.
+ * - `asset`, `amount` and `receiver` describe the payment.
+ * - `fee` is the part of `amount` that goes to anyone who pays the receiver early.
+ */
 export type Exit = LeafNamed<"Exit">;
 
 /** Bytes of an exit's leaf in hex, by which the vault knows it. */

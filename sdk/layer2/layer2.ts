@@ -19,18 +19,38 @@ const SLOWEST_POLL_MS = 60_000;
 /** Balances of an account by which a sequencer finds it. A stranger can hand over an account that has no room for more. */
 const RANKED_BALANCES = 16;
 
-/** Layer 2 in one object: connect, deposit, play with the account, withdraw until it is paid. */
+/**
+ * The entry point for layer 2. It combines the sequencer's API with the rollup's contracts on layer 1 to deposit, find
+ * a wallet's account, and withdraw. Use the returned `LedgerAccount` to transfer and play.
+ *
+ * Methods throw the errors of `SequencerApi` and `RollupClient`. Those that wait for a result take an `AbortSignal`.
+ * Aborting it stops the wait and throws the signal's reason, but does not undo a transaction.
+ *
+ * @example
+ * ```ts
+ * const layer2 = await Layer2.connect(rollupAddress, "https://layer2.example", provider, fetch);
+ * const account = await layer2.deposit(wallet, ASSET.BNB, parseEther("0.1"), signal);
+ * const balance = await account.balance(ASSET.BNB);
+ * ```
+ */
 export class Layer2 {
   private constructor(
+    /** The client for the rollup's contracts on layer 1. */
     readonly contracts: RollupClient,
+    /** The client for the sequencer's HTTP API. */
     readonly sequencer: SequencerApi,
+    /** The chain ID and rollup address that transactions are signed for. */
     readonly venue: LedgerVenue,
   ) {}
 
   /**
-   * Connects to a rollup and its sequencer. Throws OTHER_ROLLUP if the sequencer serves another one.
-   * @param rollup Address of the `Rollup` contract, from the deployment's record and never from the sequencer.
-   * @param endpoint URL of the sequencer, such as `https://layer2.example`.
+   * Connects to a rollup and its sequencer.
+   *
+   * @param rollup The address of the `Rollup` contract. Take it from the deployment file, never from the sequencer.
+   * @param endpoint The URL of the sequencer, such as `https://layer2.example`.
+   * @param provider An ethers provider for layer 1.
+   * @param fetcher The function that sends HTTP requests, usually the global `fetch`.
+   * @throws `OTHER_ROLLUP` if the sequencer serves a different rollup or chain.
    */
   static async connect(rollup: string, endpoint: string, provider: Provider, fetcher: Fetch): Promise<Layer2> {
     const vault = await new ContractClient(rollup, ROLLUP, provider).read("vault", []);
@@ -44,8 +64,14 @@ export class Layer2 {
   }
 
   /**
-   * Returns the wallet's account; undefined before its first deposit was credited. Strangers can open more for it, so this
-   * is one with a session key, else the richest in `asset`. `LedgerAccount.of` returns the others.
+   * Finds the wallet's layer 2 account.
+   *
+   * An address can own several accounts, because anyone can open one for it. This method prefers accounts that have a
+   * session key, and among those the one with the largest balance in `asset`. It skips accounts with 16 or more
+   * balances. Use `LedgerAccount.of` to get the other accounts.
+   *
+   * @param asset The layer 2 asset ID. Defaults to BNB.
+   * @returns The account, which signs with `wallet`, or `undefined` if there is none, as before the first deposit.
    */
   async account(wallet: Signer, asset: number = ASSET.BNB): Promise<LedgerAccount | undefined> {
     const all = await this.sequencer.accountsOf((await wallet.getAddress()).toLowerCase());
@@ -56,9 +82,15 @@ export class Layer2 {
   }
 
   /**
-   * Deposits an amount into the wallet's account, or opens one for it. Resolves with the account once the deposit is
-   * credited. A token must be approved for the vault first.
-   * @param asset Number of the asset on layer 2 (`ASSET`).
+   * Deposits funds from layer 1 into the wallet's account, and opens an account if the wallet has none. Approve the
+   * vault first if the asset is an ERC-20 token.
+   *
+   * If the account has no balance in this asset yet, the wallet also signs a layer 2 transaction to open one.
+   *
+   * @param asset The layer 2 asset ID. See `ASSET`.
+   * @param amount The amount, in the asset's smallest unit.
+   * @returns The account, once the sequencer has processed the deposit.
+   * @throws `UNKNOWN_LEDGER_ACCOUNT` if no account of the wallet holds the amount after a first deposit.
    */
   async deposit(wallet: Signer, asset: number, amount: bigint, signal: AbortSignal): Promise<LedgerAccount> {
     const before = await this.account(wallet, asset);
@@ -72,18 +104,27 @@ export class Layer2 {
   }
 
   /**
-   * Returns the Unix second that is `seconds` ahead on layer 1, for `startBy`, `validUntil` and other ends of a signature.
-   * A sequencer's clock must not decide them.
+   * Returns the timestamp of the latest layer 1 block plus `seconds`, in Unix seconds. Use it for `startBy`,
+   * `validUntil` and other signed deadlines, which must not depend on the sequencer's clock.
    */
   async after(seconds: number): Promise<bigint> {
     return (await this.contracts.time()) + BigInt(seconds);
   }
 
   /**
-   * Withdraws an amount, and resolves when layer 1 has paid it: at once if someone advances it for its fee, else after
-   * the challenge window, which is seven days on live networks. If the program ends before, go on with `unpaid` and `paid`.
-   * @param payer Pays the gas of the claim on layer 1; any wallet.
-   * @param terms Default: to the owner's address, without a fee.
+   * Withdraws funds to layer 1 and waits until the receiver is paid.
+   *
+   * This takes the whole challenge period, which is seven days on live networks, unless someone fills the withdrawal
+   * early in exchange for its fee. If your process stops in the meantime, resume with `unpaid` and `paid`.
+   *
+   * @param account The account to withdraw from. It must sign as the owner, not with a session key.
+   * @param amount The amount, including the fee, in the asset's smallest unit.
+   * @param payer Any wallet. It pays the gas for the claim on layer 1.
+   * @param terms `receiver` defaults to the account's owner. `fee` is the part of `amount` that is offered for a fast
+   *   withdrawal, and defaults to 0.
+   * @returns The withdrawal that was paid.
+   * @throws `UNKNOWN_LEDGER_LEAF` if the account has no balance in `asset`. Also throws the errors of
+   *   `LedgerAccount.send` and `paid`.
    */
   async withdraw(
     account: LedgerAccount,
@@ -100,27 +141,45 @@ export class Layer2 {
     return exit;
   }
 
-  /** Returns an owner's withdrawals whose receiver has not been paid yet, oldest first. */
+  /**
+   * Returns an owner's withdrawals that have been neither claimed nor filled early, oldest first. Item withdrawals are
+   * not included.
+   */
   async unpaid(owner: string): Promise<readonly Exit[]> {
     const exits = (await this.sequencer.exitsOf(owner)).filter((leaf) => leaf.kind === "Exit");
     const states = await Promise.all(exits.map((exit) => this.contracts.advanceOf(exit)));
     return exits.filter((_, i) => states[i]?.claimed === false && states[i].payer === undefined);
   }
 
-  /** Waits until layer 1 has paid an exit's receiver; claims it once it is final, unless it was advanced. Throws as `claim`. */
+  /**
+   * Waits until the receiver of a withdrawal has been paid on layer 1. Resolves as soon as someone fills the withdrawal
+   * early. Otherwise, it claims the withdrawal once its batch is final.
+   *
+   * @param payer Any wallet. It pays the gas for the claim.
+   * @throws `TRANSACTION_LOST` if the sequencer no longer has the withdrawal.
+   */
   paid(exit: Exit, payer: Signer, signal: AbortSignal): Promise<void> {
     return this.claimUnless(true, exit, payer, signal);
   }
 
   /**
-   * Waits until an exit is final, and has the vault pay it: to the account that advanced it, else to its receiver. Throws
-   * TRANSACTION_LOST if the sequencer no longer has it.
+   * Waits until a withdrawal is final and claims it from the vault, unless it has been claimed already. The vault pays
+   * the account that filled the withdrawal early, or the receiver if nobody did. Unlike `paid`, this method keeps
+   * waiting after an early fill, so a liquidity provider can use it to get repaid.
+   *
+   * @param payer Any wallet. It pays the gas for the claim.
+   * @throws `TRANSACTION_LOST` if the sequencer no longer has the withdrawal.
    */
   claim(exit: Exit, payer: Signer, signal: AbortSignal): Promise<void> {
     return this.claimUnless(false, exit, payer, signal);
   }
 
-  /** Lends a part of the quota that the wallet's staked COS gives it. Throws SEQUENCER_REFUSED with the reason. */
+  /**
+   * Delegates part of the layer 2 quota that the wallet gets for staking COS. No funds move. The wallet signs the
+   * delegation (EIP-712), and it is sent to the sequencer.
+   *
+   * @throws `SEQUENCER_REFUSED` if the sequencer rejects the delegation. The reason is in the error's `context`.
+   */
   async lend(wallet: Pick<Signer, "signTypedData">, terms: Loan): Promise<void> {
     const loan = { ...terms, borrower: await addressOf(terms.borrower, this.sequencer.names) };
     await this.sequencer.lend(loan, await wallet.signTypedData(ledgerDomain(this.venue), LOAN_TYPES, loan));

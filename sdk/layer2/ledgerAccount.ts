@@ -25,73 +25,127 @@ import {
   type ShownSession,
 } from "./terms";
 
-/** Terms of a new session. */
+/** The settings of a new game session on layer 2. See `LedgerAccount.openSession`. */
 export interface LedgerSessionTerms {
+  /** The game to play, from `SequencerApi.games`. */
   readonly game: GameTerms;
-  /** Stake of each player, in the asset's units; at most 35 bits of digits (`payable`). */
+  /** Each player's wager, in the smallest unit of the game's asset. Round it with `payable` first. */
   readonly stake: bigint;
+  /** The number of players, including the one who opens the session. */
   readonly players: number;
-  /** From 60. Below an hour the table is fast: its players trust the sequencer with this stake. */
+  /**
+   * The time limit for each move, in seconds. The minimum is 60. A table with less than an hour is a fast table: there
+   * is no time to force a move through layer 1, so the players trust the sequencer with their wagers.
+   */
   readonly moveSeconds: number;
+  /** The maximum duration of the game, in seconds. */
   readonly lifeSeconds: number;
-  /** Options of the game. */
+  /** Game-specific options, at most 255 bytes. Pass an empty array for the game's defaults. */
   readonly setup: Uint8Array;
-  /** Last Unix second in which it can start, at most a day ahead (`Layer2.after`). Be there until then. */
+  /**
+   * The last Unix second in which the game can start, at most one day ahead. See `Layer2.after`. Stay online until
+   * then, because the game starts as soon as the last seat is taken.
+   */
   readonly startBy: bigint;
-  /** The owner that may take each other seat; default: anyone. */
+  /** The addresses or names of the invited players, one for each other seat. By default, anyone can join. */
   readonly guests?: readonly string[];
-  /** The item that the opener shows. With one, all players may show one, and the rules must implement `IGameItems`. */
+  /**
+   * The item that the opening player brings to the game. If it is set, every player may bring one, and the rules must
+   * implement `IGameItems`.
+   */
   readonly item?: ItemId;
-  /** True: the others may show an item, even if the opener shows none. */
+  /** Set to true to let the other players bring an item even if the opening player brings none. */
   readonly allowsItems?: boolean;
 }
 
-/** A session key's rights. */
+/** The permissions of a session key, which is a secondary key that signs for an account without wallet prompts. */
 export interface KeyGrant {
+  /** The address of the session key. */
   readonly key: string;
-  /** Unix seconds: the first second in which it takes no seat and spends nothing. It still plays at its seats. */
+  /**
+   * The Unix second from which the key can no longer take seats or spend. It can still make moves in seats that it
+   * already has.
+   */
   readonly expiry: bigint;
-  /** `SCOPE` bits. A key for one game cannot have `Items`. */
+  /** The actions that the key may take, as a bitwise OR of `SCOPE` values. A key for one game cannot have `Items`. */
   readonly scope: number;
-  /** The only game that the key may play; 0 for any game. */
+  /** The ID of the only game that the key may play, or 0 for any game. */
   readonly gameId: bigint;
-  /** Sum of all that it may stake or spend, in `asset`. Winnings do not refill it. */
+  /** The total that the key may wager or spend, in the smallest unit of `asset`. Winnings do not refill it. */
   readonly budget: bigint;
+  /** The ID of the asset that the key may spend. */
   readonly asset: number;
-  /** Slot from 1 to 4 whose key it replaces. Default: its own, else one without a key. */
+  /**
+   * The key slot to use, from 1 to 4. Any key in that slot is replaced. Defaults to the slot that this key already has,
+   * or else to a free slot.
+   */
   readonly slot?: number;
 }
 
-/** Pieces of an item for sale. */
+/** The terms of an offer to sell items. See `LedgerAccount.offerItem`. */
 export interface OfferTerms {
-  /** 0 only ends an earlier offer. */
+  /** The quantity for sale. Pass 0 to cancel an earlier offer. */
   readonly amount: bigint;
-  /** Price of one piece, of which royalty and fee are deducted. */
+  /** The price per unit. The royalty and the marketplace fee are deducted from it. Round it with `payable` first. */
   readonly price: bigint;
-  /** Last Unix second in which it can be bought. */
+  /** The last Unix second in which the offer can be accepted. */
   readonly until: bigint;
-  /** The only owner that may buy; default: anyone. */
+  /** The address or name of the only allowed buyer. By default, anyone can buy. */
   readonly buyer?: string;
 }
 
 const ORDER: readonly ReceiptStatus[] = ["pending", "included", "posted", "certified", "final"];
 
-/** Rounds `amount` down to one that a transfer or a stake can carry. */
+/**
+ * Rounds an amount down to the nearest value that layer 2 can encode in a transfer, a wager or a price.
+ *
+ * These amounts are stored as a 35-bit mantissa times a power of ten, which gives at least ten significant digits.
+ * Withdrawals can have any amount.
+ *
+ * @example
+ * ```ts
+ * payable(1_234_567_890_123_456_789n); // 1_234_567_890_100_000_000n
+ * ```
+ */
 export function payable(amount: bigint): bigint {
   return floorAmount(amount);
 }
 
 /**
- * Client of one account on layer 2, for its owner or a session key. Transactions are signed in the order of the calls.
- * A call throws OTHER_TERMS and signs nothing if a leaf is not what its arguments say.
+ * A client for one layer 2 account. It signs transactions as the account's owner or with a session key, and submits
+ * them to the sequencer in the order of the calls.
+ *
+ * Balances, items and sessions are leaves of the layer 2 state tree, and transactions refer to them by index. Because
+ * the sequencer is not trusted, methods also take what you expect a leaf to contain, such as its owner or asset. If the
+ * leaf differs, the method throws `OTHER_TERMS` and signs nothing.
+ *
+ * A method that sends a transaction resolves when the sequencer has accepted it, which is not finality. Use `reached`
+ * to wait for a later status, and see `send` for the errors that all of these methods can throw. Amounts are in the
+ * asset's smallest unit. Receivers can be names if the `SequencerApi` has a name resolver.
+ *
+ * @example
+ * ```ts
+ * const account = await layer2.deposit(wallet, ASSET.BNB, parseEther("0.1"), signal);
+ * const balance = await account.balance(ASSET.BNB);
+ * if (balance !== undefined) {
+ *   const receipt = await account.transferToNew(balance.index, receiver, parseEther("0.01"), ASSET.BNB);
+ *   await account.reached(receipt.hash, "posted", 1_000, signal);
+ * }
+ * ```
  */
 export class LedgerAccount {
   private readonly queue = new Turns();
   private readonly sender: LedgerSender;
 
-  /** @param index Leaf of the account. */
+  /**
+   * Creates a client for an existing account. Reuse the instance, because it tracks unacknowledged transactions so that
+   * a retry cannot be executed twice.
+   *
+   * @param signer The account's owner, or one of its session keys.
+   */
   constructor(
     private readonly sequencer: SequencerApi,
+    /** The leaf index of the account. */
     readonly index: number,
     private readonly signer: LedgerSigner,
   ) {
@@ -99,10 +153,12 @@ export class LedgerAccount {
   }
 
   /**
-   * Returns the accounts that `signer` owns or has a session key for, in the order of `SequencerApi.accountsOf`;
-   * empty before the first deposit.
-   * @param owner Returns only this address's accounts. Set it for a session key: strangers can grant your key access to
-   * their own accounts, and anything won there is theirs.
+   * Finds the accounts that `signer` owns or has a session key for. Owned accounts come first, in the order of
+   * `SequencerApi.accountsOf`.
+   *
+   * @param owner Restricts the result to this owner's accounts. Always set it if `signer` is a session key. An attacker
+   *   can grant your key access to the attacker's own account, and would then receive anything that you win with it.
+   * @returns A client for each account. The list is empty before the first deposit.
    */
   static async of(sequencer: SequencerApi, signer: LedgerSigner, owner?: string): Promise<readonly LedgerAccount[]> {
     const address = signer.address.toLowerCase();
@@ -113,27 +169,38 @@ export class LedgerAccount {
     return [...accounts].map((index) => new LedgerAccount(sequencer, index, signer));
   }
 
-  /** Returns some of the account's items and allowances, oldest first. @param after Cursor: `next` of the page before. */
+  /**
+   * Returns one page of the account's items and minting allowances, oldest first.
+   *
+   * @param after The `next` cursor of the previous page. Omit it for the first page.
+   */
   items(after = 0): Promise<LeafPage> {
     return this.sequencer.itemsOf(this.index, after);
   }
 
-  /** Returns the account's balance in an asset; undefined if it has none. */
+  /**
+   * Returns the account's balance leaf for an asset, with its `index` and `amount`, or `undefined` if it has none.
+   *
+   * @throws `UNKNOWN_LEDGER_ACCOUNT` if the account does not exist.
+   */
   async balance(asset: number): Promise<LeafNamed<"Balance"> | undefined> {
     const account = await this.sequencer.account(this.index);
     if (account === undefined) throw new SdkError("UNKNOWN_LEDGER_ACCOUNT", { context: { account: this.index } });
     return account.balances.find((balance) => balance.asset === asset);
   }
 
-  /** Opens a balance in an asset; the receipt's leaf is the balance. */
+  /** Opens an empty balance in an asset. The receipt's `leaves[0]` is the index of the new balance. */
   openBalance(asset: number): Promise<Receipt> {
     return this.send({ kind: "OpenBalance", account: this.index, asset });
   }
 
   /**
-   * Pays an amount to another balance.
-   * @param from Leaf of a balance of this account. @param to Leaf of a balance in the same asset.
-   * @param expected Owner and asset of `to`.
+   * Transfers funds to an existing balance.
+   *
+   * @param from The leaf index of one of this account's balances.
+   * @param to The leaf index of the receiving balance, which must be in the same asset.
+   * @param expected The owner and the asset that the receiving balance must have.
+   * @throws `AMOUNT_NOT_PAYABLE` if `amount` has too many significant digits. See `payable`.
    */
   async transfer(
     from: number,
@@ -148,15 +215,27 @@ export class LedgerAccount {
     ]);
   }
 
-  /** Pays an address that has no account, and opens one for it; the receipt's leaves are its account and balance. */
+  /**
+   * Opens a new account for an address and transfers funds to it. Use this for a receiver that has no account yet.
+   *
+   * @param from The leaf index of one of this account's balances.
+   * @param to The address or name of the receiver.
+   * @param asset The asset that the `from` balance must have.
+   * @returns The receipt, whose `leaves` are the indexes of the new account and its balance.
+   * @throws `AMOUNT_NOT_PAYABLE` if `amount` has too many significant digits. See `payable`.
+   */
   async transferToNew(from: number, to: string, amount: bigint, asset: number): Promise<Receipt> {
     return this.sendTo(to, (owner) => [{ kind: "TransferToNew", from, to: owner, amount: exact(amount) }, { asset }]);
   }
 
   /**
-   * Withdraws an amount to layer 1; owner only. The exit is paid once its batch is final (`Layer2.paid`).
-   * @param receiver Default: the owner.
-   * @param fee Part of the amount for whoever pays the receiver at once.
+   * Starts a withdrawal to layer 1. Only the owner can do this. The withdrawal can be claimed once its batch is final,
+   * which `Layer2.paid` does for you.
+   *
+   * @param from The balance to withdraw from.
+   * @param receiver The address or name to pay on layer 1. Defaults to the owner.
+   * @param fee The part of `amount` that is offered to anyone who pays the receiver early (a fast withdrawal).
+   * @returns The receipt, with the new withdrawal in `exit`.
    */
   async withdraw(
     from: BalanceId,
@@ -175,12 +254,15 @@ export class LedgerAccount {
     return { ...receipt, exit: { index, kind: "Exit", ...terms, account: this.index, nonce: signedAs.nonce } };
   }
 
-  /** Gives the account, with all that it holds, to another address; owner only. Its session keys end. */
+  /** Transfers the account and everything in it to a new owner, and revokes its session keys. Owner only. */
   async changeOwner(to: string): Promise<Receipt> {
     return this.sendTo(to, (owner) => [{ kind: "ChangeOwner", account: this.index, to: owner }, {}]);
   }
 
-  /** Mints items from an allowance to an account. */
+  /**
+   * Mints `amount` items from one of this account's allowances into the account `to`. See
+   * `RollupClient.depositAllowance`.
+   */
   async mintItem({ index: allowance, id }: ItemId, to: AccountId, amount: bigint): Promise<Receipt> {
     return this.sendTo(to.owner, (receiver) => [
       { kind: "ItemMint", allowance, to: to.index, amount },
@@ -188,7 +270,11 @@ export class LedgerAccount {
     ]);
   }
 
-  /** Sends items to another account. @param into Leaf of the receiver's same item to add to; 0 creates a new leaf. */
+  /**
+   * Transfers `amount` items to another account.
+   *
+   * @param into The index of a leaf in which the receiver already holds this item. The default, 0, creates a new leaf.
+   */
   async transferItem({ index: item, id }: ItemId, to: AccountId, amount: bigint, into = 0): Promise<Receipt> {
     return this.sendTo(to.owner, (receiver) => [
       { kind: "ItemTransfer", item, to: to.index, into, amount },
@@ -196,19 +282,28 @@ export class LedgerAccount {
     ]);
   }
 
+  /** Permanently destroys `amount` of the items in one of this account's item leaves. */
   burnItem({ index: item, id }: ItemId, amount: bigint): Promise<Receipt> {
     return this.send({ kind: "ItemBurn", item, amount }, { id });
   }
 
-  /** Withdraws items to layer 1; owner only. The exit is paid as in `withdraw`. */
+  /**
+   * Starts a withdrawal of items to layer 1. Only the owner can do this. Claim the items with `RollupClient.claimExit`
+   * once the batch is final.
+   *
+   * @param receiver The address or name that receives the items on layer 1. Defaults to the owner.
+   */
   async withdrawItem({ index: item, id }: ItemId, amount: bigint, receiver = this.signer.address): Promise<Receipt> {
     return this.sendTo(receiver, (address) => [{ kind: "ItemWithdraw", item, amount, receiver: address }, { id }]);
   }
 
   /**
-   * Offers pieces of an item, in place of an earlier offer. Buyers may take any number of them.
-   * @param market The item's market in the asset of the price (`SequencerApi.marketsOf`, `RollupClient.listItem`).
-   * @param receive Leaf of this account's balance in that asset.
+   * Offers items for sale, replacing any earlier offer on the same leaf. Buyers can take any part of the quantity.
+   *
+   * @param market The item's market for the asset that the price is in. Find it with `SequencerApi.marketsOf`, or open
+   *   it with `RollupClient.listItem`.
+   * @param receive The leaf index of this account's balance in that asset, which receives the proceeds.
+   * @throws `AMOUNT_NOT_PAYABLE` if the price has too many significant digits. See `payable`.
    */
   async offerItem(item: ItemId, market: MarketId, receive: number, terms: OfferTerms): Promise<Receipt> {
     const { amount, price, until, buyer = ZeroAddress } = terms;
@@ -221,9 +316,15 @@ export class LedgerAccount {
   }
 
   /**
-   * Buys pieces of an offer at its price for each, without the seller.
-   * @param terms `validUntil` is the last Unix second in which the purchase may be executed (`Layer2.after`).
-   * @param into As in `transferItem`.
+   * Buys items from an offer. The seller does not need to be online.
+   *
+   * The second argument has the quantity (`amount`), the offer's `price` per unit, and `validUntil`, the last Unix
+   * second in which the purchase may be executed. See `Layer2.after`.
+   *
+   * @param item The seller's item leaf, from `SequencerApi.offersOf`.
+   * @param pay The balance that pays for the items.
+   * @param into The index of a leaf in which this account already holds the item. The default, 0, creates a new leaf.
+   * @throws `AMOUNT_NOT_PAYABLE` if the price has too many significant digits.
    */
   async buyItem(
     item: ItemId,
@@ -235,18 +336,33 @@ export class LedgerAccount {
     return this.send({ kind: "ItemBuy", ...sale }, { id: item.id, asset: pay.asset });
   }
 
-  /** Grants a session key, or gives it new rights and a new budget; owner only. Throws NO_FREE_SLOT for a fifth. */
+  /**
+   * Authorizes a session key, or replaces the permissions and budget of an existing one. Only the owner can do this.
+   *
+   * @throws `NO_FREE_SLOT` if the account already has four other keys, expired or not, and no `slot` is given.
+   */
   async grantKey({ key, slot: named, ...rights }: KeyGrant): Promise<Receipt> {
     const grant = { kind: "GrantKey", account: this.index, key: getBytes(key), ...rights } as const;
     return this.sendWithSlot((account) => ({ ...grant, slot: named ?? slotFor(account, key) }));
   }
 
-  /** Revokes a session key; callable by the owner and by the key itself. Throws NOT_A_SIGNER if the account lacks it. */
+  /**
+   * Revokes a session key. The owner or the key itself can do this.
+   *
+   * @param key The address of the session key.
+   * @throws `NOT_A_SIGNER` if the account does not have this key.
+   */
   async revokeKey(key: string): Promise<Receipt> {
     return this.sendWithSlot((account) => ({ kind: "RevokeKey", account: this.index, slot: slotOf(account, key) }));
   }
 
-  /** Opens a session and takes its first seat. The receipt's `session` is what the other players join. */
+  /**
+   * Opens a game session, takes its first seat, and pays the wager.
+   *
+   * @param balance The leaf index of the balance that pays the wager.
+   * @returns The receipt, with the new session in `session`. Other players pass that to `joinSession`.
+   * @throws `AMOUNT_NOT_PAYABLE` if the wager has too many significant digits. See `payable`.
+   */
   async openSession(balance: number, terms: LedgerSessionTerms): Promise<Receipt & { readonly session: ShownSession }> {
     const { game, players, setup, moveSeconds, lifeSeconds, startBy, guests = [], item = NO_ITEM } = terms;
     const common = { stake: exact(terms.stake), moveSeconds, lifeSeconds, startBy };
@@ -263,10 +379,14 @@ export class LedgerAccount {
   }
 
   /**
-   * Takes a seat on exactly the terms that were shown to the player.
-   * @param validUntil Last Unix second in which the seat may be taken (`Layer2.after`). If others are still missing,
-   * the session can start until its `startBy`.
-   * @param item The item that the player shows.
+   * Takes a seat in a session and pays the wager. The signature covers the session's settings, so the player joins on
+   * exactly the terms in `session` or not at all.
+   *
+   * @param session The session as it was shown to the player.
+   * @param balance The leaf index of the balance that pays the wager.
+   * @param validUntil The last Unix second in which the seat may be taken. See `Layer2.after`. If other seats are still
+   *   free, the game can start as late as the session's `startBy`.
+   * @param item The item that the player brings to the game. Defaults to none.
    */
   async joinSession(session: ShownSession, balance: number, validUntil: bigint, item = NO_ITEM): Promise<Receipt> {
     return this.send(
@@ -275,12 +395,23 @@ export class LedgerAccount {
     );
   }
 
-  /** Gives back the seat of a balance while the session waits for players. */
+  /**
+   * Leaves a session that has not started yet, and gets the wager back.
+   *
+   * @param balance The leaf index of the balance that paid the wager.
+   */
   leaveSession({ index: session, opening }: SessionId, balance: number): Promise<Receipt> {
     return this.send({ kind: "SessionLeave", session, balance }, { opening });
   }
 
-  /** Lets a session key play at a seat, at the expense of its budget; owner only. Without a key only the owner plays. */
+  /**
+   * Assigns one of this account's seats to a session key, and charges the wager to that key's budget. Only the owner
+   * can do this.
+   *
+   * @param player The seat number, counted from 0.
+   * @param key The address of the session key. If it is omitted, only the owner can play the seat.
+   * @throws `NOT_A_SIGNER` if the account does not have this key.
+   */
   async giveSeat({ index: session, opening }: SessionId, player: number, key?: string): Promise<Receipt> {
     const seat = { kind: "GiveSeat", session, player } as const;
     return this.sendWithSlot((account) => ({ ...seat, slot: key === undefined ? 0 : slotOf(account, key) }), {
@@ -288,14 +419,25 @@ export class LedgerAccount {
     });
   }
 
-  /** Makes a move, which costs nothing. The sequencer refuses illegal moves. */
+  /**
+   * Makes a move. Moves have no fee.
+   *
+   * @param player The seat number, counted from 0.
+   * @param move The move in the game's own encoding, at most 255 bytes.
+   * @throws `LEDGER_REFUSED` if the sequencer rejects the move, for example because it is illegal.
+   */
   play({ index: session, opening }: SessionId, player: number, move: Uint8Array): Promise<Receipt> {
     return this.send({ kind: "SessionMove", session, player, move }, { opening });
   }
 
   /**
-   * Signs a move without the sequencer, for `RollupClient.forceSigned`.
-   * @param session The session as it was last seen, after this player's last move.
+   * Signs a move without contacting the sequencer.
+   *
+   * @param session The latest known session. It must include this player's previous move, because the seat's nonce is
+   *   taken from it.
+   * @param player The seat number, counted from 0.
+   * @returns The signed transaction, for `RollupClient.forceSigned` or `SequencerApi.submit`.
+   * @throws `NOT_A_SIGNER` if the signer is neither the seat's owner nor its session key.
    */
   async signMove(session: LedgerSession, player: number, move: Uint8Array): Promise<Uint8Array> {
     const seat = session.players[player];
@@ -316,19 +458,27 @@ export class LedgerAccount {
     );
   }
 
-  /** Lets the rules decide after a player has missed the deadline for a move; the sequencer does it by itself, too. */
+  /**
+   * Reports that a player has missed the deadline for a move, so that the game's rules decide what happens. Layer 2 may
+   * extend the turn instead. The sequencer also sends this transaction automatically. It needs no signature.
+   */
   timeOut({ index: session }: Pick<SessionId, "index">): Promise<Receipt> {
     return this.send({ kind: "SessionTimeout", session });
   }
 
-  /** Pays out a finished session. */
+  /** Pays out the pot of a finished game to all of its players. This needs no signature, so anyone can do it. */
   settle({ index: session }: Pick<SessionId, "index">): Promise<Receipt> {
     return this.send({ kind: "SessionSettle", session });
   }
 
   /**
-   * Waits until a transaction has reached a status. Throws TRANSACTION_LOST if its batch was rolled back and it is no
-   * longer valid.
+   * Polls the sequencer until it reports that a transaction has reached `status` or a later one.
+   *
+   * @param hash The transaction hash from the receipt.
+   * @param everyMs The polling interval, in milliseconds.
+   * @returns The latest receipt.
+   * @throws `TRANSACTION_LOST` if the transaction's batch was rolled back and the transaction is no longer valid.
+   * @throws The signal's reason if `signal` is aborted.
    */
   async reached(hash: string, status: ReceiptStatus, everyMs: number, signal: AbortSignal): Promise<Receipt> {
     for (;;) {
@@ -341,21 +491,35 @@ export class LedgerAccount {
   }
 
   /**
-   * Signs a transaction for the next nonce and submits it. Throws LEDGER_REFUSED with the sequencer's code and remedy,
-   * or SEQUENCER_SILENT without an answer; both contain its `hash`, its `nonce` and the `signed` bytes, which anyone can
-   * force. A refusal is not believed: the next transaction is signed for the same nonce, so that only one of them is
-   * executed, and throws NONCE_MOVED once if that nonce is used. Throws NONCE_WENT_BACK if a transaction signed for a
-   * later nonce may still be executed.
-   * @param expected Expected content of the named leaves: throws OTHER_TERMS if it differs.
+   * Signs any transaction with the next nonce and submits it to the sequencer.
+   *
+   * A transaction that was rejected or got no response can still be executed later, because the sequencer has its
+   * signature. This client therefore signs the next transaction with the same nonce, so that only one of the two can be
+   * executed. Always retry on the same `LedgerAccount` instance.
+   *
+   * @param expected The expected contents of the leaves that the transaction refers to.
+   * @returns The sequencer's receipt.
+   * @throws `LEDGER_REFUSED` if the sequencer rejects the transaction, with the reason in `context.error` and
+   *   `context.message`, or `SEQUENCER_SILENT` if it does not respond. If the failure happens during submission,
+   *   `context` also has the `hash`, the `nonce` and the `signed` bytes in hex, which anyone can force through layer 1.
+   * @throws `OTHER_TERMS` if a leaf differs from `expected`, or `UNKNOWN_LEDGER_LEAF` if it does not exist.
+   * @throws `UNKNOWN_LEDGER_ACCOUNT` if the account does not exist, or `NOT_A_SIGNER` if the signer cannot sign for it.
+   * @throws `NONCE_MOVED`, once, if the nonce of an unacknowledged transaction has been used. That transaction may have
+   *   been executed, so check before you repeat it.
+   * @throws `NONCE_WENT_BACK` if the sequencer reports a lower nonce than one that this client has already signed.
+   *   Transactions with the later nonces may still be executed.
    */
   async send(transaction: Transaction, expected: LeafContext = {}): Promise<Receipt> {
     return (await this.queue.next(() => this.sender.submit(transaction, expected))).receipt;
   }
 
   /**
-   * Signs a transaction for the next nonce without submitting it, so that another party can submit or force it. It has
-   * no effect once another transaction has used that nonce; that of a move or a leave is its seat's. Throws
-   * NONCE_MOVED and NONCE_WENT_BACK as `send` does.
+   * Signs a transaction with the next nonce without submitting it, so that someone else can submit or force it. The
+   * signature becomes invalid once another transaction uses that nonce. Moves and leaving a session use the seat's
+   * nonce instead of the account's.
+   *
+   * @returns The encoded transaction with its signature.
+   * @throws The same errors as `send`, including `NONCE_MOVED` and `NONCE_WENT_BACK`, except for `LEDGER_REFUSED`.
    */
   signOnly(transaction: Transaction, expected: LeafContext = {}): Promise<Uint8Array> {
     return this.queue.next(async () => (await this.sender.signNext(transaction, expected)).signed);

@@ -2,10 +2,11 @@ import { TypedDataEncoder, getBytes, keccak256, type TypedDataDomain } from "eth
 import type { LedgerCrypto } from "../../protocol/layer2/crypto";
 import { TransactionDigests } from "../../protocol/layer2/transactions/transactions";
 
-/** The rollup that transactions are signed for. */
+/** Identifies the rollup that transactions are signed for. Both fields are part of the EIP-712 domain. */
 export interface LedgerVenue {
+  /** The chain ID of layer 1. */
   readonly chainId: bigint;
-  /** Address of `Rollup`. */
+  /** The address of the `Rollup` contract. */
   readonly rollup: string;
 }
 

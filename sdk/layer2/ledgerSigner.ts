@@ -8,17 +8,32 @@ import {
 import type { ChannelKey } from "../keys/channelKey";
 import { ledgerDigests, ledgerDomain, type LedgerVenue } from "./ledgerDomain";
 
-/** Signs for an account of layer 2: as its owner, or with a session key. */
+/**
+ * Signs layer 2 transactions as an account's owner or as one of its session keys. Create one with `walletSigner` or
+ * `keySigner`. This type is unrelated to Ledger hardware wallets.
+ */
 export interface LedgerSigner {
+  /** The address of the signing key. */
   readonly address: string;
   /**
-   * Returns 64 bytes (EIP-2098) over a transaction, the content of its leaves (`leafContextFor`), and the signing
-   * account.
+   * Signs a transaction as EIP-712 typed data.
+   *
+   * @param leafContext The contents of the leaves that the transaction refers to, which the signature also covers.
+   * @param signerAccount The account's leaf index, its owner, and the nonce to use.
+   * @returns The 64-byte compact signature (EIP-2098).
    */
   sign(transaction: Transaction, leafContext: LeafContext, signerAccount: SignerAccount): Promise<Uint8Array>;
 }
 
-/** Signs with a key that the program holds, such as a session key, without asking the user. */
+/**
+ * Creates a layer 2 signer from a local key, such as a session key. It signs without prompting the user.
+ *
+ * @example
+ * ```ts
+ * const signer = keySigner(nobleSignatures.keyOf(privateKey), layer2.venue);
+ * const player = new LedgerAccount(layer2.sequencer, accountIndex, signer);
+ * ```
+ */
 export function keySigner(key: ChannelKey, venue: LedgerVenue): LedgerSigner {
   const digests = ledgerDigests(venue);
   return {
@@ -28,7 +43,10 @@ export function keySigner(key: ChannelKey, venue: LedgerVenue): LedgerSigner {
   };
 }
 
-/** Signs with a wallet, which shows its user each field by name (EIP-712). */
+/**
+ * Creates a layer 2 signer from an ethers wallet. Each transaction is signed as EIP-712 typed data, so the wallet can
+ * show its fields to the user.
+ */
 export async function walletSigner(
   wallet: Pick<Signer, "getAddress" | "signTypedData">,
   venue: LedgerVenue,

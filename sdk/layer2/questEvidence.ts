@@ -3,20 +3,31 @@ import { decodeLeaf } from "../../protocol/layer2/ledger/leaves";
 import type { LeafEvidence, PostedBatch, SequencerApi } from "./sequencerApi";
 import type { SessionId } from "./terms";
 
-/** The argument of `GameQuests.recordLayer2Session`. */
+/** Proves that a player took part in a finished layer 2 game. Pass it to `GameQuests.recordLayer2Session`. */
 export interface QuestEvidence {
+  /** The batch whose state root all four proofs refer to. */
   readonly batch: PostedBatch;
+  /** The player's seat number, counted from 0. */
   readonly seat: number;
+  /** The proof of the finished session. */
   readonly session: LeafEvidence;
+  /** The proof of the session's game. */
   readonly game: LeafEvidence;
+  /** The proof of the balance that the seat belongs to. */
   readonly balance: LeafEvidence;
+  /** The proof of the account that holds this balance. */
   readonly account: LeafEvidence;
 }
 
 /**
- * Fetches the proof of a seat in a finished session. Fetch it within an hour of the end, since the leaf is reused then,
- * and keep it until its batch is final. Undefined if the latest posted batch does not have the finished session, or
- * another batch came between the requests: ask again.
+ * Fetches the proofs that let a finished layer 2 game count toward a player's quest.
+ *
+ * Call this within an hour of the game's end, because the session's leaf can be reused after that. Store the result,
+ * and submit it once its batch is final.
+ *
+ * @param seat The player's seat number, counted from 0.
+ * @returns The proofs, or `undefined` if the latest posted batch does not contain the finished session or a new batch
+ *   was posted between the requests. In that case, try again.
  */
 export async function questEvidence(
   sequencer: Pick<SequencerApi, "finished" | "leaf" | "proof">,

@@ -21,26 +21,42 @@ import { hashing } from "./ledgerDomain";
 /** An event of the vault that reports a new queue entry. */
 type QueueEvent = Extract<ParsedLog<RollupVaultAbi>, { args: { entry: bigint } }>;
 
-/** Asset numbers on layer 2. */
+/** The layer 2 asset IDs of BNB and COS. Other tokens get an ID when they are listed in the vault. */
 export const ASSET = { BNB: 0, COS: 1 } as const;
 
 /**
- * Client of layer 2's contracts on layer 1: deposits, forced transactions and payouts. The given signer pays for each
- * call.
+ * A client for the rollup's contracts on layer 1, `Rollup` and `RollupVault`. It makes deposits, forces transactions
+ * past the sequencer, and claims payouts.
+ *
+ * Each write is sent and paid for by the signer that you pass, and resolves once it is mined. Deposits, listings and
+ * forced transactions add an entry to the L1 queue, which the sequencer must process. The client sends twice the
+ * current entry fee in case the fee rises, and the contract refunds the excess.
+ *
+ * Methods throw `CHAIN_REVERTED` if a contract reverts, `CHAIN_UNFUNDED` if the sender cannot pay for the transaction,
+ * and `CHAIN_FAILED` if the RPC request fails. Amounts are in the asset's smallest unit.
  */
 export class RollupClient {
   private readonly vault: ContractClient<RollupVaultAbi>;
   private readonly rollup: ContractClient<RollupAbi>;
 
+  /**
+   * Creates a client. `Layer2.connect` does this for you.
+   *
+   * @param venue The addresses of the `Rollup` and `RollupVault` contracts.
+   */
   constructor(venue: { readonly rollup: string; readonly vault: string }, provider: Provider) {
     this.vault = new ContractClient(venue.vault, ROLLUP_VAULT, provider, [ROLLUP, TOKEN_TRANSFER_ERRORS]);
     this.rollup = new ContractClient(venue.rollup, ROLLUP, provider);
   }
 
   /**
-   * Deposits an amount to layer 2; a token must be approved for the vault first. Returns the number of the queue entry;
-   * the deposit is credited by the batch that consumes it.
-   * @param balance Leaf of the receiver's balance in that asset; 0 opens a new account, even if the receiver has one.
+   * Deposits BNB or a token to layer 2. Approve the vault first if the asset is a token. The deposit is credited by the
+   * batch that processes its queue entry.
+   *
+   * @param to The address or name of the receiver.
+   * @param balance The leaf index of the receiver's balance in this asset. The default, 0, opens a new account even if
+   *   the receiver already has one.
+   * @returns The number of the L1 queue entry.
    */
   async deposit(sender: Signer, asset: number, amount: bigint, to: string, balance = 0): Promise<bigint> {
     const token = await this.vault.read("tokenOf", [asset]);
@@ -49,14 +65,22 @@ export class RollupClient {
   }
 
   /**
-   * Deposits items, which must be approved for the vault first.
-   * @param account Leaf of the receiver's account; 0 opens a new one.
+   * Deposits items to layer 2. Approve the vault for the items first.
+   *
+   * @param id The item's token ID in `GameAssets`.
+   * @param account The leaf index of the receiver's account. The default, 0, opens a new account.
+   * @returns The number of the L1 queue entry.
    */
   async depositItems(sender: Signer, id: bigint, amount: bigint, to: string, account = 0): Promise<bigint> {
     return this.enqueue(sender, "depositItems", [id, amount, await this.addressOf(to), account], "ItemDeposited");
   }
 
-  /** Deposits items as an allowance: `to` may mint as many on layer 2. */
+  /**
+   * Deposits items as a minting allowance, which lets `to` mint the same number of them on layer 2 with
+   * `LedgerAccount.mintItem`. The parameters are the same as for `depositItems`.
+   *
+   * @returns The number of the L1 queue entry.
+   */
   async depositAllowance(sender: Signer, id: bigint, amount: bigint, to: string, account = 0): Promise<bigint> {
     return this.enqueue(
       sender,
@@ -66,25 +90,42 @@ export class RollupClient {
     );
   }
 
-  /** Lists a registered game on layer 2, to be played in one asset; once. */
+  /**
+   * Makes a registered game playable on layer 2 in one asset. Anyone can call this, once per game and asset.
+   *
+   * @returns The number of the L1 queue entry.
+   */
   async listGame(sender: Signer, gameId: bigint, asset: number): Promise<bigint> {
     return this.enqueue(sender, "listGame", [gameId, asset], "GameListed");
   }
 
-  /** Ends new stakes in a game that the registry has retired. @param game Its leaf, in one asset. */
+  /**
+   * Stops new wagers on layer 2 in a game that the registry has retired. Anyone can call this.
+   *
+   * @param game The leaf index of the game. A game has one leaf for each asset that it is listed in.
+   * @returns The number of the L1 queue entry.
+   */
   async closeGame(sender: Signer, gameId: bigint, game: number): Promise<bigint> {
     return this.enqueue(sender, "closeGame", [gameId, game], "GameClosed");
   }
 
   /**
-   * Opens the market of an item in an asset, with its royalty and the marketplace's fee.
-   * @param market Leaf of that market if it exists: both are renewed.
+   * Opens the layer 2 market for an item in one asset, with the item's current royalty and the marketplace's current
+   * fee. Anyone can call this.
+   *
+   * @param market The leaf index of the market, if it already exists. Its royalty and fee are then updated.
+   * @returns The number of the L1 queue entry.
    */
   async listItem(sender: Signer, id: bigint, asset: number, market = 0): Promise<bigint> {
     return this.enqueue(sender, "listItem", [id, asset, market], "ItemListed");
   }
 
-  /** Queues a signed transaction on layer 1, which the sequencer must execute. Anyone can do that for its signer. */
+  /**
+   * Forces the inclusion of a signed layer 2 transaction by adding it to the L1 queue. Anyone can do this on behalf of
+   * the transaction's signer.
+   *
+   * @param signed The encoded transaction with its signature, such as the result of `LedgerAccount.signOnly`.
+   */
   async forceSigned(sender: Signer, signed: Uint8Array): Promise<TransactionReceipt> {
     return this.rollup.write(
       sender,
@@ -95,11 +136,15 @@ export class RollupClient {
   }
 
   /**
-   * Like `forceSigned`, without a signature: `owner` sends it itself, and may be a contract.
-   * @param nonce The nonce of an earlier signature for the same transaction: then only one of the two is executed.
-   * Signatures for earlier nonces that are not executed yet become void.
-   * @param expected The whole context of the named leaves: the transaction has no effect if it differs. Required for
-   * joining, leaving, moving and giving a seat (`sessionContext`): throws CONTEXT_MISSING without it.
+   * Forces the inclusion of a transaction that has no layer 2 signature. The sender of the layer 1 call authorizes it
+   * instead, so this also works for an owner that is a contract.
+   *
+   * @param owner The owner of the layer 2 account.
+   * @param nonce If you signed the same transaction earlier, pass that signature's nonce so that only one of the two is
+   *   executed. This also invalidates unexecuted signatures with lower nonces.
+   * @param expected The complete expected contents of the leaves that the transaction refers to. The transaction has no
+   *   effect if they differ. This is required for joining, leaving, moving and giving a seat. See `sessionContext`.
+   * @throws `CONTEXT_MISSING` if `expected` is incomplete, or is required and was omitted.
    */
   async force(
     owner: Signer,
@@ -117,8 +162,10 @@ export class RollupClient {
   }
 
   /**
-   * Pays an exit's receiver at once, less its fee; the vault pays `payer` the whole amount when it is final. A token must
-   * be approved for the vault first. If the exit never becomes final, the payer loses the payment.
+   * Fills a fast withdrawal. `payer` pays the receiver the amount minus the fee now, and can claim the full amount from
+   * the vault once the withdrawal is final. Approve the vault first if the asset is a token.
+   *
+   * The contract does not check that the withdrawal exists. If it never becomes final, `payer` loses the payment.
    */
   async advanceExit(payer: Signer, exit: Exit): Promise<TransactionReceipt> {
     const token = await this.vault.read("tokenOf", [exit.asset]);
@@ -130,33 +177,61 @@ export class RollupClient {
     );
   }
 
-  /** Returns who has advanced an exit, if anyone has, and whether the vault has paid it. */
+  /**
+   * Returns the status of a withdrawal on layer 1.
+   *
+   * @returns `payer` is the account that filled the withdrawal early, if any. `claimed` is true once the vault has paid
+   *   it out.
+   */
   async advanceOf(exit: Exit): Promise<{ readonly payer: string | undefined; readonly claimed: boolean }> {
     const [payer, claimed] = await this.vault.read("advanceOf", [keccak256(exitBytes(exit))]);
     return { payer: payer === ZeroAddress ? undefined : payer, claimed };
   }
 
-  /** Unix seconds of layer 1's latest block. */
+  /** Returns the timestamp of the latest layer 1 block, in Unix seconds. */
   time(): Promise<bigint> {
     return this.rollup.time();
   }
 
-  /** Pays an exit of a final batch to its receiver, or to the account that advanced it. Callable by anyone. */
+  /**
+   * Claims a withdrawal from a final batch. The vault pays the account that filled it early, or the receiver if nobody
+   * did. Anyone can call this.
+   *
+   * @param exit The proof of the withdrawal's leaf, from `SequencerApi.proof`.
+   */
   claimExit(sender: Signer, exit: LeafEvidence): Promise<TransactionReceipt> {
     return this.vault.write(sender, "claimExit", [exit.batch, proofOf(exit)]);
   }
 
-  /** Pays the collected earnings of a game or a market to those who share them. Callable by anyone. */
+  /**
+   * Pays out the fees and royalties that a game or a market has collected on layer 2. Anyone can call this.
+   *
+   * @param exit The proof of a `FeeExit` or `MarketExit` leaf in a final batch. After a freeze, it can also be the
+   *   proof of a `Game` or `Market` leaf.
+   */
   claimFees(sender: Signer, exit: LeafEvidence): Promise<TransactionReceipt> {
     return this.vault.write(sender, "claimFees", [exit.batch, proofOf(exit)]);
   }
 
-  /** Pays a balance, an item or an allowance to the owner of its account after a freeze. Callable by anyone. */
+  /**
+   * Pays a balance, an item or an allowance to its owner after the rollup has been frozen. This is the rollup's escape
+   * hatch. Anyone can call this.
+   *
+   * @param leaf The proof of the balance, item or allowance in the frozen batch.
+   * @param account The proof of the account that holds it.
+   */
   escape(sender: Signer, leaf: LeafEvidence, account: LeafEvidence): Promise<TransactionReceipt> {
     return this.vault.write(sender, "escape", [leaf.batch, proofOf(leaf), proofOf(account)]);
   }
 
-  /** Pays a session to its players by its rules after a freeze. Callable by anyone. */
+  /**
+   * Pays out a game session after the rollup has been frozen. A finished game is paid according to its outcome, without
+   * rake. Otherwise, the wagers are refunded. Anyone can call this.
+   *
+   * @param session The proof of the session in the frozen batch.
+   * @param game The proof of the session's game.
+   * @param players The proofs of each player's balance and account, in seat order.
+   */
   escapeSession(
     sender: Signer,
     session: LeafEvidence,
@@ -174,21 +249,29 @@ export class RollupClient {
     ]);
   }
 
-  /** Refunds a deposit after a freeze that layer 2 did not consume. Callable by anyone. */
+  /**
+   * Refunds a deposit that layer 2 had not processed when the rollup was frozen. The funds go to the deposit's
+   * receiver. Anyone can call this.
+   *
+   * @param entry The number of the deposit's L1 queue entry.
+   * @param bytes The encoded queue entry, in hex.
+   */
   refund(sender: Signer, entry: bigint, bytes: string): Promise<TransactionReceipt> {
     return this.vault.write(sender, "refund", [entry, bytes]);
   }
 
+  /** Returns true if the vault has paid out the leaf at this index, as a withdrawal or after a freeze. */
   async isClaimed(leaf: number): Promise<boolean> {
     return await this.vault.read("isClaimed", [leaf]);
   }
 
-  /** The amount of refused payments that waits for `owner`. */
+  /** Returns the amount that the vault holds for `owner` because payouts to it failed. See `withdrawOwed`. */
   async owed(owner: string, asset: number): Promise<bigint> {
     const token = await this.vault.read("tokenOf", [asset]);
     return await this.vault.read("owed", [await this.addressOf(owner), token]);
   }
 
+  /** Sends everything that the vault owes to `owner` in an asset to the address or name `to`. See `owed`. */
   async withdrawOwed(owner: Signer, asset: number, to: string): Promise<void> {
     const token = await this.vault.read("tokenOf", [asset]);
     await this.vault.write(owner, "withdraw", [token, await this.addressOf(to)]);

@@ -95,24 +95,43 @@ const LEAF = z.discriminatedUnion("kind", [
   z.object({ index, kind: z.literal("FeeExit"), gameId: whole, asset: index, amount: whole }),
 ]);
 
-/** A leaf in the sequencer's newest state. */
+/**
+ * A leaf of the layer 2 state tree, from the sequencer's latest state. `index` is its position in the tree, and `kind`
+ * is one of the following:
+ * - `Account`: an owner with its nonce and session keys.
+ * - `Balance`: an account's funds in one asset.
+ * - `Item`: an account's quantity of one item, with an optional offer to sell.
+ * - `Allowance`: an account's right to mint a quantity of one item.
+ * - `Game`: a game's listing in one asset.
+ * - `Session`: a waiting or running game. Use `SequencerApi.session` for its contents.
+ * - `FinishedSession`: the final state of a game that has been paid out.
+ * - `Market`: the royalty, fee and earnings for sales of one item in one asset.
+ * - `Exit` and `ItemExit`: a withdrawal of funds or items to layer 1.
+ * - `FeeExit` and `MarketExit`: a withdrawal of a game's or a market's earnings to layer 1.
+ */
 export type LedgerLeaf = z.infer<typeof LEAF>;
+/** The variant of `LedgerLeaf` with the given `kind`. */
 export type LeafNamed<Kind extends LedgerLeaf["kind"]> = Extract<LedgerLeaf, { kind: Kind }>;
 
 const HOLDER = ACCOUNT.extend({ balances: z.array(BALANCE) }).refine(({ index, balances }) =>
   balances.every(({ account }) => account === index),
 );
-/** An account with its balances. */
+/** An account leaf together with its balance leaves. */
 export type LedgerHolder = z.infer<typeof HOLDER>;
 
 const PAGE = z.object({ leaves: z.array(LEAF), next: index.optional() });
-/** Part of a list. @property next Cursor of the next part; undefined at the end. */
+/** One page of a list of leaves. `next` is the cursor of the next page, and is `undefined` on the last page. */
 export type LeafPage = z.infer<typeof PAGE>;
 
 const STATUS = z.enum(["pending", "included", "posted", "certified", "final", "rolledBack"]);
 /**
- * Status of a transaction: logged by the sequencer, in a closed batch, posted on layer 1, certified by validators,
- * final.
+ * The status of a layer 2 transaction. It normally passes through the first five in this order:
+ * - `pending`: the sequencer has executed it and written it to its log.
+ * - `included`: it is in a sealed batch that has not been posted yet.
+ * - `posted`: its batch is on layer 1.
+ * - `certified`: validators have re-executed and approved its batch. This is not finality.
+ * - `final`: its batch can no longer be challenged.
+ * - `rolledBack`: its batch was rolled back, and the transaction is no longer valid.
  */
 export type ReceiptStatus = z.infer<typeof STATUS>;
 
@@ -127,11 +146,18 @@ const RECEIPT = z.object({
   error: z.string().optional(),
   message: z.string().optional(),
 });
-/** Receipt of a transaction. @property leaves Indices of the leaves that it created, such as a session's. */
+/**
+ * The sequencer's receipt for a transaction.
+ * - `hash` is the Keccak-256 hash of the encoded transaction, including its signature.
+ * - `status` shows how close the transaction is to finality. See `ReceiptStatus`.
+ * - `batch`, `segment` and `position` locate the transaction: its batch, the part of that batch, and its place there.
+ * - `leaves` has the indexes of the leaves that the transaction created, such as a new session.
+ */
 export type Receipt = z.infer<typeof RECEIPT>;
 
 const REFUSED = z.object({ hash: hex, error: z.string(), message: z.string(), nonce: whole.optional() });
 const RESULTS = z.object({ results: z.array(z.union([REFUSED, RECEIPT])) });
+/** The result of submitting one transaction: a receipt, or a rejection with an `error` code and no `status`. */
 export type Submitted = z.infer<typeof REFUSED> | Receipt;
 
 const SESSION = z.object({
@@ -155,8 +181,13 @@ const SESSION = z.object({
   ),
 });
 /**
- * A session on layer 2 with its players and the game's state. Deadlines are Unix seconds. A player's `key` may move
- * beside its owner, from this `slot` (0: no key may), and its next move has this `nonce`.
+ * A waiting or running game session on layer 2. It has the fields of `ShownSession`, and these in addition:
+ * - `phase` is `waiting` until all seats are taken, and then `running`.
+ * - `deadline` is the deadline of the current move, and `endsBy` is that of the whole game, both in Unix seconds.
+ * - `extensions` counts how often the current turn has been extended.
+ * - `players` lists the occupied seats. Each has its seat number (`player`), the leaf indexes of its `account` and
+ *   `balance`, its `owner`, and the `nonce` of its next move. Besides the owner, the session key `key` in the account's
+ *   key slot `slot` can move. If `slot` is 0, only the owner can.
  */
 export type LedgerSession = z.infer<typeof SESSION>;
 
@@ -176,11 +207,14 @@ const BATCH = z.object({
   segments: index,
   data: hex,
 });
-/** A batch in the form that the contract `Rollup` takes. */
+/** A batch's header, in the format that the `Rollup` contract accepts. */
 export type PostedBatch = z.infer<typeof BATCH>;
 
 const PROOF = z.object({ batch: BATCH, hash: hex, index, leaf: hex, siblings: z.array(hex).length(32) });
-/** Merkle proof that a leaf is in the state of a batch; `RollupVault` pays out against it. */
+/**
+ * A Merkle proof that a leaf is part of a batch's state. `RollupVault` pays out against these proofs. It contains the
+ * `batch`, the leaf's `index`, the encoded `leaf` in hex, and the 32 `siblings` from the leaf up to the root.
+ */
 export type LeafEvidence = z.infer<typeof PROOF>;
 
 const INFO = z.object({
@@ -195,7 +229,10 @@ const INFO = z.object({
   certified: whole,
   final: whole,
 });
-/** Progress of layer 2: the newest batch in each status. */
+/**
+ * The sequencer's configuration and progress. `sealed`, `posted`, `certified` and `final` are the numbers of the latest
+ * batch at each stage, and `pending` describes the batch that is being built.
+ */
 export type LedgerInfo = z.infer<typeof INFO>;
 
 /** Pages of a whole list: a quarter of a million exits or seats. */
@@ -206,25 +243,42 @@ const FIRST_PAGES = 4;
 const FAILURE = z.object({ error: z.string(), message: z.string() });
 
 /**
- * Client of a sequencer's HTTP interface. Its answers are not proofs: money depends on signatures and on layer 1 alone.
- * An answer about another leaf, owner or transaction than was asked for throws SEQUENCER_FAILED.
+ * A client for a sequencer's HTTP API. It reads the layer 2 state and submits signed transactions.
+ *
+ * Responses are checked for their format, but they are not verified against layer 1. The safety of funds depends only
+ * on signatures and on layer 1. Every method can throw an `SdkError` with one of these codes:
+ * - `SEQUENCER_SILENT`: the request failed or timed out.
+ * - `SEQUENCER_REFUSED`: the sequencer, or a proxy in front of it, returned an HTTP error.
+ * - `SEQUENCER_FAILED`: the response is malformed, or is about a different leaf, owner or transaction than requested.
  */
 export class SequencerApi {
   /**
-   * @param endpoint URL such as `https://layer2.example`.
-   * @param names Resolves the names that are given for owners, also to a `LedgerAccount`. The sequencer never does.
+   * Creates a client. `Layer2.connect` does this for you, and also checks which rollup the sequencer serves.
+   *
+   * @param endpoint The URL of the sequencer, such as `https://layer2.example`.
+   * @param fetcher The function that sends HTTP requests, usually the global `fetch`.
    */
   constructor(
     private readonly endpoint: string,
     private readonly fetcher: Fetch,
+    /**
+     * Resolves names that are passed in place of addresses, both here and in any `LedgerAccount` that uses this client.
+     * The sequencer is never trusted to resolve a name.
+     */
     readonly names?: NameSource,
   ) {}
 
+  /** Returns the rollup that the sequencer serves, its wager limits for fast tables, and its latest batch numbers. */
   info(): Promise<LedgerInfo> {
     return this.get("/rollup", INFO);
   }
 
-  /** Submits signed transactions, executed in this order. Each is either stored durably or refused with a code. */
+  /**
+   * Submits signed transactions, which the sequencer executes in the given order.
+   *
+   * @returns One result per transaction: a receipt if the sequencer stored it durably, or else a rejection with an
+   *   `error` code. A rejected transaction does not make this method throw.
+   */
   async submit(transactions: readonly Uint8Array[]): Promise<readonly Submitted[]> {
     const body = JSON.stringify({ transactions: transactions.map((bytes) => hexlify(bytes)) });
     const { results } = await this.ask("POST", "/rollup/transactions", RESULTS, body);
@@ -232,42 +286,56 @@ export class SequencerApi {
     return results.map((result, i) => about(result, { hash: keccak256(transactions[i] as Uint8Array) }));
   }
 
-  /** Lends a part of a staker's quota; `Layer2.lend` signs it. */
+  /** Submits a quota delegation with the staker's EIP-712 signature. `Layer2.lend` signs and submits in one call. */
   async lend({ borrower, gameId, shareBps, until }: Loan, signature: string): Promise<void> {
     const body = JSON.stringify({ borrower, gameId: gameId.toString(), shareBps, until: until.toString(), signature });
     await this.ask("POST", "/rollup/loans", z.object({ lender: hex }), body);
   }
 
-  /** Returns a transaction's receipt; undefined if the sequencer does not know it. */
+  /** Returns a transaction's receipt, or `undefined` if the sequencer does not know the transaction. */
   async receipt(hash: string): Promise<Receipt | undefined> {
     return about(await this.find(`/rollup/transactions/${hash}`, RECEIPT), { hash: hash.toLowerCase() });
   }
 
-  /** Returns a leaf; undefined if it is empty. */
+  /** Returns the leaf at an index, or `undefined` if that leaf is empty. */
   async leaf(leaf: number): Promise<LedgerLeaf | undefined> {
     return about(await this.find(`/rollup/leaves/${leaf}`, LEAF), { index: leaf });
   }
 
-  /** Returns a leaf in the ledger's own form; undefined if it is empty. */
+  /**
+   * Returns the leaf at an index, decoded from its raw bytes into the protocol's own `Leaf` type, or `undefined` if
+   * that leaf is empty. Most callers should use `leaf` instead.
+   */
   async stateOf(leaf: number): Promise<Leaf | undefined> {
     const found = about(await this.find(`/rollup/leaves/${leaf}`, z.object({ index, bytes: hex })), { index: leaf });
     return found && decodeLeaf(getBytes(found.bytes));
   }
 
-  /** Returns the next nonce of an account's owner, or of the key in a slot. */
+  /**
+   * Returns the next nonce of one of an account's signers.
+   *
+   * @param account The leaf index of the account.
+   * @param slot The slot of a session key, from 1 to 4. The default, 0, selects the owner.
+   */
   async nonce(account: number, slot = 0): Promise<bigint> {
     const form = z.object({ account: index, slot: index, nonce: whole });
     return about(await this.get(`/rollup/accounts/${account}/nonce?slot=${slot}`, form), { account, slot }).nonce;
   }
 
-  /** Returns an account with its balances; undefined if the leaf is none. */
+  /** Returns the account at a leaf index with its balances, or `undefined` if that leaf is not an account. */
   async account(account: number): Promise<LedgerHolder | undefined> {
     return about(await this.find(`/rollup/accounts/${account}`, HOLDER), { index: account });
   }
 
   /**
-   * Returns an owner's accounts with their balances: those with a session key, the richest in each asset, then the
-   * oldest. Strangers can open any number for an address, but hide one only by giving it more than that one holds.
+   * Returns an owner's most relevant accounts with their balances: those with a session key, the one with the largest
+   * balance in each asset, and then the oldest.
+   *
+   * Anyone can open any number of accounts for an address, so the list may be incomplete. However, an attacker can only
+   * push a funded account off the list by giving the owner more than that account holds. Use `allAccountsOf` for the
+   * complete list.
+   *
+   * @param account The owner's address or name.
    */
   async accountsOf(account: string): Promise<readonly LedgerHolder[]> {
     const owner = (await addressOf(account, this.names)).toLowerCase();
@@ -276,15 +344,21 @@ export class SequencerApi {
   }
 
   /**
-   * Returns some of all accounts of an owner, oldest first.
-   * @param after Cursor: `next` of the page before.
+   * Returns one page of all of an owner's accounts, oldest first.
+   *
+   * @param account The owner's address or name.
+   * @param after The `next` cursor of the previous page. Omit it for the first page.
    */
   async allAccountsOf(account: string, after = 0): Promise<LeafPage> {
     const owner = (await addressOf(account, this.names)).toLowerCase();
     return this.page(`/rollup/owners/${owner}?after=${after}`, { owner });
   }
 
-  /** Returns all withdrawals that an owner has made, oldest first. */
+  /**
+   * Returns all of an owner's withdrawals of funds and items, paid or not, oldest first.
+   *
+   * @param account The owner's address or name.
+   */
   async exitsOf(account: string): Promise<readonly LeafNamed<"Exit" | "ItemExit">[]> {
     const owner = (await addressOf(account, this.names)).toLowerCase();
     const pages = await this.allPages(`/rollup/owners/${owner}/exits`, PAGE);
@@ -294,30 +368,52 @@ export class SequencerApi {
     return exits.map((exit) => about(exit, { owner }));
   }
 
-  /** Returns the markets of an item, or of any of its pieces: one for each asset in which it is listed. */
+  /**
+   * Returns an item's markets, one for each asset that it is listed in.
+   *
+   * @param id The ID of the item, or of any individual copy of it.
+   */
   async marketsOf(id: bigint): Promise<readonly LeafNamed<"Market">[]> {
     const { markets } = await this.get(`/rollup/markets?id=${id}`, z.object({ markets: z.array(MARKET) }));
     return markets.map((market) => about(market, { id: itemOf(id) }));
   }
 
-  /** Returns some of an account's items and allowances, oldest first. Strangers can give it any number. */
+  /**
+   * Returns one page of an account's items and minting allowances, oldest first. Anyone can send items to an account,
+   * so the list can be arbitrarily long.
+   *
+   * @param account The leaf index of the account.
+   * @param after The `next` cursor of the previous page. Omit it for the first page.
+   */
   itemsOf(account: number, after = 0): Promise<LeafPage> {
     return this.page(`/rollup/accounts/${account}/items?after=${after}`, { account });
   }
 
-  /** Returns some of the accounts that have granted a session key, oldest first. Strangers can grant it, too. */
+  /**
+   * Returns one page of the accounts that have authorized a session key, oldest first. Anyone can authorize any key, so
+   * check each account's owner before you use it.
+   *
+   * @param key The address of the session key.
+   * @param after The `next` cursor of the previous page. Omit it for the first page.
+   */
   accountsOfKey(key: string, after = 0): Promise<LeafPage> {
     return this.get(`/rollup/keys/${key}?after=${after}`, PAGE);
   }
 
-  /** Returns some of the items of one id that have an offer, expired or not, oldest leaf first. */
+  /**
+   * Returns one page of the item leaves that have this item ID and an offer, oldest leaf first. Expired offers are
+   * included.
+   *
+   * @param after The `next` cursor of the previous page. Omit it for the first page.
+   */
   offersOf(id: bigint, after = 0): Promise<LeafPage> {
     return this.page(`/rollup/offers?id=${id}&after=${after}`, { id });
   }
 
   /**
-   * Returns a session; undefined if it is over or never existed.
-   * @param session Its identity, or a leaf for whichever session is there now.
+   * Returns a waiting or running session, or `undefined` if it has been closed or never existed.
+   *
+   * @param session The session's ID, or a leaf index to get whichever session is at that leaf now.
    */
   async session(session: SessionId | number): Promise<LedgerSession | undefined> {
     if (typeof session === "number")
@@ -326,26 +422,31 @@ export class SequencerApi {
     return found?.opening === session.opening ? found : undefined;
   }
 
-  /** Returns a session that was paid by its outcome, with its last state; undefined once its leaf is reused. */
+  /**
+   * Returns the final state of a session that was paid out according to its outcome. Returns `undefined` for any other
+   * session, and once the leaf has been reused.
+   */
   async finished({ index, opening }: SessionId): Promise<LeafNamed<"FinishedSession"> | undefined> {
     const found = await this.leaf(index);
     return found?.kind === "FinishedSession" && found.opening === opening ? found : undefined;
   }
 
-  /** Returns the sessions in which an account has a seat. */
+  /** Returns the leaf indexes of the sessions in which the account at this leaf index has a seat. */
   async sessionsOf(account: number): Promise<readonly number[]> {
     const form = z.object({ sessions: z.array(index), next: index.optional() });
     return (await this.allPages(`/rollup/accounts/${account}/sessions`, form)).flatMap(({ sessions }) => sessions);
   }
 
+  /** Returns the games that are listed on layer 2. A game has one entry for each asset that it is listed in. */
   async games(): Promise<readonly LeafNamed<"Game">[]> {
     const { games } = await this.get("/rollup/games", z.object({ games: z.array(LEAF) }));
     return games.filter((leaf) => leaf.kind === "Game");
   }
 
   /**
-   * Returns the proof of a leaf in the newest posted or newest final batch; undefined if that batch does not contain
-   * it.
+   * Returns the Merkle proof of a leaf, or `undefined` if the selected batch does not contain the leaf.
+   *
+   * @param at Selects the latest posted batch or the latest final batch. Claims on layer 1 need a final batch.
    */
   async proof(leaf: number, at: "posted" | "final"): Promise<LeafEvidence | undefined> {
     return about(await this.find(`/rollup/proofs/${leaf}?at=${at}`, PROOF), { index: leaf });

@@ -6,21 +6,37 @@ import type { RulesEvm } from "./engine/rulesEvm";
 import { EvmRules, createRulesEvm } from "./evmRules";
 import type { Rules } from "./rules";
 
-/** Reads the code at an address, such as an ethers provider. */
+/** A source of contract bytecode. An ethers `Provider` implements this interface. */
 export interface CodeSource {
+  /** Returns the deployed bytecode at an address in hex, or `0x` if there is none. */
   getCode(address: string): Promise<string>;
 }
 
-/** Fetches the rules of one chain's games by address, and checks them once: deployed code never changes. */
+/**
+ * Loads the rules contracts of one chain, so that they can run off chain. Each contract is fetched and checked once and
+ * then cached, because deployed code never changes.
+ *
+ * @example
+ * ```ts
+ * const rules = await new RuleBook(provider).rulesAt(rulesAddress, callGas);
+ * const state = await rules.start(new Uint8Array(), 2n);
+ * const next = state && (await rules.play(state, 0n, Uint8Array.of(4))); // undefined if the move is illegal
+ * ```
+ */
 export class RuleBook {
   private readonly known = new Map<string, Promise<Uint8Array>>();
   private evm: Promise<RulesEvm> | undefined;
 
+  /** Creates an empty cache that reads bytecode from `source`, usually an ethers provider. */
   constructor(private readonly source: CodeSource) {}
 
   /**
-   * Throws RULES_MISSING, RULES_IMPURE or CHAIN_FAILED.
-   * @param callGas Gas of each call, as the game was registered: with another value the answers may not be the chain's.
+   * Returns the rules that are deployed at an address.
+   *
+   * @param callGas The gas limit for each call, as registered for the game. With any other value, results may differ
+   *   from those on chain.
+   * @throws `RULES_MISSING` if the address has no code, `RULES_IMPURE` if the code contains a forbidden opcode, or
+   *   `CHAIN_FAILED` if the code cannot be fetched.
    */
   async rulesAt(address: string, callGas: number | bigint): Promise<Rules> {
     const code = await this.pureCodeAt(address);
@@ -55,9 +71,12 @@ export class RuleBook {
 }
 
 /**
- * Runs rules by their deployed bytecode, such as a compiler's output. A move or a setup of more than `MAX_MOVE_BYTES`
- * is refused, because layer 2 cannot encode it. Throws RULES_MISSING or RULES_IMPURE.
- * @param callGas Gas of each call; default: the most that a game may name.
+ * Creates `Rules` from bytecode, such as a compiler's output, without a chain. These rules reject any move or setup
+ * that is longer than `MAX_MOVE_BYTES`, because layer 2 cannot encode it.
+ *
+ * @param code The deployed bytecode, as 0x-prefixed hex.
+ * @param callGas The gas limit for each call. Defaults to 1,000,000, the maximum that a game can register.
+ * @throws `RULES_MISSING` if the code is empty, or `RULES_IMPURE` if it contains a forbidden opcode.
  */
 export async function rulesOfCode(code: string, callGas?: number): Promise<Rules> {
   const bytes = getBytes(code);

@@ -10,24 +10,38 @@ import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
 import type { RuleBook } from "../rules/ruleBook";
 
-/** Terms of a session, which each player accepts by joining. */
+/** The settings of a game session on layer 1. The creator chooses them, and other players accept them by joining. */
 export interface SessionTerms {
-  /** Options of the game, 0x hex. */
+  /** Game-specific options, as 0x-prefixed hex. Pass `0x` for the game's defaults. */
   readonly setup: string;
+  /** The number of players, including the creator, from 1 to 16. */
   readonly players: number;
-  /** Token of the stake; the zero address for BNB. */
+  /** The address of the ERC-20 token that wagers are paid in, or the zero address for BNB. */
   readonly token: string;
-  /** Stake of each player, in units of the token. */
+  /** Each player's wager, in the token's smallest unit. It may be 0. */
   readonly stake: bigint;
+  /** The time limit for each move, in seconds. */
   readonly moveSeconds: number;
+  /**
+   * The maximum duration of the game, in seconds. It must be between the contract's `MIN_MOVES_IN_LIFE` times
+   * `moveSeconds` and its `MAX_LIFE_SECONDS`. If the game reaches this limit, all wagers are refunded.
+   */
   readonly lifeSeconds: number;
-  /** Accounts that may join; empty for anyone. */
+  /** The addresses or names of the invited players, one for each other seat. Leave it empty to let anyone join. */
   readonly invited: readonly string[];
 }
 
-/** The price of joining, as shown to the player. A `SessionView` contains it. */
+/** The token and wager that a player agreed to pay for joining. A `SessionView` can be used as this type. */
 export type SessionPrice = Pick<SessionTerms, "token" | "stake">;
 
+/**
+ * The stage of a session:
+ * - `none`: no session has this ID.
+ * - `open`: players can join and leave.
+ * - `playing`: all seats are taken, and the game is in progress.
+ * - `settled`: the game is over, and the pot was divided according to its outcome.
+ * - `voided`: the session ended without an outcome, and all wagers were refunded.
+ */
 export type SessionPhase = "none" | "open" | "playing" | "settled" | "voided";
 
 const PHASES: readonly SessionPhase[] = ["none", "open", "playing", "settled", "voided"];
@@ -35,29 +49,58 @@ const PHASES: readonly SessionPhase[] = ["none", "open", "playing", "settled", "
 /** Reads of a session that keeps changing, after which a view fails. */
 const READ_ATTEMPTS = 10;
 
-/** A session's state in the `GameEngine`. */
+/** A snapshot of a session in the `GameEngine` contract. */
 export interface SessionView {
+  /** The session's ID. */
   readonly sessionId: bigint;
+  /** The stage that the session is in. */
   readonly phase: SessionPhase;
+  /** The game's ID in `GameRegistry`. */
   readonly gameId: bigint;
+  /** The address of the rules contract. */
   readonly rules: string;
+  /** The gas limit for each call to the rules. */
   readonly callGas: bigint;
+  /** The address of the token that wagers are paid in, or the zero address for BNB. */
   readonly token: string;
+  /** Each player's wager, in the token's smallest unit. */
   readonly stake: bigint;
+  /** The number of players that the game needs. */
   readonly seats: number;
-  /** Accounts by seat. */
+  /** The addresses of the players who have joined, in seat order. */
   readonly accounts: readonly string[];
-  /** Unix seconds: last second for the next move. */
+  /** The last Unix second in which the next move can be made. */
   readonly deadline: bigint;
+  /** The last Unix second of the session, which is its start time plus `lifeSeconds`. */
   readonly end: bigint;
-  /** The game's current state; after the end, its last one. */
+  /** The current game state in hex, or the final state once the session has ended. */
   readonly state: string;
 }
 
-/** Client of a `GameEngine`. */
+/**
+ * A client for the `GameEngine` contract, which runs games on layer 1 with one transaction per move.
+ *
+ * Each write is sent and paid for by the signer that you pass, and resolves once it is mined. Methods throw
+ * `CHAIN_REVERTED` if the contract reverts, `CHAIN_UNFUNDED` if the sender cannot pay for the transaction, and
+ * `CHAIN_FAILED` if the RPC request fails.
+ *
+ * @example
+ * ```ts
+ * const sessions = new SessionClient(engineAddress, provider, new RuleBook(provider));
+ * const sessionId = await sessions.create(alice, gameId, terms);
+ * await sessions.join(bob, sessionId, { token: terms.token, stake: terms.stake });
+ * await sessions.play(alice, sessionId, "0x04");
+ * ```
+ */
 export class SessionClient {
   private readonly engine: ContractClient<GameEngineAbi>;
 
+  /**
+   * Creates a client.
+   *
+   * @param address The address of the `GameEngine` contract.
+   * @param rules Loads each game's rules, so that moves can be checked before they are sent.
+   */
   constructor(
     address: string,
     provider: Provider,
@@ -66,7 +109,11 @@ export class SessionClient {
     this.engine = new ContractClient(address, GAME_ENGINE, provider, [GAME_REGISTRY, TOKEN_TRANSFER_ERRORS]);
   }
 
-  /** Opens a session and takes its first seat; a stake in a token must be approved first. */
+  /**
+   * Creates a session, takes seat 0, and pays the wager. Approve the engine first if the wager is in a token.
+   *
+   * @returns The ID of the new session.
+   */
   async create(player: Signer, gameId: bigint, terms: SessionTerms): Promise<bigint> {
     const value = terms.token === ZeroAddress ? terms.stake : 0n;
     const invited = await Promise.all(terms.invited.map((account) => addressOf(account, this.engine.provider)));
@@ -82,8 +129,12 @@ export class SessionClient {
   }
 
   /**
-   * Takes a seat at the price shown to the player; a stake in a token must be approved first. Throws OTHER_TERMS if the
-   * session's price differs, since a session number may come from an untrusted source.
+   * Takes a seat and pays the wager. The game starts when the last seat is taken. Approve the engine first if the wager
+   * is in a token.
+   *
+   * @param shown The token and wager that the player agreed to. They are checked because a session ID may come from an
+   *   untrusted source.
+   * @throws `OTHER_TERMS` if the session has a different token or wager. No transaction is sent in that case.
    */
   async join(player: Signer, sessionId: bigint, shown: SessionPrice): Promise<void> {
     const { token, stake } = await this.view(sessionId);
@@ -93,12 +144,16 @@ export class SessionClient {
     await this.engine.write(player, "joinGame", [sessionId], token === ZeroAddress ? stake : 0n);
   }
 
+  /** Leaves a session that has not started yet. The player can then collect the wager with `withdraw`. */
   async leave(player: Signer, sessionId: bigint): Promise<void> {
     await this.engine.write(player, "leaveGame", [sessionId]);
   }
 
   /**
-   * Makes a move. It is checked by the rules off chain first, so an illegal move costs nothing. Throws ILLEGAL_MOVE.
+   * Makes a move. The move is checked against the rules off chain first, so an illegal move costs no gas.
+   *
+   * @param move The move in the game's own encoding, as 0x-prefixed hex.
+   * @throws `ILLEGAL_MOVE` if the rules reject the move. Also throws the errors of `RuleBook.rulesAt`.
    */
   async play(player: Signer, sessionId: bigint, move: string): Promise<TransactionReceipt> {
     const session = await this.view(sessionId);
@@ -112,21 +167,32 @@ export class SessionClient {
     return this.engine.write(player, "playGame", [sessionId, move]);
   }
 
-  /** Lets the rules decide after a player has missed the deadline for a move. Callable by anyone. */
+  /**
+   * Reports that a player has missed the deadline for a move, so that the game's rules decide what happens. If the
+   * rules make no decision, or the session has reached its end, all wagers are refunded. Anyone can call this.
+   */
   async expire(sender: Signer, sessionId: bigint): Promise<void> {
     await this.engine.write(sender, "expireGame", [sessionId]);
   }
 
+  /**
+   * Returns the amount of a token that an address or name can collect with `withdraw`, such as winnings and refunds.
+   * Pass the zero address as `token` for BNB.
+   */
   async owed(account: string, token: string): Promise<bigint> {
     return await this.engine.read("owed", [await addressOf(account, this.engine.provider), token]);
   }
 
-  /** Pays out everything that the player is owed in a token. */
+  /** Sends everything that the engine owes to `player` in a token to the address or name `to`. */
   async withdraw(player: Signer, token: string, to: string): Promise<void> {
     await this.engine.write(player, "withdraw", [token, await addressOf(to, this.engine.provider)]);
   }
 
-  /** Reads a session; its parts are never from before and after a move. */
+  /**
+   * Reads a consistent snapshot of a session. If the session changes between the underlying calls, it is read again.
+   *
+   * @throws `CHAIN_FAILED` if the session changes during each of ten attempts.
+   */
   async view(sessionId: bigint): Promise<SessionView> {
     const { session, accounts, state } = await this.readParts(sessionId);
     const phase = PHASES[Number(session.phase)];
@@ -165,7 +231,12 @@ export class SessionClient {
     });
   }
 
-  /** Payouts by seat; undefined before the end, or if the session was voided. */
+  /**
+   * Reads a session's payouts from its `SessionSettled` event.
+   *
+   * @param fromBlock The earliest block to search.
+   * @returns The payouts in seat order, or `undefined` if no event is found, as for a running or voided session.
+   */
   async payouts(sessionId: bigint, fromBlock: number): Promise<readonly bigint[] | undefined> {
     const topics = [GAME_ENGINE.getEvent("SessionSettled").topicHash, wordToHex(sessionId)];
     const [log] = await this.engine.logsBackwards(topics, fromBlock, (logs) => logs.length > 0);
@@ -173,15 +244,21 @@ export class SessionClient {
   }
 
   /**
-   * Polls a session and reports each change, until it is over or the signal is aborted. It reads the session and not
-   * its events, so a dropped connection loses nothing, and a reorg appears as one more change.
+   * Polls a session until it is settled or voided, or until the signal is aborted.
+   *
+   * This reads the contract's state instead of its events. A dropped connection therefore cannot leave you with a stale
+   * state, and a reorg appears as one more change. States that occur between two polls are skipped.
    */
   async follow(
     sessionId: bigint,
     options: {
+      /** The polling interval, in milliseconds. */
       readonly everyMs: number;
+      /** Stops the polling. */
       readonly signal: AbortSignal;
+      /** Called with the first snapshot, and then whenever the snapshot changes. */
       readonly onChange: (session: SessionView) => void;
+      /** Called when a poll fails or `onChange` throws. Polling continues. */
       readonly onError?: (error: unknown) => void;
     },
   ): Promise<void> {

@@ -20,34 +20,53 @@ const KEY_DAYS = 30;
 /** Stakes that a session key may make before the owner renews it. */
 export const BUDGET_STAKES = 5n;
 
-/** Store of secrets in this browser, by name; they survive a reload. */
+/**
+ * A key-value store for a player's secrets, such as session keys and unrevealed moves. In a browser, the values should
+ * survive a page reload.
+ */
 export interface KeyStore {
+  /** Returns the value stored under `name`, or `undefined` if there is none. */
   get(name: string): Promise<string | undefined>;
+  /** Stores a value under `name`, replacing any previous value. */
   put(name: string, value: string): Promise<void>;
+  /** Deletes the value stored under `name`. */
   remove(name: string): Promise<void>;
-  /** Signs with its session keys. Default: in JavaScript; a program with many players gives `nodeSignatures()`. */
+  /**
+   * The ECDSA implementation that signs with the stored session keys. Defaults to `nobleSignatures`, which is pure
+   * JavaScript. Use `nodeSignatures()` in a Node.js process that runs many players.
+   */
   readonly signatures?: Signatures;
 }
 
-/** The owner of the coins. */
+/** The owner of a layer 2 account and its funds. Signing in needs the owner only to authorize a session key. */
 export interface Owner {
+  /** The owner's address. */
   readonly address: string;
-  /** Returns the owner's signer on layer 2; it or its signatures may prompt. */
+  /** Returns a signer for the owner's layer 2 transactions. This call, and each signature, may prompt the user. */
   signer(network: ReadyNetwork): Promise<LedgerSigner>;
 }
 
-/** A signed-in player: an account on layer 2, and a session key for games in this browser. */
+/**
+ * A signed-in player: a layer 2 account together with a session key on this device. The session key can play games
+ * within a budget, without wallet prompts. `enter` and `logIn` create this object.
+ */
 export interface Guest {
+  /** The address of the account's owner. */
   readonly address: string;
+  /** A client for the site's sequencer. */
   readonly api: SequencerApi;
+  /** The player's layer 2 account, which signs with the session key. */
   readonly account: LedgerAccount;
-  /** Leaf of the balance that pays the stakes. */
+  /** The leaf index of the BNB balance that pays the player's wagers. */
   readonly balance: number;
-  /** Address of the session key, in lower case. */
+  /** The address of the session key, in lower case. */
   readonly key: string;
-  /** Wei that the key could still stake at the sign-in; negative once it is about to expire. */
+  /**
+   * The amount that the session key could still wager at the time of sign-in, in wei. It is -1 if the key had expired
+   * or was due to expire within a day.
+   */
   readonly budget: bigint;
-  /** Signs a text with the session key (EIP-191). */
+  /** Signs a text with the session key (EIP-191). Returns the 64-byte signature (EIP-2098) in hex. */
   signText(text: string): Promise<string>;
 }
 
@@ -56,7 +75,7 @@ export type Seat = LedgerSession["players"][number];
 /** Clients by account and key. They are kept, because each remembers the signatures that were not acknowledged. */
 const clients = new WeakMap<KeyStore, Map<string, LedgerAccount>>();
 
-/** Returns a store that lasts as long as the program. */
+/** Creates an in-memory `KeyStore`. Its contents are lost when the process exits or the page reloads. */
 export function memoryKeyStore(): KeyStore {
   const kept = new Map<string, string>();
   return {
@@ -73,16 +92,40 @@ function signerOf(network: ReadyNetwork, secret: string, signatures = nobleSigna
   return { ...keySigner(key, venueOf(network)), signText: async (text) => key.sign(hashMessage(text)) };
 }
 
-/** Returns the owner whose private key, as 0x hex, `unlock` gives. */
+/**
+ * Creates an `Owner` that signs with a raw private key.
+ *
+ * @param address The address of the private key.
+ * @param unlock Returns the private key as 0x-prefixed hex. It is called only when the owner has to sign.
+ */
 export const keyOwner = (address: string, unlock: () => Promise<string>): Owner => ({
   address,
   signer: async (network) => signerOf(network, await unlock()),
 });
 
 /**
- * Signs a player in: lets the sponsor open an account for one without, and grants a session key that can only play games,
- * within a budget of five stakes. The passkey is not asked for while this browser's key can pay the stake.
- * @param stake In wei; 0 for free tables, for which the key may stake nothing.
+ * Signs a player in to a site.
+ *
+ * If `keys` holds a session key whose remaining budget covers `stake`, that key is reused and the owner is not
+ * prompted. Otherwise, the owner signs a grant for a session key that can only play games, is valid for 30 days, and
+ * has a budget of five times `stake`. If all four key slots of the account hold other keys, the one that expires first
+ * is replaced. If the owner has no layer 2 account yet, the site's sponsor is asked to open one.
+ *
+ * @param network The site's response to `GET /network`.
+ * @param keys Stores the session key between visits.
+ * @param stake The wager per game, in wei. Pass 0 for free games. A key that is granted for 0 cannot wager anything.
+ * @returns The signed-in player.
+ * @throws `ServerError` with `NO_COINS` if the owner still has no account after the sponsor was asked,
+ *   `KEY_NOT_GRANTED` if the account does not show the key after the grant, or the code of a failed request to the
+ *   sponsor.
+ * @throws `SdkError` if a sequencer request or the grant fails. See `LedgerAccount.send`.
+ * @example
+ * ```ts
+ * const server = { origin: "https://play.example", fetcher: fetch };
+ * const network = await ask<ReadyNetwork>(server, "/network");
+ * const owner = keyOwner(address, async () => privateKey);
+ * const player = await enter(server, network, owner, memoryKeyStore(), 0n);
+ * ```
  */
 export async function enter(
   server: Server,

@@ -22,24 +22,57 @@ const RETRY_MS = 700;
 const READINGS = 30;
 const MOST_PAUSE_MS = 8_000;
 
+/** Options of `findTable`. */
 export interface Seeking {
+  /** The site whose lobby to use. */
   readonly server: Server;
+  /** The signed-in player. */
   readonly guest: Guest;
+  /** The matchmaking ticket, which describes the table that the player is looking for. */
   readonly wish: Wish;
-  /** The item that the player shows. */
+  /** The item that the player brings to the game, if the table allows items. */
   readonly item?: ItemId | undefined;
-  /** Told when the lobby keeps the wish, when the players are found, and when the connection is lost. */
+  /**
+   * Called when the matchmaking status changes:
+   * - `waiting`: the player is in the queue.
+   * - `sitting`: a match was found, and the player is joining it.
+   * - `offline`: the connection was lost. The SDK reconnects automatically.
+   */
   readonly onStage?: (stage: "waiting" | "sitting" | "offline") => void;
-  /** Told each table at which the player may sit from now on, whatever the sequencer says later. */
+  /**
+   * Called with each table that the player has opened or is about to join. From then on, the player may have a seat at
+   * that table, even if the sequencer later reports otherwise.
+   */
   readonly onSeat?: (table: SessionId) => void;
-  /** Ends the wish. */
+  /** Cancels matchmaking. */
   readonly signal: AbortSignal;
 }
 
 /**
- * Waits in a site's lobby, and sits down once all players are there. Resolves to the running table; undefined after
- * `signal`. The lobby is not trusted: only a table on the wish's terms is joined, and one call risks one stake. Throws
- * ServerError with the lobby's refusal, `NO_GAME`, `NOBODY_SAT` once a stake was returned, and as `LedgerAccount.send`.
+ * Waits in a site's matchmaking lobby until enough players are found, and then opens or joins a table with them.
+ *
+ * The lobby is not trusted. The player only joins a table whose settings match the ticket, and one call puts at most
+ * one wager at risk. If a table fails to start, a free ticket goes back into the queue, but a ticket with a wager
+ * throws.
+ *
+ * @returns The ID of the running session, or `undefined` if `signal` was aborted before a game started. Aborting while
+ *   the player is joining or seated at a table with a wager leaves that table and throws `NOBODY_SAT` instead.
+ * @throws `ServerError` with one of these codes:
+ * - `NO_GAME`: the game is not listed on layer 2 for BNB.
+ * - `NOBODY_SAT`: the table did not start. The wager's refund is reported by the sequencer and not verified.
+ * - `FORGED`: the lobby did not accept the session key for this account, game or list of players.
+ * - `UNDERFUNDED`: the balance or the session key's budget is below the wager.
+ * - `BUSY`: the lobby cannot take the ticket now, for example because the player is already joining a match.
+ * - `REPLACED`: a newer ticket of the same player replaced this one.
+ * - `TOO_SLOW`: the player did not take the seat in time.
+ * @throws `SdkError` if a layer 2 transaction fails. See `LedgerAccount.send`.
+ * @example
+ * ```ts
+ * const game = await ask<GameWithRules>(server, `/games/${gameId}`);
+ * const [free] = tablesOffered(game, 2, { most: 0n, fast: 0n });
+ * if (free === undefined) throw new Error("This game has no table for two players.");
+ * const session = await findTable({ server, guest: player, wish: free, signal });
+ * ```
  */
 export async function findTable(seeking: Seeking): Promise<SessionId | undefined> {
   const seat = new Seat(seeking);

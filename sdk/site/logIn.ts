@@ -16,25 +16,36 @@ interface LoginWindow {
   };
 }
 
+/** Options of `logIn`. */
 export interface LoginOptions {
-  /** The game's number. Its manifest's `redirects` must name this page, without query and fragment. */
+  /**
+   * The game's ID in `GameRegistry`. The `redirects` list in the game's manifest must contain the URL of the current
+   * page, without its query and fragment.
+   */
   readonly gameId: number;
-  /** Wei that the game asks for: the sum of all its stakes. The player may give less. Default: free tables only. */
+  /**
+   * The budget to request for the session key, in wei. It limits the sum of all wagers, and the player may approve
+   * less. Defaults to 0, which allows free tables only.
+   */
   readonly budget?: bigint;
-  /** The player is asked again once less than this is left of the budget. Default: 0. */
+  /** The player is sent to the portal again if the remaining budget is below this amount, in wei. Defaults to 0. */
   readonly stake?: bigint;
-  /** True asks the player in any case: for new tokens, or for another account. */
+  /** Set to true to send the player to the portal even with a valid key, to get new tokens or to switch accounts. */
   readonly again?: boolean;
-  /** A value that the ID token repeats, for the game's own server. */
+  /** An OpenID Connect nonce. The ID token includes it, so that the game's own server can check it. */
   readonly nonce?: string;
 }
 
+/** The result of a successful `logIn`. */
 export interface Login {
-  /** The player, with a key that can only play this game, within its budget. */
+  /** The signed-in player. The session key can only play this game, and only within its budget. */
   readonly guest: Guest;
-  /** The game's part of the browser's storage, for `Table`. */
+  /** The part of `localStorage` that belongs to this game and network. Pass it to `Table`. */
   readonly store: KeyStore;
-  /** Tokens for the game's own server, which must verify them. Absent unless the player has just been at the portal. */
+  /**
+   * OpenID Connect tokens for the game's own server, which must verify them. They are present only on the page load
+   * that returns from the portal.
+   */
   readonly tokens?: { readonly idToken: string; readonly accessToken: string };
 }
 
@@ -46,8 +57,23 @@ interface Pending {
 }
 
 /**
- * Logs a player in to a game at its own origin; call it whenever the page loads. If the player has no key here, it leaves
- * for the site's portal and returns undefined. Throws ServerError: `LOGIN_DECLINED`, `LOGIN_FAILED`, `KEY_NOT_GRANTED`.
+ * Logs a player in to a game that is hosted on its own origin. Call it on every page load. It works only in a browser.
+ *
+ * If this browser has no usable session key for the game, the function redirects to the site's login portal, where the
+ * player authorizes one (OpenID Connect with PKCE). The portal redirects back to the page, and the next call completes
+ * the login. The session key is stored in `localStorage`.
+ *
+ * @returns The login, or `undefined` if the browser is being redirected to the portal.
+ * @throws `ServerError` with `LOGIN_DECLINED` if the player declined, `LOGIN_FAILED` if the portal's response could not
+ *   be exchanged for tokens, or `KEY_NOT_GRANTED` if the account does not have the session key afterwards. Also throws
+ *   the errors of `ask`.
+ * @throws `SdkError` if the account cannot be read from the sequencer.
+ * @example
+ * ```ts
+ * const server = { origin: "https://play.example", fetcher: fetch };
+ * const login = await logIn(server, { gameId: 7 });
+ * if (login !== undefined) console.log(`Signed in as ${login.guest.address}`);
+ * ```
  */
 export async function logIn(server: Server, options: LoginOptions): Promise<Login | undefined> {
   const { gameId, budget = 0n, stake = 0n, nonce } = options;

@@ -15,12 +15,13 @@ export function coinSymbol(network: Pick<ReadyNetwork, "chainId" | "holders"> | 
   return listed?.coin ?? (network?.chainId === TESTNET ? "tBNB" : "BNB");
 }
 
-/** The server of the pages and their API. */
+/** Describes how to reach a site's web server, which serves the web app and its API. */
 export interface Server {
-  /** Origin without a path, such as `https://play.example`. */
+  /** The site's origin, without a path or trailing slash, such as `https://play.example`. */
   readonly origin: string;
+  /** The function that sends HTTP requests, usually the global `fetch`. */
   readonly fetcher: Fetch;
-  /** Opens a WebSocket. Default: the global class, which Node has from version 22. */
+  /** Opens a WebSocket. Defaults to the global `WebSocket` class, which Node.js has from version 22. */
   readonly connect?: (url: string) => SocketLike;
 }
 
@@ -30,9 +31,10 @@ export function socketAt({ origin, connect }: Server, path: string): SocketLike 
   return connect?.(url) ?? new WebSocket(url);
 }
 
-/** Thrown if the server refuses a request or does not answer. */
+/** Thrown when a site rejects a request or is unavailable, and when sign-in or matchmaking fails. */
 export class ServerError extends Error {
   constructor(
+    /** The server's error code, or one set by the SDK, such as `SERVER_SILENT`. It is also the error's message. */
     readonly code: string,
     options?: ErrorOptions,
   ) {
@@ -41,8 +43,13 @@ export class ServerError extends Error {
 }
 
 /**
- * Sends a request to the server. The answer is not validated. Throws
- * ServerError.
+ * Sends a request to a site's JSON API.
+ *
+ * @param path The path with a leading slash, such as `/network`.
+ * @param body If given, it is sent as JSON in a POST request. Otherwise, the request is a GET.
+ * @returns The parsed response, or `undefined` if the response is not JSON. It is not validated against `Value`.
+ * @throws `ServerError` with the response's `error` code if the status is not 200. The code is `SERVER_SILENT` if the
+ *   request failed or the error response has no code.
  */
 export async function ask<Value>({ origin, fetcher }: Server, path: string, body?: object): Promise<Value> {
   const [method, text] = body === undefined ? (["GET"] as const) : (["POST", JSON.stringify(body)] as const);

@@ -23,72 +23,115 @@ const MOST_PAUSE_MS = 8_000;
 /** Refusals that pass: the move is sent again. */
 const DELAYS = ["NONCE_USED", "NONCE_AHEAD", "BUSY", "RATE_LIMITED", "WRONG_TIME"];
 
-/** A table as a player or a spectator sees it. */
+/** A snapshot of a layer 2 game for display, from the perspective of one player or a spectator. */
 export interface TableView {
-  /** `gone`: the session ended without an outcome or long ago, or never existed. */
+  /**
+   * The stage of the game:
+   * - `waiting`: the session has free seats, or has not been loaded yet.
+   * - `playing`: the game is in progress.
+   * - `over`: the game has a result. See `isPaid` for the payout.
+   * - `gone`: the session ended without a result, ended too long ago to be looked up, or never existed.
+   */
   readonly phase: "waiting" | "playing" | "over" | "gone";
-  /** The session as it was last seen. */
+  /** The most recently loaded session. */
   readonly session?: LedgerSession;
+  /** The player's seat, counted from 0. It is `undefined` for a spectator. */
   readonly seat?: number | undefined;
-  /** The board's view; undefined before the game begins. */
+  /**
+   * The data to send to the game's board, or `undefined` before the game starts. It already includes the player's own
+   * move while that move is being sent.
+   */
   readonly position?: Position;
-  /** Seats that the rules may be waiting for. */
+  /** The seats whose turn it may be. If the rules let several players move at once, this lists all seats. */
   readonly due: readonly number[];
-  /** True if the rules take an empty move as this seat's resignation. */
+  /** True if the player can resign now by playing the empty move (`0x`). */
   readonly canResign: boolean;
-  /** True once the pot has been paid. */
+  /** True once the pot has been paid out. */
   readonly isPaid: boolean;
-  /** True if the seat belongs to another session key than this one. */
+  /** True if this session key cannot play the player's seat, for example because another device took it. */
   readonly isElsewhere: boolean;
-  /** True while this player's move is being sent. */
+  /** True while the player's move is being sent. */
   readonly isSending: boolean;
-  /** Start of the server's silence, in Unix milliseconds; undefined while it answers. */
+  /** The time at which requests to the server began to fail, in Unix milliseconds, or `undefined` if it responds. */
   readonly silentSince?: number | undefined;
-  /** Layer 2's code for the refusal of the last action. */
+  /** The error code with which the sequencer rejected the last action, unless the code is reported in `delay`. */
   readonly refusal?: string | undefined;
-  /** Layer 2's code for the refusal of a move that is being sent again. */
+  /** The error code of a temporary rejection, such as `RATE_LIMITED`. The move is sent again automatically. */
   readonly delay?: string | undefined;
-  /** State of a move that the sequencer does not take: the sponsor forces it, or has refused to. */
+  /**
+   * Set once the site's sponsor was asked to force the move through layer 1 because the sequencer did not include it.
+   * It is `accepted` if the sponsor took the request, and `refused` if the request failed.
+   */
   readonly forcing?: "accepted" | "refused" | undefined;
-  /** True if the sequencer contradicts the posted batches, by which the table goes then. */
+  /** True if the sequencer contradicts the batches posted on layer 1. The view then follows the posted batches. */
   readonly differs: boolean;
-  /** True while a secret is held back until all commitments are certified. */
+  /** True while a move that reveals a secret is held back until validators have certified all commitments. */
   readonly awaitsCertificate: boolean;
 }
 
-/** The way around the sequencer. */
+/** What a `Table` needs to check the sequencer against posted batches, and to bypass it through layer 1. */
 export interface Forcing extends PostedSources {
-  /** Hands a signed move, in hex, to the sponsor. */
+  /** Asks the sponsor to force a signed move, given in hex, through layer 1. */
   readonly ask: (signed: string) => Promise<void>;
-  /** Time for which the sequencer is tried alone. */
+  /** How long to retry a failing sequencer before forcing the move, in milliseconds. */
   readonly afterMs: number;
-  /** Returns the chain's Unix seconds. */
+  /** Returns the chain's current time, in Unix seconds. Defaults to the device's clock. */
   readonly now?: () => number;
-  /** Highest stake, in wei, at which a secret is revealed in a state that is not certified. */
+  /**
+   * For wagers above this amount, in wei, a move that reveals a secret waits until the state is certified or the
+   * deadline is near. Fast tables never wait. If this is not set, no move waits.
+   */
   readonly certifiedAbove?: bigint | undefined;
 }
 
+/** Options of the `Table` constructor. */
 export interface TableOptions {
+  /** A client for the sequencer. */
   readonly api: SequencerApi;
-  /** Absent for a spectator. */
+  /** The signed-in player. Omit it to watch as a spectator. */
   readonly guest?: Pick<Guest, "account" | "key"> | undefined;
+  /** The session to follow. */
   readonly session: SessionId;
-  /** The terms that the player has wished for. Without them they are the sequencer's word, until a batch has the table. */
+  /**
+   * The wager and the time per move that the player agreed to. If omitted, the values reported by the sequencer are
+   * trusted until a posted batch contains the table.
+   */
   readonly agreed?: Pick<TableTerms, "stake" | "moveSeconds"> | undefined;
+  /** The game's rules, which validate moves locally. */
   readonly rules: Rules;
-  /** Keeps the seat's note and its move on the way, so that they survive a reload. */
+  /** Stores the seat's note (its private data) and its unconfirmed move, so that both survive a page reload. */
   readonly store: KeyStore;
+  /** Called with the new view after each update. */
   readonly onView: (view: TableView) => void;
+  /** Enables checks against posted batches and forced moves. See `forcingAt`. */
   readonly forcing?: Forcing | undefined;
 }
 
-/** Follows a session on layer 2, and plays one seat: each move that the rules allow is sent until layer 2 has it. */
+/**
+ * Follows a game session on layer 2 and plays one seat in it.
+ *
+ * `play` checks a move against the rules and stores it. The loop in `follow` then signs the move and resends it until
+ * layer 2 has it, and settles the session when the game is over. Nothing is sent unless `follow` is running, so start
+ * it directly or through `watch`.
+ *
+ * @example
+ * ```ts
+ * const forcing = forcingAt(server, network, session);
+ * const table = new Table({ api: player.api, guest: player, session, rules, store, forcing, onView: render });
+ * button.onclick = () => table.play({ move: "0x04" });
+ * await watch(server, table, session, signal);
+ * ```
+ */
 export class Table {
+  /** The current view, which is the one last passed to `onView`. */
   view: TableView = {
     ...{ phase: "waiting", due: [], canResign: false, isPaid: false, isElsewhere: false, isSending: false },
     ...{ differs: false, awaitsCertificate: false },
   };
-  /** Set it while `poll` and `compare` are called for each change. */
+  /**
+   * Set this to true while a push connection calls `poll` and `compare` for every change. The table then polls much
+   * less often. `watch` sets it for you.
+   */
   isTold = false;
   private readonly posted: PostedWatch;
   /** Orders the changes of `kept` and of the view. */
@@ -104,12 +147,19 @@ export class Table {
   private isDue = false;
   private endPause: () => void = () => undefined;
 
+  /** Creates a table. No request is made until `follow` is called. */
   constructor(private readonly options: TableOptions) {
     this.posted = new PostedWatch(options.rules, options.forcing ?? {}, () => this.now());
     this.posted.isFast = options.agreed !== undefined && isFast(options.agreed);
   }
 
-  /** Follows the session until it has ended, also in the posted batches, or `signal` aborts. Failures are retried. */
+  /**
+   * Keeps the view up to date and sends the player's moves. Resolves when the session has ended, both at the sequencer
+   * and in the posted batches, or when `signal` is aborted.
+   *
+   * An `SdkError`, such as a failed sequencer request, is reported in the view and the step is retried. Any other error
+   * is thrown.
+   */
   async follow(signal: AbortSignal): Promise<void> {
     signal.addEventListener("abort", () => this.wake(), { once: true });
     this.kept = parseKept(await this.options.store.get(this.name));
@@ -132,7 +182,13 @@ export class Table {
     }
   }
 
-  /** Takes a move if layer 2 can encode it and the rules allow it, and stores it with its note before it is signed. */
+  /**
+   * Validates a move and queues it for sending. The move and its note are stored before the move is signed.
+   *
+   * @param move The move in hex, with the optional `note`, `nonce` and `reveals` fields described in `BoardRequest`.
+   * @returns `undefined` once the move is queued, which does not mean that layer 2 has it yet. Otherwise, returns the
+   *   reason for rejecting it: `MALFORMED`, `BUSY`, `ILLEGAL` or `NOT_STORED`.
+   */
   play(move: Move): Promise<BoardError | undefined> {
     return this.turns.next(async () => {
       if (!isEncodableMove(move.move)) return "MALFORMED";
@@ -157,7 +213,12 @@ export class Table {
     });
   }
 
-  /** Reads the session at once. @param pushed The session in the sequencer's JSON, if a socket has brought it. */
+  /**
+   * Refreshes the session without waiting for the next poll.
+   *
+   * @param pushed The session in the sequencer's JSON format, if a WebSocket delivered it. It saves a request if it is
+   *   newer than the known state.
+   */
   poll(pushed?: unknown): void {
     const session = parseSession(pushed);
     const last = this.pushed ?? this.view.session;
@@ -168,13 +229,13 @@ export class Table {
     this.wake();
   }
 
-  /** Compares the table with the posted batches anew, for use after a batch has changed it. */
+  /** Compares the table with the posted batches again. Call it when a new batch has changed the table. */
   compare(): void {
     this.posted.isOld = true;
     this.wake();
   }
 
-  /** Stops waiting for a sequencer that does not take the move. */
+  /** Retries the pending move now and, if the sequencer fails again, forces it without waiting for `afterMs`. */
   forceNow(): void {
     this.isForceWanted = true;
     this.wake();

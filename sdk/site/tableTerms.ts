@@ -7,9 +7,11 @@ import type { LedgerSession, SequencerApi } from "../layer2/sequencerApi";
 /** Max time until a table's start deadline. It is twice what an opener asks for, because clocks differ. */
 const MAX_START_DELAY_SECONDS = 2n * BigInt(START_SECONDS);
 
-/** Highest stakes of a site, in wei. @property fast That of the sequencer's fast tables. */
+/** A site's wager limits, in wei. */
 interface Stakes {
+  /** The maximum wager at any of the site's tables. */
   readonly most: bigint;
+  /** The maximum wager that the sequencer accepts at a fast table. */
   readonly fast: bigint;
 }
 
@@ -22,8 +24,18 @@ export const isFast = ({ moveSeconds }: Pick<TableTerms, "moveSeconds">): boolea
   moveSeconds < PROTECTED_MOVE_SECONDS;
 
 /**
- * Returns the tables that a site offers for a game, the free one first; for a game that is not listed, only that. Each
- * outlives the longest game, so that a losing player cannot run out the clock.
+ * Returns the table settings that a site offers for a game. Each entry can be used as a ticket for `findTable`. There
+ * are up to three, in this order:
+ * - A free table with 60 seconds per move.
+ * - A fast table with 60 seconds per move, whose wager is the lower of `fast` and `most`. A turn is too short to force
+ *   a move through layer 1, so the players trust the sequencer with this wager.
+ * - A protected table with one hour per move, whose wager is `most`.
+ *
+ * Tables with a wager are offered only if the site's operator has listed the game and the wager is above 0. Each
+ * table's maximum duration covers the longest game in the manifest, so that a losing player cannot run out the clock. A
+ * table is left out if that duration would exceed layer 2's limit of 90 days.
+ *
+ * @param seats The number of players. The result is empty if the manifest has no table of this size.
  */
 export function tablesOffered(
   { id, manifest, isListed }: HostedGame,

@@ -11,7 +11,13 @@ const RETRY_MS = 1_000;
 /** The server sends something every 25 seconds. */
 const SILENT_MS = 60_000;
 
-/** Returns the way around a site's sequencer: its index for the posted table, and its sponsor for a move. */
+/**
+ * Returns the `forcing` option for a `Table` that is played through a site.
+ *
+ * The table then checks the sequencer against the posted batches, as reported by the site's indexer. If the two
+ * disagree, it uses the sponsor's copy of the state. If the sequencer fails to accept a move for 30 seconds, the site's
+ * sponsor is asked to force the move through layer 1.
+ */
 export const forcingAt = (server: Server, network: ReadyNetwork, session: SessionId): Forcing => ({
   ask: (signed) => askToForce(server, signed),
   // A restart of the sequencer takes less time.
@@ -24,7 +30,12 @@ export const forcingAt = (server: Server, network: ReadyNetwork, session: Sessio
 
 type Watched = Pick<Table, "follow" | "poll" | "compare" | "isTold">;
 
-/** Follows a table until it has ended, by the changes that a site pushes. Without the socket it polls, and reconnects. */
+/**
+ * Runs `table.follow` and feeds it the changes that the site pushes over a WebSocket. While the socket is down, the
+ * table polls and the socket is reconnected. Resolves when the session has ended or `signal` is aborted.
+ *
+ * @param session The session that `table` follows.
+ */
 export async function watch(server: Server, table: Watched, session: SessionId, signal: AbortSignal): Promise<void> {
   const ended = new AbortController();
   const listening = async (): Promise<void> => {

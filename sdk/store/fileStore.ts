@@ -11,7 +11,10 @@ const JOURNAL = "channels.journal";
 const LOCK = "lock";
 const COMPACT_ABOVE_BYTES = 8 * 1024 * 1024;
 
-/** Failure that a saved record survives: a crash of the process, or also of the machine. */
+/**
+ * The failure that a saved record survives. `process` covers a crash of the process. `power` also covers a crash of the
+ * machine, at the cost of syncing each write to disk.
+ */
 export type Durability = "process" | "power";
 
 interface Waiting {
@@ -22,9 +25,10 @@ interface Waiting {
 }
 
 /**
- * Store for Node: one append-only journal for all channels, with one checksummed line per record. Records saved during
- * a write are written together by the next one, so that many channels share one `fdatasync`. A journal that has grown
- * is compacted into a new file.
+ * A `StateStore` for Node.js. It keeps all channels in one append-only journal file, with a checksum for each record.
+ *
+ * Records that are saved during a write are batched into the next write, so that many channels share one `fdatasync`.
+ * The journal is compacted into a new file when it grows large.
  */
 export class FileStore implements StateStore {
   private readonly records = new Map<string, string>();
@@ -43,7 +47,15 @@ export class FileStore implements StateStore {
     private readonly compactAboveBytes: number,
   ) {}
 
-  /** Opens or creates the store in a folder. Throws STORE_LOCKED if a running process has it open. */
+  /**
+   * Opens or creates a store in a folder, and locks it against use by other processes. An incomplete last write from a
+   * crash is discarded.
+   *
+   * @param options `durability` defaults to `power`. `compactAboveBytes` is the journal size above which it may be
+   *   compacted, and defaults to 8 MiB.
+   * @throws `STORE_LOCKED` if a running process has the store open, or `STORE_CORRUPT` if the journal is damaged before
+   *   its last write.
+   */
   static async open(
     folder: string,
     options: { readonly durability?: Durability; readonly compactAboveBytes?: number } = {},
@@ -71,14 +83,20 @@ export class FileStore implements StateStore {
     }
   }
 
+  /** Returns a channel's record, or `undefined` if none is stored. */
   async load(channelId: string): Promise<string | undefined> {
     return this.records.get(channelId);
   }
 
+  /** Returns the IDs of all channels that have a record. */
   async channels(): Promise<readonly string[]> {
     return [...this.records.keys()];
   }
 
+  /**
+   * Replaces a channel's record, and resolves once it is written with the configured durability. After one write fails,
+   * all later writes fail too, because the contents of the file are unknown.
+   */
   save(channelId: string, record: string): Promise<void> {
     this.remember(channelId, record);
     return new Promise((resolve, reject) => {
@@ -87,7 +105,7 @@ export class FileStore implements StateStore {
     });
   }
 
-  /** Closes the store after all pending writes. */
+  /** Waits for pending writes, closes the journal, and releases the lock. */
   async close(): Promise<void> {
     await this.writing;
     await this.journal.close();

@@ -49,8 +49,8 @@ export interface WebLocks {
 const RECORDS = "channels";
 
 /**
- * Store for browsers, in an IndexedDB of the page's origin. With strict durability, saved records survive a crash of
- * the machine.
+ * A `StateStore` for browsers, backed by an IndexedDB database of the page's origin. Writes use strict durability, so
+ * saved records survive a crash of the machine.
  */
 export class IndexedDbStore implements StateStore {
   private constructor(
@@ -59,8 +59,14 @@ export class IndexedDbStore implements StateStore {
   ) {}
 
   /**
-   * Opens a store: `IndexedDbStore.open(indexedDB, navigator.locks, "cos-channels")`. Throws STORE_LOCKED if another
-   * tab has it open: two tabs with one key could sign conflicting states.
+   * Opens or creates a store, and locks it against use by other tabs.
+   *
+   * @param name The name of the database and of its Web Lock.
+   * @throws `STORE_LOCKED` if the store is already open, because two tabs with one key could sign conflicting states.
+   * @example
+   * ```ts
+   * const store = await IndexedDbStore.open(indexedDB, navigator.locks, "cos-channels");
+   * ```
    */
   static async open(factory: IndexedDb, locks: WebLocks, name: string): Promise<IndexedDbStore> {
     const release = await holdLock(locks, name);
@@ -74,6 +80,11 @@ export class IndexedDbStore implements StateStore {
     }
   }
 
+  /**
+   * Returns a channel's record, or `undefined` if none is stored.
+   *
+   * @throws `STORE_CORRUPT` if the stored value is not a string.
+   */
   async load(channelId: string): Promise<string | undefined> {
     const found = await resultOf(this.database.transaction(RECORDS, "readonly").objectStore(RECORDS).get(channelId));
     if (found !== undefined && typeof found !== "string")
@@ -81,6 +92,7 @@ export class IndexedDbStore implements StateStore {
     return found;
   }
 
+  /** Replaces a channel's record, and resolves once the database transaction has been committed. */
   save(channelId: string, record: string): Promise<void> {
     const transaction = this.database.transaction(RECORDS, "readwrite", { durability: "strict" });
     transaction.objectStore(RECORDS).put(record, channelId);
@@ -90,12 +102,13 @@ export class IndexedDbStore implements StateStore {
     });
   }
 
+  /** Returns the IDs of all channels that have a record. */
   async channels(): Promise<readonly string[]> {
     const keys = await resultOf(this.database.transaction(RECORDS, "readonly").objectStore(RECORDS).getAllKeys());
     return keys.map(String);
   }
 
-  /** Closes the store after all pending writes; resolves when another tab may open it. */
+  /** Closes the database, which lets pending writes finish. Resolves when another tab can open the store. */
   async close(): Promise<void> {
     this.database.close();
     await this.release();

@@ -10,10 +10,20 @@ export interface ChannelEnd {
   opened(): void;
 }
 
-/** Link to one peer, shared by any number of channels over one transport. */
+/**
+ * A connection to one peer that any number of channels can share. It tags outgoing messages with their channel ID, and
+ * routes incoming messages to the right `ChannelClient`.
+ *
+ * @example
+ * ```ts
+ * const link = new PeerLink(keepConnected(() => new WebSocket("wss://bob.example/table"), signal));
+ * const peers = new Map([[1, link]]); // Pass this as `ChannelOptions.peers`.
+ * ```
+ */
 export class PeerLink {
   private readonly ends = new Map<string, ChannelEnd>();
 
+  /** Creates a link and sets the transport's listeners. Use only one link per transport. */
   constructor(private readonly transport: Transport) {
     transport.onText((text) => this.read(text));
     transport.onOpen(() => {
@@ -24,7 +34,11 @@ export class PeerLink {
 
   private isOpen = false;
 
-  /** Adds a channel; returns a function that removes it. */
+  /**
+   * Registers the receiver of a channel's messages, replacing any previous one. `ChannelClient` calls this for you.
+   *
+   * @returns A function that unregisters the receiver.
+   */
   join(channelId: string, end: ChannelEnd): () => void {
     this.ends.set(channelId, end);
     if (this.isOpen) end.opened();
@@ -33,6 +47,7 @@ export class PeerLink {
     };
   }
 
+  /** Sends a message for a channel as JSON. The message is dropped if the transport is not connected. */
   send(channelId: string, body: object): void {
     this.transport.send(toText({ channel: channelId, body }));
   }

@@ -9,15 +9,30 @@ const MAX_FRAME_BYTES = 2 * MAX_MESSAGE_CHARACTERS;
 const MAX_UNSENT_BYTES = 8 * MAX_FRAME_BYTES;
 const UNKNOWN_PATH = 404;
 
-/** A listening server that identifies peers by the path that they connect to. */
+/** A running WebSocket server for channel peers. See `servePeers`. */
 export interface PeerServer {
+  /** The TCP port that the server listens on. */
   readonly port: number;
+  /** Terminates all connections and stops the server. */
   close(): Promise<void>;
 }
 
 /**
- * Starts a server for Node that accepts connections on the given paths, such as `/channel-1/bob-s3cret`; a peer's new
- * connection replaces its old one. Put a proxy with TLS in front of it if peers connect from other machines.
+ * Starts a WebSocket server that channel peers can connect to.
+ *
+ * The server identifies a peer only by the URL path, so include a secret in each path. A peer's new connection replaces
+ * its previous one, and unknown paths get a 404 response. The server has no TLS, so put a TLS proxy in front of it if
+ * peers connect from other machines.
+ *
+ * @param peers Maps each path, such as `/channel-1/bob-s3cret`, to the transport for that peer.
+ * @param options `host` defaults to `127.0.0.1`, and `port` defaults to any free port. `watch` detects unresponsive
+ *   sockets, and should be overridden only in tests.
+ * @example
+ * ```ts
+ * const transport = new WebSocketTransport();
+ * const server = await servePeers(new Map([["/channel-1/bob-s3cret", transport]]), { port: 8_080 });
+ * const link = new PeerLink(transport);
+ * ```
  */
 export async function servePeers(
   peers: ReadonlyMap<string, WebSocketTransport>,
@@ -51,7 +66,11 @@ export async function servePeers(
   };
 }
 
-/** Connects from Node to a peer's server, and reconnects when the connection ends. */
+/**
+ * Connects from Node.js to a peer's WebSocket server, and reconnects automatically. See `keepConnected`.
+ *
+ * @param signal Closes the transport when aborted.
+ */
 export function connectPeer(url: string, signal: AbortSignal): WebSocketTransport {
   const options = { perMessageDeflate: false, maxPayload: MAX_FRAME_BYTES };
   return keepConnected(() => socketLike(limitUnsent(new WebSocket(url, options))), signal);

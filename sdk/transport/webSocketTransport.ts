@@ -14,7 +14,10 @@ const FIRST_RETRY_MS = 100;
 const LAST_RETRY_MS = 10_000;
 const MAX_EARLY = 64;
 
-/** Transport to one peer over a sequence of WebSockets: a new one replaces the old one. */
+/**
+ * A `Transport` over WebSockets that outlives any single socket. It does not connect by itself. `keepConnected` and
+ * `servePeers` attach a new socket to it whenever the peer connects.
+ */
 export class WebSocketTransport implements Transport {
   private socket: SocketLike | undefined;
   private textListener: ((text: string) => void) | undefined;
@@ -22,11 +25,12 @@ export class WebSocketTransport implements Transport {
   private readonly early: string[] = [];
   private closed = false;
 
+  /** True once `close` has been called. */
   get isClosed(): boolean {
     return this.closed;
   }
 
-  /** Replaces the socket. If the transport is closed, the new socket is closed too. */
+  /** Switches to a new socket and closes the previous one. If the transport is closed, it closes the new socket. */
   attach(socket: SocketLike): void {
     if (this.closed) return socket.close();
     const previous = this.socket;
@@ -45,20 +49,24 @@ export class WebSocketTransport implements Transport {
     }
   }
 
+  /** Sends a message, or drops it if no socket is open. */
   send(text: string): void {
     if (this.socket?.readyState === OPEN) this.socket.send(text);
   }
 
+  /** Sets the listener for incoming messages. Up to 64 messages that arrived earlier are delivered first. */
   onText(listener: (text: string) => void): void {
     this.textListener = listener;
     for (const text of this.early.splice(0)) listener(text);
   }
 
+  /** Sets a listener that is called whenever a socket opens, and immediately if one is already open. */
   onOpen(listener: () => void): void {
     this.openListener = listener;
     if (this.socket?.readyState === OPEN) listener();
   }
 
+  /** Closes the current socket and the transport. This cannot be undone. */
   close(): void {
     this.closed = true;
     this.socket?.close();
@@ -72,9 +80,13 @@ export class WebSocketTransport implements Transport {
 }
 
 /**
- * Connects, and reconnects when the connection ends or is found dead, until the transport is closed or the signal
- * aborted. `connect` makes a socket: `() => new WebSocket(url)`. The delay between attempts doubles until the peer
- * sends a message.
+ * Creates a transport that connects to a peer, and reconnects whenever the socket closes or stops responding. The delay
+ * between attempts doubles from 100 milliseconds up to 10 seconds, and resets when the peer sends a message.
+ *
+ * @param connect Creates a socket, for example `() => new WebSocket(url)`.
+ * @param signal Closes the transport when aborted. Closing the transport also stops the reconnection.
+ * @param after Schedules the next attempt. Override it only in tests.
+ * @param watch Detects an unresponsive socket. Override it only in tests.
  */
 export function keepConnected(
   connect: () => SocketLike,

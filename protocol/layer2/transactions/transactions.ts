@@ -1,7 +1,12 @@
 import type { LedgerCrypto } from "../crypto";
 import { WireReader, WireWriter, type Fields, type Value, type Values, type Wire } from "../wireFormat";
 
-/** Scopes of a session key. */
+/**
+ * The permission flags of a session key. Combine them with bitwise OR.
+ * - `Transfers`: transfer funds and buy items, within the key's budget.
+ * - `Items`: mint, transfer, burn and offer items. The budget does not limit this.
+ * - `Games`: take seats in games, and pay their wagers within the key's budget.
+ */
 export const SCOPE = { Transfers: 1, Items: 2, Games: 4 } as const;
 /** Session keys that an account can have at once, in the slots from 1. */
 export const MAX_KEYS = 4;
@@ -142,9 +147,17 @@ export type TransactionOf<Kind extends TransactionKind> = {
   readonly signerSlot?: number;
 } & Values<Definitions[Kind]["fields"]>;
 
+/**
+ * A layer 2 transaction without its signature. `kind` selects the type, and `TRANSACTIONS` lists the fields of each
+ * type. The methods of `LedgerAccount` build most of them for you.
+ */
 export type Transaction = { [Kind in TransactionKind]: TransactionOf<Kind> }[TransactionKind];
 
-/** Content of the leaves that a transaction names, signed with it; keys as in its `leafContext` in `TRANSACTIONS`. */
+/**
+ * The contents of the leaves that a transaction refers to by index, such as the owner and asset of a receiving balance.
+ * The signature covers these values, although they are not part of the transaction's data. The keys for each
+ * transaction type are listed under `leafContext` in `TRANSACTIONS`.
+ */
 export type LeafContext = Values<Fields>;
 
 /** The signing account: its leaf (`holder`), its owner, and the nonce that the signature uses up (`signingOf`). */

@@ -23,17 +23,28 @@ import type { ChannelPhase, ChannelStatus } from "../channelStatus";
 
 const PHASES = new Map(Object.entries(CHANNEL_PHASE).map(([name, number]) => [BigInt(number), name as ChannelPhase]));
 
-/** Client of the `StateChannels` contract for one channel. The signer given to a method pays for its transaction. */
+/**
+ * A client for one channel in the `StateChannels` contract. Use it to deposit and to read the channel's status. The
+ * guard and `Dispute` call the methods for closing and disputes for you.
+ *
+ * Each write is sent and paid for by the signer that you pass, and resolves once it is mined. Methods throw
+ * `CHAIN_REVERTED` if the contract reverts, `CHAIN_UNFUNDED` if the sender cannot pay for the transaction, and
+ * `CHAIN_FAILED` if the RPC request fails.
+ */
 export class ChannelContract {
+  /** The channel's ID. See `channelId`. */
   readonly id: string;
   private readonly contract: ContractClient<StateChannelsAbi>;
   private readonly logs: ChannelLogs;
 
+  /** Creates a client. The channel does not have to exist on chain yet. */
   constructor(
+    /** The terms of the channel. */
     readonly channel: Channel,
+    /** The chain and the address of the contract. */
     readonly venue: ChannelVenue,
     provider: Provider,
-    /** First block in which the channel may have been opened: earlier logs are not read. */
+    /** The earliest block in which the channel may have been created. Logs before it are not searched. */
     fromBlock = 0,
   ) {
     this.id = channelId(channel, venue);
@@ -45,7 +56,11 @@ export class ChannelContract {
   }
 
   /**
-   * Pays a participant's deposit from its account; a token must be approved first. The first deposit opens the channel.
+   * Pays a participant's deposit. Approve the contract first if the deposit is in a token. The first deposit creates
+   * the channel on chain, and the last one moves it to the `open` phase.
+   *
+   * @param account The participant's `account`.
+   * @param participant The participant's player number.
    */
   deposit(account: Signer, participant: number): Promise<TransactionReceipt> {
     const { token, participants } = this.channel;
@@ -53,48 +68,76 @@ export class ChannelContract {
     return this.contract.write(account, "deposit", [this.channel, participant], value);
   }
 
-  /** Takes a deposit back before all have paid, which cancels the channel. */
+  /** Takes back a deposit before all participants have paid. This cancels the channel permanently. */
   withdrawDeposit(account: Signer, participant: number): Promise<TransactionReceipt> {
     return this.contract.write(account, "withdrawDeposit", [this.channel, participant]);
   }
 
+  /**
+   * Closes the channel and pays out the final balances that all participants have signed. Anyone can call this, unless
+   * a newer state is in dispute.
+   */
   close(sender: Signer, { version, balances, signatures }: SignedClose): Promise<TransactionReceipt> {
     return this.contract.write(sender, "close", [this.channel, version, balances, packSignatures(signatures)]);
   }
 
-  /** Opens a dispute with the newest state signed by all. Callable from a participant's account or key. */
+  /**
+   * Starts a dispute. Pass the latest state that all participants have signed. The sender must be a participant's
+   * account or signing key.
+   */
   challenge(sender: Signer, { state, signatures }: SignedState): Promise<TransactionReceipt> {
     return this.contract.write(sender, "challenge", [this.channel, state, packSignatures(signatures)]);
   }
 
-  /** Submits a newer state than the disputed one. Callable by anyone. */
+  /** Replaces the disputed state with a newer one during the challenge period. Anyone can call this. */
   answer(sender: Signer, { state, signatures }: SignedState): Promise<TransactionReceipt> {
     return this.contract.write(sender, "answer", [this.channel, state, packSignatures(signatures)]);
   }
 
-  /** Plays a move on chain. Callable from the participant's account or key. */
+  /**
+   * Makes a move on chain after the challenge period. If the move ends the round, the channel is paid out. The sender
+   * must be the participant's account or signing key.
+   *
+   * @param disputed The current on-chain state, from `disputedState`.
+   */
   play(sender: Signer, disputed: ChannelState, participant: number, move: string): Promise<TransactionReceipt> {
     return this.contract.write(sender, "play", [this.channel, disputed, participant, move]);
   }
 
+  /**
+   * Reports a missed on-chain move, so that the game's rules decide what happens. If the rules fail, the round's wagers
+   * are refunded. Anyone can call this.
+   *
+   * @param disputed The current on-chain state, from `disputedState`.
+   */
   expire(sender: Signer, disputed: ChannelState): Promise<TransactionReceipt> {
     return this.contract.write(sender, "expire", [this.channel, disputed]);
   }
 
+  /**
+   * Ends a dispute and pays out the channel. This is possible after the challenge period if no round is in progress,
+   * the round is over or cannot be decided, or the time for on-chain moves has run out. Anyone can call this.
+   *
+   * @param disputed The current on-chain state, from `disputedState`.
+   */
   conclude(sender: Signer, disputed: ChannelState): Promise<TransactionReceipt> {
     return this.contract.write(sender, "conclude", [this.channel, disputed]);
   }
 
-  /** Pays out an amount that the account could not receive when the channel closed. */
+  /** Sends everything that the contract owes to `account` in the channel's token to the address or name `to`. */
   async withdraw(account: Signer, to: string): Promise<TransactionReceipt> {
     return this.contract.write(account, "withdraw", [this.channel.token, await addressOf(to, this.contract.provider)]);
   }
 
-  /** The amount that an account could not receive, kept until `withdraw`. */
+  /**
+   * Returns the amount of the channel's token that the contract holds for an address or name because a payout to it
+   * failed. This is a total over all channels. Collect it with `withdraw`.
+   */
   async owed(account: string): Promise<bigint> {
     return await this.contract.read("owed", [await addressOf(account, this.contract.provider), this.channel.token]);
   }
 
+  /** Reads the channel's current status from the contract. */
   async status(): Promise<ChannelStatus> {
     const raw = await this.contract.read("statusOf", [this.id]);
     const phase = PHASES.get(raw.phase);
@@ -103,8 +146,11 @@ export class ChannelContract {
   }
 
   /**
-   * Resolves to true once all have paid their deposits and the channel is open: signed states are worthless before, and
-   * after a challenge. Resolves to false if it is in dispute, over or cancelled, or if the signal is aborted.
+   * Waits until all participants have deposited. Signed states cannot be enforced before that, and states must not be
+   * signed after a challenge.
+   *
+   * @param everyMs The polling interval, in milliseconds.
+   * @returns True if the channel is open. False if it is in dispute, closed or cancelled, or if `signal` was aborted.
    */
   async opened(everyMs: number, signal: AbortSignal): Promise<boolean> {
     while (!signal.aborted) {
@@ -115,17 +161,22 @@ export class ChannelContract {
     return false;
   }
 
-  /** Timestamp of the latest block, in unix seconds. */
+  /** Returns the timestamp of the latest block, in Unix seconds. */
   time(): Promise<bigint> {
     return this.contract.time();
   }
 
-  /** Finds the disputed state by its hash in the contract, at first among `known` ones. Throws STATE_UNKNOWN. */
+  /**
+   * Finds the state that matches `status.stateHash`, because the contract stores only the hash.
+   *
+   * @param known Candidate states to try first, before the chain's logs or receipts are searched.
+   * @throws `STATE_UNKNOWN` if the state cannot be found.
+   */
   disputedState(status: ChannelStatus, known: readonly ChannelState[]): Promise<ChannelState> {
     return this.logs.disputedState(status, [...known, initialState(this.channel, this.venue)]);
   }
 
-  /** Payouts by participant; undefined while the channel is open, or if its log is not found. */
+  /** Returns the final payouts in player order, or `undefined` if the channel is not closed or its log is not found. */
   payouts(): Promise<readonly bigint[] | undefined> {
     return this.logs.payouts();
   }

@@ -24,34 +24,38 @@ export interface DisputedClient {
   stop(): Promise<void>;
 }
 
-/** The next step in a dispute. */
+/** The action that a participant should take next on chain. All times are Unix seconds. */
 export type DisputeStep =
   /** The channel is not in dispute. */
   | { readonly kind: "none" }
-  /** This participant has a newer state than the disputed one, and must submit it before the deadline. */
+  /** This participant has a newer state than the disputed one, and must submit it by `deadline`. */
   | { readonly kind: "answer"; readonly deadline: bigint }
-  /** All have signed to close, and no newer state is in dispute. */
+  /** All participants have signed to close and no newer state is in dispute, so the close can be submitted. */
   | { readonly kind: "close"; readonly close: SignedClose }
-  /** Nothing can be done before this second, or another player has the turn. */
+  /** The challenge period is still running, or it is another player's turn. That period or turn ends at `until`. */
   | { readonly kind: "wait"; readonly until: bigint }
-  /** It is this participant's turn, until the deadline. */
+  /** This participant may move, and has until `deadline` to do so with `Dispute.play`. */
   | { readonly kind: "move"; readonly state: ChannelState; readonly deadline: bigint }
-  /** The move was not played in time. */
+  /** A player missed the deadline for a move, and the timeout can be submitted. */
   | { readonly kind: "expire"; readonly state: ChannelState }
-  /** The channel can be paid out. */
+  /** The dispute can be concluded, which pays out the channel. */
   | { readonly kind: "conclude"; readonly state: ChannelState }
+  /** The channel has been paid out, and nothing is left to do. */
   | { readonly kind: "closed" };
 
+/** The on-chain and local data from which a participant's next `DisputeStep` is determined. */
 export interface DisputeView {
+  /** The channel's status in the contract. */
   readonly status: ChannelStatus;
-  /** Timestamp of the latest block, in unix seconds. */
+  /** The timestamp of the latest block, in Unix seconds. */
   readonly time: bigint;
-  /** The disputed state after the moves played on chain. */
+  /** The disputed state, including any moves that were played on chain. */
   readonly state: ChannelState;
-  /** The newest state signed by all. */
+  /** The latest state that all participants have signed. */
   readonly agreed: SignedState;
+  /** This participant's player number. */
   readonly me: number;
-  /** Time limit of each move on chain. */
+  /** The time limit for each on-chain move, in seconds. */
   readonly challengeSeconds: bigint;
 }
 
@@ -78,27 +82,51 @@ export async function disputeStep(rules: Rules, view: DisputeView): Promise<Disp
   return { kind: "wait", until: deadline + 1n };
 }
 
-/** Takes a participant through a dispute of its channel, over one endpoint of the chain. */
+/**
+ * Handles a channel dispute for one participant, through one RPC endpoint.
+ *
+ * A dispute ends a channel without the other participants' cooperation. One participant submits a signed state, and
+ * anyone can replace it with a newer one during the challenge period. An unfinished round then continues on chain, and
+ * the contract pays out the channel. Methods throw the errors of `ChannelContract`.
+ *
+ * @example
+ * ```ts
+ * const dispute = new Dispute(client, contract, rules, wallet);
+ * await dispute.challenge();
+ * // Later, after the challenge period:
+ * const step = await dispute.step();
+ * if (step.kind === "move") await dispute.play(step.state, "0x04");
+ * ```
+ */
 export class Dispute {
   /** States after moves on chain, as far as they are known without logs. */
   private seen: readonly ChannelState[] = [];
   /** True once the contract has refused an answer because the window is over. */
   private isTooLate = false;
 
+  /**
+   * Creates a handler. This does not start a dispute.
+   *
+   * @param client The participant's `ChannelClient`.
+   */
   constructor(
     private readonly client: DisputedClient,
     private readonly contract: ChannelContract,
     private readonly rules: Rules,
-    /** Sends and pays for the transactions: the participant's account or key. */
+    /** Sends and pays for the transactions. It must be the participant's account or signing key. */
     private readonly sender: Signer,
   ) {}
 
-  /** Opens a dispute with the newest state signed by all; the client signs nothing afterwards. */
+  /** Starts a dispute with the latest state that all participants have signed. The client stops signing permanently. */
   async challenge(): Promise<void> {
     await Promise.all([this.client.stop(), this.contract.challenge(this.sender, this.client.agreed)]);
   }
 
-  /** Reads the chain and returns the next step. */
+  /**
+   * Reads the chain and returns the next step, without sending a transaction.
+   *
+   * @throws `STATE_UNKNOWN` if the disputed state is needed and cannot be found.
+   */
   async step(): Promise<DisputeStep> {
     const status = await this.contract.status();
     this.client.observe(this.contract, status.phase);
@@ -121,8 +149,10 @@ export class Dispute {
   }
 
   /**
-   * Takes the next step unless it is a move, which is the player's choice: answers a stale challenge, submits a
-   * closing, expires a missed move, or concludes. The client signs nothing once it has seen a dispute. Returns the step.
+   * Determines the next step and sends its transaction, if the step is `answer`, `close`, `expire` or `conclude`. A
+   * `move` is left to the player. The client signs no states while the channel is reported as disputed.
+   *
+   * @returns The step that was determined.
    */
   async act(): Promise<DisputeStep> {
     const step = await this.step();
@@ -133,7 +163,12 @@ export class Dispute {
     return step;
   }
 
-  /** Plays a move on chain. */
+  /**
+   * Makes this participant's move on chain.
+   *
+   * @param state The state from the `move` step.
+   * @param move The move in the game's own encoding, as 0x-prefixed hex.
+   */
   async play(state: ChannelState, move: string): Promise<void> {
     const { me } = this.client;
     await this.contract.play(this.sender, state, me, move);
@@ -141,13 +176,20 @@ export class Dispute {
   }
 
   /**
-   * Polls the channel and calls `act`, until the channel is closed or the signal is aborted. Errors are reported to
-   * `onError` and the step is tried again at the next poll, also if an endpoint does not answer at all.
+   * Calls `act` repeatedly until the channel is closed or the signal is aborted. A `ChannelClient` with the `guard`
+   * option already does this.
+   *
+   * Each attempt times out after a tenth of the challenge period or one minute, whichever is shorter, so an
+   * unresponsive endpoint cannot block the loop.
    */
   async guard(options: {
+    /** The polling interval, in milliseconds. */
     readonly everyMs: number;
+    /** Stops the polling. */
     readonly signal: AbortSignal;
+    /** Called with the step after each successful poll. */
     readonly onStep?: (step: DisputeStep) => void;
+    /** Called when an attempt fails or times out. The next poll tries again. */
     readonly onError?: (error: unknown) => void;
   }): Promise<void> {
     const { everyMs, signal } = options;

@@ -6,26 +6,33 @@ import { Dispute, type DisputedClient, type DisputeStep } from "./dispute";
 
 const POLL_MS = 3_000;
 
-/** An endpoint of the chain, and the signer that sends and pays for answers there. */
+/** One RPC endpoint through which the guard watches a channel. */
 export interface GuardEndpoint {
+  /** A contract client whose provider uses this endpoint. */
   readonly contract: ChannelContract;
+  /** Sends the guard's transactions, so it needs the native token for gas. Use the participant's account or key. */
   readonly sender: Signer;
 }
 
+/**
+ * Configures a channel's guard. The guard is a background task that polls the chain, responds to outdated challenges,
+ * submits the cooperative close, times out missed moves and concludes disputes. It never makes a move.
+ */
 export interface GuardOptions {
   /**
-   * Endpoints of different operators. One that is honest is enough for an answer; for anything to be signed, all have
-   * to say that the channel is open.
+   * The endpoints to poll, which should belong to different RPC providers. One honest endpoint is enough to respond to
+   * a challenge. The client signs states only while all of them report that the channel is open.
    */
   readonly endpoints: readonly GuardEndpoint[];
-  /** Time between two polls; 3 seconds. */
+  /** The polling interval, in milliseconds. Defaults to 3 seconds. */
   readonly everyMs?: number;
   /**
-   * Called after each poll. At a step `move` the player must choose one, or loses the round: `dispute.play(step.state,
-   * move)`. That may happen until the chain has closed the channel, also after all have signed to close.
+   * Called after each successful poll of an endpoint. If `step.kind` is `move`, the player must call
+   * `dispute.play(step.state, move)` before the deadline or lose the round. This can happen at any time until the
+   * channel is closed on chain, even after all participants have signed to close.
    */
   readonly onStep: (step: DisputeStep, dispute: Dispute) => void;
-  /** Called after each failure; the next poll tries again. */
+  /** Called when a poll or a transaction fails. The guard tries again at the next poll. */
   readonly onError: (error: unknown) => void;
 }
 

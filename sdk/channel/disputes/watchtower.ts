@@ -8,16 +8,26 @@ const OK = 200;
 const NOT_KEPT = "NOT_KEPT";
 
 /**
- * Client of a relayer with the role `watchtower`, which answers a stale challenge with the newest state it was given.
+ * A client for a watchtower, which is a relayer with the `watchtower` role. If a peer starts a dispute with an outdated
+ * state while you are offline, the watchtower submits the latest state that it was given. It does not make moves.
  */
 export class Watchtower {
-  /** @param endpoint URL such as `https://tower.example`. */
+  /**
+   * Creates a client.
+   *
+   * @param endpoint The URL of the watchtower, such as `https://tower.example`.
+   * @param fetcher The function that sends HTTP requests, usually the global `fetch`.
+   */
   constructor(
     private readonly endpoint: string,
     private readonly fetcher: Fetch,
   ) {}
 
-  /** Submits a state signed by all. Throws WATCHTOWER_REFUSED or WATCHTOWER_SILENT. */
+  /**
+   * Uploads a state that all participants have signed. `WatchtowerFeed` keeps the watchtower up to date for you.
+   *
+   * @throws `WATCHTOWER_REFUSED` if the watchtower rejects the state, or `WATCHTOWER_SILENT` if it is unavailable.
+   */
   async keep(channel: Channel, venue: ChannelVenue, { state, signatures }: SignedState): Promise<void> {
     const { version, stake, balances, gameState } = state;
     const submission = { chainId: venue.chainId, channel, state: { version, stake, balances, gameState }, signatures };
@@ -26,8 +36,10 @@ export class Watchtower {
   }
 
   /**
-   * Returns the newest version that it keeps, from any participant; undefined if it keeps none. A local record with an
-   * older version was restored from a backup. Throws WATCHTOWER_REFUSED or WATCHTOWER_SILENT.
+   * Returns the latest version that the watchtower has received from any participant, or `undefined` if it has none. If
+   * your stored channel state has a lower version, it may have been restored from an old backup.
+   *
+   * @throws `WATCHTOWER_REFUSED` if the watchtower returns an error, or `WATCHTOWER_SILENT` if it is unavailable.
    */
   async newest(channel: Channel, venue: ChannelVenue): Promise<bigint | undefined> {
     const answer = await this.ask("GET", `/channels/${venue.chainId}/${channelId(channel, venue)}`);
@@ -62,12 +74,25 @@ function fieldsOf({ text }: Answer): Readonly<Record<string, unknown>> {
 }
 
 /**
- * Submits the newest state to a watchtower, one request at a time; states that are superseded meanwhile are skipped.
+ * Uploads a channel's latest agreed state to a watchtower. It sends one request at a time, and skips states that are
+ * superseded while a request is in flight.
+ *
+ * @example
+ * ```ts
+ * const tower = new Watchtower("https://tower.example", fetch);
+ * const feed = new WatchtowerFeed(client, channel, venue, tower, console.error);
+ * feed.push(); // Call this from `onEvent` for every `agreed` event.
+ * ```
  */
 export class WatchtowerFeed {
   private sending: Promise<void> | undefined;
   private sent = 0n;
 
+  /**
+   * Creates a feed. Nothing is uploaded until `push` or `flush` is called.
+   *
+   * @param onError Called when an upload fails.
+   */
   constructor(
     private readonly client: ChannelClient,
     private readonly channel: Channel,
@@ -76,12 +101,15 @@ export class WatchtowerFeed {
     private readonly onError: (error: unknown) => void,
   ) {}
 
-  /** Call it after each `agreed` event. A failure is reported to `onError`; the next call tries again. */
+  /**
+   * Starts uploading the latest state in the background. Call it after each `agreed` event. A failure is reported to
+   * `onError`, and the next call tries again.
+   */
   push(): void {
     this.sending ??= this.send().finally(() => (this.sending = undefined));
   }
 
-  /** Resolves when the newest state was submitted, or the attempt has failed. */
+  /** Like `push`, but waits until the upload has finished. It also resolves if the upload fails. */
   async flush(): Promise<void> {
     this.push();
     await this.sending;
