@@ -5,7 +5,7 @@ import {IGateway} from "../crosschain/IGateway.sol";
 import {IPayouts} from "../token/IPayouts.sol";
 import {CalldataSegments} from "./CalldataSegments.sol";
 import {IBatchData} from "./IBatchData.sol";
-import {RollupVerifier, Witness} from "./RollupVerifier.sol";
+import {IRollupVerifier, Witness} from "./IRollupVerifier.sol";
 import {Halt} from "./libraries/MovesHalts.sol";
 import {Batch, BatchClaim, QueuedEntry} from "./types/Batch.sol";
 import {LedgerState} from "./types/Ledger.sol";
@@ -427,7 +427,7 @@ interface IRollup is IPayouts {
     function GATEWAY() external view returns (IGateway);
 
     /// @notice Returns the contract that re-executes a challenged segment.
-    function VERIFIER() external view returns (RollupVerifier);
+    function VERIFIER() external view returns (IRollupVerifier);
 
     /// @notice Returns the contract that verifies segments posted in calldata.
     function CALLDATA_SEGMENTS() external view returns (CalldataSegments);

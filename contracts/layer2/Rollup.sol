@@ -10,7 +10,7 @@ import {EntryQueue} from "./EntryQueue.sol";
 import {IBatchData} from "./IBatchData.sol";
 import {FraudProof, Head, IRollup, RollupParams} from "./IRollup.sol";
 import {PosterBonds} from "./PosterBonds.sol";
-import {RollupVerifier} from "./RollupVerifier.sol";
+import {IRollupVerifier} from "./IRollupVerifier.sol";
 import {WorkClock} from "./WorkClock.sol";
 import {BatchCertificate} from "./libraries/BatchCertificate.sol";
 import {BatchContext} from "./libraries/LedgerAuthority.sol";
@@ -39,7 +39,7 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, WorkClock, EIP712 {
     /// @inheritdoc IRollup
     IGateway public immutable GATEWAY;
     /// @inheritdoc IRollup
-    RollupVerifier public immutable VERIFIER;
+    IRollupVerifier public immutable VERIFIER;
     /// @inheritdoc IRollup
     CalldataSegments public immutable CALLDATA_SEGMENTS;
     /// @inheritdoc IRollup
@@ -57,7 +57,7 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, WorkClock, EIP712 {
     constructor(
         address authority,
         IGateway gateway,
-        RollupVerifier verifier,
+        IRollupVerifier verifier,
         CalldataSegments calldataSegments,
         IBatchData blobSegments,
         RollupParams memory params

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
+import {IRollupVerifier, Witness} from "./IRollupVerifier.sol";
 import {SessionExecutor} from "./SessionExecutor.sol";
 import {BatchContext, Step} from "./libraries/LedgerAuthority.sol";
 import {LedgerExecutor} from "./libraries/LedgerExecutor.sol";
@@ -8,37 +9,19 @@ import {LedgerLeaves, Leaves} from "./libraries/LedgerLeaves.sol";
 import {LedgerTree} from "./libraries/LedgerTree.sol";
 import {LedgerState} from "./types/Ledger.sol";
 
-/// @notice The state leaves and L1 queue entries needed to re-execute one segment.
-/// @param indices Indices of the leaves, strictly ascending, including those that the segment may append.
-/// @param leaves Bytes of each leaf before execution. An empty leaf has no bytes.
-/// @param siblings The sibling hashes of the leaves' Merkle multiproof, level by level in ascending order.
-/// @param entries The L1 queue entries that the segment consumes, in order.
-struct Witness {
-    uint256[] indices;
-    bytes[] leaves;
-    bytes32[] siblings;
-    bytes[] entries;
-}
-
 /// @title RollupVerifier
-/// @notice Re-executes one segment of a batch for a fraud proof. It has no storage or roles. A wrong or incomplete
-/// witness reverts, so it can never make a valid transaction appear invalid.
-contract RollupVerifier {
+/// @notice Re-executes one segment of a batch for a fraud proof. See `IRollupVerifier`.
+contract RollupVerifier is IRollupVerifier {
     using LedgerLeaves for Leaves;
 
     /// @notice Contract that executes the transactions of sessions.
     SessionExecutor public immutable SESSIONS;
 
-    /// @notice The witness does not match the state root before the segment.
-    error WrongRoot(bytes32 given, bytes32 expected);
-
     constructor(SessionExecutor sessions) {
         SESSIONS = sessions;
     }
 
-    /// @notice State after `body` was executed from `state`. Source: COS paper (rollup).
-    /// @return stateAfter The new state.
-    /// @return results Result code of each entry and transaction (`LedgerResult`), in order.
+    /// @inheritdoc IRollupVerifier
     function execute(
         LedgerState calldata state,
         BatchContext calldata context,
