@@ -2,9 +2,9 @@ import { setTimeout as delay } from "node:timers/promises";
 import { isError, type Provider } from "ethers";
 
 /** Endpoints differ in how many blocks they answer `eth_getLogs` for. One that refuses so few serves no logs of that time. */
-const LEAST_LOG_WINDOW = 500;
+const MIN_LOG_WINDOW = 500;
 /** Refusals in a row of the smallest window: a busy endpoint refuses that, too, but not for so long. */
-const LEAST_WINDOW_ATTEMPTS = 4;
+const MIN_WINDOW_ATTEMPTS = 4;
 const PAUSE_MS = 500;
 /** Answers in a row after which twice as many blocks are asked for again. */
 const ANSWERS_TO_WIDEN = 8;
@@ -31,8 +31,8 @@ export async function eventsSince<Event>(
     } catch (error) {
       if (isError(error, "CALL_EXCEPTION")) throw error;
       answers = 0;
-      if (window > LEAST_LOG_WINDOW) window = Math.max(Math.floor(window / 2), LEAST_LOG_WINDOW);
-      else if (++refusals === LEAST_WINDOW_ATTEMPTS) return undefined;
+      if (window > MIN_LOG_WINDOW) window = Math.max(Math.floor(window / 2), MIN_LOG_WINDOW);
+      else if (++refusals === MIN_WINDOW_ATTEMPTS) return undefined;
       else await delay(pauseMs);
     }
   }

@@ -87,11 +87,11 @@ export async function preflight(options: PreflightOptions): Promise<Preflight> {
     const codeBytes = dataLength(artifact.deployedBytecode ?? artifact.bytecode);
     requireAtMost(name, "code", codeBytes, MAX_CODE_BYTES);
     requireAtMost(name, "creation code", dataLength(initCode), MAX_INIT_CODE_BYTES);
-    const { most, expected } = await creationGasOf(provider, deployer, initCode, codeBytes);
-    if (most > MAX_TRANSACTION_GAS) {
-      throw new DeploymentError(`creating ${name} may take ${most} gas, more than a transaction may use`);
+    const { max, expected } = await creationGasOf(provider, deployer, initCode, codeBytes);
+    if (max > MAX_TRANSACTION_GAS) {
+      throw new DeploymentError(`creating ${name} may take ${max} gas, more than a transaction may use`);
     }
-    gas += most;
+    gas += max;
     expectedGas += expected;
   }
   if (missing.length > 0) await requireProxy(provider, parameters.live);

@@ -2,13 +2,13 @@
 
 interface PublicChain {
   /** Minimum gas price in wei: validators' pools reject a transaction below it. */
-  readonly leastGasPrice: bigint;
+  readonly defaultMinGasPrice: bigint;
 }
 
 /** BSC and its testnet. */
 const BSC: ReadonlyMap<bigint, PublicChain> = new Map([
-  [56n, { leastGasPrice: 50_000_000n }],
-  [97n, { leastGasPrice: 100_000_000n }],
+  [56n, { defaultMinGasPrice: 50_000_000n }],
+  [97n, { defaultMinGasPrice: 100_000_000n }],
 ]);
 
 /** Gas limit of one transaction (EIP-7825, in force on BSC). */
@@ -34,4 +34,4 @@ export const isLocalChain = (chainId: bigint): boolean =>
 export const isTestChain = (chainId: bigint): boolean => chainId === 97n || isLocalChain(chainId);
 
 /** Minimum gas price of a chain in wei; 0 if unknown. */
-export const leastGasPrice = (chainId: bigint): bigint => BSC.get(chainId)?.leastGasPrice ?? 0n;
+export const defaultMinGasPrice = (chainId: bigint): bigint => BSC.get(chainId)?.defaultMinGasPrice ?? 0n;

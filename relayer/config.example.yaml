@@ -139,7 +139,7 @@ chains:
 #     # Receipts that are kept in memory.
 #     receipts: 200000
 #     # Most batches that wait for layer 1; beyond that, transactions are rejected as BUSY.
-#     mostUnposted: 64
+#     maxUnposted: 64
 #     # Bytes of the log between two checkpoints: at a checkpoint transactions wait until the whole state is written.
 #     checkpointBytes: 256000000
 #     # Set this once after another process has posted with this key: this one continues from the chain, and keeps its acknowledged transactions.

@@ -13,13 +13,13 @@ export const uint64 = z
 /** End of a range whose start a client chose, within what the store can hold. */
 export const storable = (end: bigint): bigint => (end < INTEGER_MAX ? end : INTEGER_MAX);
 
-/** A parameter of a URL, from 0 to `most`. */
-export const wholeNumber = (most: number) =>
+/** A parameter of a URL, from 0 to `max`. */
+export const wholeNumber = (max: number) =>
   z
     .string()
     .regex(/^[0-9]{1,10}$/, "give a whole number")
     .transform(Number)
-    .refine((value) => value <= most, `give at most ${most}`);
+    .refine((value) => value <= max, `give at most ${max}`);
 
 /** Exactly `length` bytes. */
 export const lowercaseHex = (length: number) =>

@@ -187,7 +187,7 @@ export interface GasPrices {
   /** Per blob gas; undefined if the chain has no blobs. */
   readonly blobGas: bigint | undefined;
   /** Highest price per blob gas at which this account starts a blob transaction. */
-  readonly mostBlobGas: bigint;
+  readonly maxBlobGas: bigint;
 }
 
 export interface GasMarket {

@@ -23,7 +23,7 @@ export function filesOfShard(files: readonly string[], { index, count }: Shard):
   const shards = Array.from({ length: count }, () => ({ bytes: 0, files: new Set<string>() }));
   const largestFirst = files.map((file) => ({ file, bytes: statSync(file).size })).sort((a, b) => b.bytes - a.bytes);
   for (const { file, bytes } of largestFirst) {
-    const smallest = shards.reduce((least, shard) => (shard.bytes < least.bytes ? shard : least));
+    const smallest = shards.reduce((best, shard) => (shard.bytes < best.bytes ? shard : best));
     smallest.bytes += bytes;
     smallest.files.add(file);
   }

@@ -149,9 +149,9 @@ interface IMutual {
     /// @notice The caller's previous claim must be settled or expire before it can open another.
     error ClaimStillOpen(uint64 claimId);
     /// @notice A claim asks for more than the club's cap, or a vote is for more than the claim asks for.
-    error PerHeadTooHigh(uint256 amount, uint256 most);
+    error PerHeadTooHigh(uint256 amount, uint256 max);
     /// @notice The club has fewer than two other covered members to pay the claim.
-    error TooFewPayers(uint256 payers, uint256 least);
+    error TooFewPayers(uint256 payers, uint256 min);
     /// @notice The account is not one of the claim's payers, so it cannot vote.
     error NotClaimPayer(address account);
     /// @notice The claim's 7-day voting period is over.

@@ -19,8 +19,8 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
     using SafeERC20 for IERC20;
 
     uint256 private constant SEATS = 64;
-    uint256 private constant LEAST_PAYERS = 2;
-    uint256 private constant MOST_NAME_BYTES = 64;
+    uint256 private constant MIN_PAYERS = 2;
+    uint256 private constant MAX_NAME_BYTES = 64;
     uint40 private constant VOTING_SECONDS = 7 days;
     /// @dev The notice period, which is also the lifetime of a claim. A claim therefore always expires before any of
     /// its payers can leave or be replaced in its seat.
@@ -51,8 +51,8 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
         address[] calldata friends
     ) external returns (uint64 clubId) {
         if (address(token).code.length == 0 || cap == 0) revert InvalidClubTerms();
-        if (bytes(name).length == 0 || bytes(name).length > MOST_NAME_BYTES) revert InvalidClubTerms();
-        if (friends.length < LEAST_PAYERS || friends.length >= SEATS) revert InvalidClubTerms();
+        if (bytes(name).length == 0 || bytes(name).length > MAX_NAME_BYTES) revert InvalidClubTerms();
+        if (friends.length < MIN_PAYERS || friends.length >= SEATS) revert InvalidClubTerms();
 
         clubId = ++clubCount;
         Club storage club = _clubs[clubId];
@@ -148,7 +148,7 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
         for (uint256 seat; seat < club.seats.length; ++seat) {
             if (seat != member.seat && _isCovered(_members[clubId][club.seats[seat]], club.cap)) payers |= _bit(seat);
         }
-        if (_count(payers) < LEAST_PAYERS) revert TooFewPayers(_count(payers), LEAST_PAYERS);
+        if (_count(payers) < MIN_PAYERS) revert TooFewPayers(_count(payers), MIN_PAYERS);
 
         // Effect
         claimId = ++_claimCount;

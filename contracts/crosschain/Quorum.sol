@@ -50,8 +50,8 @@ abstract contract Quorum is IQuorum {
 
     constructor(uint256 minSigners, uint64 rotationDelay, uint64 overlap) {
         // A set of fewer than four cannot tolerate a faulty signer, so only local development chains allow one.
-        uint256 least = block.chainid == 31337 || block.chainid == 31338 ? 1 : 4;
-        if (minSigners < least) revert MinSignersTooFew(minSigners, least);
+        uint256 min = block.chainid == 31337 || block.chainid == 31338 ? 1 : 4;
+        if (minSigners < min) revert MinSignersTooFew(minSigners, min);
         // Ensures that at most two epochs are valid at a time.
         if (overlap > rotationDelay) revert OverlapTooLong(overlap, rotationDelay);
         MIN_SIGNERS = minSigners;

@@ -40,8 +40,8 @@ interface IDistributions {
         address[] holders
     );
 
-    /// @notice The list of allocations is empty, or has more than `most` entries.
-    error AllocationCountOutOfRange(uint256 count, uint256 most);
+    /// @notice The list of allocations is empty, or has more than `max` entries.
+    error AllocationCountOutOfRange(uint256 count, uint256 max);
     /// @notice The allocation at `index` has a zero beneficiary, a zero amount, or a label longer than 40 bytes.
     error InvalidAllocation(uint256 index);
 

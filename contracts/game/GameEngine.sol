@@ -287,9 +287,9 @@ contract GameEngine is IGameEngine, Payouts {
         if (invited != 0 && invited != players - 1) revert InvitedOutOfRange(invited, players - 1);
         if (terms.moveSeconds == 0) revert ZeroMoveTime();
         // If the maximum duration were too short, a losing player could stall until the end and get a refund.
-        uint256 least = MIN_MOVES_IN_LIFE * terms.moveSeconds;
-        if (terms.lifeSeconds < least || terms.lifeSeconds > MAX_LIFE_SECONDS) {
-            revert SessionLifeOutOfRange(terms.lifeSeconds, least, MAX_LIFE_SECONDS);
+        uint256 min = MIN_MOVES_IN_LIFE * terms.moveSeconds;
+        if (terms.lifeSeconds < min || terms.lifeSeconds > MAX_LIFE_SECONDS) {
+            revert SessionLifeOutOfRange(terms.lifeSeconds, min, MAX_LIFE_SECONDS);
         }
         if (!_SPLITTER.isTokenAllowed(terms.token)) revert StakeTokenNotAllowed(terms.token);
     }

@@ -72,7 +72,7 @@ interface IGameRegistry {
     /// @notice The rake exceeds `MAX_RAKE_BPS`.
     error RakeTooHigh(uint256 rakeBps, uint256 max);
     /// @notice `callGas` is outside the allowed range of 10,000 to 1,000,000.
-    error CallGasOutOfRange(uint256 callGas, uint256 least, uint256 most);
+    error CallGasOutOfRange(uint256 callGas, uint256 min, uint256 max);
     /// @notice The selector passed to `callGameFunction` does not belong to a function of `IGame`.
     error NotAGameFunction(bytes4 selector);
     /// @notice The rules contract reverted, ran out of gas, or returned no data or too much data.

@@ -416,9 +416,9 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
         if (answerTime < MIN_CHALLENGE_SECONDS || answerTime > MAX_CHALLENGE_SECONDS) {
             revert ChallengeTimeOutOfRange(answerTime, MIN_CHALLENGE_SECONDS, MAX_CHALLENGE_SECONDS);
         }
-        uint256 leastLife = MIN_MOVES_IN_LIFE * answerTime;
-        if (channel.lifeSeconds < leastLife || channel.lifeSeconds > MAX_LIFE_SECONDS) {
-            revert LifeOutOfRange(channel.lifeSeconds, leastLife, MAX_LIFE_SECONDS);
+        uint256 minLife = MIN_MOVES_IN_LIFE * answerTime;
+        if (channel.lifeSeconds < minLife || channel.lifeSeconds > MAX_LIFE_SECONDS) {
+            revert LifeOutOfRange(channel.lifeSeconds, minLife, MAX_LIFE_SECONDS);
         }
         (IGame rules, uint256 callGas) = REGISTRY.rulesForNew(channel.gameId);
         if (channel.rules != rules) revert NotTheRules(address(channel.rules), address(rules));

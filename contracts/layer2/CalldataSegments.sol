@@ -28,9 +28,9 @@ contract CalldataSegments is IBatchData {
     /// @notice The data ends before the length, body or state hash that starts at `offset` is complete.
     error SegmentsMalformed(uint256 offset);
     /// @notice A segment's body is longer than `MAX_BODY`.
-    error SegmentTooLong(uint256 segment, uint256 length, uint256 most);
+    error SegmentTooLong(uint256 segment, uint256 length, uint256 max);
     /// @notice The batch has more than `MAX_SEGMENTS` segments.
-    error TooManySegments(uint256 most);
+    error TooManySegments(uint256 max);
 
     /// @notice Commits to segments. Each has a `u16` length and a body, followed, except for the last, by 32 bytes: the
     /// hash of the state after it.

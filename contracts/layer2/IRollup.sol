@@ -190,17 +190,17 @@ interface IRollup is IPayouts {
     /// @notice The constructor was given a bond of zero.
     error ZeroBond();
     /// @notice The constructor was given a `challengeSeconds` or `openSeconds` below the minimum.
-    error WindowTooShort(uint256 seconds_, uint256 least);
+    error WindowTooShort(uint256 seconds_, uint256 min);
     /// @notice The batch's timestamp is in the future, before its parent's, or more than `MAX_CLOCK_LAG` in the past.
-    error BatchTimeOutOfRange(uint256 time, uint256 least, uint256 most);
+    error BatchTimeOutOfRange(uint256 time, uint256 min, uint256 max);
     /// @notice The batch's `queueTime` is later than its timestamp.
     error QueueTimeTooLate(uint256 queueTime, uint256 time);
     /// @notice The batch's `queueTime` is too far in the past, which would prevent game timeouts from taking effect.
-    error QueueTimeTooEarly(uint256 queueTime, uint256 least);
+    error QueueTimeTooEarly(uint256 queueTime, uint256 min);
     /// @notice The batch must also consume entry number `queue`, which is overdue or not later than its `queueTime`.
     error QueueSkipped(uint256 queue, uint256 queuedAt);
     /// @notice The batch's count of consumed entries is below its parent's, or above the length of the L1 queue.
-    error QueueOutOfRange(uint256 queue, uint256 least, uint256 most);
+    error QueueOutOfRange(uint256 queue, uint256 min, uint256 max);
     /// @notice The supplied bytes do not match the L1 queue entry with this number.
     error WrongEntry(uint256 number, bytes27 given, bytes27 expected);
     /// @notice Only the vault can call `enqueue`.
@@ -210,15 +210,15 @@ interface IRollup is IPayouts {
     /// @notice The address given as the vault has no code.
     error NotAVault(address account);
     /// @notice The number of segments is zero, or more than the transaction's blobs can hold.
-    error SegmentsOutOfRange(uint256 segments, uint256 most);
+    error SegmentsOutOfRange(uint256 segments, uint256 max);
     /// @notice The batch exceeds the rate limit on execution work. Post it later, or post a smaller batch. Both
     /// arguments are in Unix microseconds.
-    error TooMuchWork(uint256 busyUntil, uint256 most);
+    error TooMuchWork(uint256 busyUntil, uint256 max);
     /// @notice The batch exceeds the rate limit on new state leaves. Post it later, or post a smaller batch. Both
     /// arguments are in Unix milliseconds.
-    error TooManyLeaves(uint256 grownUntil, uint256 most);
+    error TooManyLeaves(uint256 grownUntil, uint256 max);
     /// @notice The claimed `gas` or `nextLeaf` counter is lower than that of the latest batch.
-    error CounterFalls(uint256 claimed, uint256 least);
+    error CounterFalls(uint256 claimed, uint256 min);
     /// @notice The constructor was given a `WorkRates` value of zero.
     error ZeroRate();
     /// @notice The batch's challenge window has ended, so it can no longer be proven invalid.
@@ -242,7 +242,7 @@ interface IRollup is IPayouts {
     /// @notice `msg.value` is less than the current price of the L1 queue entry.
     error WrongEntryFee(uint256 value, uint256 fee);
     /// @notice The requested base price exceeds `MAX_ENTRY_PRICE`.
-    error EntryPriceTooHigh(uint256 weiPerGas, uint256 most);
+    error EntryPriceTooHigh(uint256 weiPerGas, uint256 max);
     /// @notice The rollup cannot be frozen before the Unix time `at`.
     error FreezeTooEarly(uint256 at);
     /// @notice The supplied batch is not the last final batch.

@@ -22,8 +22,8 @@ abstract contract PosterBonds is IRollup, AccessManaged, Payouts {
     constructor(uint128 bond, uint32 challengeSeconds) {
         if (bond == 0) revert ZeroBond();
         // On a public chain a proof needs time to be included; local chains may use less.
-        uint256 least = block.chainid == 31337 || block.chainid == 31338 ? 1 : 1 days;
-        if (challengeSeconds < least) revert WindowTooShort(challengeSeconds, least);
+        uint256 min = block.chainid == 31337 || block.chainid == 31338 ? 1 : 1 days;
+        if (challengeSeconds < min) revert WindowTooShort(challengeSeconds, min);
         BOND = bond;
         CHALLENGE_SECONDS = challengeSeconds;
     }

@@ -101,8 +101,8 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, WorkClock, EIP712 {
         Head memory latest = _latest();
         _requirePostable(latest, claim);
         (uint256 blobs, bytes32 data) = _blobs();
-        uint256 most = blobs * SEGMENTS_PER_BLOB;
-        if (segments == 0 || segments > most) revert SegmentsOutOfRange(segments, most);
+        uint256 max = blobs * SEGMENTS_PER_BLOB;
+        if (segments == 0 || segments > max) revert SegmentsOutOfRange(segments, max);
         _charge(claim.state, claim.state.queue - latest.queue, segments, blobs);
         return _append(latest, claim, DataMode.Blobs, segments, data);
     }
@@ -233,9 +233,9 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, WorkClock, EIP712 {
         uint256 queueTime = claim.queueTime;
         unchecked {
             // No underflow: Unix seconds are far above both constants.
-            uint256 least = block.timestamp - MAX_CLOCK_LAG;
-            if (latest.time > least) least = latest.time;
-            if (clock < least || clock > block.timestamp) revert BatchTimeOutOfRange(clock, least, block.timestamp);
+            uint256 min = block.timestamp - MAX_CLOCK_LAG;
+            if (latest.time > min) min = latest.time;
+            if (clock < min || clock > block.timestamp) revert BatchTimeOutOfRange(clock, min, block.timestamp);
             if (queueTime > clock) revert QueueTimeTooLate(queueTime, clock);
             _requireQueueServed(latest, claim.state.queue, queueTime, clock - FORCED_AFTER);
         }
@@ -244,7 +244,7 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, WorkClock, EIP712 {
     /// @dev Requires that all entries up to `queueTime` are consumed, and all old ones, up to `MAX_FORCED` per batch.
     /// `queueTime` may be at most an hour behind the batch's clock, or just before the first entry left in the queue:
     /// otherwise timeouts would never apply.
-    function _requireQueueServed(Head memory latest, uint256 queue, uint256 queueTime, uint256 least) private view {
+    function _requireQueueServed(Head memory latest, uint256 queue, uint256 queueTime, uint256 min) private view {
         if (queue < latest.queue || queue > latest.queueLength) {
             revert QueueOutOfRange(queue, latest.queue, latest.queueLength);
         }
@@ -252,9 +252,9 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, WorkClock, EIP712 {
             uint256 queuedAt = _queuedAt(queue);
             bool due = queuedAt + FORCED_AFTER <= block.timestamp && queue - latest.queue < MAX_FORCED;
             if (due || queuedAt <= queueTime) revert QueueSkipped(queue, queuedAt);
-            if (queuedAt <= least) least = queuedAt - 1;
+            if (queuedAt <= min) min = queuedAt - 1;
         }
-        if (queueTime < least) revert QueueTimeTooEarly(queueTime, least);
+        if (queueTime < min) revert QueueTimeTooEarly(queueTime, min);
     }
 
     /// @dev Returns when posting opens to all bonded accounts: `OPEN_SECONDS` after the latest batch, or after the

@@ -64,16 +64,16 @@ abstract contract WorkClock is IRollup {
         if (nextLeaf < before.nextLeaf) revert CounterFalls(nextLeaf, before.nextLeaf);
         // No operand has more than 64 bits, and Unix time is far above the saved times.
         unchecked {
-            uint256 most = block.timestamp * MICROS;
-            uint256 busyUntil = Math.max(before.busyUntil, most - _SAVED_MICROS) + _BATCH_MICROS;
+            uint256 max = block.timestamp * MICROS;
+            uint256 busyUntil = Math.max(before.busyUntil, max - _SAVED_MICROS) + _BATCH_MICROS;
             busyUntil += blobs * _BLOB_MICROS + segments * _SEGMENT_MICROS + (gas - before.gas) / _GAS_PER_MICRO;
-            if (busyUntil > most) revert TooMuchWork(busyUntil, most);
+            if (busyUntil > max) revert TooMuchWork(busyUntil, max);
 
-            most = block.timestamp * MILLIS;
-            uint256 grownUntil = Math.max(before.grownUntil, most - MAX_SAVED_GROWTH * MILLIS);
+            max = block.timestamp * MILLIS;
+            uint256 grownUntil = Math.max(before.grownUntil, max - MAX_SAVED_GROWTH * MILLIS);
             grownUntil +=
                 Math.saturatingSub(nextLeaf - before.nextLeaf, FREE_LEAVES_PER_ENTRY * entries) * _LEAF_MILLIS;
-            if (grownUntil > most) revert TooManyLeaves(grownUntil, most);
+            if (grownUntil > max) revert TooManyLeaves(grownUntil, max);
 
             _work = Work(gas, nextLeaf, uint56(busyUntil), uint48(grownUntil), before.postingGwei + _postingGwei());
         }

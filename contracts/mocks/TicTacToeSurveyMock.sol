@@ -16,12 +16,12 @@ contract TicTacToeSurveyMock {
         records = new bytes[](states.length / STATE_BYTES);
         for (uint256 i = 0; i < records.length; ++i) {
             bytes memory state = states[i * STATE_BYTES:(i + 1) * STATE_BYTES];
-            (, uint256 turn) = GameCall.turn(_withMostGas(rules), state);
-            (, bool over, uint256[] memory shares) = GameCall.outcome(_withMostGas(rules), state, 2);
-            (bool ok, bytes memory next) = GameCall.expire(_withMostGas(rules), state);
+            (, uint256 turn) = GameCall.turn(_withMaxGas(rules), state);
+            (, bool over, uint256[] memory shares) = GameCall.outcome(_withMaxGas(rules), state, 2);
+            (bool ok, bytes memory next) = GameCall.expire(_withMaxGas(rules), state);
             bytes memory moves = _orRefused(ok, next);
             for (uint256 j = 0; j < 2 * CELLS; ++j) {
-                (ok, next) = GameCall.play(_withMostGas(rules), state, j / CELLS, abi.encodePacked(uint8(j % CELLS)));
+                (ok, next) = GameCall.play(_withMaxGas(rules), state, j / CELLS, abi.encodePacked(uint8(j % CELLS)));
                 moves = bytes.concat(moves, _orRefused(ok, next));
             }
             records[i] = abi.encodePacked(uint8(turn), over, uint16(shares[0]), uint16(shares[1]), moves);
@@ -33,9 +33,9 @@ contract TicTacToeSurveyMock {
         answers = new bytes(states.length / STATE_BYTES);
         for (uint256 i = 0; i < answers.length; ++i) {
             bytes memory state = states[i * STATE_BYTES:(i + 1) * STATE_BYTES];
-            (bool turn, ) = GameCall.turn(_withMostGas(rules), state);
-            (bool expired, ) = GameCall.expire(_withMostGas(rules), state);
-            (bool ended, , ) = GameCall.outcome(_withMostGas(rules), state, 2);
+            (bool turn, ) = GameCall.turn(_withMaxGas(rules), state);
+            (bool expired, ) = GameCall.expire(_withMaxGas(rules), state);
+            (bool ended, , ) = GameCall.outcome(_withMaxGas(rules), state, 2);
             answers[i] = bytes1(uint8((turn ? 1 : 0) | (expired ? 2 : 0) | (ended ? 4 : 0)));
         }
     }
@@ -44,7 +44,7 @@ contract TicTacToeSurveyMock {
         return ok ? next : bytes(hex"ffffff");
     }
 
-    function _withMostGas(IGame rules) private pure returns (Rules) {
+    function _withMaxGas(IGame rules) private pure returns (Rules) {
         return GameCall.rulesOf(rules, GameCall.MAX_GAS);
     }
 }

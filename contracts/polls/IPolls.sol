@@ -122,7 +122,7 @@ interface IPolls {
     error PollExists(bytes32 pollId);
     /// @notice The question's length, a choice's length, the number of choices or the number of members is outside
     /// its allowed range. `Terms` lists the ranges.
-    error LengthOutOfRange(uint256 length, uint256 least, uint256 most);
+    error LengthOutOfRange(uint256 length, uint256 min, uint256 max);
     /// @notice The member list is not in strictly ascending order, or contains the zero address. Sort it and remove
     /// duplicates.
     error MembersNotAscending(address member);

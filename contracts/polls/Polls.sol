@@ -14,8 +14,8 @@ import {Point, RingSignature} from "./RingSignature.sol";
 contract Polls is IPolls, EIP712("COS polls", "1") {
     using RingSignature for Point;
 
-    uint256 private constant LEAST_KEYS = 5;
-    uint256 private constant MOST_MEMBERS = 128;
+    uint256 private constant MIN_KEYS = 5;
+    uint256 private constant MAX_MEMBERS = 128;
     bytes32 private constant KEY_LABEL = keccak256("cos-gamenet/polls/key/1");
     bytes32 private constant SCOPE_LABEL = keccak256("cos-gamenet/polls/scope/1");
     bytes32 private constant REGISTRATION_TYPEHASH = keccak256(
@@ -45,7 +45,7 @@ contract Polls is IPolls, EIP712("COS polls", "1") {
         if (poll.creator != address(0)) revert PollExists(pollId);
         _requireLength(bytes(terms.question).length, 1, 400);
         _requireLength(terms.choices.length, 2, poll.counts.length);
-        _requireLength(terms.members.length, LEAST_KEYS, MOST_MEMBERS);
+        _requireLength(terms.members.length, MIN_KEYS, MAX_MEMBERS);
         uint256 required = terms.members.length * (uint256(terms.registrationPay) + terms.votePay);
         if (msg.value != required) revert WrongPrepayment(msg.value, required);
 
@@ -140,7 +140,7 @@ contract Polls is IPolls, EIP712("COS polls", "1") {
         Poll storage poll = _polls[pollId];
         uint256 keys = poll.ring.length;
         if (block.timestamp < poll.registersUntil && keys < poll.members.length) return Stage.Registration;
-        return block.timestamp < poll.endsAt && keys >= LEAST_KEYS && poll.votes < keys ? Stage.Voting : Stage.Ended;
+        return block.timestamp < poll.endsAt && keys >= MIN_KEYS && poll.votes < keys ? Stage.Voting : Stage.Ended;
     }
 
     /// @dev Sends a gas reimbursement. If the transfer fails, the amount stays in the poll for its creator to
@@ -170,7 +170,7 @@ contract Polls is IPolls, EIP712("COS polls", "1") {
         return point;
     }
 
-    function _requireLength(uint256 length, uint256 least, uint256 most) private pure {
-        if (length < least || length > most) revert LengthOutOfRange(length, least, most);
+    function _requireLength(uint256 length, uint256 min, uint256 max) private pure {
+        if (length < min || length > max) revert LengthOutOfRange(length, min, max);
     }
 }

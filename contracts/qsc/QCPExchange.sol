@@ -213,8 +213,8 @@ abstract contract QCPExchange is IQCPExchange, Pausable, AccessControlDefaultAdm
     }
 
     function _checkInbound(Inbound memory inbound) private pure returns (uint96 capacity, uint24 window) {
-        (uint256 most, uint256 longest) = (type(uint96).max, type(uint24).max);
-        if (inbound.capacity > most || inbound.window == 0 || inbound.window > longest) {
+        (uint256 max, uint256 longest) = (type(uint96).max, type(uint24).max);
+        if (inbound.capacity > max || inbound.window == 0 || inbound.window > longest) {
             revert InboundOutOfRange(inbound.capacity, inbound.window);
         }
         return (uint96(inbound.capacity), uint24(inbound.window));

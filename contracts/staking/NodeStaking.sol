@@ -92,8 +92,8 @@ contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
     ) AccessManaged(authority) StakePool(cos, ecosystem) {
         if (authority.code.length == 0) revert NotAContract(authority);
         uint256 count = params.genesisOperators.length;
-        uint256 least = Math.max(params.coreOpensAt, 1);
-        if (params.cellularCap < least) revert CapOutOfRange(params.cellularCap, least);
+        uint256 min = Math.max(params.coreOpensAt, 1);
+        if (params.cellularCap < min) revert CapOutOfRange(params.cellularCap, min);
         if (params.coreCap < count) revert CapOutOfRange(params.coreCap, count);
         uint256 price = params.cellularPrice;
         if (price == 0 || (block.chainid == BSC_CHAIN_ID && price != CELLULAR_WEIGHT)) revert InvalidPrice(price);

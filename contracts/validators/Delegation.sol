@@ -28,8 +28,8 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
     /// - `index`: The value of a share (see `BondMath`). It is 0 if the pool was never opened or is fully slashed.
     /// - `commissionSetAt`: The time of the last commission change or the opening. It is 0 if the pool was never
     ///   opened.
-    /// - `leastBps`: The lowest commission since the last settlement, which the next settlement charges. It is valid
-    ///   only while `leastIn` equals `nextRewardEpoch`.
+    /// - `minBps`: The lowest commission since the last settlement, which the next settlement charges. It is valid
+    ///   only while `minIn` equals `nextRewardEpoch`.
     /// - `credits`: Entry `n` is the reward checkpoint after the pool's `n`-th credit, meaning the `n`-th settlement
     ///   that accounted for its time in the active set. Entry 0 is all zero.
     struct Pool {
@@ -39,8 +39,8 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         uint16 maxCommissionBps;
         uint16 maxChangeBps;
         bool closed;
-        uint16 leastBps;
-        uint40 leastIn;
+        uint16 minBps;
+        uint40 minIn;
         uint128 unbondingShares;
         Seat seat;
         Checkpoints.Trace208 activeShares;
@@ -274,8 +274,8 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
 
         // Effect
         uint256 epoch = nextRewardEpoch;
-        pool.leastBps = uint16(Math.min(_commissionIn(pool, epoch), commissionBps));
-        pool.leastIn = uint40(epoch);
+        pool.minBps = uint16(Math.min(_commissionIn(pool, epoch), commissionBps));
+        pool.minIn = uint40(epoch);
         pool.commissionBps = commissionBps;
         pool.commissionSetAt = uint48(block.timestamp);
         emit CommissionSet(msg.sender, commissionBps);
@@ -718,7 +718,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
     /// @dev Commission that the next settlement charges for the epochs from `first` on: the lowest since the last
     /// settlement.
     function _commissionIn(Pool storage pool, uint256 first) private view returns (uint256) {
-        return pool.leastIn == first ? pool.leastBps : pool.commissionBps;
+        return pool.minIn == first ? pool.minBps : pool.commissionBps;
     }
 
     /// @dev Returns the settled rewards of a position that are not in `accrued` yet. The shares may have changed before

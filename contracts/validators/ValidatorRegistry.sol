@@ -211,10 +211,10 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         _requireStatus(operator, OperatorStatus.Standby);
         address weakest;
         if (_seated() == MAX_SEATS) {
-            uint256 least;
-            (weakest, least) = _weakestSeated();
+            uint256 lowestBond;
+            (weakest, lowestBond) = _weakestSeated();
             uint256 bond = DELEGATION.bondOf(operator);
-            if (bond <= least) revert NotOutranking(operator, bond, least);
+            if (bond <= lowestBond) revert NotOutranking(operator, bond, lowestBond);
         }
 
         // Effect
@@ -508,13 +508,13 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     }
 
     /// @dev Returns the active operator with the lowest bond, and that bond. In a tie, the highest key is chosen.
-    function _weakestSeated() private view returns (address weakest, uint256 least) {
-        least = type(uint256).max;
+    function _weakestSeated() private view returns (address weakest, uint256 lowestBond) {
+        lowestBond = type(uint256).max;
         address[] memory signers = activeSigners();
         for (uint256 i = 0; i < signers.length; ++i) {
             address operator = _keys[signers[i]].operator;
             uint256 bond = DELEGATION.bondOf(operator);
-            if (bond <= least) (weakest, least) = (operator, bond);
+            if (bond <= lowestBond) (weakest, lowestBond) = (operator, bond);
         }
     }
 

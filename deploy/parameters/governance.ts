@@ -15,7 +15,7 @@ export interface GovernorRules {
 
 const MILLION = 1_000_000n * COS;
 /** A hand-over needs three quorums locked; the supply is a billion. */
-const MOST_QUORUM = 300n * MILLION;
+const MAX_QUORUM = 300n * MILLION;
 
 /** The default rules on a live network. The white papers do not specify any of these values. */
 export const GOVERNANCE: GovernorRules = {
@@ -43,7 +43,7 @@ export function readGovernance(read: EnvironmentReader): GovernorRules {
   if (given === undefined) return GOVERNANCE;
   const { threshold, quorum, wait, vote, delay } = given;
   const areDays = [wait, vote, delay].every((days) => days >= 1n && days <= 30n);
-  if (!areDays || threshold === 0n || threshold > quorum || quorum * COS > MOST_QUORUM) {
+  if (!areDays || threshold === 0n || threshold > quorum || quorum * COS > MAX_QUORUM) {
     refuse("GOVERNOR_RULES", "give 0 < threshold <= quorum <= 300000000 COS, and 1 to 30 days for wait, vote and delay");
   }
   return {

@@ -104,9 +104,9 @@ export function validateToken({ vesting, release }: TokenParameters, accounts: A
     }
   }
   const { budget, start } = release;
-  const most = (COS_SUPPLY * 5_000n) / 10_000n;
-  if (budget > most) {
-    refuse("RELEASE_BUDGET", `is ${budget / COS}: give whole COS, of which the ecosystem's vault has ${most / COS}`);
+  const max = (COS_SUPPLY * 5_000n) / 10_000n;
+  if (budget > max) {
+    refuse("RELEASE_BUDGET", `is ${budget / COS}: give whole COS, of which the ecosystem's vault has ${max / COS}`);
   }
   if (!isStart(start)) refuse("RELEASE_START", `is ${start}: give Unix seconds`);
 }

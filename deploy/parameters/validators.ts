@@ -162,10 +162,10 @@ export function validateRegistry(registry: RegistryParameters, minSigners: bigin
 
 /** Refuses a price that the contract would refuse or that is in another unit, and more than all places. */
 export function validateNodeTerms({ cellularPrice, minTakenBps }: NodeParameters, chainId: bigint): void {
-  const most = NODE_TERMS.cellularPrice;
-  const least = chainId === BSC_CHAIN_ID ? most : MIN_PRICE;
-  if (cellularPrice < least || cellularPrice > most) {
-    const range = least === most ? `${most}` : `${least} to ${most}`;
+  const max = NODE_TERMS.cellularPrice;
+  const min = chainId === BSC_CHAIN_ID ? max : MIN_PRICE;
+  if (cellularPrice < min || cellularPrice > max) {
+    const range = min === max ? `${max}` : `${min} to ${max}`;
     throw new DeploymentError(`is ${cellularPrice}: give wei, on chain ${chainId} ${range}`, { key: "CELLULAR_PRICE" });
   }
   if (minTakenBps > 10_000n) {

@@ -21,7 +21,7 @@ const PROXY_GAS = 700n;
 export interface CreationGas {
   /** Likely gas. */
   readonly expected: bigint;
-  readonly most: bigint;
+  readonly max: bigint;
 }
 
 /** @param codeBytes What the chain will store. */
@@ -31,16 +31,16 @@ export async function creationGasOf(
   initCode: string,
   codeBytes: number,
 ): Promise<CreationGas> {
-  const most = mostGasOf(initCode, codeBytes);
+  const max = maxGasOf(initCode, codeBytes);
   const words = BigInt(Math.ceil(dataLength(initCode) / 32));
   // Refused where a constructor calls what is yet to be created.
   const estimated = await provider.estimateGas({ from: deployer, data: initCode }).catch(() => undefined);
-  if (estimated === undefined) return { expected: most - CONSTRUCTOR_GAS + USUAL_CONSTRUCTOR_GAS, most };
+  if (estimated === undefined) return { expected: max - CONSTRUCTOR_GAS + USUAL_CONSTRUCTOR_GAS, max };
   const expected = estimated + words * PROXY_WORD_GAS + PROXY_GAS;
-  return { expected, most: expected > most ? expected : most };
+  return { expected, max: expected > max ? expected : max };
 }
 
-function mostGasOf(initCode: string, codeBytes: number): bigint {
+function maxGasOf(initCode: string, codeBytes: number): bigint {
   const bytes = getBytes(initCode);
   const zeros = BigInt(bytes.filter((byte) => byte === 0).length);
   const others = BigInt(bytes.length) - zeros;

@@ -1,5 +1,5 @@
 import { formatUnits, type Provider } from "ethers";
-import { leastGasPrice } from "../../protocol/chains";
+import { defaultMinGasPrice } from "../../protocol/chains";
 import { DeploymentError } from "../deploymentError";
 
 /** Gas price that a transaction offers, in wei per unit of gas. */
@@ -9,19 +9,19 @@ export type Fees =
 
 /** Gas price to offer: `chosen`, or the endpoint's suggestion, never less than the chain's minimum. */
 export async function feesOf(provider: Provider, chainId: bigint, chosen?: bigint): Promise<Fees> {
-  const least = leastGasPrice(chainId);
-  if (chosen !== undefined && chosen < least) {
-    const [offered, taken] = [formatUnits(chosen, "gwei"), formatUnits(least, "gwei")];
+  const min = defaultMinGasPrice(chainId);
+  if (chosen !== undefined && chosen < min) {
+    const [offered, taken] = [formatUnits(chosen, "gwei"), formatUnits(min, "gwei")];
     throw new DeploymentError(`is ${offered} gwei: chain ${chainId} takes nothing below ${taken} gwei`, {
       key: "GAS_PRICE",
     });
   }
   const { gasPrice, maxFeePerGas, maxPriorityFeePerGas } = await provider.getFeeData();
   if (maxFeePerGas === null || maxPriorityFeePerGas === null) {
-    return { gasPrice: chosen ?? atLeast(gasPrice ?? 0n, least) };
+    return { gasPrice: chosen ?? atLeast(gasPrice ?? 0n, min) };
   }
   if (chosen !== undefined) return { maxFeePerGas: chosen, maxPriorityFeePerGas: chosen };
-  const tip = atLeast(maxPriorityFeePerGas, least);
+  const tip = atLeast(maxPriorityFeePerGas, min);
   return { maxFeePerGas: maxFeePerGas - maxPriorityFeePerGas + tip, maxPriorityFeePerGas: tip };
 }
 
@@ -30,18 +30,18 @@ export function priceOf(fees: Fees): bigint {
   return "gasPrice" in fees ? fees.gasPrice : fees.maxFeePerGas;
 }
 
-/** The same up to `most`, the wei per gas that somebody has agreed to; refuses where the chain asks for more by now. */
-export function noMoreThan(most: bigint, fees: () => Promise<Fees>): () => Promise<Fees> {
+/** The same up to `max`, the wei per gas that somebody has agreed to; refuses where the chain asks for more by now. */
+export function noMoreThan(max: bigint, fees: () => Promise<Fees>): () => Promise<Fees> {
   return async () => {
     const offered = await fees();
-    if (priceOf(offered) <= most) return offered;
+    if (priceOf(offered) <= max) return offered;
     if ("maxFeePerGas" in offered) {
       const { maxFeePerGas, maxPriorityFeePerGas } = offered;
       // What is suggested has room for twice the base fee: less room still pays for the next blocks.
       const present = (maxFeePerGas - maxPriorityFeePerGas) / 2n + maxPriorityFeePerGas;
-      if (present <= most) return { maxFeePerGas: most, maxPriorityFeePerGas };
+      if (present <= max) return { maxFeePerGas: max, maxPriorityFeePerGas };
     }
-    const [asked, agreed] = [formatUnits(priceOf(offered), "gwei"), formatUnits(most, "gwei")];
+    const [asked, agreed] = [formatUnits(priceOf(offered), "gwei"), formatUnits(max, "gwei")];
     throw new DeploymentError(
       `the endpoint suggests ${asked} gwei by now, more than the ${agreed} gwei that were announced: run again to go on at ` +
         "the new price, or set this to the gwei that each transaction offers",
@@ -50,6 +50,6 @@ export function noMoreThan(most: bigint, fees: () => Promise<Fees>): () => Promi
   };
 }
 
-function atLeast(value: bigint, least: bigint): bigint {
-  return value > least ? value : least;
+function atLeast(value: bigint, min: bigint): bigint {
+  return value > min ? value : min;
 }

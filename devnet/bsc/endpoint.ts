@@ -26,7 +26,7 @@ export interface EndpointRules extends PoolRules, EpochRules {
 }
 
 export const BSC_TESTNET_RULES: EndpointRules = {
-  leastPrice: 100_000_000n,
+  minPrice: 100_000_000n,
   maxGas: 16_777_216n,
   blobInterval: 5,
   epochLength: 1_000,
@@ -170,9 +170,9 @@ export class BscEndpoint {
     const { rules, chain, pool } = this;
     switch (method) {
       case "eth_gasPrice":
-        return toQuantity(rules.leastPrice + chain.head.baseFee);
+        return toQuantity(rules.minPrice + chain.head.baseFee);
       case "eth_maxPriorityFeePerGas":
-        return toQuantity(rules.leastPrice);
+        return toQuantity(rules.minPrice);
       case "parlia_getFinalizedNumber":
         return (await chain.follow()).proven;
       case "eth_sendRawTransaction":

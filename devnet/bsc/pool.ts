@@ -9,7 +9,7 @@ import { RpcFailure } from "./rpcFailure";
 
 export interface PoolRules {
   /** Least wei per gas for the validator; the base fee is 0. */
-  readonly leastPrice: bigint;
+  readonly minPrice: bigint;
   /** Gas limit of a transaction (EIP-7825). */
   readonly maxGas: bigint;
   /** Blocks whose number is a multiple of this accept blobs (BEP-657). */
@@ -82,7 +82,7 @@ export class Pool {
 
   private checkFields(transaction: Transaction, raw: string): void {
     const { chainId, gasLimit, type } = transaction;
-    const { leastPrice, maxGas } = this.rules;
+    const { minPrice, maxGas } = this.rules;
     const size = raw.length / 2 - 1;
     if (chainId === 0n) throw new RpcFailure("only replay-protected (EIP-155) transactions allowed over RPC");
     if (type !== 3 && size > MAX_BYTES) {
@@ -90,8 +90,8 @@ export class Pool {
     }
     if (gasLimit > maxGas) throw new RpcFailure(`transaction gas limit too high (cap: ${maxGas}, tx: ${gasLimit})`);
     const { tip } = feesOf(transaction);
-    if (tip < leastPrice) {
-      throw new RpcFailure(`transaction gas price below minimum: gas tip cap ${tip}, minimum needed ${leastPrice}`);
+    if (tip < minPrice) {
+      throw new RpcFailure(`transaction gas price below minimum: gas tip cap ${tip}, minimum needed ${minPrice}`);
     }
   }
 

@@ -46,7 +46,7 @@ export interface AnvilOptions extends NodeOptions {
 
 const START_TIMEOUT_MS = 120_000;
 /** Anvil's own limit. Each file has the whole state of a block: 2 MB, with all contracts. */
-const MOST_STATE_FILES = 3_600;
+const MAX_STATE_FILES = 3_600;
 /** Matches the errors of Node, and of anvil on Linux, macOS and Windows. */
 const PORT_IN_USE = /address already in use|os error 10048/i;
 /** Exit code of a Windows process that was ended with Ctrl-C. */
@@ -173,7 +173,7 @@ function startAnvilOn(port: number, program: string, options: AnvilOptions): Pro
   const states = mkdtempSync(join(tmpdir(), "anvil-"));
   const cleanUp = (): void => rmSync(states, { recursive: true, force: true, maxRetries: 3 });
   // Twice as many, because a reader's head may lag.
-  const files = Math.min(2 * (options.keptStates ?? Infinity), MOST_STATE_FILES);
+  const files = Math.min(2 * (options.keptStates ?? Infinity), MAX_STATE_FILES);
   args.push("--cache-path", states, "--max-persisted-states", `${files}`, ...(options.args ?? []));
   return start(program, args, port, options.chainId, {}, cleanUp);
 }

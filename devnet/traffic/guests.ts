@@ -104,7 +104,7 @@ export async function playAsGuests(origin: string): Promise<readonly string[]> {
   const server = serverAt(origin);
   const [stake, programs] = [BigInt((await networkOf(server)).stake), [new Program(server, 0), new Program(server, 0)]];
   const wish = {
-    ...(tablesOffered(await ask(server, "/games/tic-tac-toe"), 2, { most: stake, fast: 0n }).at(-1) as Wish),
+    ...(tablesOffered(await ask(server, "/games/tic-tac-toe"), 2, { max: stake, fast: 0n }).at(-1) as Wish),
     room: programs[0]?.address,
   };
   const coins = async (): Promise<bigint[]> => {

@@ -120,7 +120,7 @@ export function summarize(exchanges: readonly Exchange[], deliveries: readonly O
   const gas = deliveries.reduce((sum, { gasUsed }) => sum + Number(gasUsed), 0);
   const latencies = exchanges.flatMap(({ latencyMs }) => (latencyMs === undefined ? [] : [latencyMs]));
   const smallest = deliveries.reduce<ObservedDelivery | undefined>(
-    (least, one) => (least === undefined || one.signatures < least.signatures ? one : least),
+    (best, one) => (best === undefined || one.signatures < best.signatures ? one : best),
     undefined,
   );
   const count = (...states: readonly Exchange["status"][]): number =>

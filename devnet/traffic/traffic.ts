@@ -23,7 +23,7 @@ export interface Exchange {
  * Fixed gas limit: an estimate in the same second as the holder's last checkpoint misses a storage slot that is written
  * a second later.
  */
-const MOST_GAS = 500_000n;
+const MAX_GAS = 500_000n;
 
 /** Burns one token on `from` for alice (home) or bob (away), to be minted for the other one. */
 export async function exchange(
@@ -37,7 +37,7 @@ export async function exchange(
   const receiver = await to.account(atHome ? ACCOUNTS.bob : ACCOUNTS.alice).getAddress();
   const qsc = (atHome ? token.home : token.away).connect(holder) as ContractTypes["QSC"];
   const recipient = interoperableAddress(BigInt(to.node.chainId), receiver);
-  const sent = await qsc.qcpExchange(recipient, parseEther("1"), { gasLimit: MOST_GAS });
+  const sent = await qsc.qcpExchange(recipient, parseEther("1"), { gasLimit: MAX_GAS });
   const receipt = await sent.wait();
   const sendId = sendIdOf(qsc, receipt);
   return {
@@ -54,7 +54,7 @@ export async function exchange(
 /** Reclaims the burned tokens of a failed exchange on the source. Callable by anyone; here the issuer does it. */
 export async function reclaim(token: LinkedToken, failed: Exchange, network: LocalNetwork): Promise<void> {
   const qsc = failed.from === network.home ? token.home : token.away;
-  const sent = await qsc.qcpReclaim(failed.sendId, { gasLimit: MOST_GAS });
+  const sent = await qsc.qcpReclaim(failed.sendId, { gasLimit: MAX_GAS });
   await sent.wait();
   failed.status = "reclaimed";
 }

@@ -27,7 +27,7 @@ async function main(): Promise<void> {
     await ask<ReadyNetwork>(server, "/network"),
     await ask<GameWithRules>(server, `/games/${GAME_ID}`),
   ];
-  const [wish, { signal }] = [tablesOffered(game, 2, { most: STAKE, fast: 0n }).at(-1), new AbortController()];
+  const [wish, { signal }] = [tablesOffered(game, 2, { max: STAKE, fast: 0n }).at(-1), new AbortController()];
   const session = wish && (await findTable({ server, guest, wish, signal }));
   if (session === undefined) return;
   const [rules, forcing] = [await rulesOfCode(game.code, game.callGas), forcingAt(server, network, session)];

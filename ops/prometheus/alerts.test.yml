@@ -221,7 +221,7 @@ tests:
     input_series:
       - series: relayer_sender_balance_wei{job="relayer",instance="relayer:7400",chain="56",account="0xa"}
         values: 1e+16+0x240
-      - series: relayer_sender_balance_least_wei{job="relayer",instance="relayer:7400",chain="56"}
+      - series: relayer_sender_balance_min_wei{job="relayer",instance="relayer:7400",chain="56"}
         values: 2e+16+0x240
     alert_rule_test:
       - eval_time: 6m
@@ -748,7 +748,7 @@ tests:
         values: 0+1x240
       - series: relayer_sender_balance_wei{job="relayer",instance="relayer:7400",chain="56",account="0xa"}
         values: 3e17x240
-      - series: relayer_sender_balance_least_wei{job="relayer",instance="relayer:7400",chain="56"}
+      - series: relayer_sender_balance_min_wei{job="relayer",instance="relayer:7400",chain="56"}
         values: 2e16x240
       - series: relayer_oldest_open_transaction_timestamp_seconds{job="relayer",instance="relayer:7400",chain="56"}
         values: "0x240"
@@ -1169,9 +1169,9 @@ tests:
         values: 1x60
       - series: relayer_sender_balance_wei{instance="site",chain="56",service="sequencer"}
         values: 9x60
-      - series: relayer_sender_balance_least_wei{instance="site",chain="56",service="sponsor"}
+      - series: relayer_sender_balance_min_wei{instance="site",chain="56",service="sponsor"}
         values: 5x60
-      - series: relayer_sender_balance_least_wei{instance="site",chain="56",service="sequencer"}
+      - series: relayer_sender_balance_min_wei{instance="site",chain="56",service="sequencer"}
         values: 5x60
     alert_rule_test:
       - eval_time: 10m

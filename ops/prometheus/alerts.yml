@@ -105,7 +105,7 @@ groups:
           runbook: docs/OPERATING.md#endpointdisagrees
       - alert: SenderBalanceLow
         expr: >-
-          min by (instance, service, chain) (relayer_sender_balance_wei) < on (instance, service, chain) relayer_sender_balance_least_wei
+          min by (instance, service, chain) (relayer_sender_balance_wei) < on (instance, service, chain) relayer_sender_balance_min_wei
         for: 5m
         labels:
           severity: critical

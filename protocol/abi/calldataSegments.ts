@@ -2,9 +2,9 @@
 import { ContractAbi, type Bytes, type Integer } from "../contractAbi";
 
 export const CALLDATA_SEGMENTS = new ContractAbi<CalldataSegmentsAbi>([
-  "error SegmentTooLong(uint256 segment, uint256 length, uint256 most)",
+  "error SegmentTooLong(uint256 segment, uint256 length, uint256 max)",
   "error SegmentsMalformed(uint256 offset)",
-  "error TooManySegments(uint256 most)",
+  "error TooManySegments(uint256 max)",
   "error WrongElement(uint256 segment, uint256 element)",
   "error WrongElementCount(uint256 given, uint256 expected)",
   "error WrongSegment(uint256 segment, bytes32 given, bytes32 expected)",
@@ -24,9 +24,9 @@ export interface CalldataSegmentsAbi {
   };
   events: Record<never, never>;
   errors: {
-    SegmentTooLong: readonly [segment: Integer, length: Integer, most: Integer];
+    SegmentTooLong: readonly [segment: Integer, length: Integer, max: Integer];
     SegmentsMalformed: readonly [offset: Integer];
-    TooManySegments: readonly [most: Integer];
+    TooManySegments: readonly [max: Integer];
     WrongElement: readonly [segment: Integer, element: Integer];
     WrongElementCount: readonly [given: Integer, expected: Integer];
     WrongSegment: readonly [segment: Integer, given: Bytes, expected: Bytes];

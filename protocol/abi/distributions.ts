@@ -3,7 +3,7 @@ import { ContractAbi, type Integer } from "../contractAbi";
 
 export const DISTRIBUTIONS = new ContractAbi<DistributionsAbi>([
   "constructor(address factory)",
-  "error AllocationCountOutOfRange(uint256 count, uint256 most)",
+  "error AllocationCountOutOfRange(uint256 count, uint256 max)",
   "error InvalidAllocation(uint256 index)",
   "error NotCertified(address issuer, uint64 validUntil)",
   "error SymbolTaken(string symbol, address token)",
@@ -23,7 +23,7 @@ export interface DistributionsAbi {
     DistributionDeclared: { token: string; issuer: string; allocations: readonly { label: string; beneficiary: string; amount: Integer; start: Integer; duration: Integer; cliff: Integer }[]; holders: readonly string[] };
   };
   errors: {
-    AllocationCountOutOfRange: readonly [count: Integer, most: Integer];
+    AllocationCountOutOfRange: readonly [count: Integer, max: Integer];
     InvalidAllocation: readonly [index: Integer];
     NotCertified: readonly [issuer: string, validUntil: Integer];
     SymbolTaken: readonly [symbol: string, token: string];

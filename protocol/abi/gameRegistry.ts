@@ -6,7 +6,7 @@ export const GAME_REGISTRY = new ContractAbi<GameRegistryAbi>([
   "error AccessManagedInvalidAuthority(address authority)",
   "error AccessManagedRequiredDelay(address caller, uint32 delay)",
   "error AccessManagedUnauthorized(address caller)",
-  "error CallGasOutOfRange(uint256 callGas, uint256 least, uint256 most)",
+  "error CallGasOutOfRange(uint256 callGas, uint256 min, uint256 max)",
   "error FailedDeployment()",
   "error GameCallFailed(uint256 gameId, bytes4 selector)",
   "error GameIsRetired(uint256 gameId)",
@@ -89,7 +89,7 @@ export interface GameRegistryAbi {
     AccessManagedInvalidAuthority: readonly [authority: string];
     AccessManagedRequiredDelay: readonly [caller: string, delay: Integer];
     AccessManagedUnauthorized: readonly [caller: string];
-    CallGasOutOfRange: readonly [callGas: Integer, least: Integer, most: Integer];
+    CallGasOutOfRange: readonly [callGas: Integer, min: Integer, max: Integer];
     FailedDeployment: readonly [];
     GameCallFailed: readonly [gameId: Integer, selector: Bytes];
     GameIsRetired: readonly [gameId: Integer];

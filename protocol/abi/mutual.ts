@@ -17,12 +17,12 @@ export const MUTUAL = new ContractAbi<MutualAbi>([
   "error NotClaimPayer(address account)",
   "error NotClubMember(address account)",
   "error NotCovered(address account)",
-  "error PerHeadTooHigh(uint256 amount, uint256 most)",
+  "error PerHeadTooHigh(uint256 amount, uint256 max)",
   "error ReentrancyGuardReentrantCall()",
   "error SafeCastOverflowedUintDowncast(uint8 bits, uint256 value)",
   "error SafeERC20FailedOperation(address token)",
   "error TokenShortfall(uint256 held, uint256 owed)",
-  "error TooFewPayers(uint256 payers, uint256 least)",
+  "error TooFewPayers(uint256 payers, uint256 min)",
   "event AdmissionBacked(uint64 indexed clubId, address indexed member, address indexed account)",
   "event ClaimOpened(uint64 indexed clubId, address indexed member, uint64 indexed claimId, address token, uint96 asked, uint64 payers, bytes32 document)",
   "event ClaimSettled(uint64 indexed clubId, address indexed member, uint64 indexed claimId, address token, uint256 amount)",
@@ -108,11 +108,11 @@ export interface MutualAbi {
     NotClaimPayer: readonly [account: string];
     NotClubMember: readonly [account: string];
     NotCovered: readonly [account: string];
-    PerHeadTooHigh: readonly [amount: Integer, most: Integer];
+    PerHeadTooHigh: readonly [amount: Integer, max: Integer];
     ReentrancyGuardReentrantCall: readonly [];
     SafeCastOverflowedUintDowncast: readonly [bits: Integer, value: Integer];
     SafeERC20FailedOperation: readonly [token: string];
     TokenShortfall: readonly [held: Integer, owed: Integer];
-    TooFewPayers: readonly [payers: Integer, least: Integer];
+    TooFewPayers: readonly [payers: Integer, min: Integer];
   };
 }

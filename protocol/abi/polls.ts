@@ -9,7 +9,7 @@ export const POLLS = new ContractAbi<PollsAbi>([
   "error InvalidCurvePoint(uint256 x, uint256 y)",
   "error InvalidRingSignature()",
   "error InvalidShortString()",
-  "error LengthOutOfRange(uint256 length, uint256 least, uint256 most)",
+  "error LengthOutOfRange(uint256 length, uint256 min, uint256 max)",
   "error MembersNotAscending(address member)",
   "error NoMemberConsent(address member)",
   "error NotEnoughGasToPay(uint256 left, uint256 required)",
@@ -65,7 +65,7 @@ export interface PollsAbi {
     InvalidCurvePoint: readonly [x: Integer, y: Integer];
     InvalidRingSignature: readonly [];
     InvalidShortString: readonly [];
-    LengthOutOfRange: readonly [length: Integer, least: Integer, most: Integer];
+    LengthOutOfRange: readonly [length: Integer, min: Integer, max: Integer];
     MembersNotAscending: readonly [member: string];
     NoMemberConsent: readonly [member: string];
     NotEnoughGasToPay: readonly [left: Integer, required: Integer];

@@ -9,20 +9,20 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "error BatchIsFinal(uint64 number)",
   "error BatchIsTrue(uint64 number, uint256 segment)",
   "error BatchNotFinal(uint64 number, uint256 finalAt)",
-  "error BatchTimeOutOfRange(uint256 time, uint256 least, uint256 most)",
+  "error BatchTimeOutOfRange(uint256 time, uint256 min, uint256 max)",
   "error BondInUse(uint256 until)",
   "error BondMissing(address poster, uint256 bond, uint256 required)",
   "error CertificateFromOldEpoch(uint64 epoch, uint64 validUntil)",
   "error CommitmentTooYoung(bytes32 commitment, uint256 provableFrom)",
-  "error CounterFalls(uint256 claimed, uint256 least)",
-  "error EntryPriceTooHigh(uint256 weiPerGas, uint256 most)",
+  "error CounterFalls(uint256 claimed, uint256 min)",
+  "error EntryPriceTooHigh(uint256 weiPerGas, uint256 max)",
   "error EntryTooLong(uint256 length, uint256 max)",
   "error FailedCall()",
   "error FreezeTooEarly(uint256 at)",
   "error InsufficientBalance(uint256 balance, uint256 needed)",
   "error InvalidShortString()",
   "error InvalidSignature(uint256 index, address recovered, address expected)",
-  "error MovesHaltOutOfRange(uint64 from, uint64 to, uint256 least)",
+  "error MovesHaltOutOfRange(uint64 from, uint64 to, uint256 min)",
   "error NoCommitment(bytes32 commitment)",
   "error NotAVault(address account)",
   "error NotCanonical(uint64 number, bytes32 batchHash)",
@@ -35,23 +35,23 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "error PosterIsLeaving(address poster)",
   "error PosterIsNotLeaving(address poster)",
   "error PostingNotOpen(address caller, uint256 openAt)",
-  "error QueueOutOfRange(uint256 queue, uint256 least, uint256 most)",
+  "error QueueOutOfRange(uint256 queue, uint256 min, uint256 max)",
   "error QueueSkipped(uint256 queue, uint256 queuedAt)",
-  "error QueueTimeTooEarly(uint256 queueTime, uint256 least)",
+  "error QueueTimeTooEarly(uint256 queueTime, uint256 min)",
   "error QueueTimeTooLate(uint256 queueTime, uint256 time)",
   "error ReentrancyGuardReentrantCall()",
   "error RollupIsFrozen()",
   "error RollupIsNotFrozen()",
   "error RollupNotLaunched()",
   "error SegmentOutOfRange(uint256 segment, uint256 segments)",
-  "error SegmentsOutOfRange(uint256 segments, uint256 most)",
+  "error SegmentsOutOfRange(uint256 segments, uint256 max)",
   "error SignaturesLength(uint256 length, uint256 expected)",
   "error SignerBitOutOfRange(uint256 signers, uint256 setSize)",
   "error StringTooLong(string str)",
-  "error TooManyLeaves(uint256 grownUntil, uint256 most)",
-  "error TooMuchWork(uint256 busyUntil, uint256 most)",
+  "error TooManyLeaves(uint256 grownUntil, uint256 max)",
+  "error TooMuchWork(uint256 busyUntil, uint256 max)",
   "error VaultIsSet(address vault)",
-  "error WindowTooShort(uint256 seconds_, uint256 least)",
+  "error WindowTooShort(uint256 seconds_, uint256 min)",
   "error WrongBond(uint256 value, uint256 required)",
   "error WrongEntry(uint256 number, bytes27 given, bytes27 expected)",
   "error WrongEntryFee(uint256 value, uint256 fee)",
@@ -226,20 +226,20 @@ export interface RollupAbi {
     BatchIsFinal: readonly [number: Integer];
     BatchIsTrue: readonly [number: Integer, segment: Integer];
     BatchNotFinal: readonly [number: Integer, finalAt: Integer];
-    BatchTimeOutOfRange: readonly [time: Integer, least: Integer, most: Integer];
+    BatchTimeOutOfRange: readonly [time: Integer, min: Integer, max: Integer];
     BondInUse: readonly [until: Integer];
     BondMissing: readonly [poster: string, bond: Integer, required: Integer];
     CertificateFromOldEpoch: readonly [epoch: Integer, validUntil: Integer];
     CommitmentTooYoung: readonly [commitment: Bytes, provableFrom: Integer];
-    CounterFalls: readonly [claimed: Integer, least: Integer];
-    EntryPriceTooHigh: readonly [weiPerGas: Integer, most: Integer];
+    CounterFalls: readonly [claimed: Integer, min: Integer];
+    EntryPriceTooHigh: readonly [weiPerGas: Integer, max: Integer];
     EntryTooLong: readonly [length: Integer, max: Integer];
     FailedCall: readonly [];
     FreezeTooEarly: readonly [at: Integer];
     InsufficientBalance: readonly [balance: Integer, needed: Integer];
     InvalidShortString: readonly [];
     InvalidSignature: readonly [index: Integer, recovered: string, expected: string];
-    MovesHaltOutOfRange: readonly [from: Integer, to: Integer, least: Integer];
+    MovesHaltOutOfRange: readonly [from: Integer, to: Integer, min: Integer];
     NoCommitment: readonly [commitment: Bytes];
     NotAVault: readonly [account: string];
     NotCanonical: readonly [number: Integer, batchHash: Bytes];
@@ -252,23 +252,23 @@ export interface RollupAbi {
     PosterIsLeaving: readonly [poster: string];
     PosterIsNotLeaving: readonly [poster: string];
     PostingNotOpen: readonly [caller: string, openAt: Integer];
-    QueueOutOfRange: readonly [queue: Integer, least: Integer, most: Integer];
+    QueueOutOfRange: readonly [queue: Integer, min: Integer, max: Integer];
     QueueSkipped: readonly [queue: Integer, queuedAt: Integer];
-    QueueTimeTooEarly: readonly [queueTime: Integer, least: Integer];
+    QueueTimeTooEarly: readonly [queueTime: Integer, min: Integer];
     QueueTimeTooLate: readonly [queueTime: Integer, time: Integer];
     ReentrancyGuardReentrantCall: readonly [];
     RollupIsFrozen: readonly [];
     RollupIsNotFrozen: readonly [];
     RollupNotLaunched: readonly [];
     SegmentOutOfRange: readonly [segment: Integer, segments: Integer];
-    SegmentsOutOfRange: readonly [segments: Integer, most: Integer];
+    SegmentsOutOfRange: readonly [segments: Integer, max: Integer];
     SignaturesLength: readonly [length: Integer, expected: Integer];
     SignerBitOutOfRange: readonly [signers: Integer, setSize: Integer];
     StringTooLong: readonly [str: string];
-    TooManyLeaves: readonly [grownUntil: Integer, most: Integer];
-    TooMuchWork: readonly [busyUntil: Integer, most: Integer];
+    TooManyLeaves: readonly [grownUntil: Integer, max: Integer];
+    TooMuchWork: readonly [busyUntil: Integer, max: Integer];
     VaultIsSet: readonly [vault: string];
-    WindowTooShort: readonly [seconds_: Integer, least: Integer];
+    WindowTooShort: readonly [seconds_: Integer, min: Integer];
     WrongBond: readonly [value: Integer, required: Integer];
     WrongEntry: readonly [number: Integer, given: Bytes, expected: Bytes];
     WrongEntryFee: readonly [value: Integer, fee: Integer];

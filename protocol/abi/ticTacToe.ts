@@ -7,7 +7,7 @@ export const TIC_TAC_TOE = new ContractAbi<TicTacToeAbi>([
   "error IllegalSetup(bytes setup)",
   "error IllegalState(bytes state)",
   "error NotYourTurn(uint256 player, uint256 turn)",
-  "error PlayersOutOfRange(uint256 players, uint256 least, uint256 most)",
+  "error PlayersOutOfRange(uint256 players, uint256 min, uint256 max)",
   "function expire(bytes state) pure returns (bytes next)",
   "function outcome(bytes state) pure returns (bool over, uint256[] shareBps)",
   "function play(bytes state, uint256 player, bytes move) pure returns (bytes next)",
@@ -30,6 +30,6 @@ export interface TicTacToeAbi {
     IllegalSetup: readonly [setup: Bytes];
     IllegalState: readonly [state: Bytes];
     NotYourTurn: readonly [player: Integer, turn: Integer];
-    PlayersOutOfRange: readonly [players: Integer, least: Integer, most: Integer];
+    PlayersOutOfRange: readonly [players: Integer, min: Integer, max: Integer];
   };
 }

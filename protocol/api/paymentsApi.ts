@@ -3,7 +3,7 @@ import { address, amount, place } from "./indexApi";
 
 /* The index's answers about payments in shops. Pages import their types only. */
 
-export const leastPaymentSchema = z
+export const minPaymentSchema = z
   .enum(["0", "1", "10", "100"], "give 0, 1, 10 or 100")
   .describe("Whole COS; smaller payments are left out.");
 

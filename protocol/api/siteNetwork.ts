@@ -17,7 +17,7 @@ export const CHANGES_PATH = "/changes";
 /** A topic that has changed; a table's may come with its session, in the sequencer's JSON. */
 export type Change = string | readonly [topic: string, session: unknown];
 /** Most topics of a page. */
-export const MOST_TOPICS = 16;
+export const MAX_TOPICS = 16;
 
 /** A time in which the free games of a game give points (COS paper, 9.2). Times are Unix seconds. */
 export interface Tournament {
@@ -76,7 +76,7 @@ export type Network = StartingNetwork | ReadyNetwork;
 /** A sponsor's answer to `GET /sponsor/advances`. */
 export interface SponsorAdvances {
   /** Largest withdrawal that it would pay at once now, in wei, decimal. */
-  readonly most: string;
+  readonly max: string;
 }
 
 /** A sponsor's answer to `GET /sponsor/names`. */

@@ -4,7 +4,7 @@ import { address, amount, count, hash, place, time } from "./indexApi";
 /* The index's answers about land, works, files and complaints. Pages import their types only. */
 
 /** Longest URI of a work that the index keeps. */
-export const MOST_URI_CHARACTERS = 512;
+export const MAX_URI_CHARACTERS = 512;
 
 const file = z.object({ cid: z.string(), size: count.describe("Bytes.") });
 
@@ -23,7 +23,7 @@ export const indexedWorkSchema = z
   .object({
     id: amount.describe("Its id in `GameAssets`."),
     maker: address,
-    uri: z.string().describe(`Empty if it has more than ${MOST_URI_CHARACTERS} characters.`),
+    uri: z.string().describe(`Empty if it has more than ${MAX_URI_CHARACTERS} characters.`),
     price: amount.describe("Wei of COS; 0 if it is not for sale."),
     ...{ cap: amount, sold: amount, bound: z.boolean() },
     isBlocked: z.boolean().describe("True while a ruling blocks the work, or the file of its metadata."),

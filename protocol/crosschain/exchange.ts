@@ -23,10 +23,10 @@ export function receiveArguments(exchange: Exchange): [receiveId: string, sender
 }
 
 /**
- * Lists the gas limits with which to simulate a delivery until one succeeds: `least`, doubled up to the lane's `most`. A
+ * Lists the gas limits with which to simulate a delivery until one succeeds: `min`, doubled up to the lane's `max`. A
  * simulation pays its intrinsic gas out of the limit and a message does not, so the message has over 21,000 to spare. An
  * estimate would not do: a token that pays dividends spends whatever gas it finds.
  */
-export function gasSteps(least: bigint, most: bigint): readonly bigint[] {
-  return least >= most ? [least] : [least, ...gasSteps(2n * least < most ? 2n * least : most, most)];
+export function gasSteps(min: bigint, max: bigint): readonly bigint[] {
+  return min >= max ? [min] : [min, ...gasSteps(2n * min < max ? 2n * min : max, max)];
 }

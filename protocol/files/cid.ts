@@ -5,7 +5,7 @@ import { bytesToHex, hexToBytes } from "../hex";
 /** Size of a leaf. A file of up to this size is one raw block; a larger one is a root over raw leaves. */
 export const BLOCK_BYTES = 2 ** 20;
 /** Largest file, as in `Files`. */
-export const MOST_FILE_BYTES = 64 * BLOCK_BYTES;
+export const MAX_FILE_BYTES = 64 * BLOCK_BYTES;
 /** A CIDv1 in base 32 of a raw or a dag-pb block, by SHA-256. */
 export const CID = /^baf(krei|ybei)[a-h][a-z2-7]{50}[aeimquy4]$/;
 

@@ -2,13 +2,13 @@ import * as z from "zod";
 import { CID, type FileId } from "../files/cid";
 
 /** Most bytes of a game's files. */
-export const MOST_BYTES = { manifest: 16_384, board: 8_000_000, picture: 256_000, wearable: 262_144 } as const;
+export const MAX_BYTES = { manifest: 16_384, board: 8_000_000, picture: 256_000, wearable: 262_144 } as const;
 
 /** No sign that turns the direction of what follows: a name stands before a price, or before its game's number. */
 const ONE_WAY = /^[^\u202a-\u202e\u2066-\u2069]*$/;
 
-const text = (most: number) => z.string().trim().min(1).max(most).regex(ONE_WAY, "remove the directional formatting");
-const file = (most: number) => z.object({ cid: z.string().regex(CID), size: z.int().min(1).max(most) });
+const text = (max: number) => z.string().trim().min(1).max(max).regex(ONE_WAY, "remove the directional formatting");
+const file = (max: number) => z.object({ cid: z.string().regex(CID), size: z.int().min(1).max(max) });
 
 /** A URL without a fragment, with TLS or on the visitor's own machine. */
 export const secureUrl = z
@@ -28,9 +28,9 @@ const translated = <Words extends z.ZodType>(each: Words) => z.record(z.string()
 export const manifestSchema = words.extend({
   translations: translated(words),
   /** PNG or WebP, three wide and two high. */
-  picture: file(MOST_BYTES.picture),
+  picture: file(MAX_BYTES.picture),
   /** One HTML file that speaks the table protocol. */
-  board: file(MOST_BYTES.board),
+  board: file(MAX_BYTES.board),
   /** The sizes of its tables, each with the moves of its longest game: a table must outlive a loser who stalls. */
   tables: z
     .array(z.object({ seats: z.int().min(2).max(8), moves: z.int().min(1).max(100_000) }))
@@ -45,9 +45,9 @@ export const manifestSchema = words.extend({
     .array(
       itemWords.extend({
         number: z.int().min(1),
-        picture: file(MOST_BYTES.picture),
+        picture: file(MAX_BYTES.picture),
         /** A GLB file that visitors of the world can wear. */
-        model: file(MOST_BYTES.wearable).optional(),
+        model: file(MAX_BYTES.wearable).optional(),
         translations: translated(itemWords),
       }),
     )

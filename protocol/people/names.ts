@@ -1,7 +1,7 @@
 import { ZeroHash, concat, id, keccak256 } from "ethers";
 
 /** Least and most characters of a label. */
-const LABEL_LENGTH = { least: 3, most: 32 } as const;
+const LABEL_LENGTH = { min: 3, max: 32 } as const;
 
 /** The reason why a text is no label. A `foreign` character is outside of ASCII, and may look like a letter of it. */
 export type LabelFault =
@@ -13,7 +13,7 @@ export function labelFault(label: string): LabelFault | undefined {
   const [character] = /[^a-z0-9-]/u.exec(label) ?? [];
   if (character !== undefined) return { kind: character > "~" ? "foreign" : "character", character };
   if (label.startsWith("0x")) return { kind: "address" };
-  if (label.length < LABEL_LENGTH.least || label.length > LABEL_LENGTH.most) return { kind: "length" };
+  if (label.length < LABEL_LENGTH.min || label.length > LABEL_LENGTH.max) return { kind: "length" };
   return /^-|--|-$/.test(label) ? { kind: "hyphen" } : undefined;
 }
 

@@ -4,7 +4,7 @@ import { POLLS } from "../abi/polls";
 /* The terms, limits and messages of secret polls. `ringSignature.ts` has the mathematics. */
 
 export const POLL_LIMITS = {
-  ...{ leastMembers: 5, mostMembers: 128, leastChoices: 2, mostChoices: 8 },
+  ...{ minMembers: 5, maxMembers: 128, minChoices: 2, maxChoices: 8 },
   ...{ questionBytes: 400, choiceBytes: 100 },
 } as const;
 

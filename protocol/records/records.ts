@@ -68,10 +68,10 @@ export const needsConsent = (kind: RecordKind | undefined): boolean => kind === 
 /** Returns a typed text as records have it: composed, with single spaces between its words. */
 export const tidyText = (text: string): string => text.normalize("NFC").replace(/\s+/g, " ").trim();
 
-const isText = (text: string, mostBytes: number): boolean =>
+const isText = (text: string, maxBytes: number): boolean =>
   /^[^\p{Cc}\p{Cs}\p{Default_Ignorable_Code_Point}]+$/u.test(text) &&
   text === tidyText(text) &&
-  toUtf8Bytes(text).length <= mostBytes;
+  toUtf8Bytes(text).length <= maxBytes;
 
 /** Returns the first field that is missing, out of place or out of bounds. Readers ignore a record that has one. */
 export function faultOf(content: RecordContent): Field | undefined {

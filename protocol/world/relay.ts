@@ -4,20 +4,20 @@ import * as z from "zod/mini";
 
 export const RELAY_PATH = "/relay";
 /** Longest frame of a client, in bytes. */
-export const MOST_FRAME_BYTES = 2_048;
+export const MAX_FRAME_BYTES = 2_048;
 /** Longest line of chat, in UTF-16 units. Encrypted and signed, it fits into a frame in any script. */
-export const MOST_CHAT = 280;
+export const MAX_CHAT_LENGTH = 280;
 /** Presence: the interval of poses, and the number and distance of the visitors in sight. */
 export const SIGHT = { tickMs: 100, visitors: 24, metres: 48 } as const;
 /** Highest value of each part of a pose, and the negative of the lowest. */
-export const MOST_POSE = 3_020;
+export const MAX_POSE = 3_020;
 /** Kinds of events: NIP-42's, and three ephemeral ones whose content is encrypted by NIP-44. */
 export const KINDS = { auth: 22_242, chat: 24_370, question: 24_371, answer: 24_372 } as const;
 /** Life of a voucher. A reader accepts twice as much, since devices' clocks differ. */
 export const VOUCHER_SECONDS = 86_400;
 
 const matching = (pattern: RegExp) => z.string().check(z.regex(pattern));
-const part = z.number().check(z.minimum(-MOST_POSE), z.maximum(MOST_POSE));
+const part = z.number().check(z.minimum(-MAX_POSE), z.maximum(MAX_POSE));
 const whole = z.int().check(z.minimum(0));
 
 export const hex32 = matching(/^[0-9a-f]{64}$/);

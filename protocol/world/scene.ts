@@ -8,15 +8,15 @@ export const [PARCEL_METRES, PITCH_METRES] = [16, 20];
 /** Highest coordinate of a parcel, and the negative of the lowest. */
 export const EDGE = 150;
 /** Most bytes of a scene or a work's metadata, of a parcel's different models together, and of a picture. */
-export const MOST_BYTES = { json: 16_384, models: 4 * 2 ** 20, picture: 256_000 } as const;
-export const MOST = { name: 40, description: 300, models: 64, tables: 8 } as const;
+export const MAX_BYTES = { json: 16_384, models: 4 * 2 ** 20, picture: 256_000 } as const;
+export const SCENE_LIMITS = { name: 40, description: 300, models: 64, tables: 8 } as const;
 
-const between = (least: number, most: number) => v.pipe(v.number(), v.minValue(least), v.maxValue(most));
-export const whole = (least = -Infinity, most = Infinity) => v.pipe(between(least, most), v.safeInteger());
-const text = (most: number) => v.pipe(v.string(), v.maxLength(most));
-const file = (most: number) => ({
+const between = (min: number, max: number) => v.pipe(v.number(), v.minValue(min), v.maxValue(max));
+export const whole = (min = -Infinity, max = Infinity) => v.pipe(between(min, max), v.safeInteger());
+const text = (max: number) => v.pipe(v.string(), v.maxLength(max));
+const file = (max: number) => ({
   cid: v.pipe(v.string(), v.regex(CID)),
-  size: whole(1, most),
+  size: whole(1, max),
 });
 const across = between(-PARCEL_METRES / 2, PARCEL_METRES / 2);
 
@@ -29,12 +29,12 @@ const lock = v.object({
 export type Lock = v.InferOutput<typeof lock>;
 
 /** A GLB file; with a lock it is encrypted. */
-const model = { ...file(MOST_BYTES.models), lock: v.optional(lock) };
+const model = { ...file(MAX_BYTES.models), lock: v.optional(lock) };
 export type Model = v.InferOutput<v.ObjectSchema<typeof model, undefined>>;
 
 /** Schema of a parcel's scene. Its origin is the parcel's centre; x points east, y up, z south. */
 export const sceneSchema = v.object({
-  name: text(MOST.name),
+  name: text(SCENE_LIMITS.name),
   models: v.pipe(
     v.array(
       v.object({
@@ -46,20 +46,20 @@ export const sceneSchema = v.object({
         scale: v.optional(between(0.0001, 1_000)),
       }),
     ),
-    v.maxLength(MOST.models),
+    v.maxLength(SCENE_LIMITS.models),
   ),
   /** Tables, by their games' numbers in `GameRegistry`, at x and z. */
-  tables: v.pipe(v.array(v.object({ game: whole(1), at: v.tuple([across, across]) })), v.maxLength(MOST.tables)),
+  tables: v.pipe(v.array(v.object({ game: whole(1), at: v.tuple([across, across]) })), v.maxLength(SCENE_LIMITS.tables)),
 });
 export type Scene = v.InferOutput<typeof sceneSchema>;
 
 /** Schema of a work's metadata, which its URI names as `ipfs://<cid>`. */
 export const workSchema = v.object({
   kind: v.picklist(["model", "wearable", "ticket"]),
-  name: text(MOST.name),
-  description: text(MOST.description),
+  name: text(SCENE_LIMITS.name),
+  description: text(SCENE_LIMITS.description),
   /** A PNG of at most 1,024 pixels a side. */
-  picture: v.optional(v.object(file(MOST_BYTES.picture))),
+  picture: v.optional(v.object(file(MAX_BYTES.picture))),
   model: v.optional(v.object(model)),
 });
 export type Work = v.InferOutput<typeof workSchema>;
@@ -67,7 +67,7 @@ export type Work = v.InferOutput<typeof workSchema>;
 /** Parses a JSON file; undefined if it is too long or does not fit the schema. */
 export function parseFile<Value>(schema: v.GenericSchema<unknown, Value>, bytes: Uint8Array): Value | undefined {
   try {
-    return bytes.length > MOST_BYTES.json ? undefined : v.parse(schema, JSON.parse(new TextDecoder().decode(bytes)));
+    return bytes.length > MAX_BYTES.json ? undefined : v.parse(schema, JSON.parse(new TextDecoder().decode(bytes)));
   } catch {
     return undefined;
   }

@@ -1,5 +1,5 @@
 /** Most samples in memory; on a stalled lane the oldest ones matter, so newer ones are dropped. */
-const MOST_MARKS = 1_024;
+const MAX_MARKS = 1_024;
 
 /** Measures how long a lane's messages take, by polling both ends. */
 export class LaneLatency {
@@ -12,7 +12,7 @@ export class LaneLatency {
    * count.
    */
   measure(sent: bigint, executed: bigint, now: number): readonly number[] {
-    if (this.sent !== undefined && sent > this.sent && this.marks.length < MOST_MARKS) {
+    if (this.sent !== undefined && sent > this.sent && this.marks.length < MAX_MARKS) {
       this.marks.push({ seq: sent, at: now });
     }
     this.sent = sent;

@@ -1,7 +1,7 @@
 import { dirname, resolve } from "node:path";
 import { parseEther } from "ethers";
 import type { z } from "zod";
-import { isBsc, isLocalChain, leastGasPrice } from "../../protocol/chains";
+import { isBsc, isLocalChain, defaultMinGasPrice } from "../../protocol/chains";
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
 import type { ChainConfig, RelayerConfig, RollupConfig, SequencerConfig } from "../config/config";
 import type { KeySource } from "../../runtime/config/keystore";
@@ -69,7 +69,7 @@ export function chainFrom(given: ConfigDocument["chains"][number]): ChainConfig 
     startBlock: BigInt(contracts.Gateway.block),
     endpoints,
     quorum: given.quorum ?? majorityOf(endpoints),
-    minGasPrice: minGasPriceGwei ?? leastGasPrice(given.chainId),
+    minGasPrice: minGasPriceGwei ?? defaultMinGasPrice(given.chainId),
     maxGasPrice: maxGasPriceGwei,
     maxBlobGasPrice: maxBlobGasPriceGwei,
     registry: contracts.ValidatorRegistry?.address,

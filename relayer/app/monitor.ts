@@ -173,7 +173,7 @@ async function pollBalance(
 ): Promise<void> {
   const balance = await (access.get(chainId) as ChainAccess).balance(account, signal);
   metrics.balance.set({ chain: `${chainId}`, account }, Number(balance));
-  metrics.leastBalance.set({ chain: `${chainId}` }, Number(maxGasPrice * RESERVE_GAS));
+  metrics.minBalance.set({ chain: `${chainId}` }, Number(maxGasPrice * RESERVE_GAS));
 }
 
 async function pollTransactions(

@@ -13,10 +13,10 @@ export function pollingOf(config: RelayerConfig, chain: ChainConfig, clock: Poll
     roles.watchtower ? chain.stateChannels : undefined,
     rollup?.address,
   ].filter((address) => address !== undefined);
-  const mostPeriodMs = Math.min(
+  const maxPeriodMs = Math.min(
     roles.sequencer && rollup !== undefined ? SEQUENCER_PERIOD_MS : Infinity,
     // A block that was not read again must not look like a stalled chain.
     (1_000 * (chain.finalWithinSeconds ?? Infinity)) / 4,
   );
-  return { pollMs: chain.pollMs, contracts: () => contracts, mostPeriodMs, clock };
+  return { pollMs: chain.pollMs, contracts: () => contracts, maxPeriodMs, clock };
 }

@@ -69,7 +69,7 @@ export interface SequencerConfig {
   readonly threads: number;
   readonly kzgThreads: number;
   readonly receipts: number;
-  readonly mostUnposted: number;
+  readonly maxUnposted: number;
   readonly checkpointBytes: number;
   readonly takeOver: boolean;
 }

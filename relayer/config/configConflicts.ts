@@ -1,5 +1,5 @@
 import { formatUnits } from "ethers";
-import { isLocalChain, leastGasPrice } from "../../protocol/chains";
+import { isLocalChain, defaultMinGasPrice } from "../../protocol/chains";
 import type { ConfigDocument } from "./configDocument";
 import { refuseEndpoints, type Refuse } from "../../runtime/config/endpointRules";
 
@@ -50,10 +50,10 @@ function refuseChains({ chains }: ConfigDocument, refuse: Refuse): void {
 }
 
 function refuseChain(chain: Chains[number], refuse: Refuse): void {
-  const least = chain.minGasPriceGwei ?? leastGasPrice(chain.chainId);
+  const min = chain.minGasPriceGwei ?? defaultMinGasPrice(chain.chainId);
   // Leave headroom for replacements: two bumps of an eighth each.
-  if (64n * chain.maxGasPriceGwei < 81n * least) {
-    const message = `is too low: this chain takes nothing below ${formatUnits(least, "gwei")} gwei, and replacements cost more`;
+  if (64n * chain.maxGasPriceGwei < 81n * min) {
+    const message = `is too low: this chain takes nothing below ${formatUnits(min, "gwei")} gwei, and replacements cost more`;
     refuse(["maxGasPriceGwei"], message);
   }
   if (chain.finality === "latest" && !isLocalChain(chain.chainId)) {

@@ -30,8 +30,8 @@ const port = z
   .min(0, "give a port from 0 to 65535")
   .max(65_535, "give a port from 0 to 65535");
 
-const milliseconds = (least: number, most: number): z.ZodInt =>
-  z.int("give whole milliseconds").min(least, `give at least ${least} ms`).max(most, `give at most ${most} ms`);
+const milliseconds = (min: number, max: number): z.ZodInt =>
+  z.int("give whole milliseconds").min(min, `give at least ${min} ms`).max(max, `give at most ${max} ms`);
 
 /** Parses gwei, as a number or decimal string, into wei. */
 const gwei = z.union([z.number(), z.string()], "give gwei, such as 0.05").transform((value, context) => {
@@ -80,8 +80,8 @@ const chain = z.strictObject({
   finalWithinSeconds: z.int("give whole seconds").positive("give whole seconds").optional(),
 });
 
-const whole = (least: number, most: number): z.ZodInt =>
-  z.int("give a whole number").min(least, `give at least ${least}`).max(most, `give at most ${most}`);
+const whole = (min: number, max: number): z.ZodInt =>
+  z.int("give a whole number").min(min, `give at least ${min}`).max(max, `give at most ${max}`);
 
 const percent = z.number("give a percentage of the work clock").positive("give more than 0");
 
@@ -124,7 +124,7 @@ export const sequencerSchema = z.strictObject({
   threads: whole(1, 64).default(2),
   kzgThreads: whole(1, 16).default(1),
   receipts: whole(1_000, 10_000_000).default(200_000),
-  mostUnposted: whole(1, 10_000).default(64),
+  maxUnposted: whole(1, 10_000).default(64),
   checkpointBytes: whole(1_000_000, 2 ** 40).default(256_000_000),
   takeOver: z.boolean("give true or false").default(false),
 });

@@ -59,10 +59,10 @@ export class StartingState {
     const { storage, view, batches, block, startBlock } = this.deps;
     const saved = await this.saved(signal);
     if (saved !== undefined && !this.isFinal(saved.journal.last.batch)) return saved;
-    const least = saved?.journal.last.batch.number ?? 0n;
+    const min = saved?.journal.last.batch.number ?? 0n;
     const trusts = async (header: SnapshotHeader, limited: AbortSignal): Promise<boolean> => {
-      if (header.batch.number > least) return this.trusts(header, limited);
-      throw new RelayerError("SNAPSHOT_REFUSED", `the snapshot is not newer than batch ${least}, which is known`);
+      if (header.batch.number > min) return this.trusts(header, limited);
+      throw new RelayerError("SNAPSHOT_REFUSED", `the snapshot is not newer than batch ${min}, which is known`);
     };
     const begun = await this.beginFromSnapshot(trusts, signal);
     if (begun !== undefined) return begun;

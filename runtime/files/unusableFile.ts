@@ -3,7 +3,7 @@ import { dirname } from "node:path";
 import { RelayerError, describeError } from "../errors";
 
 /** Free disk space in bytes below which a full disk is reported as the cause. */
-const LEAST_FREE_BYTES = 1_000_000;
+const MIN_FREE_BYTES = 1_000_000;
 
 /** Nearest existing folder above `path`. */
 export function existingFolder(path: string): string {
@@ -36,7 +36,7 @@ export function whyNot(what: "read" | "write", path: string): string | undefined
 export function unusableFile(files: readonly [string, ...string[]], cause: unknown): RelayerError {
   const [path] = files;
   const { bavail, bsize } = statfsSync(existingFolder(path));
-  const isFull = bavail * bsize < LEAST_FREE_BYTES || /\bfull\b|ENOSPC/i.test(String(cause));
+  const isFull = bavail * bsize < MIN_FREE_BYTES || /\bfull\b|ENOSPC/i.test(String(cause));
   const reason =
     files.map((file) => whyNot("write", file)).find((each) => each !== undefined) ??
     (isFull

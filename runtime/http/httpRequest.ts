@@ -8,8 +8,8 @@ import { PrivateAddress, isPublicAddress, publicLookup } from "./publicAddress";
 
 /** An answer exceeds the caller's size limit. */
 export class AnswerTooLarge extends Error {
-  constructor(mostBytes: number) {
-    super(`the answer has more than ${mostBytes} bytes`);
+  constructor(maxBytes: number) {
+    super(`the answer has more than ${maxBytes} bytes`);
     this.name = "AnswerTooLarge";
   }
 }
@@ -32,7 +32,7 @@ const PUBLIC = clientsWith({ ...CONNECTIONS, lookup: publicLookup });
 /** Hosts on this machine. Compression would only cost both ends time: BSC's node compresses each answer if asked. */
 const LOOPBACK = /^(localhost|127(\.\d+){3}|\[::1\])$/;
 /** Most bytes by which a compressed body may be longer than its content. */
-const MOST_SURPLUS_BYTES = 4 * 1024 * 1024;
+const MAX_SURPLUS_BYTES = 4 * 1024 * 1024;
 /**
  * Bytes that are decompressed at a time. Each piece waits for a turn of the event loop: in Node's pieces of 16 kB, a
  * busy thread would not read six blobs within a request's time limit.
@@ -89,7 +89,7 @@ function decompressed(body: Readable): Readable {
     new Transform({
       transform(chunk: Buffer, _encoding, done) {
         surplus += sign * chunk.length;
-        done(surplus > MOST_SURPLUS_BYTES ? new AnswerTooLarge(MOST_SURPLUS_BYTES) : null, chunk);
+        done(surplus > MAX_SURPLUS_BYTES ? new AnswerTooLarge(MAX_SURPLUS_BYTES) : null, chunk);
       },
     });
   const gunzip = createGunzip({ chunkSize: PIECE_BYTES });
@@ -115,14 +115,14 @@ function inPieces(): Transform {
   });
 }
 
-/** Reads an HTTP body; throws AnswerTooLarge and stops reading beyond `mostBytes`. */
-export async function answerText({ body }: HttpAnswer, mostBytes: number): Promise<string> {
+/** Reads an HTTP body; throws AnswerTooLarge and stops reading beyond `maxBytes`. */
+export async function answerText({ body }: HttpAnswer, maxBytes: number): Promise<string> {
   const decoder = new TextDecoder();
   let text = "";
   let size = 0;
   for await (const chunk of body as AsyncIterable<Buffer>) {
     size += chunk.length;
-    if (size > mostBytes) throw new AnswerTooLarge(mostBytes);
+    if (size > maxBytes) throw new AnswerTooLarge(maxBytes);
     text += decoder.decode(chunk, { stream: true });
   }
   return text + decoder.decode();

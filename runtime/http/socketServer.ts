@@ -58,13 +58,13 @@ export interface SocketHandler {
 export interface SocketSettings {
   readonly path: string;
   /** Longest message of a client. */
-  readonly mostBytes: number;
+  readonly maxBytes: number;
   /** Trusted reverse proxies. */
   readonly proxies: readonly string[];
   /** Limits in the place of the defaults. */
-  readonly mostConnections?: number;
-  readonly mostOfAddress?: number;
-  readonly mostBuffered?: number;
+  readonly maxConnections?: number;
+  readonly maxOfAddress?: number;
+  readonly maxBuffered?: number;
 }
 
 interface Connection {
@@ -89,7 +89,7 @@ export class SocketServer {
     private readonly settings: SocketSettings,
     private readonly handler: SocketHandler,
   ) {
-    this.upgrades = new WebSocketServer({ noServer: true, maxPayload: settings.mostBytes, autoPong: false });
+    this.upgrades = new WebSocketServer({ noServer: true, maxPayload: settings.maxBytes, autoPong: false });
     onUpgrade(server, settings.path, settings.proxies, (request, socket, head, address) =>
       this.upgrades.handleUpgrade(request, socket, head, (opened) => this.add(opened, clientAddress(address), request)),
     );
@@ -100,7 +100,7 @@ export class SocketServer {
     for (const client of clients) {
       const socket = this.connections.get(client)?.socket;
       if (socket?.readyState !== WebSocket.OPEN) continue;
-      if (socket.bufferedAmount > (this.settings.mostBuffered ?? MAX_BUFFERED)) socket.terminate();
+      if (socket.bufferedAmount > (this.settings.maxBuffered ?? MAX_BUFFERED)) socket.terminate();
       else socket.send(text);
     }
   }
@@ -124,8 +124,8 @@ export class SocketServer {
     // Needed for rejected connections too: an invalid frame emits an error, and an unhandled one ends the process.
     socket.on("error", () => socket.terminate());
     const ofAddress = [...this.connections.values()].filter((other) => other.source === source).length;
-    const { mostConnections = MAX_CONNECTIONS, mostOfAddress = MAX_OF_ADDRESS } = this.settings;
-    if (this.connections.size >= mostConnections || ofAddress >= mostOfAddress)
+    const { maxConnections = MAX_CONNECTIONS, maxOfAddress = MAX_OF_ADDRESS } = this.settings;
+    if (this.connections.size >= maxConnections || ofAddress >= maxOfAddress)
       return socket.close(TOO_MANY, "too many");
     const client = this.count++;
     const connection: Connection = { socket, source, alive: true, untaken: [], taken: Promise.resolve() };

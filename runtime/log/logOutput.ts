@@ -2,7 +2,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { pino, type DestinationStream } from "pino";
 
 /** Bytes of log that may wait in memory; a pipe holds about 65,536 more. */
-const MOST_WAITING = 4_000_000;
+const MAX_WAITING = 4_000_000;
 /** Longest wait for the log's reader on shutdown. */
 const FLUSH_MS = 1_000;
 /** Attempts to flush, 100 ms apart, when the process ends by an error. */
@@ -31,7 +31,7 @@ export function standardOutput(): LogOutput {
     // Accessing the stream makes Node.js open a pipe in non-blocking mode.
     dest: process.stdout.fd,
     sync: false,
-    maxLength: MOST_WAITING,
+    maxLength: MAX_WAITING,
     retryEAGAIN: () => !isClosed && attemptsLeft-- > 0,
   });
   destination.on("drop", () => {

@@ -102,7 +102,7 @@ export class Metrics {
     "chain",
     "account",
   ]);
-  readonly leastBalance = this.gauge("sender_balance_least_wei", "Minimum balance that the sender should have", [
+  readonly minBalance = this.gauge("sender_balance_min_wei", "Minimum balance that the sender should have", [
     "chain",
   ]);
   readonly openTransactions = this.gauge("open_transactions", "Own transactions not yet mined", ["chain"]);

@@ -1,4 +1,4 @@
-import { classifyRefusal, leastPriceOf, type BroadcastRefusal } from "./broadcastError";
+import { classifyRefusal, minPriceOf, type BroadcastRefusal } from "./broadcastError";
 import { type EndpointPool } from "../chain/endpoints/endpointPool";
 import { RpcError } from "../chain/endpoints/rpc";
 import { describeError } from "../errors";
@@ -9,7 +9,7 @@ export interface Broadcast {
   /** Answers of all endpoints. */
   readonly reason: string;
   /** Lowest price that a pool asked for, in wei per gas, if any did. */
-  readonly leastPrice?: bigint;
+  readonly minPrice?: bigint;
 }
 
 interface Answer extends Broadcast {
@@ -39,17 +39,17 @@ export async function broadcast(pool: EndpointPool, raw: string, signal: AbortSi
   }
   const kind = kindOf(answers);
   const reason = answers.flatMap((answer) => (answer.reason === "" ? [] : [answer.reason])).join("; ");
-  const named = answers.flatMap(({ leastPrice }) => (leastPrice === undefined ? [] : [leastPrice]));
+  const named = answers.flatMap(({ minPrice }) => (minPrice === undefined ? [] : [minPrice]));
   // The lowest one: a single accepting pool is enough, and no single pool can drive up the price.
-  const leastPrice = named.reduce<bigint | undefined>((a, b) => (a === undefined || b < a ? b : a), undefined);
-  return { kind, reason, ...(leastPrice !== undefined && { leastPrice }) };
+  const minPrice = named.reduce<bigint | undefined>((a, b) => (a === undefined || b < a ? b : a), undefined);
+  return { kind, reason, ...(minPrice !== undefined && { minPrice }) };
 }
 
 function refusalOf(error: RpcError): Answer {
   const kind = classifyRefusal(error);
   if (kind === "known") return { kind: "taken", reason: "" };
-  const leastPrice = kind === "underpriced" ? leastPriceOf(error) : undefined;
-  return { kind, reason: error.message, ...(leastPrice !== undefined && { leastPrice }) };
+  const minPrice = kind === "underpriced" ? minPriceOf(error) : undefined;
+  return { kind, reason: error.message, ...(minPrice !== undefined && { minPrice }) };
 }
 
 /** The most frequent result; but one acceptance outweighs rejections unless more than half call it underpriced. */
@@ -58,6 +58,6 @@ function kindOf(answers: readonly Answer[]): Answer["kind"] {
   for (const { kind } of answers) counts.set(kind, (counts.get(kind) ?? 0) + 1);
   if (2 * (counts.get("underpriced") ?? 0) > answers.length) return "underpriced";
   if (counts.has("taken")) return "taken";
-  const [[most] = ["other" as const]] = [...counts].sort(([, a], [, b]) => b - a);
-  return most;
+  const [[mostCommon] = ["other" as const]] = [...counts].sort(([, a], [, b]) => b - a);
+  return mostCommon;
 }

@@ -45,7 +45,7 @@ export function classifyRefusal(error: unknown): BroadcastRefusal {
 }
 
 /** Minimum tip named by an `underpriced` rejection, in wei per gas (geth, BSC). */
-export function leastPriceOf(error: unknown): bigint | undefined {
+export function minPriceOf(error: unknown): bigint | undefined {
   const named = /minimum needed:? (\d{1,30})\b/.exec(describeError(error))?.[1];
   return named === undefined ? undefined : BigInt(named);
 }

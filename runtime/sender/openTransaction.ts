@@ -264,19 +264,19 @@ export class OpenTransaction {
   }
 
   /** Offers the price that pools ask for, up to the limit. */
-  private async raise(attempt: TransactionAttempt, { leastPrice }: Broadcast, signal: AbortSignal): Promise<void> {
+  private async raise(attempt: TransactionAttempt, { minPrice }: Broadcast, signal: AbortSignal): Promise<void> {
     const { market, fees: policy } = this.deps;
     const { kind, maxFeePerGas: offered, maxFeePerBlobGas } = attempt;
     const current = await (maxFeePerBlobGas === undefined ? market.fees(signal) : market.blobFees(signal));
-    const fees = raisedFees(attempt, current, policy, kind, leastPrice);
+    const fees = raisedFees(attempt, current, policy, kind, minPrice);
     if (fees !== undefined) return this.replace(kind, fees, "bumped", signal);
     const cap = priceCap(policy, kind, maxFeePerBlobGas !== undefined);
-    const needed = roundUp(((leastPrice ?? 2n * offered) * policy.maxGasPrice) / cap);
-    const [most, allowed, raised] = [policy.maxGasPrice, offered, needed].map((price) => formatUnits(price, "gwei"));
+    const needed = roundUp(((minPrice ?? 2n * offered) * policy.maxGasPrice) / cap);
+    const [max, allowed, raised] = [policy.maxGasPrice, offered, needed].map((price) => formatUnits(price, "gwei"));
     const asked =
-      leastPrice === undefined ? "more than that" : `at least ${formatUnits(leastPrice, "gwei")} gwei per gas`;
-    const reason = `maxGasPriceGwei ${most} allows ${allowed} gwei per gas, and pools ask for ${asked}: set it to ${raised}`;
-    this.alert({ kind: "underpriced", asked: leastPrice, offered, reason });
+      minPrice === undefined ? "more than that" : `at least ${formatUnits(minPrice, "gwei")} gwei per gas`;
+    const reason = `maxGasPriceGwei ${max} allows ${allowed} gwei per gas, and pools ask for ${asked}: set it to ${raised}`;
+    this.alert({ kind: "underpriced", asked: minPrice, offered, reason });
   }
 
   private alert(

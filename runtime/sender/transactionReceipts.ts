@@ -24,8 +24,8 @@ export class Receipts {
   async find({ attempts }: Pick<TransactionRow, "attempts">, signal: AbortSignal): Promise<Receipt | undefined> {
     for (const { hash, kind } of attempts.toReversed()) {
       const answers = await this.pool.survey((endpoint) => receiptOf(endpoint, hash, signal), signal, wordingOf);
-      const [most] = ranked(answers, wordingOf).filter(([receipt]) => receipt !== undefined);
-      if (most?.[0] !== undefined) return { kind, mined: most[0], isAgreed: 2 * most[1] > answers.length };
+      const [mostCommon] = ranked(answers, wordingOf).filter(([receipt]) => receipt !== undefined);
+      if (mostCommon?.[0] !== undefined) return { kind, mined: mostCommon[0], isAgreed: 2 * mostCommon[1] > answers.length };
     }
     return undefined;
   }

@@ -11,7 +11,7 @@ export interface PackedError {
 }
 
 /** Longest chain of causes that is kept. */
-const MOST_CAUSES = 8;
+const MAX_CAUSES = 8;
 
 /** Packs any thrown value; never throws. */
 export function packError(error: unknown, depth = 0): PackedError {
@@ -19,7 +19,7 @@ export function packError(error: unknown, depth = 0): PackedError {
   const { name, message, stack, cause } = error;
   return {
     ...{ name, message, stack },
-    ...(cause !== undefined && depth < MOST_CAUSES && { cause: packError(cause, depth + 1) }),
+    ...(cause !== undefined && depth < MAX_CAUSES && { cause: packError(cause, depth + 1) }),
     ...(error instanceof ContractRevert && { revertData: error.data }),
     ...(error instanceof RelayerError && {
       relayer: { code: error.code, retriable: error.retriable, alert: error.alert, context: copyable(error.context) },

@@ -15,7 +15,7 @@ import { explainContractError } from "./contractErrors";
 /** Most blocks per `eth_getLogs`: the limit of BSC's endpoints. */
 const LOG_BLOCKS = 5_000;
 /** Fewest blocks to try: an endpoint that refuses so few serves no logs. */
-const LEAST_LOG_BLOCKS = 250;
+const MIN_LOG_BLOCKS = 250;
 /** Receipts that are requested at the same time. */
 const RECEIPTS_AT_ONCE = 16;
 /** Words of nodes for a sender that cannot pay; the second are Hardhat's. */
@@ -68,7 +68,7 @@ export class ContractClient<Abi extends AbiTypes> {
 
   /**
    * Reads the contract's logs with these topics backwards from the newest block, until `isEnough` or `fromBlock`. After
-   * a failure it halves the block range, down to {@link LEAST_LOG_BLOCKS}.
+   * a failure it halves the block range, down to {@link MIN_LOG_BLOCKS}.
    */
   async logsBackwards(
     topics: readonly (string | null)[],
@@ -83,7 +83,7 @@ export class ContractClient<Abi extends AbiTypes> {
         const from = Math.max(fromBlock, to - blocks + 1);
         const filter = { address: this.address, topics: [...topics], fromBlock: from, toBlock: to };
         const logs = await this.provider.getLogs(filter).catch((cause: unknown) => {
-          if (blocks / 2 < LEAST_LOG_BLOCKS) throw cause;
+          if (blocks / 2 < MIN_LOG_BLOCKS) throw cause;
           blocks /= 2;
           return undefined;
         });

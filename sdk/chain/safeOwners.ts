@@ -10,7 +10,7 @@ const PROXIES = [
 /** Slots of a Safe's lists of modules and of owners. */
 const SLOT = { modules: 1, owners: 2 } as const;
 /** A Safe with more owners is not followed. */
-const MOST_OWNERS = 8;
+const MAX_OWNERS = 8;
 
 /** A chain's state. */
 export interface SafeReader {
@@ -37,7 +37,7 @@ export async function ownersOf(chain: SafeReader, safe: string, module: string):
   if (enabled === ZeroAddress) return undefined;
   const owners: string[] = [];
   for (let next = first; next !== SENTINEL; next = await after("owners", next)) {
-    if (next === ZeroAddress || owners.push(next) > MOST_OWNERS) return undefined;
+    if (next === ZeroAddress || owners.push(next) > MAX_OWNERS) return undefined;
   }
   return owners;
 }

@@ -26,13 +26,13 @@ export interface SwapQuote {
 
 /** The bounds of a swap. `deadline` is in Unix seconds. */
 export interface SwapLimits {
-  readonly least: bigint;
+  readonly minOut: bigint;
   readonly to: string;
   readonly deadline: bigint;
 }
 
 /** Returns the least output at a slippage tolerance, rounded up: never 0 for an output above 0. */
-export const leastOf = (amount: bigint, slippageBps: bigint): bigint => amount - (amount * slippageBps) / BPS;
+export const minAmountOut = (amount: bigint, slippageBps: bigint): bigint => amount - (amount * slippageBps) / BPS;
 
 /** An exchange of Uniswap v2's kind, on which each token trades against COS (QOS paper, 1.6). */
 export class SwapRouter {
@@ -78,9 +78,9 @@ export class SwapRouter {
     return { tokenIn, tokenOut, amountIn, amountOut, path, pools, impactBps };
   }
 
-  /** Encodes a swap. Only the router's variants for tokens with a fee compare `least` with what the receiver really gets. */
-  swap({ tokenIn, tokenOut, amountIn, path }: SwapQuote, { least, to, deadline }: SwapLimits) {
-    const limits = [least, path, to, deadline] as const;
+  /** Encodes a swap. Only the router's variants for tokens with a fee compare `minOut` with what the receiver really gets. */
+  swap({ tokenIn, tokenOut, amountIn, path }: SwapQuote, { minOut, to, deadline }: SwapLimits) {
+    const limits = [minOut, path, to, deadline] as const;
     if (tokenIn === ZeroAddress) {
       const data = SWAP_ROUTER.encodeFunctionData("swapExactETHForTokensSupportingFeeOnTransferTokens", limits);
       return { to: this.address, data, value: amountIn };

@@ -4,14 +4,14 @@ import type { ChatRealm, FriendState } from "../../protocol/people/chat";
 import type { LinkHandlers } from "../relay/relayLink";
 import { ChatError } from "./chatError";
 import { ChatLink, NEWEST, type Found, type Query } from "./chatLink";
-import { Lists, MOST_TEAM_NAME, type ListName, type Team } from "./lists";
+import { Lists, MAX_TEAM_NAME_LENGTH, type ListName, type Team } from "./lists";
 import { openMessage, wrapper, type Message } from "./messages";
 import { accountOf, identityOf } from "./profile";
 
 /** Messages of a page of history, and profiles of a query. */
 export const PAGE = 30;
 /** Messages in memory, and pages that one call reads. An honest relay keeps fewer. */
-const [MOST_MESSAGES, MOST_PAGES] = [2_000, 150];
+const [MAX_MESSAGES, MAX_PAGES] = [2_000, 150];
 const AGAIN_MS = 15_000;
 /** Text of a request, for other Nostr clients. */
 const REQUEST = "Let us be friends on COS GameNet.";
@@ -121,7 +121,7 @@ export class Chat {
   /** Founds a team, or changes an own one. Returns its id. @param others The members' keys, without the own. */
   async saveTeam(name: string, others: readonly string[], id?: string): Promise<string> {
     const [title, members] = [name.trim(), [...new Set([this.key, ...others])]];
-    if (title === "" || title.length > MOST_TEAM_NAME || members.length < 2 || members.length > CHAT_LIMITS.members)
+    if (title === "" || title.length > MAX_TEAM_NAME_LENGTH || members.length < 2 || members.length > CHAT_LIMITS.members)
       throw new ChatError("BAD_TEAM");
     return this.writeTeam(title, members, id);
   }
@@ -232,7 +232,7 @@ export class Chat {
 
   /** Reads back until it has a page from friends and teams, and all that is newer than `seen`. Strangers fill no page. */
   private async loadPages(before: number, seen: number): Promise<void> {
-    for (let [pages, wanted] = [0, PAGE]; pages < MOST_PAGES && (wanted > 0 || before > seen); pages++) {
+    for (let [pages, wanted] = [0, PAGE]; pages < MAX_PAGES && (wanted > 0 || before > seen); pages++) {
       const found = await this.query({ kinds: [CHAT_KINDS.wrap], limit: PAGE, before });
       const next = Math.min(before, ...found.map(({ number }) => number));
       if (next === before) {
@@ -288,7 +288,7 @@ export class Chat {
     // A message that is wrapped again keeps its first place.
     if (message === undefined || message.number > (this.messages.get(message.id)?.number ?? NEWEST)) return undefined;
     this.messages.set(message.id, message);
-    if (this.messages.size <= MOST_MESSAGES) return message;
+    if (this.messages.size <= MAX_MESSAGES) return message;
     const all = this.sorted();
     this.messages.delete((all.find(({ from }) => !this.lists.trusts(from)) ?? (all[0] as Message)).id);
     return message;

@@ -6,7 +6,7 @@ import { ANSWER_MS, RelayLink, type LinkHandlers } from "../relay/relayLink";
 import { ChatError } from "./chatError";
 
 /** Most events that are taken as the answer to one query. */
-const MOST_FOUND = 200;
+const MAX_FOUND = 200;
 const CODES = { "rate-limited": "LIMITED", blocked: "FULL", mute: "NO_CHAT", error: "SILENT" } as const;
 
 const frameSchema = z.union([
@@ -109,6 +109,6 @@ export class ChatLink {
     if (frame[0] === "OK") return waiting?.end(frame[2] ? undefined : frame[3]);
     const found = { event: frame[2], number: frame[3] ?? 0 };
     if (frame[1] === "news") this.handlers.onFound(found);
-    else if (waiting !== undefined && waiting.found.length < MOST_FOUND) waiting.found.push(found);
+    else if (waiting !== undefined && waiting.found.length < MAX_FOUND) waiting.found.push(found);
   }
 }

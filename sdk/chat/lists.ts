@@ -5,7 +5,7 @@ import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, TEAM_SLOTS, friendMark, isTeam, value
 import { hex32, parseJson, tagOf, type NostrEvent } from "../../protocol/world/relay";
 import { ChatError } from "./chatError";
 
-export const MOST_TEAM_NAME = 40;
+export const MAX_TEAM_NAME_LENGTH = 40;
 const entriesSchema = z.array(z.array(z.string()));
 
 export type ListName = "friends" | "blocked";
@@ -59,7 +59,7 @@ export class Lists {
     const { pubkey: founder, tags } = event;
     const [, , , sealed = ""] = tags.find(([tag, key]) => tag === "p" && key === this.key) ?? [];
     const [name, members, nonce] = [this.open(founder, sealed), keysIn(tags), tagOf(event, "nonce") ?? ""];
-    const fits = members.length <= CHAT_LIMITS.members && name.length <= MOST_TEAM_NAME && /^[0-9a-f]{8}$/.test(nonce);
+    const fits = members.length <= CHAT_LIMITS.members && name.length <= MAX_TEAM_NAME_LENGTH && /^[0-9a-f]{8}$/.test(nonce);
     if (name !== "" && fits) this.founded.set(place, { id: `${founder}-${nonce}`, founder, name, members });
     else this.founded.delete(place);
   }

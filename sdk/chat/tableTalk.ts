@@ -1,17 +1,17 @@
 import * as z from "zod/mini";
-import { MOST_CHAT, parseJson } from "../../protocol/world/relay";
+import { MAX_CHAT_LENGTH, parseJson } from "../../protocol/world/relay";
 import type { Chat } from "./chat";
 import { ChatError } from "./chatError";
 
 /** The fixed phrases. A page shows each in its reader's language. */
 export const PHRASES = ["hello", "luck", "nice", "oops", "thanks", "goodGame"] as const;
 export type Phrase = (typeof PHRASES)[number];
-const MOST_LINES = 50;
+const MAX_LINES = 50;
 
 /** Each frame says if its author allows text. `asks` wants the other's answer to that. */
 const frameSchema = z.object({
   ...{ table: z.string(), time: z.number(), allows: z.boolean(), asks: z.optional(z.boolean()) },
-  ...{ phrase: z.optional(z.enum(PHRASES)), text: z.optional(z.string().check(z.maxLength(MOST_CHAT))) },
+  ...{ phrase: z.optional(z.enum(PHRASES)), text: z.optional(z.string().check(z.maxLength(MAX_CHAT_LENGTH))) },
 });
 type Said = Pick<z.output<typeof frameSchema>, "phrase" | "text" | "asks">;
 
@@ -65,7 +65,7 @@ export class TableTalk {
 
   /** Says a phrase to all, or a text to those who take it. False if nobody has got it. */
   async say(said: { readonly phrase: Phrase } | { readonly text: string }): Promise<boolean> {
-    if ("text" in said && (said.text.trim() === "" || said.text.length > MOST_CHAT)) throw new ChatError("BAD_TEXT");
+    if ("text" in said && (said.text.trim() === "" || said.text.length > MAX_CHAT_LENGTH)) throw new ChatError("BAD_TEXT");
     const keys = [...this.neighbours.keys()].filter((key) => "phrase" in said || this.takesText(key));
     const isHeard = await this.send(keys, said);
     if (isHeard) this.add({ account: this.seats.own, ...said });
@@ -93,7 +93,7 @@ export class TableTalk {
   }
 
   private add(line: Line): void {
-    this.lines = [...this.lines, line].slice(-MOST_LINES);
+    this.lines = [...this.lines, line].slice(-MAX_LINES);
     this.onChange();
   }
 

@@ -12,7 +12,7 @@ import { FileStore } from "../store/fileStore";
 import { CommandError } from "./commandError";
 import { networkOf, serverAt, waitFor } from "./studio";
 
-const MOST_BYTES = 8_192;
+const MAX_BYTES = 8_192;
 
 export interface BridgeOptions {
   readonly site: string;
@@ -65,7 +65,7 @@ export async function bridge({ site, game: path, data, port, say, signal }: Brid
 async function serve(seat: EngineSeat, port: number, signal: AbortSignal): Promise<string> {
   const path = `/${randomBytes(16).toString("hex")}`;
   const sockets = new WebSocketServer({
-    ...{ host: "127.0.0.1", port, path, maxPayload: MOST_BYTES },
+    ...{ host: "127.0.0.1", port, path, maxPayload: MAX_BYTES },
     verifyClient: ({ origin }: { readonly origin: string | undefined }) => origin === undefined,
   });
   let engine: WebSocket | undefined;

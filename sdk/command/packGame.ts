@@ -4,7 +4,7 @@ import { build } from "esbuild";
 import * as z from "zod";
 import { fileIdOf } from "../../protocol/files/blocks";
 import { type FileId } from "../../protocol/files/cid";
-import { MOST_BYTES, isPicture, manifestSchema, type Manifest } from "../../protocol/game/manifest";
+import { MAX_BYTES, isPicture, manifestSchema, type Manifest } from "../../protocol/game/manifest";
 import { CommandError } from "./commandError";
 
 export const GAME_FILE = "game.json";
@@ -86,8 +86,8 @@ export async function packGame(folder: string): Promise<PackedGame> {
   }));
   const manifest = checked(manifestSchema, { ...source, picture: picture(source.picture), board: add(board), items });
   const text = new TextEncoder().encode(JSON.stringify(manifest));
-  if (text.length > MOST_BYTES.manifest)
-    throw new CommandError(`${GAME_FILE} gives more than ${MOST_BYTES.manifest} bytes: shorten its texts`);
+  if (text.length > MAX_BYTES.manifest)
+    throw new CommandError(`${GAME_FILE} gives more than ${MAX_BYTES.manifest} bytes: shorten its texts`);
   const { cid } = fileIdOf(text);
   return { source, manifest, cid, files: new Map([[cid, text], ...files]) };
 }

@@ -25,7 +25,7 @@ import { CommandError } from "./commandError";
 
 const KEY_FILE = "studio.key";
 const PUBLISHED_FILE = "published.json";
-export const MOST_COINS = "0.05";
+export const MAX_COINS = "0.05";
 const POLL_MS = 500;
 const PATIENCE_MS = 300_000;
 
@@ -122,7 +122,7 @@ function pinContracts(folder: string, { chainId, rollup }: ReadyNetwork, contrac
 
 /** Connects to a site's home chain, runs `work`, and disconnects. A local network's faucet pays for a new key. */
 export async function withStudio<Result>(
-  { site, rpc, key, say, spend = MOST_COINS, folder = "." }: StudioOptions,
+  { site, rpc, key, say, spend = MAX_COINS, folder = "." }: StudioOptions,
   work: (studio: Studio) => Promise<Result>,
 ): Promise<Result> {
   const server = serverAt(site);

@@ -41,18 +41,18 @@ export async function fetchFile(hosts: Hosts, { cid, size }: FileId): Promise<Ui
 }
 
 /** Downloads a file of one block whose size nothing names, such as an item's metadata. Throws as `fetchFile`. */
-export const fetchBlock = (hosts: Hosts, cid: string, mostBytes: number): Promise<Uint8Array> =>
-  fromAny([...hosts.origins], hosts, cid, mostBytes);
+export const fetchBlock = (hosts: Hosts, cid: string, maxBytes: number): Promise<Uint8Array> =>
+  fromAny([...hosts.origins], hosts, cid, maxBytes);
 
 const sha256 = async (bytes: Uint8Array): Promise<string> =>
   bytesToHex(new Uint8Array(await crypto.subtle.digest("SHA-256", bytes as Uint8Array<ArrayBuffer>)));
 
 /** Moves the host that answers to the front of `origins`, so that a silent one costs its time once for a file. */
-async function fromAny(origins: string[], hosts: Hosts, cid: string, most: number): Promise<Uint8Array> {
+async function fromAny(origins: string[], hosts: Hosts, cid: string, max: number): Promise<Uint8Array> {
   let code = "FILE_MISSING";
   for (const [at, origin] of origins.entries()) {
     hosts.signal?.throwIfAborted();
-    const answer = await readAtMost(`${origin}/ipfs/${cid}?format=raw`, most, hosts).catch(() => undefined);
+    const answer = await readAtMost(`${origin}/ipfs/${cid}?format=raw`, max, hosts).catch(() => undefined);
     if (answer === 410) code = "BLOCKED";
     if (!(answer instanceof Uint8Array) || (await sha256(answer)) !== digestOf(cid)) continue;
     origins.unshift(...origins.splice(at, 1));
@@ -62,10 +62,10 @@ async function fromAny(origins: string[], hosts: Hosts, cid: string, most: numbe
   throw new ServerError(code);
 }
 
-/** Reads an answer of at most `most` bytes. Returns its status if that is not 200; undefined if it is longer. */
+/** Reads an answer of at most `max` bytes. Returns its status if that is not 200; undefined if it is longer. */
 export async function readAtMost(
   url: string,
-  most: number,
+  max: number,
   { signal, blockMs = BLOCK_MS }: Omit<Hosts, "origins">,
 ): Promise<Uint8Array | number | undefined> {
   const ended = new AbortController();
@@ -77,11 +77,11 @@ export async function readAtMost(
     // A redirect would lead to an address that the host chooses.
     const { status, body } = await fetch(url, { signal: ended.signal, redirect: "error" });
     if (status !== 200 || body === null) return status;
-    const [reader, bytes] = [body.getReader(), new Uint8Array(most)];
+    const [reader, bytes] = [body.getReader(), new Uint8Array(max)];
     for (let length = 0; ;) {
       const { done, value } = await reader.read();
       if (done) return bytes.subarray(0, length);
-      if (length + value.length > most) return undefined;
+      if (length + value.length > max) return undefined;
       bytes.set(value, length);
       length += value.length;
       clearTimeout(timer);

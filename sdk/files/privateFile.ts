@@ -12,7 +12,7 @@ export const PRIVATE_MARK = bytesOf("COSPRIV1");
 const HEADER_BYTES = PRIVATE_MARK.length + 32;
 const NAME_BYTES = 255;
 /** Most bytes by which a private file is longer than its content: header, name, and the cipher's tag. */
-export const MOST_ADDED_BYTES = HEADER_BYTES + 1 + NAME_BYTES + 16;
+export const MAX_ADDED_BYTES = HEADER_BYTES + 1 + NAME_BYTES + 16;
 /** A key encrypts one text only, so the nonce need not vary. */
 const CIPHER = { name: "AES-GCM", iv: new Uint8Array(12) };
 

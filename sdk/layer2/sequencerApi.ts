@@ -236,7 +236,7 @@ const INFO = z.object({
 export type LedgerInfo = z.infer<typeof INFO>;
 
 /** Pages of a whole list: a quarter of a million exits or seats. */
-const MOST_PAGES = 1_000;
+const MAX_PAGES = 1_000;
 /** Pages of a list of items that are shown; strangers can add any number. */
 const FIRST_PAGES = 4;
 
@@ -455,7 +455,7 @@ export class SequencerApi {
   /** Reads a list until its cursor ends or goes back. Throws SEQUENCER_FAILED if it goes on without end. */
   private async allPages<Page extends Pick<LeafPage, "next">>(path: string, form: z.ZodType<Page>): Promise<Page[]> {
     const pages: Page[] = [];
-    for (let after = 0; pages.length < MOST_PAGES;) {
+    for (let after = 0; pages.length < MAX_PAGES;) {
       const page = await this.get(`${path}?after=${after}`, form);
       pages.push(page);
       if (page.next === undefined || page.next <= after) return pages;

@@ -8,7 +8,7 @@ import * as format from "../../protocol/records/records";
 import type { Branch, RecordKind, WrittenRecord } from "../../protocol/records/records";
 
 /** More than one line can have, so a longer trace shows a fork among these. */
-const MOST_LISTED = 100;
+const MAX_LISTED = 100;
 
 export interface RecordSource {
   readonly eas: string;
@@ -96,8 +96,8 @@ export class RecordReader {
   /** Reads the records that the index lists, and adds those that it should list. */
   private async listed(query: string, known: readonly WrittenRecord[]) {
     const page = await this.source
-      .list?.(`${query}&order=oldest&limit=${MOST_LISTED}`)
-      .then((told) => ({ ...told, uids: new Set(told.rows.slice(0, MOST_LISTED).map(({ uid }) => toBeHex(uid, 32))) }))
+      .list?.(`${query}&order=oldest&limit=${MAX_LISTED}`)
+      .then((told) => ({ ...told, uids: new Set(told.rows.slice(0, MAX_LISTED).map(({ uid }) => toBeHex(uid, 32))) }))
       .catch(() => undefined);
     const listed = page?.uids ?? new Set<string>();
     const missing = known.filter(({ uid }) => !listed.has(uid));

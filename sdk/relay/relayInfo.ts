@@ -3,7 +3,7 @@ import { RELAY_PATH, parseJson, relayInfoSchema } from "../../protocol/world/rel
 import { readAtMost } from "../files/fetchFile";
 import { RelayError } from "./relayError";
 
-const MOST_BYTES = 4_096;
+const MAX_BYTES = 4_096;
 const wornSchema = z.object({ uri: z.nullable(z.string()) });
 
 /** Returns a relay's own key host, and the chain and `GameAssets` that it reads. Throws RELAY_SILENT. */
@@ -19,7 +19,7 @@ export async function wornUri(origin: string, account: string, item: string): Pr
 
 async function read<Value>(origin: string, path: string, schema: z.ZodMiniType<Value>): Promise<Value> {
   const url = new URL(RELAY_PATH + path, origin).href;
-  const bytes = await readAtMost(url, MOST_BYTES, {}).catch((cause: unknown): never => {
+  const bytes = await readAtMost(url, MAX_BYTES, {}).catch((cause: unknown): never => {
     throw new RelayError("RELAY_SILENT", { cause });
   });
   const value = bytes instanceof Uint8Array ? parseJson(schema, new TextDecoder().decode(bytes)) : undefined;

@@ -10,9 +10,9 @@ const [FIRST_RETRY_MS, LAST_RETRY_MS] = [500, 30_000];
 /** Longest wait for a relay's answer. */
 export const ANSWER_MS = 10_000;
 /** Longest frame of a relay; the longest honest one has a stored event of 16 KiB. */
-export const MOST_RELAY_FRAME = 17_408;
+export const MAX_RELAY_FRAME_BYTES = 17_408;
 /** Events that are opened in five seconds, and conversation keys that are kept. */
-const [MOST_EVENTS, MOST_CONVERSATIONS] = [300, 256];
+const [MAX_EVENTS, MAX_CONVERSATIONS] = [300, 256];
 
 const frameSchema = z.union([
   nearSchema,
@@ -46,7 +46,7 @@ export class RelayLink {
   private readonly url: string;
   private readonly conversations = new Map<string, Uint8Array>();
   private readonly deliveries = new Map<string, (delivery: Delivery) => void>();
-  private readonly mayOpen = allowance(MOST_EVENTS);
+  private readonly mayOpen = allowance(MAX_EVENTS);
   private socket: SocketLike | undefined;
   /** Id of the event that answered this connection's challenge. */
   private proof: string | undefined;
@@ -109,7 +109,7 @@ export class RelayLink {
     socket.addEventListener("error", () => undefined);
     socket.addEventListener("close", () => this.socket === socket && this.retry());
     socket.addEventListener("message", ({ data }) => {
-      if (this.socket === socket && typeof data === "string" && data.length <= MOST_RELAY_FRAME) this.receive(data);
+      if (this.socket === socket && typeof data === "string" && data.length <= MAX_RELAY_FRAME_BYTES) this.receive(data);
     });
   }
 
@@ -160,7 +160,7 @@ export class RelayLink {
 
   private conversationWith(key: string): Uint8Array {
     const known = this.conversations.get(key) ?? getConversationKey(this.secret, key);
-    if (this.conversations.size >= MOST_CONVERSATIONS) this.conversations.clear();
+    if (this.conversations.size >= MAX_CONVERSATIONS) this.conversations.clear();
     this.conversations.set(key, known);
     return known;
   }

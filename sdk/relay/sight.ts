@@ -4,7 +4,7 @@ import type { Near } from "./relayLink";
 import { vouchesFor } from "./voucher";
 
 /** Vouchers that are checked in five seconds, and verdicts that are kept. */
-const [MOST_CHECKS, MOST_VERDICTS] = [200, 1_000];
+const [MAX_CHECKS, MAX_VERDICTS] = [200, 1_000];
 const LATER_MS = 1_000;
 
 /** A visitor in sight. */
@@ -27,7 +27,7 @@ interface Seen {
 export class Sight {
   private seen = new Map<number, Seen>();
   private readonly verdicts = new Map<string, boolean>();
-  private readonly mayCheck = allowance(MOST_CHECKS);
+  private readonly mayCheck = allowance(MAX_CHECKS);
   private isChecking = false;
 
   constructor(private readonly onNear: (visitors: readonly Visitor[]) => void) {}
@@ -72,7 +72,7 @@ export class Sight {
       for (let visitor = next(); visitor?.card; visitor = next()) {
         const isAllowed = this.mayCheck();
         if (isAllowed) {
-          if (this.verdicts.size >= MOST_VERDICTS) this.verdicts.clear();
+          if (this.verdicts.size >= MAX_VERDICTS) this.verdicts.clear();
           const holds = vouchesFor(visitor.card.voucher, visitor.key, Date.now());
           this.verdicts.set(claimOf(visitor), holds);
           if (holds && this.seen.size > 0) this.report();

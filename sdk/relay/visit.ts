@@ -1,5 +1,5 @@
 import { generateSecretKey } from "nostr-tools/pure";
-import { KINDS, MOST_CHAT, MOST_POSE, SIGHT, VOUCHER_SECONDS } from "../../protocol/world/relay";
+import { KINDS, MAX_CHAT_LENGTH, MAX_POSE, SIGHT, VOUCHER_SECONDS } from "../../protocol/world/relay";
 import { answerSchema, cardSchema, parseJson, tagOf, visitData } from "../../protocol/world/relay";
 import type { Answer, NostrEvent, Pose, Question, Voucher } from "../../protocol/world/relay";
 import type { Lock } from "../../protocol/world/scene";
@@ -12,7 +12,7 @@ import { Sight, type Visitor } from "./sight";
 /** Attempts at a question while the connection is down or the relay limits the rate, and the pause between two. */
 const [ATTEMPTS, PAUSE_MS] = [20, 500];
 /** Most visitors whose chat is taken in one visit. None is forgotten, or its lines could be replayed. */
-const MOST_HEARD = 50_000;
+const MAX_HEARD = 50_000;
 
 export interface VisitHandlers extends Pick<LinkHandlers, "connect"> {
   /** Takes all visitors in sight, whenever one of them changes. */
@@ -68,14 +68,14 @@ export class Visit {
 
   /** Sets the pose, to a hundredth. It is sent at most ten times a second, and only if it has changed. */
   move(pose: Pose): void {
-    const fit = (part: number) => Math.round(100 * Math.max(-MOST_POSE, Math.min(MOST_POSE, part || 0))) / 100;
+    const fit = (part: number) => Math.round(100 * Math.max(-MAX_POSE, Math.min(MAX_POSE, part || 0))) / 100;
     this.pose = [fit(pose[0]), fit(pose[1]), fit(pose[2]), fit(pose[3])];
     if (this.throttle === undefined) this.sendChanges();
   }
 
   /** Sends a line to each visitor in sight. Resolves to the number that the relay took it for. Throws BAD_TEXT. */
   async say(text: string): Promise<number> {
-    if (text.length === 0 || text.length > MOST_CHAT) throw new RelayError("BAD_TEXT");
+    if (text.length === 0 || text.length > MAX_CHAT_LENGTH) throw new RelayError("BAD_TEXT");
     const [line, receivers] = [["n", `${++this.lines}`], this.sight.keys()];
     const deliveries: Promise<Delivery>[] = [];
     await (this.saying = this.saying.then(async () => {
@@ -146,7 +146,7 @@ export class Visit {
   private wants(event: NostrEvent): boolean {
     const { kind, pubkey } = event;
     if (kind === KINDS.answer) return this.questions.has(pubkey + tagOf(event, "e"));
-    const last = this.heard.get(pubkey) ?? (this.heard.size < MOST_HEARD ? 0 : Infinity);
+    const last = this.heard.get(pubkey) ?? (this.heard.size < MAX_HEARD ? 0 : Infinity);
     return kind === KINDS.chat && this.sight.keys().includes(pubkey) && Number(tagOf(event, "n")) > last;
   }
 
@@ -154,7 +154,7 @@ export class Visit {
     if (event.kind === KINDS.answer)
       return this.questions.get(event.pubkey + tagOf(event, "e"))?.(parseJson(answerSchema, text));
     this.heard.set(event.pubkey, Number(tagOf(event, "n")));
-    if (text.length <= MOST_CHAT) this.handlers.onChat(event.pubkey, text);
+    if (text.length <= MAX_CHAT_LENGTH) this.handlers.onChat(event.pubkey, text);
   }
 
   /** Returns a key host's answer; undefined if none comes. */

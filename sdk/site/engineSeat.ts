@@ -68,7 +68,7 @@ export class EngineSeat {
     try {
       const fast = await fastStake(guest.api);
       const offered = tablesOffered(game, Number(seats ?? game.manifest.tables[0]?.seats), {
-        most: BigInt(network.stake),
+        max: BigInt(network.stake),
         fast,
       });
       const terms = offered.find(

@@ -20,7 +20,7 @@ import { waitsOn } from "./tableTerms";
 const RETRY_MS = 700;
 /** Attempts to read a table at which the player may sit. */
 const READINGS = 30;
-const MOST_PAUSE_MS = 8_000;
+const MAX_PAUSE_MS = 8_000;
 
 /** Options of `findTable`. */
 export interface Seeking {
@@ -82,7 +82,7 @@ export async function findTable(seeking: Seeking): Promise<SessionId | undefined
     if (table !== undefined) return table;
     if (failure !== undefined) throw failure;
     seeking.onStage?.("offline");
-    await pause(Math.min(RETRY_MS * 2 ** failures, MOST_PAUSE_MS), seeking.signal);
+    await pause(Math.min(RETRY_MS * 2 ** failures, MAX_PAUSE_MS), seeking.signal);
   }
   return undefined;
 }

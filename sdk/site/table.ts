@@ -19,7 +19,7 @@ const POLL_MS = 500;
 /** Pause while changes are told; it only catches one that was lost. */
 const CALM_MS = 30_000;
 const CERTIFICATE_MS = 3_000;
-const MOST_PAUSE_MS = 8_000;
+const MAX_PAUSE_MS = 8_000;
 /** Refusals that pass: the move is sent again. */
 const DELAYS = ["NONCE_USED", "NONCE_AHEAD", "BUSY", "RATE_LIMITED", "WRONG_TIME"];
 
@@ -256,7 +256,7 @@ export class Table {
 
   private pauseMs(failures: number): number {
     const { differs, awaitsCertificate, phase, isPaid } = this.view;
-    if (failures > 0) return Math.min(POLL_MS * 2 ** (failures - 1), MOST_PAUSE_MS);
+    if (failures > 0) return Math.min(POLL_MS * 2 ** (failures - 1), MAX_PAUSE_MS);
     if (differs || awaitsCertificate || this.signed?.acknowledgedAt) return this.isTold ? CERTIFICATE_MS : POLL_MS;
     return this.isTold && (phase !== "over" || isPaid) ? CALM_MS : POLL_MS;
   }

@@ -10,7 +10,7 @@ const MAX_START_DELAY_SECONDS = 2n * BigInt(START_SECONDS);
 /** A site's wager limits, in wei. */
 interface Stakes {
   /** The maximum wager at any of the site's tables. */
-  readonly most: bigint;
+  readonly max: bigint;
   /** The maximum wager that the sequencer accepts at a fast table. */
   readonly fast: bigint;
 }
@@ -27,9 +27,9 @@ export const isFast = ({ moveSeconds }: Pick<TableTerms, "moveSeconds">): boolea
  * Returns the table settings that a site offers for a game. Each entry can be used as a ticket for `findTable`. There
  * are up to three, in this order:
  * - A free table with 60 seconds per move.
- * - A fast table with 60 seconds per move, whose wager is the lower of `fast` and `most`. A turn is too short to force
+ * - A fast table with 60 seconds per move, whose wager is the lower of `fast` and `max`. A turn is too short to force
  *   a move through layer 1, so the players trust the sequencer with this wager.
- * - A protected table with one hour per move, whose wager is `most`.
+ * - A protected table with one hour per move, whose wager is `max`.
  *
  * Tables with a wager are offered only if the site's operator has listed the game and the wager is above 0. Each
  * table's maximum duration covers the longest game in the manifest, so that a losing player cannot run out the clock. A
@@ -40,12 +40,12 @@ export const isFast = ({ moveSeconds }: Pick<TableTerms, "moveSeconds">): boolea
 export function tablesOffered(
   { id, manifest, isListed }: HostedGame,
   seats: number,
-  { most, fast }: Stakes,
+  { max, fast }: Stakes,
 ): readonly TableTerms[] {
   const size = manifest.tables.find((each) => each.seats === seats);
   const staked = [
-    [fast < most ? fast : most, MIN_MOVE_SECONDS],
-    [most, PROTECTED_MOVE_SECONDS],
+    [fast < max ? fast : max, MIN_MOVE_SECONDS],
+    [max, PROTECTED_MOVE_SECONDS],
   ] as const;
   return [[0n, MIN_MOVE_SECONDS] as const, ...staked.filter(([stake]) => isListed && stake > 0n)]
     .map(([stake, moveSeconds]) => ({

@@ -8,7 +8,7 @@ const BURST_SECONDS = 60;
 const REQUEST_BYTES = 100_000;
 const MIB = 2 ** 20;
 /** Memory for uploads on their way. A part is left to each client's first small one, and one client takes a part. */
-const UPLOADS = { all: 384 * MIB, large: 256 * MIB, largeFrom: 8 * MIB, ofClient: 80 * MIB, least: MIB } as const;
+const UPLOADS = { all: 384 * MIB, large: 256 * MIB, largeFrom: 8 * MIB, ofClient: 80 * MIB, min: MIB } as const;
 
 /** The limits of clients: requests and bytes a second, and the memory of their uploads. */
 export class Allowance {
@@ -35,12 +35,12 @@ export class Allowance {
 
   /** Runs an upload with its memory reserved. Throws BUSY. */
   async uploading(client: string, size: number, upload: () => Promise<void>): Promise<void> {
-    const own = { client, bytes: Math.max(size, UPLOADS.least) };
+    const own = { client, bytes: Math.max(size, UPLOADS.min) };
     const sum = (all: readonly (typeof own)[]): number => all.reduce((total, { bytes }) => total + bytes, own.bytes);
     const all = [...this.uploads];
     const earlier = all.filter((each) => each.client === client);
-    const most = size >= UPLOADS.largeFrom || earlier.length > 0 ? UPLOADS.large : UPLOADS.all;
-    if (sum(all) > most || sum(earlier) > UPLOADS.ofClient)
+    const max = size >= UPLOADS.largeFrom || earlier.length > 0 ? UPLOADS.large : UPLOADS.all;
+    if (sum(all) > max || sum(earlier) > UPLOADS.ofClient)
       throw new HttpError(503, "BUSY", "too many uploads are on their way: try again");
     this.charge(client, size);
     this.uploads.add(own);

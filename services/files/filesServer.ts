@@ -4,7 +4,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import * as z from "zod";
 import { GRID_RADIUS } from "../../protocol/api/grid";
 import { uploadMs, type FileHosts, type NamedBy } from "../../protocol/api/hostApi";
-import { CID, MOST_FILE_BYTES } from "../../protocol/files/cid";
+import { CID, MAX_FILE_BYTES } from "../../protocol/files/cid";
 import { EDGE } from "../../protocol/world/scene";
 import { clientAddress } from "../../runtime/http/clientAddress";
 import { FILE_HEADERS, HOST_HEADERS } from "../../runtime/http/fileHeaders";
@@ -21,12 +21,12 @@ const PARCEL_BYTES = 300;
 /** The empty block, by which clients probe a trustless gateway. */
 const PROBE = "bafkqaaa";
 
-const whole = (least: number, most: number) =>
+const whole = (min: number, max: number) =>
   z
     .string()
     .regex(/^-?\d{1,10}$/, "give a whole number")
     .transform(Number)
-    .pipe(z.number().min(least).max(most));
+    .pipe(z.number().min(min).max(max));
 const [gameId, coordinate] = [whole(0, 2 ** 32), whole(-EDGE, EDGE)];
 const namer = z
   .strictObject({
@@ -63,7 +63,7 @@ const originOf = ({ protocol, host }: FastifyRequest): string => `${protocol}://
 /** Builds a host's server; `README.md` lists its routes. */
 export function buildFiles(host: Host): FastifyInstance {
   const [app, { games, allowance }] = [createHttpApi(host.settings.proxies, host.ports.log), host];
-  [app.server.requestTimeout, app.server.timeout] = [uploadMs(MOST_FILE_BYTES), SILENT_MS];
+  [app.server.requestTimeout, app.server.timeout] = [uploadMs(MAX_FILE_BYTES), SILENT_MS];
   app.addHook("onRequest", async (request, reply) => {
     const { url, method } = request;
     reply.headers(HOST_HEADERS);
@@ -85,7 +85,7 @@ export function buildFiles(host: Host): FastifyInstance {
   app.put("/files/:cid", async (request) => {
     const [{ cid }, given] = [parseRequest(named, request.params), parseRequest(namer, request.query)];
     const size = Number(request.headers["content-length"]);
-    if (!(size > 0 && size <= MOST_FILE_BYTES))
+    if (!(size > 0 && size <= MAX_FILE_BYTES))
       throw new HttpError(size > 0 ? 413 : 400, "BAD_REQUEST", "give the header content-length, from 1 byte to 64 MiB");
     const accept = await host.admit({ cid, size }, Object.keys(given).length === 0 ? undefined : (given as NamedBy));
     await allowance.uploading(clientOf(request), size, async () => accept(await bodyOf(request.raw, size)));

@@ -1,7 +1,7 @@
 import { LRUCache } from "lru-cache";
 import type { GameWithRules, HostedGame } from "../../protocol/api/hostedGames";
 import { cidIn, type FileId } from "../../protocol/files/cid";
-import { MOST_BYTES, isPicture, manifestSchema, picturesOf, type Manifest } from "../../protocol/game/manifest";
+import { MAX_BYTES, isPicture, manifestSchema, picturesOf, type Manifest } from "../../protocol/game/manifest";
 import { notFound } from "../../runtime/http/httpError";
 import type { FilesConfig } from "./filesConfig";
 import type { ChainPort } from "./keeping/sources";
@@ -98,7 +98,7 @@ export class GameFiles {
   private async wantsOf(game: number, cid: string): Promise<readonly Want[]> {
     if (cid === "") return [];
     const reason = { priority: this.isListed(game, cid) ? PRIORITY.listedGame : PRIORITY.rest, namedBy: { game } };
-    const files = [{ cid, size: MOST_BYTES.manifest, isLimit: true }, ...filesOf(await this.manifest(cid))];
+    const files = [{ cid, size: MAX_BYTES.manifest, isLimit: true }, ...filesOf(await this.manifest(cid))];
     return files.map((file) => ({ ...file, ...reason }));
   }
 
@@ -135,7 +135,7 @@ export class GameFiles {
   }
 
   private async manifest(cid: string | undefined): Promise<Manifest | undefined> {
-    if (cid === undefined || ((await this.store.sizeOf(cid)) ?? Infinity) > MOST_BYTES.manifest) return undefined;
+    if (cid === undefined || ((await this.store.sizeOf(cid)) ?? Infinity) > MAX_BYTES.manifest) return undefined;
     const manifest = this.manifests.get(cid) ?? parse(await this.store.block(cid));
     this.manifests.set(cid, manifest);
     return manifest;

@@ -212,9 +212,9 @@ export class Host {
   }
 
   private pauseMs(kind: keyof typeof PAUSE_MS): number {
-    const [{ parcels, works, listings }, [least, ofPage]] = [this.catalog, PAUSE_MS[kind]];
+    const [{ parcels, works, listings }, [min, ofPage]] = [this.catalog, PAUSE_MS[kind]];
     const rows = [...listings.values()].reduce((sum, { size }) => sum + size, parcels.size + works.size);
-    return Math.max(least, (ofPage * rows) / PAGE_ROWS);
+    return Math.max(min, (ofPage * rows) / PAGE_ROWS);
   }
 
   private async findNamer(file: FileId): Promise<NamedBy> {

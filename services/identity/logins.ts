@@ -24,7 +24,7 @@ const LOG_SECONDS = 90 * DAY_SECONDS;
 /** A binding ends when it has not been used for this long. */
 const BINDING_SECONDS = 730 * DAY_SECONDS;
 /** Entries that an account's log keeps. */
-const MOST_ENTRIES = 500;
+const MAX_ENTRIES = 500;
 /** Hex digits of a nonce's random half, and of its HMAC. */
 const HALF_NONCE = 32;
 
@@ -121,7 +121,7 @@ export class Logins {
     const { records } = this.deps;
     const writer = this.mac(`writer ${subscriberOf(clientAddress(visitor))}`).slice(0, 8);
     await records.put("Log", randomUUID(), { at: this.seconds(), ...entry }, { seconds: LOG_SECONDS, owner, writer });
-    for (const { id } of (await records.find("Log", "owner", owner)).slice(MOST_ENTRIES))
+    for (const { id } of (await records.find("Log", "owner", owner)).slice(MAX_ENTRIES))
       await records.remove("Log", "id", id);
   }
 

@@ -107,12 +107,12 @@ export class Records {
   }
 }
 
-/** Deletes expired records. Above `most` entries of the log, the heaviest writers lose their oldest. */
-export async function sweep(db: IdentityDb, now: number, most: number): Promise<void> {
+/** Deletes expired records. Above `max` entries of the log, the heaviest writers lose their oldest. */
+export async function sweep(db: IdentityDb, now: number, max: number): Promise<void> {
   await db.deleteFrom("identity_records").where("expires", "<=", BigInt(now)).execute();
   const log = db.selectFrom("identity_records").where("kind", "=", "Log");
   const counted = log.select((each) => each.fn.countAll<bigint>().as("entries"));
-  let excess = Number((await counted.executeTakeFirstOrThrow()).entries) - most;
+  let excess = Number((await counted.executeTakeFirstOrThrow()).entries) - max;
   if (excess <= 0) return;
   const writers = counted.select("writer").groupBy("writer").orderBy("entries", "desc").limit(TRIMMED_WRITERS);
   const heaviest = await writers.execute();

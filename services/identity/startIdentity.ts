@@ -20,7 +20,7 @@ import { Records, openTables, sweep, type IdentityTables } from "./records";
 import { Upstreams } from "./upstreams";
 
 /** Entries of all audit logs together. */
-const MOST_ENTRIES = 1_000_000;
+const MAX_ENTRIES = 1_000_000;
 const SWEEPS_PER_SECOND = 1 / 60;
 const CACHED_ORIGINS = 8;
 
@@ -58,7 +58,7 @@ export async function startIdentity(
         if (!issuers.has(origin)) beforeNew();
         return issuers.forceFetch(origin);
       },
-      beforeWrite: async () => (sweeps.allows("") ? sweep(engine.db, clock.now(), MOST_ENTRIES) : undefined),
+      beforeWrite: async () => (sweeps.allows("") ? sweep(engine.db, clock.now(), MAX_ENTRIES) : undefined),
     });
     const address = await listen(app, config, "identity.port");
     return { address, parts: [untilAborted], closables };

@@ -3,7 +3,7 @@ import type { Facts } from "./facts";
 import type { IndexStore, Rows } from "./indexStore";
 
 /** Longest argument that is kept, in characters of JSON: strangers choose some lengths. */
-const MOST_CHARACTERS = 8_192;
+const MAX_CHARACTERS = 8_192;
 const NOBODY = `0x${"0".repeat(40)}`;
 
 /** Computes a fact from its earlier value; undefined is no fact. */
@@ -30,7 +30,7 @@ export class Changes {
   add(event: IndexedEvent, subjects: readonly string[]): void {
     const { key, chainId, name, transaction } = event;
     const body = JSON.stringify(event);
-    this.rows.events.push([key, chainId, name, transaction, body.length > MOST_CHARACTERS ? shortened(event) : body]);
+    this.rows.events.push([key, chainId, name, transaction, body.length > MAX_CHARACTERS ? shortened(event) : body]);
     for (const subject of new Set(subjects)) if (subject !== NOBODY) this.rows.subjects.push([subject, name, key]);
   }
 
@@ -72,7 +72,7 @@ export class Changes {
 function shortened(event: IndexedEvent): string {
   const args = Object.entries(event.args).map(([name, value]) => {
     const { length } = JSON.stringify(value ?? null);
-    return [name, length > MOST_CHARACTERS ? `(${length} characters left out)` : value];
+    return [name, length > MAX_CHARACTERS ? `(${length} characters left out)` : value];
   });
   return JSON.stringify({ ...event, args: Object.fromEntries(args) });
 }

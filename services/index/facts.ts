@@ -214,7 +214,7 @@ export const ONLY = "only";
 export const ALL = "all";
 
 /** Fewest active validators with which a signer set can be renewed. */
-export const LEAST_SIGNERS = 4;
+export const MIN_SIGNERS = 4;
 
 export const countActive = (validators: Validators["validators"]): number =>
   validators.filter(({ status }) => status === "active").length;

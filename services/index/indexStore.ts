@@ -180,10 +180,10 @@ export class IndexStore {
     }
   }
 
-  /** Deletes the oldest events of layer 2 whose keys are below `before`, at most `most`. */
-  async deleteLayer2Events(before: string, most: number): Promise<void> {
+  /** Deletes the oldest events of layer 2 whose keys are below `before`, at most `max`. */
+  async deleteLayer2Events(before: string, max: number): Promise<void> {
     const expired = `from index_events where chain = ${LAYER2} and key < ?`;
-    const [kept] = await this.query<{ key: string }>(`select key ${expired} order by key limit 1 offset ${most}`, [
+    const [kept] = await this.query<{ key: string }>(`select key ${expired} order by key limit 1 offset ${max}`, [
       before,
     ]);
     for (const rows of [expired, `from index_subjects where ${OF_LAYER2} and key < ?`]) {

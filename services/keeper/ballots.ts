@@ -67,7 +67,7 @@ function callOf({ polls: to, sender }: BallotDeps, given: string): TransactionCa
     if (signed.consent.length !== CONSENT_CHARACTERS) throw refuse("give a consent of 65 bytes");
     return { key: `register ${pollId} ${signed.seat}`, to, data, gasLimit: REGISTRATION_GAS };
   }
-  if (signed.responses.length > POLL_LIMITS.mostMembers) throw refuse("give one response for each key");
+  if (signed.responses.length > POLL_LIMITS.maxMembers) throw refuse("give one response for each key");
   return { key: `vote ${pollId} ${signed.tag.x}`, to, data, gasLimit: voteGas(signed.responses.length) };
 }
 

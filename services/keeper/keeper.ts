@@ -10,13 +10,13 @@ import { ownersOf, type SafeReader } from "../../sdk/chain/safeOwners";
 import type { BarredSafes } from "./barredSafes";
 
 /** Highest estimate of a run. With its margin that is less gas than a new Safe with a plan costs. */
-const MOST_GAS = 200_000n;
+const MAX_GAS = 200_000n;
 /** Most gas of a run that fails because its plan was run or cancelled just before. */
 const RACE_GAS = 60_000n;
 /** Attempts for one Safe in a round. */
 const ATTEMPTS = 4;
 /** Pauses after a plan was passed over: the first one, which doubles, and the longest. */
-const PAUSE_MS = { first: 60_000, most: 3_600_000 } as const;
+const PAUSE_MS = { first: 60_000, max: 3_600_000 } as const;
 /** Attempts to read what a run has cost, a second apart. */
 const CHECKS = 20;
 /** A plan number after all others. */
@@ -71,7 +71,7 @@ export class Keeper {
           continue;
         }
         attempts.set(safe, count + 1);
-        const ms = Math.min(pause === undefined ? PAUSE_MS.first : 2 * pause.ms, PAUSE_MS.most);
+        const ms = Math.min(pause === undefined ? PAUSE_MS.first : 2 * pause.ms, PAUSE_MS.max);
         // Also kept if the round ends early, so that the next one gets further.
         for (const each of [pauses, this.pauses]) each.set(name, { ms, until: clock.monotonic() + ms });
         const reason = await this.attempt(plan, signal);
@@ -92,10 +92,10 @@ export class Keeper {
       planId,
       { ...call, value: BigInt(call.value), tip: BigInt(call.tip) },
     ]);
-    const simulated = { from: sender.address, to, data, gas: toQuantity(MOST_GAS) };
+    const simulated = { from: sender.address, to, data, gas: toQuantity(MAX_GAS) };
     const gas = await request("eth_estimateGas", [simulated], signal).then((hex) => BigInt(`${hex}`), String);
     if (typeof gas === "string") return gas;
-    if (gas > MOST_GAS) return "it takes too much gas";
+    if (gas > MAX_GAS) return "it takes too much gas";
     const gasLimit = gasLimitFor(gas);
     const cost = gasLimit * (await sender.prices(signal)).gas;
     if (BigInt(call.tip) < cost) return "the tip does not cover the gas";

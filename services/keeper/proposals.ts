@@ -6,7 +6,7 @@ import { gasLimitFor } from "../../runtime/sender/fees/gasLimit";
 import { requireCoins, type KeeperDeps } from "./keeper";
 
 /** Highest estimate of a step, which nobody repays. Only a vote that has passed causes one. */
-const MOST_GAS = 2_000_000n;
+const MAX_GAS = 2_000_000n;
 /** Pause after a step that could not be made, and after one that was sent: a reorg may undo it. */
 const PAUSE_MS = 600_000;
 
@@ -62,12 +62,12 @@ export class ProposalKeeper {
     if (PROPOSAL_STATES[Number(state)] !== (step === "queue" ? "succeeded" : "queued")) return "over";
     const { calls, descriptionHash } = await ask<WholeProposal>(`/proposals/${id}`, signal);
     const data = STAKE_GOVERNOR.encodeFunctionData(step, [...callArguments(calls), descriptionHash]);
-    const simulated = { from: sender.address, to, data, gas: toQuantity(MOST_GAS) };
+    const simulated = { from: sender.address, to, data, gas: toQuantity(MAX_GAS) };
     const gas = await request("eth_estimateGas", [simulated], signal).then(
       (hex) => BigInt(`${hex}`),
       () => undefined,
     );
-    if (gas === undefined || gas > MOST_GAS) return "fails";
+    if (gas === undefined || gas > MAX_GAS) return "fails";
     const gasLimit = gasLimitFor(gas);
     await requireCoins(this.deps, gasLimit * (await sender.prices(signal)).gas, signal);
     const { hash, succeeded } = await sender.submit({ key, to, data, gasLimit }, signal);

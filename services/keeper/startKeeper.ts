@@ -25,7 +25,7 @@ import { ProposalKeeper } from "./proposals";
 const ROUND_MS = 15_000;
 /** The site's web process, which names its visitors' addresses. */
 const LOOPBACK = "127.0.0.1";
-const INDEX = { timeoutMs: 10_000, mostBytes: 1_000_000, pageMs: 200 } as const;
+const INDEX = { timeoutMs: 10_000, maxBytes: 1_000_000, pageMs: 200 } as const;
 
 /** Starts the keeper, and serves `/health` and the routes of polls. */
 export async function startKeeper(config: KeeperConfig, log: Log): Promise<Started> {
@@ -76,7 +76,7 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
   const ask = async <Answer>(path: string, signal: AbortSignal): Promise<Answer> => {
     const url = new URL(`/api${path}`, config.index);
     const answer = await httpRequest(url, AbortSignal.any([signal, AbortSignal.timeout(INDEX.timeoutMs)]));
-    const text = await answerText(answer, INDEX.mostBytes);
+    const text = await answerText(answer, INDEX.maxBytes);
     if (answer.status !== 200) throw new Error(`the index answers ${answer.status}: ${text}`);
     return JSON.parse(text) as Answer;
   };

@@ -7,7 +7,7 @@ import type { RelayConfig } from "./relayConfig";
 const TIMEOUT_MS = 4_000;
 const ANSWER_BYTES = 524_288;
 /** Most pages of items that are read for one owner on layer 2. */
-const MOST_PAGES = 8;
+const MAX_PAGES = 8;
 
 /** Reads items. Both functions reject if a server that they need does not answer. */
 export interface Holdings {
@@ -28,7 +28,7 @@ export function holdingsAt(config: Pick<RelayConfig, "assets" | "endpoint" | "se
     // In turns, so that one full account does not hide the others.
     const pages = (await sequencer.accountsOf(owner)).map(({ index }) => ({ index, after: 0 }));
     for (const [count, { index, after }] of pages.entries()) {
-      if (count === MOST_PAGES) break;
+      if (count === MAX_PAGES) break;
       const { leaves, next } = await sequencer.itemsOf(index, after);
       if (leaves.some((leaf) => leaf.kind === "Item" && leaf.id === item && leaf.amount > 0n)) return true;
       if (next !== undefined) pages.push({ index, after: next });

@@ -1,6 +1,6 @@
 import { EventEmitter } from "node:events";
 import { WebSocket } from "ws";
-import { MOST_RELAY_FRAME } from "../../sdk/relay/relayLink";
+import { MAX_RELAY_FRAME_BYTES } from "../../sdk/relay/relayLink";
 import type { SocketLike } from "../../sdk/transport/webSocketTransport";
 import { hostNameOf, type Relay } from "./relay";
 
@@ -21,7 +21,7 @@ export function ownSocket(relay: Relay, url: string): SocketLike {
 
 /** Connects to another relay. Pings notice a connection that a home router has forgotten. */
 export function remoteSocket(url: string): SocketLike {
-  const socket = new WebSocket(url, { maxPayload: MOST_RELAY_FRAME, perMessageDeflate: false });
+  const socket = new WebSocket(url, { maxPayload: MAX_RELAY_FRAME_BYTES, perMessageDeflate: false });
   let isAlive = true;
   const timer = setInterval(() => {
     if (!isAlive || socket.readyState !== WebSocket.OPEN) return socket.terminate();

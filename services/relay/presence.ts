@@ -31,11 +31,11 @@ export class Presence {
   /** Earliest time of the next tick. */
   private tickAt = 0;
 
-  constructor(private readonly mostFigures = 2 ** INDEX_BITS) {}
+  constructor(private readonly maxFigures = 2 ** INDEX_BITS) {}
 
   /** False if the figure is new, and the world is full. */
   move(figure: Figure, pose: Pose): boolean {
-    if (this.figures.size >= this.mostFigures && !this.figures.has(figure.key)) return false;
+    if (this.figures.size >= this.maxFigures && !this.figures.has(figure.key)) return false;
     [figure.x, , figure.z] = pose;
     figure.pose = `[${figure.number},[${pose.map((part) => Math.round(100 * part) / 100).join()}]]`;
     this.figures.set(figure.key, figure);

@@ -5,7 +5,7 @@ import * as z from "zod/mini";
 import { CHAT_LIMITS } from "../../protocol/people/chat";
 import {
   KINDS,
-  MOST_FRAME_BYTES,
+  MAX_FRAME_BYTES,
   cardSchema,
   eventSchema,
   hex32,
@@ -19,7 +19,7 @@ import type { Clock } from "../../runtime/ports";
 import { STORED_KINDS, type Mail, type Reader } from "./mail/mail";
 import { Figure, Presence } from "./presence";
 
-export const MOST_SUBSCRIPTIONS = 4;
+export const MAX_SUBSCRIPTIONS = 4;
 /** Time in which a connection must prove a key. */
 const AUTH_MS = 10_000;
 /** Free replies that a connection can have: to one key, and the number of such keys. */
@@ -116,7 +116,7 @@ export class Relay {
     const isReply = frame?.[0] === "EVENT" && takeReply(client, frame[1]);
     const isStored = frame?.[0] === "EVENT" && STORED_KINDS.includes(frame[1].kind);
     const mayBeLong = isStored || frame?.[0] === "REQ" || frame?.[0] === "FRIENDS";
-    if (!mayBeLong && Buffer.byteLength(text) > MOST_FRAME_BYTES) return drop(client);
+    if (!mayBeLong && Buffer.byteLength(text) > MAX_FRAME_BYTES) return drop(client);
     if (!isReply && !this.limits.frames.allows(`${client.number}`)) return drop(client);
     if (frame === undefined) return tell(client, "NOTICE", "invalid: this is no frame of NIP-01, NIP-42 or presence");
     const [{ mail }, { reader }] = [this, client];
@@ -200,7 +200,7 @@ function drop(client: Client): void {
 
 function subscribe(client: Client, subscription: string, filters: Filter[], mail?: Mail): void | Promise<void> {
   if (client.reader === undefined) return tell(client, "CLOSED", subscription, UNPROVED);
-  if (!client.subscriptions.has(subscription) && client.subscriptions.size >= MOST_SUBSCRIPTIONS)
+  if (!client.subscriptions.has(subscription) && client.subscriptions.size >= MAX_SUBSCRIPTIONS)
     return tell(client, "CLOSED", subscription, "restricted: too many subscriptions: close one");
   client.subscriptions.set(subscription, filters);
   if (mail === undefined) return tell(client, "EOSE", subscription);

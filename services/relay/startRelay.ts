@@ -1,6 +1,6 @@
 import type { FastifyInstance } from "fastify";
 import { CHAT_LIMITS } from "../../protocol/people/chat";
-import { MOST_FRAME_BYTES, RELAY_PATH } from "../../protocol/world/relay";
+import { MAX_FRAME_BYTES, RELAY_PATH } from "../../protocol/world/relay";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { listen, type Listening } from "../../runtime/http/listen";
 import { SocketServer } from "../../runtime/http/socketServer";
@@ -12,12 +12,12 @@ import { accountsAt, holdingsAt, type Holdings } from "./holdings";
 import { ownSocket, remoteSocket } from "./hostSockets";
 import { KeyHost, loadHostKey } from "./keyHost";
 import type { Mail } from "./mail/mail";
-import { MOST_SUBSCRIPTIONS, Relay, hostNameOf } from "./relay";
+import { MAX_SUBSCRIPTIONS, Relay, hostNameOf } from "./relay";
 import type { MailConfig, RelayConfig } from "./relayConfig";
 import { addWearables } from "./wearables";
 
 /** Unsent bytes after which a visitor is disconnected: half a minute of a crowd. */
-const MOST_BUFFERED = 262_144;
+const MAX_BUFFERED = 262_144;
 
 /** Runs relay, stored events and key host on a port of their own. Throws CONFIG_INVALID. */
 export async function startRelay(config: RelayConfig & MailConfig & Listening, log: Log): Promise<Started> {
@@ -52,15 +52,15 @@ export function addRelay(
 ): string {
   const host = new KeyHost(loadHostKey(config.keyFile), config, { holdings, clock, log });
   const relay = new Relay(config.connectionsPerAddress, clock, { visitors: config.visitors, mail });
-  const mostBytes = mail === undefined ? MOST_FRAME_BYTES : CHAT_LIMITS.bytes;
-  const sockets = serveSockets(app, relay, config, mostBytes);
+  const maxBytes = mail === undefined ? MAX_FRAME_BYTES : CHAT_LIMITS.bytes;
+  const sockets = serveSockets(app, relay, config, maxBytes);
   const own = host.join("http://localhost", (url) => ownSocket(relay, url));
   const parts = [sockets, own, ...config.joins.map((origin) => host.join(origin, remoteSocket))];
   app.addHook("preClose", async () => parts.forEach((part) => part.close()));
 
   const information = {
     ...{ name: "COS GameNet", self: own.key, supported_nips: [1, 11, 42, ...(mail ? [17, 51, 59] : [])] },
-    limitation: { max_message_length: mostBytes, max_subscriptions: MOST_SUBSCRIPTIONS, auth_required: true },
+    limitation: { max_message_length: maxBytes, max_subscriptions: MAX_SUBSCRIPTIONS, auth_required: true },
     ...{ chainId: config.chainId, assets: config.assets },
   };
   const open = Object.fromEntries(["origin", "headers", "methods"].map((it) => [`access-control-allow-${it}`, "*"]));
@@ -69,11 +69,11 @@ export function addRelay(
   return own.key;
 }
 
-function serveSockets(app: FastifyInstance, relay: Relay, config: RelayConfig, mostBytes: number): SocketServer {
+function serveSockets(app: FastifyInstance, relay: Relay, config: RelayConfig, maxBytes: number): SocketServer {
   const connections = new Map<number, ReturnType<Relay["accept"]>>();
   const settings = {
-    ...{ path: RELAY_PATH, mostBytes, proxies: config.proxies, mostBuffered: MOST_BUFFERED },
-    ...{ mostConnections: config.connections, mostOfAddress: config.connectionsPerAddress },
+    ...{ path: RELAY_PATH, maxBytes, proxies: config.proxies, maxBuffered: MAX_BUFFERED },
+    ...{ maxConnections: config.connections, maxOfAddress: config.connectionsPerAddress },
   };
   const sockets: SocketServer = new SocketServer(app.server, settings, {
     opened(client, source, { headers }) {

@@ -11,7 +11,7 @@ import type { Holdings } from "./holdings";
 const KEPT = { max: 5_000, ttl: 60_000 } as const;
 /** Time for which a refusal is kept: the account may be buying the item. */
 const REFUSED_MS = 3_000;
-const MOST_URI = 512;
+const MAX_URI_LENGTH = 512;
 
 const params = z.strictObject({
   account: z.string().regex(/^0x[0-9a-fA-F]{40}$/, "give an address"),
@@ -25,7 +25,7 @@ export function addWearables(app: FastifyInstance, holdings: Holdings, perAddres
   const total = new RateLimit(10, 300, clock);
   const lookUp = async (account: string, item: bigint): Promise<string | null> => {
     const uri = (await holdings.holds(account, item)) ? await holdings.uriOf(item) : null;
-    return uri !== null && uri.length <= MOST_URI ? uri : null;
+    return uri !== null && uri.length <= MAX_URI_LENGTH ? uri : null;
   };
   app.get(`${RELAY_PATH}/wearables/:account/:item`, async (request, reply) => {
     reply.header("access-control-allow-origin", "*");

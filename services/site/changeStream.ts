@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { FastifyInstance } from "fastify";
 import * as z from "zod";
-import { CHANGES_PATH, MOST_TOPICS, type Change } from "../../protocol/api/siteNetwork";
+import { CHANGES_PATH, MAX_TOPICS, type Change } from "../../protocol/api/siteNetwork";
 import { SocketServer } from "../../runtime/http/socketServer";
 import { IndexFeed } from "./indexFeed";
 import { SequencerFeed } from "./sequencerFeed";
@@ -19,7 +19,7 @@ const PAUSE_MS = 100;
 
 const topicList = z
   .array(z.string().regex(/^(index|0x[0-9a-f]{40}|0x[0-9a-f]{64}|table:[1-9]\d{0,9})$/))
-  .max(MOST_TOPICS);
+  .max(MAX_TOPICS);
 
 /**
  * Serves `CHANGES_PATH`. All pages share one stream of the index and one socket of the sequencer. A change is a hint to
@@ -44,7 +44,7 @@ export function addChangeStream(
     for (const topic of topics) pagesOf.set(topic, (pagesOf.get(topic) ?? new Set<number>()).add(page));
     await delay(PAUSE_MS);
   };
-  const settings = { path: CHANGES_PATH, mostBytes: 80 * MOST_TOPICS, proxies };
+  const settings = { path: CHANGES_PATH, maxBytes: 80 * MAX_TOPICS, proxies };
   const sockets = new SocketServer(app.server, settings, { received, closed: forget });
   const changed = new Map<string, Change>();
   const flush = (): void => {

@@ -3,7 +3,7 @@ import * as z from "zod";
 import { SOCKET } from "../../relayer/layer2/sequencer/api/requestMessages";
 
 /** The sequencer's limits on topics: of a connection, and of a message. */
-const MOST = { subscribed: 4_000, atOnce: 1_000 } as const;
+const TOPIC_LIMITS = { subscribed: 4_000, atOnce: 1_000 } as const;
 const HANDSHAKE_MS = 5_000;
 /** The sequencer pings twice in this time. */
 const SILENT_MS = 70_000;
@@ -36,7 +36,7 @@ export class SequencerFeed {
   connect(): void {
     if (this.socket !== undefined) return;
     const url = new URL(SOCKET.path, this.sequencer.replace(/^http/, "ws"));
-    const socket = new WebSocket(url, { maxPayload: SOCKET.mostBytes, handshakeTimeout: HANDSHAKE_MS });
+    const socket = new WebSocket(url, { maxPayload: SOCKET.maxBytes, handshakeTimeout: HANDSHAKE_MS });
     const silence = setTimeout(() => socket.terminate(), SILENT_MS).unref();
     socket.on("ping", () => silence.refresh());
     socket.on("error", () => socket.terminate());
@@ -62,10 +62,10 @@ export class SequencerFeed {
     const fresh = [...this.wanted.keys()].filter(
       (each) => !this.followed.has(each) && (isTable(each) || isOwner(each)),
     );
-    const room = Math.min(MOST.subscribed - this.followed.size, fresh.length);
+    const room = Math.min(TOPIC_LIMITS.subscribed - this.followed.size, fresh.length);
     const way = room > 0 ? "subscribe" : "unsubscribe";
     const all = room > 0 ? fresh.slice(0, room) : [...this.followed].filter((topic) => !this.wanted.has(topic));
-    const topics = all.slice(0, MOST.atOnce);
+    const topics = all.slice(0, TOPIC_LIMITS.atOnce);
     if (topics.length === 0) return;
     this.asked = { way, topics };
     const sessions = topics.filter(isTable).map((topic) => Number(topic.slice("table:".length)));

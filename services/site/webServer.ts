@@ -4,7 +4,7 @@ import fastifyStatic from "@fastify/static";
 import fastify, { type FastifyInstance, type FastifyReply } from "fastify";
 import { PAGE_PATHS_FILE, WORLD_FILE } from "../../protocol/api/siteNetwork";
 import { uploadMs } from "../../protocol/api/hostApi";
-import { MOST_FILE_BYTES } from "../../protocol/files/cid";
+import { MAX_FILE_BYTES } from "../../protocol/files/cid";
 import { KEEPER_PATH } from "../../protocol/polls/polls";
 import { RELAY_PATH } from "../../protocol/world/relay";
 import { keepAllHeaders } from "../../runtime/http/clientAddress";
@@ -132,7 +132,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
 
 /** Gives the upload of a file the time of the largest one, and any other request `REQUEST_MS` to arrive. */
 function limitRequestTimes({ server }: FastifyInstance): void {
-  [server.headersTimeout, server.requestTimeout] = [REQUEST_MS, uploadMs(MOST_FILE_BYTES)];
+  [server.headersTimeout, server.requestTimeout] = [REQUEST_MS, uploadMs(MAX_FILE_BYTES)];
   server.on("request", (request) => {
     const hasBody = "content-length" in request.headers || "transfer-encoding" in request.headers;
     if (!hasBody || (request.method === "PUT" && request.url?.startsWith("/files/"))) return;

@@ -49,11 +49,11 @@ export class Exits {
   constructor(private readonly deps: SponsorDeps) {}
 
   /** Wei of the largest exit that would be advanced now. */
-  async most(signal: AbortSignal): Promise<bigint> {
+  async max(signal: AbortSignal): Promise<bigint> {
     const { account, config } = this.deps;
     if (!(await readForRequest(this.deps, (node, limited) => this.outlastsFreeze(node, limited), signal))) return 0n;
     const spare = await account.spare(signal);
-    return spare < 0n ? 0n : spare < config.mostAdvance ? spare : config.mostAdvance;
+    return spare < 0n ? 0n : spare < config.maxAdvance ? spare : config.maxAdvance;
   }
 
   /** Promises to claim an exit for its receiver, at the expense of the client's limit. Throws UNKNOWN_EXIT, and as `Budget`. */
@@ -92,10 +92,10 @@ export class Exits {
     const final = await rows.where("leaf", "<", BigInt(seen.final)).orderBy("leaf").execute();
     // Large ones first: their fees cover the gas, so they never wait behind those that need the budget.
     const offered = rows.where("leaf", ">=", BigInt(seen.final)).where("state", "=", "offered").orderBy("gwei", "desc");
-    const most = (await offered.executeTakeFirst()) === undefined ? 0n : await this.most(signal);
+    const max = (await offered.executeTakeFirst()) === undefined ? 0n : await this.max(signal);
     await settleAll([
       ...final.map((row) => this.claim(row, seen.block, signal)),
-      this.advanceAll(await offered.where("gwei", "<=", most / GWEI).execute(), signal),
+      this.advanceAll(await offered.where("gwei", "<=", max / GWEI).execute(), signal),
     ]);
   }
 
@@ -119,8 +119,8 @@ export class Exits {
   }
 
   private hasFee({ amount, fee }: Exit): boolean {
-    const least = exitFee(amount, this.deps.config.exitFee);
-    return least !== 0n && fee >= least;
+    const min = exitFee(amount, this.deps.config.exitFee);
+    return min !== 0n && fee >= min;
   }
 
   /** Stores rows that are new; true if there was one. */

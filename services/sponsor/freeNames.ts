@@ -92,7 +92,7 @@ export class FreeNames {
     const { db, account, config, log } = this.deps;
     const rows = await db.selectFrom("sponsor_names").selectAll().orderBy("asked_at").limit(AT_ONCE).execute();
     const sending = rows.map(async ({ owner, label, data }) => {
-      const sent = await account.send(`name ${keccak256(data)}`, { to: config.names, data, mostGas: GAS }, signal);
+      const sent = await account.send(`name ${keccak256(data)}`, { to: config.names, data, maxGas: GAS }, signal);
       await db.deleteFrom("sponsor_names").where("owner", "=", owner).execute();
       log.info({ owner, label }, succeeded(sent) ? "name given" : "name refused by the contract");
     });

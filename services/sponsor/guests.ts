@@ -20,7 +20,7 @@ const DAILY_ACCOUNTS = 10_000n;
 /** Attempts at a gift: another process may use the purse's nonce. */
 const ATTEMPTS = 3;
 /** Guests that may wait for their turn. */
-const MOST_WAITING = 100;
+const MAX_WAITING = 100;
 /** Interval at which a purse with enough coins is read. */
 const PURSE_MS = 30_000;
 
@@ -69,7 +69,7 @@ export class Guests {
   async welcome(guest: string, client: string): Promise<bigint> {
     const { budget } = this.deps;
     const { gift, charge } = this.terms;
-    if (this.waiting >= MOST_WAITING) throw new HttpError(503, "BUSY", "too many guests wait: ask again");
+    if (this.waiting >= MAX_WAITING) throw new HttpError(503, "BUSY", "too many guests wait: ask again");
     this.waiting++;
     const given = this.turns.next(async () => {
       await budget.demand("gifts", client, charge);

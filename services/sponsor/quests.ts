@@ -16,11 +16,11 @@ import { settleAll, type SponsorDeps } from "./sponsorDeps";
 /** Gas of `recordLayer2Session`, and of `claimQuest`, rounded up. */
 const GAS = { record: 300_000n, claim: 250_000n } as const;
 /** Highest estimates that are paid: a record runs the studio's code, and a claim the player's. */
-const MOST_GAS = { record: 1_500_000n, claim: 500_000n } as const;
+const MAX_GAS = { record: 1_500_000n, claim: 500_000n } as const;
 /** Most games, wins and achievements of a quest that is sponsored. */
-const MOST_STEPS = 20;
+const MAX_STEPS = 20;
 /** Tables that are watched for one player and quest; each further one costs its client a record. */
-const MOST_SEATS = 8;
+const MAX_SEATS = 8;
 const AT_ONCE = 4;
 const HOUR_MS = 3_600_000;
 /** Time for which a player's games are kept. */
@@ -53,7 +53,7 @@ export class Quests {
     if (session === undefined || owner === undefined) throw notFound("UNKNOWN_TABLE", "no running table has this seat");
     const player = { quest, owner };
     const terms = config.games.includes(Number(session.game.gameId)) ? await this.open(player, signal) : undefined;
-    if (terms?.gameId !== session.game.gameId || lacking(terms, []) > MOST_STEPS)
+    if (terms?.gameId !== session.game.gameId || lacking(terms, []) > MAX_STEPS)
       throw new HttpError(
         409,
         "NOT_SPONSORED",
@@ -80,7 +80,7 @@ export class Quests {
       .execute();
     if (own.some(({ opening }) => opening === seat.opening)) return;
     const isFirst = (await this.rowOf(player)) === undefined;
-    if (isFirst || own.length >= MOST_SEATS) {
+    if (isFirst || own.length >= MAX_SEATS) {
       const cost = isFirst ? costs.first : costs.further;
       await budget.demand("quests", client, cost);
       await budget.spend("quests", client, cost);
@@ -170,7 +170,7 @@ export class Quests {
     await this.update(player, { tried: tried + 1n, retry_at: BigInt(clock.now() + pause) });
     if ((await this.open(player, signal)) === undefined) return this.update(player, { batch: 0n });
     for (const { opening, proof } of counted) {
-      const call = { to: config.quests, data: proof, mostGas: MOST_GAS.record };
+      const call = { to: config.quests, data: proof, maxGas: MAX_GAS.record };
       const sent = await account.send(`record ${opening} ${owner}`, call, signal);
       if (typeof sent !== "string" && !succeeded(sent)) return this.update(player, { batch: 0n });
     }
@@ -178,7 +178,7 @@ export class Quests {
     const data = GAME_QUESTS.encodeFunctionData("claimQuest", [quest, owner, sessions]);
     const sent = await account.send(
       `quest ${quest} ${owner}`,
-      { to: config.quests, data, mostGas: MOST_GAS.claim },
+      { to: config.quests, data, maxGas: MAX_GAS.claim },
       signal,
     );
     if (succeeded(sent)) log.info(player, "quest claimed");

@@ -16,7 +16,7 @@ export const sponsorSettings = z.strictObject({
   dailyGas: coins.prefault(0.02),
   addressPercent: z.number(PERCENT).positive(PERCENT).max(100, PERCENT).default(20),
   exitFee: coins.prefault(0.00003),
-  mostAdvance: coins.prefault(0.25),
+  maxAdvance: coins.prefault(0.25),
   domain: nameLabel.optional(),
   forceAfterSeconds: z.int("give whole seconds").min(1, "give at least 1").max(600, "give at most 600").default(60),
 });

@@ -62,7 +62,7 @@ export function sponsorRoutes(
   });
   app.get("/sponsor/advances", async (request): Promise<SponsorAdvances> => {
     clientOf(request);
-    return { most: `${await exits.most(closing)}` };
+    return { max: `${await exits.max(closing)}` };
   });
   app.post("/sponsor/claims", async (request) => {
     await exits.request(parseRequest(claimBody, request.body).leaf, clientOf(request), closing);

@@ -65,7 +65,7 @@ export async function planLaunch(site: SiteConfig, signal: AbortSignal): Promise
 /** Says what a launch pays for, and what the site may spend afterwards. */
 export function launchInWords({ sponsor }: SiteConfig, { bond, games }: Launch): string {
   const gasBudgets = BigInt(PURPOSES.filter((purpose) => purpose !== "gifts").length);
-  const [gas, advance] = [gasBudgets * sponsor.dailyGas, sponsor.mostAdvance].map(formatEther);
+  const [gas, advance] = [gasBudgets * sponsor.dailyGas, sponsor.maxAdvance].map(formatEther);
   return [
     "This is the site's first start. It will",
     ...(bond === 0n ? [] : [`- pay the sequencer's bond of ${formatEther(bond)} BNB, which a false batch loses;`]),

@@ -5,11 +5,11 @@ import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
 
 /** Pause before a restart. It doubles while the process ends again within a minute. */
-const RESTART_MS = { first: 1_000, most: 30_000 } as const;
+const RESTART_MS = { first: 1_000, max: 30_000 } as const;
 const STABLE_MS = 60_000;
 /** Time for a shutdown; the supervisor's own has a second more. */
 const STOP_MS = 14_000;
-const MOST_CHARACTERS = 500;
+const MAX_CHARACTERS = 500;
 
 export interface ProcessDeps {
   readonly clock: Clock;
@@ -41,7 +41,7 @@ export class ServiceProcess {
       this.lastEnd = await this.runOnce(signal);
       if (signal.aborted) return;
       const wasStable = clock.monotonic() - began >= STABLE_MS;
-      pauseMs = Math.min(Math.max(wasStable ? 0 : 2 * pauseMs, RESTART_MS.first), RESTART_MS.most);
+      pauseMs = Math.min(Math.max(wasStable ? 0 : 2 * pauseMs, RESTART_MS.first), RESTART_MS.max);
       log.error({ service: this.name, reason: this.lastEnd, restartInMs: pauseMs }, "service ended");
       await clock.sleep(pauseMs, signal).catch(() => undefined);
     }
@@ -58,7 +58,7 @@ export class ServiceProcess {
     });
     createInterface(child.stderr as NodeJS.ReadableStream).on("line", (line) => {
       log.warn({ service: this.name, line }, "service wrote to standard error");
-      said = `${said} ${line.trim()}`.trim().slice(0, MOST_CHARACTERS);
+      said = `${said} ${line.trim()}`.trim().slice(0, MAX_CHARACTERS);
     });
     let killing: NodeJS.Timeout | undefined;
     const stop = (): void => {

@@ -11,7 +11,7 @@ interface BuildArgs {
   readonly quiet?: boolean;
 }
 
-const MOST_LINES = 20;
+const MAX_LINES = 20;
 
 task("airdrop:build", "Builds a round's tree from a list; the same list gives the same file, byte for byte")
   .addParam("csv", "The list: a line account,amount for each account, amounts in COS")
@@ -20,8 +20,8 @@ task("airdrop:build", "Builds a round's tree from a list; the same list gives th
   .setAction(async (args: BuildArgs): Promise<AirdropFile> => {
     const list = parseAirdropList(String(await fileAt("csv", args.csv)));
     if ("bad" in list) {
-      const shown = list.bad.slice(0, MOST_LINES).map(({ line, reason }) => `  line ${line}: ${reason}`);
-      const more = list.bad.length > MOST_LINES ? [`  and ${list.bad.length - MOST_LINES} more`] : [];
+      const shown = list.bad.slice(0, MAX_LINES).map(({ line, reason }) => `  line ${line}: ${reason}`);
+      const more = list.bad.length > MAX_LINES ? [`  and ${list.bad.length - MAX_LINES} more`] : [];
       throw new TaskError([`--csv ${args.csv}: nothing was built`, ...shown, ...more].join("\n"));
     }
     const file = airdropFile(list.entries);

@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import { fileIdOf } from "../../protocol/files/blocks";
-import { CID, MOST_FILE_BYTES, digestOf, type FileId } from "../../protocol/files/cid";
+import { CID, MAX_FILE_BYTES, digestOf, type FileId } from "../../protocol/files/cid";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -14,7 +14,7 @@ interface KeepArgs extends CommonArgs {
 
 async function fileOf({ file, drop }: KeepArgs): Promise<FileId> {
   if ((file === undefined) === (drop === undefined)) throw new TaskError("name --file to list, or --drop");
-  if (file !== undefined) return fileIdOf(await readBytes("file", file, MOST_FILE_BYTES));
+  if (file !== undefined) return fileIdOf(await readBytes("file", file, MAX_FILE_BYTES));
   if (drop === undefined || !CID.test(drop)) throw new TaskError(`--drop ${drop}: not a CID such as bafkrei…`);
   return { cid: drop, size: 0 };
 }

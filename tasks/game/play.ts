@@ -98,8 +98,8 @@ async function open(session: Session, games: GameContracts, gameId: bigint, args
   const stake = token.parse("stake", args.stake);
   const moveSeconds = parseNumber("move-time", args.moveTime);
   const lifeSeconds = args.life === undefined ? moveSeconds * 1_000n : parseNumber("life", args.life);
-  const most = await engine.MAX_LIFE_SECONDS();
-  if (lifeSeconds > most) throw new TaskError(`--life ${lifeSeconds}: at most ${most} seconds; name a shorter one`);
+  const max = await engine.MAX_LIFE_SECONDS();
+  if (lifeSeconds > max) throw new TaskError(`--life ${lifeSeconds}: at most ${max} seconds; name a shorter one`);
   const players = parseNumber("players", args.players);
   if (players > 16n) throw new TaskError(`--players ${players}: at most 16`);
   if (!isEncodableMove(args.setup))

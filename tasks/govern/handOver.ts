@@ -62,10 +62,10 @@ async function requireReady(governed: Governed): Promise<void> {
   const odd = (await managerFindings(governed)).find(({ verdict }) => verdict !== "same");
   if (odd !== undefined)
     throw new TaskError(`${odd.subject} is ${odd.found}, and votes need ${odd.expected}: restore that first`);
-  const [locked, least] = [await lockedVotes(governed), LOCKED_QUORUMS * (await governed.governor.quorum(0))];
-  if (locked >= least) return;
+  const [locked, min] = [await lockedVotes(governed), LOCKED_QUORUMS * (await governed.governor.quorum(0))];
+  if (locked >= min) return;
   throw new TaskError(
-    `${formatEther(locked)} COS are pledged and bonded, and the governor needs ${formatEther(least)}, three ` +
+    `${formatEther(locked)} COS are pledged and bonded, and the governor needs ${formatEther(min)}, three ` +
       "times its quorum: with fewer no vote might ever pass. Wait until more are locked",
   );
 }

@@ -53,8 +53,8 @@ export async function openTable(
   acceptPace(moveSeconds, args);
   if (moveSeconds < PROTECTED_MOVE_SECONDS) {
     const { fastStakes } = await onLayer2(() => layer2.sequencer.info());
-    const most = fastStakes.find((each) => each.asset === asset.number)?.stake ?? 0n;
-    if (stake > most) throw new TaskError(`--stake ${args.stake}: fast tables are for up to ${asset.show(most)} here`);
+    const max = fastStakes.find((each) => each.asset === asset.number)?.stake ?? 0n;
+    if (stake > max) throw new TaskError(`--stake ${args.stake}: fast tables are for up to ${asset.show(max)} here`);
   }
   const players = Number(parseNumber("players", args.players));
   if (players < 2 || players > MAX_PLAYERS) throw new TaskError(`--players ${players}: 2 to ${MAX_PLAYERS} play`);
@@ -88,9 +88,9 @@ function parseTimes(args: TableArgs): { readonly moveSeconds: number; readonly l
   if (moveSeconds < MIN_MOVE_SECONDS) {
     throw new TaskError(`--move-time ${moveSeconds}: layer 2 asks for ${MIN_MOVE_SECONDS} s at least`);
   }
-  const least = MIN_MOVES_IN_LIFE * moveSeconds;
-  const lifeSeconds = args.life === undefined ? least : Number(parseNumber("life", args.life));
-  if (lifeSeconds < least || lifeSeconds > MAX_LIFE_SECONDS) {
+  const min = MIN_MOVES_IN_LIFE * moveSeconds;
+  const lifeSeconds = args.life === undefined ? min : Number(parseNumber("life", args.life));
+  if (lifeSeconds < min || lifeSeconds > MAX_LIFE_SECONDS) {
     const given = args.life === undefined ? `--move-time ${moveSeconds}` : `--life ${lifeSeconds}`;
     throw new TaskError(`${given}: a session lives for ${MIN_MOVES_IN_LIFE} moves' time to ${MAX_LIFE_SECONDS} s`);
   }

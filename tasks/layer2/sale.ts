@@ -78,11 +78,11 @@ saleTask("layer2:buy", "Buys pieces of an item on layer 2, from the cheapest off
   .setAction(async (args: SaleArgs & { readonly validFor: string }, hre): Promise<Receipt> => {
     const sale = await openSale(hre, args);
     const { session, asset, account, amount } = sale;
-    const [id, most] = [parseWhole("item", args.item), asset.parse("price", args.price)];
+    const [id, max] = [parseWhole("item", args.item), asset.parse("price", args.price)];
     if (amount === 0n) throw new TaskError("--amount 0: more than nothing");
-    const found = await cheapest(sale, id, most);
+    const found = await cheapest(sale, id, max);
     if (found === undefined) {
-      throw new TaskError(`--item ${id}: nobody offers ${amount} of it for ${asset.show(most)} each or less`);
+      throw new TaskError(`--item ${id}: nobody offers ${amount} of it for ${asset.show(max)} each or less`);
     }
     const { index, price } = found;
     const pay = await openBalance(account, asset, amount * price);
@@ -94,14 +94,14 @@ saleTask("layer2:buy", "Buys pieces of an item on layer 2, from the cheapest off
   });
 
 /** Returns the leaf and price of the cheapest offer that this account can buy from. */
-async function cheapest({ session, layer2, asset, account, amount }: Sale, id: bigint, most: bigint) {
+async function cheapest({ session, layer2, asset, account, amount }: Sale, id: bigint, max: bigint) {
   const { sequencer } = layer2;
   const [market, now] = [await marketOf(layer2, id, asset), await session.time()];
   const own = await onLayer2(() => sequencer.account(account.index));
   let best: { readonly index: number; readonly price: bigint } | undefined;
   for await (const { index, offer, account: seller } of itemsIn((after) => sequencer.offersOf(id, after))) {
     if (offer === undefined || offer.market !== market?.index || offer.feeBps < market.feeBps) continue;
-    if (offer.amount < amount || offer.price > (best === undefined ? most : best.price - 1n)) continue;
+    if (offer.amount < amount || offer.price > (best === undefined ? max : best.price - 1n)) continue;
     if (seller === account.index || (offer.buyer !== ZeroAddress && offer.buyer !== own?.owner)) continue;
     const holder = await onLayer2(() => sequencer.stateOf(seller));
     const terms = { ...offer, buyer: getBytes(offer.buyer), signer: getBytes(offer.signer) };

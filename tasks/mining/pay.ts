@@ -1,6 +1,6 @@
 import { ZeroAddress, isHexString } from "ethers";
 import { task } from "hardhat/config";
-import { BILL_BYTES, MOST_PAYMENT, STANDING_BILL } from "../../protocol/bills";
+import { BILL_BYTES, MAX_PAYMENT, STANDING_BILL } from "../../protocol/bills";
 import { showCOS } from "../currency";
 import { openToken } from "../openDeployment";
 import { parseAmount } from "../parseValues";
@@ -29,7 +29,7 @@ withCommonParams(task("mining:pay", "Pays a shop in COS; with a token, both mine
     const [payee, amount] = [await session.account("to", args.to), parseAmount("amount", args.amount, 18)];
     const { bill = STANDING_BILL } = args;
     if (!isHexString(bill, BILL_BYTES)) throw new TaskError(`--bill ${args.bill}: give 0x and 32 hex digits`);
-    if (amount > MOST_PAYMENT) throw new TaskError(`--amount ${args.amount}: give COS, not wei`);
+    if (amount > MAX_PAYMENT) throw new TaskError(`--amount ${args.amount}: give COS, not wei`);
     const token = args.token === undefined ? ZeroAddress : await (await openToken(session, args.token)).getAddress();
     const [commission, paid] = [await mining.commissionOf(token, amount), await mining.paidOf(payee, bill)];
     if (paid > 0n && bill !== STANDING_BILL) session.say(`${showCOS(paid)} have been paid for this bill already`);

@@ -19,7 +19,7 @@ interface RegisterArgs extends CommonArgs {
 }
 
 const POLL_MS = 500;
-const MOST_POLLS = 240;
+const MAX_POLLS = 240;
 
 withCommonParams(task("name:register", "Buys a name for good: commits, waits ten seconds, and pays"))
   .addParam("name", "The name, such as ada")
@@ -49,7 +49,7 @@ withCommonParams(task("name:register", "Buys a name for good: commits, waits ten
 /** Waits until the next block is later than `second`: on a live chain the latest one then has reached it. */
 async function waitUntil(session: Session, second: bigint): Promise<void> {
   for (let polls = 0; (await session.time()) <= second; polls++) {
-    if (polls === MOST_POLLS) throw new TaskError("the chain's clock stands still: run this again. Only gas was paid");
+    if (polls === MAX_POLLS) throw new TaskError("the chain's clock stands still: run this again. Only gas was paid");
     await delay(POLL_MS);
   }
 }

@@ -96,9 +96,9 @@ async function lanes(
   }
   if (validatorRegistry !== undefined) {
     const due = await validatorRegistry.publishableFrom();
-    const [active, least] = [await validatorRegistry.activeSigners(), await validatorRegistry.MIN_SEATS()];
-    const few = `once ${least} operators are registered and active (${active.length} are)`;
-    const when = BigInt(active.length) < least ? few : fromWhenOn(due, await session.time());
+    const [active, min] = [await validatorRegistry.activeSigners(), await validatorRegistry.MIN_SEATS()];
+    const few = `once ${min} operators are registered and active (${active.length} are)`;
+    const when = BigInt(active.length) < min ? few : fromWhenOn(due, await session.time());
     session.say(`home of the validators: the next epoch can be published ${when}`);
   }
   const all: LaneStatus[] = [];

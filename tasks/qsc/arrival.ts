@@ -77,10 +77,10 @@ async function requireRoom(
   if (from !== 0n && amount <= next.capacity) {
     throw new TaskError(`--amount: ${takes}: it will from ${timeInWords(from)} on`);
   }
-  const most = inbound.capacity > next.capacity ? inbound.capacity : next.capacity;
+  const max = inbound.capacity > next.capacity ? inbound.capacity : next.capacity;
   throw new TaskError(
-    most === 0n
+    max === 0n
       ? `the token ${await there.getAddress()} on chain ${chainId} is not linked to this one: link it there first (qsc:link)`
-      : `--amount: ${takes}, and never more than ${unit.show(most)} at once: send it in parts`,
+      : `--amount: ${takes}, and never more than ${unit.show(max)} at once: send it in parts`,
   );
 }

@@ -34,7 +34,7 @@ export async function requireWayOut(session: Session, { token, holder, plan, lin
     throw new TaskError(`--holder: ${holder} has none of the token: name any account that has, for a trial`);
   }
   const usual = whole > VISIBLE_AMOUNT ? whole : VISIBLE_AMOUNT;
-  const amount = [held, link.inbound.capacity].reduce((least, each) => (each < least ? each : least), usual);
+  const amount = [held, link.inbound.capacity].reduce((min, each) => (each < min ? each : min), usual);
   const refusal = (reason: string, cause?: unknown): TaskError =>
     new TaskError(
       `--token: ${unit.show(amount)} did not enter the lockbox and come out again in a trial (--untried leaves it out): ${reason}`,

@@ -1,7 +1,7 @@
 import { ZeroAddress } from "ethers";
 import { task } from "hardhat/config";
 import { SWAP_ROUTER } from "../../protocol/abi/swapRouter";
-import { leastOf } from "../../sdk/chain/swapRouter";
+import { minAmountOut } from "../../sdk/chain/swapRouter";
 import { openCurrency } from "../currency";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
@@ -26,8 +26,8 @@ withCommonParams(task("swap:pool", "Adds liquidity to a token's pool with COS; t
     await allow(cos, inCos);
     await allow(token, amount);
     const rest = [
-      leastOf(inCos, slippage),
-      leastOf(amount, slippage),
+      minAmountOut(inCos, slippage),
+      minAmountOut(amount, slippage),
       (await session.signer()).address,
       await deadline(),
     ] as const;

@@ -1,6 +1,6 @@
 import { formatUnits } from "ethers";
 import { task } from "hardhat/config";
-import { HIGH_IMPACT_BPS, leastOf, type SwapQuote } from "../../sdk/chain/swapRouter";
+import { HIGH_IMPACT_BPS, minAmountOut, type SwapQuote } from "../../sdk/chain/swapRouter";
 import { openCurrency } from "../currency";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
@@ -36,8 +36,8 @@ withCommonParams(task("swap", "Swaps one token for another, by way of COS"))
     if (impactBps > HIGH_IMPACT_BPS && !args.highImpact)
       throw new TaskError(`${impact}: swap less, or add --high-impact`);
     await allow(sold, amountIn);
-    const least = leastOf(amountOut, slippage);
-    const call = router.swap(quote, { least, to: (await session.signer()).address, deadline: await deadline() });
-    await submit(session, `Swap ${sold.show(amountIn)} for at least ${bought.show(least)}`, call).catch(withRemedy);
+    const minOut = minAmountOut(amountOut, slippage);
+    const call = router.swap(quote, { minOut, to: (await session.signer()).address, deadline: await deadline() });
+    await submit(session, `Swap ${sold.show(amountIn)} for at least ${bought.show(minOut)}`, call).catch(withRemedy);
     return quote;
   });

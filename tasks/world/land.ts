@@ -2,7 +2,7 @@ import { task } from "hardhat/config";
 import { WORLD } from "../../protocol/abi/world";
 import { fileIdOf } from "../../protocol/files/blocks";
 import { digestOf, type FileId } from "../../protocol/files/cid";
-import { EDGE, MOST_BYTES, parseFile, sceneSchema } from "../../protocol/world/scene";
+import { EDGE, MAX_BYTES, parseFile, sceneSchema } from "../../protocol/world/scene";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -42,7 +42,7 @@ withCommonParams(task("world:build", "Names the scene of one's parcel"))
     const session = await openSession(hre, args);
     const { world } = await openWorld(session);
     const [x, y] = parsePlace(args.at);
-    const bytes = await readBytes("scene", args.scene, MOST_BYTES.json);
+    const bytes = await readBytes("scene", args.scene, MAX_BYTES.json);
     if (parseFile(sceneSchema, bytes) === undefined) {
       throw new TaskError(`--scene ${args.scene}: not a scene; protocol/world/scene.ts has its form and its limits`);
     }

@@ -14,14 +14,14 @@ export async function openWorld(
   return { world, files, cos: await token.cos.getAddress() };
 }
 
-/** Reads a file of 1 to `most` bytes. */
-export async function readBytes(key: string, path: string, most: number): Promise<Uint8Array> {
+/** Reads a file of 1 to `max` bytes. */
+export async function readBytes(key: string, path: string, max: number): Promise<Uint8Array> {
   const refuse = (why: string): never => {
     throw new TaskError(`--${key} ${path}: ${why}`);
   };
   const unreadable = (): never => refuse("cannot be read");
   const { size } = await stat(path).catch(unreadable);
-  if (size === 0 || size > most) refuse(`has ${size} bytes: give 1 to ${most}`);
+  if (size === 0 || size > max) refuse(`has ${size} bytes: give 1 to ${max}`);
   return readFile(path).catch(unreadable);
 }
 

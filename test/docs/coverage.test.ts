@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "chai";
-import { LEAST, percent } from "../../tools/coverage/figures";
+import { MIN_COVERAGE, percent } from "../../tools/coverage/figures";
 import { modulesOf } from "../../tools/coverage/plan";
 import { tables, type CoverageSnapshot } from "../../tools/coverage/snapshot";
 import { UNREACHED } from "../../tools/coverage/unreached";
@@ -20,8 +20,8 @@ describe("coverage as it is documented", () => {
     const measured = await snapshot();
     expect(rowsOf(await read("docs/COVERAGE.md"))).to.deep.equal(rowsOf(tables(measured)));
     expect(Object.keys(measured.modules)).to.have.members(modulesOf("."));
-    expect(percent(measured.total.lines)).to.be.at.least(LEAST.lines);
-    expect(percent(measured.total.branches)).to.be.at.least(LEAST.branches);
+    expect(percent(measured.total.lines)).to.be.at.least(MIN_COVERAGE.lines);
+    expect(percent(measured.total.branches)).to.be.at.least(MIN_COVERAGE.branches);
   });
 
   it("has a reason for each line and way that is missing, where that is in its contract", async () => {

@@ -85,9 +85,9 @@ describe("An idle process", () => {
   after(() => endpoint.stop());
 
   const addressOf = (name: Name): string => deployment.record.contracts[name]?.address as string;
-  const reading = (names: readonly Name[], mostPeriodMs = Infinity) => ({
+  const reading = (names: readonly Name[], maxPeriodMs = Infinity) => ({
     ...({ chainId: 31_337n, endpoints: [endpoint.url], quorum: 1, finality: "latest", hedgeMs: 60_000 } as const),
-    polling: { pollMs: 450, contracts: () => names.map(addressOf), mostPeriodMs, clock },
+    polling: { pollMs: 450, contracts: () => names.map(addressOf), maxPeriodMs, clock },
   });
 
   /** Counts the calls of `POLLS` polls with a block each, after half as many that let the start's news pass. */

@@ -24,7 +24,7 @@ declare const channel: import("cos-gamenet/channel").Channel;
 declare const sessionSecret: string;
 declare const ownerSecret: string;
 declare const stake: bigint;
-declare const most: bigint;
+declare const maxStake: bigint;
 declare const account: import("ethers").Signer;
 declare const expiry: bigint;
 `;

@@ -14,6 +14,6 @@ export async function repeatOperations(
   operation: () => Promise<void>,
   hasReachedAll: () => boolean,
 ): Promise<void> {
-  const least = operationCount(all);
-  for (let count = 0; count < least || (count < all && !hasReachedAll()); count++) await operation();
+  const min = operationCount(all);
+  for (let count = 0; count < min || (count < all && !hasReachedAll()); count++) await operation();
 }

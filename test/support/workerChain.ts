@@ -8,7 +8,7 @@ import type { RootHookObject } from "mocha";
 Object.assign(hre, { ethers: { ...hre.ethers } });
 
 /** Tests of locks let years pass. They add up, and deployments refuse a start after the year 2106. */
-const MOST_AHEAD_SECONDS = 20 * 365 * 86_400;
+const MAX_AHEAD_SECONDS = 20 * 365 * 86_400;
 
 const WEEK_SECONDS = 7 * 86_400;
 /** A Friday, 01:10 UTC. Contracts count hours, days and weeks from 1970 on, which began on a Thursday. */
@@ -20,7 +20,7 @@ export const mochaHooks: RootHookObject = {
    * in each run: otherwise a day or a week would now and then end between two steps of a test.
    */
   async beforeAll() {
-    if ((await time.latest()) >= Date.now() / 1_000 + MOST_AHEAD_SECONDS) {
+    if ((await time.latest()) >= Date.now() / 1_000 + MAX_AHEAD_SECONDS) {
       await reset();
       await clearSnapshots();
     }

@@ -120,7 +120,7 @@ describe("Paying in a shop", () => {
       const amounts = async (query: string) =>
         (await index.get<Page<IndexedPayment>>(`/payments?limit=2&${query}`)).rows.map(({ amount }) => amount);
       expect(await amounts(`payee=${SHOP}`)).to.deep.equal(["2", "1"]);
-      expect(await amounts(`payee=${SHOP}&least=100`)).to.deep.equal([`${HUNDRED}`]);
+      expect(await amounts(`payee=${SHOP}&minAmount=100`)).to.deep.equal([`${HUNDRED}`]);
       expect(await amounts(`payee=${(await actors()).admin.address}`)).to.deep.equal([]);
     } finally {
       await index.stop();

@@ -32,8 +32,8 @@ const RECORDED = { messages: 1_000_000 };
 const MESSAGES = readArguments(RECORDED).options.messages;
 const BLOCKS = Math.ceil(MESSAGES / PER_BLOCK);
 const REQUESTS = 300;
-const LEAST_EVENTS_PER_SECOND = 2_000;
-const MOST_P95_MS = 20;
+const MIN_EVENTS_PER_SECOND = 2_000;
+const MAX_P95_MS = 20;
 
 const keyOf = (seq: number): string => eventKey(timeOf(Math.ceil(seq / PER_BLOCK)), 0, 0, 0);
 
@@ -91,9 +91,9 @@ async function main(): Promise<void> {
     const results = await measure(url, began, folder);
     console.log(results);
     if (MESSAGES === RECORDED.messages) record("index", results);
-    if (results.eventsPerSecond < LEAST_EVENTS_PER_SECOND || Math.max(...Object.values(results.p95Ms)) > MOST_P95_MS) {
+    if (results.eventsPerSecond < MIN_EVENTS_PER_SECOND || Math.max(...Object.values(results.p95Ms)) > MAX_P95_MS) {
       console.warn(
-        `missed the aim of ${LEAST_EVENTS_PER_SECOND} events a second, and a p95 of at most ${MOST_P95_MS} ms`,
+        `missed the aim of ${MIN_EVENTS_PER_SECOND} events a second, and a p95 of at most ${MAX_P95_MS} ms`,
       );
     }
   } finally {

@@ -160,7 +160,7 @@ async function measure(local: Playground) {
   const rules = await rulesOfCode(game.code, game.callGas);
   // Setting up all tables takes longer than a fast table's turn.
   const terms = {
-    ...(tablesOffered(game, 2, { most: 0n, fast: 0n })[0] as Wish),
+    ...(tablesOffered(game, 2, { max: 0n, fast: 0n })[0] as Wish),
     moveSeconds: 1_800,
     lifeSeconds: 180_000,
   };

@@ -14,7 +14,7 @@ import { record } from "./record";
 // `npm run bench -- visitors`: the CPU of the relay, and of the web process before it, while a crowd walks on one spot.
 
 const [VISITORS, WARM_MS, WALK_MS, STAND_MS] = [200, 3_000, 10_000, 2_000];
-const MOST_CORES = 0.5;
+const MAX_CORES = 0.5;
 
 /** Runs a server, and answers each message with its CPU time in milliseconds. */
 async function serve(folder: string, relay: string | undefined): Promise<void> {
@@ -68,7 +68,7 @@ async function main(): Promise<void> {
   rmSync(folder, { recursive: true });
   record("visitors", results);
   console.log(results);
-  if (walking.relayCores > MOST_CORES) console.warn(`missed the aim of at most ${MOST_CORES} of a core`);
+  if (walking.relayCores > MAX_CORES) console.warn(`missed the aim of at most ${MAX_CORES} of a core`);
 }
 
 const [role, folder = "", relay] = process.argv.slice(2);

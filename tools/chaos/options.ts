@@ -10,7 +10,7 @@ export interface ChaosOptions {
 }
 
 const DEFAULT_MINUTES = 2;
-const MOST_MINUTES = 24 * 60;
+const MAX_MINUTES = 24 * 60;
 const SEEDS = 2 ** 32;
 
 /** Reads `--minutes` and `--seed`; throws for a value out of range, and for any other argument. */
@@ -23,7 +23,7 @@ export function readOptions(args: readonly string[]): ChaosOptions {
     return Number(text);
   };
   const minutes = given("minutes") ?? DEFAULT_MINUTES;
-  if (minutes <= 0 || minutes > MOST_MINUTES) throw new Error(`--minutes is ${minutes}: give up to ${MOST_MINUTES}`);
+  if (minutes <= 0 || minutes > MAX_MINUTES) throw new Error(`--minutes is ${minutes}: give up to ${MAX_MINUTES}`);
   const seed = given("seed") ?? randomInt(SEEDS);
   if (!Number.isInteger(seed) || seed >= SEEDS)
     throw new Error(`--seed is ${seed}: give a whole number below ${SEEDS}`);

@@ -190,7 +190,7 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
       disturbances: Object.fromEntries(disturber.done),
       passedOver: disturber.passedOver,
       drainedSeconds: forger.drainedSeconds,
-      mostWaiting: filler.most,
+      maxWaiting: filler.peak,
       deaths: supervisor.deaths.length,
       calls: endpoints.calls,
       ...audit.summary,

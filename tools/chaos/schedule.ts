@@ -73,7 +73,7 @@ const FIRST_FULL_LANES_MS = 20_000;
 const FIRST_OUTAGE_MS = 15_000;
 const FIRST_FLOOD_MS = 40_000;
 const LONGEST_LAG = 4;
-export const MOST_UNDONE = 4;
+export const MAX_UNDONE = 4;
 /** Longest delay of a receipt in blocks, which are seconds: longer than a sender waits before it checks its nonce. */
 const LATEST_RECEIPT = 25;
 const HOUR_MS = 3_600_000;
@@ -137,12 +137,12 @@ const CONSPIRACIES: readonly (readonly PlannedFault[])[] = [
  * change the others.
  */
 interface Track {
-  readonly everyMs: readonly [least: number, most: number];
+  readonly everyMs: readonly [min: number, max: number];
   readonly fromMs?: number;
   readonly draw: (random: Random) => Disturbance;
 }
 
-const between = (random: Random, least: number, most: number): number => least + random.below(most - least + 1);
+const between = (random: Random, min: number, max: number): number => min + random.below(max - min + 1);
 
 function tracksOf(cast: Cast): readonly Track[] {
   const nodes = [...cast.relayers, cast.sequencer];
@@ -207,7 +207,7 @@ function chainTracks(): readonly Track[] {
   return [
     {
       everyMs: [6_000, 15_000],
-      draw: (random) => ({ kind: "reorg", depth: 1 + random.below(MOST_UNDONE), dice: random.below(2 ** 31) }),
+      draw: (random) => ({ kind: "reorg", depth: 1 + random.below(MAX_UNDONE), dice: random.below(2 ** 31) }),
     },
     {
       everyMs: [25_000, 50_000],
@@ -332,10 +332,10 @@ function endpointTracks({ all, ofBothChains, checkingVotes }: Readers): readonly
 
 /** Returns all disturbances of a run, determined by the seed. */
 export function scheduleOf(seed: number, lengthMs: number, cast: Cast): readonly Planned[] {
-  const planned = tracksOf(cast).flatMap(({ everyMs: [least, most], fromMs, draw }, track) => {
+  const planned = tracksOf(cast).flatMap(({ everyMs: [min, max], fromMs, draw }, track) => {
     const random = new Random(seed + track);
     const found: Planned[] = [];
-    for (let atMs = fromMs ?? random.below(most); atMs < lengthMs; atMs += least + random.below(most - least)) {
+    for (let atMs = fromMs ?? random.below(max); atMs < lengthMs; atMs += min + random.below(max - min)) {
       found.push({ atMs, disturbance: draw(random) });
     }
     return found;

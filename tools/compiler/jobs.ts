@@ -78,7 +78,7 @@ function split(jobs: readonly CompilationJob[], count: number): readonly (readon
   const parts = Array.from({ length: count }, () => ({ weight: 0, jobs: [] as CompilationJob[] }));
   const weighed = jobs.map((job) => ({ job, weight: weightOf(job) })).sort((a, b) => b.weight - a.weight);
   for (const { job, weight } of weighed) {
-    const lightest = parts.reduce((least, part) => (part.weight < least.weight ? part : least));
+    const lightest = parts.reduce((best, part) => (part.weight < best.weight ? part : best));
     lightest.weight += weight;
     lightest.jobs.push(job);
   }

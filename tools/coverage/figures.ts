@@ -12,7 +12,7 @@ export interface Figures {
 }
 
 /** Least coverage of all production contracts together, in percent. */
-export const LEAST = { lines: 99, branches: 97 } as const;
+export const MIN_COVERAGE = { lines: 99, branches: 97 } as const;
 
 const NONE: Figures = { lines: { covered: 0, all: 0 }, branches: { covered: 0, all: 0 } };
 

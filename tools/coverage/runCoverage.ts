@@ -5,7 +5,7 @@ import { join, relative, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { format, resolveConfig } from "prettier";
 import { readArguments } from "../arguments";
-import { LEAST, byContract, percent } from "./figures";
+import { MIN_COVERAGE, byContract, percent } from "./figures";
 import { compared, gapsOf, type Gap } from "./gaps";
 import { createApi, instrument, type Instrumented } from "./istanbul";
 import { SHARED, modulesOf, testsMatching, testsOf } from "./plan";
@@ -15,7 +15,7 @@ import { UNREACHED } from "./unreached";
 
 /**
  * Measures the tests' coverage of the production contracts, prints it by module, and writes `tools/snapshots/coverage.json`
- * and the tables of `docs/COVERAGE.md`. Exits with 1 if a test fails, if the total is below `LEAST`, or if the gaps
+ * and the tables of `docs/COVERAGE.md`. Exits with 1 if a test fails, if the total is below `MIN_COVERAGE`, or if the gaps
  * differ from those explained in `unreached.ts`. With a module as its argument it measures that one by its own tests,
  * and keeps the last figures of the others. `--jobs` sets the number of processes at a time. `--testfiles` runs only
  * the tests that match a file, a folder or a glob. Such a run reports what they cover, but checks and records no figures.
@@ -108,8 +108,8 @@ async function main(): Promise<void> {
   console.log(`\n${tables(snapshot)}\n`);
   for (const gap of unexplained) console.error(`not covered, and no reason in unreached.ts: ${shown(gap)}`);
   for (const gap of closed) console.error(`in unreached.ts, but covered or gone: ${shown(gap)}`);
-  const below = (["lines", "branches"] as const).filter((what) => percent(snapshot.total[what]) < LEAST[what]);
-  for (const what of below) console.error(`${what}: ${percent(snapshot.total[what])} %, below ${LEAST[what]} %`);
+  const below = (["lines", "branches"] as const).filter((what) => percent(snapshot.total[what]) < MIN_COVERAGE[what]);
+  for (const what of below) console.error(`${what}: ${percent(snapshot.total[what])} %, below ${MIN_COVERAGE[what]} %`);
   console.log(`${percent(snapshot.total.lines)} % of lines, ${percent(snapshot.total.branches)} % of branches`);
   console.log(`peak memory of a process: ${Math.round(peakKilobytes / 1_024)} MB`);
   console.log(summary);

@@ -40,26 +40,26 @@ async function smallest(
   segment: GeneratedSegment,
   common: Cryptography,
 ): Promise<{ readonly segment: GeneratedSegment; readonly difference: string }> {
-  let least = segment;
+  let min = segment;
   let difference = "";
   const disagrees = async (candidate: GeneratedSegment): Promise<boolean> => {
     const compared = await twins.execute(ledger, candidate, common);
     ledger.revert(compared.undo);
     if (compared.difference === undefined) return false;
-    [least, difference] = [candidate, compared.difference];
+    [min, difference] = [candidate, compared.difference];
     return true;
   };
   await disagrees(segment);
-  for (let i = 0; i < least.parts.length;) {
-    if (!(await disagrees({ ...least, parts: least.parts.filter((_, at) => at !== i) }))) i++;
+  for (let i = 0; i < min.parts.length;) {
+    if (!(await disagrees({ ...min, parts: min.parts.filter((_, at) => at !== i) }))) i++;
   }
-  for (let i = 0; i < least.entries.length;) {
-    const entries = least.entries.filter((_, at) => at !== i);
-    const wanted = Math.min(least.wanted, entries.length);
-    const leftBehind = Math.min(least.leftBehind, entries.length);
-    if (!(await disagrees({ ...least, entries, wanted, leftBehind }))) i++;
+  for (let i = 0; i < min.entries.length;) {
+    const entries = min.entries.filter((_, at) => at !== i);
+    const wanted = Math.min(min.wanted, entries.length);
+    const leftBehind = Math.min(min.leftBehind, entries.length);
+    if (!(await disagrees({ ...min, entries, wanted, leftBehind }))) i++;
   }
-  return { segment: least, difference };
+  return { segment: min, difference };
 }
 
 /** Prints the counts, and fails if a kind or variant was never applied. */
@@ -100,10 +100,10 @@ async function main(): Promise<void> {
       const compared = await twins.execute(ledger, segment, common);
       if (compared.difference !== undefined) {
         ledger.revert(compared.undo);
-        const least = await smallest(twins, ledger, segment, common);
-        console.error(`seed ${seed}, segment ${number}: ${least.difference}`);
-        console.error(`body ${hexlify(bodyOf(least.segment))}`);
-        for (const entry of least.segment.entries) console.error(`entry ${hexlify(entry)}`);
+        const min = await smallest(twins, ledger, segment, common);
+        console.error(`seed ${seed}, segment ${number}: ${min.difference}`);
+        console.error(`body ${hexlify(bodyOf(min.segment))}`);
+        for (const entry of min.segment.entries) console.error(`entry ${hexlify(entry)}`);
         console.error(`again: npm run fuzz -- ledger --seed ${seed}`);
         process.exitCode = 1;
         return;

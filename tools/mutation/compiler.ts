@@ -18,7 +18,7 @@ interface Output {
 export type Codes = ReadonlyMap<string, string>;
 
 /** Optimizer settings. Its step `cse` takes more than half of the time; all others, two thirds of the rest. */
-const MOST_STEPS = {
+const MAX_STEPS = {
   orderLiterals: true,
   inliner: true,
   deduplicate: true,
@@ -56,7 +56,7 @@ export function compile({ contracts, optimized }: Target, mutant?: Pick<Mutant, 
     closure(file, `contracts/${mutant?.source}`, mutant?.text ?? "", sources);
     outputSelection[file] = { [name]: ["evm.bytecode.object"] };
   }
-  const optimizer = optimized ? { ...DEFAULT_SETTINGS.optimizer, details: MOST_STEPS } : NO_STEPS;
+  const optimizer = optimized ? { ...DEFAULT_SETTINGS.optimizer, details: MAX_STEPS } : NO_STEPS;
   const settings = { ...DEFAULT_SETTINGS, optimizer, outputSelection };
   const output = JSON.parse(loadSolc().compile(JSON.stringify({ language: "Solidity", sources, settings }))) as Output;
   if (output.errors?.some(({ severity }) => severity === "error") === true) return undefined;

@@ -165,8 +165,8 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
   ],
   "layer2/Rollup.sol": [
     [
-      "if (latest.time > least) least = latest.time;",
-      "if (latest.time >= least) least = latest.time;",
+      "if (latest.time > min) min = latest.time;",
+      "if (latest.time >= min) min = latest.time;",
       "assigns an equal value",
     ],
     [

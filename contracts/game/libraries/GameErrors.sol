@@ -6,7 +6,7 @@ pragma solidity 0.8.30;
 /// game engine, state channels and layer 2 all ignore revert data.
 library GameErrors {
     /// @notice The game does not support this number of players.
-    error PlayersOutOfRange(uint256 players, uint256 least, uint256 most);
+    error PlayersOutOfRange(uint256 players, uint256 min, uint256 max);
     /// @notice The game does not support this setup.
     error IllegalSetup(bytes setup);
     /// @notice The state is malformed or cannot be reached by legal moves.

@@ -68,7 +68,7 @@ library LedgerAuthority {
     /// @dev Not a valid nonce of any account.
     uint256 internal constant ANY_NONCE = type(uint256).max;
     /// @dev Upper bound of the nonces that a forced transaction uses up, so that an account never runs out of them.
-    uint256 internal constant MOST_NONCES = 2 ** 32;
+    uint256 internal constant MAX_NONCES = 2 ** 32;
 
     /// @notice Authorizes a step that spends nothing for the account at leaf `holder`, and writes the signer's new
     /// nonce: it must be the last check. Returns `APPLIED`, or the reason why nothing was written.
@@ -107,7 +107,7 @@ library LedgerAuthority {
         if (step.transaction.signature.length != 0)
             return uint160(_recover(step, holder, nonce)) == signer ? nonce + 1 : 0;
         uint256 last = step.lastNonce == ANY_NONCE ? nonce : step.lastNonce;
-        bool holds = nonce <= last && last - nonce < MOST_NONCES;
+        bool holds = nonce <= last && last - nonce < MAX_NONCES;
         return holds && uint160(step.sender) == signer && _isExpected(step) ? last + 1 : 0;
     }
 

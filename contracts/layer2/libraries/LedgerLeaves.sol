@@ -134,11 +134,11 @@ library LedgerLeaves {
     /// Also reverts unless each index has a leaf: otherwise the tree would read the memory after the list.
     function requireAscending(Leaves memory self) internal pure {
         if (self.indices.length != self.leaves.length) revert LeavesUnpaired(self.indices.length, self.leaves.length);
-        uint256 least = 0;
+        uint256 min = 0;
         for (uint256 i = 0; i < self.indices.length; ++i) {
             uint256 index = self.indices[i];
-            if (index < least || index > type(uint32).max) revert LeavesNotAscending(index);
-            least = index + 1;
+            if (index < min || index > type(uint32).max) revert LeavesNotAscending(index);
+            min = index + 1;
         }
     }
 

@@ -19,15 +19,15 @@ library MovesHalts {
     /// @notice Minimum time between two halts, so that games go on.
     uint256 internal constant PAUSE_SECONDS = 1 days;
 
-    /// @notice The halt starts before the Unix time `least`, is empty, or lasts more than 30 days.
-    error MovesHaltOutOfRange(uint64 from, uint64 to, uint256 least);
+    /// @notice The halt starts before the Unix time `min`, is empty, or lasts more than 30 days.
+    error MovesHaltOutOfRange(uint64 from, uint64 to, uint256 min);
 
     /// @param earliest Earliest start, apart from the limit by the previous halt.
     function announce(Halt[] storage self, uint64 from, uint64 to, uint256 earliest) internal {
         Halt memory last = latest(self, type(uint64).max);
-        uint256 least = last.to + PAUSE_SECONDS;
-        if (earliest > least) least = earliest;
-        if (from < least || to <= from || to - from > MAX_SECONDS) revert MovesHaltOutOfRange(from, to, least);
+        uint256 min = last.to + PAUSE_SECONDS;
+        if (earliest > min) min = earliest;
+        if (from < min || to <= from || to - from > MAX_SECONDS) revert MovesHaltOutOfRange(from, to, min);
         self.push(Halt(from, to, last.before + (last.to - last.from)));
     }
 

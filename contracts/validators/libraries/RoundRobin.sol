@@ -27,13 +27,13 @@ library RoundRobin {
         for (uint256 i = 0; i < members.length; ++i) {
             total += int256(weights[i] + 1);
         }
-        int256 most = type(int256).min;
+        int256 highest = type(int256).min;
         for (uint256 i = 0; i < members.length; ++i) {
             // Limits the credit, so that a short-lived high weight does not affect turns for years.
             int256 kept = SignedMath.max(-total, SignedMath.min(total, self.credit[members[i]]));
             int256 credit = kept + int256(weights[i] + 1);
             self.credit[members[i]] = credit;
-            if (credit > most) (most, chosen) = (credit, members[i]);
+            if (credit > highest) (highest, chosen) = (credit, members[i]);
         }
         if (chosen != address(0)) self.credit[chosen] -= total;
     }

@@ -55,8 +55,8 @@ const max = (a: bigint, b: bigint): bigint => (a > b ? a : b);
 
 /** Idle time that can be spent later as work. A batch that costs more can never be posted. */
 export function savedMicros(challengeSeconds: bigint): bigint {
-  const [half, most] = [(challengeSeconds * MICROS) / 2n, MAX_SAVED_WORK_SECONDS * MICROS];
-  return half < most ? half : most;
+  const [half, cap] = [(challengeSeconds * MICROS) / 2n, MAX_SAVED_WORK_SECONDS * MICROS];
+  return half < cap ? half : cap;
 }
 
 /** Returns the clocks after a batch that is posted at `now`, in Unix seconds. A counter that falls costs nothing. */

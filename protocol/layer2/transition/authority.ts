@@ -39,7 +39,7 @@ export interface Step {
 }
 
 /** Limit on the nonces that one forced transaction uses up, so that no signer can run out of them. */
-const MOST_NONCES = 2n ** 32n;
+const MAX_NONCES = 2n ** 32n;
 
 type Account = LeafOf<"Account">;
 
@@ -106,7 +106,7 @@ export function nonceAfter(step: Step, holder: number, nonce: bigint): bigint | 
   if (signer === undefined || same(signer, NO_ADDRESS)) return undefined;
   if (signature === undefined) {
     const { sender, contextHash, lastNonce = nonce } = forced as ForcedEntry;
-    const holds = nonce <= lastNonce && lastNonce - nonce < MOST_NONCES;
+    const holds = nonce <= lastNonce && lastNonce - nonce < MAX_NONCES;
     return holds && same(sender, signer) && isExpected(step, contextHash) ? lastNonce + 1n : undefined;
   }
   const leafContext = leafContextOf(view, transaction);

@@ -21,12 +21,12 @@ export function diskSpaceFindings(config: RelayerConfig): Promise<Finding>[] {
         ]),
     ...(rollup?.snapshots === undefined ? [] : [["snapshots", rollup.snapshots, GIGABYTE] as const]),
   ];
-  return folders.map(([subject, folder, least]) =>
+  return folders.map(([subject, folder, min]) =>
     find(subject, "has free disk space", "free disk space, or move it to a larger disk", async () => {
       const { bavail, bsize } = await statfs(existingFolder(join(folder, "file")));
       const free = bavail * bsize;
       const summary = `${(free / GIGABYTE).toFixed(1)} GB are free in ${folder}`;
-      return free >= least ? summary : fail(`${summary}, less than ${(least / GIGABYTE).toFixed(1)} GB`);
+      return free >= min ? summary : fail(`${summary}, less than ${(min / GIGABYTE).toFixed(1)} GB`);
     }),
   );
 }

@@ -50,11 +50,11 @@ export async function keyFindings(config: RelayerConfig, keys: KeyOptions, signa
       findings.push(
         await find(chain.name, "has funds of the sender", `send ${address} some of the native coin`, async () => {
           const balance = await new ChainAccess(chain).balance(address, signal);
-          const least = chain.maxGasPrice * RESERVE_GAS;
-          return balance >= least
+          const min = chain.maxGasPrice * RESERVE_GAS;
+          return balance >= min
             ? `${address} has ${formatEther(balance)}`
             : fail(
-                `${address} has ${formatEther(balance)}, less than ${formatEther(least)}: 5 M gas at ${formatUnits(chain.maxGasPrice, "gwei")} gwei`,
+                `${address} has ${formatEther(balance)}, less than ${formatEther(min)}: 5 M gas at ${formatUnits(chain.maxGasPrice, "gwei")} gwei`,
               );
         }),
       );

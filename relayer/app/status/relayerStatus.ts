@@ -167,14 +167,14 @@ async function describeSender(status: Status, chain: ChainConfig, sender: string
   const { access, store, signal, lines, needs } = status;
   const { chainId, name } = chain;
   const balance = await (access.get(chainId) as ChainAccess).balance(sender, signal).catch(unknownDueTo);
-  const least = chain.maxGasPrice * RESERVE_GAS;
+  const min = chain.maxGasPrice * RESERVE_GAS;
   const { count, since } = await store.transactions.waiting({ chainId, sender });
   lines.push(
     `${name}: sender ${sender} has ${typeof balance === "bigint" ? formatEther(balance) : balance}, ` +
       `open transactions ${count}${since === undefined ? "" : `, the oldest since ${isoTime(BigInt(since) / 1_000n)}`}`,
   );
-  if (typeof balance === "bigint" && balance < least) {
-    needs.push(`the sender has less than ${formatEther(least)} on ${name}: send it some`);
+  if (typeof balance === "bigint" && balance < min) {
+    needs.push(`the sender has less than ${formatEther(min)} on ${name}: send it some`);
   }
   if (since !== undefined && Date.now() - since > STUCK_MS) {
     needs.push(`a transaction waits on ${name} since ${isoTime(BigInt(since) / 1_000n)}`);

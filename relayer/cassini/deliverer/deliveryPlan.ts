@@ -177,8 +177,8 @@ export function batchesOf(backlog: Backlog, limits: DeliveryLimits): readonly Ba
     [0, 1],
   ] as const;
   const batches = new Map<string, Batch>();
-  for (const [most, mostResults] of shapes) {
-    const batch = fill(backlog, { ...limits, maxMessages: most, maxResults: mostResults });
+  for (const [messageCount, resultCount] of shapes) {
+    const batch = fill(backlog, { ...limits, maxMessages: messageCount, maxResults: resultCount });
     const key = `${batch?.messages}:${batch?.results}`;
     if (batch !== undefined && !batches.has(key)) batches.set(key, batch);
   }

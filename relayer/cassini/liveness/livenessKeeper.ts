@@ -27,7 +27,7 @@ const HEADERS_PER_LANE = 32;
 /** Time after which a slot that needed nothing is checked again: the endpoint may have been behind or lying. */
 const RECHECK_MS = 600_000;
 /** Most slots checked per step, whatever number endpoints report for a period. */
-const MOST_SLOTS = 256n;
+const MAX_SLOTS = 256n;
 /** Most transactions that this operator sends per slot. */
 const TRANSACTIONS_PER_SLOT = 4;
 
@@ -135,7 +135,7 @@ export class LivenessKeeper {
   private async addMissing(first: bigint, current: bigint, isTurn: IsTurn, signal: AbortSignal): Promise<void> {
     const { signer } = this.deps;
     if (signer === undefined) return;
-    const end = first + (2n * this.slots < MOST_SLOTS ? 2n * this.slots : MOST_SLOTS);
+    const end = first + (2n * this.slots < MAX_SLOTS ? 2n * this.slots : MAX_SLOTS);
     const now = this.deps.clock.monotonic();
     for (const [slot, seen] of this.settled) {
       if (slot < first || now >= seen + RECHECK_MS) this.settled.delete(slot);
@@ -190,13 +190,13 @@ export class LivenessKeeper {
     const last = await this.view("lastSampledBlock", [], signal);
     const { number } = await this.deps.reader.finalized(signal);
     const after = number - FRESH_BLOCKS > last ? number - FRESH_BLOCKS : last;
-    const least = quorumOf(set.length);
+    const min = quorumOf(set.length);
     let best: Shown | undefined;
     for (const lane of this.lanes) {
       for (const attested of await this.deps.store.attestations.attested(lane, after, HEADERS_PER_LANE)) {
         const { header, signatures } = attested;
         const count = set.filter((signer) => signatures.has(signer)).length;
-        if (header.epoch !== epoch || count === 0 || count < least) continue;
+        if (header.epoch !== epoch || count === 0 || count < min) continue;
         const newer = best !== undefined && header.sourceBlock > best.attested.header.sourceBlock;
         if (best !== undefined && (count < best.count || (count === best.count && !newer))) continue;
         best = { lane, attested, proof: proofOf(set, signatures, 0n), count };

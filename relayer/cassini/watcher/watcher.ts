@@ -19,7 +19,7 @@ const FAILURES_OF_ONE = 8;
 const NO_PROOF: ReadonlySet<string> = new Set(["PROOF_UNAVAILABLE", "PROOF_INVALID", "FINALITY_UNPROVEN"]);
 
 /** 4 to this power exceeds the number of pages of any lane. */
-const MOST_DOUBTS = 15;
+const MAX_DOUBTS = 15;
 
 /** Another process of this operator was faster: reload the position from the store. */
 class Superseded extends Error {}
@@ -251,7 +251,7 @@ export class Watcher {
    * Drops stored logs that are probably false: none the first time, then one page, then four times as many each time.
    */
   private async doubt(): Promise<void> {
-    const pages = this.doubts === 0 ? 0 : 4 ** Math.min(this.doubts - 1, MOST_DOUBTS);
+    const pages = this.doubts === 0 ? 0 : 4 ** Math.min(this.doubts - 1, MAX_DOUBTS);
     this.doubts += 1;
     this.turn += 1;
     if (pages === 0) return;

@@ -18,7 +18,7 @@ import { sendOnce } from "../contract/sendOnce";
 /** Delay between two operators' turns at sending a certificate; longer than a transaction takes. */
 const STAGGER_MS = 5_000;
 /** Most batches that wait for a certificate, which covers those before them, too: as many as a peer's answer has. */
-const MOST_PENDING = NODE_PAGE;
+const MAX_PENDING = NODE_PAGE;
 /** Newest batches that are checked for a certificate per step. */
 const CHECKED_AT_ONCE = 4;
 
@@ -60,7 +60,7 @@ export class Certifier {
 
   /** Newest executed batches that are neither final nor certified, oldest first. */
   get pending(): readonly KnownBatch[] {
-    const newest = this.deps.node.replica.newest(MOST_PENDING);
+    const newest = this.deps.node.replica.newest(MAX_PENDING);
     return newest.filter(({ batch }) => batch.number > 0n && batch.number > this.certifiedTo);
   }
 

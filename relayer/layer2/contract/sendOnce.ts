@@ -22,7 +22,7 @@ export interface SendDeps {
 
 export type Call = Pick<TransactionCall, "to" | "data" | "value"> & {
   /** A call whose estimate is higher is not sent. */
-  readonly mostGas?: bigint;
+  readonly maxGas?: bigint;
 };
 
 /**
@@ -33,7 +33,7 @@ export type Call = Pick<TransactionCall, "to" | "data" | "value"> & {
 export async function sendOnce(deps: SendDeps, key: string, wanted: string | Call, signal: AbortSignal): Promise<Sent> {
   const { store, sender, reader } = deps;
   const { chainId, rollup } = deps.rollup;
-  const { mostGas, ...call }: Call = typeof wanted === "string" ? { to: rollup, data: wanted } : wanted;
+  const { maxGas, ...call }: Call = typeof wanted === "string" ? { to: rollup, data: wanted } : wanted;
   const { key: attempt, row } = await lastAttempt(store, { chainId, sender: sender.address, key });
   const known = row?.outcome?.succeeded === true;
   const submit = async (gasLimit: bigint): Promise<Sent> => ({
@@ -44,5 +44,5 @@ export async function sendOnce(deps: SendDeps, key: string, wanted: string | Cal
   if (row !== undefined && row.status !== "abandoned") return submit(row.gasLimit);
   const gas = await reader.estimateGas({ from: sender.address, ...call }, signal).catch(revertOf);
   if (gas instanceof ContractRevert) return revertName(ROLLUP, gas);
-  return mostGas !== undefined && gas > mostGas ? "TooMuchGas" : submit(gasLimitFor(gas));
+  return maxGas !== undefined && gas > maxGas ? "TooMuchGas" : submit(gasLimitFor(gas));
 }

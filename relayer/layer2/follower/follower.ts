@@ -93,15 +93,15 @@ export class Follower {
   private async follow({ block, head, headHash }: RollupAt, signal: AbortSignal): Promise<void> {
     const { batches, replica, emit } = this.deps;
     const latest = { number: head.number, hash: headHash, blockNumber: head.blockNumber };
-    const least = replica.final.batch.number;
+    const min = replica.final.batch.number;
     const { from, places } = await batches.pathTo(
       latest,
       ({ hash, number }) => {
         if (hash === this.found?.batch.hash || replica.find(hash) !== undefined) return true;
-        if (number > least) return false;
-        throw new RelayerError("STATE_ROLLED_BACK", `batch ${least} is not the one that this node began with`, {
+        if (number > min) return false;
+        throw new RelayerError("STATE_ROLLED_BACK", `batch ${min} is not the one that this node began with`, {
           alert: true,
-          context: { number, hash, least },
+          context: { number, hash, min },
         });
       },
       signal,

@@ -44,8 +44,8 @@ export async function* readAhead(
     const [consumed, posted] = await Promise.all([parentQueue, reading]);
     const { time, state, segments } = posted.batch;
     // A false batch may claim the whole queue, but is charged only for its segments. The last may read one entry more.
-    const most = consumed + BigInt(segments * MAX_IN_SEGMENT + 1);
-    const to = state.queue < most ? state.queue : most;
+    const max = consumed + BigInt(segments * MAX_IN_SEGMENT + 1);
+    const to = state.queue < max ? state.queue : max;
     const [entries, movesHalt] = await Promise.all([queue.entries(consumed, to, block, until), haltAt(time)]);
     await codes.keepListed(entries);
     return { posted, inputs: { entries, movesHalt } };

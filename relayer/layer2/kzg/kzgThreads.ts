@@ -12,9 +12,9 @@ export class KzgThreads implements BlobProver {
   /** Separate thread for proofs of segments: they take up to half a minute and must not delay posting and reading. */
   private readonly opener = new JobThread<KzgJobs>(PROGRAM);
 
-  constructor(most: number) {
-    if (!Number.isInteger(most) || most < 1) throw new RangeError(`${most} threads`);
-    this.threads = Array.from({ length: most }, () => new JobThread<KzgJobs>(PROGRAM));
+  constructor(max: number) {
+    if (!Number.isInteger(max) || max < 1) throw new RangeError(`${max} threads`);
+    this.threads = Array.from({ length: max }, () => new JobThread<KzgJobs>(PROGRAM));
   }
 
   verify(sidecar: SidecarBlob): Promise<boolean> {
@@ -39,6 +39,6 @@ export class KzgThreads implements BlobProver {
 
   /** Returns the thread with the fewest jobs, the first one in a tie, so that the last ones start only if needed. */
   private idlest(): JobThread<KzgJobs> {
-    return this.threads.reduce((least, thread) => (thread.waiting < least.waiting ? thread : least));
+    return this.threads.reduce((best, thread) => (thread.waiting < best.waiting ? thread : best));
   }
 }

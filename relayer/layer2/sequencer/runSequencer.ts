@@ -53,7 +53,7 @@ export interface RunningSequencer {
 /** Longest backoff after a failure of the archive. */
 const MAX_BACKOFF_MS = 15_000;
 /** Longest age of an empty batch: a third of the contract's tolerance. */
-const MOST_EMPTY_AGE_MS = 5_000;
+const MAX_EMPTY_AGE_MS = 5_000;
 /** Least age of a batch that is sealed while others wait; more would leave its clock far behind layer 1's. */
 const AGE_BEHIND_MS = 15_000;
 
@@ -168,14 +168,14 @@ export function optionsOf(
       gas,
       ageMs: batch.ageMs,
       ageBehindMs: Math.max(batch.ageMs, AGE_BEHIND_MS),
-      emptyAgeMs: Math.min(batch.ageMs, MOST_EMPTY_AGE_MS),
+      emptyAgeMs: Math.min(batch.ageMs, MAX_EMPTY_AGE_MS),
     },
     work,
     mempool: config.mempool,
     quotas,
     fastStakes: config.fastStakes,
     receipts: config.receipts,
-    mostUnposted: config.mostUnposted,
+    maxUnposted: config.maxUnposted,
     // Well before posting opens to everyone.
     heartbeatSeconds: Math.floor(Number(openSeconds) / 4),
     checkpointBytes: config.checkpointBytes,

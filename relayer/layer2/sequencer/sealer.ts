@@ -8,7 +8,7 @@ import { writeState } from "./recovery/stateFile";
 
 export interface SealerOptions extends RecoveryOptions {
   /** Unposted sealed batches at which nothing more is accepted. */
-  readonly mostUnposted: number;
+  readonly maxUnposted: number;
   /** Time after which an empty batch is posted, so that posting never opens to everyone. */
   readonly heartbeatSeconds: number;
   /** Bytes of log between two checkpoints. */
@@ -17,7 +17,7 @@ export interface SealerOptions extends RecoveryOptions {
 
 /** Batches that wait for layer 1 from which the open one goes on growing: one is being posted, one is ready. */
 const BATCHES_AHEAD = 2;
-/** Part of `mostUnposted` that batches may fill which are sealed early for the queue. */
+/** Part of `maxUnposted` that batches may fill which are sealed early for the queue. */
 const EARLY_SHARE = 1 / 4;
 /** Time for which such a batch takes transactions. */
 const EARLY_MS = 250;
@@ -50,7 +50,7 @@ export class Sealer {
   }
 
   /** Returns the parent of the next batch, and the most entries that it may consume. */
-  nextBatch({ engine, batcher, time }: RecoveredState): readonly [parent: Parent, most: number] {
+  nextBatch({ engine, batcher, time }: RecoveredState): readonly [parent: Parent, max: number] {
     return [parentOf(engine, time), batcher.budget.entries(engine, this.options.limits.entries)];
   }
 
@@ -66,9 +66,9 @@ export class Sealer {
     const usual = isEmpty ? emptyAgeMs : batcher.unposted < BATCHES_AHEAD ? ageMs : ageBehindMs;
     // A batch with this many entries has probably left some.
     const isFlooded = (batch?.header.entries.length ?? 0) >= MAX_FORCED;
-    const mayHurry = batcher.unposted < this.options.mostUnposted * EARLY_SHARE;
-    const most = isFlooded ? Math.max(holdMs, mayHurry ? Math.min(usual, EARLY_MS) : usual) : usual;
-    return most - (this.deps.clock.monotonic() - openedAt);
+    const mayHurry = batcher.unposted < this.options.maxUnposted * EARLY_SHARE;
+    const max = isFlooded ? Math.max(holdMs, mayHurry ? Math.min(usual, EARLY_MS) : usual) : usual;
+    return max - (this.deps.clock.monotonic() - openedAt);
   }
 
   async seal(recovered: RecoveredState): Promise<void> {

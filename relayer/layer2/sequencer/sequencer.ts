@@ -72,7 +72,7 @@ const SEARCHES_AT_ONCE = 100;
 const RECOVERIES_PER_SECOND = 50;
 const RECOVERIES_AT_ONCE = 100;
 /** Chunks that may wait for the disk. */
-const MOST_CHUNKS = 16;
+const MAX_CHUNKS = 16;
 
 /**
  * Orders, executes and logs transactions, and posts them to layer 1 in batches. Acknowledged transactions are durable
@@ -279,7 +279,7 @@ export class Sequencer {
         await this.sealer.seal(recovered);
         continue;
       }
-      if (this.mempool.length === 0 || this.chunks >= MOST_CHUNKS) {
+      if (this.mempool.length === 0 || this.chunks >= MAX_CHUNKS) {
         await bell.heard(Math.max(1, this.sealer.nextSealMs(recovered)), signal);
         continue;
       }
@@ -447,7 +447,7 @@ export class Sequencer {
   }
 
   private isFull(): boolean {
-    return this.recovered === undefined || this.recovered.batcher.unposted >= this.options.mostUnposted;
+    return this.recovered === undefined || this.recovered.batcher.unposted >= this.options.maxUnposted;
   }
 
   private publish(news: SequencerNews): void {

@@ -38,6 +38,6 @@ export class SignatureWorkers {
   }
 
   private idlest(): JobThread<SignatureJobs> {
-    return this.threads.reduce((least, thread) => (thread.waiting < least.waiting ? thread : least));
+    return this.threads.reduce((best, thread) => (thread.waiting < best.waiting ? thread : best));
   }
 }

@@ -61,10 +61,10 @@ export class Endpoint {
   }
 
   /** Sends a request. First checks the endpoint's chain id, once and after each failure. */
-  async ask(method: string, params: readonly unknown[], signal: AbortSignal, mostBytes?: number): Promise<unknown> {
+  async ask(method: string, params: readonly unknown[], signal: AbortSignal, maxBytes?: number): Promise<unknown> {
     try {
       if (!this.chainChecked) await this.checkChain(signal);
-      const result = await this.client.request(method, params, signal, mostBytes);
+      const result = await this.client.request(method, params, signal, maxBytes);
       this.succeeded();
       return result;
     } catch (error) {
@@ -247,18 +247,18 @@ export class EndpointPool {
           if (answers.length > 0) resolve([...answers]);
           else reject(signal.aborted ? signal.reason : new NoAnswer(errors));
         };
-        const areMost = (given: readonly Answer[]): boolean => 2 * given.length > asked.length;
+        const isMajority = (given: readonly Answer[]): boolean => 2 * given.length > asked.length;
         let isLate = false;
-        const waitForMost = (): void => {
+        const waitForMajority = (): void => {
           isLate = true;
-          if (areMost(answers)) end();
+          if (isMajority(answers)) end();
           else patience = setTimeout(end, (LONGEST_SURVEY - 1) * this.hedgeMs);
         };
         const accept = (answer: Answer): void => {
           answers.push(answer);
-          patience ??= setTimeout(waitForMost, this.hedgeMs);
+          patience ??= setTimeout(waitForMajority, this.hedgeMs);
           const alike = answers.filter((each) => wording(each) === wording(answer));
-          if (areMost(alike) || (isLate && areMost(answers))) end();
+          if (isMajority(alike) || (isLate && isMajority(answers))) end();
         };
         for (const endpoint of asked) {
           question(endpoint)

@@ -1,7 +1,7 @@
 /** Longest excerpt of an endpoint's answer, in characters. */
-const MOST_SAID = 200;
+const MAX_EXCERPT_LENGTH = 200;
 /** Shorter parts of a path, such as `mainnet`, are not API keys. */
-const LEAST_KEY = 12;
+const MIN_KEY_LENGTH = 12;
 
 /** Redacts the API keys of an endpoint's URL from its answers: providers repeat them in errors. */
 export class EndpointWords {
@@ -9,7 +9,7 @@ export class EndpointWords {
 
   constructor(url: string) {
     const { href, pathname, search, searchParams, username, password } = new URL(url);
-    const words = [...pathname.split("/"), ...searchParams.values()].filter((word) => word.length >= LEAST_KEY);
+    const words = [...pathname.split("/"), ...searchParams.values()].filter((word) => word.length >= MIN_KEY_LENGTH);
     const credentials = [username, password].map(decodeURIComponent);
     const parts = [href, pathname + search, pathname, search.slice(1), ...credentials, ...words];
     this.secrets = parts.filter((part) => part.length > 4);
@@ -22,7 +22,7 @@ export class EndpointWords {
 
   /** Returns a redacted excerpt in one line. */
   first(text: string): string {
-    const short = text.slice(0, 20 * MOST_SAID).replace(/\s+/g, " ");
-    return this.whole(short).trim().slice(0, MOST_SAID);
+    const short = text.slice(0, 20 * MAX_EXCERPT_LENGTH).replace(/\s+/g, " ");
+    return this.whole(short).trim().slice(0, MAX_EXCERPT_LENGTH);
   }
 }

@@ -31,7 +31,7 @@ const ANSWER_BYTES = 4 * 1024 * 1024;
 export const BLOCK_BYTES = 64 * 1024 * 1024;
 
 /** Answers with block contents: logs, receipts and full blocks. */
-function mostBytesOf(method: string, params: readonly unknown[]): number {
+function maxBytesOf(method: string, params: readonly unknown[]): number {
   const holdsBlock = /^eth_get(Logs|TransactionReceipt|BlockReceipts)$/.test(method) || params[1] === true;
   return holdsBlock ? BLOCK_BYTES : ANSWER_BYTES;
 }
@@ -78,21 +78,21 @@ export class RpcClient {
 
   /**
    * Returns the result of one call. Throws an {@link RpcError} if the endpoint returned an error, a ContractRevert if
-   * that is a revert, ENDPOINT_UNAVAILABLE without an answer, AnswerTooLarge beyond `mostBytes`, and the signal's
+   * that is a revert, ENDPOINT_UNAVAILABLE without an answer, AnswerTooLarge beyond `maxBytes`, and the signal's
    * reason once it aborts.
    */
   async request(
     method: string,
     params: readonly unknown[],
     signal: AbortSignal,
-    mostBytes = mostBytesOf(method, params),
+    maxBytes = maxBytesOf(method, params),
   ): Promise<unknown> {
     signal.throwIfAborted();
     const id = this.nextId++;
     try {
       return await within(this.timeoutMs, signal, async (limited) => {
         const response = await httpRequest(this.url, limited, JSON.stringify({ jsonrpc: "2.0", id, method, params }));
-        return this.result({ id, method }, response.status, await answerText(response, mostBytes));
+        return this.result({ id, method }, response.status, await answerText(response, maxBytes));
       });
     } catch (error) {
       if (signal.aborted) throw signal.reason;

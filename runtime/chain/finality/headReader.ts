@@ -9,14 +9,14 @@ export interface PollingOptions {
   readonly pollMs: number;
   /** Returns the contracts whose logs are news for this process. */
   readonly contracts: () => readonly string[];
-  /** Longest period, if it must be shorter than {@link MOST_PERIOD_MS}. */
-  readonly mostPeriodMs?: number;
+  /** Longest period, if it must be shorter than {@link MAX_PERIOD_MS}. */
+  readonly maxPeriodMs?: number;
   readonly clock: Pick<Clock, "monotonic">;
 }
 
 /** Limits of a period, in which the final block is read at least once, whatever endpoints say about logs. */
-const MOST_PERIOD_MS = 10_000;
-const MOST_PERIOD_POLLS = 20;
+const MAX_PERIOD_MS = 10_000;
+const MAX_PERIOD_POLLS = 20;
 /** Periods for which answers of single endpoints are kept without news. */
 const ANSWER_PERIODS = 3;
 /** Polls that read the final block after a hint, before the next hint is requested. */
@@ -54,9 +54,9 @@ export class HeadReader {
     private readonly options: PollingOptions,
     private readonly isVoted: boolean,
   ) {
-    const { pollMs, mostPeriodMs = MOST_PERIOD_MS } = options;
-    const polls = Math.floor(Math.min(mostPeriodMs, MOST_PERIOD_MS) / pollMs);
-    this.periodPolls = Math.max(1, Math.min(polls, MOST_PERIOD_POLLS));
+    const { pollMs, maxPeriodMs = MAX_PERIOD_MS } = options;
+    const polls = Math.floor(Math.min(maxPeriodMs, MAX_PERIOD_MS) / pollMs);
+    this.periodPolls = Math.max(1, Math.min(polls, MAX_PERIOD_POLLS));
     this.pollsPerHint = isVoted ? 1 + Math.min(2, Math.floor(VOTES_MS / pollMs)) : 1;
   }
 

@@ -24,13 +24,13 @@ const BLOCKS_BY_HASH = 8n;
  */
 const ANSWERS_TO_WIDEN = 8;
 /** Refused requests for single blocks that are remembered. */
-const MOST_REFUSED = 256;
+const MAX_REFUSED = 256;
 
 /** Reads logs of final blocks page by page. Endpoints have different limits and may omit logs. */
 export class LogReader {
   /** Reduced range per endpoint, with the number of answers since. */
   private readonly narrowed = new Map<Endpoint, { readonly range: bigint; readonly answers: number }>();
-  private readonly refused = new LRUCache<string, true>({ max: MOST_REFUSED });
+  private readonly refused = new LRUCache<string, true>({ max: MAX_REFUSED });
 
   constructor(
     private readonly pool: EndpointPool,

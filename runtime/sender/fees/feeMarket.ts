@@ -85,7 +85,7 @@ export class FeeMarket implements GasMarket {
     const { baseFee, gasPrice, priorityFee, takesBlobs } = await this.gas.get(signal);
     const gas = baseFee === 0n ? gasPrice : baseFee + priorityFee;
     const blobGas = takesBlobs ? await this.blobGas.get(signal) : undefined;
-    return { gas, blobGas, mostBlobGas: blobPriceCap(this.policy, "call") };
+    return { gas, blobGas, maxBlobGas: blobPriceCap(this.policy, "call") };
   }
 
   private async blobPrice({ takesBlobs }: ChainPrices, signal: AbortSignal): Promise<bigint> {

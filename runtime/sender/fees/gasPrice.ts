@@ -35,9 +35,9 @@ const BLOB_HEADROOM = 16n;
 const BPS = 10_000n;
 
 /** Raises a price by `bps`, at least by 1 wei: pools require every fee of a replacement to be higher. */
-const raise = (price: bigint, bps: bigint): bigint => most((price * (BPS + bps) + BPS - 1n) / BPS, price + 1n);
-const least = (a: bigint, b: bigint): bigint => (a < b ? a : b);
-const most = (a: bigint, b: bigint): bigint => (a > b ? a : b);
+const raise = (price: bigint, bps: bigint): bigint => max((price * (BPS + bps) + BPS - 1n) / BPS, price + 1n);
+const min = (a: bigint, b: bigint): bigint => (a < b ? a : b);
+const max = (a: bigint, b: bigint): bigint => (a > b ? a : b);
 
 /** Limit for a call: two bumps below `highest`, which leaves headroom for a no-op that takes its nonce. */
 function capOf(highest: bigint, bps: bigint, kind: "call" | "noop"): bigint {
@@ -67,17 +67,17 @@ export function marketFees(
   const cap = priceCap(policy, "call", hasBlobs);
   const floor = policy.minGasPrice ?? 0n;
   if (baseFee === 0n) {
-    const price = least(most(gasPrice, floor), cap);
+    const price = min(max(gasPrice, floor), cap);
     return { legacy: true, maxFeePerGas: price, maxPriorityFeePerGas: price };
   }
-  const tip = most(priorityFee, floor);
-  const maxFeePerGas = least(2n * baseFee + tip, cap);
-  return { legacy: false, maxFeePerGas, maxPriorityFeePerGas: least(tip, maxFeePerGas) };
+  const tip = max(priorityFee, floor);
+  const maxFeePerGas = min(2n * baseFee + tip, cap);
+  return { legacy: false, maxFeePerGas, maxPriorityFeePerGas: min(tip, maxFeePerGas) };
 }
 
 /** Fees of a blob transaction at current prices. */
 export function marketBlobFees(prices: MarketPrices, blobBaseFee: bigint, policy: FeePolicy): Fees {
-  const maxFeePerBlobGas = least(BLOB_HEADROOM * blobBaseFee, blobPriceCap(policy, "call"));
+  const maxFeePerBlobGas = min(BLOB_HEADROOM * blobBaseFee, blobPriceCap(policy, "call"));
   return { ...marketFees(prices, policy, true), maxFeePerBlobGas };
 }
 
@@ -94,7 +94,7 @@ export function bumpedFees(
   if (maxFeePerGas === undefined) return undefined;
   const tip = market.legacy
     ? maxFeePerGas
-    : least(most(raise(previous.maxPriorityFeePerGas, bps), market.maxPriorityFeePerGas), maxFeePerGas);
+    : min(max(raise(previous.maxPriorityFeePerGas, bps), market.maxPriorityFeePerGas), maxFeePerGas);
   const fees = { legacy: market.legacy, maxFeePerGas, maxPriorityFeePerGas: tip };
   if (previous.maxFeePerBlobGas === undefined) return fees;
   const cap = blobPriceCap(policy, kind);
@@ -111,24 +111,24 @@ export function raisedFees(
   market: Fees,
   policy: FeePolicy,
   kind: "call" | "noop",
-  leastPrice = 0n,
+  minPrice = 0n,
 ): Fees | undefined {
   const hasBlobs = previous.maxFeePerBlobGas !== undefined;
   const cap = priceCap(policy, kind, hasBlobs);
-  const doubled = 2n * most(previous.maxPriorityFeePerGas, 1n);
-  const tip = most(leastPrice > previous.maxPriorityFeePerGas ? leastPrice : doubled, market.maxPriorityFeePerGas);
+  const doubled = 2n * max(previous.maxPriorityFeePerGas, 1n);
+  const tip = max(minPrice > previous.maxPriorityFeePerGas ? minPrice : doubled, market.maxPriorityFeePerGas);
   const base = market.legacy ? 0n : market.maxFeePerGas - market.maxPriorityFeePerGas;
-  const maxFeePerGas = least(most(base + tip, previous.maxFeePerGas + 1n), cap);
-  const maxPriorityFeePerGas = least(tip, maxFeePerGas);
+  const maxFeePerGas = min(max(base + tip, previous.maxFeePerGas + 1n), cap);
+  const maxPriorityFeePerGas = min(tip, maxFeePerGas);
   // If a high base fee alone reached the limit, there is still headroom for a higher tip.
   if (previous.maxFeePerGas >= cap && maxPriorityFeePerGas <= previous.maxPriorityFeePerGas) return undefined;
   const fees = { legacy: market.legacy, maxFeePerGas, maxPriorityFeePerGas };
   if (previous.maxFeePerBlobGas === undefined) return fees;
   const blobCap = blobPriceCap(policy, kind);
-  return { ...fees, maxFeePerBlobGas: least(2n * most(previous.maxFeePerBlobGas, 1n), blobCap) };
+  return { ...fees, maxFeePerBlobGas: min(2n * max(previous.maxFeePerBlobGas, 1n), blobCap) };
 }
 
 function bumped(previous: bigint, market: bigint, bps: bigint, cap: bigint): bigint | undefined {
   const lowest = raise(previous, bps);
-  return lowest > cap ? undefined : least(most(lowest, market), cap);
+  return lowest > cap ? undefined : min(max(lowest, market), cap);
 }

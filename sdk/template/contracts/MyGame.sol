@@ -10,7 +10,7 @@ import {GameErrors} from "cos-gamenet/contracts/game/libraries/GameErrors.sol";
 contract MyGame is IGame {
     uint256 private constant PLAYERS = 2;
     uint256 private constant STONES = 21;
-    uint256 private constant MOST = 3;
+    uint256 private constant MAX = 3;
     uint256 private constant WHOLE_POT = 10_000;
 
     /// @dev A state is these three numbers, one byte each.
@@ -38,7 +38,7 @@ contract MyGame is IGame {
         if (player != table.turn) revert GameErrors.NotYourTurn(player, table.turn);
         if (move.length != 1) revert GameErrors.IllegalMove(move);
         uint256 taken = uint8(move[0]);
-        if (taken == 0 || taken > MOST || taken > table.stones) revert GameErrors.IllegalMove(move);
+        if (taken == 0 || taken > MAX || taken > table.stones) revert GameErrors.IllegalMove(move);
 
         table.stones -= taken;
         table.turn = _other(table.turn);

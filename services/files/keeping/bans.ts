@@ -1,5 +1,5 @@
 import type { GridParcel } from "../../../protocol/api/grid";
-import { CID, MOST_FILE_BYTES, fileAt } from "../../../protocol/files/cid";
+import { CID, MAX_FILE_BYTES, fileAt } from "../../../protocol/files/cid";
 import { HttpError } from "../../../runtime/http/httpError";
 
 export const placeOf = ({ x, y }: Pick<GridParcel, "x" | "y">): string => `${x},${y}`;
@@ -16,7 +16,7 @@ export class Bans {
 
   /** Replaces the blocked subjects. The chain does not say if one is an item's id, or the digest of a leaf or a root. */
   block(subjects: readonly string[]): void {
-    const namesOf = (subject: string) => [1, MOST_FILE_BYTES].map((size) => fileAt(subject, size).cid);
+    const namesOf = (subject: string) => [1, MAX_FILE_BYTES].map((size) => fileAt(subject, size).cid);
     this.blocked = new Set(subjects.flatMap((subject) => [`${BigInt(subject)}`, ...namesOf(subject)]));
   }
 

@@ -11,7 +11,7 @@ import type { Space } from "./space";
 import { PRIORITY, keyOf, type Want } from "./want";
 
 /** First and longest pause before a file is tried again; it doubles with each failure. */
-const PAUSE_MS = { first: 5_000, most: 3_600_000 } as const;
+const PAUSE_MS = { first: 5_000, max: 3_600_000 } as const;
 /** Time for which a peer's word that it has a file is believed: for a page, and for the owner's files. */
 const BELIEVED_MS = { page: 5_000, own: 6 * 3_600_000 } as const;
 
@@ -67,7 +67,7 @@ export class Peers {
       attempts.set(key, { failures, dueAt });
       if (dueAt > began) return false;
       const isDone = await step();
-      const pause = isDone ? BELIEVED_MS.own : Math.min(PAUSE_MS.first * 2 ** failures, PAUSE_MS.most);
+      const pause = isDone ? BELIEVED_MS.own : Math.min(PAUSE_MS.first * 2 ** failures, PAUSE_MS.max);
       attempts.set(key, { failures: isDone ? 0 : failures + 1, dueAt: this.clock.monotonic() + pause });
       return isDone;
     };
@@ -87,7 +87,7 @@ export class Peers {
     // A copied file that goes missing is fetched at once.
     for (const want of present) attempts.delete(keyOf(want));
     this.attempts = attempts;
-    const next = [...attempts.values()].reduce((first, { dueAt }) => Math.min(first, dueAt), began + PAUSE_MS.most);
+    const next = [...attempts.values()].reduce((first, { dueAt }) => Math.min(first, dueAt), began + PAUSE_MS.max);
     return { missing: missing.length, waitMs: Math.max(0, next - this.clock.monotonic()) };
   }
 

@@ -9,8 +9,8 @@ import { GAME_REGISTRY, type GameRegistryAbi } from "../../../protocol/abi/gameR
 import { WORLD } from "../../../protocol/abi/world";
 import { GRID_RADIUS, type GridParcel } from "../../../protocol/api/grid";
 import type { GameWithRules } from "../../../protocol/api/hostedGames";
-import { CID, MOST_FILE_BYTES, cidIn, digestOf, fileAt, type FileId } from "../../../protocol/files/cid";
-import { EDGE, MOST, MOST_BYTES } from "../../../protocol/world/scene";
+import { CID, MAX_FILE_BYTES, cidIn, digestOf, fileAt, type FileId } from "../../../protocol/files/cid";
+import { EDGE, SCENE_LIMITS, MAX_BYTES } from "../../../protocol/world/scene";
 import { within } from "../../../runtime/async/abort";
 import { HttpError } from "../../../runtime/http/httpError";
 import { answerText, httpRequest } from "../../../runtime/http/httpRequest";
@@ -20,7 +20,7 @@ const READ_MS = 8_000;
 const GRID_MS = 3_000;
 const ANSWER_BYTES = 1_000_000;
 /** Rows of a page, and pages of a list: enough for all land. */
-export const [PAGE_ROWS, MOST_PAGES] = [100, 1_000];
+export const [PAGE_ROWS, MAX_PAGES] = [100, 1_000];
 /** Seconds that a page waits for the index's rate limit. */
 const LIMITED_SECONDS = 10;
 
@@ -68,15 +68,15 @@ export interface ChainPort {
 const account = z.string().regex(/^0x[0-9a-f]{40}$/);
 const id = z.string().regex(/^\d{1,78}$/);
 const coordinate = z.int().min(-EDGE).max(EDGE);
-const file = (most: number) => z.object({ cid: z.string().regex(CID), size: z.int().min(1).max(most) });
+const file = (max: number) => z.object({ cid: z.string().regex(CID), size: z.int().min(1).max(max) });
 const parcel = z.object({
-  ...{ x: coordinate, y: coordinate, id, holder: account.optional(), scene: file(MOST_BYTES.json).optional() },
-  ...{ name: z.string().max(MOST.name).optional(), isBlocked: z.boolean(), isForSale: z.boolean() },
+  ...{ x: coordinate, y: coordinate, id, holder: account.optional(), scene: file(MAX_BYTES.json).optional() },
+  ...{ name: z.string().max(SCENE_LIMITS.name).optional(), isBlocked: z.boolean(), isForSale: z.boolean() },
 });
 const work = z
   .object({ id, maker: account, uri: z.string() })
   .transform(({ uri, ...row }) => ({ ...row, cid: cidIn(uri) }));
-const listing = file(MOST_FILE_BYTES).extend({ account });
+const listing = file(MAX_FILE_BYTES).extend({ account });
 const block = z.object({ subject: z.string().regex(/^0x[0-9a-f]{64}$/) });
 const grid = z.array(parcel).max((2 * GRID_RADIUS + 1) ** 2);
 
@@ -106,12 +106,12 @@ function sharesOf(pledges: ReadonlyMap<string, bigint>, pages: number): Share[] 
 }
 
 /**
- * Reads an untrusted index, at most `mostPages` of a list.
+ * Reads an untrusted index, at most `maxPages` of a list.
  * @param owner If a list is longer, this account's part is read by itself.
  */
-export function indexAt(origin: string, owner: string | undefined, mostPages = MOST_PAGES): IndexPort {
-  const own: readonly Share[] = owner === undefined ? [] : [[owner, mostPages]];
-  async function all<Row>(path: string, row: z.ZodType<Row>, signal: AbortSignal, filter = {}, pages = mostPages) {
+export function indexAt(origin: string, owner: string | undefined, maxPages = MAX_PAGES): IndexPort {
+  const own: readonly Share[] = owner === undefined ? [] : [[owner, maxPages]];
+  async function all<Row>(path: string, row: z.ZodType<Row>, signal: AbortSignal, filter = {}, pages = maxPages) {
     const page = z.object({ rows: z.array(row).max(PAGE_ROWS), next: z.string().max(200).optional() });
     const [found, query] = [[] as Row[], new URLSearchParams({ ...filter, limit: `${PAGE_ROWS}` })];
     for (let count = 0; count < pages; count++) {
@@ -126,7 +126,7 @@ export function indexAt(origin: string, owner: string | undefined, mostPages = M
   }
   async function withShares<Row>(path: string, row: z.ZodType<Row>, signal: AbortSignal, key: string, shares = own) {
     const parts = [await all(path, row, signal)];
-    if (parts[0]?.length === PAGE_ROWS * mostPages)
+    if (parts[0]?.length === PAGE_ROWS * maxPages)
       for (const [account, pages] of shares) parts.push(await all(path, row, signal, { [key]: account }, pages));
     return parts.flat();
   }
@@ -134,7 +134,7 @@ export function indexAt(origin: string, owner: string | undefined, mostPages = M
     lists: async (signal, pledges) => ({
       parcels: await all("/land", parcel, signal),
       works: await withShares("/works", work, signal, "maker"),
-      listings: await withShares("/files", listing, signal, "account", [...own, ...sharesOf(pledges, mostPages)]),
+      listings: await withShares("/files", listing, signal, "account", [...own, ...sharesOf(pledges, maxPages)]),
     }),
     blocked: async (signal) => (await all("/blocked", block, signal)).map(({ subject }) => subject),
     grid: (square) => gridAt(`${origin}/api/parcels`, square),

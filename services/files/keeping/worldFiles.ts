@@ -3,7 +3,7 @@ import type { GenericSchema } from "valibot";
 import type { GridParcel } from "../../../protocol/api/grid";
 import { spaceFor, spaceOf, type NamedBy } from "../../../protocol/api/hostApi";
 import type { FileId } from "../../../protocol/files/cid";
-import { EDGE, MOST_BYTES, parseFile, sceneSchema, workSchema, type Scene } from "../../../protocol/world/scene";
+import { EDGE, MAX_BYTES, parseFile, sceneSchema, workSchema, type Scene } from "../../../protocol/world/scene";
 import { HttpError } from "../../../runtime/http/httpError";
 import type { FileStore } from "../store/fileStore";
 import { blocked, placeOf, type Bans } from "./bans";
@@ -84,7 +84,7 @@ export class WorldFiles {
     if (scene === undefined) return [];
     const placed = (await this.scene(scene))?.models ?? [];
     const models = [...new Map(placed.map((model) => [`${model.cid} ${model.size}`, model])).values()];
-    const fits = models.reduce((sum, { size }) => sum + size, 0) <= MOST_BYTES.models;
+    const fits = models.reduce((sum, { size }) => sum + size, 0) <= MAX_BYTES.models;
     const priority = this.isOwner(holder) ? PRIORITY.own : PRIORITY.parcel + Math.hypot(x, y) / (2 * EDGE);
     return [scene, ...(fits ? models : [])].map(({ cid, size }) => ({
       cid,
@@ -99,7 +99,7 @@ export class WorldFiles {
     const reason = { priority: this.isOwner(maker) ? PRIORITY.own : PRIORITY.rest, namedBy: { work: id } };
     const { model, picture } = (await this.parse("work", workSchema, cid)) ?? {};
     const files = [model, picture].flatMap((file) => (file ? [{ cid: file.cid, size: file.size, ...reason }] : []));
-    return [{ cid, size: MOST_BYTES.json, isLimit: true, ...reason }, ...files];
+    return [{ cid, size: MAX_BYTES.json, isLimit: true, ...reason }, ...files];
   }
 
   /** A file's rank is the part of its account's space that is used up to and including it. */
@@ -118,7 +118,7 @@ export class WorldFiles {
     schema: GenericSchema<unknown, Value>,
     cid: string,
   ): Promise<Value | undefined> {
-    if ((this.store.sizes.get(cid) ?? Infinity) > MOST_BYTES.json) return undefined;
+    if ((this.store.sizes.get(cid) ?? Infinity) > MAX_BYTES.json) return undefined;
     const known = this.parsed.get(kind + cid);
     const bytes = known ? undefined : await this.store.block(cid);
     if (bytes === undefined) return known?.value as Value | undefined;

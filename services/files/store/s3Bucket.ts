@@ -6,7 +6,7 @@ import type { Bucket, StoredObject } from "./bucket";
 const REQUEST_MS = 20_000;
 const RETRIES = 3;
 /** Pages of a list, of a thousand objects each. */
-const MOST_PAGES = 10_000;
+const MAX_PAGES = 10_000;
 
 export interface S3Settings {
   /** URL of the bucket, with its name in the host or as the path. */
@@ -50,7 +50,7 @@ export function s3Bucket({ url, ...credentials }: S3Settings, log: ErrorLog): Bu
   return {
     async list(folder) {
       const [found, query] = [[] as StoredObject[], new URLSearchParams({ "list-type": "2", prefix: `${folder}/` })];
-      for (let page = 0; page < MOST_PAGES; page++) {
+      for (let page = 0; page < MAX_PAGES; page++) {
         const xml = `${(await ask("GET", `?${query}`))?.bytes}`;
         for (const entry of xml.split("<Contents>").slice(1)) {
           const [key, size, time] = ["Key", "Size", "LastModified"].map((name) => element(entry, name));

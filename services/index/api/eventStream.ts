@@ -10,7 +10,7 @@ import { LAYER2 } from "../facts";
 import { newestEvent } from "./queries/events";
 import type { Index } from "./route";
 
-const MOST_STREAMS = { all: 500, ofAddress: 4 } as const;
+const MAX_STREAMS = { all: 500, ofAddress: 4 } as const;
 const EVENTS_AT_ONCE = 200;
 /** Pause before the next events of a listener that is behind. */
 const BEHIND_MS = 50;
@@ -45,8 +45,8 @@ export function addEventStream(app: FastifyInstance, index: Index, allowance: Al
     }
     const client = clientAddress(request.ip);
     if (
-      listeners.size >= MOST_STREAMS.all ||
-      [...listeners].filter((each) => each.client === client).length >= MOST_STREAMS.ofAddress
+      listeners.size >= MAX_STREAMS.all ||
+      [...listeners].filter((each) => each.client === client).length >= MAX_STREAMS.ofAddress
     ) {
       throw new HttpError(429, "RATE_LIMITED", "too many streams are open: close one, or poll /api/events");
     }

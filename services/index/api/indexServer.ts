@@ -27,7 +27,7 @@ const BURST_SECONDS = 10;
 /** Time by which the index may be behind a final block. */
 const LAG_SECONDS = 60;
 /** Requests that may wait for endpoints and relayers at once. */
-const MOST_REMOTE = { all: 64, ofAddress: 16 } as const;
+const MAX_REMOTE = { all: 64, ofAddress: 16 } as const;
 /** Pages of 100 rows in a CSV file. */
 const CSV_PAGES = 10;
 /** Length of an answer that counts as one more request. */
@@ -126,8 +126,8 @@ class Answers {
     const { waiting } = this;
     const client = clientAddress(request.ip);
     if (
-      waiting.length >= MOST_REMOTE.all ||
-      waiting.filter((each) => each === client).length >= MOST_REMOTE.ofAddress
+      waiting.length >= MAX_REMOTE.all ||
+      waiting.filter((each) => each === client).length >= MAX_REMOTE.ofAddress
     ) {
       throw new HttpError(503, "BUSY", "too many requests wait for the chains: try again");
     }

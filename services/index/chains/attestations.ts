@@ -8,7 +8,7 @@ import type { ChainSource } from "./chainSource";
 
 const AT_ONCE = 16;
 /** The pause after a failed call doubles from one second to about an hour. */
-const MOST_DOUBLINGS = 12;
+const MAX_DOUBLINGS = 12;
 
 /**
  * Reads the content of new attestations; true if more wait. It has a loop of its own, and one that fails waits behind the
@@ -33,7 +33,7 @@ export async function readAttestations(
       const answer = answers[at];
       // An endpoint that is behind the stored blocks answers with zeros.
       if (answer?.status === "fulfilled" && answer.value.uid === uid && (await settle(inner, answer.value))) continue;
-      const due = clock.now() + 1_000 * 2 ** Math.min(Number(tries), MOST_DOUBLINGS);
+      const due = clock.now() + 1_000 * 2 ** Math.min(Number(tries), MAX_DOUBLINGS);
       await inner.query("update index_records set tries = tries + 1, due = ? where uid = ?", [due, uid]);
     }
   });

@@ -21,7 +21,7 @@ import { RECORD_TOPICS } from "../handlers/recordHandlers";
 /** Contracts in one request for logs; nodes refuse more than 1,000. */
 const ADDRESSES_AT_ONCE = 500;
 const HEADERS_AT_ONCE = 16;
-const MOST_SEEN = 100;
+const MAX_SEEN = 100;
 const NAME_CHARACTERS = 64;
 const TOKENS = ["COSToken", "QSC", "Lockbox"];
 const MESSAGE_SENT = GATEWAY.getEvent("MessageSent").topicHash;
@@ -78,7 +78,7 @@ export class ChainFollower {
       );
       const logs = parseLogs(answer, filter, from, 2n ** 53n).filter(({ blockNumber }) => blockNumber > from);
       this.seen = logs
-        .slice(-MOST_SEEN)
+        .slice(-MAX_SEEN)
         .reverse()
         .map((log) => {
           const sent = { block: Number(log.blockNumber), time: this.now(), transaction: log.transactionHash };

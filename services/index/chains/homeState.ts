@@ -9,7 +9,7 @@ import { OPERATOR_STATUS, operatorView } from "../../../relayer/cassini/operator
 import { quantity } from "../../../runtime/chain/endpoints/quantity";
 import type { ChainSource } from "./chainSource";
 import { Changes } from "../changes";
-import { LEAST_SIGNERS, ONLY, countActive, type RollupState } from "../facts";
+import { MIN_SIGNERS, ONLY, countActive, type RollupState } from "../facts";
 import type { IndexStore } from "../indexStore";
 
 /** Gas that a sequencer should be able to pay for: about fifty full batches. `site init` funds twice that or more. */
@@ -18,8 +18,8 @@ const SEQUENCER_RESERVE_GAS = 250_000_000n;
 const STAKES_SECONDS = 300n;
 /** Contracts whose events are frequent, and change nothing of a validator but its attendance. */
 const ROUTINE: ReadonlySet<string> = new Set(["Liveness", "Gateway", "Rollup"]);
-const MOST_EVENTS = 100;
-const NEW_EVENTS = `select key, body from index_events where chain = ? and key > ? order by key desc limit ${MOST_EVENTS}`;
+const MAX_EVENTS = 100;
+const NEW_EVENTS = `select key, body from index_events where chain = ? and key > ? order by key desc limit ${MAX_EVENTS}`;
 
 /** The part of the home chain's source that is used here. */
 export interface HomeChain extends Pick<ChainSource, "ask" | "views"> {
@@ -62,13 +62,13 @@ export class HomeState {
     const changes = new Changes();
     let { stakes } = this;
     const event = events[0]?.key ?? stakes?.event ?? "";
-    const isRoutine = events.length < MOST_EVENTS && sources.every((source) => ROUTINE.has(source));
+    const isRoutine = events.length < MAX_EVENTS && sources.every((source) => ROUTINE.has(source));
     if (stakes === undefined || !isRoutine || block.timestamp >= stakes.time + STAKES_SECONDS) {
       stakes = { event, time: block.timestamp, active: await readStakes(reading, changes) };
     } else if (sources.includes("Liveness")) await readAttendance(reading, changes);
     const rollup = await rollupOf(reading);
     changes.set("rollup", ONLY, rollup);
-    const short = [...(rollup?.poorSequencers ?? []), ...(stakes.active < LEAST_SIGNERS ? ["signers"] : [])];
+    const short = [...(rollup?.poorSequencers ?? []), ...(stakes.active < MIN_SIGNERS ? ["signers"] : [])];
     changes.update("shortSince", ONLY, (known = {}) =>
       Object.fromEntries(short.map((name) => [name, known[name] ?? Number(block.timestamp)])),
     );

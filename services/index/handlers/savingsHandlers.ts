@@ -5,7 +5,7 @@ import type { Handlers, Occurrence } from "./handler";
 /** `WINDOW_SECONDS` of the module. */
 const WINDOW_SECONDS = 14 * 86_400;
 /** Longest data of a call that is kept, as hex. */
-const MOST_DATA_CHARACTERS = 2_050;
+const MAX_DATA_CHARACTERS = 2_050;
 
 const lapseOf = (dueAt: number, runs: number, everySeconds: number): number =>
   Math.min(dueAt + (runs - 1) * everySeconds + WINDOW_SECONDS, Number.MAX_SAFE_INTEGER);
@@ -40,7 +40,7 @@ export const SAVINGS_HANDLERS: Handlers<SavingsModuleAbi> = {
   HeirNamed: (event) => acted(event, event.text("partner")),
   PlanScheduled(event) {
     const { changes, args, text, number } = event;
-    const call: IndexedPlan["call"] = args.call.data.length > MOST_DATA_CHARACTERS ? undefined : args.call;
+    const call: IndexedPlan["call"] = args.call.data.length > MAX_DATA_CHARACTERS ? undefined : args.call;
     const [dueAt, everySeconds] = [number("dueAt"), number("everySeconds")];
     changes.run(
       "insert into index_plans values (?, ?, ?, ?, ?, ?, ?)",

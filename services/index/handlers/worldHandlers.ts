@@ -2,7 +2,7 @@ import { ZeroAddress } from "ethers";
 import type { FilesAbi } from "../../../protocol/abi/files";
 import type { GameAssetsAbi } from "../../../protocol/abi/gameAssets";
 import type { WorldAbi } from "../../../protocol/abi/world";
-import { MOST_URI_CHARACTERS } from "../../../protocol/api/worldApi";
+import { MAX_URI_CHARACTERS } from "../../../protocol/api/worldApi";
 import { fileAt } from "../../../protocol/files/cid";
 import type { Changes } from "../changes";
 import { ALL, complaintId, parcelId, plus, workId, type Facts } from "../facts";
@@ -24,7 +24,7 @@ function move(changes: Changes, id: string, value: string, to: string): void {
 /** Handlers of `GameAssets`. */
 export const ASSET_HANDLERS: Handlers<GameAssetsAbi> = {
   ItemDefined({ definitions, args, text }) {
-    const uri = text("uri").length > MOST_URI_CHARACTERS ? "" : text("uri");
+    const uri = text("uri").length > MAX_URI_CHARACTERS ? "" : text("uri");
     definitions.set(text("itemId"), { uri, cap: text("cap"), bound: args.bound === true });
   },
   TransferSingle: ({ changes, text }) => move(changes, text("id"), text("value"), text("to")),

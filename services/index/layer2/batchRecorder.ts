@@ -25,7 +25,7 @@ import { recordResults, type Ending } from "./results";
 /** Expired events that a batch deletes beyond the number of its own, so that no write takes long. */
 const MORE_DELETED = 10_000;
 /** Owners that are kept for a session, whose seats can be taken and left any number of times. */
-const MOST_SITTERS = 32;
+const MAX_SITTERS = 32;
 
 interface RecorderDeps {
   readonly store: IndexStore;
@@ -147,7 +147,7 @@ async function execute(
     changes.add({ ...place, contract: "Layer2", emitter: view.address, name, args }, [...subjects, `batch:${hash}`]);
     if (args.sitter !== undefined)
       changes.update("sitters", `${args.sessionId}`, (known = []) =>
-        [...new Set([...known, args.sitter as string])].slice(-MOST_SITTERS),
+        [...new Set([...known, args.sitter as string])].slice(-MAX_SITTERS),
       );
     const result = resultOf(replay, name, args, shares);
     if (result !== undefined) endings.push({ ...result, time, key: place.key });

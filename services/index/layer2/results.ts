@@ -8,7 +8,7 @@ export const DAY_SECONDS = 86_400;
 /** Rated games of two owners in a day. */
 const DAILY_GAMES = 3;
 /** Different opponents that the leaderboard asks for. */
-export const LEAST_OPPONENTS = 10;
+export const MIN_OPPONENTS = 10;
 
 /** A game that has ended. */
 export interface Ending extends GameResult {
@@ -80,13 +80,13 @@ function rate(
     );
   for (const [seat, old] of before.entries()) {
     const others = seats.filter((owner) => owner !== old.owner);
-    const opponents = [...new Set([...old.opponents, ...others])].slice(0, LEAST_OPPONENTS);
+    const opponents = [...new Set([...old.opponents, ...others])].slice(0, MIN_OPPONENTS);
     const wins = old.wins + Number(pointsOf(shares, seat) === 2);
     const standing = { ...old, rating: ratings[seat] as number, games: old.games + 1, wins, opponents };
     standings.set(`${old.owner}:${gameId}`, standing);
     changes.set("rating", `${old.owner}:${gameId}`, standing);
     changes.set("rank", rankId(old), undefined);
-    if (opponents.length === LEAST_OPPONENTS) changes.set("rank", rankId(standing), withoutOpponents(standing));
+    if (opponents.length === MIN_OPPONENTS) changes.set("rank", rankId(standing), withoutOpponents(standing));
     for (const id of seats.slice(seat + 1).map((other) => pairId(old.owner, other))) {
       pairs.set(id, (pairs.get(id) ?? 0) + 1);
       changes.set("pair", id, pairs.get(id));

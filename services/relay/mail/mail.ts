@@ -14,7 +14,7 @@ export const STORED_KINDS: readonly number[] = [profile, wrap, relays, blocked, 
 /** Bytes of the stored events in one answer: half of what a connection may leave unread. */
 const ANSWER_BYTES = 131_072;
 /** Least bytes that a read or a write counts as, and most kinds in the filters of a subscription. */
-const [LEAST_BYTES, MOST_LOOKUPS] = [2_048, 8];
+const [MIN_BYTES, MAX_LOOKUPS] = [2_048, 8];
 /** Bytes that each id, author or account in a filter counts as, because the database looks up every one. */
 const KEY_BYTES = 256;
 /** Seconds by which a profile may be ahead of the relay's clock. A later one could never be replaced. */
@@ -91,7 +91,7 @@ export class Mail {
     if (fault !== undefined) return fault;
     const to = event.kind === wrap ? tagOf(event, "p") : "lists";
     if (!pairs.allows(`${writer.key} ${to}`) || !senders.allows(writer.key)) return LIMITED;
-    if (!written.allows(writer.source, Math.max(bytes, LEAST_BYTES))) return LIMITED;
+    if (!written.allows(writer.source, Math.max(bytes, MIN_BYTES))) return LIMITED;
     if (!verifyEvent(event)) return "invalid: the signature is wrong";
     try {
       const refusal = await (event.kind === profile ? this.checkProfile(event) : this.checkKeys(writer, event));
@@ -116,8 +116,8 @@ export class Mail {
       })),
     );
     if (lookups.length === 0) return undefined;
-    if (lookups.length > MOST_LOOKUPS) return "restricted: ask for fewer kinds at once";
-    if (!this.limits.read.allows(reader.source, lookups.length * LEAST_BYTES)) return LIMITED;
+    if (lookups.length > MAX_LOOKUPS) return "restricted: ask for fewer kinds at once";
+    if (!this.limits.read.allows(reader.source, lookups.length * MIN_BYTES)) return LIMITED;
     let left = ANSWER_BYTES;
     try {
       for (const { kind, filter } of lookups) {
@@ -138,7 +138,7 @@ export class Mail {
   /** Tells a connection the state of these keys, whenever one changes, and now if its read limit allows. */
   async watch(reader: Reader, keys: readonly string[]): Promise<void> {
     this.watched.set(reader, new Map(keys.map((key) => [key, undefined])));
-    if (!this.limits.read.allows(reader.source, keys.length * LEAST_BYTES)) return;
+    if (!this.limits.read.allows(reader.source, keys.length * MIN_BYTES)) return;
     await this.inTurn(() => this.tellStates([reader], keys));
   }
 

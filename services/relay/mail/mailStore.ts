@@ -10,7 +10,7 @@ import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
 
 const DAY_MS = 86_400_000;
 /** Most events of a filter. */
-const MOST_ROWS = 100;
+const MAX_ROWS = 100;
 
 interface Row {
   /** Order of arrival. */
@@ -90,7 +90,7 @@ export class MailStore {
   /** Returns the next events after a number, whoever may read them. */
   async after(number: number): Promise<readonly Stored[]> {
     const rows = this.db.selectFrom("relay_events").select(["number", "json"]).where("number", ">", BigInt(number));
-    return (await rows.orderBy("number").limit(MOST_ROWS).execute()).map(storedOf);
+    return (await rows.orderBy("number").limit(MAX_ROWS).execute()).map(storedOf);
   }
 
   async hasProfile(key: string): Promise<boolean> {
@@ -110,7 +110,7 @@ export class MailStore {
    * candidates are materialized, so no filter can make the database choose an index that matches more rows.
    */
   async find(reader: string, kind: number, filter: MailFilter): Promise<readonly Stored[]> {
-    const { before, since, until, ids, authors, limit = MOST_ROWS } = filter;
+    const { before, since, until, ids, authors, limit = MAX_ROWS } = filter;
     const slots = slotsOf(kind, filter);
     if (limit <= 0 || [ids, authors, slots].some((list) => list?.length === 0)) return [];
     let rows = this.db
@@ -135,7 +135,7 @@ export class MailStore {
     if (since !== undefined) rows = rows.where("created_at", ">=", BigInt(since));
     if (until !== undefined) rows = rows.where("created_at", "<=", BigInt(until));
     if (before !== undefined) rows = rows.where("number", "<", BigInt(before));
-    const found = await rows.orderBy(orderOf(filter), "desc").limit(Math.min(limit, MOST_ROWS)).execute();
+    const found = await rows.orderBy(orderOf(filter), "desc").limit(Math.min(limit, MAX_ROWS)).execute();
     if (found.length === 0) return [];
     const numbers = found.map(({ number }) => number);
     const events = this.db.selectFrom("relay_events").select(["number", "json"]).where("number", "in", numbers);
@@ -148,7 +148,7 @@ export class MailStore {
    * author (at most eleven sets), or one page of the reader's messages.
    */
   private candidates(reader: string, kind: number, filter: MailFilter) {
-    const { before, since, until, ids, authors, limit = MOST_ROWS } = filter;
+    const { before, since, until, ids, authors, limit = MAX_ROWS } = filter;
     const slots = slotsOf(kind, filter);
     const all = this.db
       .selectFrom("relay_events")
@@ -163,7 +163,7 @@ export class MailStore {
       if (since !== undefined) page = page.where("created_at", ">=", BigInt(since));
       if (until !== undefined) page = page.where("created_at", "<=", BigInt(until));
     }
-    return page.orderBy(orderOf(filter), "desc").limit(Math.min(limit, MOST_ROWS));
+    return page.orderBy(orderOf(filter), "desc").limit(Math.min(limit, MAX_ROWS));
   }
 
   /** Stores an event that is checked. `old`: a newer one has its place. `full`: strangers have filled their share. */
@@ -196,8 +196,8 @@ export class MailStore {
     });
   }
 
-  /** Deletes what has expired; then, until the rest fits into `mostBytes`, that of the networks that have stored most. */
-  async sweep(mostBytes: number): Promise<void> {
+  /** Deletes what has expired; then, until the rest fits into `maxBytes`, that of the networks that have stored most. */
+  async sweep(maxBytes: number): Promise<void> {
     const expiring = this.db.deleteFrom("relay_events").where(canExpire);
     await expiring.where("received_at", "<=", this.expiry()).execute();
     const networks = await this.db
@@ -207,7 +207,7 @@ export class MailStore {
       .groupBy("network")
       .orderBy("sum", "desc")
       .execute();
-    let excess = networks.reduce((all, { sum }) => all + sum, 0n) - BigInt(mostBytes);
+    let excess = networks.reduce((all, { sum }) => all + sum, 0n) - BigInt(maxBytes);
     for (const { network, sum } of networks) {
       if (excess <= 0n) break;
       await expiring.where("network", "=", network).execute();
@@ -238,7 +238,7 @@ export class MailStore {
     const namesOf = (each: (typeof share)[number]) => (isKnown ? [each.sender] : [each.sender, each.network]);
     for (const name of share.flatMap(namesOf)) counts.set(name, (counts.get(name) ?? 0) + 1);
     const weightOf = (each: (typeof share)[number]) => Math.max(...namesOf(each).map((name) => counts.get(name) ?? 0));
-    const heaviest = share.reduce((most, each) => (weightOf(each) > weightOf(most) ? each : most));
+    const heaviest = share.reduce((heaviestSoFar, each) => (weightOf(each) > weightOf(heaviestSoFar) ? each : heaviestSoFar));
     return weightOf(heaviest) > 1 ? [heaviest.number] : "full";
   }
 }

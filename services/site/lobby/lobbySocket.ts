@@ -23,11 +23,11 @@ const SIGNATURES = nodeSignatures();
 const STEP_MS = 200;
 /** Time for which a socket may take a place without a wish. */
 const IDLE_MS = 15_000;
-const MOST_BYTES = 2_048;
+const MAX_BYTES = 2_048;
 /** Messages of one network address: a second, and at once. */
 const RATE = [10, 300] as const;
 /** Rows of a game's list. Strangers choose terms, so the fullest ones are shown. */
-const MOST_SHOWN = 30;
+const MAX_SHOWN = 30;
 
 const whole = z
   .int()
@@ -88,7 +88,7 @@ export function addLobby(
   };
   const sockets = new SocketServer(
     app.server,
-    { path: LOBBY_PATH, mostBytes: MOST_BYTES, proxies: config.proxies },
+    { path: LOBBY_PATH, maxBytes: MAX_BYTES, proxies: config.proxies },
     { opened, received, closed },
   );
   const timer = setInterval(() => {
@@ -101,7 +101,7 @@ export function addLobby(
   app.get(LOBBY_PATH, async (request, reply) => {
     const { game, room } = parseRequest(query, request.query);
     const rows = lobby.waiting(room).filter(({ gameId }) => gameId === (game ?? gameId));
-    return reply.header("cache-control", "no-store").send(rows.sort((a, b) => b.count - a.count).slice(0, MOST_SHOWN));
+    return reply.header("cache-control", "no-store").send(rows.sort((a, b) => b.count - a.count).slice(0, MAX_SHOWN));
   });
   app.addHook("preClose", async () => {
     clearInterval(timer);

@@ -49,12 +49,12 @@ describe("Limits of a lane [gas]", () => {
 
   before(async () => {
     const fixture = await load(deployGateway);
-    const most = await largest(0, TX_BYTES, (maxBytes) => legal(fixture, 200_000, maxBytes));
+    const max = await largest(0, TX_BYTES, (maxBytes) => legal(fixture, 200_000, maxBytes));
     const gasAt = (maxBytes: number): Promise<number> =>
       largest(200_000, TX_GAS, (maxGas) => legal(fixture, maxGas, maxBytes));
     extremes = [
-      { maxBytes: most, maxGas: await gasAt(most) },
-      { maxBytes: most >> 1, maxGas: await gasAt(most >> 1) },
+      { maxBytes: max, maxGas: await gasAt(max) },
+      { maxBytes: max >> 1, maxGas: await gasAt(max >> 1) },
       { maxBytes: 0, maxGas: await gasAt(0) },
     ];
     // The hardfork that caps a transaction's gas.

@@ -185,7 +185,7 @@ describe("GameCall", () => {
     const touch = (words: number): string => concat(["0x62", toBeHex((words - 1) * 32, 3), "0x515f5260205ff3"]);
     /** Gas of `touch`: 16 for its opcodes, plus memory. */
     const gasOfTouch = (words: number): number => 16 + 3 * words + Math.floor((words * words) / 512);
-    const mostWords = ((): number => {
+    const maxWords = ((): number => {
       let words = 1;
       while (gasOfTouch(words + 1) <= 1_000_000) ++words;
       return words;
@@ -202,15 +202,15 @@ describe("GameCall", () => {
     it("pays no more for a bomb of returndata than for its gas", async () => {
       const { call } = await loadFixture(deployed);
       // Returns as much memory as its gas can buy: a copy would cost the caller the same again.
-      await setCode(CODE_AT, concat(["0x62", toBeHex((mostWords - 1) * 32, 3), "0x5ff3"]));
+      await setCode(CODE_AT, concat(["0x62", toBeHex((maxWords - 1) * 32, 3), "0x5ff3"]));
       expect(await call.expire(CODE_AT, STATE, { gasLimit: 1_100_000 })).to.deep.equal([false, "0x"]);
     });
 
     it("reverts where not all of it can be passed on, and never takes that for the rules' failure", async () => {
       const { call } = await loadFixture(deployed);
-      await setCode(CODE_AT, touch(mostWords + 1));
+      await setCode(CODE_AT, touch(maxWords + 1));
       expect(await call.turn(CODE_AT, STATE)).to.deep.equal([false, 0n]);
-      await setCode(CODE_AT, touch(mostWords));
+      await setCode(CODE_AT, touch(maxWords));
       expect(await call.turn(CODE_AT, STATE)).to.deep.equal([true, 0n]);
 
       const input = call.interface.encodeFunctionData("turn", [CODE_AT, STATE]);

@@ -14,20 +14,20 @@ describe("halts of moves", () => {
       "AccessManagedUnauthorized",
     );
     const now = (await layer2.now()) + 10n;
-    const least = now + PARAMS.challengeSeconds + DAY;
-    const refused = async (from: bigint, to: bigint, bound = least) => {
+    const min = now + PARAMS.challengeSeconds + DAY;
+    const refused = async (from: bigint, to: bigint, bound = min) => {
       await expect(rollup.setMovesHalt(from, to))
         .to.be.revertedWithCustomError(rollup, "MovesHaltOutOfRange")
         .withArgs(from, to, bound);
     };
     await time.setNextBlockTimestamp(now);
-    await refused(least - 1n, least + DAY);
+    await refused(min - 1n, min + DAY);
     await time.setNextBlockTimestamp(now + 1n);
-    await refused(least + 1n, least + 1n, least + 1n);
+    await refused(min + 1n, min + 1n, min + 1n);
     await time.setNextBlockTimestamp(now + 2n);
-    await refused(least + 2n, least + 2n + 30n * DAY + 1n, least + 2n);
+    await refused(min + 2n, min + 2n + 30n * DAY + 1n, min + 2n);
     await time.setNextBlockTimestamp(now + 3n);
-    const [from, to] = [least + 3n, least + 3n + 30n * DAY];
+    const [from, to] = [min + 3n, min + 3n + 30n * DAY];
     await expect(rollup.setMovesHalt(from, to)).to.emit(rollup, "MovesHaltSet").withArgs(from, to);
     // A day between two halts, in which games go on.
     const next = to + DAY;

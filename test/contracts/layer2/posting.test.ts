@@ -156,11 +156,11 @@ describe("posting", () => {
     const { batch } = layer2.latest;
     const soon = batch.time + 5n * MINUTE;
     const late = batch.time + 60n * MINUTE;
-    const refused = async (at: bigint, clock: bigint, least: bigint) => {
+    const refused = async (at: bigint, clock: bigint, min: bigint) => {
       await time.setNextBlockTimestamp(at);
       await expect(post(played, { time: clock }))
         .to.be.revertedWithCustomError(rollup, "BatchTimeOutOfRange")
-        .withArgs(clock, least, at);
+        .withArgs(clock, min, at);
     };
     await refused(soon, batch.time - 1n, batch.time);
     await refused(soon + 1n, soon + 2n, batch.time);

@@ -83,21 +83,21 @@ describe("Polls", () => {
           pollIdOf(creation.from, terms),
         ] as const;
       };
-      const limits: [least: number, most: number, (length: number) => Partial<PollTerms>][] = [
+      const limits: [min: number, max: number, (length: number) => Partial<PollTerms>][] = [
         [1, 400, (length) => ({ question: "q".repeat(length) })],
         [2, 8, (length) => ({ choices: Array<string>(length).fill("c") })],
         [1, 100, (length) => ({ choices: ["c", "c".repeat(length)] })],
         [5, 128, (length) => ({ members: Array.from({ length }, (_, at) => toBeHex(at + 1, 20)) })],
       ];
-      for (const [least, most, termsWith] of limits) {
-        for (const length of [least, most]) {
+      for (const [min, max, termsWith] of limits) {
+        for (const length of [min, max]) {
           const [created, pollId] = create(termsWith(length));
           expect(await created).to.equal(pollId);
         }
-        for (const length of [least - 1, most + 1])
+        for (const length of [min - 1, max + 1])
           await expect(create(termsWith(length))[0])
             .to.be.revertedWithCustomError(polls, "LengthOutOfRange")
-            .withArgs(length, least, most);
+            .withArgs(length, min, max);
       }
     });
 

@@ -5,7 +5,7 @@ import { DAY, MINIMUM, pledgeCOS } from "../../support/contracts/staking";
 import { COMPLAINT_FEE as FEE, deployWorld } from "../../support/contracts/world";
 
 const DIGEST = id("file");
-const MOST = 64 * 2 ** 20;
+const MAX = 64 * 2 ** 20;
 const UNTIL = 2n ** 40n;
 const TEXT = "x".repeat(2_000);
 
@@ -24,15 +24,15 @@ const loaded = () => loadFixture(complained);
 describe("Files", () => {
   it("lists a file of at most 64 MiB for an account with a pledge, and drops one for any account", async () => {
     const { files, alice, bob } = await loaded();
-    await expect(files.connect(alice).keep(DIGEST, MOST)).to.emit(files, "FileKept").withArgs(alice, DIGEST, MOST);
-    await expect(files.connect(alice).keep(DIGEST, MOST + 1))
+    await expect(files.connect(alice).keep(DIGEST, MAX)).to.emit(files, "FileKept").withArgs(alice, DIGEST, MAX);
+    await expect(files.connect(alice).keep(DIGEST, MAX + 1))
       .to.be.revertedWithCustomError(files, "FileTooLarge")
-      .withArgs(MOST + 1, MOST);
+      .withArgs(MAX + 1, MAX);
     await expect(files.connect(bob).keep(DIGEST, 1))
       .to.be.revertedWithCustomError(files, "NothingPledged")
       .withArgs(bob);
     await expect(files.connect(bob).keep(DIGEST, 0)).to.emit(files, "FileKept").withArgs(bob, DIGEST, 0);
-    expect([await files.sizeOf(alice, DIGEST), await files.sizeOf(bob, DIGEST)]).to.deep.equal([MOST, 0]);
+    expect([await files.sizeOf(alice, DIGEST), await files.sizeOf(bob, DIGEST)]).to.deep.equal([MAX, 0]);
   });
 
   describe("a complaint", () => {

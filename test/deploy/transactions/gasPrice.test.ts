@@ -6,10 +6,10 @@ import { rejection } from "../../support/refusal";
 const gwei = (value: string): bigint => parseUnits(value, "gwei");
 
 /** An endpoint that suggests this: one price, or the most and a tip. */
-function suggesting(gasPrice: string, most?: string, tip?: string): Provider {
+function suggesting(gasPrice: string, max?: string, tip?: string): Provider {
   const data = new FeeData(
     gwei(gasPrice),
-    most === undefined ? null : gwei(most),
+    max === undefined ? null : gwei(max),
     tip === undefined ? null : gwei(tip),
   );
   return { getFeeData: () => Promise.resolve(data) } as unknown as Provider;

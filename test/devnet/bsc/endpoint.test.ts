@@ -4,7 +4,7 @@ import { BSC_TESTNET_RULES, BscEndpoint } from "../../../devnet/bsc/endpoint";
 import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 import { mineBlocks } from "../../support/endpoints/hardhatNode";
 
-const { leastPrice, maxGas } = BSC_TESTNET_RULES;
+const { minPrice, maxGas } = BSC_TESTNET_RULES;
 const wallet = new Wallet(id("a sender"));
 const payee = new Wallet(id("a payee of the pool")).address;
 const fee = parseUnits("3", "gwei");
@@ -39,7 +39,7 @@ describe("the local BSC endpoint", () => {
   const refusal = (message: string, code = -32_000): object => ({ jsonrpc: "2.0", id: 1, error: { code, message } });
   const mine = (count = 1): Promise<void> => mineBlocks(node, count);
   const sign = (change: TransactionLike = {}): Promise<string> => {
-    const usual = { to: payee, value: 1n, gasLimit: 21_000n, nonce: 0, chainId: 97n, gasPrice: leastPrice };
+    const usual = { to: payee, value: 1n, gasLimit: 21_000n, nonce: 0, chainId: 97n, gasPrice: minPrice };
     return wallet.signTransaction({ ...usual, ...change });
   };
   const send = async (change: TransactionLike = {}): Promise<Answer> =>
@@ -48,7 +48,7 @@ describe("the local BSC endpoint", () => {
 
   it("takes what offers the least price, as one price or as a tip, and what comes too early", async () => {
     expect(await send()).to.have.property("result");
-    const tip = { gasPrice: null, type: 2, maxFeePerGas: fee, maxPriorityFeePerGas: leastPrice };
+    const tip = { gasPrice: null, type: 2, maxFeePerGas: fee, maxPriorityFeePerGas: minPrice };
     expect(await send({ nonce: 2, ...tip })).to.have.property("result");
     await mine();
     expect(await balance()).to.equal("0x1");
@@ -69,8 +69,8 @@ describe("the local BSC endpoint", () => {
     await send();
     expect(await send()).to.deep.equal(refusal("already known"));
     const underpriced = refusal("replacement transaction underpriced");
-    expect(await send({ value: 2n, gasPrice: (109n * leastPrice) / 100n })).to.deep.equal(underpriced);
-    expect(await send({ value: 2n, gasPrice: (110n * leastPrice) / 100n })).to.have.property("result");
+    expect(await send({ value: 2n, gasPrice: (109n * minPrice) / 100n })).to.deep.equal(underpriced);
+    expect(await send({ value: 2n, gasPrice: (110n * minPrice) / 100n })).to.have.property("result");
     await mine();
     expect(await balance()).to.equal("0x2");
   });
@@ -80,7 +80,7 @@ describe("the local BSC endpoint", () => {
     await mine();
     const costly = { nonce: 1, value: parseEther("2") };
     const funds = BigInt(await node.rpc<string>("eth_getBalance", [wallet.address, "latest"]));
-    const cost = parseEther("2") + 21_000n * leastPrice;
+    const cost = parseEther("2") + 21_000n * minPrice;
     const large = await sign({ nonce: 1, data: `0x${"00".repeat(132_000)}`, gasLimit: 3_000_000n });
     const size = large.length / 2 - 1;
     expect([
@@ -103,7 +103,7 @@ describe("the local BSC endpoint", () => {
   });
 
   it("asks for the least price, and has no base fee", async () => {
-    const price = toQuantity(leastPrice);
+    const price = toQuantity(minPrice);
     expect(await ask("eth_gasPrice")).to.have.property("result", price);
     expect(await ask("eth_maxPriorityFeePerGas")).to.have.property("result", price);
     expect((await ask("eth_getBlockByNumber", "latest", false)).result).to.have.property("baseFeePerGas", "0x0");

@@ -41,7 +41,7 @@ describe("The budgets of a phone that is signed in", () => {
       await page.evaluate(`localStorage.language = "${language}"`);
       await page.goto("/", { waitUntil: "networkidle" });
       const [first, faults] = [await scriptsOf(page), [] as string[]];
-      for (const [path, action, most] of PAGES) {
+      for (const [path, action, max] of PAGES) {
         await page.goto(path, { waitUntil: "networkidle" });
         const { y = 0, height = 0 } = (await page.locator(action).first().boundingBox()) ?? {};
         const tabs = (await page.locator(".main-tabs").boundingBox())?.y ?? 0;
@@ -49,7 +49,7 @@ describe("The budgets of a phone that is signed in", () => {
         const shift = await page.evaluate<number>(SHIFT);
         const width = await page.evaluate<number>("document.documentElement.scrollWidth");
         if (language === "en") console.log(`      ${path}: ${kB.toFixed(1)} kB, layout shift ${shift.toFixed(3)}`);
-        if (kB > most || shift > 0.02 || y + height > tabs || width > DEVICES.phone.viewport.width)
+        if (kB > max || shift > 0.02 || y + height > tabs || width > DEVICES.phone.viewport.width)
           faults.push(`${path}: ${kB} kB, shift ${shift}, action ends at ${y + height}, width ${width}`);
         expect(await page.locator("html").getAttribute("lang")).to.equal(language);
         await expectAccessible(page).catch((error: { actual: string[] }) => faults.push(`${path} ${error.actual}`));

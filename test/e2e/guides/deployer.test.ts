@@ -6,7 +6,7 @@ import { Terminal } from "../../support/processes/terminal";
 import { commandsUnder } from "../../docs/markdown";
 
 const REPOSITORY = resolve(__dirname, "../../..");
-const MOST_COMMANDS = 10;
+const MAX_COMMANDS = 10;
 
 describe("The commands of docs/deployer.md", () => {
   /** Has everything of this checkout but what was made in it. */
@@ -21,7 +21,7 @@ describe("The commands of docs/deployer.md", () => {
 
   it("lead from a clone to a deployment that is verified and under a Safe, which has decided something", async () => {
     const commands = await commandsUnder("docs/deployer.md", "Rehearse");
-    expect(commands).to.have.length.at.most(MOST_COMMANDS);
+    expect(commands).to.have.length.at.most(MAX_COMMANDS);
     // By the first one this test has its modules.
     const [install, rehearsal, ...others] = commands;
     expect(install).to.match(/^npm ci( |$)/);

@@ -18,7 +18,7 @@ import { newPerson, startBrowser, type Person } from "../browser/person";
 import { mark, meet, playDice } from "../browser/table";
 
 const REPOSITORY = resolve(__dirname, "../../..");
-const MOST_COMMANDS = 20;
+const MAX_COMMANDS = 20;
 /** Only ends the wait for a site that never starts: its processes may share a core with all other tests. */
 const START_MS = 600_000;
 /** Commands that keep running, and those that ask. */
@@ -118,7 +118,7 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
     const blocks = Array.from(page.matchAll(/```sh\n([\s\S]*?)```/g), ([, block = ""]) => block.trimEnd().split("\n"));
     const [clone = "", ...commands] = blocks.flat().map((line) => line.replace(/ +# .*/, ""));
     expect(clone).to.match(/npm ci$/);
-    expect([clone, ...commands].join(" && ").split(" && ")).to.have.length.at.most(MOST_COMMANDS);
+    expect([clone, ...commands].join(" && ").split(" && ")).to.have.length.at.most(MAX_COMMANDS);
     expect(commands.join()).not.to.contain("0x");
 
     // The deployer's own decisions.

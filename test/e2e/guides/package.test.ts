@@ -5,7 +5,7 @@ import { lastPacked } from "../../../deploy/build/packedArtifacts";
 import { createGame, openStudio, run, type Studio } from "../../support/processes/studio";
 
 const ROOT = resolve(__dirname, "../../..");
-const MOST_BYTES = 180_000;
+const MAX_BYTES = 180_000;
 
 /** Compiler options of Vite's template `vanilla-ts`; the package's own types are checked, too. */
 const TEMPLATE = {
@@ -37,7 +37,7 @@ describe("The SDK's package", () => {
   });
 
   it("is small", () => {
-    expect(statSync(studio.tarball).size).to.be.below(MOST_BYTES);
+    expect(statSync(studio.tarball).size).to.be.below(MAX_BYTES);
   });
 
   it("needs no other packages than those that its design gives a reason for", () => {

@@ -95,7 +95,7 @@ describe("the relayer's monitor", () => {
   it("tells a sender's balance, and what it should not fall below", async () => {
     const told = await watch([{ sent: 0n, executed: 0n }]);
     expect(told(`relayer_sender_balance_wei{chain="31338",account="${SENDER}"}`)).to.equal(Number(7n * GWEI));
-    expect(told('relayer_sender_balance_least_wei{chain="31338"}')).to.equal(Number(2n * GWEI * RESERVE_GAS));
+    expect(told('relayer_sender_balance_min_wei{chain="31338"}')).to.equal(Number(2n * GWEI * RESERVE_GAS));
   });
 
   it("tells how many transactions are open, and since when the oldest", async () => {

@@ -323,7 +323,7 @@ describe("NonceSender", () => {
   });
 
   it("offers at once what pools ask for, and no more", async () => {
-    endpoint.set({ kind: "leastTip", tip: 30n * GWEI });
+    endpoint.set({ kind: "minTip", tip: 30n * GWEI });
     await sender({ stuckMs: GIVE_UP_MS }).submit(request("a"), signal);
     const tips = (await store.find(idOf("a")))?.attempts.map(({ maxPriorityFeePerGas }) => maxPriorityFeePerGas);
     expect(tips?.length).to.equal(2);
@@ -332,7 +332,7 @@ describe("NonceSender", () => {
   });
 
   it("says both prices where pools ask for more than is allowed, and pays for nothing meanwhile", async () => {
-    endpoint.set({ kind: "leastTip", tip: 500n * GWEI });
+    endpoint.set({ kind: "minTip", tip: 500n * GWEI });
     const waiting = sender().submit(request("a"), signal);
     await until(() => kinds().includes("underpriced"));
     const alert = events.find((event) => event.kind === "underpriced");

@@ -12,9 +12,9 @@ describe("Condition", () => {
     const condition = new Condition();
     let value = 0;
     const woken: number[] = [];
-    const waits = [1, 2, 3].map(async (least) => {
-      await condition.until(() => value >= least);
-      woken.push(least);
+    const waits = [1, 2, 3].map(async (min) => {
+      await condition.until(() => value >= min);
+      woken.push(min);
     });
     value = 2;
     condition.notify();

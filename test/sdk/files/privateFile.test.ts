@@ -1,6 +1,6 @@
 import { createDecipheriv, createHash, hkdfSync } from "node:crypto";
 import { expect } from "chai";
-import { MOST_ADDED_BYTES, decryptFile, encryptFile, fileKeyOf } from "../../../sdk/files/privateFile";
+import { MAX_ADDED_BYTES, decryptFile, encryptFile, fileKeyOf } from "../../../sdk/files/privateFile";
 
 const [OWNER, OTHER] = ["0x0101", "0x0202"];
 const FILE = { name: "日记.txt", content: new TextEncoder().encode("Dear diary") };
@@ -34,7 +34,7 @@ describe("A private file", () => {
 
   it("keeps the end of a long name", async () => {
     const file = await encryptFile(OWNER, { ...FILE, name: `${"a".repeat(300)}.pdf` });
-    expect(file.length).to.equal(FILE.content.length + MOST_ADDED_BYTES);
+    expect(file.length).to.equal(FILE.content.length + MAX_ADDED_BYTES);
     expect((await decryptFile(await fileKeyOf(OWNER, file), file))?.name).to.match(/^a{251}\.pdf$/);
   });
 });

@@ -5,7 +5,7 @@ import { expect } from "chai";
 import { toBeHex } from "ethers";
 import { blocksOf, fileIdOf } from "../../../protocol/files/blocks";
 import { BLOCK_BYTES, digestOf } from "../../../protocol/files/cid";
-import { MOST_BYTES, jsonFile } from "../../../protocol/world/scene";
+import { MAX_BYTES, jsonFile } from "../../../protocol/world/scene";
 import { fetchFile } from "../../../sdk/files/fetchFile";
 import { Allowance } from "../../../services/files/allowance";
 import { buildFiles } from "../../../services/files/filesServer";
@@ -239,11 +239,11 @@ describe("A host", () => {
       const used = (await disk.list("blocks")).reduce((sum, { size }) => sum + size, bytes.length);
       return used > 1_100_000 ? Promise.reject(full("")) : disk.put(path, bytes);
     };
-    const [first, most] = [await town.start({}, { bucket: { ...disk, put } }), fileOf("x", 1_000_000)];
-    for (const file of [LARGE, most]) town.list(BOB, file);
+    const [first, max] = [await town.start({}, { bucket: { ...disk, put } }), fileOf("x", 1_000_000)];
+    for (const file of [LARGE, max]) town.list(BOB, file);
     expect(await first.put([LARGE], { account: BOB })).to.equal("FULL");
     expect(await (await town.start({}, { bucket: disk })).statuses(LARGE)).to.deep.equal([404]);
-    expect(await first.put([most], { account: BOB })).to.equal("OK");
+    expect(await first.put([max], { account: BOB })).to.equal("OK");
   });
 
   for (const written of [0, 1, 3])
@@ -302,7 +302,7 @@ describe("A host", () => {
     town.works.push({ id: "7", maker: BOB, cid: fileIdOf(ONE).cid });
     await first.put([ONE], { work: 7n });
     town.list(CAROL, TWO);
-    town.listings.push({ account: CAROL, cid: fileIdOf(ONE).cid, size: MOST_BYTES.json });
+    town.listings.push({ account: CAROL, cid: fileIdOf(ONE).cid, size: MAX_BYTES.json });
     const { host, refresh, holds } = await town.start({ peers: [first.url] });
     await refresh();
     await host.exchange(signal);

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { ZeroAddress, ZeroHash, parseEther, toQuantity } from "ethers";
-import { leastGasPrice } from "../../../protocol/chains";
+import { defaultMinGasPrice } from "../../../protocol/chains";
 import { HomeState, type HomeChain } from "../../../services/index/chains/homeState";
 import { Changes } from "../../../services/index/changes";
 import { ONLY } from "../../../services/index/facts";
@@ -63,7 +63,7 @@ describe("The index's reading of sequencers", () => {
       config: { chainId: 97, contracts: { Rollup: { address: ZeroAddress } } },
       reader: { finalized: async () => block },
       ask: async (method, [account]) =>
-        toQuantity(method === "eth_gasPrice" ? leastGasPrice(97n) : balances[`${account}`]!),
+        toQuantity(method === "eth_gasPrice" ? defaultMinGasPrice(97n) : balances[`${account}`]!),
       views: () => view,
     };
     await new HomeState(chain, store).read(new AbortController().signal);

@@ -4,7 +4,7 @@ import { expect } from "chai";
 import { Wallet } from "ethers";
 import { WebSocket } from "ws";
 import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
-import { MOST_CHAT, VOUCHER_SECONDS, visitData } from "../../../protocol/world/relay";
+import { MAX_CHAT_LENGTH, VOUCHER_SECONDS, visitData } from "../../../protocol/world/relay";
 import { createHttpApi } from "../../../runtime/http/httpApi";
 import { LOCK_BYTES, lockFile, unlockFile } from "../../../sdk/relay/lock";
 import { relayInfo, wornUri } from "../../../sdk/relay/relayInfo";
@@ -52,7 +52,7 @@ describe("A visit of the world", () => {
   it("sees and hears another through the site, and learns no network address", async () => {
     const [ann, bob] = await pair();
     expect(ann.seen.near).to.deep.equal([{ key: bob.visit.key, pose: [3, 0, 4, 0] }]);
-    const longest = "界".repeat(MOST_CHAT);
+    const longest = "界".repeat(MAX_CHAT_LENGTH);
     expect(await bob.visit.say(longest)).to.equal(1);
     expect(await codeOf(bob.visit.say(`${longest}!`))).to.equal("BAD_TEXT");
     await ann.until(() => ann.seen.chat.length > 0);

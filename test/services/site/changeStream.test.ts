@@ -4,7 +4,7 @@ import type { AddressInfo } from "node:net";
 import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
 import { WebSocket, WebSocketServer } from "ws";
-import { CHANGES_PATH, MOST_TOPICS } from "../../../protocol/api/siteNetwork";
+import { CHANGES_PATH, MAX_TOPICS } from "../../../protocol/api/siteNetwork";
 import { addChangeStream } from "../../../services/site/changeStream";
 
 const [ADA, BOB] = ["a", "b"].map((digit) => `0x${digit.repeat(40)}`) as [string, string];
@@ -71,7 +71,7 @@ describe("The stream of changes", () => {
   });
 
   it("disconnects a page with too many topics, or unknown ones", async () => {
-    for (const topics of [Array<string>(MOST_TOPICS + 1).fill("index"), ["all"]])
+    for (const topics of [Array<string>(MAX_TOPICS + 1).fill("index"), ["all"]])
       await once((await page(topics)).socket, "close");
   });
 });

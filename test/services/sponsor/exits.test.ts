@@ -7,22 +7,22 @@ const POSTED_AT = 1_000_000n;
 
 describe("The sponsor's advances", () => {
   /** Largest advance if the first waiting entry was this old when the latest batch was posted. */
-  function mostWith(age: bigint, { frozen = false, isCurrent = true } = {}): Promise<bigint> {
+  function maxWith(age: bigint, { frozen = false, isCurrent = true } = {}): Promise<bigint> {
     const head = { number: 9n, postedAt: POSTED_AT, queue: 128n, queueLength: 200n, frozen };
     const readers = {
       domain: async () => ({ openSeconds: OPEN_SECONDS }),
       view: { entry: async () => ({ queuedAt: POSTED_AT - age }), delay: async () => 0n },
     };
     const between = async (read: (node: object) => unknown) => read({ isCurrent, at: { head, headHash: "0x09" } });
-    const deps = { runner: { readers, between }, account: { spare: async () => 7n }, config: { mostAdvance: 9n } };
-    return new Exits(deps as unknown as SponsorDeps).most(new AbortController().signal);
+    const deps = { runner: { readers, between }, account: { spare: async () => 7n }, config: { maxAdvance: 9n } };
+    return new Exits(deps as unknown as SponsorDeps).max(new AbortController().signal);
   }
 
   it("stop if an old entry lets anyone freeze the rollup before the latest batch is final", async () => {
-    expect([await mostWith(OPEN_SECONDS - 1n), await mostWith(OPEN_SECONDS)]).to.deep.equal([7n, 0n]);
+    expect([await maxWith(OPEN_SECONDS - 1n), await maxWith(OPEN_SECONDS)]).to.deep.equal([7n, 0n]);
   });
 
   it("stop on a frozen rollup, and behind a batch that the follower has not found true", async () => {
-    expect([await mostWith(0n, { frozen: true }), await mostWith(0n, { isCurrent: false })]).to.deep.equal([0n, 0n]);
+    expect([await maxWith(0n, { frozen: true }), await maxWith(0n, { isCurrent: false })]).to.deep.equal([0n, 0n]);
   });
 });

@@ -33,7 +33,7 @@ import { running } from "../../tasks/support";
 const GIFT = parseEther("1");
 const FIXED_FEE = parseEther("0.001");
 /** An address gets three gifts, and all together fifteen. */
-const LIMITS = { gift: 1, dailyGifts: 15, addressPercent: 20, dailyGas: 1, exitFee: 0.001, mostAdvance: 0.5 };
+const LIMITS = { gift: 1, dailyGifts: 15, addressPercent: 20, dailyGas: 1, exitFee: 0.001, maxAdvance: 0.5 };
 
 describe("The sponsor", () => {
   const key = Wallet.createRandom();
@@ -183,7 +183,7 @@ describe("The sponsor", () => {
     ];
     await advanced(await withdraw(ada, "0.1"));
     expect(await (await fetch(`${sponsor.url}/sponsor/advances`)).json()).to.deep.equal({
-      most: `${parseEther("0.5")}`,
+      max: `${parseEther("0.5")}`,
     });
     expect([
       await post("claims", { leaf: asked.index }),

@@ -7,7 +7,7 @@ describe("The sponsor's limits", () => {
   it("count questions about advances, each of which takes a turn of the follower", async () => {
     let turns = 0n;
     const api = createHttpApi([], { error: () => undefined });
-    sponsorRoutes(api, { exits: { most: async () => turns++ } } as unknown as Duties, {
+    sponsorRoutes(api, { exits: { max: async () => turns++ } } as unknown as Duties, {
       ...systemClock,
       monotonic: () => 0,
     });

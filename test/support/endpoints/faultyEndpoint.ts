@@ -71,7 +71,7 @@ export type Fault =
   /** Returns receipts and transactions only after so many further blocks. */
   | { readonly kind: "lateReceipts"; readonly blocks: number }
   /** Refuses transactions with a lower tip, in wei, with BSC's message. */
-  | { readonly kind: "leastTip"; readonly tip: bigint }
+  | { readonly kind: "minTip"; readonly tip: bigint }
   /** Answers with the hash of a transaction and forgets it. */
   | { readonly kind: "swallowTransactions" }
   /** Passes transactions on, then breaks the connection. */
@@ -252,13 +252,13 @@ export class FaultyEndpoint {
   }
 
   private refuseCheap(raw: string): void {
-    const least = this.fault("leastTip")?.tip ?? 0n;
+    const min = this.fault("minTip")?.tip ?? 0n;
     const { gasPrice, maxPriorityFeePerGas } = Transaction.from(raw);
     const tip = maxPriorityFeePerGas ?? gasPrice ?? 0n;
-    if (tip >= least) return;
+    if (tip >= min) return;
     throw new JsonRpcFailure(
       -32000,
-      `transaction gas price below minimum: gas tip cap ${tip}, minimum needed ${least}`,
+      `transaction gas price below minimum: gas tip cap ${tip}, minimum needed ${min}`,
     );
   }
 

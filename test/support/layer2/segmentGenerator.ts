@@ -114,8 +114,8 @@ export class SegmentGenerator {
     this.nonces = new Map();
     const timeOut = this.lateTimeOut();
     const young = this.ledger.nextLeaf < 40;
-    const most = timeOut.length > 0 ? 2 : young ? 16 : random.pick([1, 2, 2, 4, 4, 20]);
-    const entries = Array.from({ length: random.below(most) }, () => this.entry());
+    const max = timeOut.length > 0 ? 2 : young ? 16 : random.pick([1, 2, 2, 4, 4, 20]);
+    const entries = Array.from({ length: random.below(max) }, () => this.entry());
     const length = random.below(random.below(10) === 0 ? 20 : 15);
     const parts = [...timeOut, ...Array.from({ length }, () => this.part())];
     const { time } = this;
@@ -224,8 +224,8 @@ export class SegmentGenerator {
   }
 
   private items(): bigint {
-    const most = (1n << 64n) - 1n;
-    return this.random.below(10) === 0 ? most : this.small() & most;
+    const max = (1n << 64n) - 1n;
+    return this.random.below(10) === 0 ? max : this.small() & max;
   }
 
   private entry(): Uint8Array {

@@ -214,7 +214,7 @@ export const OPTIONS: Omit<SequencerOptions, "directory"> = {
   quotas: { signerPercent: 100, addressPercent: 100, burstSeconds: 10, dailyGas: 1e10, sponsored: new Set() },
   fastStakes: new Map([[0, 10n ** 16n]]),
   receipts: 10_000,
-  mostUnposted: 16,
+  maxUnposted: 16,
   heartbeatSeconds: 3_600,
   checkpointBytes: 1_000_000,
   takeOver: false,

@@ -130,7 +130,7 @@ const configOf = (directory: string) =>
     threads: 1,
     kzgThreads: 1,
     receipts: 1_000,
-    mostUnposted: 100,
+    maxUnposted: 100,
     checkpointBytes: 1_000_000,
     takeOver: false,
   }) as const;

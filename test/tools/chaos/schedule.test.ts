@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { readOptions } from "../../../tools/chaos/options";
 import {
   ENDPOINTS,
-  MOST_UNDONE,
+  MAX_UNDONE,
   nameOf,
   scheduleOf,
   type Disturbance,
@@ -64,7 +64,7 @@ describe("the schedule of a chaos run", () => {
   it("undoes a few blocks at a time, and steps clocks by an hour at most, in both directions", () => {
     const depths = ofKind("reorg").map(({ depth }) => depth);
     expect(Math.min(...depths)).to.be.at.least(1);
-    expect(Math.max(...depths)).to.be.at.most(MOST_UNDONE);
+    expect(Math.max(...depths)).to.be.at.most(MAX_UNDONE);
     const steps = ofKind("clockStep").map(({ byMs }) => byMs);
     expect(Math.min(...steps)).to.be.within(-3_600_000, -1);
     expect(Math.max(...steps)).to.be.within(1, 3_600_000);

@@ -9,7 +9,7 @@ import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 
 export const TRANSFERS = 400;
 const PAUSE_MS = 50;
-const MOST_MS = 600_000;
+const MAX_MS = 600_000;
 
 /** An owner with BNB on layer 2, as JSON. */
 export interface Payer {
@@ -25,7 +25,7 @@ export interface Payer {
  */
 export async function transferTimes(payer: Payer): Promise<readonly number[]> {
   const args = ["--require", require.resolve("tsx/cjs"), __filename, JSON.stringify(payer)];
-  const { stdout } = await promisify(execFile)(process.execPath, args, { timeout: MOST_MS });
+  const { stdout } = await promisify(execFile)(process.execPath, args, { timeout: MAX_MS });
   return JSON.parse(stdout) as number[];
 }
 

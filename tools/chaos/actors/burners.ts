@@ -25,7 +25,7 @@ interface Burner {
 const TABLES = 6;
 const FUNDS = parseEther("1");
 /** Hashes of a move; about half of the moves need more gas than a call gets. */
-const MOST_HASHES = 8_000;
+const MAX_HASHES = 8_000;
 const TERMS = { stake: 0n, players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
 const START_SECONDS = 3_600n;
 const START_MS = 120_000;
@@ -138,7 +138,7 @@ export class Burners {
   private async burn(burner: Burner, random: Random, signal: AbortSignal): Promise<void> {
     const move = new Uint8Array(2);
     while (!signal.aborted) {
-      new DataView(move.buffer).setUint16(0, random.below(MOST_HASHES));
+      new DataView(move.buffer).setUint16(0, random.below(MAX_HASHES));
       const result = await burner.account.play(burner.session, burner.player, move.slice()).then(
         () => "taken",
         (error: unknown) => {

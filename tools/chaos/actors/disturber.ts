@@ -175,7 +175,7 @@ export class Disturber {
       case "dearPools": {
         const tip = parseUnits(`${disturbance.gwei}`, "gwei");
         count();
-        const end = this.endpoints.disturbAll(disturbance.chain, { kind: "leastTip", tip });
+        const end = this.endpoints.disturbAll(disturbance.chain, { kind: "minTip", tip });
         await wait(disturbance.forMs);
         return end();
       }

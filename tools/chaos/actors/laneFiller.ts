@@ -42,7 +42,7 @@ interface LaneEnd {
 /** Fills the lanes in both directions while the pools reject the relayers' deliveries. */
 export class LaneFiller {
   /** Largest number of messages and results waiting at once. */
-  most: Waiting = { messages: 0, results: 0 };
+  peak: Waiting = { messages: 0, results: 0 };
 
   private constructor(
     private readonly home: LaneEnd,
@@ -156,7 +156,7 @@ export class LaneFiller {
       messages += outSeq - inSeq;
       results += inSeq - ackSeq;
     }
-    if (messages > this.most.messages) this.most = { messages: Number(messages), results: Number(results) };
+    if (messages > this.peak.messages) this.peak = { messages: Number(messages), results: Number(results) };
     return (await this.freePlaces(home, away)) === 0 && (await this.freePlaces(away, home)) === 0;
   }
 }

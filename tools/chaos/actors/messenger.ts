@@ -9,7 +9,7 @@ import { deployMock } from "../mocks";
 
 /** Mean time between two messages from one chain. */
 const PACE_MS = 900;
-const MOST_AT_ONCE = 5;
+const MAX_CONCURRENT = 5;
 const RECLAIM_LOOK_MS = 4_000;
 /** First byte of a payload, which tells the receiver to accept or revert. */
 const [ACCEPT, REVERT] = [0, 1];
@@ -60,7 +60,7 @@ export class Messenger {
       try {
         const actor = from === this.network.home ? this.actors.home : this.actors.away;
         const calls: Call[] = [];
-        for (let left = 1 + random.below(MOST_AT_ONCE); left > 0; left--)
+        for (let left = 1 + random.below(MAX_CONCURRENT); left > 0; left--)
           calls.push(await this.message(from, to, random));
         await actor.sendAll(calls, signal);
       } catch {

@@ -12,9 +12,9 @@ import { laneBetween, laneHistory } from "../laneHistory";
 
 const POLL_MS = 500;
 /** Preferred limit of messages under one header, because each delivery contains the leaves of all later ones. */
-const MOST_LEAVES = 64n;
+const MAX_LEAVES = 64n;
 /** Remaining validity that an epoch needs, so that deliveries under it are mined in time. */
-const LEAST_SECONDS = 15n;
+const MIN_SECONDS = 15n;
 /** Gas for signatures, a cheap recipient, and the leaves of the block's other messages. */
 const GAS_LIMIT = 500_000n;
 
@@ -100,10 +100,10 @@ export class Stranger {
       for (const { header, signatures } of byDigest.values()) {
         const proof = quorumProof([...(await gateway.signersOf(header.epoch))], signatures);
         const left = (await gateway.epochValidUntil(header.epoch)) - BigInt(Math.floor(Date.now() / 1_000));
-        if (proof !== undefined && left > LEAST_SECONDS) found.push({ header, proof });
+        if (proof !== undefined && left > MIN_SECONDS) found.push({ header, proof });
       }
       found.sort((a, b) => Number(a.header.toSeq - b.header.toSeq));
-      const chosen = found.findLast(({ header }) => header.toSeq <= seq + MOST_LEAVES) ?? found[0];
+      const chosen = found.findLast(({ header }) => header.toSeq <= seq + MAX_LEAVES) ?? found[0];
       if (chosen !== undefined) return chosen;
       await delay(POLL_MS, undefined, { signal });
     }

@@ -133,8 +133,8 @@ function Bidding({
   const count = (of: number): number => own.filter((die) => die === of).length;
   const [face, setFace] = useState<number>(FACES.reduce((best, each) => (count(each) >= count(best) ? each : best)));
   const [typed, setQuantity] = useState(1);
-  const least = bid === undefined ? 1 : bid.quantity + Number(face <= bid.face);
-  const quantity = Math.min(Math.max(typed, least), total);
+  const min = bid === undefined ? 1 : bid.quantity + Number(face <= bid.face);
+  const quantity = Math.min(Math.max(typed, min), total);
   return (
     <>
       <div class="faces" role="group" aria-label={say("Face", "点数")}>
@@ -148,14 +148,14 @@ function Bidding({
         <button
           class="step"
           aria-label={say("Fewer", "减少")}
-          disabled={quantity <= least}
+          disabled={quantity <= min}
           onClick={() => setQuantity(quantity - 1)}
         >
           −
         </button>
         <button
           class="primary"
-          disabled={choices.length === 0 || least > total}
+          disabled={choices.length === 0 || min > total}
           onClick={() => choose({ quantity, face })}
         >
           {say("Bid", "叫")} {quantity} × {face}

@@ -19,7 +19,7 @@ export interface Rules {
   readonly fee: bigint;
   readonly answerSeconds: number;
   readonly lapseSeconds: number;
-  readonly mostBytes: number;
+  readonly maxBytes: number;
   readonly now: number;
 }
 
@@ -27,14 +27,14 @@ export const filesOf = (site: Site) => site.contract("Files", FILES, COS_TOKEN);
 
 async function readRules(site: Site): Promise<Rules> {
   const files = filesOf(site);
-  const [fee, answer, lapse, most, now] = await Promise.all([
+  const [fee, answer, lapse, max, now] = await Promise.all([
     site.constant(files, "COMPLAINT_FEE"),
     site.constant(files, "ANSWER_SECONDS"),
     site.constant(files, "LAPSE_SECONDS"),
     site.constant(files, "MAX_TEXT_BYTES"),
     timeOf(site.home),
   ]);
-  return { fee, answerSeconds: Number(answer), lapseSeconds: Number(lapse), mostBytes: Number(most), now: Number(now) };
+  return { fee, answerSeconds: Number(answer), lapseSeconds: Number(lapse), maxBytes: Number(max), now: Number(now) };
 }
 
 export const useRules = (site: Site): Reading<Rules> =>
@@ -70,10 +70,10 @@ export const blockText = (until: number): string =>
   until >= NEVER ? t("It is blocked for ever.") : t("It is blocked until {time}.", { time: momentText(until) });
 
 /** Returns a typed reason or answer. Throws HolderError if it is empty or too long. */
-export function statementOf(typed: string, { mostBytes: most }: Rules): string {
+export function statementOf(typed: string, { maxBytes: max }: Rules): string {
   const text = typed.trim();
   const bytes = new TextEncoder().encode(text).length;
   if (bytes === 0) throw new HolderError("BAD_TEXT", t("Write what the arbiter should know."));
-  if (bytes <= most) return text;
-  throw new HolderError("BAD_TEXT", t("This text has {bytes} bytes. Shorten it to {most}.", { bytes, most }));
+  if (bytes <= max) return text;
+  throw new HolderError("BAD_TEXT", t("This text has {bytes} bytes. Shorten it to {most}.", { bytes, most: max }));
 }

@@ -44,7 +44,7 @@ export function ClaimCard(props: ClaimProps) {
             value={amount}
             unit={club.token}
             held={undefined}
-            most={asked}
+            max={asked}
           />
         </ActionForm>
       )}

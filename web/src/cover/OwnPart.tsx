@@ -110,7 +110,7 @@ function NewClaim({ club, me }: OwnProps) {
           value={amount}
           unit={club.token}
           held={undefined}
-          most={club.cap}
+          max={club.cap}
         />
       </ActionForm>
     </details>

@@ -35,10 +35,10 @@ async function send<Name extends FunctionName<MutualAbi>>(
   return label;
 }
 
-function upTo(most: bigint, text: string, token: Token): bigint {
+function upTo(max: bigint, text: string, token: Token): bigint {
   const amount = parseAmount(text, token);
-  if (amount <= most) return amount;
-  throw new HolderError("BAD_AMOUNT", t("The most here is {amount}.", { amount: exactText(most, token) }));
+  if (amount <= max) return amount;
+  throw new HolderError("BAD_AMOUNT", t("The most here is {amount}.", { amount: exactText(max, token) }));
 }
 
 /** Says the most that a member can lose. */

@@ -275,14 +275,14 @@ interface CandidateProps {
 
 function Candidate({ site, validator, indexed }: CandidateProps) {
   const { address, hasSeat, slashedBps } = validator;
-  const [rate, commission, most] = [validator.yearlyBps, validator.commissionBps, validator.maxCommissionBps].map(
+  const [rate, commission, max] = [validator.yearlyBps, validator.commissionBps, validator.maxCommissionBps].map(
     percentText,
   );
   const [bond, slashed] = [amountText(validator.bond, site.cos), percentText(slashedBps)];
   const { sampled = 0, missed = 0, endpoint = "" } = indexed ?? {};
   const attendance = percentText(Math.floor((Number(BPS) * (sampled - missed)) / sampled));
   const facts = [
-    t("commission {commission}, never above {most}", { commission, most }),
+    t("commission {commission}, never above {most}", { commission, most: max }),
     t("bond {bond}", { bond }),
     sampled > 0 && t("signed {attendance}", { attendance }),
     slashedBps > 0n && t("slashed by {slashed}", { slashed }),

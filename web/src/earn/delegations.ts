@@ -55,7 +55,7 @@ async function rewardRate(site: Site, now: bigint): Promise<bigint> {
 
 export async function delegationOffer(site: Site, now: bigint): Promise<DelegationOffer> {
   const registry = site.contract("ValidatorRegistry", VALIDATOR_REGISTRY);
-  const [all, seated, unbondingSeconds, mostBps, rate] = await Promise.all([
+  const [all, seated, unbondingSeconds, maxBps, rate] = await Promise.all([
     registry.read("operators"),
     registry.read("activeOperators"),
     site.constant(contractOf(site), "UNBONDING_SECONDS"),
@@ -70,7 +70,7 @@ export async function delegationOffer(site: Site, now: bigint): Promise<Delegati
   });
   const earning = pools.reduce((sum, { bond, hasSeat }) => (hasSeat ? sum + bond : sum), 0n);
   const streamed = (rate * YEAR_SECONDS * BPS) / (earning || 1n);
-  const gross = streamed < mostBps ? streamed : mostBps;
+  const gross = streamed < maxBps ? streamed : maxBps;
   const validators = pools.map((pool) => ({
     ...pool,
     yearlyBps: pool.hasSeat ? (gross * (BPS - pool.commissionBps)) / BPS : 0n,

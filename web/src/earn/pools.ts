@@ -84,8 +84,8 @@ export function dailyPaid({ now, fundedUntil, rate, cap, weight }: Pool, stake: 
     const total = weight + stake.weight;
     return (total < cap.floorWeight ? (rate * total) / cap.floorWeight : rate) * DAY_SECONDS;
   }
-  const most = ((cap.earning + stake.amount) * cap.yearlyBps) / (BPS * YEAR_SECONDS);
-  return (most < rate ? most : rate) * DAY_SECONDS;
+  const max = ((cap.earning + stake.amount) * cap.yearlyBps) / (BPS * YEAR_SECONDS);
+  return (max < rate ? max : rate) * DAY_SECONDS;
 }
 
 /** Returns the COS that a new position would earn a day while no other one begins or ends. */

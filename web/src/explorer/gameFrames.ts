@@ -8,7 +8,7 @@ import { ask, type Server } from "../../../sdk/site/server";
 import { t } from "../ui/language";
 
 /** Most events of a session that are replayed. */
-const MOST_EVENTS = 2_000;
+const MAX_EVENTS = 2_000;
 
 /** A game's state after an event. */
 export interface Frame {
@@ -34,7 +34,7 @@ export async function playedGame(server: Server, id: string): Promise<PlayedGame
   const eventsOf = (query: string) => ask<Page<IndexedEvent>>(server, `/api/events?${query}`);
   const events: IndexedEvent[] = [];
   for (let asked = 0, before: string | undefined = ""; before !== undefined; asked += 100) {
-    if (asked >= MOST_EVENTS) throw new RangeError(t("It has too many moves for this page."));
+    if (asked >= MAX_EVENTS) throw new RangeError(t("It has too many moves for this page."));
     const { rows, next }: Page<IndexedEvent> = await eventsOf(
       `subject=session:${id}&limit=100${before && `&before=${before}`}`,
     );

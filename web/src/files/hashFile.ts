@@ -4,7 +4,7 @@ import { HolderError } from "../chain/holderError";
 import { t } from "../ui/language";
 
 /** Browsers hash a file only as a whole, in memory. */
-const MOST_BYTES = 256 * 2 ** 20;
+const MAX_BYTES = 256 * 2 ** 20;
 
 export interface HashedFile extends NamedFile {
   readonly hash: string;
@@ -15,7 +15,7 @@ export const sha256Of = async (content: Uint8Array): Promise<string> =>
 
 /** Throws HolderError. */
 export async function hashFile(file: File): Promise<HashedFile> {
-  const bytes = file.size > MOST_BYTES ? undefined : await file.arrayBuffer().catch(() => undefined);
+  const bytes = file.size > MAX_BYTES ? undefined : await file.arrayBuffer().catch(() => undefined);
   if (bytes === undefined)
     throw new HolderError("BAD_FILE", t("This cannot be read. Choose one file of at most 256 MB."));
   const content = new Uint8Array(bytes);

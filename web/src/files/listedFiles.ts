@@ -3,7 +3,7 @@ import { FILES } from "../../../protocol/abi/files";
 import { spaceFor, spaceOf } from "../../../protocol/api/hostApi";
 import type { Page } from "../../../protocol/api/indexApi";
 import { fileIdOf } from "../../../protocol/files/blocks";
-import { MOST_FILE_BYTES, digestOf, type FileId } from "../../../protocol/files/cid";
+import { MAX_FILE_BYTES, digestOf, type FileId } from "../../../protocol/files/cid";
 import { uploadFiles } from "../../../sdk/files/uploadFiles";
 import { ask, type ServerError } from "../../../sdk/site/server";
 import { HolderError, dynamicCode } from "../chain/holderError";
@@ -45,7 +45,7 @@ export async function readStorage({ site, address }: Holder): Promise<Storage> {
 /** Lists a file, unless the account has, and uploads it. Throws HolderError. */
 export async function keepFile(holder: Holder, file: File, { space, used }: Storage): Promise<void> {
   const [{ site, address }, { size }] = [holder, file];
-  if (size === 0 || size > MOST_FILE_BYTES) throw new HolderError("BAD_FILE", t("Choose a file of 1 byte to 64 MiB."));
+  if (size === 0 || size > MAX_FILE_BYTES) throw new HolderError("BAD_FILE", t("Choose a file of 1 byte to 64 MiB."));
   const bytes = new Uint8Array(await file.arrayBuffer());
   const [{ cid }, contract] = [fileIdOf(bytes), site.contract("Files", FILES)];
   if (Number(await contract.read("sizeOf", [address, digestOf(cid)])) !== size) {

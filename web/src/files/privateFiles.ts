@@ -1,5 +1,5 @@
-import { MOST_FILE_BYTES, type FileId } from "../../../protocol/files/cid";
-import { MOST_ADDED_BYTES, encryptFile, fileKeyOf } from "../../../sdk/files/privateFile";
+import { MAX_FILE_BYTES, type FileId } from "../../../protocol/files/cid";
+import { MAX_ADDED_BYTES, encryptFile, fileKeyOf } from "../../../sdk/files/privateFile";
 import { currentSecret } from "../account/currentSecret";
 import { HolderError } from "../chain/holderError";
 import type { Holder } from "../chain/transact";
@@ -21,7 +21,7 @@ const secretData = ({ site }: Holder) => ({
 
 /** Returns a file as its hosts will have it. Throws HolderError. */
 export async function encrypted(holder: Holder, file: File): Promise<File> {
-  if (file.size + MOST_ADDED_BYTES > MOST_FILE_BYTES)
+  if (file.size + MAX_ADDED_BYTES > MAX_FILE_BYTES)
     throw new HolderError("BAD_FILE", t("A private file must be a little smaller than 64 MiB."));
   const secret = currentSecret(holder);
   const material = await secret.material(secretData(holder));

@@ -1,4 +1,4 @@
-import { MOST_FILE_BYTES, type FileId } from "../../../protocol/files/cid";
+import { MAX_FILE_BYTES, type FileId } from "../../../protocol/files/cid";
 import { fetchFile } from "../../../sdk/files/fetchFile";
 import { decryptFile, type NamedFile } from "../../../sdk/files/privateFile";
 import type { ServerError } from "../../../sdk/site/server";
@@ -12,7 +12,7 @@ const SAVING_MS = 60_000;
 /** Downloads a file from this site, and checks it. Throws HolderError. */
 export async function download(file: FileId): Promise<Uint8Array> {
   const missing = t("This site does not have the file. Its owner may have dropped it.");
-  if (file.size > MOST_FILE_BYTES) throw new HolderError("FILE_MISSING", missing);
+  if (file.size > MAX_FILE_BYTES) throw new HolderError("FILE_MISSING", missing);
   return fetchFile({ origins: [location.origin] }, file).catch((cause: ServerError): never => {
     throw new HolderError(
       dynamicCode(cause.code),

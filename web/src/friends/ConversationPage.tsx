@@ -81,7 +81,7 @@ function Conversation(props: ConversationProps) {
           ))}
         </div>
       </div>
-      <Write most={CHAT_LIMITS.text} send={send} />
+      <Write max={CHAT_LIMITS.text} send={send} />
       <Failure
         problem={missed.value > 0 ? t("Members who did not get that: {count}", { count: missed.value }) : undefined}
       />

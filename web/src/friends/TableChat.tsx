@@ -1,6 +1,6 @@
 import { signal, useSignal, type ReadonlySignal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
-import { MOST_CHAT } from "../../../protocol/world/relay";
+import { MAX_CHAT_LENGTH } from "../../../protocol/world/relay";
 import type { Chat } from "../../../sdk/chat/chat";
 import { PHRASES, TableTalk, type Line, type Phrase } from "../../../sdk/chat/tableTalk";
 import { remembered } from "../account/remembered";
@@ -119,7 +119,7 @@ function Talk({ chat, talk, revision, done }: TalkProps) {
           {t("Allow text from players who allow it too")}
         </label>
       )}
-      {keys.some((key) => talk.takesText(key)) && <Write most={MOST_CHAT} send={(text) => say({ text })} />}
+      {keys.some((key) => talk.takesText(key)) && <Write max={MAX_CHAT_LENGTH} send={(text) => say({ text })} />}
       <ul class="rows">
         {keys.map((key) => (
           <li key={key}>

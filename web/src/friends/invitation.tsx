@@ -12,7 +12,7 @@ export async function chooseTable(players: number): Promise<string> {
   const tables = (await ask<HostedGame[]>(server, "/games")).flatMap((game) =>
     game.manifest.tables
       .filter(({ seats }) => seats <= players && game.id !== 0)
-      .flatMap(({ seats }) => tablesOffered(game, seats, { most: 0n, fast: 0n }))
+      .flatMap(({ seats }) => tablesOffered(game, seats, { max: 0n, fast: 0n }))
       .map((terms) => ({ game, seats: terms.seats, path: invitationPath(game, newRoom(), terms) })),
   );
   let chosen = "";

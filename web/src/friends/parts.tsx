@@ -64,12 +64,12 @@ export const Act = ({ label, action }: { readonly label: string; readonly action
 );
 
 interface WriteProps {
-  readonly most: number;
+  readonly max: number;
   send(text: string): Promise<unknown>;
 }
 
 /** A field for a message. Its text stays if sending fails. */
-export function Write({ most, send }: WriteProps) {
+export function Write({ max, send }: WriteProps) {
   const [typed, { isBusy, problem, run }] = [useSignal(""), useAction()];
   const submit = (event: Event): void => {
     event.preventDefault();
@@ -88,7 +88,7 @@ export function Write({ most, send }: WriteProps) {
         placeholder={t("Your message")}
         autocomplete="off"
         enterKeyHint="send"
-        maxLength={most}
+        maxLength={max}
         value={typed.value}
         onInput={({ currentTarget }) => (typed.value = currentTarget.value)}
       />

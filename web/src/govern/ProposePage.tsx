@@ -19,7 +19,7 @@ import { isGoverned, pathOf, propose } from "./governor";
 import { Calls, GovernFrame, type SiteProps } from "./parts";
 
 /** Longest title and reasons: in any script they leave room for the calls. */
-const MOST_CHARACTERS = 4_000;
+const MAX_CHARACTERS = 4_000;
 
 /** Puts a proposal together. `?action=Contract.function` chooses its first call, and further parameters fill it in. */
 const GRANT: ActionName = "StakeGovernor.grant";
@@ -65,10 +65,10 @@ function Composer({ site }: SiteProps) {
   };
   const send = async (): Promise<void> => {
     const text = `${title.value.trim()}\n${reasons.value.trim()}`;
-    if (title.value.trim() === "" || text.length > MOST_CHARACTERS)
+    if (title.value.trim() === "" || text.length > MAX_CHARACTERS)
       throw new HolderError(
         "BAD_TEXT",
-        t("Give a title, and reasons of at most {most} characters.", { most: MOST_CHARACTERS }),
+        t("Give a title, and reasons of at most {most} characters.", { most: MAX_CHARACTERS }),
       );
     // The day makes it another proposal than an equal one that was defeated.
     const day = new Date(1_000 * Number(await timeOf(site.home))).toISOString().slice(0, 10);

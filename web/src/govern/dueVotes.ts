@@ -5,7 +5,7 @@ import { readyNetwork, server } from "../shell/networkState";
 import { SOON_MS, useReading } from "../shell/readings";
 
 /** Longer timers overflow. */
-const MOST_SECONDS = 86_400;
+const MAX_SECONDS = 86_400;
 
 /** Counts the running votes that wait for the account that is signed in. */
 export function useDueVotes(): number {
@@ -14,7 +14,7 @@ export function useDueVotes(): number {
   const read = async (): Promise<DueVotes> => (account ? ask(server, `/api/voters/${account}`) : { due: 0 });
   const { value } = useReading(`votes ${account}`, () => read().catch((): DueVotes => ({ due: 0 })), {
     topics: account ? [contracts.StakeGovernor] : [],
-    everyMs: (due) => due?.nextSeconds && SOON_MS + 1_000 * Math.min(due.nextSeconds, MOST_SECONDS),
+    everyMs: (due) => due?.nextSeconds && SOON_MS + 1_000 * Math.min(due.nextSeconds, MAX_SECONDS),
   });
   return value?.due ?? 0;
 }

@@ -32,8 +32,8 @@ export interface Parameter {
   read(site: Site): Promise<{ readonly bounds: string; readonly settings: readonly Setting[] }>;
 }
 
-const between = (least: bigint, most: bigint): string =>
-  t("From {least} to {most}.", { least: percentText(least), most: percentText(most) });
+const between = (min: bigint, max: bigint): string =>
+  t("From {least} to {most}.", { least: percentText(min), most: percentText(max) });
 const one = (name: string, bps: bigint): readonly Setting[] => [{ name, value: percentText(bps), fields: {} }];
 
 /** Everything that a vote can set to a value. */
@@ -42,8 +42,8 @@ export const PARAMETERS: readonly Parameter[] = [
     ...{ title: t("The market’s fee"), action: "Marketplace.setFee", event: "FeeSet" },
     async read(site) {
       const market = site.contract("Marketplace", MARKETPLACE);
-      const [fee, most] = await Promise.all([market.read("feeBps"), site.constant(market, "MAX_FEE_BPS")]);
-      return { bounds: between(0n, most), settings: one(t("Of each sale"), fee) };
+      const [fee, max] = await Promise.all([market.read("feeBps"), site.constant(market, "MAX_FEE_BPS")]);
+      return { bounds: between(0n, max), settings: one(t("Of each sale"), fee) };
     },
   },
   {

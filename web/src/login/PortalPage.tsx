@@ -148,7 +148,7 @@ function ByKey({ request: { game, query, origin, key, budget: asked } }: { reado
             value={typed}
             unit={coin()}
             held={undefined}
-            most={asked}
+            max={asked}
           />
         )}
       </ActionForm>

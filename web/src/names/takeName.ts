@@ -17,7 +17,7 @@ import { t } from "../ui/language";
 import { exactText } from "../ui/text";
 
 const POLL_MS = 1_000;
-const MOST_POLLS = 120;
+const MAX_POLLS = 120;
 /** Time for which a consent counts, and which a commitment must have left. */
 const MARGIN_SECONDS = 3_600n;
 
@@ -51,7 +51,7 @@ export const primaryOf = (site: Site, account: string): Promise<string> => names
 
 async function until(isDone: () => Promise<boolean>): Promise<void> {
   for (let polls = 0; !(await isDone()); polls++) {
-    if (polls === MOST_POLLS)
+    if (polls === MAX_POLLS)
       throw new HolderError("LATE", t("This takes unusually long. Look again in a few minutes."));
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
@@ -64,7 +64,7 @@ async function until(isDone: () => Promise<boolean>): Promise<void> {
 export async function buyName(holder: Holder, label: string, onWait: () => void): Promise<void> {
   const { site, address, store } = holder;
   const [names, name] = [namesOn(site), shownName(`${label}.cos`)];
-  const [amount, held, least, most, now] = await Promise.all([
+  const [amount, held, min, max, now] = await Promise.all([
     priceOf(site, label),
     balanceOf(site.cos, address),
     site.constant(names, "MIN_COMMITMENT_SECONDS"),
@@ -81,7 +81,7 @@ export async function buyName(holder: Holder, label: string, onWait: () => void)
   const begun = begunPurchase(holder);
   const since = begun?.label === label ? await committedAt(begun.secret) : undefined;
   // A commitment that is not mined yet keeps its secret.
-  const isUsable = since === 0n || (since !== undefined && now + MARGIN_SECONDS < since + most);
+  const isUsable = since === 0n || (since !== undefined && now + MARGIN_SECONDS < since + max);
   const secret = begun && isUsable ? begun.secret : hexlify(randomBytes(32));
   if (!isUsable || since === 0n) {
     store.setItem(keyOf(holder), JSON.stringify({ label, secret }));
@@ -91,7 +91,7 @@ export async function buyName(holder: Holder, label: string, onWait: () => void)
   }
   await until(async () => {
     const [at, time] = await Promise.all([committedAt(secret), timeOf(site.home)]);
-    return (at !== 0n && time >= at + least) || (onWait(), false);
+    return (at !== 0n && time >= at + min) || (onWait(), false);
   });
   await requireFree();
   const call = names.call("register", [label, address, secret]);

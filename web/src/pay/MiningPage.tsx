@@ -8,7 +8,7 @@ import { t } from "../ui/language";
 import { Age, Empty, Row, Section, Skeleton } from "../ui/parts";
 import { DAY_SECONDS, amountText, momentText, parseAmount } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
-import { claim, collect, lock, mostMined, readMinings, unlock, type Mining } from "./mining";
+import { claim, collect, lock, maxMined, readMinings, unlock, type Mining } from "./mining";
 import { PayTabs, WashNote } from "./parts";
 
 export const MiningPage = () => (
@@ -48,7 +48,7 @@ function Programme({ holder, mining }: HolderProps & { readonly mining: Mining }
           {account.mined > 0n && <ActionForm look="primary" label={t("Claim")} action={() => claim(holder, mining)} />}
         </Row>
         <Row
-          title={tokens(mostMined(programme, account.points))}
+          title={tokens(maxMined(programme, account.points))}
           detail={t("Mined today, at most. Yours from {time}.", { time })}
         />
         <Row title={amountText(account.earned, site.cos)} detail={t("Your part of the commission")}>

@@ -145,14 +145,14 @@ function Arrival({ site, bill, everyMs }: { readonly site: Site; readonly bill: 
 
 /** The shop's history. It names no payer: thieves send dust from look-alike addresses, to be copied. */
 function Received({ holder: { site, address } }: HolderProps) {
-  const least = useSignal("0");
-  const reading = useApi<Page<IndexedPayment>>(`/payments?payee=${address.toLowerCase()}&least=${least.value}`);
+  const minAmount = useSignal("0");
+  const reading = useApi<Page<IndexedPayment>>(`/payments?payee=${address.toLowerCase()}&minAmount=${minAmount.value}`);
   const options = ["0", "1", "10", "100"].map((whole) => [whole, `${whole} COS`] as const);
   return (
     <Section title={t("Payments to you")}>
       <p class="muted">{t("This list is the server’s word. A bill’s state is read from the chain.")}</p>
-      {(reading.value?.next || least.value !== "0") && (
-        <SelectField label={t("Smallest amount shown")} value={least} options={options} />
+      {(reading.value?.next || minAmount.value !== "0") && (
+        <SelectField label={t("Smallest amount shown")} value={minAmount} options={options} />
       )}
       {reading.value?.rows.length === 0 && <p>{t("None so far.")}</p>}
       <ul class="rows">

@@ -1,6 +1,6 @@
 import { ZeroAddress, hexlify, isHexString, randomBytes } from "ethers";
 import { NAME_LOOKUP } from "../../../protocol/abi/nameLookup";
-import { BILL_BYTES, MOST_PAYMENT, STANDING_BILL } from "../../../protocol/bills";
+import { BILL_BYTES, MAX_PAYMENT, STANDING_BILL } from "../../../protocol/bills";
 import { HolderError, reworded } from "../chain/holderError";
 import { likenessOf } from "../chain/names";
 import { parseReceiver, payingTo } from "../chain/receiver";
@@ -10,7 +10,7 @@ import { spend } from "../chain/spend";
 import type { Holder } from "../chain/transact";
 import { t } from "../ui/language";
 import { amountText, exactAmount, exactText, ifValid, isSameAddress, parseAmount } from "../ui/text";
-import { miningOn, mostMined, readMinings, type Mining } from "./mining";
+import { miningOn, maxMined, readMinings, type Mining } from "./mining";
 
 /** All that a payment link says. It has no name and no text, since anybody can write a link. */
 export interface Bill {
@@ -24,7 +24,7 @@ export interface Bill {
 
 export function parsePayment(site: Site, text: string): bigint {
   const amount = parseAmount(text, site.cos);
-  if (amount > MOST_PAYMENT) throw new HolderError("BAD_AMOUNT", t("That is more COS than there is."));
+  if (amount > MAX_PAYMENT) throw new HolderError("BAD_AMOUNT", t("That is more COS than there is."));
   return amount;
 }
 
@@ -80,8 +80,8 @@ export async function readCheckout(site: Site, bill: Bill): Promise<Checkout> {
 export function quoteOf({ mining, commissionBps }: Checkout, amount: bigint): { commission: bigint; mined?: string } {
   if (mining === undefined) return { commission: 0n };
   const points = (amount * commissionBps) / 20_000n;
-  const most = amountText(mostMined(mining.programme, points, 2n * points), mining.token);
-  return { commission: 2n * points, mined: most };
+  const max = amountText(maxMined(mining.programme, points, 2n * points), mining.token);
+  return { commission: 2n * points, mined: max };
 }
 
 export async function payBill(holder: Holder, checkout: Checkout, amount: bigint): Promise<string> {

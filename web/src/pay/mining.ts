@@ -41,7 +41,7 @@ export async function readMinings(site: Site, holder = ZeroAddress): Promise<rea
 }
 
 /** Returns the tokens that some of today's points give if no more payments come. @param added Points not yet counted. */
-export function mostMined({ points, ceiling, dailyIssue, unmined }: Programme, own: bigint, added = 0n): bigint {
+export function maxMined({ points, ceiling, dailyIssue, unmined }: Programme, own: bigint, added = 0n): bigint {
   const all = points + added;
   const issue = [(all * ceiling) / 10n ** 18n, dailyIssue, unmined].reduce((a, b) => (a < b ? a : b));
   return all === 0n ? 0n : (own * issue) / all;

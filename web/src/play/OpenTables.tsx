@@ -4,7 +4,7 @@ import { Lazy } from "../shell/Lazy";
 import { doubtedTables } from "./signedSeats";
 
 /** Each one takes two topics of the page's socket. */
-const MOST_TABLES = 3;
+const MAX_TABLES = 3;
 
 const openTable = async () => (await import("./table/OpenTable")).OpenTable;
 const hiddenTable = async () => (await import("./table/OpenTable")).HiddenTable;
@@ -16,7 +16,7 @@ export function OpenTables() {
   const hidden = doubted.filter((name) => ![...told, Number(shown)].includes(Number.parseInt(name)));
   const tables = told.filter((index) => index !== Number(shown));
   return [
-    ...tables.slice(0, MOST_TABLES).map((index) => <Lazy key={index} load={openTable} props={{ index }} />),
-    ...hidden.slice(0, MOST_TABLES).map((name) => <Lazy key={name} load={hiddenTable} props={{ name }} />),
+    ...tables.slice(0, MAX_TABLES).map((index) => <Lazy key={index} load={openTable} props={{ index }} />),
+    ...hidden.slice(0, MAX_TABLES).map((name) => <Lazy key={name} load={hiddenTable} props={{ name }} />),
   ];
 }

@@ -8,7 +8,7 @@ import { requireNetwork, server } from "../shell/networkState";
 import { t } from "../ui/language";
 
 /** Quests for which one table is counted. */
-const MOST_COUNTED = 5;
+const MAX_COUNTED = 5;
 
 export const questsPath = (gameId: number, player: string | undefined): string =>
   `/games/${gameId}/quests${player === undefined ? "" : `?player=${player}`}`;
@@ -31,7 +31,7 @@ export function useCounting(
     const count = async (): Promise<void> => {
       const { quests, claimed } = await ask<GameQuests>(server, `/api${questsPath(game.id, players[seat]?.owner)}`);
       const open = quests.filter((quest) => isOpen(quest) && !claimed.includes(quest.id));
-      for (const { id } of open.slice(0, MOST_COUNTED))
+      for (const { id } of open.slice(0, MAX_COUNTED))
         await ask(server, "/sponsor/quests", { quest: id, leaf: index, seat }).catch((error: ServerError) => {
           if (error.code !== "NOT_SPONSORED" && error.code !== "UNKNOWN_TABLE") throw error;
         });

@@ -1,7 +1,7 @@
 import type { TableTerms } from "../../../protocol/api/lobby";
 
 const KEY = "signed-seats";
-const MOST_SEATS = 50;
+const MAX_SEATS = 50;
 /** Time for which the posted batches are searched for a seat that the sequencer has denied. */
 const DOUBT_MS = 86_400_000;
 
@@ -22,7 +22,7 @@ export const signedSeat = (table: string): SignedSeat | undefined => all().find(
 export function keepSeat(seat: SignedSeat): void {
   localStorage.setItem(
     KEY,
-    JSON.stringify([seat, ...all().filter(({ table }) => table !== seat.table)].slice(0, MOST_SEATS)),
+    JSON.stringify([seat, ...all().filter(({ table }) => table !== seat.table)].slice(0, MAX_SEATS)),
   );
 }
 

@@ -90,7 +90,7 @@ function progressOf({ stage, ring: { length: keys }, members, votes, registersUn
       keys,
       time: momentText(endsAt),
     });
-  if (keys < POLL_LIMITS.leastMembers) return t("Fewer than five took part, so nobody could vote.");
+  if (keys < POLL_LIMITS.minMembers) return t("Fewer than five took part, so nobody could vote.");
   return t("{votes} of {keys} have voted.", { votes, keys });
 }
 

@@ -88,12 +88,12 @@ export async function reclaim(holder: Holder, { pollId, funds }: Poll): Promise<
 }
 
 function textsOf(draft: Draft): Pick<format.PollTerms, "question" | "choices"> {
-  const { questionBytes, choiceBytes, leastChoices, mostChoices } = format.POLL_LIMITS;
+  const { questionBytes, choiceBytes, minChoices, maxChoices } = format.POLL_LIMITS;
   const [question, choices] = [draft.question.trim(), [...new Set(draft.choices.map((choice) => choice.trim()))]];
-  const fits = (text: string, most: number): boolean => text !== "" && toUtf8Bytes(text).length <= most;
+  const fits = (text: string, max: number): boolean => text !== "" && toUtf8Bytes(text).length <= max;
   if (!fits(question, questionBytes))
     throw new HolderError("BAD_QUESTION", t("Write a question of at most 400 letters, or 130 Chinese characters."));
-  if (choices.length < leastChoices || choices.length > mostChoices || !choices.every((it) => fits(it, choiceBytes)))
+  if (choices.length < minChoices || choices.length > maxChoices || !choices.every((it) => fits(it, choiceBytes)))
     throw new HolderError(
       "BAD_CHOICES",
       t("Give 2 to 8 different choices, each of at most 100 letters, or 33 Chinese characters."),
@@ -102,10 +102,10 @@ function textsOf(draft: Draft): Pick<format.PollTerms, "question" | "choices"> {
 }
 
 async function membersOf(site: Site, typed: readonly string[]): Promise<string[]> {
-  const { leastMembers, mostMembers } = format.POLL_LIMITS;
+  const { minMembers, maxMembers } = format.POLL_LIMITS;
   const wrong = new HolderError("BAD_MEMBERS", t("Give 5 to 128 different members. Among fewer, a vote is no secret."));
-  if (new Set(typed).size > mostMembers) throw wrong;
+  if (new Set(typed).size > maxMembers) throw wrong;
   const members = format.seated(await resolveAddresses(site, typed));
-  if (members.length < leastMembers) throw wrong;
+  if (members.length < minMembers) throw wrong;
   return members;
 }

@@ -15,7 +15,7 @@ import { Folded, Forms, type SavingsProps } from "./forms";
 import { CopyLink, JointCard } from "./JointCard";
 import { moduleOf, readSavings, type Savings } from "./savings";
 import { WaitingList } from "./WaitingList";
-import { IGNORED, MOST_WATCHED, note, notesOf, saverOf, watchedBy } from "./watched";
+import { IGNORED, MAX_WATCHED, note, notesOf, saverOf, watchedBy } from "./watched";
 import { t } from "../ui/language";
 
 export function SafePage({ id }: { readonly id: string }) {
@@ -78,7 +78,7 @@ function Safe({ holder, safe }: HolderProps & { readonly safe: string }) {
 
 function Accept({ holder: { address }, savings, count }: SavingsProps & { readonly count: number }) {
   const accept = async (): Promise<void> => {
-    if (count >= MOST_WATCHED)
+    if (count >= MAX_WATCHED)
       throw new HolderError("TOO_MANY", t("You watch eight savings already. Stop the warnings of one first."));
     note(address, savings.safe, []);
   };

@@ -12,7 +12,7 @@ import type { Change } from "./joint";
 import { RulesForm } from "./RulesForm";
 import { readWaiting, type Waiting } from "./savings";
 import { ownSafes, setUp } from "./setUp";
-import { MOST_WATCHED, note, notesOf, saverOf, watchedBy } from "./watched";
+import { MAX_WATCHED, note, notesOf, saverOf, watchedBy } from "./watched";
 import { t } from "../ui/language";
 
 export const SavingsPage = () => <HolderFrame title={t("Savings")} back="/wallet" Content={List} />;
@@ -27,7 +27,7 @@ async function find({ site, address }: Holder) {
   const own = (await ownSafes(site, address)).filter(({ isUsed }) => isUsed).map(({ safe }) => safe.toLowerCase());
   for (const { safe } of await ownedOf(own.filter((each) => !(each in notesOf(address))))) note(address, safe, []);
   const [watched, saver] = await Promise.all([watchedBy(address), saverOf(address).catch(() => undefined)]);
-  const named = [saver?.accepted, saver?.invited].flatMap((safes = []) => safes.slice(0, MOST_WATCHED));
+  const named = [saver?.accepted, saver?.invited].flatMap((safes = []) => safes.slice(0, MAX_WATCHED));
   const others = [...new Set([...own, ...named])];
   return {
     watched: await ownedOf(watched),

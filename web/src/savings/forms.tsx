@@ -94,7 +94,7 @@ function PutIn({ holder, savings }: SavingsProps) {
     return (await transact(holder, { label, call, terms: { leaves: exactText(amount, token), to } })).label;
   };
   // The key keeps a hundredth of a coin: it pays the gas of all that it does here.
-  const most = token.address === ZeroAddress && held !== undefined ? held - 10n ** 16n : held;
+  const max = token.address === ZeroAddress && held !== undefined ? held - 10n ** 16n : held;
   return (
     <Folded title={t("Put in")}>
       <ActionForm look="primary" clears={typed} label={t("Put it in")} action={action}>
@@ -104,7 +104,7 @@ function PutIn({ holder, savings }: SavingsProps) {
           value={typed}
           unit={token}
           held={held}
-          most={most && most > 0n ? most : 0n}
+          max={max && max > 0n ? max : 0n}
         />
       </ActionForm>
     </Folded>

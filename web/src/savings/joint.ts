@@ -12,8 +12,8 @@ import { callOf, type Payment } from "./plans";
 import type { Savings } from "./savings";
 import { t } from "../ui/language";
 
-const MOST_PARTNERS = 3;
-const MOST_ALLOWANCE = 2n ** 112n - 1n;
+const MAX_PARTNERS = 3;
+const MAX_ALLOWANCE = 2n ** 112n - 1n;
 const TYPES = { SafeTx: typedFields(SAFE_TX) };
 
 /** The things that all owners want to change; the absent ones stay. */
@@ -86,7 +86,7 @@ export function stepsOf(site: Site, state: State, change: Change): readonly Step
     add(text, "configure", key, delaySeconds, idleSeconds);
   }
   for (const { token, perDay } of change.allowances ?? []) {
-    if (perDay > MOST_ALLOWANCE) throw new HolderError("BAD_AMOUNT", t("Give a lower allowance."));
+    if (perDay > MAX_ALLOWANCE) throw new HolderError("BAD_AMOUNT", t("Give a lower allowance."));
     if (perDay === (state.holdings.find((each) => each.token.address === token.address)?.perDay ?? 0n)) continue;
     const text = t("The key alone may pay {amount} a day.", { amount: exactText(perDay, token) });
     add(text, "setAllowance", token.address, perDay);
@@ -133,7 +133,7 @@ function changeIn(site: Site, query: URLSearchParams): Change {
   return {
     key: field("key", ([key = ""]) => getAddress(key)),
     partners: field("partners", (all) =>
-      demand(all.length > MOST_PARTNERS ? undefined : all).map((each) => getAddress(each)),
+      demand(all.length > MAX_PARTNERS ? undefined : all).map((each) => getAddress(each)),
     ),
     delaySeconds: field("delay", ([seconds]) => Number(whole(seconds))),
     idleSeconds: field("idle", ([seconds]) => Number(whole(seconds))),

@@ -12,7 +12,7 @@ import { t } from "../ui/language";
 /** The first salt. Safe's own app counts from 0, for Safes that are no savings. */
 const SALT = BigInt(id("COS GameNet savings"));
 /** Savings that one key can set up. */
-const MOST_OWN = 8;
+const MAX_OWN = 8;
 /** More gas than all transactions take. None can be estimated before the one ahead of it. */
 const SETUP_GAS = 1_000_000n;
 
@@ -44,7 +44,7 @@ export async function ownSafes(site: Site, key: string) {
     const exists = await isContract(home, safe);
     return { safe, salt, exists, isUsed: exists && (await safeAt(site, safe).read("nonce")) > 0n };
   };
-  return Promise.all(Array.from({ length: MOST_OWN }, (_, count) => safeOf(SALT + BigInt(count))));
+  return Promise.all(Array.from({ length: MAX_OWN }, (_, count) => safeOf(SALT + BigInt(count))));
 }
 
 /** Refuses contracts as owners: these pages take only a key's signature. */

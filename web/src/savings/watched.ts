@@ -3,7 +3,7 @@ import { ask } from "../../../sdk/site/server";
 import { readyNetwork, server } from "../shell/networkState";
 
 /** Each one takes a topic of the page's socket. */
-export const MOST_WATCHED = 8;
+export const MAX_WATCHED = 8;
 /** Note of a Safe that the account wants no warnings of. */
 export const IGNORED = null;
 
@@ -27,5 +27,5 @@ export async function watchedBy(account: string): Promise<readonly string[]> {
     .catch(() => []);
   const notes = notesOf(account);
   const all = [...new Set([...Object.keys(notes), ...onChain])];
-  return all.filter((safe) => notes[safe] !== IGNORED).slice(0, MOST_WATCHED);
+  return all.filter((safe) => notes[safe] !== IGNORED).slice(0, MAX_WATCHED);
 }

@@ -1,11 +1,11 @@
 import { signal } from "@preact/signals";
-import { CHANGES_PATH, MOST_TOPICS, type Change } from "../../../protocol/api/siteNetwork";
+import { CHANGES_PATH, MAX_TOPICS, type Change } from "../../../protocol/api/siteNetwork";
 import { isSilent, readyNetwork, refreshNetwork } from "./networkState";
 
 const STARTING_MS = 700;
 /** A silent server is asked every few seconds, so that the page is back soon after it. */
 const SILENT_DOUBLINGS = 3;
-const MOST_PAUSE_MS = 30_000;
+const MAX_PAUSE_MS = 30_000;
 /** The server sends something every 25 seconds. */
 const SILENT_MS = 60_000;
 
@@ -31,7 +31,7 @@ export function onChange(topic: string, listener: Listener): () => void {
 }
 
 function subscribe(): void {
-  const topics = JSON.stringify([...new Set([...listeners].map(({ topic }) => topic))].slice(-MOST_TOPICS));
+  const topics = JSON.stringify([...new Set([...listeners].map(({ topic }) => topic))].slice(-MAX_TOPICS));
   if (socket?.readyState === WebSocket.OPEN && topics !== subscribed) socket.send((subscribed = topics));
 }
 
@@ -48,7 +48,7 @@ export async function followSite(): Promise<void> {
       failures = (await listen(hasMissed)) ? 0 : failures + 1;
       hasMissed = true;
     }
-    await new Promise((resolve) => setTimeout(resolve, Math.min(STARTING_MS * 2 ** failures, MOST_PAUSE_MS)));
+    await new Promise((resolve) => setTimeout(resolve, Math.min(STARTING_MS * 2 ** failures, MAX_PAUSE_MS)));
   }
 }
 
@@ -68,7 +68,7 @@ function listen(hasMissed: boolean): Promise<boolean> {
       own.onclose = own.onmessage = null;
       own.close();
       isLive.value = false;
-      resolve(performance.now() - began > MOST_PAUSE_MS);
+      resolve(performance.now() - began > MAX_PAUSE_MS);
     }
     addEventListener("offline", end);
     own.onclose = end;

@@ -2,7 +2,7 @@ import "../wallet/wallet.css";
 import { useSignal } from "@preact/signals";
 import { ZeroAddress } from "ethers";
 import { useLocation } from "preact-iso/router";
-import { leastOf } from "../../../sdk/chain/swapRouter";
+import { minAmountOut } from "../../../sdk/chain/swapRouter";
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import { HolderError } from "../chain/holderError";
 import type { Token } from "../chain/site";
@@ -55,10 +55,10 @@ function Swap({ holder }: HolderProps) {
 }
 
 /** Reads a balance, and the part of it that Max offers. */
-async function readHeld(token: Token, account: string): Promise<{ readonly held: bigint; readonly most: bigint }> {
+async function readHeld(token: Token, account: string): Promise<{ readonly held: bigint; readonly max: bigint }> {
   const held = await balanceOf(token, account);
   const kept = token.address === ZeroAddress ? KEPT_GAS * BigInt(await token.chain.rpc("eth_gasPrice")) : 0n;
-  return { held, most: held > kept ? held - kept : 0n };
+  return { held, max: held > kept ? held - kept : 0n };
 }
 
 function SwapForm({ holder, from, to }: HolderProps & Pick<Offer, "from" | "to">) {
@@ -83,11 +83,11 @@ function SwapForm({ holder, from, to }: HolderProps & Pick<Offer, "from" | "to">
   const action = async (): Promise<string> => {
     const shown = offer ?? (await offerFor(site, from, to, parseAmount(typed.value, from)));
     const [before, target] = [await balanceOf(to, address), place.value];
-    const least = await swap(holder, shown, BigInt(slippage.value));
+    const minOut = await swap(holder, shown, BigInt(slippage.value));
     if (target === site.home.name) return label;
     // An endpoint may be behind, or silent, although the swap is made.
     const gained = (await balanceOf(to, address).catch(() => 0n)) - before;
-    const form = { to: target, token: to.symbol, amount: exactAmount(gained > least ? gained : least, to) };
+    const form = { to: target, token: to.symbol, amount: exactAmount(gained > minOut ? gained : minOut, to) };
     if (location.pathname === "/swap") go(`/wallet/bridge?${new URLSearchParams({ from: site.home.name, ...form })}`);
     return label;
   };
@@ -103,7 +103,7 @@ function SwapForm({ holder, from, to }: HolderProps & Pick<Offer, "from" | "to">
           value={typed}
           unit={from}
           held={balance.value?.held}
-          most={balance.value?.most}
+          max={balance.value?.max}
         />
         <div class="pair">
           <SelectField label={t("Slippage, at most")} value={slippage} options={SLIPPAGES} />
@@ -112,7 +112,7 @@ function SwapForm({ holder, from, to }: HolderProps & Pick<Offer, "from" | "to">
         <Terms
           of={{
             [t("You get about")]: offer ? amountText(offer.amountOut, to) : "–",
-            [t("You get at least")]: offer ? amountText(leastOf(offer.amountOut, BigInt(slippage.value)), to) : "–",
+            [t("You get at least")]: offer ? amountText(minAmountOut(offer.amountOut, BigInt(slippage.value)), to) : "–",
             [t("Price impact and pool fees")]: offer ? percentText(offer.impactBps) : "–",
           }}
         />

@@ -1,7 +1,7 @@
 import { ZeroAddress } from "ethers";
 import type { Args } from "../../../protocol/contractAbi";
 import { QSC, type QSCAbi } from "../../../protocol/abi/qsc";
-import { SwapRouter, HIGH_IMPACT_BPS, SWAP_SECONDS, leastOf, type SwapQuote } from "../../../sdk/chain/swapRouter";
+import { SwapRouter, HIGH_IMPACT_BPS, SWAP_SECONDS, minAmountOut, type SwapQuote } from "../../../sdk/chain/swapRouter";
 import { Contract, simulate, timeOf } from "../chain/chain";
 import { HolderError } from "../chain/holderError";
 import { Reverted, asReverted } from "../chain/reverted";
@@ -56,10 +56,10 @@ async function requireMovable({ from, to, pools, amountIn, amountOut }: Offer, a
 }
 
 /** Refuses an offer that the pools or the tokens would not keep now. */
-async function requireOpen({ site, address }: Holder, { from, to, amountIn }: Offer, least: bigint): Promise<void> {
+async function requireOpen({ site, address }: Holder, { from, to, amountIn }: Offer, minOut: bigint): Promise<void> {
   requireFunds(await balanceOf(from, address), amountIn, from, from.chain.name);
   const now = await offerFor(site, from, to, amountIn);
-  if (now.amountOut < least)
+  if (now.amountOut < minOut)
     throw new HolderError(
       "PRICE_MOVED",
       t("The price has moved, so nothing was swapped. Look at the new one, and swap again."),
@@ -70,18 +70,18 @@ async function requireOpen({ site, address }: Holder, { from, to, amountIn }: Of
 /** Swaps at the offer that was shown, less the tolerance at most. Returns the least output. Throws HolderError. */
 export async function swap(holder: Holder, offer: Offer, slippageBps: bigint): Promise<bigint> {
   const [{ site, address }, { from, to, amountIn: amount }] = [holder, offer];
-  const [least, warning] = [leastOf(offer.amountOut, slippageBps), warningOf(offer)];
-  await requireOpen(holder, offer, least);
+  const [minOut, warning] = [minAmountOut(offer.amountOut, slippageBps), warningOf(offer)];
+  await requireOpen(holder, offer, minOut);
   const deadline = (await timeOf(site.home)) + SWAP_SECONDS;
-  const call = { chainId: site.home.chainId, ...routerOf(site).swap(offer, { least, to: address, deadline }) };
+  const call = { chainId: site.home.chainId, ...routerOf(site).swap(offer, { minOut, to: address, deadline }) };
   const label = t("Swap {what} for {to}", { what: amountText(amount, from), to: to.symbol });
-  const terms = { arrives: t("{amount} or more", { amount: exactText(least, to) }), ...(warning && { warning }) };
+  const terms = { arrives: t("{amount} or more", { amount: exactText(minOut, to) }), ...(warning && { warning }) };
   try {
     await spend(holder, { label, call, token: from, amount, terms });
-    return least;
+    return minOut;
   } catch (error) {
     if (!(error instanceof Reverted)) throw error;
-    await requireOpen(holder, offer, least);
+    await requireOpen(holder, offer, minOut);
     if ((await timeOf(site.home)) > deadline)
       throw new HolderError("SWAP_EXPIRED", t("The price was too old, so nothing was swapped. Swap again."));
     throw new HolderError(

@@ -74,17 +74,17 @@ interface AmountProps extends FieldProps {
   /** The balance; undefined while it is not known. */
   readonly held: bigint | undefined;
   /** The amount that Max fills in. Default: the balance. */
-  readonly most?: bigint | undefined;
+  readonly max?: bigint | undefined;
 }
 
 /** A field for an amount, with the balance that stays in sight, and Max. */
-export function AmountField({ label, value, unit, held, most = held }: AmountProps) {
+export function AmountField({ label, value, unit, held, max = held }: AmountProps) {
   const amount = held === undefined ? undefined : amountText(held, unit);
   return (
     <div class="amount-field">
       <DecimalField label={label} value={value} />
       <small key={amount}>{amount && t("You have {amount}", { amount })}</small>
-      <button type="button" disabled={!most} onClick={() => (value.value = exactAmount(most ?? 0n, unit))}>
+      <button type="button" disabled={!max} onClick={() => (value.value = exactAmount(max ?? 0n, unit))}>
         {t("Max")}
       </button>
     </div>

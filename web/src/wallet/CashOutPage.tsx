@@ -10,7 +10,7 @@ import { AmountField, Terms } from "../ui/fields";
 import { Age } from "../ui/parts";
 import { amountText, ifValid, parseAmount } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
-import { cashOut, exitTerms, forceOut, mostAtOnce } from "./exits";
+import { cashOut, exitTerms, forceOut, maxInstantWithdrawal } from "./exits";
 import { accountsOf, balancesIn, totalOf } from "./layer2";
 import { t } from "../ui/language";
 
@@ -25,11 +25,11 @@ function CashOut({ holder }: HolderProps) {
 export function CashOutForm({ holder, token }: HolderProps & { readonly token: Token }) {
   const { site, address } = holder;
   const [typed, receiver, { route }] = [useSignal(""), useTypedAccount(site, address), useLocation()];
-  const read = () => Promise.all([accountsOf(site, address), mostAtOnce(site)]);
+  const read = () => Promise.all([accountsOf(site, address), maxInstantWithdrawal(site)]);
   const reading = useReading(`cash out ${address}`, read, { topics: [address] });
-  const [accounts, most = 0n] = reading.value ?? [];
+  const [accounts, max = 0n] = reading.value ?? [];
   const amount = ifValid(() => parseAmount(typed.value, token));
-  const terms = accounts && amount !== undefined ? exitTerms(site, token, [amount], most) : undefined;
+  const terms = accounts && amount !== undefined ? exitTerms(site, token, [amount], max) : undefined;
   const what = amount === undefined ? token.symbol : amountText(amount, token);
   const [label, chain] = [t("Cash out {what}", { what }), site.home.name];
   const hasWallet = remembered.value?.wallet !== undefined;

@@ -41,10 +41,10 @@ export function DepositForm({ holder, token, receiver = holder.address }: Deposi
     if (location.pathname.startsWith("/wallet")) route("/wallet");
     return t("{what} is on its way", { what });
   };
-  const most = held !== undefined && held > kept ? held - kept : 0n;
+  const max = held !== undefined && held > kept ? held - kept : 0n;
   return (
     <ActionForm look="primary" clears={typed} label={label} action={action}>
-      <AmountField label={t("Amount")} value={typed} unit={token} held={held} most={most} />
+      <AmountField label={t("Amount")} value={typed} unit={token} held={held} max={max} />
       <Terms
         of={{
           [t("Ready to play")]: amount ?? "–",

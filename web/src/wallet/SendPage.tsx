@@ -52,7 +52,7 @@ function Send({ holder }: HolderProps) {
       <ActionForm look="primary" clears={typed} label={t("Send {what}", { what })} action={action}>
         <SelectField label={t("Asset")} value={chosen} options={options} />
         <AccountField label={t("Receiver on {place}", { place })} of={receiver} />
-        <AmountField label={t("Amount")} value={typed} unit={belonging} held={all} most={free} />
+        <AmountField label={t("Amount")} value={typed} unit={belonging} held={all} max={free} />
         {free < all && <p class="muted">{t("{frozen} of it is frozen or bound.", { frozen })}</p>}
       </ActionForm>
       {ages}

@@ -23,7 +23,7 @@ import { t } from "../ui/language";
 /** Time for which the lists wait for each other, so that they appear at once. */
 const PATIENCE_MS = 4_000;
 /** Longest delay of a timer. */
-const MOST_MS = 2 ** 31 - 1;
+const MAX_MS = 2 ** 31 - 1;
 
 type NamedReading = Reading<Found<unknown>> & { readonly name: string };
 
@@ -45,7 +45,7 @@ function nextChange(found: Found<Position> | undefined): number | undefined {
   if (found?.rows.some(({ isMoving }) => isMoving)) return SOON_MS;
   const ends = found?.rows.flatMap(({ lock, action }) => (lock && !action ? [Number(lock.until)] : [])) ?? [];
   const ms = 1_000 * (Math.min(...ends) - chainSeconds(requireNetwork()));
-  return ms > MOST_MS ? undefined : Math.max(ms, SOON_MS);
+  return ms > MAX_MS ? undefined : Math.max(ms, SOON_MS);
 }
 
 /** Reads the holder's transfers of items. Their code is loaded only for somebody who has made some. */

@@ -16,23 +16,23 @@ import { t } from "../ui/language";
 const sum = (amounts: readonly bigint[]): bigint => amounts.reduce((total, amount) => total + amount, 0n);
 
 /** Returns the wei of the largest withdrawal that the sponsor pays at once; zero if it does not answer. */
-export const mostAtOnce = ({ server }: Site): Promise<bigint> =>
+export const maxInstantWithdrawal = ({ server }: Site): Promise<bigint> =>
   askSponsor<SponsorAdvances>(server, "advances")
-    .then(({ most }) => BigInt(most))
+    .then(({ max }) => BigInt(max))
     .catch(() => 0n);
 
 /** The fee for an advance, which is paid only if one is made. */
 const feeOf = ({ network }: Site, { asset }: Token, amount: bigint): bigint =>
   asset === 0 ? exitFee(amount, BigInt(network.exitFee)) : 0n;
 
-/** Says what arrives of withdrawals, when, and at what cost. @param most As `mostAtOnce` gives it. */
-export function exitTerms(site: Site, token: Token, parts: readonly bigint[], most: bigint) {
+/** Says what arrives of withdrawals, when, and at what cost. @param max As `maxInstantWithdrawal` gives it. */
+export function exitTerms(site: Site, token: Token, parts: readonly bigint[], max: bigint) {
   const [amount, fees] = [sum(parts), parts.map((part) => feeOf(site, token, part))];
   const [fee, time] = [
     exactText(sum(fees), token),
     momentText(chainSeconds(site.network) + site.network.challengeSeconds),
   ];
-  const isFast = !fees.includes(0n) && amount <= most;
+  const isFast = !fees.includes(0n) && amount <= max;
   return {
     arrives: exactText(amount - sum(fees), token),
     fee: isFast
@@ -44,26 +44,26 @@ export function exitTerms(site: Site, token: Token, parts: readonly bigint[], mo
   };
 }
 
-async function reviewExit({ site, review }: Holder, token: Token, parts: readonly bigint[], to: string, most: bigint) {
+async function reviewExit({ site, review }: Holder, token: Token, parts: readonly bigint[], to: string, max: bigint) {
   const what = amountText(sum(parts), token);
   await review({
     title: t("Cash out {what}", { what }),
     leaves: exactText(sum(parts), token),
     to,
-    ...exitTerms(site, token, parts, most),
+    ...exitTerms(site, token, parts, max),
   });
 }
 
 /** Withdraws to the home chain, after a review. Throws `FORCED` if the sequencer has not taken it and the sponsor has. */
 export async function cashOut(holder: Holder, token: Token, amount: bigint, to: string): Promise<void> {
   const { site } = holder;
-  const [parts, most] = await Promise.all([takeFrom(holder, token, amount), mostAtOnce(site)]);
+  const [parts, max] = await Promise.all([takeFrom(holder, token, amount), maxInstantWithdrawal(site)]);
   await reviewExit(
     holder,
     token,
     parts.map((part) => part.amount),
     to,
-    most,
+    max,
   );
   let isForced = false;
   await inParts(parts, token, async (part) => {

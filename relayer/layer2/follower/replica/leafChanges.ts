@@ -10,15 +10,15 @@ type ReadLeaf = (index: number) => Uint8Array | undefined;
 
 const EMPTY = new Uint8Array();
 /** Most bytes of the five numbers of a leaf. */
-const MOST_NUMBER_BYTES = 25;
+const MAX_NUMBER_BYTES = 25;
 
 /** Encodes the change of leaves from earlier values to their present ones. */
 export function encodeChanges(earlier: LeafValues, present: ReadLeaf): Uint8Array {
   const changes = [...earlier.keys()]
     .sort((a, b) => a - b)
     .map((index) => ({ index, before: earlier.get(index) ?? EMPTY, after: present(index) ?? EMPTY }));
-  const most = changes.reduce((sum, { before, after }) => sum + before.length + after.length + MOST_NUMBER_BYTES, 0);
-  const bytes = new Uint8Array(most);
+  const max = changes.reduce((sum, { before, after }) => sum + before.length + after.length + MAX_NUMBER_BYTES, 0);
+  const bytes = new Uint8Array(max);
   let at = 0;
   const write = (number: number): void => {
     for (; number >= 128; number = Math.floor(number / 128)) bytes[at++] = (number % 128) + 128;
@@ -41,16 +41,16 @@ export function encodeChanges(earlier: LeafValues, present: ReadLeaf): Uint8Arra
 }
 
 function sharedStart(a: Uint8Array, b: Uint8Array): number {
-  const most = Math.min(a.length, b.length);
+  const max = Math.min(a.length, b.length);
   let length = 0;
-  while (length < most && a[length] === b[length]) length++;
+  while (length < max && a[length] === b[length]) length++;
   return length;
 }
 
 function sharedEnd(a: Uint8Array, b: Uint8Array, start: number): number {
-  const most = Math.min(a.length, b.length) - start;
+  const max = Math.min(a.length, b.length) - start;
   let length = 0;
-  while (length < most && a[a.length - 1 - length] === b[b.length - 1 - length]) length++;
+  while (length < max && a[a.length - 1 - length] === b[b.length - 1 - length]) length++;
   return length;
 }
 

@@ -33,7 +33,7 @@ export class PageCache {
 
   constructor(
     readonly rows: PageRows,
-    private readonly mostBytes: number,
+    private readonly maxBytes: number,
   ) {}
 
   /** Memory that the pages take. */
@@ -64,7 +64,7 @@ export class PageCache {
 
   add(frame: Frame): void {
     const size = sizeOf(frame.bytes);
-    while (this.frames.length > 0 && this.used + size > this.mostBytes) this.dropOne();
+    while (this.frames.length > 0 && this.used + size > this.maxBytes) this.dropOne();
     this.frames.push(frame);
     this.used += size;
   }

@@ -157,9 +157,9 @@ class Pieces {
     return taken;
   }
 
-  /** Reads length-prefixed bytes; rejects a length above `most` before reading them. */
-  async takeCounted(length: number, most: number): Promise<Uint8Array> {
-    if (length > most) throw refuse(`${length} bytes, at most ${most} are allowed`);
+  /** Reads length-prefixed bytes; rejects a length above `max` before reading them. */
+  async takeCounted(length: number, max: number): Promise<Uint8Array> {
+    if (length > max) throw refuse(`${length} bytes, at most ${max} are allowed`);
     return Uint8Array.from(await this.take(length));
   }
 

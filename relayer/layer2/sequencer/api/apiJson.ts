@@ -53,7 +53,7 @@ export function resultJson(result: SubmissionResult, statusOf: (batch: bigint) =
 export const busyMessage = refused("BUSY").message;
 
 /** Most accounts of each sort in a list (`OwnerIndex.mainAccountsOf`), and most balances of each. */
-const [MOST_ACCOUNTS, MOST_BALANCES] = [8, 16];
+const [MAX_ACCOUNTS, MAX_BALANCES] = [8, 16];
 
 /** JSON of an account with its first `limit` balances; undefined if there is none. Only its owner can open balances. */
 export function accountJson({ leaf, index }: PendingState, account: number, limit: number): JsonValue | undefined {
@@ -68,8 +68,8 @@ export function accountJson({ leaf, index }: PendingState, account: number, limi
 
 /** JSON of an owner's main accounts. */
 export function accountsJson(state: PendingState, owner: Uint8Array): readonly JsonValue[] {
-  const accounts = state.index.mainAccountsOf(owner, MOST_ACCOUNTS);
-  return accounts.map((account) => accountJson(state, account, MOST_BALANCES) as JsonValue);
+  const accounts = state.index.mainAccountsOf(owner, MAX_ACCOUNTS);
+  return accounts.map((account) => accountJson(state, account, MAX_BALANCES) as JsonValue);
 }
 
 /** JSON of a session with its game and players, and its deadlines in Unix seconds; undefined if there is none. */

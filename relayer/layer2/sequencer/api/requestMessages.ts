@@ -10,7 +10,7 @@ export const MAX_BODY_BYTES = 131_072;
 /** Longest request or socket message: a submission in hex. */
 export const MAX_REQUEST_BYTES = 2 * MAX_BODY_BYTES + 4_096;
 /** Settings of the WebSocket. */
-export const SOCKET = { path: "/rollup/ws", mostBytes: MAX_REQUEST_BYTES } as const;
+export const SOCKET = { path: "/rollup/ws", maxBytes: MAX_REQUEST_BYTES } as const;
 /** Most leaves per answer. */
 export const PAGE = 256;
 

@@ -39,7 +39,7 @@ export class Assembler {
   }
 
   /** Executes a transaction in the open batch; undefined if the batch must be sealed first. */
-  async add({ signed, bytes }: Prepared, mostLeaves?: number): Promise<Execution | undefined> {
+  async add({ signed, bytes }: Prepared, maxLeaves?: number): Promise<Execution | undefined> {
     const { engine, limits } = this;
     const fit = fitOf(engine, signed, bytes.length, limits);
     if (fit === "seal") return undefined;
@@ -47,7 +47,7 @@ export class Assembler {
       engine.cut();
       this.record({ kind: "cut" });
     }
-    const execution = await engine.execute(signed, mostLeaves);
+    const execution = await engine.execute(signed, maxLeaves);
     if (execution.result === 0) this.record({ kind: "transaction", bytes });
     return execution;
   }

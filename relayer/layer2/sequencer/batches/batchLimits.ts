@@ -32,12 +32,12 @@ const SEGMENT_OVERHEAD = 34;
 const CALLDATA_BYTES = 126_000;
 const CALLDATA_SEGMENTS = 256;
 /** Blobs per transaction and per block (BEP-336). */
-const MOST_BLOBS = 6;
+const MAX_BLOBS = 6;
 /** Entries that fit into a segment if all are forced transactions of the most expensive kind. */
 const HEAVIEST_ENTRIES = Math.floor(SEGMENT_METER / Math.max(...Object.values(METER)));
 /** Gas of a timeout, which calls rules twice. */
 const HEAVIEST_ENTRY_GAS = BigInt(2 * MAX_CALL_GAS);
-const MOST_RULES_MICROS = 60n * MICROS;
+const MAX_RULES_MICROS = 60n * MICROS;
 /** Old entries that layer 1 requires of a batch: `Rollup.MAX_FORCED`. */
 export const MAX_FORCED = 128;
 
@@ -65,7 +65,7 @@ function within(bytes: number, segments: number, segmentBytes: number): HardLimi
  */
 export function workLimits({ rates, challengeSeconds }: WorkTerms): Pick<BatchLimits, "gas" | "entries"> {
   const half = savedMicros(challengeSeconds) / 2n;
-  const gas = (half < MOST_RULES_MICROS ? half : MOST_RULES_MICROS) * rates.gasPerMicro;
+  const gas = (half < MAX_RULES_MICROS ? half : MAX_RULES_MICROS) * rates.gasPerMicro;
   return { gas, entries: entriesFor(gas) };
 }
 
@@ -78,9 +78,9 @@ export function entriesFor(gas: bigint): number {
  * True if layer 1 accepts these segments by this route. The log may contain batches that were sealed for the other one.
  */
 export function fitsIn(route: Exclude<DataRoute, "cheapest">, segments: readonly PostedSegment[]): boolean {
-  const { bytes, segments: most, segmentBytes } = hardLimits(route, MOST_BLOBS);
+  const { bytes, segments: max, segmentBytes } = hardLimits(route, MAX_BLOBS);
   const length = segments.reduce((sum, { body }) => sum + body.length + SEGMENT_OVERHEAD, 0);
-  return segments.length <= most && length <= bytes && segments.every(({ body }) => body.length <= segmentBytes);
+  return segments.length <= max && length <= bytes && segments.every(({ body }) => body.length <= segmentBytes);
 }
 
 /** Action needed before something can be added. */

@@ -34,39 +34,39 @@ export class NextHeader {
     private readonly clock: Pick<Clock, "now" | "monotonic">,
   ) {}
 
-  /** Asks layer 1 for a header with at most `most` entries. */
-  async read(parent: Parent, most: number, signal: AbortSignal): Promise<BatchHeader> {
-    const view = await this.queue.queue(parent.queue, most + 1, signal);
+  /** Asks layer 1 for a header with at most `max` entries. */
+  async read(parent: Parent, max: number, signal: AbortSignal): Promise<BatchHeader> {
+    const view = await this.queue.queue(parent.queue, max + 1, signal);
     const halt = (at: bigint): Promise<Halt> => this.queue.movesHaltAt(at, signal);
-    const header = await headerFor(parent, view, most, halt, this.clock.now());
+    const header = await headerFor(parent, view, max, halt, this.clock.now());
     this.last = { parent, header, readAt: this.clock.monotonic() };
     return header;
   }
 
   /** Returns the header that was read last; undefined if it is old, follows another batch, or has too many entries. */
-  known({ number, time, queue }: Parent, most: number): BatchHeader | undefined {
+  known({ number, time, queue }: Parent, max: number): BatchHeader | undefined {
     if (this.last === undefined) return undefined;
     const { parent, header, readAt } = this.last;
     const follows = parent.number === number && parent.time === time && parent.queue === queue;
-    return follows && header.entries.length <= most && this.clock.monotonic() - readAt < FRESH_MS ? header : undefined;
+    return follows && header.entries.length <= max && this.clock.monotonic() - readAt < FRESH_MS ? header : undefined;
   }
 }
 
 /**
  * Header of the next batch. Its time is layer 1's, or this machine's if layer 1's is far behind, and never decreases.
- * @param queue Entries from the parent's position on; one more than `most` if there are that many.
+ * @param queue Entries from the parent's position on; one more than `max` if there are that many.
  */
 export function headerFor(
   parent: Pick<Parent, "number" | "time">,
   queue: QueueView,
-  most: number,
+  max: number,
   movesHaltAt: (time: bigint) => Promise<Halt>,
   nowMs: number,
 ): Promise<BatchHeader> {
   const local = certainSeconds(nowMs);
   const time = [parent.time, queue.knownUntil, local].reduce((a, b) => (a > b ? a : b));
-  const entries = queue.entries.slice(0, most);
-  const left = queue.entries[most];
+  const entries = queue.entries.slice(0, max);
+  const left = queue.entries[max];
   const bounds = [time, queue.knownUntil - 1n];
   if (left !== undefined) bounds.push((decodeEntry(left)?.queuedAt ?? 0n) - 1n);
   const queueTime = bounds.reduce((a, b) => (a < b ? a : b));

@@ -76,9 +76,9 @@ export class WorkBudget {
    * Returns the number of entries that the next batch may consume: as many as the work clock has time for now. More
    * would leave no time for transactions, and would lose to any poster whose batches need less.
    */
-  entries({ ledger }: Engine, most: number): number {
+  entries({ ledger }: Engine, max: number): number {
     const micros = this.settled.now * MICROS - this.after(loadOf(ledger, 0, 1)).busyUntil;
-    return Math.min(most, entriesFor(micros * this.terms.rates.gasPerMicro));
+    return Math.min(max, entriesFor(micros * this.terms.rates.gasPerMicro));
   }
 
   private count(number: bigint, load: BatchLoad): void {

@@ -208,8 +208,8 @@ export class Engine {
     }
   }
 
-  /** Executes a transaction; it is added to the batch only if it applies. More than `mostLeaves` leaves: `TreeFull`. */
-  async execute(signed: SignedTransaction, mostLeaves = Infinity): Promise<Execution> {
+  /** Executes a transaction; it is added to the batch only if it applies. More than `maxLeaves` leaves: `TreeFull`. */
+  async execute(signed: SignedTransaction, maxLeaves = Infinity): Promise<Execution> {
     const batch = this.requireOpen();
     const { segment, header, context } = batch;
     const { transaction, signature } = signed;
@@ -226,7 +226,7 @@ export class Engine {
     const meter: GasMeter = { used: 0n };
     const result = await this.drive(applyTransaction(step), meter);
     if (result !== RESULT.Applied) return { result, gas: meter.used };
-    if (draft.nextLeaf - this.ledger.nextLeaf > mostLeaves) return { result: RESULT.TreeFull, gas: meter.used };
+    if (draft.nextLeaf - this.ledger.nextLeaf > maxLeaves) return { result: RESULT.TreeFull, gas: meter.used };
     const changes = draft.apply();
     const place = { batch: header.number, segment: batch.segments.length, position: segment.results.length };
     const bytes = encodeSigned(signed);

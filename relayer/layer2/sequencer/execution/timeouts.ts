@@ -18,7 +18,7 @@ const REFUNDS_IN_ROUND = 32;
 /** Least time without a round that counts as an outage. */
 const OUTAGE_MS = 10_000;
 /** Longest wait after an outage. A time-out of a deadline within the outage is then late, and gives the turn again. */
-const MOST_GRACE_SECONDS = PROMPT_SECONDS + 60n;
+const MAX_GRACE_SECONDS = PROMPT_SECONDS + 60n;
 
 type Clocks = Pick<BatchHeader, "time" | "queueTime" | "movesHalt">;
 
@@ -76,7 +76,7 @@ export class Timeouts {
       if (known?.opening === opening) known.deadline = deadline;
       else {
         const { callGas } = this.leaf(after.game) as LeafOf<"Game">;
-        const grace = BigInt(Math.min(moveSeconds, Number(MOST_GRACE_SECONDS)));
+        const grace = BigInt(Math.min(moveSeconds, Number(MAX_GRACE_SECONDS)));
         this.running.set(index, { opening, callGas, grace, deadline, refusedAt: 0n, left: players, isTimedOut: false });
       }
     }

@@ -65,8 +65,8 @@ export class Layer1 implements QueueSource, PostingChain {
   async queue(from: bigint, limit: number, signal: AbortSignal): Promise<QueueView> {
     const { block, head } = await this.final(signal);
     const knownUntil = block.timestamp;
-    const most = from + BigInt(limit);
-    const to = head.queueLength < most ? head.queueLength : most;
+    const max = from + BigInt(limit);
+    const to = head.queueLength < max ? head.queueLength : max;
     if (to <= from) return { entries: [], knownUntil };
     if (this.read?.from !== from || this.read.to !== to) {
       await this.deps.queue.sync(block, signal);

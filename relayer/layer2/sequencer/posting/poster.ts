@@ -28,7 +28,7 @@ const BLOB_POST_GAS_LIMIT = 150_000n;
  * Batches that may wait behind one in blobs if the route is `cheapest`. BSC takes blobs in every fifth block only
  * (BEP-657), and calldata in each.
  */
-const MOST_BEHIND = 2n;
+const MAX_BEHIND = 2n;
 
 type Way = Exclude<DataRoute, "cheapest">;
 type Refused = PostingOutcome & { readonly kind: "refused" };
@@ -93,7 +93,7 @@ export class Poster {
     const data = calldataCall(sealed, parent);
     const [prices, byCalldata] = await Promise.all([this.deps.sender.prices(signal), this.estimate(data, signal)]);
     if (typeof byCalldata !== "bigint") return byCalldata;
-    const isLate = this.newest - sealed.header.number > MOST_BEHIND;
+    const isLate = this.newest - sealed.header.number > MAX_BEHIND;
     this.way = !isLate && areBlobsCheaper(sealed, prices, byCalldata) ? "blobs" : "calldata";
     if (this.way === "calldata") return this.sendCalldata(sealed, data, byCalldata, signal);
     // The estimate has checked everything but the blobs.
@@ -170,10 +170,10 @@ export class Poster {
 
 function areBlobsCheaper(
   { segments }: SealedBatch,
-  { gas, blobGas, mostBlobGas }: GasPrices,
+  { gas, blobGas, maxBlobGas }: GasPrices,
   byCalldata: bigint,
 ): boolean {
-  if (blobGas === undefined || blobGas > mostBlobGas) return false;
+  if (blobGas === undefined || blobGas > maxBlobGas) return false;
   const blobs = BigInt(Math.ceil(segments.length / SLOTS_PER_BLOB));
   return BLOB_POST_GAS * gas + blobs * GAS_PER_BLOB * blobGas < byCalldata * gas;
 }

@@ -149,11 +149,11 @@ export class Quotas {
   }
 
   private left([key, perSecond]: Quota): number {
-    const most = perSecond * this.terms.burstSeconds;
+    const max = perSecond * this.terms.burstSeconds;
     const known = this.buckets.get(key);
     return known === undefined
-      ? most
-      : Math.min(most, known.left + ((this.clock.monotonic() - known.at) * perSecond) / 1_000);
+      ? max
+      : Math.min(max, known.left + ((this.clock.monotonic() - known.at) * perSecond) / 1_000);
   }
 
   private draw(quota: Quota, micros: number): void {

@@ -57,7 +57,7 @@ export class Reservations {
   /** Returns the reservation that a table would get; undefined if there is no room for it. */
   offer(terms: TableTerms, { source, isSponsored, stakes }: Applicant): Reservation | undefined {
     const load = this.loadOf(terms);
-    const fits = ([party, most]: Quota): boolean => (this.parties.get(party) ?? 0) + load <= most;
+    const fits = ([party, max]: Quota): boolean => (this.parties.get(party) ?? 0) + load <= max;
     const isPublic = this.total + load <= (isSponsored ? SPONSORED : FREE);
     const quotas: readonly Quota[] = isPublic ? [[`address ${source}`, OF_ADDRESS], ...stakes] : stakes;
     const parties = quotas

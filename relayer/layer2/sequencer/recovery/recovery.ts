@@ -235,8 +235,8 @@ export class Recovery {
       for (;;) {
         if (engine.open === undefined) {
           // A batch that catches up may have to wait for layer 1's work clock.
-          const most = catchUps > 0 ? entries : budget.entries(engine, entries);
-          await assembler.begin(await next.read(parentOf(engine, time), most, signal));
+          const max = catchUps > 0 ? entries : budget.entries(engine, entries);
+          await assembler.begin(await next.read(parentOf(engine, time), max, signal));
         }
         const nonce = nonceOf(engine, prepared);
         const execution = await assembler.add(placeAgain(engine, prepared));

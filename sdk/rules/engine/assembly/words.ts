@@ -158,9 +158,9 @@ export function multiply(to: usize, a: usize, b: usize): void {
 }
 
 /** Counts the digits of 32 bits up to the highest one that is not 0. */
-function digitsOf(at: usize, most: usize): usize {
-  while (most != 0 && load<u32>(at + ((most - 1) << 2)) == 0) most--;
-  return most;
+function digitsOf(at: usize, limit: usize): usize {
+  while (limit != 0 && load<u32>(at + ((limit - 1) << 2)) == 0) limit--;
+  return limit;
 }
 
 /**

@@ -6,7 +6,7 @@ import type {
   Roles,
   Supply,
 } from "../../../../protocol/api/indexApi";
-import { LEAST_SIGNERS, countActive, type Facts } from "../../facts";
+import { MIN_SIGNERS, countActive, type Facts } from "../../facts";
 
 const MINUTE = 60;
 const DAY = 86_400;
@@ -153,7 +153,7 @@ function* ofLayer2({ facts: { rollup, frozen, halt, shortSince }, nextBatch, lat
 function* ofStakes({ facts: { validators, rewards = {}, shortSince } }: Overview): Found {
   if (validators === undefined) return;
   const active = countActive(validators.validators);
-  if (active < LEAST_SIGNERS) yield ["SIGNERS_FEW", `Only ${active} validators are active`, shortSince?.signers];
+  if (active < MIN_SIGNERS) yield ["SIGNERS_FEW", `Only ${active} validators are active`, shortSince?.signers];
   for (const [contract, end] of Object.entries(rewards)) {
     if (end === 0 || end - 14 * DAY > validators.time) continue;
     yield ["REWARDS_ENDING", `Rewards of ${contract} are funded until ${dateOf(end)}`, end - 14 * DAY];

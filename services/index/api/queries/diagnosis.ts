@@ -29,7 +29,7 @@ import { chainOf, type Index } from "../route";
 import { openLeg, publishedHeader, signaturesOf, type Leg } from "./signatures";
 
 /** Messages in a delivery that a person sends. */
-const MOST_MESSAGES = 32;
+const MAX_MESSAGES = 32;
 const REASON_CHARACTERS = 200;
 
 type Waiting = Omit<NonNullable<Diagnosis["waiting"]>, "leg"> & { readonly signed?: SignedHeader };
@@ -158,7 +158,7 @@ async function backlogOf(
   }
   const found = await leavesOf(store, laneId(from, to), received + 1, last);
   if (found?.leaves.length !== last - received) return undefined;
-  const text = `select body, payload from index_messages where lane = ? and seq > ? and seq <= ? order by seq limit ${MOST_MESSAGES}`;
+  const text = `select body, payload from index_messages where lane = ? and seq > ? and seq <= ? order by seq limit ${MAX_MESSAGES}`;
   const rows = await store.query<Record<"body" | "payload", string>>(text, [laneId(from, to), received, last]);
   const messages = rows.map(({ body, payload }) => ({ ...(JSON.parse(body) as IndexedMessage), payload }));
   return {

@@ -10,11 +10,11 @@ import type { Facts } from "../../facts";
 import { chainTime, known, type Index } from "../route";
 
 /** Orders that are kept for one maker, and shown for one item. */
-export const MOST_ORDERS = { maker: 20, item: 10 } as const;
+export const MAX_ORDERS = { maker: 20, item: 10 } as const;
 /** Pages of an item's orders that one request searches for open ones. */
-const MOST_PAGES = 5;
+const MAX_PAGES = 5;
 /** An order that ends sooner would be shown, and could not be bought. */
-const LEAST_SECONDS = 300;
+const MIN_SECONDS = 300;
 /** Refusals that last for ever. */
 const ENDS: ReadonlySet<string> = new Set<ErrorName<MarketplaceAbi>>([
   "OrderExpired",
@@ -36,7 +36,7 @@ export async function addOrder(index: Index, file: unknown, signal: AbortSignal)
   if (given === undefined) throw bad("give an order's file, as the task market:list writes it");
   if (given.order.side !== SIDE.ask || given.order.token !== ZeroAddress) throw bad("only asks for coins are kept");
   if (given.order.taker !== ZeroAddress) throw bad("only orders that anybody may take are kept");
-  if (given.order.expiry < (await chainTime(index)) + LEAST_SECONDS) throw bad("it expires too soon");
+  if (given.order.expiry < (await chainTime(index)) + MIN_SECONDS) throw bad("it expires too soon");
   const fields = Object.entries(given.order).map(([name, value]) => [name, `${value}`.toLowerCase()]);
   const order = { ...Object.fromEntries(fields), side: SIDE.ask } as IndexedOrder["order"];
   const signed = { hash: orderHash(given.order, venueOf(index)), order, signature: given.signature.toLowerCase() };
@@ -47,8 +47,8 @@ export async function addOrder(index: Index, file: unknown, signal: AbortSignal)
   await ordersBy(index, order.maker, signal);
   await index.store.write(async (store) => {
     const made = await store.factsUnder("made", `${order.maker}:`);
-    if (made.size >= MOST_ORDERS.maker && !made.has(signed.hash))
-      throw new HttpError(409, "TOO_MANY_ORDERS", `a maker has ${MOST_ORDERS.maker} orders here: cancel one`);
+    if (made.size >= MAX_ORDERS.maker && !made.has(signed.hash))
+      throw new HttpError(409, "TOO_MANY_ORDERS", `a maker has ${MAX_ORDERS.maker} orders here: cancel one`);
     await change(new Changes(), signed, { ...signed, checkedAt }).write(store);
   });
   return { hash: signed.hash };
@@ -56,15 +56,15 @@ export async function addOrder(index: Index, file: unknown, signal: AbortSignal)
 
 /** Returns an item's cheapest orders that can be filled. */
 export async function ordersFor(index: Index, item: string, signal: AbortSignal): Promise<IndexedOrder[]> {
-  const text = `select body from index_facts where kind = 'order' and id > ? and id < ? order by id limit ${MOST_ORDERS.item}`;
+  const text = `select body from index_facts where kind = 'order' and id > ? and id < ? order by id limit ${MAX_ORDERS.item}`;
   const open: IndexedOrder[] = [];
-  for (let pages = 0, after = `${item}:`; pages < MOST_PAGES && open.length < MOST_ORDERS.item; pages++) {
+  for (let pages = 0, after = `${item}:`; pages < MAX_PAGES && open.length < MAX_ORDERS.item; pages++) {
     const page = await index.store.bodies<Stored>(text, [after, `${item}:~`]);
     open.push(...(await current(index, page, signal)).filter(({ isSuspended }) => !isSuspended).map(shown));
-    if (page.length < MOST_ORDERS.item) break;
+    if (page.length < MAX_ORDERS.item) break;
     after = idOf(page.at(-1) as Stored);
   }
-  return open.slice(0, MOST_ORDERS.item);
+  return open.slice(0, MAX_ORDERS.item);
 }
 
 export async function ordersBy(index: Index, maker: string, signal: AbortSignal): Promise<IndexedOrder[]> {

@@ -6,8 +6,8 @@ import { findMessage, messageAt } from "./messages";
 import { findName } from "./names";
 import type { Index } from "../route";
 
-const MOST_MATCHES = 25;
-const MOST_ADDRESSES = 5;
+const MAX_MATCHES = 25;
+const MAX_ADDRESSES = 5;
 /** Kinds by the word that may stand before a number. */
 const KINDS: Readonly<Record<string, Match["kind"]>> = {
   batch: "batches",
@@ -21,7 +21,7 @@ const KINDS: Readonly<Record<string, Match["kind"]>> = {
 async function addressesFrom({ store }: Index, start: string): Promise<Match[]> {
   const found: Match[] = [];
   const text = "select subject from index_subjects where subject > ? order by subject limit 1";
-  while (found.length < MOST_ADDRESSES) {
+  while (found.length < MAX_ADDRESSES) {
     const [row] = await store.query<{ readonly subject: string }>(text, [found.at(-1)?.id ?? start]);
     if (!row?.subject.startsWith(start)) break;
     found.push({ kind: "addresses", id: row.subject, label: `Address ${row.subject}` });
@@ -88,5 +88,5 @@ export async function search(index: Index, given: string): Promise<Match[]> {
   // Anybody can buy the name of a token or contract, so accounts come last.
   const { name = "", holder } = (await findName(index, given)) ?? {};
   if (holder !== undefined) found.push({ kind: "addresses", id: holder, label: `Account ${shownName(name)}` });
-  return found.slice(0, MOST_MATCHES);
+  return found.slice(0, MAX_MATCHES);
 }

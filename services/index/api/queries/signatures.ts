@@ -25,7 +25,7 @@ import { chainOf, known, type Index } from "../route";
 const PEER_MS = 2_000;
 /** Headers that are taken from each relayer, and those of all whose signatures are recovered. */
 const HEADERS = { ofPeer: 16, recovered: 3 } as const;
-const MOST_SIGNERS = 21;
+const MAX_SIGNERS = 21;
 
 /** A message on its way out, or its result on its way home. */
 export interface Leg {
@@ -141,7 +141,7 @@ export async function inputOf(chain: ChainSource, transaction: string, signal: A
 }
 
 const split = (signatures: string): string[] =>
-  (signatures.slice(2).match(/.{128}/g) ?? []).slice(0, MOST_SIGNERS).map((each) => `0x${each}`);
+  (signatures.slice(2).match(/.{128}/g) ?? []).slice(0, MAX_SIGNERS).map((each) => `0x${each}`);
 
 /** Finds the signatures for a message: in its delivery, or else at the relayers. */
 export async function signaturesOf(

@@ -6,7 +6,7 @@ import type { IndexStore } from "../../indexStore";
 /** Largest difference between the clocks of two chains. */
 const SKEW_SECONDS = 60;
 /** Unmatched arrivals that are judged. More occur while one chain is read far ahead of another. */
-const MOST_ARRIVALS = 5_000;
+const MAX_ARRIVALS = 5_000;
 
 const sum = (amounts: readonly string[]): bigint => amounts.reduce((total, amount) => total + BigInt(amount), 0n);
 
@@ -18,7 +18,7 @@ export async function suppliesOf(store: IndexStore): Promise<Supply[]> {
   // One statement, so that all figures are of the same moment.
   const rows = await store.query<Record<"kind" | "id" | "body", string>>(
     `select * from index_facts where kind in ('token', 'cursor', 'lane')
-     union all select * from (select * from index_facts where kind = 'arrival' limit ${MOST_ARRIVALS}) arrivals`,
+     union all select * from (select * from index_facts where kind = 'arrival' limit ${MAX_ARRIVALS}) arrivals`,
   );
   const factsOf = <Kind extends keyof Facts>(wanted: Kind) =>
     new Map(rows.filter(({ kind }) => kind === wanted).map(({ id, body }) => [id, JSON.parse(body) as Facts[Kind]]));
@@ -40,7 +40,7 @@ export async function suppliesOf(store: IndexStore): Promise<Supply[]> {
     const excess = total("supply") + total("onTheWay") - early - total("backing");
     const isWhole =
       family.every(({ links }) => links.every((link) => tokens.has(link))) &&
-      (excess === 0n || arrivals.size < MOST_ARRIVALS);
+      (excess === 0n || arrivals.size < MAX_ARRIVALS);
     const forgedAt = unmatched.flatMap(({ token, time }) => (ids.includes(token) ? [time] : []));
     return {
       ...{

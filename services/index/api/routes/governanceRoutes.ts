@@ -7,7 +7,7 @@ import { ContractRevert } from "../../../../runtime/errors";
 import { CONTRACTS } from "../../chains/contracts";
 import { PAGING, PARAMETER, chainTime, known, paged, route, type Index, type Route } from "../route";
 
-const MOST_OPEN = 20;
+const MAX_OPEN = 20;
 /** Gas of a simulated call; the heaviest governed one takes a third of it. */
 const SIMULATION_GAS = 2_000_000;
 /** Slot of `AccessManager._executionId`, which names the call that the manager is making. */
@@ -24,7 +24,7 @@ const rowsOf = ({ store }: Index, rest: string, parameter: string | number): Pro
 /** Lists by votes, so that a proposer's flood cannot push out a proposal that may pass. */
 async function openProposals(index: Index): Promise<api.OpenProposals> {
   const now = await chainTime(index);
-  const rows = await rowsOf(index, `lapse > ? order by support desc, key desc limit ${MOST_OPEN}`, now);
+  const rows = await rowsOf(index, `lapse > ? order by support desc, key desc limit ${MAX_OPEN}`, now);
   const count = "select count(*) as open from index_proposals where lapse > ?";
   const [counted] = await index.store.query<{ open: bigint | number }>(count, [now]);
   return { rows: rows.map(proposalOf), more: Math.max(0, Number(counted?.open) - rows.length), now };
@@ -35,7 +35,7 @@ async function dueVotes(index: Index, account: string): Promise<api.DueVotes> {
   if (voter === undefined) return { due: 0 };
   const now = await chainTime(index);
   // Neither ended proposals nor newer ones that still wait push out a running one.
-  const running = `lapse > 0 and deadline >= ? order by support desc, key limit ${MOST_OPEN}`;
+  const running = `lapse > 0 and deadline >= ? order by support desc, key limit ${MAX_OPEN}`;
   const rows = (await rowsOf(index, running, now)).map(proposalOf);
   const idOf = ({ id }: api.IndexedProposal): string => `${id}:${account}`;
   const voted = await index.store.facts("voted", rows.map(idOf));
@@ -104,7 +104,7 @@ export const GOVERNANCE_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/open-proposals",
-    summary: `The ${MOST_OPEN} proposals with the most votes for them, of those that are not closed or expired`,
+    summary: `The ${MAX_OPEN} proposals with the most votes for them, of those that are not closed or expired`,
     cost: "shared",
     input: {},
     output: api.openProposalsSchema,

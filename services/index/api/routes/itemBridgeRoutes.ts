@@ -1,7 +1,7 @@
 import { bridgedItemsSchema } from "../../../../protocol/api/itemBridgeApi";
 import { PARAMETER, route, type Route } from "../route";
 
-const MOST_ROWS = 100;
+const MAX_ROWS = 100;
 
 /** The GET route of the bridge for items. Strangers can fill `held`, but not `sent`. */
 export const ITEM_BRIDGE_ROUTES: readonly Route[] = [
@@ -12,9 +12,9 @@ export const ITEM_BRIDGE_ROUTES: readonly Route[] = [
     input: { account: PARAMETER.address },
     output: bridgedItemsSchema,
     async answer({ store }, { account }) {
-      const held = [...(await store.factsAfter("bridged", `${account}:`, "", MOST_ROWS + 1)).values()];
-      const sent = [...(await store.factsUnder("sentItem", `${account}:`, "~", MOST_ROWS)).values()];
-      return { held: held.slice(0, MOST_ROWS), sent, isComplete: held.length <= MOST_ROWS };
+      const held = [...(await store.factsAfter("bridged", `${account}:`, "", MAX_ROWS + 1)).values()];
+      const sent = [...(await store.factsUnder("sentItem", `${account}:`, "~", MAX_ROWS)).values()];
+      return { held: held.slice(0, MAX_ROWS), sent, isComplete: held.length <= MAX_ROWS };
     },
   }),
 ];

@@ -1,5 +1,5 @@
 import { pageOf } from "../../../../protocol/api/indexApi";
-import { leastPaymentSchema, paymentSchema } from "../../../../protocol/api/paymentsApi";
+import { minPaymentSchema, paymentSchema } from "../../../../protocol/api/paymentsApi";
 import { paymentsTo } from "../../handlers/paymentHandlers";
 import { eventsOf } from "../queries/events";
 import { PAGING, PARAMETER, route, type Route } from "../route";
@@ -10,10 +10,10 @@ export const PAYMENT_ROUTES: readonly Route[] = [
     path: "/payments",
     summary: "Payments in COS to a shop, newest first",
     cost: "stored",
-    input: { payee: PARAMETER.address, least: leastPaymentSchema.default("0"), ...PAGING },
+    input: { payee: PARAMETER.address, minAmount: minPaymentSchema.default("0"), ...PAGING },
     output: pageOf(paymentSchema),
-    async answer({ store }, { payee, least, ...paging }) {
-      const { rows, next } = await eventsOf(store, { subject: paymentsTo(payee, least) }, paging);
+    async answer({ store }, { payee, minAmount, ...paging }) {
+      const { rows, next } = await eventsOf(store, { subject: paymentsTo(payee, minAmount) }, paging);
       return { rows: rows.map((event) => paymentSchema.parse({ ...event, ...event.args })), next };
     },
   }),

@@ -1,17 +1,17 @@
 import * as z from "zod";
 import * as api from "../../../../protocol/api/indexApi";
 import { sortable, type Facts } from "../../facts";
-import { LEAST_OPPONENTS, withoutOpponents } from "../../layer2/results";
+import { MIN_OPPONENTS, withoutOpponents } from "../../layer2/results";
 import { descending, valuesOf } from "../queries/factPages";
-import { MOST_ORDERS, ordersBy, ordersFor } from "../queries/orders";
+import { MAX_ORDERS, ordersBy, ordersFor } from "../queries/orders";
 import { PAGING, PARAMETER, known, route, type Route } from "../route";
 
 const { whole, address } = PARAMETER;
 /** Ratings in a player's answer. Strangers cannot add one: it takes the player's seat. */
-const MOST_GAMES = 100;
+const MAX_GAMES = 100;
 /** A tournament's games that are added up, and its players that are shown. */
 const TOURNAMENT = { games: 5_000, players: 25 } as const;
-const MOST_QUESTS = 20;
+const MAX_QUESTS = 20;
 
 /** The GET routes of players, their games and their items. */
 export const PLAY_ROUTES: readonly Route[] = [
@@ -30,7 +30,7 @@ export const PLAY_ROUTES: readonly Route[] = [
     input: { address },
     output: api.playerSchema,
     async answer({ store }, { address }) {
-      const ratings = await store.factsUnder("rating", `${address}:`, undefined, MOST_GAMES);
+      const ratings = await store.factsUnder("rating", `${address}:`, undefined, MAX_GAMES);
       return { ratings: [...ratings.values()].map(withoutOpponents) };
     },
   }),
@@ -48,7 +48,7 @@ export const PLAY_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/games/:gameId/ranking",
-    summary: `A game's players with ${LEAST_OPPONENTS} different opponents, highest rating first`,
+    summary: `A game's players with ${MIN_OPPONENTS} different opponents, highest rating first`,
     cost: "stored",
     input: { gameId: whole, ...PAGING },
     output: api.pageOf(api.ratingSchema),
@@ -75,12 +75,12 @@ export const PLAY_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/games/:gameId/quests",
-    summary: `A game's newest ${MOST_QUESTS} quests, and what a player has got`,
+    summary: `A game's newest ${MAX_QUESTS} quests, and what a player has got`,
     cost: "stored",
     input: { gameId: whole, player: address.optional() },
     output: api.questsSchema,
     async answer({ store }, { gameId, player }) {
-      const quests = [...(await store.factsUnder("quest", `${gameId}:`, undefined, MOST_QUESTS)).values()];
+      const quests = [...(await store.factsUnder("quest", `${gameId}:`, undefined, MAX_QUESTS)).values()];
       const rewarded = await store.facts(
         "rewarded",
         quests.map(({ id }) => `${id}:${player}`),
@@ -91,7 +91,7 @@ export const PLAY_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/items/:id/orders",
-    summary: `The ${MOST_ORDERS.item} cheapest signed orders for an item on layer 1`,
+    summary: `The ${MAX_ORDERS.item} cheapest signed orders for an item on layer 1`,
     cost: "remote",
     input: { id: PARAMETER.item },
     output: z.array(api.orderSchema),

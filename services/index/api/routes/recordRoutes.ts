@@ -3,7 +3,7 @@ import { recordPageSchema, recordSchema, type IndexedRecord } from "../../../../
 import { RECORD_KINDS, RECORD_LIMITS, tidyText } from "../../../../protocol/records/records";
 import { PAGING, PARAMETER, chainTime, known, paged, route, type Index, type Route } from "../route";
 
-const MOST_WITHHELD = 5;
+const MAX_WITHHELD = 5;
 /** Failed calls after which an attestation no longer counts as being read: it may never be. */
 const HOPEFUL_TRIES = 4;
 
@@ -77,7 +77,7 @@ export const RECORD_ROUTES: readonly Route[] = [
       const [beyond, start] = order === "newest" ? ["key < ? order by key desc", "~"] : ["key > ? order by key", ""];
       const found = await shownWhere(index, `${where} and ${beyond} limit ${limit + 1}`, [...values, before ?? start]);
       const { rows, next } = paged(found, limit, ({ key }) => key);
-      const lacking = `${where} and kind <> 'consent' and not ${shown} order by key limit ${MOST_WITHHELD}`;
+      const lacking = `${where} and kind <> 'consent' and not ${shown} order by key limit ${MAX_WITHHELD}`;
       const withheld = columns.document === undefined ? undefined : await uids(lacking, ...values);
       return { rows: rows.map(({ record }) => record), next, isReading, withheld };
     },

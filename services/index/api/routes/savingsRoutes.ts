@@ -2,8 +2,8 @@ import { pageOf } from "../../../../protocol/api/indexApi";
 import { openPlansSchema, planSchema, saverSchema, type IndexedPlan } from "../../../../protocol/api/savingsApi";
 import { PAGING, PARAMETER, chainTime, paged, route, type Index, type Route } from "../route";
 
-const MOST_SAFES = 8;
-const MOST_PLANS = 20;
+const MAX_SAFES = 8;
+const MAX_PLANS = 20;
 
 type PlanRow = Record<"safe" | "body", string> & Record<"id" | "administers" | "due", bigint | number>;
 
@@ -21,14 +21,14 @@ async function plansOf(index: Index, rest: string, parameters: readonly (string 
 export const SAVINGS_ROUTES: readonly Route[] = [
   route({
     path: "/savers/:account",
-    summary: `The savings in which an account is key or partner, at most ${MOST_SAFES} of each kind`,
+    summary: `The savings in which an account is key or partner, at most ${MAX_SAFES} of each kind`,
     cost: "live",
     input: { account: PARAMETER.address },
     output: saverSchema,
     async answer({ store }, { account }) {
       const safes = async (acted: number, order: string): Promise<string[]> => {
         const text = `select safe from index_savers where owner = ? and owns = 1 and acted = ? order by since ${order}`;
-        const rows = await store.query<{ safe: string }>(`${text} limit ${MOST_SAFES}`, [account, acted]);
+        const rows = await store.query<{ safe: string }>(`${text} limit ${MAX_SAFES}`, [account, acted]);
         return rows.map(({ safe }) => safe);
       };
       return { accepted: await safes(1, "asc"), invited: await safes(0, "desc") };
@@ -36,13 +36,13 @@ export const SAVINGS_ROUTES: readonly Route[] = [
   }),
   route({
     path: "/savings/:safe/plans",
-    summary: `The ${MOST_PLANS} newest open plans of a Safe, those that administer first`,
+    summary: `The ${MAX_PLANS} newest open plans of a Safe, those that administer first`,
     cost: "stored",
     input: { safe: PARAMETER.address },
     output: openPlansSchema,
     async answer(index, { safe }) {
-      const found = await plansOf(index, `safe = ? order by administers desc, id desc limit ${MOST_PLANS + 1}`, [safe]);
-      return { plans: found.slice(0, MOST_PLANS), hasMore: found.length > MOST_PLANS };
+      const found = await plansOf(index, `safe = ? order by administers desc, id desc limit ${MAX_PLANS + 1}`, [safe]);
+      return { plans: found.slice(0, MAX_PLANS), hasMore: found.length > MAX_PLANS };
     },
   }),
   route({

@@ -22,8 +22,8 @@ const FILE = join(__dirname, "../../../vectors/channels.json");
 const SEED = 20_261_121;
 
 const uint = (bits: number): fc.Arbitrary<bigint> => {
-  const most = (1n << BigInt(bits)) - 1n;
-  return fc.oneof(fc.constantFrom(0n, 1n, most), fc.bigInt({ min: 0n, max: most }));
+  const max = (1n << BigInt(bits)) - 1n;
+  return fc.oneof(fc.constantFrom(0n, 1n, max), fc.bigInt({ min: 0n, max: max }));
 };
 const bytesOf = (length: number): fc.Arbitrary<string> =>
   fc.uint8Array({ minLength: length, maxLength: length }).map((bytes) => hexlify(bytes));

@@ -418,16 +418,16 @@ describe("RollupVault: deposits", () => {
   describe("setPostingRepayment", () => {
     it("reverts for whoever is not authorized, beyond the most, and without a receiver", async () => {
       const { bank, payer } = await load(deployed);
-      const most = await bank.MAX_REPAYMENT_BPS();
-      expect(most).to.equal(2_000);
+      const max = await bank.MAX_REPAYMENT_BPS();
+      expect(max).to.equal(2_000);
       await expect(bank.connect(payer).setPostingRepayment(ZeroAddress, 0))
         .to.be.revertedWithCustomError(bank, "AccessManagedUnauthorized")
         .withArgs(await payer.getAddress());
-      await expect(bank.setPostingRepayment(payer, most + 1n))
+      await expect(bank.setPostingRepayment(payer, max + 1n))
         .to.be.revertedWithCustomError(bank, "RepaymentTooHigh")
-        .withArgs(most + 1n, most);
+        .withArgs(max + 1n, max);
       await expect(bank.setPostingRepayment(ZeroAddress, 1)).to.be.revertedWithCustomError(bank, "ZeroReceiver");
-      await expect(bank.setPostingRepayment(payer, most)).to.emit(bank, "PostingRepaymentSet");
+      await expect(bank.setPostingRepayment(payer, max)).to.emit(bank, "PostingRepaymentSet");
     });
 
     it("says who is repaid how much", async () => {

@@ -156,7 +156,7 @@ class Run {
     const [{ random }, { by }] = [this, this.f];
     const [club, index, choice] = [random.pick(this.clubs), random.below(PEOPLE), random.below(20)];
     const [{ id, cap, people }, one, mine] = [club, club.people[index]!, by(index)];
-    const most = [...people.entries()].filter(() => random.below(6) !== 0);
+    const max = [...people.entries()].filter(() => random.below(6) !== 0);
     this.now += random.below(2 * DAY);
     for (const claim of club.claims.filter((each) => club.isOpen(each) && random.below(2) === 0)) {
       const sender = random.pick([index, people.indexOf(claim.claimant)]);
@@ -169,7 +169,7 @@ class Run {
     const mayShrink = people.filter(club.stays).length > 3;
     if (this.now >= one.leavesAt || (choice === 0 && mayShrink)) {
       const motion = club.stays(one) ? "expel" : "admit";
-      for (const [at, voter] of most)
+      for (const [at, voter] of max)
         await this.both(
           club,
           () => club.back(voter, one, motion === "admit"),
@@ -196,7 +196,7 @@ class Run {
       )
     ) {
       const [claim, claimId] = [club.claims.at(-1)!, ++this.claims];
-      for (const [at, voter] of most) {
+      for (const [at, voter] of max) {
         const amount = random.pick([cap, random.below(cap)]);
         await this.both(
           club,

@@ -149,12 +149,12 @@ class Model {
     const moved = BigInt(this.pick(Number(balances[from]!) + 1));
     balances[from] = balances[from]! - moved;
     balances[to] = balances[to]! + moved;
-    const least = balances.reduce((a, b) => (a < b ? a : b));
+    const min = balances.reduce((a, b) => (a < b ? a : b));
     const inRound = this.pick(4) !== 0;
     channel.signed.push({
       channelId: bout.id,
       version: last.version + BigInt(1 + this.pick(3)),
-      stake: inRound ? BigInt(this.pick(Number(least) + 1)) : 0n,
+      stake: inRound ? BigInt(this.pick(Number(min) + 1)) : 0n,
       balances,
       gameState: inRound ? this.gameState(balances.length) : "0x",
     });

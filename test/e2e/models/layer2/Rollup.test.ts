@@ -108,13 +108,13 @@ class Model {
     const { queue } = state;
     if (queue < batch.state.queue || queue > BigInt(this.entries.length)) return "QueueOutOfRange";
     const next = this.entries[Number(queue)];
-    let least = clock - HOUR;
+    let min = clock - HOUR;
     if (next !== undefined) {
       const due = now - next.queuedAt >= HOUR && queue - batch.state.queue < MAX_FORCED;
       if (due || next.queuedAt <= queueTime) return "QueueSkipped";
-      if (next.queuedAt <= least) least = next.queuedAt - 1n;
+      if (next.queuedAt <= min) min = next.queuedAt - 1n;
     }
-    return queueTime < least ? "QueueTimeTooEarly" : undefined;
+    return queueTime < min ? "QueueTimeTooEarly" : undefined;
   }
 
   refusesProof(known: Known, commitment: string, now: bigint, block: number): string | undefined {

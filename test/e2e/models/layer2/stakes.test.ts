@@ -355,7 +355,7 @@ async function holdsFor(play: (world: World) => void | Promise<void>) {
     expect(Number(stolen), `seed ${seed}`).to.be.at.most(Number(BUDGET));
     seen.started += world.started.size;
     seen.stolen = stolen > seen.stolen ? stolen : seen.stolen;
-    seen.extensions = seen.extensions.map((most, seat) => Math.max(most, world.extensions[seat] ?? 0));
+    seen.extensions = seen.extensions.map((max, seat) => Math.max(max, world.extensions[seat] ?? 0));
   }
   expect(seen.started, "tables that started").to.be.above(SEEDS);
   expect(seen.stolen, "the most that was stolen").to.equal(BUDGET);

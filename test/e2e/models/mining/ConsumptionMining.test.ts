@@ -11,7 +11,7 @@ const [WHOLE, SCALE] = [parseEther("1"), 2n ** 128n];
 const [DAILY, CEILING] = [40n * WHOLE, 3n * WHOLE + 1n];
 const GAS = { gasLimit: 500_000 };
 const sum = (values: readonly bigint[]): bigint => values.reduce((a, b) => a + b, 0n);
-const least = (...values: bigint[]): bigint => values.reduce((a, b) => (a < b ? a : b));
+const min = (...values: bigint[]): bigint => values.reduce((a, b) => (a < b ? a : b));
 
 /** `accrued` is in wei times SCALE, and is rounded into `earned` when its holder settles. */
 const newAccount = () => ({ points: 0n, mined: 0n, locked: 0n, earned: 0n, accrued: 0n });
@@ -39,7 +39,7 @@ function passDays(model: Model, now: bigint): void {
     streamed += model.stream;
     model.stream = points - points / 5n;
     if (points === 0n) continue;
-    const issue = least((points * CEILING) / WHOLE, DAILY, model.unmined);
+    const issue = min((points * CEILING) / WHOLE, DAILY, model.unmined);
     const released = (model.reserve * issue) / model.unmined;
     for (const each of model.accounts) [each.mined, each.points] = [each.mined + (each.points * issue) / points, 0n];
     [model.unmined, model.reserve] = [model.unmined - issue, model.reserve - released];

@@ -20,7 +20,7 @@ const LOST_OF = 12;
 const LATE_OF = 6;
 const GIVEN_UP_OF = 3;
 /** A table stands still if so many messages bring no new state. */
-const MOST_IDLE_MESSAGES = 3_000;
+const MAX_IDLE_MESSAGES = 3_000;
 
 /** A table at which all call at the same time and often give up, over links that lose and delay messages. */
 class BusyTable {
@@ -83,7 +83,7 @@ class BusyTable {
     const version = this.parties[0]?.client.state.version;
     this.idleMessages = version === this.version ? this.idleMessages + 1 : 0;
     this.version = version;
-    if (this.idleMessages > MOST_IDLE_MESSAGES) this.stoodStill.abort();
+    if (this.idleMessages > MAX_IDLE_MESSAGES) this.stoodStill.abort();
   }
 
   /** Calls until all have signed to close; resolves to the number of moves that were done, or given up when signed. */

@@ -84,8 +84,8 @@ class COSRun extends ModelRun<COSStaking> {
   }
 
   protected paidOf({ rate, earning }: ExactPool): bigint {
-    const most = (earning * YEARLY_BPS) / (10_000n * 365n * 86_400n);
-    return most < rate ? most : rate;
+    const max = (earning * YEARLY_BPS) / (10_000n * 365n * 86_400n);
+    return max < rate ? max : rate;
   }
 
   protected openIds(): readonly number[] {

@@ -92,14 +92,14 @@ interface ModelPool {
   readonly change: bigint;
   commission: bigint;
   /** The lowest commission since the last settlement. */
-  least: bigint;
+  min: bigint;
   setAt: bigint;
   closed: boolean;
   seated: boolean;
   /** Seconds with a seat since the last credit. */
   seconds: bigint;
   /** The highest number of active shares since then. */
-  most: bigint;
+  peakShares: bigint;
   /** Remaining part of each unit after slashes. */
   factor: Fraction;
   /** Numbers of slashes and of changes: each may cost the rounding of one share, or of one index. */
@@ -192,12 +192,12 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6, and 9)"
         model.pools.push({
           validator,
           ...TERMS,
-          least: TERMS.commission,
+          min: TERMS.commission,
           setAt,
           closed: false,
           seated,
           seconds: 0n,
-          most: 0n,
+          peakShares: 0n,
           factor: new Fraction(1n),
           slashes: 0n,
           touches: 0n,
@@ -247,12 +247,12 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6, and 9)"
       /** Exact earnings of one pool: the commission, and the rest by each unit's seat time. */
       const credit = (pool: ModelPool, reward: Fraction, slack: bigint): void => {
         const stood = model.stood(pool);
-        const { seconds, most } = pool;
+        const { seconds, peakShares } = pool;
         if (seconds > 0n && pool.factor.n > 0n && reward.n > 0n) {
-          const commission = reward.times(new Fraction(pool.least, 10_000n));
+          const commission = reward.times(new Fraction(pool.min, 10_000n));
           positionOf(pool, pool.validator).earned += (commission.n * FINE) / commission.d;
           const remainder = reward.minus(commission);
-          pool.slack += slack + 3n + (most * seconds) / SCALE;
+          pool.slack += slack + 3n + (peakShares * seconds) / SCALE;
           if (stood.n > 0n) {
             // A share is rounded at each change, and each may have counted the whole time.
             const rounding = remainder.times(new Fraction((pool.touches + 1n) * seconds)).over(stood);
@@ -264,7 +264,7 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6, and 9)"
           }
         }
         if (seconds === 0n) return;
-        [pool.seconds, pool.most] = [0n, sharesNow(pool)];
+        [pool.seconds, pool.peakShares] = [0n, sharesNow(pool)];
         for (const position of pool.positions.values()) position.stood = Fraction.ZERO;
       };
       const sharesNow = (pool: ModelPool): bigint => reading.pools[model.pools.indexOf(pool)]!.activeShares;
@@ -311,8 +311,8 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6, and 9)"
           const paid = (await token.balanceOf(owner.address)) - before;
           const exact = units.times(pool.factor);
           expect(exact.below(new Fraction(paid)), `paid ${paid}`).to.equal(false);
-          const least = exact.minus(new Fraction(model.bondSlack(pool, shares)));
-          expect(new Fraction(paid).below(least), `paid ${paid}, exact ${exact.up}`).to.equal(false);
+          const min = exact.minus(new Fraction(model.bondSlack(pool, shares)));
+          expect(new Fraction(paid).below(min), `paid ${paid}, exact ${exact.up}`).to.equal(false);
           pool.touches += 1n;
           return true;
         },
@@ -368,15 +368,15 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6, and 9)"
           model.settledReward = total;
           const weights = signed.map((pool) => model.stood(pool).times(pool.factor));
           const sum = weights.reduce((all, weight) => all.plus(weight), Fraction.ZERO);
-          const rounding = signed.reduce((all, pool) => all + model.bondSlack(pool, pool.most) * pool.seconds, 0n);
+          const rounding = signed.reduce((all, pool) => all + model.bondSlack(pool, pool.peakShares) * pool.seconds, 0n);
           // Invariant 9: the reward is what is due, or the yearly rate of the bonds, less their rounding.
           const excess = (await delegation.undistributed()) - model.undistributed;
           model.undistributed += excess;
           const reward = due - excess;
           const yearly = new Fraction(YEARLY_BPS, 10_000n * 365n * DAY);
           hold(!sum.times(yearly).below(new Fraction(reward)), `reward ${reward} above the rate`);
-          const least = sum.minus(new Fraction(rounding)).times(yearly);
-          hold(excess === 0n || least.below(new Fraction(reward + 2n)), `reward ${reward} of ${due} below the rate`);
+          const min = sum.minus(new Fraction(rounding)).times(yearly);
+          hold(excess === 0n || min.below(new Fraction(reward + 2n)), `reward ${reward} of ${due} below the rate`);
           const proposerPart = new Fraction((reward * 4n) / 100n);
           const rest = new Fraction(reward).minus(proposerPart);
           // Each weight is off by its rounding, and so is their sum: the quotient by at most twice that.
@@ -388,7 +388,7 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6, and 9)"
             credit(pool, part.plus(ofProposer), slack < reward ? slack : reward);
           }
           for (const pool of absent) credit(pool, Fraction.ZERO, 0n);
-          for (const pool of model.pools) pool.least = pool.commission;
+          for (const pool of model.pools) pool.min = pool.commission;
           return true;
         },
         reseat: async () => {
@@ -429,7 +429,7 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6, and 9)"
           const as = delegation.connect(pool.validator.signer);
           if (!(await attempt(() => as.setCommission(bps), error))) return false;
           pool.commission = bps;
-          if (bps < pool.least) pool.least = bps;
+          if (bps < pool.min) pool.min = bps;
           pool.setAt = timestamp;
           return true;
         },
@@ -528,7 +528,7 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6, and 9)"
           hold(state.unbondingShares === sum(unpaid), `${where}: unbonding ${state.unbondingShares}`);
           // Invariant 6: terms.
           const terms = [state.commissionBps, state.chargedBps, state.commissionSetAt, state.closed].join();
-          hold(terms === [pool.commission, pool.least, pool.setAt, pool.closed].join(), `${where}: terms ${terms}`);
+          hold(terms === [pool.commission, pool.min, pool.setAt, pool.closed].join(), `${where}: terms ${terms}`);
           const close = (exact: Fraction, found: bigint, shares: bigint): boolean =>
             !exact.below(new Fraction(found)) && exact.minus(new Fraction(found)).up <= model.bondSlack(pool, shares);
           hold(close(model.bond(pool), state.bond, state.activeShares), `${where}: bond ${state.bond}`);
@@ -546,7 +546,7 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6, and 9)"
             );
             earned += reward;
           }
-          if (state.activeShares > pool.most) pool.most = state.activeShares;
+          if (state.activeShares > pool.peakShares) pool.peakShares = state.activeShares;
           owed += ((state.activeShares + state.unbondingShares) * state.index) / SCALE;
           dust += pool.touches + pool.slack;
         }

@@ -21,7 +21,7 @@ const tell = (line: string): number => writeSync(1, `${line}\n`);
 async function main(): Promise<void> {
   const chain = new MemoryChain();
   fund(chain, SENDERS + 1, FUNDS);
-  const { sequencer } = await start(chain, process.argv[2] as string, { send: false, mostUnposted: 1_000_000 });
+  const { sequencer } = await start(chain, process.argv[2] as string, { send: false, maxUnposted: 1_000_000 });
   await until(() => sequencer.state?.leaf(balanceOf(SENDERS)) !== undefined);
   const players = Array.from({ length: SENDERS }, (_, number) => number);
   const nonceOf = (number: number): bigint => (sequencer.state?.leaf(accountOf(number)) as LeafOf<"Account">).nonce;

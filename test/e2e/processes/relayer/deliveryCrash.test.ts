@@ -17,7 +17,7 @@ import { RealChain, laneBetween } from "../../../relayer/cassini/support/realCha
 const REPOSITORY = join(__dirname, "../../../..");
 const CHILD = join(__dirname, "crashChild.ts");
 /** Upper bound of the crash points, which ends a run that never finishes. */
-const MOST_POINTS = 600;
+const MAX_POINTS = 600;
 
 /** One of so many points is tried; `--deep` tries all of them. */
 const STRIDE = process.env.DEEP === "1" ? 1 : 10;
@@ -94,7 +94,7 @@ describe("a relayer that is killed at every await of the delivery path", functio
     let next = standby();
     let crashes = 0;
     let report: CrashReport | undefined;
-    for (let crashAt = 1; report === undefined && crashAt <= MOST_POINTS; crashAt += STRIDE) {
+    for (let crashAt = 1; report === undefined && crashAt <= MAX_POINTS; crashAt += STRIDE) {
       const child = next;
       next = standby();
       report = await run(child, crashAt);

@@ -11,7 +11,7 @@ import { startExplorerStub, type ExplorerStub } from "../../../support/endpoints
 import { recordFile } from "../../../tasks/support";
 
 const CHAIN_ID = 97;
-const LEAST_GAS_PRICE = parseUnits("0.1", "gwei");
+const MIN_GAS_PRICE = parseUnits("0.1", "gwei");
 const MAX_TRANSACTION_GAS = 16_777_216n;
 const account = (name: string): string => new Wallet(id(name)).address;
 
@@ -33,8 +33,8 @@ describe("npx hardhat on a chain with BSC's rules", () => {
     let answers = 0;
     const rules = {
       ...BSC_TESTNET_RULES,
-      get leastPrice() {
-        return (answers++ < 2 ? 10n : 20n) * LEAST_GAS_PRICE;
+      get minPrice() {
+        return (answers++ < 2 ? 10n : 20n) * MIN_GAS_PRICE;
       },
       servesLogs: false,
     };
@@ -119,7 +119,7 @@ describe("npx hardhat on a chain with BSC's rules", () => {
         if (sent.from !== deployer.address) continue;
         const receipt = await provider.getTransactionReceipt(sent.hash);
         expect(receipt?.status).to.equal(1);
-        expect(receipt?.gasPrice ?? 0n).to.be.at.least(LEAST_GAS_PRICE);
+        expect(receipt?.gasPrice ?? 0n).to.be.at.least(MIN_GAS_PRICE);
         expect(sent.gasLimit).to.be.at.most(MAX_TRANSACTION_GAS);
         spent += receipt?.gasUsed ?? 0n;
         seen++;

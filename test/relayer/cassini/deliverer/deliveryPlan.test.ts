@@ -138,8 +138,8 @@ describe("batchesOf", () => {
   });
 
   // `Gateway.setLimits` allows no lane beyond these limits: 2^24 gas and 128 KB, less the overhead of a full lane.
-  const mostBytes = 131_072 - (32 * 2_048 + 4_096) - 58;
-  const mostGas = (payloadBytes: number): bigint =>
+  const maxBytes = 131_072 - (32 * 2_048 + 4_096) - 58;
+  const maxGas = (payloadBytes: number): bigint =>
     ((16_777_216n - 2_500_000n - 64n * BigInt(payloadBytes)) * 63n) / 64n;
 
   it("are never empty and never beyond a limit, whatever waits in a lane that the gateway admits", () => {
@@ -147,18 +147,18 @@ describe("batchesOf", () => {
     const waiting = fc.record({
       messages: count,
       results: count,
-      payloadBytes: fc.constantFrom(0, 1, mostBytes >> 1, mostBytes),
-      mostGas: fc.boolean(),
-      allMostGas: fc.boolean(),
+      payloadBytes: fc.constantFrom(0, 1, maxBytes >> 1, maxBytes),
+      maxGas: fc.boolean(),
+      allMaxGas: fc.boolean(),
       signers: fc.constantFrom(4, 7, 21),
       resultsOlder: fc.boolean(),
       perRecord: fc.constantFrom(1n, 8n),
     });
     fc.assert(
-      fc.property(waiting, ({ mostGas: dear, allMostGas, ...rest }) => {
+      fc.property(waiting, ({ maxGas: dear, allMaxGas, ...rest }) => {
         fc.pre(rest.messages + rest.results > 0 && BigInt(rest.results) * rest.perRecord <= 2_048n);
-        const gasLimit = dear ? mostGas(rest.payloadBytes) : 0n;
-        const all = backlog({ ...rest, gasLimit, othersGas: allMostGas ? mostGas(0) : 20_000n });
+        const gasLimit = dear ? maxGas(rest.payloadBytes) : 0n;
+        const all = backlog({ ...rest, gasLimit, othersGas: allMaxGas ? maxGas(0) : 20_000n });
         const found = batchesOf(all, DEFAULT_LIMITS);
         expect(found).to.not.deep.equal([]);
         for (const batch of found) {

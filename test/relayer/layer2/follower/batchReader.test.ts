@@ -31,7 +31,7 @@ class Chain implements Reader {
   /** Blocks that were asked for. */
   readonly asked: bigint[] = [];
   /** Most blocks that were asked for at the same time. */
-  most = 0;
+  max = 0;
   hasLogs = false;
   /** Fails each fifth time that it is asked. */
   fails = false;
@@ -71,7 +71,7 @@ class Chain implements Reader {
   async fromBody<Value>(number: bigint, accept: (body: BlockBody) => Value | undefined): Promise<Value> {
     this.asked.push(number);
     this.waiting += 1;
-    this.most = Math.max(this.most, this.waiting);
+    this.max = Math.max(this.max, this.waiting);
     await setImmediate();
     this.waiting -= 1;
     if (this.fails && this.asked.length % 5 === 0) throw new Error("HTTP status 429");
@@ -129,7 +129,7 @@ describe("BatchReader", () => {
     const batches = new BatchReader(CONTRACT, { reader: chain, crypto, prover });
     const { places } = await batches.pathTo(chain.latest, toTheFirst, signal);
     expect(places).to.deep.equal(chain.places.slice(1));
-    expect(chain.most).to.equal(8);
+    expect(chain.max).to.equal(8);
     expect(new Set(chain.asked).size).to.equal(chain.asked.length);
   });
 

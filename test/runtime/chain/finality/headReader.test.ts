@@ -104,7 +104,7 @@ describe("The reader of heads", () => {
     await run(reader(true, { pollMs: 10 * POLL_MS }), 41);
     expect(reads.splice(0)).to.deep.equal([0, 20, 40]);
     poll = 0;
-    await run(reader(true, { mostPeriodMs: 8 * POLL_MS }), 17);
+    await run(reader(true, { maxPeriodMs: 8 * POLL_MS }), 17);
     expect(reads).to.deep.equal([0, 8, 16]);
   });
 

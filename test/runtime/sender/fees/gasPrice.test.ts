@@ -7,7 +7,7 @@ import {
   priceCap,
   raisedFees,
 } from "../../../../runtime/sender/fees/gasPrice";
-import { classifyRefusal, leastPriceOf } from "../../../../runtime/sender/broadcastError";
+import { classifyRefusal, minPriceOf } from "../../../../runtime/sender/broadcastError";
 
 const policy = { maxGasPrice: 1_000n, minGasPrice: 50n };
 const free = { maxGasPrice: 1_000n };
@@ -192,7 +192,7 @@ describe("a pool's refusal", () => {
 
   it("names the least price, or none", () => {
     const named = "transaction gas price below minimum: gas tip cap 50000000, minimum needed 100000000";
-    expect(leastPriceOf(new Error(named))).to.equal(100_000_000n);
-    expect(leastPriceOf(new Error("transaction underpriced"))).to.equal(undefined);
+    expect(minPriceOf(new Error(named))).to.equal(100_000_000n);
+    expect(minPriceOf(new Error("transaction underpriced"))).to.equal(undefined);
   });
 });

@@ -53,7 +53,7 @@ export function MessagesPage() {
 function Lane({ lane, chosen }: { readonly lane: IndexedLane; readonly chosen: string | null }) {
   const { nameOf, chainOf } = useKnown();
   const { source, target, hours, lastDelivery } = lane;
-  const [id, most, epoch] = [`${source}-${target}`, Math.max(1, ...hours), chainOf(target)?.epoch];
+  const [id, max, epoch] = [`${source}-${target}`, Math.max(1, ...hours), chainOf(target)?.epoch];
   return (
     <div class="card">
       <h2>
@@ -70,7 +70,7 @@ function Lane({ lane, chosen }: { readonly lane: IndexedLane; readonly chosen: s
         aria-label={t("{hours} messages in the last 24 hours", { hours: hours.reduce((sum, count) => sum + count, 0) })}
       >
         {hours.map((count, hour) => (
-          <rect key={hour} x={10 * hour} width="8" y={31 - (31 * count) / most} height="32" />
+          <rect key={hour} x={10 * hour} width="8" y={31 - (31 * count) / max} height="32" />
         ))}
       </svg>
       <Details

@@ -11,7 +11,7 @@ export function useOffered(game: HostedGame, seats: number): readonly TableTerms
   const read = async () => (readyNetwork() ? fastStake(apiOf(server)) : 0n);
   const { value, failure } = useReading("fast stake", read);
   if (network.value === undefined || (value ?? failure) === undefined) return undefined;
-  return tablesOffered(game, seats, { most: BigInt(network.value.stake), fast: value ?? 0n });
+  return tablesOffered(game, seats, { max: BigInt(network.value.stake), fast: value ?? 0n });
 }
 
 export const stakeText = ({ stake }: { readonly stake: string | bigint }): string =>

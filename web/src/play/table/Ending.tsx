@@ -17,7 +17,7 @@ import { sound } from "./attention";
 import { placeOf } from "./words";
 
 /** Interval at which the others' wish for a rematch is looked for, and the time for which that goes on. */
-const REMATCH_MS = { every: 6_000, most: 180_000 } as const;
+const REMATCH_MS = { every: 6_000, max: 180_000 } as const;
 /** Time for which a tournament's player sees a result before the next pairing. */
 const RESULT_MS = 4_000;
 
@@ -71,7 +71,7 @@ function Rematch({
   result: { table, seats, stake, moveSeconds },
   isFresh,
 }: Pick<EndingProps, "game" | "result" | "isFresh">) {
-  const [seeking, isArmed, isLate] = [useSeeking(), useArmed(), useArmed(REMATCH_MS.most)];
+  const [seeking, isArmed, isLate] = [useSeeking(), useArmed(), useArmed(REMATCH_MS.max)];
   const terms = useOffered(game, seats.length)?.find(
     (each) => each.stake === stake && each.moveSeconds === moveSeconds,
   );

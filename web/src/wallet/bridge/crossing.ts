@@ -85,13 +85,13 @@ export async function requireOpenLane(from: Chain, to: Chain, receiver: string):
   return outbox.maxGas;
 }
 
-/** Returns the first gas limit, from the crossing's own to `most`, with which the target accepts it. Throws HolderError. */
-async function deliveryGas(sender: string, crossing: Crossing, most: bigint): Promise<bigint> {
+/** Returns the first gas limit, from the crossing's own to `max`, with which the target accepts it. Throws HolderError. */
+async function deliveryGas(sender: string, crossing: Crossing, max: bigint): Promise<bigint> {
   const { from, to, receiver, amount, gasLimit } = crossing;
   const source = { sourceChainId: BigInt(from.chain.chainId), source: exchangeOf(from).address };
   const call = exchangeOf(to).call("receiveMessage", receiveArguments({ ...source, sender, receiver, amount }));
   let refusal = new Reverted(undefined);
-  for (const gas of gasSteps(gasLimit, most)) {
+  for (const gas of gasSteps(gasLimit, max)) {
     try {
       await simulate(to.chain, { ...call, gas }, to.chain.gateway);
       return gas;

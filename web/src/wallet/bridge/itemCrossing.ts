@@ -52,11 +52,11 @@ async function checkItemCrossing(sender: string, { from, to, receiver, id, amoun
     target.read("inboundLimit", [from.chainId, id]),
     requireOpenLane(from, to, receiver),
   ]);
-  const most = capacity < available ? capacity : available;
-  if (amount > most)
+  const max = capacity < available ? capacity : available;
+  if (amount > max)
     throw new HolderError(
       "ItemLimitExceeded",
-      t("At most {most} pieces may cross now. The limit refills within a day.", { most }),
+      t("At most {most} pieces may cross now. The limit refills within a day.", { most: max }),
     );
   const delivery = itemDelivery(BigInt(from.chainId), source.address, { from: sender, to: receiver, id, amount });
   await simulate(to, { ...target.call("receiveMessage", delivery), gas: ITEM_GAS }, to.gateway).catch(

@@ -1,6 +1,6 @@
 import { useSignal, type Signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { MOST, type Model } from "../../../../protocol/world/scene";
+import { SCENE_LIMITS, type Model } from "../../../../protocol/world/scene";
 import { requireHolder } from "../../account/holder";
 import { requireNetwork } from "../../shell/networkState";
 import { t } from "../../ui/language";
@@ -88,7 +88,7 @@ function Tools({ world, draft, onEnd }: BuilderProps & { readonly draft: Draft }
         <input
           aria-label={t("Name of the place")}
           placeholder={t("Name of the place")}
-          maxLength={MOST.name}
+          maxLength={SCENE_LIMITS.name}
           value={name.value}
           onInput={({ currentTarget }) => (name.value = currentTarget.value)}
         />

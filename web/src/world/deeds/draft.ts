@@ -4,8 +4,8 @@ import { Vector3 } from "three";
 import { fileIdOf } from "../../../../protocol/files/blocks";
 import { digestOf } from "../../../../protocol/files/cid";
 import {
-  MOST,
-  MOST_BYTES,
+  SCENE_LIMITS,
+  MAX_BYTES,
   PARCEL_METRES,
   jsonFile,
   parseFile,
@@ -39,8 +39,8 @@ interface Kept {
 const HALF = PARCEL_METRES / 2;
 /** Metres that a model keeps from the parcel's edge, for the rounding of its place. */
 const MARGIN = 0.02;
-const between = (least: number, value: number, most: number): number =>
-  Math.round(100 * Math.max(least, Math.min(most, value))) / 100;
+const between = (min: number, value: number, max: number): number =>
+  Math.round(100 * Math.max(min, Math.min(max, value))) / 100;
 
 /** A table's place: its stools stay on the parcel. */
 export const tableAt = (x: number, z: number): [number, number] => [
@@ -127,13 +127,13 @@ export class Draft {
   async change(changed: Partial<Scene>): Promise<void> {
     const scene = { ...this.scene.value, ...changed };
     if (
-      scene.models.length > MOST.models ||
-      scene.tables.length > MOST.tables ||
-      jsonFile(scene).length > MOST_BYTES.json
+      scene.models.length > SCENE_LIMITS.models ||
+      scene.tables.length > SCENE_LIMITS.tables ||
+      jsonFile(scene).length > MAX_BYTES.json
     )
       throw new HolderError(
         "TOO_MANY",
-        t("A parcel takes {models} models and {tables} tables; of locked models fewer.", MOST),
+        t("A parcel takes {models} models and {tables} tables; of locked models fewer.", SCENE_LIMITS),
       );
     if (parseFile(sceneSchema, jsonFile(scene)) === undefined)
       throw new HolderError(

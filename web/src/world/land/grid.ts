@@ -1,7 +1,7 @@
 import * as v from "valibot";
 import type { GridParcel } from "../../../../protocol/api/grid";
 import { CID } from "../../../../protocol/files/cid";
-import { EDGE, MOST, MOST_BYTES, PITCH_METRES, whole } from "../../../../protocol/world/scene";
+import { EDGE, SCENE_LIMITS, MAX_BYTES, PITCH_METRES, whole } from "../../../../protocol/world/scene";
 import { readAtMost } from "../../../../sdk/files/fetchFile";
 
 /** A parcel's coordinates. */
@@ -53,8 +53,8 @@ const gridSchema = v.array(
   v.object({
     ...{ x: whole(), y: whole(), id: matching(/^\d{1,78}$/), isBlocked: v.boolean(), isForSale: v.boolean() },
     holder: v.optional(matching(/^0x[0-9a-f]{40}$/)),
-    scene: v.optional(v.object({ cid: matching(CID), size: whole(1, MOST_BYTES.json) })),
-    name: v.optional(v.pipe(v.string(), v.maxLength(MOST.name))),
+    scene: v.optional(v.object({ cid: matching(CID), size: whole(1, MAX_BYTES.json) })),
+    name: v.optional(v.pipe(v.string(), v.maxLength(SCENE_LIMITS.name))),
   }),
 );
 
@@ -62,14 +62,14 @@ const gridSchema = v.array(
 export async function askHosts<Value>(
   origins: readonly string[],
   path: string,
-  most: number,
+  max: number,
   schema: v.GenericSchema<unknown, Value>,
 ) {
   for (const origin of origins) {
     try {
       return v.parse(
         schema,
-        JSON.parse(new TextDecoder().decode((await readAtMost(origin + path, most, {})) as Uint8Array)),
+        JSON.parse(new TextDecoder().decode((await readAtMost(origin + path, max, {})) as Uint8Array)),
       );
     } catch {
       // The next host is asked.
@@ -80,7 +80,7 @@ export async function askHosts<Value>(
 
 /** Reads a square of the grid; undefined if no host answers. It is a host's word. */
 export async function readGrid(origins: readonly string[], { x, y }: Cell, radius: number): Promise<Grid | undefined> {
-  const most = PARCEL_BYTES * (2 * radius + 1) ** 2;
-  const parcels = await askHosts(origins, `/grid?x=${x}&y=${y}&radius=${radius}`, most, gridSchema);
+  const max = PARCEL_BYTES * (2 * radius + 1) ** 2;
+  const parcels = await askHosts(origins, `/grid?x=${x}&y=${y}&radius=${radius}`, max, gridSchema);
   return parcels && new Map(parcels.map((parcel) => [keyOf(parcel), parcel]));
 }

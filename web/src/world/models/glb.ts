@@ -3,7 +3,7 @@ import { ContentError } from "./refusal";
 
 /* The container of glTF 2.0, as far as still models need it. Nothing here can follow a URI or run an extension. */
 
-const MOST_JSON_BYTES = 262_144;
+const MAX_JSON_BYTES = 262_144;
 
 export interface Primitive {
   readonly attributes: Readonly<Partial<Record<"POSITION" | "NORMAL" | "COLOR_0" | "TEXCOORD_0", number>>>;
@@ -75,7 +75,7 @@ export class Glb {
   constructor(bytes: Uint8Array) {
     const header = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
     const length = header.getUint32(12, true);
-    if (header.getUint32(0, true) !== MAGIC || length > MOST_JSON_BYTES) throw new ContentError("NOT_GLB");
+    if (header.getUint32(0, true) !== MAGIC || length > MAX_JSON_BYTES) throw new ContentError("NOT_GLB");
     this.json = JSON.parse(new TextDecoder().decode(bytes.subarray(20, 20 + length))) as Gltf;
     this.binary = bytes.subarray(28 + length);
     const { extensionsRequired = [], buffers = [], images = [] } = this.json;
@@ -92,9 +92,9 @@ export class Glb {
   }
 
   /** Returns a PNG or JPEG, after its header has shown that it is small enough to decode. */
-  image(index: number, mostSide: number): Uint8Array {
+  image(index: number, maxSide: number): Uint8Array {
     const view = this.view(entry(this.json.images, index).bufferView);
-    if (!sidesOf(view)?.every((side) => side > 0 && side <= mostSide)) throw new ContentError("IMAGE", mostSide);
+    if (!sidesOf(view)?.every((side) => side > 0 && side <= maxSide)) throw new ContentError("IMAGE", maxSide);
     return new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
   }
 

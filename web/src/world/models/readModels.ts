@@ -1,5 +1,5 @@
 import { Box3, Matrix3, Matrix4, Quaternion, Triangle, Vector3 } from "three";
-import { MOST_BYTES, PARCEL_METRES } from "../../../../protocol/world/scene";
+import { MAX_BYTES, PARCEL_METRES } from "../../../../protocol/world/scene";
 import { Glb, entry, natural, type Primitive } from "./glb";
 import { ContentError } from "./refusal";
 
@@ -19,7 +19,7 @@ const boxOf = (half: number, bottom: number, top: number): Box3 =>
   new Box3(new Vector3(-half, bottom, -half), new Vector3(half, top, half));
 
 export const PARCEL: Limits = {
-  ...{ BYTES: MOST_BYTES.models, TRIANGLES: 20_000, NODES: 2_000, AREA: 8_000, IMAGES: 4, imageSide: 1_024 },
+  ...{ BYTES: MAX_BYTES.models, TRIANGLES: 20_000, NODES: 2_000, AREA: 8_000, IMAGES: 4, imageSide: 1_024 },
   box: boxOf(PARCEL_METRES / 2, -1, 32),
 };
 /** A wearable's origin is the top of the head. */

@@ -24,9 +24,9 @@ export type RefusalCode = keyof typeof REASONS;
 export class ContentError extends HolderError {
   constructor(
     override readonly code: RefusalCode,
-    most?: number | string,
+    max?: number | string,
   ) {
-    super(code, t(REASONS[code], { most: most?.toLocaleString("en") }));
+    super(code, t(REASONS[code], { most: max?.toLocaleString("en") }));
   }
 }
 

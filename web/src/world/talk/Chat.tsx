@@ -1,5 +1,5 @@
 import { useComputed, useSignal, type ReadonlySignal } from "@preact/signals";
-import { MOST_CHAT } from "../../../../protocol/world/relay";
+import { MAX_CHAT_LENGTH } from "../../../../protocol/world/relay";
 import { t } from "../../ui/language";
 
 export interface Line {
@@ -50,7 +50,7 @@ export function ChatForm({ talk }: { readonly talk: Conversation }) {
       <input
         aria-label={t("Say")}
         placeholder={isConnected ? hint : t("Connecting…")}
-        maxLength={MOST_CHAT}
+        maxLength={MAX_CHAT_LENGTH}
         enterKeyHint="send"
         value={typed.value}
         onInput={({ currentTarget }) => (typed.value = currentTarget.value)}

@@ -12,11 +12,11 @@ import { readWearable } from "./wearable";
 import { accountText } from "../../names/knownNames";
 
 /** Lines that are shown, and the time for which each is. */
-const [MOST_LINES, LINE_MS] = [4, 30_000];
+const [MAX_LINES, LINE_MS] = [4, 30_000];
 /** Least time between two requests for one visitor's wearable: the relay answers few. */
 const LOOK_UP_MS = 15_000;
 /** Wearables that are kept. A visitor who changes its own all the time fills only one place. */
-const MOST_WORN = 64;
+const MAX_WORN = 64;
 
 /** The visit in which one talks. */
 interface Surroundings {
@@ -98,7 +98,7 @@ export class Talk {
     const name =
       key === this.visit.key ? t("Me") : account ? accountText(account) : t("Visitor {key}", { key: key.slice(0, 4) });
     const line = { key, name, text };
-    this.lines.value = [...this.lines.peek(), line].slice(-MOST_LINES);
+    this.lines.value = [...this.lines.peek(), line].slice(-MAX_LINES);
     setTimeout(() => (this.lines.value = this.lines.peek().filter((each) => each !== line)), LINE_MS);
   }
 
@@ -115,7 +115,7 @@ export class Talk {
   private wearableOf(key: string, account: string, wears: string): readonly Part[] | undefined {
     const known = this.worn.get(key);
     if (known?.wears === wears || known?.loading) return known.parts;
-    if (this.worn.size >= MOST_WORN) this.worn.delete(this.worn.keys().next().value as string);
+    if (this.worn.size >= MAX_WORN) this.worn.delete(this.worn.keys().next().value as string);
     const entry: NonNullable<typeof known> = { wears, loading: true };
     this.worn.set(key, entry);
     const isOwn = key === this.visit.key;

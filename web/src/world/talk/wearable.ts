@@ -1,6 +1,6 @@
 import * as v from "valibot";
 import { CID, cidIn } from "../../../../protocol/files/cid";
-import { MOST_BYTES, parseFile, whole } from "../../../../protocol/world/scene";
+import { MAX_BYTES, parseFile, whole } from "../../../../protocol/world/scene";
 import { fetchBlock, fetchFile, type Hosts } from "../../../../sdk/files/fetchFile";
 import { WEARABLE, readModels, type Part } from "../models/readModels";
 
@@ -19,7 +19,7 @@ export async function readWearable(
   const cid = cidIn(file);
   if (cid === undefined) return undefined;
   try {
-    const bytes = await fetchBlock(hosts, cid, MOST_BYTES.json);
+    const bytes = await fetchBlock(hosts, cid, MAX_BYTES.json);
     const item = index
       ? parseFile(manifestSchema, bytes)?.items.find(({ number }) => number === Number(index) + 1)
       : parseFile(itemSchema, bytes);

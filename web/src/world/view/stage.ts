@@ -38,7 +38,7 @@ const NIGHT = {
 };
 /** Parcels along a side of the ground, which moves with the visitor. */
 const GROUND_PARCELS = 11;
-const MOST_PIXELS = { gpu: 4_000_000, processor: 250_000 } as const;
+const MAX_PIXELS = { gpu: 4_000_000, processor: 250_000 } as const;
 
 /** Renderer, camera, sky, light and ground. */
 export class Stage {
@@ -74,8 +74,8 @@ export class Stage {
 
   resize(width: number, height: number): void {
     if (this.renderer.xr.isPresenting || width * height === 0) return;
-    const most = Math.sqrt(MOST_PIXELS[hasGpu() ? "gpu" : "processor"] / (width * height));
-    this.renderer.setDrawingBufferSize(width, height, Math.min(devicePixelRatio, 2, most));
+    const max = Math.sqrt(MAX_PIXELS[hasGpu() ? "gpu" : "processor"] / (width * height));
+    this.renderer.setDrawingBufferSize(width, height, Math.min(devicePixelRatio, 2, max));
     Object.assign(this.camera, { aspect: width / height, fov: width < height ? 75 : 55 }).updateProjectionMatrix();
   }
 

@@ -1,7 +1,7 @@
 import "../world.css";
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
-import { MOST, type Work } from "../../../../protocol/world/scene";
+import { SCENE_LIMITS, type Work } from "../../../../protocol/world/scene";
 import { HolderFrame, type HolderProps } from "../../account/HolderFrame";
 import { HolderError } from "../../chain/holderError";
 import { useReading } from "../../shell/readings";
@@ -71,8 +71,8 @@ function Form({ holder }: HolderProps) {
       name.value.trim(),
       kind === "ticket" ? undefined : (model.value ?? refuse(t("Choose a GLB file."))),
     ];
-    if (title === "" || title.length > MOST.name || description.value.length > MOST.description)
-      refuse(t("Give a name of at most {name} characters, and a description of at most {description}.", MOST));
+    if (title === "" || title.length > SCENE_LIMITS.name || description.value.length > SCENE_LIMITS.description)
+      refuse(t("Give a name of at most {name} characters, and a description of at most {description}.", SCENE_LIMITS));
     if (!/^[1-9]\d{0,11}$/.test(cap.value.trim())) refuse(t("Give the number of pieces, such as 100."));
     if (own) readModels([{ bytes: own.bytes }], limitsOf(kind));
     await publishWork(holder, {

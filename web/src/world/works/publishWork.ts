@@ -3,7 +3,7 @@ import { get, update } from "idb-keyval";
 import type { Page } from "../../../../protocol/api/indexApi";
 import type { IndexedWork } from "../../../../protocol/api/worldApi";
 import { fileIdOf } from "../../../../protocol/files/blocks";
-import { MOST_BYTES, jsonFile, type Work } from "../../../../protocol/world/scene";
+import { MAX_BYTES, jsonFile, type Work } from "../../../../protocol/world/scene";
 import { LOCK_BYTES } from "../../../../sdk/relay/lock";
 import { ask } from "../../../../sdk/site/server";
 import { HolderError, mayHaveGone } from "../../chain/holderError";
@@ -84,7 +84,7 @@ export async function publishWork(holder: Holder, given: NewWork): Promise<void>
   const drawn = given.picture === undefined ? undefined : decodeBase64(given.picture.split(",")[1] ?? "");
   const [model, picture] = [
     locked?.bytes ?? given.model,
-    drawn && drawn.length <= MOST_BYTES.picture ? drawn : undefined,
+    drawn && drawn.length <= MAX_BYTES.picture ? drawn : undefined,
   ];
   const metadata = jsonFile({
     ...{ kind, name, description, ...(picture && { picture: fileIdOf(picture) }) },

@@ -2,7 +2,7 @@ import type { Page } from "../../../../protocol/api/indexApi";
 import type { IndexedWork } from "../../../../protocol/api/worldApi";
 import { cidIn } from "../../../../protocol/files/cid";
 import { readAssetId } from "../../../../protocol/game/assetId";
-import { MOST_BYTES, parseFile, workSchema, type Work } from "../../../../protocol/world/scene";
+import { MAX_BYTES, parseFile, workSchema, type Work } from "../../../../protocol/world/scene";
 import { fetchBlock } from "../../../../sdk/files/fetchFile";
 import { ask } from "../../../../sdk/site/server";
 import { currentHolder } from "../../account/holder";
@@ -25,7 +25,7 @@ export interface ListedWork extends IndexedWork {
 export async function withMetadata({ server }: Site, rows: readonly IndexedWork[]): Promise<readonly ListedWork[]> {
   const read = async (row: IndexedWork): Promise<readonly ListedWork[]> => {
     const cid = row.isBlocked ? undefined : cidIn(row.uri);
-    const bytes = cid && (await fetchBlock({ origins: [server.origin] }, cid, MOST_BYTES.json).catch(() => undefined));
+    const bytes = cid && (await fetchBlock({ origins: [server.origin] }, cid, MAX_BYTES.json).catch(() => undefined));
     const work = bytes && parseFile(workSchema, bytes);
     // A buyer must be able to open what it buys.
     const isWhole = work && (work.kind === "ticket" || (work.model && (work.model.lock?.item ?? row.id) === row.id));

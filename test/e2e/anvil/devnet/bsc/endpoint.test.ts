@@ -6,7 +6,7 @@ import { BSC_TESTNET_RULES, BscEndpoint } from "../../../../../devnet/bsc/endpoi
 import { startAnvil, type LocalNode } from "../../../../../devnet/nodes/nodes";
 import { until } from "../../../../support/scenes/operators";
 
-const { leastPrice } = BSC_TESTNET_RULES;
+const { minPrice } = BSC_TESTNET_RULES;
 const PATIENCE_MS = 60_000;
 const wallet = new Wallet(id("a sender"));
 const payee = new Wallet(id("a payee of the pool")).address;
@@ -40,7 +40,7 @@ describe("the local BSC endpoint", () => {
   const refusal = (message: string, code = -32_000): object => ({ jsonrpc: "2.0", id: 1, error: { code, message } });
   const mine = (count = 1): Promise<unknown> => node.rpc("anvil_mine", [toQuantity(count)]);
   const sign = (change: TransactionLike = {}): Promise<string> => {
-    const usual = { to: payee, value: 1n, gasLimit: 21_000n, nonce: 0, chainId: 97n, gasPrice: leastPrice };
+    const usual = { to: payee, value: 1n, gasLimit: 21_000n, nonce: 0, chainId: 97n, gasPrice: minPrice };
     return wallet.signTransaction({ ...usual, ...change });
   };
 

@@ -3,7 +3,7 @@ import { FRESH_MS, NextHeader, type Parent } from "../../../../../relayer/layer2
 import { MemoryChain, fund } from "../../../../support/layer2/sequencer";
 
 const PARENT: Parent = { number: 4n, time: 1_000n, queue: 1n };
-const MOST = 128;
+const MAX = 128;
 
 describe("the header that a sequencer reads ahead", () => {
   let next: NextHeader;
@@ -14,27 +14,27 @@ describe("the header that a sequencer reads ahead", () => {
     fund(chain, 3);
     monotonic = 0;
     next = new NextHeader(chain, { now: () => Date.now(), monotonic: () => monotonic });
-    await next.read(PARENT, MOST, new AbortController().signal);
+    await next.read(PARENT, MAX, new AbortController().signal);
   });
 
   it("has the entries behind its parent's", () => {
-    expect(next.known(PARENT, MOST)).to.nested.include({ number: 5n, "entries.length": 2 });
+    expect(next.known(PARENT, MAX)).to.nested.include({ number: 5n, "entries.length": 2 });
   });
 
   it("follows no parent with another number, clock or place in the queue", () => {
     for (const other of [{ number: 5n }, { time: 1_001n }, { queue: 2n }]) {
-      expect(next.known({ ...PARENT, ...other }, MOST)).to.equal(undefined);
+      expect(next.known({ ...PARENT, ...other }, MAX)).to.equal(undefined);
     }
   });
 
   it("is not used with more entries than the work clock has time for by now", () => {
-    expect([2, 1].map((most) => next.known(PARENT, most)?.number)).to.deep.equal([5n, undefined]);
+    expect([2, 1].map((max) => next.known(PARENT, max)?.number)).to.deep.equal([5n, undefined]);
   });
 
   it("is used for three seconds", () => {
     monotonic = FRESH_MS - 1;
-    expect(next.known(PARENT, MOST)?.number).to.equal(5n);
+    expect(next.known(PARENT, MAX)?.number).to.equal(5n);
     monotonic = FRESH_MS;
-    expect(next.known(PARENT, MOST)).to.equal(undefined);
+    expect(next.known(PARENT, MAX)).to.equal(undefined);
   });
 });

@@ -18,7 +18,7 @@ describe("a sequencer whose queue is flooded", () => {
       2,
       {
         limits: { ...OPTIONS.limits, ageMs, ageBehindMs: ageMs },
-        mostUnposted: DEFAULTS.mostUnposted,
+        maxUnposted: DEFAULTS.maxUnposted,
         stakes: stakesOf({ 1: 1 }),
       },
       1_000_000,

@@ -59,7 +59,7 @@ describe("The sequencer under layer 1's clocks", () => {
       work: chain.terms,
       clock: { ...systemClock, monotonic: () => systemClock.monotonic() + 1_000 * Number(chain.ahead) },
       limits: { ...OPTIONS.limits, ...workLimits(chain.terms), ageMs: 10, ageBehindMs: 10 },
-      ...{ answer, pollMs: 2, mostUnposted: 64, checkpointBytes: 1 },
+      ...{ answer, pollMs: 2, maxUnposted: 64, checkpointBytes: 1 },
       // No quota binds.
       quotas: { ...OPTIONS.quotas, burstSeconds: 3_600 },
       stakes: stakesOf({ [STAKER]: 1 }),

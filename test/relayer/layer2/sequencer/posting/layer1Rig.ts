@@ -19,7 +19,7 @@ import { Layer2, type RollupFixture } from "../../../../support/layer2/rollup";
 import { crypto, player } from "../../../../support/layer2/ledger";
 
 const CHAIN_ID = 31_337n;
-const MOST_ENTRIES = 128;
+const MAX_ENTRIES = 128;
 
 /** Hardhat's chain for a sequencer; its finalized block may lag. */
 class TrailingReader extends InProcessReader {
@@ -73,12 +73,12 @@ export class Layer1Rig {
   }
 
   /** The header of the next batch, as a sequencer has it now, with `change` applied. */
-  async header(change: Partial<BatchHeader> = {}, most = MOST_ENTRIES): Promise<BatchHeader> {
+  async header(change: Partial<BatchHeader> = {}, max = MAX_ENTRIES): Promise<BatchHeader> {
     const { layer1, engine, signal } = this;
     const { time } = await layer1.head(signal);
-    const queue = await layer1.queue(engine.ledger.queue, most + 1, signal);
+    const queue = await layer1.queue(engine.ledger.queue, max + 1, signal);
     const halt = (at: bigint) => layer1.movesHaltAt(at, signal);
-    return { ...(await headerFor({ number: engine.sealed, time }, queue, most, halt, 0)), ...change };
+    return { ...(await headerFor({ number: engine.sealed, time }, queue, max, halt, 0)), ...change };
   }
 
   /** Seals a batch of the header's queue entries and these transactions of player 0. */

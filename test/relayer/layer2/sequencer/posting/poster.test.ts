@@ -47,7 +47,7 @@ class Bench {
   refusal: string | undefined;
   private readonly poster: Poster;
 
-  constructor(route: DataRoute, prices: GasPrices = { gas: 0n, blobGas: undefined, mostBlobGas: 0n }) {
+  constructor(route: DataRoute, prices: GasPrices = { gas: 0n, blobGas: undefined, maxBlobGas: 0n }) {
     const revert = (name: string, args: readonly unknown[]): never => {
       throw new ContractRevert(ROLLUP.dynamic.encodeErrorResult(name, args), name);
     };
@@ -124,7 +124,7 @@ describe("a batch on its way to layer 1", () => {
 
   it("is not sent where the contract would refuse it for anything but its blobs", async () => {
     for (const route of ["blobs", "calldata", "cheapest"] as const) {
-      const bench = new Bench(route, { gas: 1n, blobGas: 1n, mostBlobGas: 1n });
+      const bench = new Bench(route, { gas: 1n, blobGas: 1n, maxBlobGas: 1n });
       bench.refusal = "QueueSkipped";
       const refused = { kind: "refused", error: "QueueSkipped", message: "QueueSkipped(1, 2)" };
       expect(await bench.post(sealed(segment(10)))).to.deep.equal(refused);
@@ -149,8 +149,8 @@ describe("a batch on its way to layer 1", () => {
   it("goes the cheaper way, at the chain's prices and up to what is allowed", async () => {
     // One blob: 68,000 gas and 131,072 blob gas against 100,000 gas.
     const dearest = (32_000n * 1_000n) / 131_072n;
-    const wayAt = async (blobGas: bigint | undefined, mostBlobGas = 1_000n): Promise<string> => {
-      const bench = new Bench("cheapest", { gas: 1_000n, blobGas, mostBlobGas });
+    const wayAt = async (blobGas: bigint | undefined, maxBlobGas = 1_000n): Promise<string> => {
+      const bench = new Bench("cheapest", { gas: 1_000n, blobGas, maxBlobGas });
       await bench.post(sealed(segment(10)));
       return bench.way;
     };
@@ -161,7 +161,7 @@ describe("a batch on its way to layer 1", () => {
   });
 
   it("goes by calldata where more than two wait behind it, though blobs are cheaper, until they do not wait", async () => {
-    const bench = new Bench("cheapest", { gas: 1_000n, blobGas: 1n, mostBlobGas: 1_000n });
+    const bench = new Bench("cheapest", { gas: 1_000n, blobGas: 1n, maxBlobGas: 1_000n });
     const batches = [7n, 8n, 9n, 10n, 11n].map((number) => numbered(number, segment(10)));
     for (const batch of batches) bench.prepare(batch);
     const ways: string[] = [];
@@ -173,7 +173,7 @@ describe("a batch on its way to layer 1", () => {
   });
 
   it("has its blobs proven ahead where the one before it went by blobs as the cheaper way", async () => {
-    const bench = new Bench("cheapest", { gas: 1_000n, blobGas: 1n, mostBlobGas: 1_000n });
+    const bench = new Bench("cheapest", { gas: 1_000n, blobGas: 1n, maxBlobGas: 1_000n });
     const [first, second] = [numbered(7n, segment(10)), numbered(8n, segment(10))];
     bench.prepare(first);
     expect(bench.proven).to.equal(0);
@@ -189,7 +189,7 @@ describe("a batch on its way to layer 1", () => {
       [1n, "blobs"],
       [1_000_000n, "calldata"],
     ] as const) {
-      const bench = new Bench("cheapest", { gas: 1_000n, blobGas, mostBlobGas: 1_000_000n });
+      const bench = new Bench("cheapest", { gas: 1_000n, blobGas, maxBlobGas: 1_000_000n });
       await bench.post(sealed(segment(10)));
       expect([bench.way, bench.estimates]).to.deep.equal([way, 1]);
     }
