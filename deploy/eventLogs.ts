@@ -7,7 +7,7 @@ const MIN_LOG_WINDOW = 500;
 const MIN_WINDOW_ATTEMPTS = 4;
 const PAUSE_MS = 500;
 /** Answers in a row after which twice as many blocks are asked for again. */
-const ANSWERS_TO_WIDEN = 8;
+const SUCCESSES_TO_WIDEN = 8;
 
 /** All events since a block, in as few questions as the endpoint takes; undefined where it does not serve the logs. */
 export async function eventsSince<Event>(
@@ -19,18 +19,18 @@ export async function eventsSince<Event>(
   const last = await provider.getBlockNumber();
   const events: Event[] = [];
   let window = last - first + 1;
-  let [answers, refusals] = [0, 0];
+  let [responses, refusals] = [0, 0];
   for (let from = first; from <= last;) {
     const to = Math.min(from + window - 1, last);
     try {
       for (const event of await read(from, to)) events.push(event);
       from = to + 1;
       refusals = 0;
-      answers += 1;
-      if (answers % ANSWERS_TO_WIDEN === 0) window *= 2;
+      responses += 1;
+      if (responses % SUCCESSES_TO_WIDEN === 0) window *= 2;
     } catch (error) {
       if (isError(error, "CALL_EXCEPTION")) throw error;
-      answers = 0;
+      responses = 0;
       if (window > MIN_LOG_WINDOW) window = Math.max(Math.floor(window / 2), MIN_LOG_WINDOW);
       else if (++refusals === MIN_WINDOW_ATTEMPTS) return undefined;
       else await delay(pauseMs);

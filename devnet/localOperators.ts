@@ -57,7 +57,7 @@ export async function fundSenders(bank: Signer, operators: readonly LocalOperato
 export interface RelayerPlace {
   readonly operator: LocalOperator;
   /** True for an API-only process. */
-  readonly answers: boolean;
+  readonly isResponsive: boolean;
   readonly place: ProcessPlace;
 }
 
@@ -66,7 +66,7 @@ export async function relayerPlaces(
   operators: readonly LocalOperator[],
   postgres: string | undefined,
 ): Promise<readonly RelayerPlace[]> {
-  const places = operators.map((operator) => ({ operator, answers: false, place: operator }));
+  const places = operators.map((operator) => ({ operator, isResponsive: false, place: operator }));
   const [shared] = operators;
   if (postgres === undefined || shared === undefined) return places;
   const another = async (name: string): Promise<ProcessPlace> => {
@@ -76,10 +76,10 @@ export async function relayerPlaces(
   };
   const first = await another("first");
   return [
-    { operator: shared, answers: false, place: first },
+    { operator: shared, isResponsive: false, place: first },
     ...places.slice(1),
-    { operator: shared, answers: false, place: await another("second") },
+    { operator: shared, isResponsive: false, place: await another("second") },
     // It has the operator's public endpoint, and serves signatures that the other processes wrote.
-    { operator: shared, answers: true, place: shared },
+    { operator: shared, isResponsive: true, place: shared },
   ];
 }

@@ -50,7 +50,7 @@ export interface LocalNetwork extends LocalChains {
   readonly relayers: readonly RelayerProcess[];
   /** Set if the first operator has a shared database: its second relayer, and the API process of both. */
   readonly second: RelayerProcess | undefined;
-  readonly answering: RelayerProcess | undefined;
+  readonly responding: RelayerProcess | undefined;
   /** Layer 2's sequencer, if requested. */
   readonly sequencer: RelayerProcess | undefined;
   /** URL of that one, or of a site's. */
@@ -163,7 +163,7 @@ export async function deployLocalNetwork(options: LocalNetworkOptions): Promise<
   });
 }
 
-type Processes = Pick<LocalNetwork, "relayers" | "second" | "answering" | "sequencer">;
+type Processes = Pick<LocalNetwork, "relayers" | "second" | "responding" | "sequencer">;
 
 /** Starts all relayers, and the sequencer if requested. */
 async function startProcesses(
@@ -201,8 +201,8 @@ async function startProcesses(
     return sequencer;
   };
   const [started, sequencer] = await Promise.all([startRelayers(), layer2 ? startLayer2() : undefined]);
-  const [second, answering] = started.slice(operators.length);
-  return { relayers: started.slice(0, operators.length), second, answering, sequencer };
+  const [second, responding] = started.slice(operators.length);
+  return { relayers: started.slice(0, operators.length), second, responding, sequencer };
 }
 
 async function deployBoth(
@@ -344,7 +344,7 @@ function rollupFile({ blockTime, pollMs = 1_000 * blockTime }: LocalNetworkOptio
 
 /** Writes the YAML file that an operator would write by hand. */
 async function configure(
-  { operator, answers, place }: RelayerPlace,
+  { operator, isResponsive, place }: RelayerPlace,
   home: LocalChain,
   away: LocalChain,
   options: LocalNetworkOptions,
@@ -355,12 +355,12 @@ async function configure(
   const isShared = postgres !== undefined && operator.index === ACCOUNTS.operators;
   const common = {
     operator: operator.name,
-    chains: answers ? chains.map((chain) => ({ ...chain, endpoints: [NOWHERE] })) : chains,
+    chains: isResponsive ? chains.map((chain) => ({ ...chain, endpoints: [NOWHERE] })) : chains,
     ...(options.sitePort === undefined && { rollup: rollupFile(options) }),
     store: isShared ? { postgres } : { sqlite: "relayer.sqlite" },
     api: { host: "127.0.0.1", port: Number(new URL(place.url).port), publicEndpoint: operator.url },
   };
-  if (answers) return stringify(common);
+  if (isResponsive) return stringify(common);
   // With a site, as in the file that `relayer init` writes.
   const hasSite = options.sitePort !== undefined;
   const passwordFile = join(operator.directory, "password");

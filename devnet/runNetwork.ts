@@ -89,7 +89,7 @@ async function runOnce(network: LocalNetwork, pages: Front, tokens: LocalTokens,
   layer2.catch(() => undefined);
   await playAsGuests(pages.url);
   say("pages: two guests have played a game");
-  const web = { firstByteMs: Math.round(pages.answeredAt - performance.timeOrigin), games: 1 };
+  const web = { firstByteMs: Math.round(pages.respondedAt - performance.timeOrigin), games: 1 };
   const settled = (): boolean => exchanges.every(({ status }) => status === "acknowledged" || status === "failed");
 
   for (let count = 0; count < ROUND.fromHome; count++) {

@@ -131,7 +131,7 @@ async function takeSeat(channel: Channel, player: Player): Promise<Seat> {
   const events = new EventEmitter();
   const contract = new ChannelContract(channel, venue, provider);
   const onStep = ({ kind }: DisputeStep): void => {
-    if (kind === "answer") say(`answers with version ${client.state.version}, signed by both`);
+    if (kind === "respond") say(`answers with version ${client.state.version}, signed by both`);
     if (kind === "conclude") say("concludes: the newest state decides");
   };
   const client: ChannelClient = await ChannelClient.open({

@@ -13,7 +13,7 @@ import { taskArtifacts } from "./artifacts";
 import { NamedAccounts } from "./namedAccounts";
 import { TaskError } from "./taskError";
 import { explain } from "./explain";
-import { Unanswered, lostEndpoint } from "./signers/unanswered";
+import { NoWalletResponseError, lostEndpoint } from "./signers/noResponse";
 import type { BuildArgs, LogArgs } from "./taskParams";
 import { parseAccount } from "./parseValues";
 
@@ -116,9 +116,9 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
 async function askToSend(hre: HardhatRuntimeEnvironment, chainId: bigint): Promise<void> {
   if (!process.stdin.isTTY) throw new TaskError(`this is the live network ${hre.network.name}: add --yes to go on`);
   const terminal = createInterface({ input: process.stdin, output: process.stdout });
-  const answer = await terminal.question(`Send this to ${hre.network.name} (chain ${chainId})? [y/N] `);
+  const response = await terminal.question(`Send this to ${hre.network.name} (chain ${chainId})? [y/N] `);
   terminal.close();
-  if (!/^y(es)?$/i.test(answer.trim())) throw new TaskError("nothing was sent");
+  if (!/^y(es)?$/i.test(response.trim())) throw new TaskError("nothing was sent");
 }
 
 /**
@@ -201,7 +201,7 @@ export async function inWords<Result>(session: Session, action: () => Promise<Re
   } catch (error) {
     if (error instanceof TaskError) throw error;
     if (error instanceof DeploymentError) throw new TaskError(error.message, error);
-    if (error instanceof Unanswered) {
+    if (error instanceof NoWalletResponseError) {
       throw new TaskError(
         `a transaction may be sent all the same (${error.message}): look at the account, then run this again`,
         error,

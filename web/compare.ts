@@ -28,13 +28,13 @@ export async function differencesOf(origin: string, build: string): Promise<read
   const differences = new Set<string>();
   for (const [path, file] of expected) {
     for (const encoding of ENCODINGS) {
-      const answer = await fetch(new URL(path, origin), {
+      const response = await fetch(new URL(path, origin), {
         headers: { "accept-encoding": encoding },
         redirect: "manual",
         signal: AbortSignal.timeout(TIMEOUT_MS),
       });
-      const isSame = Buffer.from(await answer.arrayBuffer()).equals(readFileSync(join(build, file)));
-      if (answer.status !== 200) differences.add(`${path}: status ${answer.status}`);
+      const isSame = Buffer.from(await response.arrayBuffer()).equals(readFileSync(join(build, file)));
+      if (response.status !== 200) differences.add(`${path}: status ${response.status}`);
       else if (!isSame) differences.add(`${path}: other content`);
     }
   }

@@ -203,11 +203,11 @@ contract GameQuests is IGameQuests {
     ) private view returns (uint256 bits) {
         uint256 size = 64 + 32 * players;
         bytes memory call = abi.encodeCall(IGameAchievements.achievements, (state));
-        bytes memory answer = GameCall.ask(rules, call, size);
-        if (answer.length != size) return 0;
-        (uint256 offset, uint256 length) = abi.decode(answer, (uint256, uint256));
+        bytes memory returnData = GameCall.ask(rules, call, size);
+        if (returnData.length != size) return 0;
+        (uint256 offset, uint256 length) = abi.decode(returnData, (uint256, uint256));
         if (offset != 32 || length != players) return 0;
-        return abi.decode(answer, (uint256[]))[seat];
+        return abi.decode(returnData, (uint256[]))[seat];
     }
 
     function _requireSessions(

@@ -22,7 +22,7 @@ contract GameRegistry is IGameRegistry, AccessManaged {
     uint256 public constant MAX_RAKE_BPS = 1_000;
     uint256 private constant BPS = 10_000;
     /// @dev Maximum size of the return data of an `IGame` function, which is that of an ABI-encoded state.
-    uint256 private constant MAX_ANSWER_BYTES = 64 + GameCall.MAX_STATE_BYTES;
+    uint256 private constant MAX_RETURN_BYTES = 64 + GameCall.MAX_STATE_BYTES;
 
     /// @inheritdoc IGameRegistry
     uint256 public gameCount;
@@ -90,7 +90,7 @@ contract GameRegistry is IGameRegistry, AccessManaged {
         Game storage game = _known(gameId);
         bytes4 selector = bytes4(call);
         if (!_isGameFunction(selector)) revert NotAGameFunction(selector);
-        result = GameCall.ask(GameCall.rulesOf(game.rules, game.callGas), call, MAX_ANSWER_BYTES);
+        result = GameCall.ask(GameCall.rulesOf(game.rules, game.callGas), call, MAX_RETURN_BYTES);
         if (result.length == 0) revert GameCallFailed(gameId, selector);
     }
 

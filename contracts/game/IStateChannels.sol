@@ -98,7 +98,7 @@ struct ChannelStatus {
 /// a deposit, and they then exchange signed states. If they agree on the final balances, `close` pays them out.
 ///
 /// If they do not agree, any participant can start a dispute with `challenge`. During the challenge window, anyone
-/// can submit a newer signed state with `answer`. After the window, an unfinished round continues on chain through
+/// can submit a newer signed state with `respond`. After the window, an unfinished round continues on chain through
 /// `play` and `expire`, and `conclude` pays out a channel in which nothing is left to play.
 ///
 /// Payouts are sent with a limited amount of gas. If a transfer fails, the recipient can collect the amount later
@@ -122,7 +122,7 @@ interface IStateChannels is IPayouts {
     /// @param end Last Unix timestamp at which on-chain moves are accepted.
     event Challenged(bytes32 indexed channelId, uint64 version, uint40 deadline, uint40 end, ChannelState state);
     /// @notice Emitted when a newer state replaces the disputed state.
-    event Answered(bytes32 indexed channelId, uint64 version, ChannelState state);
+    event ChallengeResponded(bytes32 indexed channelId, uint64 version, ChannelState state);
     /// @notice Emitted when a participant makes a move on chain.
     /// @param deadline Last Unix timestamp for the next move, or zero if this move ended the round.
     /// @param gameState The game state after the move.
@@ -269,7 +269,7 @@ interface IStateChannels is IPayouts {
     /// and with `StateNotNewer` unless the version is higher. It also reverts if the state or its signatures are
     /// invalid.
     /// @param signatures Every participant's signature of the `State` message.
-    function answer(Channel calldata channel, ChannelState calldata state, bytes calldata signatures) external;
+    function respond(Channel calldata channel, ChannelState calldata state, bytes calldata signatures) external;
 
     /// @notice Makes a move on chain after the challenge window has ended. Only the participant's account or signer
     /// can call this. If the move ends the round, the channel is closed and paid out.

@@ -143,7 +143,7 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
     }
 
     /// @inheritdoc IStateChannels
-    function answer(
+    function respond(
         Channel calldata channel,
         ChannelState calldata state,
         bytes calldata signatures
@@ -158,7 +158,7 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
 
         // Effect
         (status.version, status.stateHash) = (state.version, stateHash);
-        emit Answered(channelId, state.version, state);
+        emit ChallengeResponded(channelId, state.version, state);
     }
 
     /// @inheritdoc IStateChannels
@@ -412,11 +412,11 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
             total += party.deposit;
         }
         if (total > MAX_DEPOSITS) revert DepositsTooLarge(total, MAX_DEPOSITS);
-        uint256 answerTime = channel.challengeSeconds;
-        if (answerTime < MIN_CHALLENGE_SECONDS || answerTime > MAX_CHALLENGE_SECONDS) {
-            revert ChallengeTimeOutOfRange(answerTime, MIN_CHALLENGE_SECONDS, MAX_CHALLENGE_SECONDS);
+        uint256 responseTime = channel.challengeSeconds;
+        if (responseTime < MIN_CHALLENGE_SECONDS || responseTime > MAX_CHALLENGE_SECONDS) {
+            revert ChallengeTimeOutOfRange(responseTime, MIN_CHALLENGE_SECONDS, MAX_CHALLENGE_SECONDS);
         }
-        uint256 minLife = MIN_MOVES_IN_LIFE * answerTime;
+        uint256 minLife = MIN_MOVES_IN_LIFE * responseTime;
         if (channel.lifeSeconds < minLife || channel.lifeSeconds > MAX_LIFE_SECONDS) {
             revert LifeOutOfRange(channel.lifeSeconds, minLife, MAX_LIFE_SECONDS);
         }

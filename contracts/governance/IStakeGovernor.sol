@@ -7,7 +7,7 @@ pragma solidity 0.8.30;
 /// @param quorum Voting power that must vote for a proposal or abstain, in wei of COS.
 /// @param waitSeconds Voting delay: the time from a proposal to its snapshot, after which voting begins.
 /// @param voteSeconds Voting period, without extensions.
-/// @param answerSeconds Minimum voting time that remains after a vote changes the outcome. The deadline is extended
+/// @param extensionSeconds Minimum voting time that remains after a vote changes the outcome. The deadline is extended
 /// when necessary, by at most three times this value in total.
 /// @param delaySeconds Time from queueing to execution. The access manager may require a longer delay for a call.
 struct GovernorRules {
@@ -15,7 +15,7 @@ struct GovernorRules {
     uint96 quorum;
     uint32 waitSeconds;
     uint32 voteSeconds;
-    uint32 answerSeconds;
+    uint32 extensionSeconds;
     uint32 delaySeconds;
 }
 

@@ -67,7 +67,7 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
     uint96 private immutable QUORUM;
     uint32 private immutable WAIT_SECONDS;
     uint32 private immutable VOTE_SECONDS;
-    uint32 private immutable ANSWER_SECONDS;
+    uint32 private immutable EXTENSION_SECONDS;
 
     mapping(uint256 proposalId => Tally) private _tallies;
 
@@ -81,7 +81,7 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
         if (given.voteSeconds == 0 || given.delaySeconds == 0) revert InvalidRules();
         (COS, PLEDGES, BONDS, VESTINGS) = (bonds.COS(), pledges, bonds, vestings);
         (THRESHOLD, QUORUM) = (given.threshold, given.quorum);
-        (WAIT_SECONDS, VOTE_SECONDS, ANSWER_SECONDS) = (given.waitSeconds, given.voteSeconds, given.answerSeconds);
+        (WAIT_SECONDS, VOTE_SECONDS, EXTENSION_SECONDS) = (given.waitSeconds, given.voteSeconds, given.extensionSeconds);
     }
 
     /// @inheritdoc IStakeGovernor
@@ -100,7 +100,7 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
     /// @inheritdoc IStakeGovernor
     function rules() external view returns (GovernorRules memory) {
         uint32 delay = baseDelaySeconds();
-        return GovernorRules(THRESHOLD, QUORUM, WAIT_SECONDS, VOTE_SECONDS, ANSWER_SECONDS, delay);
+        return GovernorRules(THRESHOLD, QUORUM, WAIT_SECONDS, VOTE_SECONDS, EXTENSION_SECONDS, delay);
     }
 
     /// @inheritdoc IStakeGovernor
@@ -254,8 +254,8 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
         bool passing = _quorumReached(proposalId) && _voteSucceeded(proposalId);
         if (passing == tally.passing) return;
         tally.passing = passing;
-        uint256 last = super.proposalDeadline(proposalId) + MAX_EXTENSIONS * ANSWER_SECONDS;
-        uint256 end = Math.min(block.timestamp + ANSWER_SECONDS, last);
+        uint256 last = super.proposalDeadline(proposalId) + MAX_EXTENSIONS * EXTENSION_SECONDS;
+        uint256 end = Math.min(block.timestamp + EXTENSION_SECONDS, last);
         if (end <= tally.deadline) return;
         tally.deadline = uint48(end);
         emit ProposalExtended(proposalId, uint64(end));

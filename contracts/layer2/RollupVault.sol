@@ -398,8 +398,8 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     function _list(address token) private returns (uint32 asset) {
         // Check
         if (token.code.length == 0 || token == address(ASSETS)) revert NotAToken(token);
-        (bool answered, bytes memory answer) = token.staticcall(abi.encodeCall(IERC20.balanceOf, (address(this))));
-        if (!answered || answer.length != 32) revert NotAToken(token);
+        (bool success, bytes memory returnData) = token.staticcall(abi.encodeCall(IERC20.balanceOf, (address(this))));
+        if (!success || returnData.length != 32) revert NotAToken(token);
         uint256 count = _tokens.length;
         for (uint256 i = 0; i < count; ++i) if (_tokens[i] == token) revert AssetListedAlready(token, uint32(i));
 

@@ -57,8 +57,8 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
     /// @inheritdoc IConsumptionMining
     function create(IERC20 token, address operator, uint128 dailyIssue, uint128 ceiling) external {
         // Check: COS has no `owner()`, so it cannot be a reward token, and rewards never mix with commissions.
-        (bool answered, bytes memory owner) = address(token).staticcall(abi.encodeCall(IERC5313.owner, ()));
-        if (!answered || keccak256(owner) != keccak256(abi.encode(msg.sender))) revert NotTokenOwner(msg.sender);
+        (bool success, bytes memory owner) = address(token).staticcall(abi.encodeCall(IERC5313.owner, ()));
+        if (!success || keccak256(owner) != keccak256(abi.encode(msg.sender))) revert NotTokenOwner(msg.sender);
         Programme storage programme = _programmes[token];
         if (programme.operator != address(0)) revert ProgrammeExists(token);
         if (operator == address(0) || dailyIssue == 0 || ceiling == 0) revert IncompleteProgramme();

@@ -11,7 +11,7 @@ contract AssetReceiverMock is ERC1155Holder {
     bytes public reaction;
     /// @notice True if the call in response to the last asset succeeded.
     bool public reacted;
-    bytes public answer;
+    bytes public returnData;
 
     receive() external payable {}
 
@@ -54,6 +54,6 @@ contract AssetReceiverMock is ERC1155Holder {
     }
 
     function _react() private {
-        if (callee != address(0)) (reacted, answer) = callee.call(reaction);
+        if (callee != address(0)) (reacted, returnData) = callee.call(reaction);
     }
 }

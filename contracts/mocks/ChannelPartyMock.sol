@@ -16,7 +16,7 @@ contract ChannelPartyMock {
     bytes private _call;
 
     /// @dev Result of the call made within `receive`; an event, because little gas is left.
-    event Reentered(bool done, bytes answer);
+    event Reentered(bool done, bytes returnData);
 
     error Refuses();
 
@@ -31,8 +31,8 @@ contract ChannelPartyMock {
             }
         }
         if (behaviour == Behaviour.Reenter) {
-            (bool done, bytes memory answer) = _target.call(_call);
-            emit Reentered(done, answer);
+            (bool done, bytes memory returnData) = _target.call(_call);
+            emit Reentered(done, returnData);
         }
     }
 

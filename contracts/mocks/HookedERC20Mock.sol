@@ -49,13 +49,13 @@ contract HookedERC20Mock is ERC20 {
 
     function transfer(address to, uint256 amount) public override returns (bool) {
         _hookedTransfer(msg.sender, to, amount);
-        return _answer();
+        return _returnValue();
     }
 
     function transferFrom(address from, address to, uint256 amount) public override returns (bool) {
         _spendAllowance(from, msg.sender, amount);
         _hookedTransfer(from, to, amount);
-        return _answer();
+        return _returnValue();
     }
 
     function _hookedTransfer(address from, address to, uint256 amount) private {
@@ -79,7 +79,7 @@ contract HookedERC20Mock is ERC20 {
         }
     }
 
-    function _answer() private view returns (bool) {
+    function _returnValue() private view returns (bool) {
         if (!_returnsNothing) return true;
         assembly ("memory-safe") {
             return(0, 0)

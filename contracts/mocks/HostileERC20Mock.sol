@@ -6,12 +6,12 @@ import {ERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
 /// @notice A token that takes a fee, returns false, or makes a configured call during each transfer.
 contract HostileERC20Mock is ERC20 {
     uint256 public feeBps;
-    bool public answersFalse;
+    bool public returnsFalse;
     address public callee;
     bytes public reaction;
     /// @notice True if the calls during the last transfer succeeded.
     bool public reacted;
-    bytes public answer;
+    bytes public returnData;
 
     constructor() ERC20("Hostile", "HOST") {}
 
@@ -27,8 +27,8 @@ contract HostileERC20Mock is ERC20 {
         feeBps = bps;
     }
 
-    function setAnswersFalse(bool value) external {
-        answersFalse = value;
+    function setReturnsFalse(bool value) external {
+        returnsFalse = value;
     }
 
     function setReaction(address to, bytes calldata data) external {
@@ -37,17 +37,17 @@ contract HostileERC20Mock is ERC20 {
     }
 
     function transfer(address to, uint256 amount) public override returns (bool) {
-        return answersFalse ? false : super.transfer(to, amount);
+        return returnsFalse ? false : super.transfer(to, amount);
     }
 
     function transferFrom(address from, address to, uint256 amount) public override returns (bool) {
-        return answersFalse ? false : super.transferFrom(from, to, amount);
+        return returnsFalse ? false : super.transferFrom(from, to, amount);
     }
 
     function _update(address from, address to, uint256 amount) internal virtual override {
         uint256 fee = from == address(0) || to == address(0) ? 0 : (amount * feeBps) / 10_000;
         super._update(from, to, amount - fee);
         if (fee != 0) super._update(from, address(0xfee), fee);
-        if (callee != address(0)) (reacted, answer) = callee.call(reaction);
+        if (callee != address(0)) (reacted, returnData) = callee.call(reaction);
     }
 }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-/// @notice Rules that answer every call as configured: with the bytes given to `setAnswer`, or badly.
+/// @notice Rules that answer every call as configured: with the bytes given to `setReturnData`, or badly.
 contract HostileGameMock {
     enum Behaviour {
-        Answer,
+        Return,
         Revert,
         BurnGas,
         ReturnBomb,
@@ -19,7 +19,7 @@ contract HostileGameMock {
 
     uint256 private constant BOMB_BYTES = 1 << 17;
     Behaviour public behaviour;
-    bytes public answer;
+    bytes public returnData;
     uint256 private _writes;
 
     error Refused(bytes data);
@@ -28,14 +28,14 @@ contract HostileGameMock {
         behaviour = value;
     }
 
-    function setAnswer(bytes calldata value) external {
-        answer = value;
-        behaviour = Behaviour.Answer;
+    function setReturnData(bytes calldata value) external {
+        returnData = value;
+        behaviour = Behaviour.Return;
     }
 
     fallback() external {
         Behaviour current = behaviour;
-        if (current == Behaviour.Revert) revert Refused(answer);
+        if (current == Behaviour.Revert) revert Refused(returnData);
         if (current == Behaviour.BurnGas) {
             assembly ("memory-safe") {
                 invalid()
@@ -56,7 +56,7 @@ contract HostileGameMock {
             ok;
         }
         if (current == Behaviour.Write) ++_writes;
-        bytes memory value = current == Behaviour.Echo ? abi.encode(msg.data) : answer;
+        bytes memory value = current == Behaviour.Echo ? abi.encode(msg.data) : returnData;
         assembly ("memory-safe") {
             return(add(value, 32), mload(value))
         }

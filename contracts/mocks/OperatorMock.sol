@@ -8,13 +8,13 @@ contract OperatorMock {
     bytes public reaction;
     /// @notice True if the call in response to the last coin succeeded.
     bool public reacted;
-    bytes public answer;
+    bytes public returnData;
 
     error CoinRefused(uint256 value);
 
     receive() external payable {
         if (refuses) revert CoinRefused(msg.value);
-        if (callee != address(0)) (reacted, answer) = callee.call(reaction);
+        if (callee != address(0)) (reacted, returnData) = callee.call(reaction);
     }
 
     function setRefuses(bool value) external {

@@ -33,7 +33,7 @@ contract ReceiverMock is IERC7786Recipient {
     bytes public lastPayload;
     /// @notice True if the last re-entry of the gateway succeeded.
     bool public reentered;
-    bytes public reentryAnswer;
+    bytes public reentryReturnData;
     mapping(bytes32 receiveId => uint256 times) public executions;
     /// @notice Hash of a message's whole calldata.
     mapping(bytes32 receiveId => bytes32 hash) public callHash;
@@ -86,7 +86,7 @@ contract ReceiverMock is IERC7786Recipient {
             }
         }
         if (behaviour == Behaviour.Reenter) {
-            (reentered, reentryAnswer) = msg.sender.call(payload[1:]);
+            (reentered, reentryReturnData) = msg.sender.call(payload[1:]);
         }
         if (behaviour == Behaviour.ConsumeGas) {
             while (gasleft() > RESERVED_GAS) continue;

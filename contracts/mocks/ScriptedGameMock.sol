@@ -77,11 +77,11 @@ contract ScriptedGameMock is IGameAchievements, IGameItems {
         for (uint256 i = 0; i < bitmaps.length; ++i) bitmaps[i] = uint16(bytes2(state[2 + 2 * i:4 + 2 * i]));
         Deed deed = Deed(uint8(state[1]));
         _misbehave(deed);
-        bytes memory answer = abi.encode(bitmaps);
-        if (deed == Deed.Change) answer[31] = 0x40;
-        if (deed == Deed.TooLong) answer[63] = bytes1(uint8(bitmaps.length + 1));
+        bytes memory returnData = abi.encode(bitmaps);
+        if (deed == Deed.Change) returnData[31] = 0x40;
+        if (deed == Deed.TooLong) returnData[63] = bytes1(uint8(bitmaps.length + 1));
         assembly ("memory-safe") {
-            return(add(answer, 32), mload(answer))
+            return(add(returnData, 32), mload(returnData))
         }
     }
 

@@ -3,15 +3,15 @@ pragma solidity 0.8.30;
 
 /// @notice A token whose transfers return the configured data: nothing, a word, a short word, or a lot.
 contract SilentTokenMock {
-    bytes public answer;
+    bytes public returnData;
     bool public reverts;
 
-    function setAnswer(bytes calldata value, bool reverting) external {
-        (answer, reverts) = (value, reverting);
+    function setReturnData(bytes calldata value, bool reverting) external {
+        (returnData, reverts) = (value, reverting);
     }
 
     function transfer(address, uint256) external view returns (bool) {
-        bytes memory result = answer;
+        bytes memory result = returnData;
         bool fails = reverts;
         assembly ("memory-safe") {
             if fails {

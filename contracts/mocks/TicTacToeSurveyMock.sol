@@ -29,14 +29,14 @@ contract TicTacToeSurveyMock {
     }
 
     /// @dev One byte per state, with a bit for each of `turn`, `expire` and `outcome` that gives an answer.
-    function accepted(IGame rules, bytes calldata states) external view returns (bytes memory answers) {
-        answers = new bytes(states.length / STATE_BYTES);
-        for (uint256 i = 0; i < answers.length; ++i) {
+    function accepted(IGame rules, bytes calldata states) external view returns (bytes memory results) {
+        results = new bytes(states.length / STATE_BYTES);
+        for (uint256 i = 0; i < results.length; ++i) {
             bytes memory state = states[i * STATE_BYTES:(i + 1) * STATE_BYTES];
             (bool turn, ) = GameCall.turn(_withMaxGas(rules), state);
             (bool expired, ) = GameCall.expire(_withMaxGas(rules), state);
             (bool ended, , ) = GameCall.outcome(_withMaxGas(rules), state, 2);
-            answers[i] = bytes1(uint8((turn ? 1 : 0) | (expired ? 2 : 0) | (ended ? 4 : 0)));
+            results[i] = bytes1(uint8((turn ? 1 : 0) | (expired ? 2 : 0) | (ended ? 4 : 0)));
         }
     }
 

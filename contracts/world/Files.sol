@@ -26,7 +26,7 @@ contract Files is IFiles, AccessManaged {
     /// @inheritdoc IFiles
     uint256 public constant MAX_TEXT_BYTES = 2_000;
     /// @inheritdoc IFiles
-    uint256 public constant ANSWER_SECONDS = 7 days;
+    uint256 public constant RESPONSE_SECONDS = 7 days;
     /// @inheritdoc IFiles
     uint256 public constant LAPSE_SECONDS = 45 days;
 
@@ -89,17 +89,17 @@ contract Files is IFiles, AccessManaged {
     }
 
     /// @inheritdoc IFiles
-    function answer(uint256 complaintId, string calldata text) external {
+    function respond(uint256 complaintId, string calldata text) external {
         _open(complaintId);
         _requireShort(text);
-        emit ComplaintAnswered(complaintId, msg.sender, text);
+        emit ComplaintResponded(complaintId, msg.sender, text);
     }
 
     /// @inheritdoc IFiles
     function rule(uint256 complaintId, bool upheld, uint64 until) external restricted {
         // Check
         Complaint memory complaint = _open(complaintId);
-        _requireAge(complaint, ANSWER_SECONDS);
+        _requireAge(complaint, RESPONSE_SECONDS);
         uint256 lapsesAt = complaint.openedAt + LAPSE_SECONDS;
         if (block.timestamp >= lapsesAt) revert ComplaintTooOld(block.timestamp, lapsesAt);
 

@@ -25,7 +25,7 @@ interface IFiles {
     /// @notice Emitted when a complaint is filed.
     event Complained(uint256 indexed complaintId, bytes32 indexed subject, address indexed plaintiff, string reason);
     /// @notice Emitted when an account responds to an open complaint.
-    event ComplaintAnswered(uint256 indexed complaintId, address indexed account, string answer);
+    event ComplaintResponded(uint256 indexed complaintId, address indexed account, string response);
     /// @notice Emitted when the arbiter upholds or dismisses a complaint.
     /// @param until The subject's `blockedUntil` value after the ruling.
     event ComplaintRuled(uint256 indexed complaintId, bytes32 indexed subject, bool upheld, uint64 until);
@@ -66,12 +66,12 @@ interface IFiles {
     /// @notice Publishes a response to an open complaint as an event. Anyone can call this.
     /// @dev Reverts with `ComplaintNotOpen` if the complaint is unknown or closed.
     /// @param text The response. Reverts with `TextTooLong` above `MAX_TEXT_BYTES`.
-    function answer(uint256 complaintId, string calldata text) external;
+    function respond(uint256 complaintId, string calldata text) external;
 
     /// @notice Upholds or dismisses a complaint and closes it. Requires the ARBITER role. If the complaint is upheld,
     /// the fee is refunded to the account that filed it. Otherwise the fee goes to the revenue splitter's treasury.
     /// @dev Reverts with `ComplaintNotOpen` if the complaint is unknown or closed, with `ComplaintTooYoung` until
-    /// `ANSWER_SECONDS` have passed since it was filed, and with `ComplaintTooOld` once `LAPSE_SECONDS` have passed.
+    /// `RESPONSE_SECONDS` have passed since it was filed, and with `ComplaintTooOld` once `LAPSE_SECONDS` have passed.
     /// @param upheld True to uphold the complaint, or false to dismiss it.
     /// @param until Unix timestamp until which the subject is blocked. It replaces any earlier block, so 0 unblocks
     /// the subject. It is ignored if the complaint is dismissed.
@@ -119,7 +119,7 @@ interface IFiles {
     function MAX_TEXT_BYTES() external view returns (uint256);
 
     /// @notice Returns the response period: the number of seconds after filing before the arbiter can rule.
-    function ANSWER_SECONDS() external view returns (uint256);
+    function RESPONSE_SECONDS() external view returns (uint256);
 
     /// @notice Returns the number of seconds after filing at which a complaint expires and can no longer be ruled on.
     function LAPSE_SECONDS() external view returns (uint256);

@@ -9,7 +9,7 @@ export interface GovernorRules {
   readonly quorum: bigint;
   readonly waitSeconds: bigint;
   readonly voteSeconds: bigint;
-  readonly answerSeconds: bigint;
+  readonly extensionSeconds: bigint;
   readonly delaySeconds: bigint;
 }
 
@@ -23,7 +23,7 @@ export const GOVERNANCE: GovernorRules = {
   quorum: 10n * MILLION,
   waitSeconds: DAY,
   voteSeconds: 5n * DAY,
-  answerSeconds: DAY,
+  extensionSeconds: DAY,
   delaySeconds: 2n * DAY,
 };
 
@@ -33,7 +33,7 @@ export const LOCAL_GOVERNANCE: GovernorRules = {
   quorum: GOVERNANCE.quorum / 1_000n,
   waitSeconds: 15n,
   voteSeconds: 3n * MINUTE,
-  answerSeconds: 20n,
+  extensionSeconds: 20n,
   delaySeconds: MINUTE,
 };
 

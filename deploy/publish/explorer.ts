@@ -32,7 +32,7 @@ export type Verdict =
   | { readonly outcome: "verified" | "already verified" }
   | { readonly outcome: "failed"; readonly reason: string };
 
-interface Answer {
+interface ExplorerResponse {
   readonly status: string;
   readonly message: string;
   readonly result: unknown;
@@ -99,7 +99,7 @@ export class Explorer {
     action: string,
     query: Readonly<Record<string, string>>,
     form?: Readonly<Record<string, string>>,
-  ): Promise<Answer> {
+  ): Promise<ExplorerResponse> {
     const { chainId, apiKey } = this.options;
     const common = { module: "contract", action, apikey: apiKey };
     const url = new URL(this.url);
@@ -116,8 +116,8 @@ export class Explorer {
       if (response instanceof Error) {
         if (attempt === this.attempts) throw unreached(url, response);
       } else {
-        const answer = await answerIn(response);
-        if (attempt === this.attempts || !RETRIABLE.test(String(answer.result))) return answer;
+        const reply = await responseIn(response);
+        if (attempt === this.attempts || !RETRIABLE.test(String(reply.result))) return reply;
       }
       await delay(this.pauseMs * attempt);
     }
@@ -125,10 +125,10 @@ export class Explorer {
 }
 
 /** One that is none, such as a gateway's page, counts as a temporary failure. */
-async function answerIn(response: Response): Promise<Answer> {
+async function responseIn(response: Response): Promise<ExplorerResponse> {
   try {
     const text = await response.text();
-    return response.ok ? (JSON.parse(text) as Answer) : unavailable(`HTTP ${response.status}`);
+    return response.ok ? (JSON.parse(text) as ExplorerResponse) : unavailable(`HTTP ${response.status}`);
   } catch (error) {
     return unavailable((error as Error).message);
   }
@@ -142,7 +142,7 @@ function unreached({ origin }: URL, error: Error): DeploymentError {
   });
 }
 
-function unavailable(reason: string): Answer {
+function unavailable(reason: string): ExplorerResponse {
   return { status: "0", message: "NOTOK", result: `temporarily unavailable: ${reason}` };
 }
 

@@ -63,9 +63,9 @@ class BalancedProvider extends JsonRpcApiProvider {
     const at = BLOCK_AT[method];
     const tag = at === undefined ? undefined : (params[at] ?? "latest");
     if (at === undefined || tag !== "latest") {
-      const answer = await this.endpoint.send(method, params);
-      if (method === "eth_getTransactionReceipt") this.saw((answer as { blockNumber?: string } | null)?.blockNumber);
-      return answer;
+      const response = await this.endpoint.send(method, params);
+      if (method === "eth_getTransactionReceipt") this.saw((response as { blockNumber?: string } | null)?.blockNumber);
+      return response;
     }
     const deadline = performance.now() + BEHIND_MS;
     if (performance.now() - this.lookedAt >= this.pollMs) await this.newest();

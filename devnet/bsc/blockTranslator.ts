@@ -3,7 +3,7 @@ import type { RpcHeader } from "../../protocol/proofs/blockHeader";
 import { finalBehind, type VotedBlock } from "./votedBlock";
 import type { VotedChain } from "./votedChain";
 
-interface Answer {
+interface RpcResponse {
   readonly result?: unknown;
 }
 
@@ -61,27 +61,27 @@ export class BlockTranslator {
   }
 
   private async withHeader(text: string, isPending: boolean): Promise<string> {
-    const answer = JSON.parse(text) as { readonly result?: RpcHeader | null };
-    const { result: header } = answer;
+    const response = JSON.parse(text) as { readonly result?: RpcHeader | null };
+    const { result: header } = response;
     if (!header) return text;
     if (isPending) {
       const parent = await this.chain.find(String(header.parentHash));
       const unknown = { hash: null, nonce: null, miner: null };
-      return JSON.stringify({ ...answer, result: { ...header, ...unknown, parentHash: parent?.hash } });
+      return JSON.stringify({ ...response, result: { ...header, ...unknown, parentHash: parent?.hash } });
     }
-    return JSON.stringify({ ...answer, result: { ...header, ...fieldsOf(await this.chain.show(header)) } });
+    return JSON.stringify({ ...response, result: { ...header, ...fieldsOf(await this.chain.show(header)) } });
   }
 
   /** Replaces hashes found by a block filter; those of a filter for pending transactions stay. */
   private async withFoundBlocks(text: string): Promise<string> {
-    const answer = JSON.parse(text) as Answer;
-    if (!Array.isArray(answer.result)) return text;
+    const response = JSON.parse(text) as RpcResponse;
+    if (!Array.isArray(response.result)) return text;
     const result = await Promise.all(
-      answer.result.map(async (item: unknown) =>
+      response.result.map(async (item: unknown) =>
         typeof item === "string" ? ((await this.chain.find(item))?.hash ?? item) : item,
       ),
     );
-    return JSON.stringify({ ...answer, result });
+    return JSON.stringify({ ...response, result });
   }
 }
 

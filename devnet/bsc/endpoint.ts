@@ -128,11 +128,11 @@ export class BscEndpoint {
     try {
       const body = await text(request);
       const asked = JSON.parse(body) as Call | readonly Call[];
-      const answer = Array.isArray(asked)
-        ? `[${(await Promise.all((asked as readonly Call[]).map((call) => this.answer(call)))).join(",")}]`
-        : await this.answer(asked as Call, body);
+      const reply = Array.isArray(asked)
+        ? `[${(await Promise.all((asked as readonly Call[]).map((call) => this.respond(call)))).join(",")}]`
+        : await this.respond(asked as Call, body);
       response.setHeader("content-type", "application/json");
-      response.end(answer);
+      response.end(reply);
     } catch (error) {
       // As a provider's proxy does if its node fails; the text tells a developer why.
       response
@@ -147,14 +147,14 @@ export class BscEndpoint {
   }
 
   /** Returns the answer to a call as text; `text` is the call's own text. */
-  private async answer(call: Call, text = JSON.stringify(call)): Promise<string> {
+  private async respond(call: Call, text = JSON.stringify(call)): Promise<string> {
     const { id, method, params = [] } = call;
     try {
       const result = await this.ownResult(method, params);
       if (result !== undefined) return JSON.stringify({ jsonrpc: "2.0", id, result });
-      const answer = await this.node.post(await this.translator.toNode(text));
-      if (answer.includes('"error":')) throwRefusal(answer, method);
-      return await this.translator.fromNode(answer, call);
+      const reply = await this.node.post(await this.translator.toNode(text));
+      if (reply.includes('"error":')) throwRefusal(reply, method);
+      return await this.translator.fromNode(reply, call);
     } catch (error) {
       if (!(error instanceof RpcFailure)) throw error;
       if (method === "eth_sendRawTransaction") this.refused.push(error.message);
@@ -203,8 +203,8 @@ export class BscEndpoint {
 }
 
 /** Throws the node's refusal in BSC's words; ignores errors that are worded alike on all nodes. */
-function throwRefusal(answer: string, method: string): void {
-  const { error } = JSON.parse(answer) as { readonly error?: { readonly code: number; readonly message: string } };
+function throwRefusal(reply: string, method: string): void {
+  const { error } = JSON.parse(reply) as { readonly error?: { readonly code: number; readonly message: string } };
   if (error === undefined) return;
   if (UNKNOWN_METHOD_CODES.includes(error.code)) throw methodNotFound(method);
   if (method !== "eth_sendRawTransaction") return;

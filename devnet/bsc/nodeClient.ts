@@ -1,7 +1,7 @@
 import { Agent, request } from "node:http";
 import { text } from "node:stream/consumers";
 
-interface Answer {
+interface RpcResponse {
   readonly id: number;
   readonly result?: unknown;
   readonly error?: { readonly message: string };
@@ -32,15 +32,15 @@ export class NodeClient {
 
   /** Returns the result of one call; throws on an error answer. */
   async ask<Result>(method: string, params: readonly unknown[]): Promise<Result> {
-    const { result, error } = JSON.parse(await this.post(JSON.stringify(callOf([method, params], 0)))) as Answer;
+    const { result, error } = JSON.parse(await this.post(JSON.stringify(callOf([method, params], 0)))) as RpcResponse;
     if (error !== undefined) throw new Error(`${method}: ${error.message}`);
     return result as Result;
   }
 
   /** Returns the results of several calls in one request; undefined for each error. */
   async askAll(questions: readonly Question[]): Promise<readonly unknown[]> {
-    const answers = JSON.parse(await this.post(JSON.stringify(questions.map(callOf)))) as readonly Answer[];
-    const results = new Map(answers.map(({ id, result }) => [id, result]));
+    const responses = JSON.parse(await this.post(JSON.stringify(questions.map(callOf)))) as readonly RpcResponse[];
+    const results = new Map(responses.map(({ id, result }) => [id, result]));
     return questions.map((_, id) => results.get(id));
   }
 

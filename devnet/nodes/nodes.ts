@@ -87,9 +87,9 @@ export async function nodeRpc<Result = unknown>(
     headers: { "content-type": "application/json" },
     body: JSON.stringify({ jsonrpc: "2.0", id: 1, method, params }),
   });
-  const answer = (await response.json()) as { result?: Result; error?: { message: string } };
-  if (answer.error !== undefined) throw new Error(`${method}: ${answer.error.message}`);
-  return answer.result as Result;
+  const reply = (await response.json()) as { result?: Result; error?: { message: string } };
+  if (reply.error !== undefined) throw new Error(`${method}: ${reply.error.message}`);
+  return reply.result as Result;
 }
 
 async function untilReady(url: string, child: ChildProcess, output: () => string): Promise<void> {

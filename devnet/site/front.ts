@@ -28,7 +28,7 @@ export interface Front {
   /** URL such as `http://localhost:7480`; passkeys do not work at 127.0.0.1. */
   readonly url: string;
   /** Unix milliseconds of the first answer. */
-  readonly answeredAt: number;
+  readonly respondedAt: number;
   /** Reports to the pages that a part of the network has started. */
   done(step: (typeof STEPS)[number]): void;
   /** Passes requests on to the site's web process, from now on. */
@@ -58,9 +58,9 @@ export async function startFront(port = PORT): Promise<Front> {
   await own.ready();
   // Shorter than the web process keeps a connection.
   const agent = new Agent({ keepAlive: true, timeout: 4_000 });
-  const server = createServer((asked, answer) => {
-    if (opened === undefined || /^\/(local\/|network$)/.test(asked.url ?? "")) own.routing(asked, answer);
-    else pass(asked, answer, opened.site, agent);
+  const server = createServer((asked, response) => {
+    if (opened === undefined || /^\/(local\/|network$)/.test(asked.url ?? "")) own.routing(asked, response);
+    else pass(asked, response, opened.site, agent);
   });
   // As long as the web process: a busy client would otherwise send into a connection that is being closed.
   server.keepAliveTimeout = own.server.keepAliveTimeout;
@@ -74,7 +74,7 @@ export async function startFront(port = PORT): Promise<Front> {
   await (await fetch(`http://127.0.0.1:${chosen}`)).text();
   return {
     url: `http://localhost:${chosen}`,
-    answeredAt: Date.now(),
+    respondedAt: Date.now(),
     done: (name) => steps.forEach((step) => (step.done ||= step.name === name)),
     async open(site, controls) {
       network = (await (await fetch(`${site}/network`)).json()) as ReadyNetwork;
@@ -96,13 +96,13 @@ export async function startFront(port = PORT): Promise<Front> {
   };
 }
 
-function pass(asked: IncomingMessage, answer: ServerResponse, site: string, agent: Agent): void {
+function pass(asked: IncomingMessage, response: ServerResponse, site: string, agent: Agent): void {
   const { method, url: path, headers } = asked;
   const sent = request(site, { method, path, headers, agent }, (given) =>
-    pipeline(given, answer.writeHead(given.statusCode ?? 502, given.headers), () => undefined),
+    pipeline(given, response.writeHead(given.statusCode ?? 502, given.headers), () => undefined),
   );
-  sent.on("error", () => (answer.headersSent ? answer.destroy() : answer.writeHead(502).end()));
-  answer.once("close", () => answer.writableFinished || sent.destroy());
+  sent.on("error", () => (response.headersSent ? response.destroy() : response.writeHead(502).end()));
+  response.once("close", () => response.writableFinished || sent.destroy());
   asked.pipe(sent);
 }
 

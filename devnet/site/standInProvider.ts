@@ -24,11 +24,11 @@ export async function startStandIn(name: ProviderName, site: string, directory: 
   mkdirSync(directory, { recursive: true });
   writeFileSync(secretFile, secret);
   let listener: Promise<RequestListener> | undefined;
-  const server = createServer((request, answer) => {
+  const server = createServer((request, response) => {
     listener ??= listenerOf(name, issuer, site, (given) =>
       name === "apple" ? isSignedBy(publicKey, given, issuer) : given === secret,
     );
-    listener.then((listen) => listen(request, answer)).catch(() => answer.writeHead(400).end("Begin again."));
+    listener.then((listen) => listen(request, response)).catch(() => response.writeHead(400).end("Begin again."));
   });
   await once(server.listen(0, "127.0.0.1").unref(), "listening");
   const issuer = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -57,20 +57,20 @@ async function listenerOf(
   });
   provider.Client.prototype.compareClientSecret = isSecret;
   const handle = provider.callback();
-  return async (request, answer) => {
+  return async (request, response) => {
     // It asks for a name each time.
     request.headers.cookie = request.headers.cookie?.replace(/\b_session[^;]*;? ?/g, "") ?? "";
     const { pathname, searchParams } = new URL(request.url ?? "", issuer);
-    if (!pathname.startsWith("/interaction/")) return handle(request, answer);
+    if (!pathname.startsWith("/interaction/")) return handle(request, response);
     const accountId = searchParams.get("name");
     if (!accountId) {
-      return void answer.writeHead(200, { "content-type": "text/html" })
+      return void response.writeHead(200, { "content-type": "text/html" })
         .end(`<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><title>${name}</title>
 <h1>This page plays ${name}</h1><form><label>Any name <input name="name" required></label> <button>Log in</button></form>`);
     }
     const grant = new provider.Grant({ accountId, clientId: CLIENT });
     grant.addOIDCScope("openid");
-    return provider.interactionFinished(request, answer, {
+    return provider.interactionFinished(request, response, {
       login: { accountId },
       consent: { grantId: await grant.save() },
     });

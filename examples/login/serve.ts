@@ -23,9 +23,9 @@ const PAGE = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="v
 /** Publishes the game on a local network's site, and serves its page until `stop`. */
 export async function serveExample(site: string) {
   let script = "";
-  const server = createServer(({ url }, answer) => {
+  const server = createServer(({ url }, response) => {
     const [type, body] = url === "/page.js" ? ["text/javascript", script] : ["text/html", PAGE];
-    answer.writeHead(200, { "content-type": type }).end(body);
+    response.writeHead(200, { "content-type": type }).end(body);
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
   const [url, stop] = [

@@ -16,11 +16,11 @@ export const FILES = new ContractAbi<FilesAbi>([
   "error TextTooLong(uint256 length, uint256 max)",
   "event AuthorityUpdated(address authority)",
   "event Complained(uint256 indexed complaintId, bytes32 indexed subject, address indexed plaintiff, string reason)",
-  "event ComplaintAnswered(uint256 indexed complaintId, address indexed account, string answer)",
+  "event ComplaintResponded(uint256 indexed complaintId, address indexed account, string response)",
   "event ComplaintLapsed(uint256 indexed complaintId)",
   "event ComplaintRuled(uint256 indexed complaintId, bytes32 indexed subject, bool upheld, uint64 until)",
   "event FileKept(address indexed account, bytes32 indexed digest, uint32 size)",
-  "function ANSWER_SECONDS() view returns (uint256)",
+  "function RESPONSE_SECONDS() view returns (uint256)",
   "function COMPLAINT_FEE() view returns (uint256)",
   "function COS() view returns (address)",
   "function LAPSE_SECONDS() view returns (uint256)",
@@ -28,7 +28,7 @@ export const FILES = new ContractAbi<FilesAbi>([
   "function MAX_TEXT_BYTES() view returns (uint256)",
   "function SPLITTER() view returns (address)",
   "function STAKING() view returns (address)",
-  "function answer(uint256 complaintId, string text)",
+  "function respond(uint256 complaintId, string text)",
   "function authority() view returns (address)",
   "function blockedUntil(bytes32 subject) view returns (uint64)",
   "function complain(bytes32 subject, string reason) returns (uint256 complaintId)",
@@ -44,7 +44,7 @@ export const FILES = new ContractAbi<FilesAbi>([
 
 export interface FilesAbi {
   functions: {
-    ANSWER_SECONDS: { args: readonly []; outputs: readonly [Integer] };
+    RESPONSE_SECONDS: { args: readonly []; outputs: readonly [Integer] };
     COMPLAINT_FEE: { args: readonly []; outputs: readonly [Integer] };
     COS: { args: readonly []; outputs: readonly [string] };
     LAPSE_SECONDS: { args: readonly []; outputs: readonly [Integer] };
@@ -52,7 +52,7 @@ export interface FilesAbi {
     MAX_TEXT_BYTES: { args: readonly []; outputs: readonly [Integer] };
     SPLITTER: { args: readonly []; outputs: readonly [string] };
     STAKING: { args: readonly []; outputs: readonly [string] };
-    answer: { args: readonly [complaintId: Integer, text: string]; outputs: readonly [] };
+    respond: { args: readonly [complaintId: Integer, text: string]; outputs: readonly [] };
     authority: { args: readonly []; outputs: readonly [string] };
     blockedUntil: { args: readonly [subject: Bytes]; outputs: readonly [Integer] };
     complain: { args: readonly [subject: Bytes, reason: string]; outputs: readonly [complaintId: Integer] };
@@ -68,7 +68,7 @@ export interface FilesAbi {
   events: {
     AuthorityUpdated: { authority: string };
     Complained: { complaintId: Integer; subject: Bytes; plaintiff: string; reason: string };
-    ComplaintAnswered: { complaintId: Integer; account: string; answer: string };
+    ComplaintResponded: { complaintId: Integer; account: string; response: string };
     ComplaintLapsed: { complaintId: Integer };
     ComplaintRuled: { complaintId: Integer; subject: Bytes; upheld: boolean; until: Integer };
     FileKept: { account: string; digest: Bytes; size: Integer };

@@ -49,7 +49,7 @@ export const STATE_CHANNELS = new ContractAbi<StateChannelsAbi>([
   "error WrongDepositReceived(uint256 received, uint256 required)",
   "error WrongDepositValue(uint256 given, uint256 required)",
   "error ZeroReceiver()",
-  "event Answered(bytes32 indexed channelId, uint64 version, (uint64 version, uint256 stake, uint256[] balances, bytes gameState) state)",
+  "event ChallengeResponded(bytes32 indexed channelId, uint64 version, (uint64 version, uint256 stake, uint256[] balances, bytes gameState) state)",
   "event Challenged(bytes32 indexed channelId, uint64 version, uint40 deadline, uint40 end, (uint64 version, uint256 stake, uint256[] balances, bytes gameState) state)",
   "event ChannelClosed(bytes32 indexed channelId, uint256[] payouts)",
   "event ChannelFunded(bytes32 indexed channelId)",
@@ -69,7 +69,7 @@ export const STATE_CHANNELS = new ContractAbi<StateChannelsAbi>([
   "function MIN_MOVES_IN_LIFE() view returns (uint256)",
   "function MIN_PARTICIPANTS() view returns (uint256)",
   "function REGISTRY() view returns (address)",
-  "function answer((uint256 gameId, address rules, uint32 callGas, address token, (address account, address signer, uint256 deposit)[] participants, uint32 challengeSeconds, uint32 lifeSeconds, uint256 nonce) channel, (uint64 version, uint256 stake, uint256[] balances, bytes gameState) state, bytes signatures)",
+  "function respond((uint256 gameId, address rules, uint32 callGas, address token, (address account, address signer, uint256 deposit)[] participants, uint32 challengeSeconds, uint32 lifeSeconds, uint256 nonce) channel, (uint64 version, uint256 stake, uint256[] balances, bytes gameState) state, bytes signatures)",
   "function challenge((uint256 gameId, address rules, uint32 callGas, address token, (address account, address signer, uint256 deposit)[] participants, uint32 challengeSeconds, uint32 lifeSeconds, uint256 nonce) channel, (uint64 version, uint256 stake, uint256[] balances, bytes gameState) state, bytes signatures)",
   "function channelIdOf((uint256 gameId, address rules, uint32 callGas, address token, (address account, address signer, uint256 deposit)[] participants, uint32 challengeSeconds, uint32 lifeSeconds, uint256 nonce) channel) view returns (bytes32)",
   "function close((uint256 gameId, address rules, uint32 callGas, address token, (address account, address signer, uint256 deposit)[] participants, uint32 challengeSeconds, uint32 lifeSeconds, uint256 nonce) channel, uint64 version, uint256[] balances, bytes signatures)",
@@ -94,7 +94,7 @@ export interface StateChannelsAbi {
     MIN_MOVES_IN_LIFE: { args: readonly []; outputs: readonly [Integer] };
     MIN_PARTICIPANTS: { args: readonly []; outputs: readonly [Integer] };
     REGISTRY: { args: readonly []; outputs: readonly [string] };
-    answer: { args: readonly [channel: { gameId: Integer; rules: string; callGas: Integer; token: string; participants: readonly { account: string; signer: string; deposit: Integer }[]; challengeSeconds: Integer; lifeSeconds: Integer; nonce: Integer }, state: { version: Integer; stake: Integer; balances: readonly Integer[]; gameState: Bytes }, signatures: Bytes]; outputs: readonly [] };
+    respond: { args: readonly [channel: { gameId: Integer; rules: string; callGas: Integer; token: string; participants: readonly { account: string; signer: string; deposit: Integer }[]; challengeSeconds: Integer; lifeSeconds: Integer; nonce: Integer }, state: { version: Integer; stake: Integer; balances: readonly Integer[]; gameState: Bytes }, signatures: Bytes]; outputs: readonly [] };
     challenge: { args: readonly [channel: { gameId: Integer; rules: string; callGas: Integer; token: string; participants: readonly { account: string; signer: string; deposit: Integer }[]; challengeSeconds: Integer; lifeSeconds: Integer; nonce: Integer }, state: { version: Integer; stake: Integer; balances: readonly Integer[]; gameState: Bytes }, signatures: Bytes]; outputs: readonly [] };
     channelIdOf: { args: readonly [channel: { gameId: Integer; rules: string; callGas: Integer; token: string; participants: readonly { account: string; signer: string; deposit: Integer }[]; challengeSeconds: Integer; lifeSeconds: Integer; nonce: Integer }]; outputs: readonly [Bytes] };
     close: { args: readonly [channel: { gameId: Integer; rules: string; callGas: Integer; token: string; participants: readonly { account: string; signer: string; deposit: Integer }[]; challengeSeconds: Integer; lifeSeconds: Integer; nonce: Integer }, version: Integer, balances: readonly Integer[], signatures: Bytes]; outputs: readonly [] };
@@ -109,7 +109,7 @@ export interface StateChannelsAbi {
     withdrawDeposit: { args: readonly [channel: { gameId: Integer; rules: string; callGas: Integer; token: string; participants: readonly { account: string; signer: string; deposit: Integer }[]; challengeSeconds: Integer; lifeSeconds: Integer; nonce: Integer }, participant: Integer]; outputs: readonly [] };
   };
   events: {
-    Answered: { channelId: Bytes; version: Integer; state: { version: Integer; stake: Integer; balances: readonly Integer[]; gameState: Bytes } };
+    ChallengeResponded: { channelId: Bytes; version: Integer; state: { version: Integer; stake: Integer; balances: readonly Integer[]; gameState: Bytes } };
     Challenged: { channelId: Bytes; version: Integer; deadline: Integer; end: Integer; state: { version: Integer; stake: Integer; balances: readonly Integer[]; gameState: Bytes } };
     ChannelClosed: { channelId: Bytes; payouts: readonly Integer[] };
     ChannelFunded: { channelId: Bytes };

@@ -38,11 +38,11 @@ export interface Proof extends Challenge {
 }
 
 /** A login at a provider. Only the browser that began it has `flow`. */
-export interface ProviderAnswer {
+export interface ProviderResponse {
   readonly provider: ProviderName;
   readonly flow: string;
   /** The provider's parameters, form-encoded. */
-  readonly answer: string;
+  readonly response: string;
 }
 
 /** An entry of an account's audit log. */

@@ -40,7 +40,7 @@ export const blockedSchema = z.object({ subject, until: time });
 
 export const complaintSchema = z.object({
   ...{ id: count, subject, plaintiff: address, reason: z.string(), opened: place },
-  answers: count.describe("Their number; `/complaints/{id}/answers` has them."),
+  responses: count.describe("Their number; `/complaints/{id}/responses` has them."),
   closed: place
     .extend({
       outcome: z.enum(["upheld", "dismissed", "lapsed"]),
@@ -53,5 +53,5 @@ export const complaintSchema = z.object({
 });
 export type IndexedComplaint = z.infer<typeof complaintSchema>;
 
-export const answerSchema = place.extend({ account: address, text: z.string() });
-export type ComplaintAnswer = z.infer<typeof answerSchema>;
+export const complaintResponseSchema = place.extend({ account: address, text: z.string() });
+export type ComplaintResponse = z.infer<typeof complaintResponseSchema>;

@@ -11,7 +11,7 @@ import {
   type ChannelVenue,
   type SignedState,
 } from "./channel";
-import { MAX_STATE_BYTES } from "./gameAnswer";
+import { MAX_STATE_BYTES } from "./gameCall";
 import { recoverSigner } from "../crosschain/header";
 
 type ErrorOf<Name extends ErrorName<StateChannelsAbi>> = Name;

@@ -1,4 +1,4 @@
-import { MAX_MOVE_BYTES } from "./gameAnswer";
+import { MAX_MOVE_BYTES } from "./gameCall";
 
 /* The messages between a board and its host, as JSON. Bytes are hex with `0x`. `sdk/BOARDS.md` explains them. */
 
@@ -68,9 +68,9 @@ export type BoardRequest =
 export type BoardError = "MALFORMED" | "RATE_LIMITED" | "ILLEGAL" | "BUSY" | "NOT_STORED";
 
 /** The host's response to a `BoardRequest`. If it accepts a move, the host is responsible for delivering it. */
-export interface AnswerMessage {
+export interface ResponseMessage {
   /** Identifies the message as a response. */
-  readonly type: "answer";
+  readonly type: "response";
   /** The `id` of the request. */
   readonly id: number;
   /** The Keccak-256 hash of the data, in response to a `hash` request. */
@@ -80,7 +80,7 @@ export interface AnswerMessage {
 }
 
 /** A message from a host to its board: a table update, or the response to a request. */
-export type HostMessage = TableMessage | AnswerMessage;
+export type HostMessage = TableMessage | ResponseMessage;
 
 /** Most bytes in a request, and most requests in a second. */
 export const BOARD_LIMITS = { move: MAX_MOVE_BYTES, note: 1_024, data: 2_048, perSecond: 10 } as const;

@@ -12,7 +12,7 @@ export const SIGHT = { tickMs: 100, visitors: 24, metres: 48 } as const;
 /** Highest value of each part of a pose, and the negative of the lowest. */
 export const MAX_POSE = 3_020;
 /** Kinds of events: NIP-42's, and three ephemeral ones whose content is encrypted by NIP-44. */
-export const KINDS = { auth: 22_242, chat: 24_370, question: 24_371, answer: 24_372 } as const;
+export const KINDS = { auth: 22_242, chat: 24_370, question: 24_371, response: 24_372 } as const;
 /** Life of a voucher. A reader accepts twice as much, since devices' clocks differ. */
 export const VOUCHER_SECONDS = 86_400;
 
@@ -80,11 +80,11 @@ export const nearSchema = z.tuple([
 export const questionSchema = z.object({ header: z.string(), item: z.string(), voucher: voucherSchema });
 export type Question = z.output<typeof questionSchema>;
 
-export const answerSchema = z.object({
+export const keyResponseSchema = z.object({
   key: z.optional(hex32),
   error: z.optional(z.enum(["NOT_VOUCHED", "BAD_LOCK", "NOT_HELD", "CHAIN_SILENT"])),
 });
-export type Answer = z.output<typeof answerSchema>;
+export type KeyResponse = z.output<typeof keyResponseSchema>;
 
 /** Parses JSON; undefined if it is none, or does not fit the schema. */
 export function parseJson<Value>(schema: z.ZodMiniType<Value>, text: string): Value | undefined {

@@ -1,5 +1,5 @@
 import type { AbiTypes, Args, ContractAbi, FunctionName, Returned, Views } from "../../protocol/contractAbi";
-import { contractAnswer } from "../../runtime/chain/contractAnswer";
+import { decodeCallResult } from "../../runtime/chain/callResult";
 import { GATEWAY, type GatewayAbi } from "../../protocol/abi/gateway";
 import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
 import { isLocalChain } from "../../protocol/chains";
@@ -61,7 +61,7 @@ export class ChainAccess {
     const data = contract.encodeFunctionData(name, args);
     const result =
       this.reader?.cachedCall(to, data, signal) ?? this.request("eth_call", [{ to, data }, "latest"], signal);
-    return contractAnswer(contract, name, (await result) as string);
+    return decodeCallResult(contract, name, (await result) as string);
   }
 
   /** Returns a function that calls the view functions of one contract. */
@@ -108,8 +108,8 @@ export class ChainAccess {
     const operators = await this.view(VALIDATOR_REGISTRY, registry, "operators", [], signal);
     const found = await Promise.all(
       operators.map(async (operator) => {
-        const answer = await this.view(VALIDATOR_REGISTRY, registry, "operatorOf", [operator], signal);
-        const { status, endpoint } = operatorView(answer);
+        const response = await this.view(VALIDATOR_REGISTRY, registry, "operatorOf", [operator], signal);
+        const { status, endpoint } = operatorView(response);
         return status === OPERATOR_STATUS.active && /^https?:\/\//.test(endpoint) && URL.canParse(endpoint)
           ? [endpoint]
           : [];

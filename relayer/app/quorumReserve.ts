@@ -1,7 +1,7 @@
 import { VALIDATOR_REGISTRY } from "../../protocol/abi/validatorRegistry";
 import { quorumOf } from "../../protocol/crosschain/quorum";
 import { operatorView } from "../cassini/operatorStatus";
-import { answersOk, peerRequest, type PeerSettings } from "../role/peerRequest";
+import { respondsOk, peerRequest, type PeerSettings } from "../role/peerRequest";
 import type { ChainAccess } from "./chainAccess";
 
 /** Remedy for a quorum without reserve. */
@@ -31,7 +31,7 @@ export async function quorumReserve(
       if (signer === own) return [];
       const { operator } = await view("keyOf", signer);
       const { endpoint } = operatorView(await view("operatorOf", operator));
-      return (await answersOk(peerRequest(config), endpoint, "ready", signal)) ? [] : [operator];
+      return (await respondsOk(peerRequest(config), endpoint, "ready", signal)) ? [] : [operator];
     }),
   );
   const absent = found.flat();

@@ -41,8 +41,8 @@ export type CassiniEvent =
       readonly disagreement: Disagreement;
     }
   /** Peers are being asked for this operator's earlier signatures; nothing is signed until enough have answered. */
-  | { readonly kind: "recovering"; readonly lane: LaneEnds; readonly answered: number; readonly needed: number }
-  | { readonly kind: "recovered"; readonly lane: LaneEnds; readonly answered: number; readonly adopted: number }
+  | { readonly kind: "recovering"; readonly lane: LaneEnds; readonly responded: number; readonly needed: number }
+  | { readonly kind: "recovered"; readonly lane: LaneEnds; readonly responded: number; readonly adopted: number }
   | { readonly kind: "signed"; readonly lane: LaneEnds; readonly header: Header }
   /**
    * This key has signed another content for the same block, sequence or acknowledgement, so this one is never signed.

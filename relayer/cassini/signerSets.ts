@@ -1,7 +1,7 @@
 import type { Target } from "../../protocol/crosschain/header";
 import type { ChainReader, Clock } from "../../runtime/ports";
 import { GATEWAY } from "../../protocol/abi/gateway";
-import { contractAnswer } from "../../runtime/chain/contractAnswer";
+import { decodeCallResult } from "../../runtime/chain/callResult";
 
 /** Time for which a set is cached. */
 const BELIEVED_MS = 30_000;
@@ -26,7 +26,7 @@ export class SignerSets {
     const reader = this.readers.get(gateway.chainId);
     if (reader === undefined) return [];
     const data = await reader.call(gateway.gateway, GATEWAY.encodeFunctionData("signersOf", [epoch]), signal);
-    const signers = [...contractAnswer(GATEWAY, "signersOf", data)];
+    const signers = [...decodeCallResult(GATEWAY, "signersOf", data)];
     if (signers.length > 0) this.known.set(key, { signers, until: this.clock.monotonic() + BELIEVED_MS });
     return signers;
   }
@@ -48,6 +48,6 @@ export class SignerSets {
 
 /** Current epoch of a gateway, by a cached call to a single endpoint. */
 export async function calledEpoch(reader: ChainReader, { gateway }: Target, signal: AbortSignal): Promise<bigint> {
-  const answer = await reader.cachedCall(gateway, GATEWAY.encodeFunctionData("currentEpoch"), signal);
-  return contractAnswer(GATEWAY, "currentEpoch", answer);
+  const response = await reader.cachedCall(gateway, GATEWAY.encodeFunctionData("currentEpoch"), signal);
+  return decodeCallResult(GATEWAY, "currentEpoch", response);
 }

@@ -19,7 +19,7 @@ const NAME = "layer 2";
 /** Time that a starting sequencer waits for an unreachable chain. */
 const START_MS = 600_000;
 /** Longest wait of a status route for the thread, which works in turns of milliseconds. */
-const ANSWER_MS = 3_000;
+const RESPONSE_TIMEOUT_MS = 3_000;
 const NEVER = new AbortController().signal;
 
 /**
@@ -57,7 +57,7 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
       nodeRoutes(app, { ...served, progress });
       if (rollup.sequencer !== undefined && accounts.sender !== undefined) sockets = forward(app, thread, api.proxies);
     },
-    check: () => within(ANSWER_MS, NEVER, (signal) => thread.ask("check", signal)),
+    check: () => within(RESPONSE_TIMEOUT_MS, NEVER, (signal) => thread.ask("check", signal)),
     run: (signal) => thread.run(signal),
     close: () => thread.close().finally(() => checkpoints.close()),
   };
@@ -67,10 +67,10 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
 function progressOf(thread: Layer2Thread): () => Promise<RollupProgress | undefined> {
   let asked: Promise<RollupProgress | undefined> | undefined;
   return () => {
-    const answer = (asked ??= within(ANSWER_MS, NEVER, (signal) => thread.ask("progress", signal)).finally(
+    const response = (asked ??= within(RESPONSE_TIMEOUT_MS, NEVER, (signal) => thread.ask("progress", signal)).finally(
       () => (asked = undefined),
     ));
-    return answer.catch(() => {
+    return response.catch(() => {
       throw new HttpError(503, "BUSY", "layer 2's thread does not answer: ask again in a few seconds");
     });
   };

@@ -45,7 +45,7 @@ export function requireOk(
 }
 
 /** True if {@link requireOk} resolves. */
-export const answersOk = (...asked: Parameters<typeof requireOk>): Promise<boolean> =>
+export const respondsOk = (...asked: Parameters<typeof requireOk>): Promise<boolean> =>
   requireOk(...asked).then(
     () => true,
     () => false,

@@ -168,11 +168,11 @@ export const MIGRATIONS: readonly Migration[] = [
         channel_id text not null,
         version text not null,
         challenge_seconds bigint not null,
-        answer text not null,
+        response text not null,
         check_at bigint not null,
         ended_at bigint,
         kept_at bigint not null,
-        answers bigint not null,
+        responses bigint not null,
         primary key (chain_id, contract, channel_id)
       )`,
       `create index watched_channels_due on watched_channels (chain_id, contract, check_at)`,

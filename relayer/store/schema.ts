@@ -164,13 +164,13 @@ export interface Schema {
     /** Decimal, 20 digits. */
     version: string;
     challenge_seconds: bigint;
-    answer: string;
+    response: string;
     /** Unix milliseconds, like the next two columns. */
     check_at: bigint;
     ended_at: bigint | null;
     kept_at: bigint;
     /** Answers sent so far, over all versions. */
-    answers: bigint;
+    responses: bigint;
   };
   /** Queue entries of rollups, as encoded by layer 1. */
   rollup_entries: {

@@ -67,16 +67,16 @@ export class Store extends Repositories {
   }
 
   /**
-   * Opens or creates the store and migrates it. Throws FILE_UNUSABLE if a SQLite file is not writable. `answerMs`
+   * Opens or creates the store and migrates it. Throws FILE_UNUSABLE if a SQLite file is not writable. `queryTimeoutMs`
    * limits later statements, not the migration.
    */
   static async open(
     location: StoreLocation,
     onIdleError: (error: Error) => void = () => undefined,
-    limits: { readonly answerMs?: number } = {},
+    limits: { readonly queryTimeoutMs?: number } = {},
   ): Promise<Store> {
     if ("sqlite" in location) return openFile(location.sqlite);
-    await (await migrated(openPostgres(location.postgres, onIdleError, { answerMs: 0 }))).close();
+    await (await migrated(openPostgres(location.postgres, onIdleError, { queryTimeoutMs: 0 }))).close();
     return new Store(openPostgres(location.postgres, onIdleError, limits));
   }
 

@@ -5,10 +5,10 @@ import type { WatchedChannel } from "../store/repositories/channelRepository";
 import type { Store } from "../store/store";
 import { gasLimitFor } from "../../runtime/sender/fees/gasLimit";
 import { STATE_CHANNELS, type StateChannelsAbi } from "../../protocol/abi/stateChannels";
-import { revertName, revertOf, type RevertName } from "../../runtime/chain/contractAnswer";
+import { revertName, revertOf, type RevertName } from "../../runtime/chain/callResult";
 import { isPhase, type ChannelView } from "./channelView";
 import type { EmitWatchtower } from "./watchtowerEvents";
-import { MAX_ANSWERS, viewChannel, type WatchedChain } from "./submissions";
+import { MAX_CACHE_ENTRIES, viewChannel, type WatchedChain } from "./submissions";
 
 /** Most channels polled per step, and concurrently. */
 const CHANNELS_PER_STEP = 128;
@@ -46,7 +46,7 @@ export class ChannelGuard {
   private term: AbortSignal | undefined;
   /** Wall clock minus monotonic clock at the last step; it decreases when the wall clock is set back. */
   private epoch = Number.NEGATIVE_INFINITY;
-  private readonly answering = new Map<string, Promise<void>>();
+  private readonly responding = new Map<string, Promise<void>>();
 
   constructor(
     private readonly chain: WatchedChain & { readonly reader: ChainReader & StateReader },
@@ -104,7 +104,7 @@ export class ChannelGuard {
 
   /** Resolves when no answer is pending. */
   async settled(): Promise<void> {
-    while (this.answering.size > 0) await Promise.all(this.answering.values());
+    while (this.responding.size > 0) await Promise.all(this.responding.values());
   }
 
   private async poll(channel: WatchedChannel, block: VerifiedBlock, signal: AbortSignal): Promise<void> {
@@ -121,9 +121,9 @@ export class ChannelGuard {
       return;
     }
     if (isOver && isStale && channel.endedAt === undefined) {
-      emit({ kind: "answer_missed", chainId, channelId, disputed: view.version, version });
+      emit({ kind: "response_missed", chainId, channelId, disputed: view.version, version });
     }
-    if (!isOver && isStale) this.startAnswer(channel, view.version, signal);
+    if (!isOver && isStale) this.startResponse(channel, view.version, signal);
     const checkAt = now + Number((channel.challengeSeconds * 1_000n) / POLLS_PER_CHALLENGE);
     await store.channels.recordPoll(this.chain, channel, {
       checkAt,
@@ -131,13 +131,13 @@ export class ChannelGuard {
     });
   }
 
-  private startAnswer(channel: WatchedChannel, disputed: bigint, signal: AbortSignal): void {
+  private startResponse(channel: WatchedChannel, disputed: bigint, signal: AbortSignal): void {
     const { store, emit } = this.deps;
     const { chainId } = this.chain;
     const { channelId, version } = channel;
-    if (this.answering.has(channelId)) return;
-    if (channel.answers >= MAX_ANSWERS) {
-      emit({ kind: "answer_refused", chainId, channelId, version, reason: "ANSWERS_SPENT" });
+    if (this.responding.has(channelId)) return;
+    if (channel.responses >= MAX_CACHE_ENTRIES) {
+      emit({ kind: "response_refused", chainId, channelId, version, reason: "RESPONSE_LIMIT_REACHED" });
       return;
     }
     emit({ kind: "stale_challenge", chainId, channelId, disputed, version });
@@ -145,7 +145,7 @@ export class ChannelGuard {
       const checkAt = this.deps.clock.now() + RETRY_MS;
       return store.channels.recordPoll(this.chain, channel, { checkAt, endedAt: undefined });
     };
-    const running = this.answer(channel, signal)
+    const running = this.respond(channel, signal)
       // The block is final by then; a newer state is due on its own.
       .then(again)
       .catch(async (error: unknown) => {
@@ -154,24 +154,24 @@ export class ChannelGuard {
         // If the store is unavailable, a later poll retries: there are several per challenge time.
         await again().catch(() => undefined);
       })
-      .finally(() => this.answering.delete(channelId));
-    this.answering.set(channelId, running);
+      .finally(() => this.responding.delete(channelId));
+    this.responding.set(channelId, running);
   }
 
   /** Sends the stored state to the contract, unless that would revert. */
-  private async answer({ channelId, version, answer: data }: WatchedChannel, signal: AbortSignal): Promise<void> {
+  private async respond({ channelId, version, response: data }: WatchedChannel, signal: AbortSignal): Promise<void> {
     const { sender, store, emit } = this.deps;
     const { chainId, channels: to, reader } = this.chain;
     const gas = await reader.estimateGas({ from: sender.address, to, data }, signal).catch(revertOf);
     if (gas instanceof ContractRevert) {
       const reason = revertName(STATE_CHANNELS, gas);
-      if (!OVERTAKEN.has(reason)) emit({ kind: "answer_refused", chainId, channelId, version, reason });
+      if (!OVERTAKEN.has(reason)) emit({ kind: "response_refused", chainId, channelId, version, reason });
       return;
     }
     const request = { chainId, key: `answer:${to}:${channelId}:${version}`, to, data, gasLimit: gasLimitFor(gas) };
     const { succeeded, hash } = await submitAttempt(store, sender, request, signal);
-    await store.channels.countAnswer(this.chain, channelId);
-    if (succeeded) emit({ kind: "answered", chainId, channelId, version, transactionHash: hash });
+    await store.channels.countResponse(this.chain, channelId);
+    if (succeeded) emit({ kind: "responded", chainId, channelId, version, transactionHash: hash });
   }
 }
 

@@ -28,15 +28,15 @@ export function watchtowerObserver(deps: {
         metrics.staleChallenges.inc({ chain: `${event.chainId}` });
         log.warn(event, "stale challenge");
         return;
-      case "answered":
-        metrics.challengesAnswered.inc({ chain: `${event.chainId}` });
+      case "responded":
+        metrics.challengeResponses.inc({ chain: `${event.chainId}` });
         log.info(event, "challenge answered");
         return;
-      case "answer_refused":
+      case "response_refused":
         metrics.refusals.inc({ part: PART, code: event.reason });
         log.error(event, "answer to a challenge rejected");
         return;
-      case "answer_missed":
+      case "response_missed":
         metrics.challengesMissed.inc({ chain: `${event.chainId}` });
         log.error(event, "challenge missed");
         return;

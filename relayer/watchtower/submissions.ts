@@ -25,7 +25,7 @@ const MAX_CHANNELS = 10_000;
  * Most answers per channel. An honest player needs two, if its newest state arrives after the first answer. Without a
  * limit, colluding participants could have any number of states answered at this operator's cost.
  */
-export const MAX_ANSWERS = 3;
+export const MAX_CACHE_ENTRIES = 3;
 
 /** The `StateChannels` contract of one chain. */
 export interface WatchedChain {
@@ -45,8 +45,8 @@ export async function viewChannel(
   id: string,
   call: (to: string, data: string) => Promise<string>,
 ): Promise<ChannelView> {
-  const answer = await call(channels, STATE_CHANNELS.encodeFunctionData("statusOf", [id]));
-  return STATE_CHANNELS.decodeReturned("statusOf", answer);
+  const response = await call(channels, STATE_CHANNELS.encodeFunctionData("statusOf", [id]));
+  return STATE_CHANNELS.decodeReturned("statusOf", response);
 }
 
 /**
@@ -106,9 +106,9 @@ export class Submissions {
     if (known !== undefined && known.version > version) {
       throw new HttpError(409, "STATE_NOT_NEWER", `version ${known.version} of this channel is kept already`);
     }
-    if (known !== undefined && known.answers >= MAX_ANSWERS) {
-      const message = `this channel was answered for ${known.answers} times: answer yourself`;
-      throw new HttpError(409, "ANSWERS_SPENT", message);
+    if (known !== undefined && known.responses >= MAX_CACHE_ENTRIES) {
+      const message = `this channel was answered for ${known.responses} times: answer yourself`;
+      throw new HttpError(409, "RESPONSE_LIMIT_REACHED", message);
     }
     const max = this.deps.maxChannels ?? MAX_CHANNELS;
     if (known === undefined && (await store.channels.count(chain)) >= max) {
@@ -120,9 +120,9 @@ export class Submissions {
     if (known?.version === version) return { channelId: id, version };
     if (known === undefined || known.endedAt !== undefined) await this.requireOpen(chain, id, version, signal);
 
-    const answer = encodeAnswer(channel, state, signatures);
+    const response = encodeResponse(channel, state, signatures);
     const { challengeSeconds } = channel;
-    const kept = await store.channels.keep(chain, { channelId: id, version, challengeSeconds, answer }, clock.now());
+    const kept = await store.channels.keep(chain, { channelId: id, version, challengeSeconds, response }, clock.now());
     if (!kept) throw new HttpError(409, "STATE_NOT_NEWER", "a newer state of this channel came at the same time");
     emit({ kind: "state_kept", chainId, channelId: id, version });
     return { channelId: id, version };
@@ -160,6 +160,6 @@ function refuseFault(fault: string | undefined): void {
 }
 
 /** Encodes the call that answers a stale challenge. */
-export function encodeAnswer(channel: Channel, state: ChannelState, signatures: readonly string[]): string {
-  return STATE_CHANNELS.encodeFunctionData("answer", [channel, state, packSignatures(signatures)]);
+export function encodeResponse(channel: Channel, state: ChannelState, signatures: readonly string[]): string {
+  return STATE_CHANNELS.encodeFunctionData("respond", [channel, state, packSignatures(signatures)]);
 }

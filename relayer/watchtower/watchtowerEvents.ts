@@ -9,11 +9,11 @@ export type WatchtowerEvent =
   | { readonly kind: "state_refused"; readonly code: string; readonly message: string }
   /** A challenge shows a state older than the stored one. */
   | ({ readonly kind: "stale_challenge"; readonly disputed: bigint; readonly version: bigint } & OfChannel)
-  | ({ readonly kind: "answered"; readonly version: bigint; readonly transactionHash: string } & OfChannel)
+  | ({ readonly kind: "responded"; readonly version: bigint; readonly transactionHash: string } & OfChannel)
   /** The contract rejected an answer, and not because it came too late. */
-  | ({ readonly kind: "answer_refused"; readonly version: bigint; readonly reason: string } & OfChannel)
+  | ({ readonly kind: "response_refused"; readonly version: bigint; readonly reason: string } & OfChannel)
   /** The time to answer has passed, and an older state is final. */
-  | ({ readonly kind: "answer_missed"; readonly disputed: bigint; readonly version: bigint } & OfChannel)
+  | ({ readonly kind: "response_missed"; readonly disputed: bigint; readonly version: bigint } & OfChannel)
   | ({ readonly kind: "forgotten" } & OfChannel)
   | { readonly kind: "polled"; readonly chainId: bigint; readonly watched: number }
   | {

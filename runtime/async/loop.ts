@@ -37,11 +37,11 @@ export async function repeat(
 }
 
 /** Calls `ask` until it succeeds. Retries retriable errors until `signal` aborts; rejects with any other one. */
-export async function insist<Answer>(
-  ask: () => Promise<Answer>,
+export async function insist<Result>(
+  ask: () => Promise<Result>,
   options: Patience,
   signal: AbortSignal,
-): Promise<Answer> {
+): Promise<Result> {
   for (let failures = 0; ; failures++) {
     try {
       return await ask();

@@ -40,7 +40,7 @@ import { bytes, quantity, toQuantity } from "./endpoints/quantity";
 import { RpcError } from "./endpoints/rpc";
 import { StateProofs } from "./state/stateProofs";
 import { VotedBlocks, type VotesOptions } from "./finality/votedBlocks";
-import { revertOf } from "./contractAnswer";
+import { revertOf } from "./callResult";
 
 export interface EndpointQuorumOptions extends EndpointPoolOptions {
   /** Number of endpoint operators that must agree on a block. */
@@ -60,7 +60,7 @@ const NO_PROOF: ReadonlySet<string> = new Set(["PROOF_UNAVAILABLE", "PROOF_INVAL
 /** Calls after which another endpoint is asked first, so that a lying or stalled one is replaced soon. */
 const ASKED_IN_A_ROW = 64;
 /** Cached answers of calls at final blocks. */
-const KEPT_ANSWERS = 256;
+const KEPT_RESPONSES = 256;
 
 /**
  * Reads a chain through several endpoints, none of which is trusted alone. With BSC's votes not even all of them
@@ -74,7 +74,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
   private readonly agreed: AgreedBlocks;
   private readonly final: FinalBlocks;
   private readonly heads: HeadReader | undefined;
-  private readonly answers = new LRUCache<string, Promise<string>>({ max: KEPT_ANSWERS });
+  private readonly responses = new LRUCache<string, Promise<string>>({ max: KEPT_RESPONSES });
   private readonly proofs: StateProofs;
   private readonly calls: ProvenCalls | undefined;
   private readonly logReader: LogReader;
@@ -200,19 +200,19 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
 
   /** Loops share each answer, and the requests for it, which survive the call that started them. */
   callAt(to: string, data: string, block: VerifiedBlock, signal: AbortSignal): Promise<string> {
-    const { calls, answers } = this;
+    const { calls, responses } = this;
     const key = `${block.hash} ${to.toLowerCase()} ${data}`;
-    let answer = answers.get(key);
-    if (answer === undefined) {
+    let response = responses.get(key);
+    if (response === undefined) {
       const own = new AbortController().signal;
-      answer =
+      response =
         calls === undefined
           ? this.agreedAt("eth_call", [{ to, data }], `a call of ${to}`, block, own)
           : this.provenAt(block, (at) => calls.call(to, data, at, own), own);
-      answers.set(key, answer);
-      answer.catch(() => answers.delete(key));
+      responses.set(key, response);
+      response.catch(() => responses.delete(key));
     }
-    return orAborted(answer, signal);
+    return orAborted(response, signal);
   }
 
   async codeAt(account: string, block: VerifiedBlock, signal: AbortSignal): Promise<string> {
@@ -270,7 +270,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     block: VerifiedBlock,
     signal: AbortSignal,
   ): Promise<string> {
-    const byAnswer = new Map<string, Endpoint[]>();
+    const byResponse = new Map<string, Endpoint[]>();
     const at = async (endpoint: Endpoint, abort: AbortSignal): Promise<string> => {
       const ask = async (tag: string): Promise<string> =>
         bytes(await endpoint.ask(method, [...params, tag], abort), method);
@@ -285,13 +285,13 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
     return this.agreement.collect(
       `${subject} at block ${block.number}`,
       async (endpoint, abort) => {
-        const answer = await at(endpoint, abort);
-        byAnswer.set(answer, [...(byAnswer.get(answer) ?? []), endpoint]);
-        return answer.length > 80 ? `${answer.slice(0, 80)}…` : answer;
+        const response = await at(endpoint, abort);
+        byResponse.set(response, [...(byResponse.get(response) ?? []), endpoint]);
+        return response.length > 80 ? `${response.slice(0, 80)}…` : response;
       },
-      () => [...byAnswer].find(([, endpoints]) => this.agreement.reached(endpoints))?.[0],
+      () => [...byResponse].find(([, endpoints]) => this.agreement.reached(endpoints))?.[0],
       signal,
-      () => byAnswer.size > 1,
+      () => byResponse.size > 1,
     );
   }
 
@@ -305,9 +305,9 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
         (endpoint) => endpoint.ask("eth_estimateGas", [call], signal).then((gas) => quantity(gas, "gas"), revertOf),
         signal,
       );
-      const reverts = estimates.filter((answer) => answer instanceof ContractRevert);
+      const reverts = estimates.filter((response) => response instanceof ContractRevert);
       if (2 * reverts.length > estimates.length) throw reverts[0] as ContractRevert;
-      return median(estimates.filter((answer) => typeof answer === "bigint"));
+      return median(estimates.filter((response) => typeof response === "bigint"));
     } catch (error) {
       throw endpointsFailed(error, this.chainId, "ENDPOINT_UNAVAILABLE", `no gas estimate of a call of ${to}`);
     }

@@ -147,10 +147,10 @@ export function terminalPrompt(): KeyOptions["prompt"] {
       const silent = new Writable({ write: (_chunk, _encoding, done) => done() });
       const lines = createInterface({ input: process.stdin, output: silent, terminal: true });
       process.stderr.write(question);
-      lines.question("", (answer) => {
+      lines.question("", (response) => {
         lines.close();
         process.stderr.write("\n");
-        resolve(answer);
+        resolve(response);
       });
     });
 }

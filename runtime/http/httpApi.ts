@@ -1,6 +1,6 @@
 import fastify, { type FastifyInstance } from "fastify";
 import { keepAllHeaders } from "./clientAddress";
-import { answerErrors, answerHttpError, notFound, type ErrorLog } from "./httpError";
+import { registerErrorHandlers, sendHttpError, notFound, type ErrorLog } from "./httpError";
 import { WITHOUT_SCHEMAS } from "./withoutSchemas";
 
 /**
@@ -18,8 +18,8 @@ export function createHttpApi(proxies: readonly string[], log: ErrorLog): Fastif
   });
   keepAllHeaders(api.server);
   api.setNotFoundHandler((request, reply) =>
-    answerHttpError(reply, notFound("NOT_FOUND", `nothing is served at ${request.method} ${request.url}`)),
+    sendHttpError(reply, notFound("NOT_FOUND", `nothing is served at ${request.method} ${request.url}`)),
   );
-  answerErrors(api, log);
+  registerErrorHandlers(api, log);
   return api;
 }

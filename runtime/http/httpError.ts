@@ -29,7 +29,7 @@ export function parseRequest<T extends z.ZodType>(schema: T, given: unknown): z.
   throw new HttpError(400, "BAD_REQUEST", problems.join("; "));
 }
 
-export function answerHttpError(reply: FastifyReply, { status, code, message }: HttpError): FastifyReply {
+export function sendHttpError(reply: FastifyReply, { status, code, message }: HttpError): FastifyReply {
   return reply.status(status).send({ error: code, message });
 }
 
@@ -42,15 +42,15 @@ export interface ErrorLog {
  * Answers errors of routes: an HttpError as it is, a malformed request with 400, anything else with 500 and a log
  * entry.
  */
-export function answerErrors(app: FastifyInstance, log: ErrorLog): void {
+export function registerErrorHandlers(app: FastifyInstance, log: ErrorLog): void {
   app.setErrorHandler((error, _request, reply) => {
-    if (error instanceof HttpError) return answerHttpError(reply, error);
+    if (error instanceof HttpError) return sendHttpError(reply, error);
     const status = (error as { readonly statusCode?: number }).statusCode;
     if (status !== undefined && status < 500) {
-      return answerHttpError(reply, new HttpError(status, "BAD_REQUEST", (error as Error).message));
+      return sendHttpError(reply, new HttpError(status, "BAD_REQUEST", (error as Error).message));
     }
     // A caller that leaves ends the stream of its answer, which is no fault of this process.
     if (!reply.raw.destroyed || (error as Error).name !== "AbortError") log.error({ error }, "request failed");
-    return answerHttpError(reply, new HttpError(500, "INTERNAL", "the request failed; see this process's log"));
+    return sendHttpError(reply, new HttpError(500, "INTERNAL", "the request failed; see this process's log"));
   });
 }

@@ -7,14 +7,14 @@ import { proxyFor, tunnelling, type Tunnelled } from "./outboundProxy";
 import { PrivateAddress, isPublicAddress, publicLookup } from "./publicAddress";
 
 /** An answer exceeds the caller's size limit. */
-export class AnswerTooLarge extends Error {
+export class ResponseTooLargeError extends Error {
   constructor(maxBytes: number) {
     super(`the answer has more than ${maxBytes} bytes`);
-    this.name = "AnswerTooLarge";
+    this.name = "ResponseTooLargeError";
   }
 }
 
-export interface HttpAnswer {
+export interface HttpResponse {
   readonly status: number;
   /** Decompressed. Read it to its end, or destroy it. */
   readonly body: Readable;
@@ -46,7 +46,7 @@ const PIECE_CHUNKS = 1_024;
  * Other hosts than this machine are reached through the environment's proxy, if there is one (`proxyFor`).
  * `signal` also ends the reading of the body. Node's `fetch` takes several times the CPU, and a relayer polls all day.
  */
-export function httpRequest(url: URL, signal: AbortSignal, json?: string): Promise<HttpAnswer> {
+export function httpRequest(url: URL, signal: AbortSignal, json?: string): Promise<HttpResponse> {
   return send(ANYWHERE, url, signal, json);
 }
 
@@ -54,13 +54,13 @@ export function httpRequest(url: URL, signal: AbortSignal, json?: string): Promi
  * Like {@link httpRequest}, for a URL that a stranger has chosen: rejects with PrivateAddress unless it leads to the
  * public internet. A proxy resolves names by itself, and must refuse private ones.
  */
-export async function publicRequest(url: URL, signal: AbortSignal): Promise<HttpAnswer> {
+export async function publicRequest(url: URL, signal: AbortSignal): Promise<HttpResponse> {
   const host = url.hostname.replace(/^\[|\]$/g, "");
   if (isIP(host) !== 0 && !isPublicAddress(host)) throw new PrivateAddress(host);
   return send(PUBLIC, url, signal);
 }
 
-function send({ plain, secure }: typeof ANYWHERE, url: URL, signal: AbortSignal, json?: string): Promise<HttpAnswer> {
+function send({ plain, secure }: typeof ANYWHERE, url: URL, signal: AbortSignal, json?: string): Promise<HttpResponse> {
   const { request, agent } = url.protocol === "https:" ? secure : plain;
   const isLocal = LOOPBACK.test(url.hostname);
   // Some providers' firewalls refuse requests without a user agent. A site's services name themselves in it.
@@ -70,9 +70,9 @@ function send({ plain, secure }: typeof ANYWHERE, url: URL, signal: AbortSignal,
   return new Promise((resolve, reject) => {
     const proxy = isLocal ? undefined : proxyFor(url, process.env);
     const route: Tunnelled = { tunnel: proxy && { proxy, signal } };
-    const sent = request(url, { agent, signal, headers, ...route, ...post }, (answer) => {
-      const body = answer.headers["content-encoding"] === "gzip" ? decompressed(answer) : answer;
-      resolve({ status: answer.statusCode ?? 0, body });
+    const sent = request(url, { agent, signal, headers, ...route, ...post }, (response) => {
+      const body = response.headers["content-encoding"] === "gzip" ? decompressed(response) : response;
+      resolve({ status: response.statusCode ?? 0, body });
     });
     sent.on("error", reject);
     // An answer that switches protocols ends the request without an error.
@@ -89,7 +89,7 @@ function decompressed(body: Readable): Readable {
     new Transform({
       transform(chunk: Buffer, _encoding, done) {
         surplus += sign * chunk.length;
-        done(surplus > MAX_SURPLUS_BYTES ? new AnswerTooLarge(MAX_SURPLUS_BYTES) : null, chunk);
+        done(surplus > MAX_SURPLUS_BYTES ? new ResponseTooLargeError(MAX_SURPLUS_BYTES) : null, chunk);
       },
     });
   const gunzip = createGunzip({ chunkSize: PIECE_BYTES });
@@ -115,14 +115,14 @@ function inPieces(): Transform {
   });
 }
 
-/** Reads an HTTP body; throws AnswerTooLarge and stops reading beyond `maxBytes`. */
-export async function answerText({ body }: HttpAnswer, maxBytes: number): Promise<string> {
+/** Reads an HTTP body; throws ResponseTooLargeError and stops reading beyond `maxBytes`. */
+export async function readResponseText({ body }: HttpResponse, maxBytes: number): Promise<string> {
   const decoder = new TextDecoder();
   let text = "";
   let size = 0;
   for await (const chunk of body as AsyncIterable<Buffer>) {
     size += chunk.length;
-    if (size > maxBytes) throw new AnswerTooLarge(maxBytes);
+    if (size > maxBytes) throw new ResponseTooLargeError(maxBytes);
     text += decoder.decode(chunk, { stream: true });
   }
   return text + decoder.decode();

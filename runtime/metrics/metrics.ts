@@ -29,7 +29,7 @@ export class Metrics {
     "Challenges with an older state than the kept one",
     ["chain"],
   );
-  readonly challengesAnswered = this.counter("challenges_answered_total", "Own answers to challenges", ["chain"]);
+  readonly challengeResponses = this.counter("challenge_responses_total", "Own answers to challenges", ["chain"]);
   readonly challengesMissed = this.counter(
     "challenges_missed_total",
     "Stale challenges that were not answered in time",

@@ -12,16 +12,16 @@ export interface Broadcast {
   readonly minPrice?: bigint;
 }
 
-interface Answer extends Broadcast {
+interface BroadcastResponse extends Broadcast {
   readonly kind: Exclude<Broadcast["kind"], "silent">;
 }
 
 /** Sends a signed transaction to every endpoint. One acceptance is enough, unless most call the price too low. */
 export async function broadcast(pool: EndpointPool, raw: string, signal: AbortSignal): Promise<Broadcast> {
-  let answers: readonly Answer[];
+  let responses: readonly BroadcastResponse[];
   try {
-    answers = await pool.survey(
-      async (endpoint): Promise<Answer> => {
+    responses = await pool.survey(
+      async (endpoint): Promise<BroadcastResponse> => {
         try {
           await endpoint.ask("eth_sendRawTransaction", [raw], signal);
           return { kind: "taken", reason: "" };
@@ -37,15 +37,15 @@ export async function broadcast(pool: EndpointPool, raw: string, signal: AbortSi
     signal.throwIfAborted();
     return { kind: "silent", reason: describeError(error) };
   }
-  const kind = kindOf(answers);
-  const reason = answers.flatMap((answer) => (answer.reason === "" ? [] : [answer.reason])).join("; ");
-  const named = answers.flatMap(({ minPrice }) => (minPrice === undefined ? [] : [minPrice]));
+  const kind = kindOf(responses);
+  const reason = responses.flatMap((response) => (response.reason === "" ? [] : [response.reason])).join("; ");
+  const named = responses.flatMap(({ minPrice }) => (minPrice === undefined ? [] : [minPrice]));
   // The lowest one: a single accepting pool is enough, and no single pool can drive up the price.
   const minPrice = named.reduce<bigint | undefined>((a, b) => (a === undefined || b < a ? b : a), undefined);
   return { kind, reason, ...(minPrice !== undefined && { minPrice }) };
 }
 
-function refusalOf(error: RpcError): Answer {
+function refusalOf(error: RpcError): BroadcastResponse {
   const kind = classifyRefusal(error);
   if (kind === "known") return { kind: "taken", reason: "" };
   const minPrice = kind === "underpriced" ? minPriceOf(error) : undefined;
@@ -53,10 +53,10 @@ function refusalOf(error: RpcError): Answer {
 }
 
 /** The most frequent result; but one acceptance outweighs rejections unless more than half call it underpriced. */
-function kindOf(answers: readonly Answer[]): Answer["kind"] {
-  const counts = new Map<Answer["kind"], number>();
-  for (const { kind } of answers) counts.set(kind, (counts.get(kind) ?? 0) + 1);
-  if (2 * (counts.get("underpriced") ?? 0) > answers.length) return "underpriced";
+function kindOf(responses: readonly BroadcastResponse[]): BroadcastResponse["kind"] {
+  const counts = new Map<BroadcastResponse["kind"], number>();
+  for (const { kind } of responses) counts.set(kind, (counts.get(kind) ?? 0) + 1);
+  if (2 * (counts.get("underpriced") ?? 0) > responses.length) return "underpriced";
   if (counts.has("taken")) return "taken";
   const [[mostCommon] = ["other" as const]] = [...counts].sort(([, a], [, b]) => b - a);
   return mostCommon;

@@ -23,9 +23,9 @@ export class Receipts {
   /** Receipt of the row's mined attempt, searched newest first; undefined if no endpoint has one. */
   async find({ attempts }: Pick<TransactionRow, "attempts">, signal: AbortSignal): Promise<Receipt | undefined> {
     for (const { hash, kind } of attempts.toReversed()) {
-      const answers = await this.pool.survey((endpoint) => receiptOf(endpoint, hash, signal), signal, wordingOf);
-      const [mostCommon] = ranked(answers, wordingOf).filter(([receipt]) => receipt !== undefined);
-      if (mostCommon?.[0] !== undefined) return { kind, mined: mostCommon[0], isAgreed: 2 * mostCommon[1] > answers.length };
+      const responses = await this.pool.survey((endpoint) => receiptOf(endpoint, hash, signal), signal, wordingOf);
+      const [mostCommon] = ranked(responses, wordingOf).filter(([receipt]) => receipt !== undefined);
+      if (mostCommon?.[0] !== undefined) return { kind, mined: mostCommon[0], isAgreed: 2 * mostCommon[1] > responses.length };
     }
     return undefined;
   }
@@ -105,14 +105,14 @@ const wordingOf = (outcome: TransactionOutcome | undefined): string =>
   outcome === undefined ? "" : Object.values(outcome).join();
 
 /** Distinct answers with their counts, most frequent first. */
-function ranked<Answer>(
-  answers: readonly Answer[],
-  wording: (answer: Answer) => string,
-): readonly (readonly [Answer, number])[] {
-  const counts = new Map<string, readonly [Answer, number]>();
-  for (const answer of answers) {
-    const key = wording(answer);
-    counts.set(key, [answer, (counts.get(key)?.[1] ?? 0) + 1]);
+function ranked<Result>(
+  responses: readonly Result[],
+  wording: (response: Result) => string,
+): readonly (readonly [Result, number])[] {
+  const counts = new Map<string, readonly [Result, number]>();
+  for (const response of responses) {
+    const key = wording(response);
+    counts.set(key, [response, (counts.get(key)?.[1] ?? 0) + 1]);
   }
   return [...counts.values()].sort(([, a], [, b]) => b - a);
 }

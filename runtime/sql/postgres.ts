@@ -18,7 +18,7 @@ const CONNECTIONS = 10;
  */
 const IDLE_TRANSACTION_MS = 20_000;
 /** Time after which a silent server counts as unavailable. */
-const ANSWER_MS = 30_000;
+const RESPONSE_TIMEOUT_MS = 30_000;
 
 /** Parses `int8` as bigint; leaves other types to pg. */
 const bigintTypes: typeof types = Object.assign(Object.create(types) as typeof types, {
@@ -30,18 +30,18 @@ const bigintTypes: typeof types = Object.assign(Object.create(types) as typeof t
 
 /**
  * Opens a connection pool to a PostgreSQL server. `onError` receives errors of broken connections, idle or in use. An
- * `answerMs` of 0 disables the timeout.
+ * `queryTimeoutMs` of 0 disables the timeout.
  */
 export function openPostgres<Tables>(
   url: string,
   onError: (error: Error) => void,
-  limits: { readonly answerMs?: number; readonly idleTransactionMs?: number } = {},
+  limits: { readonly queryTimeoutMs?: number; readonly idleTransactionMs?: number } = {},
 ): SqlEngine<Tables> {
   const pool = new Pool({
     connectionString: url,
     max: CONNECTIONS,
     connectionTimeoutMillis: 10_000,
-    query_timeout: limits.answerMs ?? ANSWER_MS,
+    query_timeout: limits.queryTimeoutMs ?? RESPONSE_TIMEOUT_MS,
     keepAlive: true,
     types: bigintTypes,
     application_name: "relayer",
@@ -104,18 +104,18 @@ function withoutBroken(pool: Pool): PostgresPool {
 }
 
 function bounded(client: PoolClient): PostgresPoolClient {
-  let isUnanswered = false;
+  let isTimedOut = false;
   return {
     query: async (text: string, parameters: readonly unknown[]) => {
-      if (isUnanswered) throw new Error("the connection is given up");
+      if (isTimedOut) throw new Error("the connection is given up");
       try {
         return await client.query(text, [...parameters]);
       } catch (error) {
         // Errors of the server have a code.
-        isUnanswered = !(error instanceof Error && "code" in error);
+        isTimedOut = !(error instanceof Error && "code" in error);
         throw error;
       }
     },
-    release: () => client.release(isUnanswered),
+    release: () => client.release(isTimedOut),
   } as unknown as PostgresPoolClient;
 }

@@ -8,13 +8,13 @@ export interface Question {
   readonly given: readonly unknown[];
 }
 
-export type Outcome = { readonly answer: unknown } | { readonly error: Error };
+export type Outcome = { readonly response: unknown } | { readonly error: Error };
 
 /**
  * Main function of a `JobThread`'s program. A job that throws is answered with its error and affects neither the thread
  * nor other jobs.
  */
-export function answerJobs(jobs: Jobs): void {
+export function serveJobs(jobs: Jobs): void {
   if (parentPort === null) throw new Error("this is a thread's program: a JobThread starts it");
   const port = parentPort;
   port.on("message", (question: Question) => port.postMessage(outcomeOf(jobs, question)));
@@ -22,7 +22,7 @@ export function answerJobs(jobs: Jobs): void {
 
 function outcomeOf(jobs: Jobs, { name, given }: Question): Outcome {
   try {
-    return { answer: (jobs[name] as Jobs[string])(...(given as never[])) };
+    return { response: (jobs[name] as Jobs[string])(...(given as never[])) };
   } catch (error) {
     return { error: error instanceof Error ? error : new Error(String(error)) };
   }

@@ -4,12 +4,12 @@ import { startWorker } from "./startWorker";
 
 interface Waiting {
   readonly question: Question;
-  readonly resolve: (answer: unknown) => void;
+  readonly resolve: (response: unknown) => void;
   readonly reject: (error: Error) => void;
 }
 
 /**
- * A thread that runs jobs in order; its program defines them with `answerJobs`. If the thread ends, a new one runs its
+ * A thread that runs jobs in order; its program defines them with `serveJobs`. If the thread ends, a new one runs its
  * pending jobs again, so a job must have no effect that may not be repeated. They are rejected if that one ends, too,
  * before it has answered any.
  */
@@ -64,7 +64,7 @@ export class JobThread<Known extends Jobs> {
       const job = jobs.shift();
       if (jobs.length === 0) worker.unref();
       if ("error" in outcome) job?.reject(outcome.error);
-      else job?.resolve(outcome.answer);
+      else job?.resolve(outcome.response);
     });
     worker.on("error", (error) => ended(error instanceof Error ? error : new Error(String(error))));
     worker.on("exit", (code) => ended(new Error(`the thread of ${program} ended with code ${code}`)));

@@ -10,7 +10,7 @@ type Message =
   /** Without an id it gets no answer. */
   | { readonly name: string; readonly given: readonly unknown[]; readonly id?: number; readonly hasSignal?: boolean }
   | { readonly aborted: number }
-  | { readonly id: number; readonly answer: unknown }
+  | { readonly id: number; readonly response: unknown }
   | { readonly id: number; readonly error: PackedError };
 
 /** The other end of a link has ended; a call that it did not answer may or may not have had its effect. */
@@ -26,8 +26,8 @@ export class ThreadEnded extends Error {
  * reaches the other end, and errors of the relayer keep their class.
  */
 export class ThreadLink<Other extends Offered> {
-  private readonly asked = new Map<number, { resolve(answer: unknown): void; reject(error: Error): void }>();
-  private readonly answering = new Map<number, { readonly abort: AbortController; readonly done: Promise<void> }>();
+  private readonly asked = new Map<number, { resolve(response: unknown): void; reject(error: Error): void }>();
+  private readonly responding = new Map<number, { readonly abort: AbortController; readonly done: Promise<void> }>();
   private count = 0;
   private ended: ThreadEnded | undefined;
 
@@ -50,7 +50,7 @@ export class ThreadLink<Other extends Offered> {
     signal?.throwIfAborted();
     if (this.ended !== undefined) throw this.ended;
     const id = this.count++;
-    const answer = new Promise((resolve, reject) => this.asked.set(id, { resolve, reject }));
+    const response = new Promise((resolve, reject) => this.asked.set(id, { resolve, reject }));
     try {
       this.post({
         name,
@@ -58,7 +58,7 @@ export class ThreadLink<Other extends Offered> {
         given: signal === undefined ? given : given.slice(0, -1),
         hasSignal: signal !== undefined,
       });
-      return (await (signal === undefined ? answer : orAborted(answer, signal))) as Awaited<ReturnType<Other[Name]>>;
+      return (await (signal === undefined ? response : orAborted(response, signal))) as Awaited<ReturnType<Other[Name]>>;
     } finally {
       this.asked.delete(id);
       if (signal?.aborted === true) this.post({ aborted: id });
@@ -74,9 +74,9 @@ export class ThreadLink<Other extends Offered> {
   async end(cause: unknown): Promise<void> {
     const ended = (this.ended ??= new ThreadEnded(cause));
     for (const { reject } of this.asked.values()) reject(ended);
-    const answering = [...this.answering.values()];
-    for (const { abort } of answering) abort.abort(ended);
-    await Promise.all(answering.map(({ done }) => done));
+    const responding = [...this.responding.values()];
+    for (const { abort } of responding) abort.abort(ended);
+    await Promise.all(responding.map(({ done }) => done));
   }
 
   private post(message: Message): void {
@@ -85,18 +85,18 @@ export class ThreadLink<Other extends Offered> {
 
   private receive(message: Message): void {
     if (this.ended !== undefined) return;
-    if ("aborted" in message) return this.answering.get(message.aborted)?.abort.abort();
+    if ("aborted" in message) return this.responding.get(message.aborted)?.abort.abort();
     if ("error" in message) return this.asked.get(message.id)?.reject(unpackError(message.error));
-    if ("answer" in message) return this.asked.get(message.id)?.resolve(message.answer);
+    if ("response" in message) return this.asked.get(message.id)?.resolve(message.response);
     const { name, given, id, hasSignal } = message;
     const offered = this.own[name] as (...all: readonly unknown[]) => unknown;
     if (id === undefined) return void offered(...given);
     const abort = new AbortController();
     const run = async (): Promise<void> =>
-      this.post({ id, answer: await offered(...given, ...(hasSignal === true ? [abort.signal] : [])) });
+      this.post({ id, response: await offered(...given, ...(hasSignal === true ? [abort.signal] : [])) });
     const done = run()
       .catch((error: unknown) => this.post({ id, error: packError(error) }))
-      .finally(() => this.answering.delete(id));
-    this.answering.set(id, { abort, done });
+      .finally(() => this.responding.delete(id));
+    this.responding.set(id, { abort, done });
   }
 }

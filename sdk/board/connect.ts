@@ -1,5 +1,5 @@
 import type {
-  AnswerMessage,
+  ResponseMessage,
   BoardError,
   BoardRequest,
   HostMessage,
@@ -84,14 +84,14 @@ export function boardClient(
   send: (request: BoardRequest) => void,
   show: (table: BoardTable) => void,
 ): (message: HostMessage) => void {
-  const waiting = new Map<number, (answer: AnswerMessage) => void>();
+  const waiting = new Map<number, (response: ResponseMessage) => void>();
   let id = 0;
-  const ask = async (request: object, attempt = 1): Promise<AnswerMessage> => {
-    const answer = await new Promise<AnswerMessage>((resolve) => {
+  const ask = async (request: object, attempt = 1): Promise<ResponseMessage> => {
+    const response = await new Promise<ResponseMessage>((resolve) => {
       waiting.set(++id, resolve);
       send({ ...request, id } as BoardRequest);
     });
-    if (answer.error !== "RATE_LIMITED" || attempt === ATTEMPTS) return answer;
+    if (response.error !== "RATE_LIMITED" || attempt === ATTEMPTS) return response;
     await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
     return ask(request, attempt + 1);
   };
@@ -101,9 +101,9 @@ export function boardClient(
       (await ask({ type: "play", move: bytesToHex(move), nonce, reveals, ...(note && { note: bytesToHex(note) }) }))
         .error;
   const hash: BoardTable["hash"] = async (data) => {
-    const answer = await ask({ type: "hash", data: bytesToHex(data) });
-    if (answer.hash === undefined) throw new RangeError(`the host gives no hash: ${answer.error}`);
-    return hexToBytes(answer.hash);
+    const response = await ask({ type: "hash", data: bytesToHex(data) });
+    if (response.hash === undefined) throw new RangeError(`the host gives no hash: ${response.error}`);
+    return hexToBytes(response.hash);
   };
   return (message) => {
     if (message.type === "table") {

@@ -1,7 +1,7 @@
 import { keccak256 } from "ethers";
 import {
   BOARD_LIMITS,
-  type AnswerMessage,
+  type ResponseMessage,
   type BoardError,
   type HostMessage,
   type TableMessage,
@@ -51,10 +51,10 @@ export class BoardHost {
   async receive(message: unknown): Promise<void> {
     const request = (message ?? {}) as Record<string, unknown>;
     const { id } = request;
-    if (typeof id === "number") this.send({ type: "answer", id, ...(await this.answer(request)) });
+    if (typeof id === "number") this.send({ type: "response", id, ...(await this.respond(request)) });
   }
 
-  private async answer(request: Record<string, unknown>): Promise<Partial<AnswerMessage>> {
+  private async respond(request: Record<string, unknown>): Promise<Partial<ResponseMessage>> {
     const { type, data, move, note, reveals, nonce } = request;
     const now = this.now();
     if (now - (this.asked.at(-BOARD_LIMITS.perSecond) ?? -Infinity) < 1_000) return { error: "RATE_LIMITED" };

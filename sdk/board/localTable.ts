@@ -1,4 +1,4 @@
-import { isEncodableMove } from "../../protocol/game/gameAnswer";
+import { isEncodableMove } from "../../protocol/game/gameCall";
 import type { BoardError } from "../../protocol/game/tableProtocol";
 import { bytesToHex, hexToBytes } from "../../protocol/hex";
 import type { Rules } from "../rules/rules";

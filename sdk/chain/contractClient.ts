@@ -40,8 +40,8 @@ export class ContractClient<Abi extends AbiTypes> {
   async read<Name extends FunctionName<Abi>>(method: Name, args: Args<Abi, Name>): Promise<Returned<Abi, Name>> {
     const data = this.abi.encodeFunctionData(method, args);
     try {
-      const answer = await this.provider.call({ to: this.address, data });
-      return this.abi.decodeReturned(method, answer);
+      const response = await this.provider.call({ to: this.address, data });
+      return this.abi.decodeReturned(method, response);
     } catch (cause) {
       throw this.explain(method, cause);
     }

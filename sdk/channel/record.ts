@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { initialState, type Channel, type ChannelVenue, type SignedState } from "../../protocol/game/channel";
-import { isEncodableMove } from "../../protocol/game/gameAnswer";
+import { isEncodableMove } from "../../protocol/game/gameCall";
 import { SdkError } from "../errors";
 import { toText } from "../transport/messageText";
 import type { Proposal, RoundTerms, Step } from "./steps/step";

@@ -2,7 +2,7 @@ import type { Filter } from "nostr-tools/filter";
 import * as z from "zod/mini";
 import { CHAT_KINDS, type FriendState } from "../../protocol/people/chat";
 import { eventSchema, hex32, parseJson, type NostrEvent } from "../../protocol/world/relay";
-import { ANSWER_MS, RelayLink, type LinkHandlers } from "../relay/relayLink";
+import { RESPONSE_TIMEOUT_MS, RelayLink, type LinkHandlers } from "../relay/relayLink";
 import { ChatError } from "./chatError";
 
 /** Most events that are taken as the answer to one query. */
@@ -86,7 +86,7 @@ export class ChatLink {
     return new Promise((resolve, reject) => {
       if (!this.link.isConnected) return reject(new ChatError("SILENT"));
       const found: Found[] = [];
-      const timer = setTimeout(() => this.link.retry(), ANSWER_MS);
+      const timer = setTimeout(() => this.link.retry(), RESPONSE_TIMEOUT_MS);
       const end = (refusal?: string): void => {
         clearTimeout(timer);
         this.waiting.delete(name);

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { getBytes, isHexString, type InterfaceAbi } from "ethers";
 import { describeCallGas, missingFunctions, whyRefused } from "../../protocol/game/rulesCheck";
 import { CommandError } from "./commandError";
-import { MAX_CALL_GAS, MIN_CALL_GAS, isCallGas } from "../../protocol/game/gameAnswer";
+import { MAX_CALL_GAS, MIN_CALL_GAS, isCallGas } from "../../protocol/game/gameCall";
 import { rulesOfCode } from "../rules/ruleBook";
 import { playTrials } from "../rules/trialGames";
 

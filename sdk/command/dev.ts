@@ -55,14 +55,14 @@ export async function dev(
     clearTimeout(timer);
     timer = setTimeout(() => void turns.next(rebuild), SETTLE_MS);
   });
-  const server = createServer(({ url = "", headers }, answer) => {
+  const server = createServer(({ url = "", headers }, response) => {
     // Another site could give its own name this machine's address.
-    if (!/^(localhost|127\.0\.0\.1):/.test(headers.host ?? "")) return answer.writeHead(403).end();
-    if (url === "/board") return answer.writeHead(200, BOARD_HEADERS).end(board);
-    if (url === "/game") return answer.writeHead(200, { "content-type": "application/json" }).end(JSON.stringify(game));
-    if (url !== "/changes") return answer.writeHead(200, { "content-type": "text/html" }).end(page);
-    listeners.add(answer.once("close", () => listeners.delete(answer)));
-    return answer.writeHead(200, { "content-type": "text/event-stream" }).flushHeaders();
+    if (!/^(localhost|127\.0\.0\.1):/.test(headers.host ?? "")) return response.writeHead(403).end();
+    if (url === "/board") return response.writeHead(200, BOARD_HEADERS).end(board);
+    if (url === "/game") return response.writeHead(200, { "content-type": "application/json" }).end(JSON.stringify(game));
+    if (url !== "/changes") return response.writeHead(200, { "content-type": "text/html" }).end(page);
+    listeners.add(response.once("close", () => listeners.delete(response)));
+    return response.writeHead(200, { "content-type": "text/event-stream" }).flushHeaders();
   });
   await once(server.listen(port, "127.0.0.1"), "listening").catch((cause: unknown) => {
     throw new CommandError(`port ${port} is taken: give another by --port`, { cause });

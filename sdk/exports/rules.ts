@@ -4,7 +4,7 @@
  *
  * @packageDocumentation
  */
-export { MAX_MOVE_BYTES, MAX_STATE_BYTES } from "../../protocol/game/gameAnswer";
+export { MAX_MOVE_BYTES, MAX_STATE_BYTES } from "../../protocol/game/gameCall";
 export { inspectCode, isAdmitted } from "../../protocol/game/purity";
 export type { Purity } from "../../protocol/game/purity";
 export { RuleBook, rulesOfCode } from "../rules/ruleBook";

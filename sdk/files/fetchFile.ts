@@ -52,11 +52,11 @@ async function fromAny(origins: string[], hosts: Hosts, cid: string, max: number
   let code = "FILE_MISSING";
   for (const [at, origin] of origins.entries()) {
     hosts.signal?.throwIfAborted();
-    const answer = await readAtMost(`${origin}/ipfs/${cid}?format=raw`, max, hosts).catch(() => undefined);
-    if (answer === 410) code = "BLOCKED";
-    if (!(answer instanceof Uint8Array) || (await sha256(answer)) !== digestOf(cid)) continue;
+    const response = await readAtMost(`${origin}/ipfs/${cid}?format=raw`, max, hosts).catch(() => undefined);
+    if (response === 410) code = "BLOCKED";
+    if (!(response instanceof Uint8Array) || (await sha256(response)) !== digestOf(cid)) continue;
     origins.unshift(...origins.splice(at, 1));
-    return answer;
+    return response;
   }
   hosts.signal?.throwIfAborted();
   throw new ServerError(code);

@@ -45,9 +45,9 @@ async function put(url: string, file: Uint8Array, signal: AbortSignal): Promise<
   signal.addEventListener("abort", end);
   try {
     const body = file as Uint8Array<ArrayBuffer>;
-    const answer = await fetch(url, { method: "PUT", body, signal: ended.signal, redirect: "error" });
-    const text = await startOf(answer);
-    if (answer.status === 200) return undefined;
+    const response = await fetch(url, { method: "PUT", body, signal: ended.signal, redirect: "error" });
+    const text = await startOf(response);
+    if (response.status === 200) return undefined;
     const { error, message } = JSON.parse(text) as { readonly error?: unknown; readonly message?: unknown };
     return new ServerError(typeof error === "string" ? error : "FILES_SILENT", { cause: message });
   } catch (cause) {

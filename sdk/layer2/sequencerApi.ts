@@ -6,7 +6,7 @@ import type { Loan } from "../../protocol/layer2/loan";
 import { itemOf } from "../../protocol/game/assetId";
 import { addressOf, type NameSource } from "../chain/addressOf";
 import { SdkError } from "../errors";
-import { firstWords, request, type Answer, type Fetch } from "../transport/fetch";
+import { firstWords, request, type FetchResponse, type Fetch } from "../transport/fetch";
 import type { SessionId } from "./terms";
 
 const whole = z
@@ -489,7 +489,7 @@ export class SequencerApi {
     return read(path, status, text, form);
   }
 
-  private async send(method: "GET" | "POST", path: string, body?: string): Promise<Answer> {
+  private async send(method: "GET" | "POST", path: string, body?: string): Promise<FetchResponse> {
     try {
       return await request(this.fetcher, `${this.endpoint}${path}`, method, body);
     } catch (cause) {
@@ -511,10 +511,10 @@ export async function firstItems(readPage: (after: number) => Promise<LeafPage>)
 }
 
 /** Returns an answer; throws SEQUENCER_FAILED unless it has the values that were asked for. */
-function about<Value extends object | undefined>(answer: Value, asked: Partial<NonNullable<Value>>): Value {
-  const isOther = ([name, value]: [string, unknown]): boolean => (answer as Record<string, unknown>)[name] !== value;
-  if (answer === undefined || !Object.entries(asked).some(isOther)) return answer;
-  throw new SdkError("SEQUENCER_FAILED", { context: { asked, answer } });
+function about<Value extends object | undefined>(response: Value, asked: Partial<NonNullable<Value>>): Value {
+  const isOther = ([name, value]: [string, unknown]): boolean => (response as Record<string, unknown>)[name] !== value;
+  if (response === undefined || !Object.entries(asked).some(isOther)) return response;
+  throw new SdkError("SEQUENCER_FAILED", { context: { asked, response } });
 }
 
 function read<Value>(path: string, status: number, text: string, form: z.ZodType<Value>): Value {

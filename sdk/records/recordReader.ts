@@ -35,7 +35,7 @@ export interface Examined {
 
 /** Reads records from the chain, each once. An index only suggests ids, so it can hide a record but not forge one. */
 export class RecordReader {
-  private readonly answers = new Map<string, Promise<string>>();
+  private readonly responses = new Map<string, Promise<string>>();
 
   constructor(readonly source: RecordSource) {}
 
@@ -52,7 +52,7 @@ export class RecordReader {
   async register(kind: RecordKind, send: (call: Record<"to" | "data", string>) => Promise<unknown>): Promise<void> {
     const to = await this.view(this.source.eas, EAS, "getSchemaRegistry");
     const isMissing = async (): Promise<boolean> => {
-      this.answers.clear();
+      this.responses.clear();
       return (await this.view(to, SCHEMA_REGISTRY, "getSchema", format.SCHEMAS[kind].uid)).uid === ZeroHash;
     };
     if (!(await isMissing())) return;
@@ -114,8 +114,8 @@ export class RecordReader {
     ...args: Args<Abi, Name>
   ): Promise<Returned<Abi, Name>> {
     const data = abi.encodeFunctionData(name, args);
-    const answer = this.answers.get(data) ?? this.source.call(to, data);
-    this.answers.set(data, answer);
-    return abi.decodeReturned(name, await answer);
+    const response = this.responses.get(data) ?? this.source.call(to, data);
+    this.responses.set(data, response);
+    return abi.decodeReturned(name, await response);
   }
 }

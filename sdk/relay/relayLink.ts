@@ -8,7 +8,7 @@ import { allowance } from "./allowance";
 
 const [FIRST_RETRY_MS, LAST_RETRY_MS] = [500, 30_000];
 /** Longest wait for a relay's answer. */
-export const ANSWER_MS = 10_000;
+export const RESPONSE_TIMEOUT_MS = 10_000;
 /** Longest frame of a relay; the longest honest one has a stored event of 16 KiB. */
 export const MAX_RELAY_FRAME_BYTES = 17_408;
 /** Events that are opened in five seconds, and conversation keys that are kept. */
@@ -87,7 +87,7 @@ export class RelayLink {
         resolve(delivery);
       };
       // A connection that died without a word is noticed here.
-      const timer = setTimeout(() => this.retry(), ANSWER_MS);
+      const timer = setTimeout(() => this.retry(), RESPONSE_TIMEOUT_MS);
       this.deliveries.set(event.id, settle);
       this.send("EVENT", event);
     });
@@ -105,7 +105,7 @@ export class RelayLink {
     const { WebSocket } = globalThis as unknown as { readonly WebSocket: new (url: string) => SocketLike };
     const socket = this.handlers.connect?.(this.url) ?? new WebSocket(this.url);
     [this.socket, this.proof] = [socket, undefined];
-    this.timer = setTimeout(() => this.retry(), ANSWER_MS);
+    this.timer = setTimeout(() => this.retry(), RESPONSE_TIMEOUT_MS);
     socket.addEventListener("error", () => undefined);
     socket.addEventListener("close", () => this.socket === socket && this.retry());
     socket.addEventListener("message", ({ data }) => {
@@ -137,7 +137,7 @@ export class RelayLink {
       clearTimeout(this.timer);
       this.isConnected = true;
       // Only a connection that lasts shortens the pauses again.
-      this.timer = setTimeout(() => (this.retryMs = FIRST_RETRY_MS), ANSWER_MS);
+      this.timer = setTimeout(() => (this.retryMs = FIRST_RETRY_MS), RESPONSE_TIMEOUT_MS);
       this.handlers.onState(true);
     } else if (frame?.[0] === "NEAR") this.handlers.onNear?.(frame);
     else if (frame?.[0] === "EVENT") this.take(frame[2]);

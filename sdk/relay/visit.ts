@@ -1,12 +1,12 @@
 import { generateSecretKey } from "nostr-tools/pure";
 import { KINDS, MAX_CHAT_LENGTH, MAX_POSE, SIGHT, VOUCHER_SECONDS } from "../../protocol/world/relay";
-import { answerSchema, cardSchema, parseJson, tagOf, visitData } from "../../protocol/world/relay";
-import type { Answer, NostrEvent, Pose, Question, Voucher } from "../../protocol/world/relay";
+import { keyResponseSchema, cardSchema, parseJson, tagOf, visitData } from "../../protocol/world/relay";
+import type { KeyResponse, NostrEvent, Pose, Question, Voucher } from "../../protocol/world/relay";
 import type { Lock } from "../../protocol/world/scene";
 import { headerOf } from "./lock";
 import { RelayError } from "./relayError";
 import { relayInfo } from "./relayInfo";
-import { ANSWER_MS, RelayLink, type Delivery, type LinkHandlers } from "./relayLink";
+import { RESPONSE_TIMEOUT_MS, RelayLink, type Delivery, type LinkHandlers } from "./relayLink";
 import { Sight, type Visitor } from "./sight";
 
 /** Attempts at a question while the connection is down or the relay limits the rate, and the pause between two. */
@@ -35,7 +35,7 @@ export class Visit {
   /** Number of each visitor's last line. */
   private readonly heard = new Map<string, number>();
   /** Open questions, by the key host and the event's id. */
-  private readonly questions = new Map<string, (answer: Answer | undefined) => void>();
+  private readonly questions = new Map<string, (response: KeyResponse | undefined) => void>();
   private lines = 0;
   private saying: Promise<unknown> = Promise.resolve();
   private pose: Pose | undefined;
@@ -110,9 +110,9 @@ export class Visit {
   async keyOf({ item, keyHost }: Lock, file: Uint8Array): Promise<string> {
     const { voucher } = this;
     if (voucher === undefined) throw new RelayError("NOT_VOUCHED");
-    const answer = await this.ask(keyHost, { header: headerOf(file), item, voucher });
-    if (answer?.key === undefined) throw new RelayError(answer?.error ?? "HOST_SILENT");
-    return answer.key;
+    const response = await this.ask(keyHost, { header: headerOf(file), item, voucher });
+    if (response?.key === undefined) throw new RelayError(response?.error ?? "HOST_SILENT");
+    return response.key;
   }
 
   close(): void {
@@ -145,31 +145,31 @@ export class Visit {
 
   private wants(event: NostrEvent): boolean {
     const { kind, pubkey } = event;
-    if (kind === KINDS.answer) return this.questions.has(pubkey + tagOf(event, "e"));
+    if (kind === KINDS.response) return this.questions.has(pubkey + tagOf(event, "e"));
     const last = this.heard.get(pubkey) ?? (this.heard.size < MAX_HEARD ? 0 : Infinity);
     return kind === KINDS.chat && this.sight.keys().includes(pubkey) && Number(tagOf(event, "n")) > last;
   }
 
   private take(event: NostrEvent, text: string): void {
-    if (event.kind === KINDS.answer)
-      return this.questions.get(event.pubkey + tagOf(event, "e"))?.(parseJson(answerSchema, text));
+    if (event.kind === KINDS.response)
+      return this.questions.get(event.pubkey + tagOf(event, "e"))?.(parseJson(keyResponseSchema, text));
     this.heard.set(event.pubkey, Number(tagOf(event, "n")));
     if (text.length <= MAX_CHAT_LENGTH) this.handlers.onChat(event.pubkey, text);
   }
 
   /** Returns a key host's answer; undefined if none comes. */
-  private async ask(keyHost: string, question: Question): Promise<Answer | undefined> {
+  private async ask(keyHost: string, question: Question): Promise<KeyResponse | undefined> {
     const event = this.link.seal(KINDS.question, keyHost, JSON.stringify(question));
     if (event === undefined) return undefined;
-    const answer = new Promise<Answer | undefined>((resolve) => this.questions.set(keyHost + event.id, resolve));
+    const response = new Promise<KeyResponse | undefined>((resolve) => this.questions.set(keyHost + event.id, resolve));
     let timer: ReturnType<typeof setTimeout> | undefined;
     try {
       for (let attempt = 0; attempt < ATTEMPTS && !this.isClosed; attempt++) {
         const delivery = await this.link.publish(event);
         if (delivery === "taken")
           return await Promise.race([
-            answer,
-            new Promise<undefined>((end) => (timer = setTimeout(() => end(undefined), ANSWER_MS))),
+            response,
+            new Promise<undefined>((end) => (timer = setTimeout(() => end(undefined), RESPONSE_TIMEOUT_MS))),
           ]);
         if (delivery === "lost" && this.link.isConnected) break;
         await pause(PAUSE_MS);

@@ -8,7 +8,7 @@ import {
   readState,
   readTurn,
   type Outcome,
-} from "../../protocol/game/gameAnswer";
+} from "../../protocol/game/gameCall";
 import { BigIntEvm } from "./engine/bigIntEvm";
 import type { RulesEvm } from "./engine/rulesEvm";
 import { WasmEvm, type WebAssemblyApi } from "./engine/wasmEvm";
@@ -34,34 +34,34 @@ export class EvmRules implements Rules {
 
   async start(setup: Uint8Array, players: bigint, meter?: GasMeter): Promise<Uint8Array | undefined> {
     if (!isInput(setup, this.maxInputBytes) || !isPlayerCount(players)) return undefined;
-    return readState(this.answer(startInput(setup, players), meter));
+    return readState(this.callRules(startInput(setup, players), meter));
   }
 
   async startWithItems(setup: Uint8Array, items: readonly bigint[], meter?: GasMeter): Promise<Uint8Array | undefined> {
     if (!isInput(setup, this.maxInputBytes) || !isPlayerCount(BigInt(items.length))) return undefined;
-    return readState(this.answer(startWithItemsInput(setup, items), meter));
+    return readState(this.callRules(startWithItemsInput(setup, items), meter));
   }
 
   async play(state: Uint8Array, player: bigint, move: Uint8Array, meter?: GasMeter): Promise<Uint8Array | undefined> {
     if (!isState(state) || !isInput(move, this.maxInputBytes) || player < 0n || player > MAX_WORD) return undefined;
-    return readState(this.answer(playInput(state, player, move), meter));
+    return readState(this.callRules(playInput(state, player, move), meter));
   }
 
   async turn(state: Uint8Array): Promise<bigint | undefined> {
-    return isState(state) ? readTurn(this.answer(stateInput("turn", state))) : undefined;
+    return isState(state) ? readTurn(this.callRules(stateInput("turn", state))) : undefined;
   }
 
   async expire(state: Uint8Array, meter?: GasMeter): Promise<Uint8Array | undefined> {
-    return isState(state) ? readState(this.answer(stateInput("expire", state), meter)) : undefined;
+    return isState(state) ? readState(this.callRules(stateInput("expire", state), meter)) : undefined;
   }
 
   async outcome(state: Uint8Array, players: bigint, meter?: GasMeter): Promise<Outcome | undefined> {
     if (!isState(state) || !isPlayerCount(players)) return undefined;
-    return readOutcome(this.answer(stateInput("outcome", state), meter), players);
+    return readOutcome(this.callRules(stateInput("outcome", state), meter), players);
   }
 
   /** Returns a call's result; empty bytes, which no function of the rules may return, if it fails. */
-  private answer(data: Uint8Array, meter?: GasMeter): Uint8Array {
+  private callRules(data: Uint8Array, meter?: GasMeter): Uint8Array {
     const { kind, output, gasUsed } = this.evm.run(this.code, data, this.callGas);
     if (meter !== undefined) meter.used += BigInt(gasUsed);
     return kind === "returned" ? output : NOTHING;

@@ -1,5 +1,5 @@
 import { getAddress, getBytes } from "ethers";
-import { MAX_MOVE_BYTES } from "../../protocol/game/gameAnswer";
+import { MAX_MOVE_BYTES } from "../../protocol/game/gameCall";
 import { inspectCode } from "../../protocol/game/purity";
 import { SdkError } from "../errors";
 import type { RulesEvm } from "./engine/rulesEvm";

@@ -1,4 +1,4 @@
-import type { Outcome } from "../../protocol/game/gameAnswer";
+import type { Outcome } from "../../protocol/game/gameCall";
 
 /** Accumulates the gas that calls to the rules use. Pass the same object to several calls to get their total. */
 export interface GasMeter {

@@ -1,4 +1,4 @@
-import { MAX_PLAYERS } from "../../protocol/game/gameAnswer";
+import { MAX_PLAYERS } from "../../protocol/game/gameCall";
 import { bytesToHex } from "../../protocol/hex";
 import type { GasMeter, Rules } from "./rules";
 
@@ -97,10 +97,10 @@ class TrialGames {
   }
 
   /** Runs a call, and notes the gas that it used if it succeeds. */
-  private async measure<Answer>(call: (meter: GasMeter) => Promise<Answer | undefined>): Promise<Answer | undefined> {
+  private async measure<Result>(call: (meter: GasMeter) => Promise<Result | undefined>): Promise<Result | undefined> {
     const meter = { used: 0n };
-    const answer = await call(meter);
-    if (answer !== undefined) this.gas = Math.max(this.gas, Number(meter.used));
-    return answer;
+    const response = await call(meter);
+    if (response !== undefined) this.gas = Math.max(this.gas, Number(meter.used));
+    return response;
   }
 }

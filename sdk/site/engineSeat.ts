@@ -53,7 +53,7 @@ export class EngineSeat {
         if (request.type !== "wish" && request.type !== "resign") return host.receive(message);
         const acting = request.type === "wish" ? this.wish(request) : this.resign();
         const error = await acting.catch(({ code = "FAILED" }: { readonly code?: string }) => code);
-        send({ type: "answer", id: request.id, error });
+        send({ type: "response", id: request.id, error });
       },
       close: (): void => void (this.host === host && this.wishing?.abort()),
     };

@@ -1,4 +1,4 @@
-import { isEncodableMove } from "../../protocol/game/gameAnswer";
+import { isEncodableMove } from "../../protocol/game/gameCall";
 import type { Move } from "../board/host";
 
 /** Nonces below a settled one whose moves stay. */

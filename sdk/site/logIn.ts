@@ -80,13 +80,13 @@ export async function logIn(server: Server, options: LoginOptions): Promise<Logi
   const window = globalThis as unknown as LoginWindow;
   const network = await ask<ReadyNetwork>(server, "/network");
   const store = storeIn(window, `cos-gamenet:${network.id}:${gameId}:`);
-  const { origin, pathname, searchParams: answer } = new URL(window.location.href);
+  const { origin, pathname, searchParams: response } = new URL(window.location.href);
   const client = { client_id: `${gameId}`, redirect_uri: origin + pathname };
   const pending = JSON.parse((await store.get("pending")) ?? "null") as Pending | null;
 
-  if (pending !== null && answer.get("state") === pending.state) {
+  if (pending !== null && response.get("state") === pending.state) {
     window.history.replaceState(null, "", client.redirect_uri);
-    const { address, ...tokens } = await redeem(server, client, answer, pending.verifier);
+    const { address, ...tokens } = await redeem(server, client, response, pending.verifier);
     await store.put(keyName(network, address), pending.secret);
     await store.put("player", address);
     await store.remove("pending");
@@ -113,11 +113,11 @@ export async function logIn(server: Server, options: LoginOptions): Promise<Logi
 }
 
 /** Exchanges the portal's code. The ID token comes straight from the issuer, so its signature needs no check here. */
-async function redeem(server: Server, client: object, answer: URLSearchParams, verifier: string) {
-  const [issuer, code] = [server.origin + IDENTITY_PATH, answer.get("code")];
-  if (answer.get("error") === "access_denied") throw new ServerError("LOGIN_DECLINED");
+async function redeem(server: Server, client: object, response: URLSearchParams, verifier: string) {
+  const [issuer, code] = [server.origin + IDENTITY_PATH, response.get("code")];
+  if (response.get("error") === "access_denied") throw new ServerError("LOGIN_DECLINED");
   try {
-    if (code === null || answer.get("iss") !== issuer) throw new Error(answer.get("error_description") ?? "no code");
+    if (code === null || response.get("iss") !== issuer) throw new Error(response.get("error_description") ?? "no code");
     const form = new URLSearchParams({ ...client, grant_type: "authorization_code", code, code_verifier: verifier });
     const { status, text } = await request(server.fetcher, `${issuer}/token`, "POST", form);
     if (status !== 200) throw new Error(text);

@@ -53,11 +53,11 @@ export class ServerError extends Error {
  */
 export async function ask<Value>({ origin, fetcher }: Server, path: string, body?: object): Promise<Value> {
   const [method, text] = body === undefined ? (["GET"] as const) : (["POST", JSON.stringify(body)] as const);
-  const answer = await request(fetcher, `${origin}${path}`, method, text).catch((cause: unknown): never => {
+  const response = await request(fetcher, `${origin}${path}`, method, text).catch((cause: unknown): never => {
     throw new ServerError("SERVER_SILENT", { cause });
   });
-  const value = parse(answer.text);
-  if (answer.status === 200) return value as Value;
+  const value = parse(response.text);
+  if (response.status === 200) return value as Value;
   const { error } = (value ?? {}) as { readonly error?: unknown };
   throw new ServerError(typeof error === "string" ? error : "SERVER_SILENT");
 }

@@ -1,6 +1,6 @@
 import { getBytes, hexlify } from "ethers";
 import type { TableTerms } from "../../protocol/api/lobby";
-import { isEncodableMove } from "../../protocol/game/gameAnswer";
+import { isEncodableMove } from "../../protocol/game/gameCall";
 import type { BoardError } from "../../protocol/game/tableProtocol";
 import type { Move, Position } from "../board/host";
 import { sharesOf } from "../board/localTable";

@@ -9,7 +9,7 @@ import { basename, dirname, join, resolve } from "node:path";
 /** Longest path of a socket in bytes that every system takes. */
 const MAX_PATH_BYTES = 100;
 /** Errors of a connection to a socket that no process has open, or to a file that is none. */
-const UNANSWERED: ReadonlySet<string | undefined> = new Set(["ECONNREFUSED", "ENOTSOCK"]);
+const NO_LISTENER_CODES: ReadonlySet<string | undefined> = new Set(["ECONNREFUSED", "ENOTSOCK"]);
 /** libuv's flags `UV_FS_O_EXLOCK` and `UV_FS_O_TEMPORARY` on Windows, which Node accepts but does not export. */
 const WINDOWS_LOCK_FLAGS = 0x1000_0000 | 0x40;
 
@@ -114,7 +114,7 @@ function look(path: string): Promise<Found> {
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
       if (code === "ENOENT") return "none";
-      return UNANSWERED.has(code) ? "left" : "held";
+      return NO_LISTENER_CODES.has(code) ? "left" : "held";
     } finally {
       socket.destroy();
     }

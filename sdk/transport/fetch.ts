@@ -9,7 +9,7 @@ export type Fetch = (
   },
 ) => Promise<{ readonly ok: boolean; readonly status: number; text(): Promise<string> }>;
 
-export interface Answer {
+export interface FetchResponse {
   readonly status: number;
   readonly text: string;
 }
@@ -27,7 +27,7 @@ export async function request(
   url: string,
   method: "GET" | "POST",
   body?: string | URLSearchParams,
-): Promise<Answer> {
+): Promise<FetchResponse> {
   const type = typeof body === "string" ? "application/json" : "application/x-www-form-urlencoded";
   const headers: Record<string, string> = body === undefined ? {} : { "content-type": type };
   const signal = AbortSignal.timeout(TIMEOUT_MS);

@@ -18,7 +18,7 @@ export const OPEN = 1;
 
 /** Ping and pong as texts, since browsers cannot send ping frames. They are not passed on to programs. */
 export const QUESTION = "?";
-export const ANSWER = "!";
+export const PONG = "!";
 
 /** Time without a message until a ping, and from the ping until the connection counts as dead. */
 const SILENT_MS = 10_000;

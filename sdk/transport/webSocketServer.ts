@@ -44,7 +44,7 @@ export async function servePeers(
     port,
     maxPayload: MAX_FRAME_BYTES,
     perMessageDeflate: false,
-    verifyClient: ({ req }, answer) => answer(peers.has(req.url ?? ""), UNKNOWN_PATH),
+    verifyClient: ({ req }, respond) => respond(peers.has(req.url ?? ""), UNKNOWN_PATH),
   });
   server.on("connection", (socket, request) => {
     socket.on("error", () => undefined);

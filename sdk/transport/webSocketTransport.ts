@@ -1,4 +1,4 @@
-import { ANSWER, OPEN, QUESTION, later, watchSocket } from "./liveness";
+import { PONG, OPEN, QUESTION, later, watchSocket } from "./liveness";
 import type { Transport } from "./transport";
 
 /** The part of a WebSocket that is used here: the browser's, Node's (from version 22) and the package `ws` have it. */
@@ -38,8 +38,8 @@ export class WebSocketTransport implements Transport {
     if (previous !== undefined && previous !== socket) previous.close();
     socket.addEventListener("message", ({ data }) => {
       if (this.socket !== socket || typeof data !== "string") return;
-      if (data === QUESTION) this.send(ANSWER);
-      else if (data !== ANSWER) this.receive(data);
+      if (data === QUESTION) this.send(PONG);
+      else if (data !== PONG) this.receive(data);
     });
     if (socket.readyState === OPEN) this.openListener?.();
     else {

@@ -9,7 +9,7 @@ import {
   type Greeting,
   type LogEntry,
   type Proof,
-  type ProviderAnswer,
+  type ProviderResponse,
   type ProviderName,
 } from "../../protocol/api/identity";
 import { clientAddress, subscriberOf } from "../../runtime/http/clientAddress";
@@ -42,7 +42,7 @@ export interface LoginDeps {
 export interface AccountChange {
   /** Id of a login. */
   readonly end?: string | undefined;
-  readonly bind?: ProviderAnswer | undefined;
+  readonly bind?: ProviderResponse | undefined;
   readonly unbind?: ProviderName | undefined;
 }
 
@@ -71,13 +71,13 @@ export class Logins {
   }
 
   /** Logs a player in by a bound account. Returns the game's redirect. Throws `KEY_NEEDED` and `NOT_BOUND`. */
-  async byProvider(visitor: string, query: string, answer: ProviderAnswer): Promise<string> {
+  async byProvider(visitor: string, query: string, response: ProviderResponse): Promise<string> {
     const { records, upstreams } = this.deps;
     if (demandsKey(query)) throw new HttpError(400, "KEY_NEEDED", "this game asks for the account's key");
-    const [binding] = await records.find<Binding>("Binding", "id", this.mac(await upstreams.finish(answer)));
+    const [binding] = await records.find<Binding>("Binding", "id", this.mac(await upstreams.finish(response)));
     if (binding === undefined) throw new HttpError(400, "NOT_BOUND", "bind this account on the account's page first");
     await records.renew("Binding", binding.id, BINDING_SECONDS);
-    return this.logIn(visitor, query, binding.owner, answer.provider);
+    return this.logIn(visitor, query, binding.owner, response.provider);
   }
 
   /** Changes and returns what belongs to the signer. The signature works until it expires. Throws `BAD_PROOF`. */

@@ -71,10 +71,10 @@ export async function openIdProvider(origin: string, deps: ProviderDeps): Promis
 
 const refused = (reason: string): HttpError => new HttpError(400, "REQUEST_REFUSED", reason);
 
-function locationOf(answer: LightMyRequestResponse): string {
-  if (answer.headers.location !== undefined) return answer.headers.location;
-  if (answer.statusCode >= 500) throw new HttpError(503, "IDENTITY_SILENT", "the login failed: try again");
-  throw refused(answer.json<{ readonly error_description: string }>().error_description);
+function locationOf(response: LightMyRequestResponse): string {
+  if (response.headers.location !== undefined) return response.headers.location;
+  if (response.statusCode >= 500) throw new HttpError(503, "IDENTITY_SILENT", "the login failed: try again");
+  throw refused(response.json<{ readonly error_description: string }>().error_description);
 }
 
 function configurationOf(library: Library, deps: ProviderDeps): Configuration {

@@ -1,7 +1,7 @@
 import { createHash, createPrivateKey, randomBytes, sign } from "node:crypto";
 import { readFileSync } from "node:fs";
 import type { Configuration } from "openid-client";
-import { PROVIDERS, RETURN_PATH, type ProviderAnswer, type ProviderName } from "../../protocol/api/identity";
+import { PROVIDERS, RETURN_PATH, type ProviderResponse, type ProviderName } from "../../protocol/api/identity";
 import { refuse } from "../../runtime/config/settings";
 import { HttpError } from "../../runtime/http/httpError";
 import type { Log } from "../../runtime/log/log";
@@ -51,9 +51,9 @@ export class Upstreams {
   }
 
   /** Redeems a provider's answer, and returns its issuer and subject as one text. Throws `PROVIDER_REFUSED`. */
-  finish({ provider, flow, answer }: ProviderAnswer): Promise<string> {
+  finish({ provider, flow, response }: ProviderResponse): Promise<string> {
     return this.using(provider, async (client, found) => {
-      const back = new URL(`${this.config.origin}${RETURN_PATH}?${new URLSearchParams(answer)}`);
+      const back = new URL(`${this.config.origin}${RETURN_PATH}?${new URLSearchParams(response)}`);
       const tokens = await client.authorizationCodeGrant(found, back, {
         ...{ expectedState: derived(`state ${flow}`), expectedNonce: derived(`nonce ${flow}`) },
         ...(provider !== "apple" && { pkceCodeVerifier: flow }),

@@ -14,7 +14,7 @@ import type {
 } from "../../protocol/api/indexApi";
 import type { BridgedItems, SentItem } from "../../protocol/api/itemBridgeApi";
 import type {
-  ComplaintAnswer,
+  ComplaintResponse,
   IndexedComplaint,
   IndexedParcel,
   IndexedWork,
@@ -189,7 +189,7 @@ export interface Facts {
   /** By subject and {@link complaintId}. */
   accused: true;
   /** By {@link complaintId} and the key of its event. */
-  answer: ComplaintAnswer;
+  response: ComplaintResponse;
   /** End of a block, by its subject. */
   blocked: number;
   /** By account. @property units Its pledged votes and shares, a sum that only tells whether it has any. */

@@ -134,8 +134,8 @@ export class Keeper {
       call: async (to, data) => `${await request("eth_call", [{ to, data }, "latest"], signal)}`,
     };
     if ((await ownersOf(chain, safe, module)) === undefined) return 0n;
-    const answer = await chain.call(module, SAVINGS_MODULE.encodeFunctionData("planOf", [safe, planId]));
-    return SAVINGS_MODULE.decodeFunctionResult("planOf", answer)[0];
+    const response = await chain.call(module, SAVINGS_MODULE.encodeFunctionData("planOf", [safe, planId]));
+    return SAVINGS_MODULE.decodeFunctionResult("planOf", response)[0];
   }
 
   private async balance(block: string, signal: AbortSignal): Promise<bigint> {

@@ -14,7 +14,7 @@ export interface ProposalDeps extends Pick<KeeperDeps, "request" | "sender" | "c
   /** Address of `StakeGovernor`. */
   readonly governor: string;
   /** Returns an answer of the index, by its path below `/api`. */
-  readonly ask: <Answer>(path: string, signal: AbortSignal) => Promise<Answer>;
+  readonly ask: <Result>(path: string, signal: AbortSignal) => Promise<Result>;
 }
 
 /** Queues the proposals that have passed, and executes them after their delay. */

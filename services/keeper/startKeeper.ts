@@ -8,7 +8,7 @@ import { FairLine } from "../../runtime/async/fairLine";
 import { repeat } from "../../runtime/async/loop";
 import { loadPrivateKey } from "../../runtime/config/keystore";
 import { createHttpApi } from "../../runtime/http/httpApi";
-import { answerText, httpRequest } from "../../runtime/http/httpRequest";
+import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
 import { listen } from "../../runtime/http/listen";
 import type { Closable, Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
@@ -73,12 +73,12 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
     ...{ address: nonces.address, recover: nonces.recover.bind(nonces), prices: nonces.prices.bind(nonces) },
     submit: (call: TransactionCall, signal: AbortSignal) => line.run("", () => nonces.submit(call, signal)),
   };
-  const ask = async <Answer>(path: string, signal: AbortSignal): Promise<Answer> => {
+  const ask = async <Result>(path: string, signal: AbortSignal): Promise<Result> => {
     const url = new URL(`/api${path}`, config.index);
-    const answer = await httpRequest(url, AbortSignal.any([signal, AbortSignal.timeout(INDEX.timeoutMs)]));
-    const text = await answerText(answer, INDEX.maxBytes);
-    if (answer.status !== 200) throw new Error(`the index answers ${answer.status}: ${text}`);
-    return JSON.parse(text) as Answer;
+    const response = await httpRequest(url, AbortSignal.any([signal, AbortSignal.timeout(INDEX.timeoutMs)]));
+    const text = await readResponseText(response, INDEX.maxBytes);
+    if (response.status !== 200) throw new Error(`the index answers ${response.status}: ${text}`);
+    return JSON.parse(text) as Result;
   };
   const duePlans: KeeperDeps["duePlans"] = async (before, signal) => {
     // The index limits the requests of one address.

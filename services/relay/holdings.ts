@@ -1,11 +1,11 @@
 import type { Views } from "../../protocol/contractAbi";
 import { GAME_ASSETS, type GameAssetsAbi } from "../../protocol/abi/gameAssets";
-import { answerText, httpRequest } from "../../runtime/http/httpRequest";
+import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import type { RelayConfig } from "./relayConfig";
 
 const TIMEOUT_MS = 4_000;
-const ANSWER_BYTES = 524_288;
+const MAX_RESPONSE_BYTES = 524_288;
 /** Most pages of items that are read for one owner on layer 2. */
 const MAX_PAGES = 8;
 
@@ -55,7 +55,7 @@ export function accountsAt(config: Pick<RelayConfig, "sequencer">): (address: st
 }
 
 async function read(url: string, { body }: { readonly body?: string }) {
-  const answer = await httpRequest(new URL(url), AbortSignal.timeout(TIMEOUT_MS), body);
-  const text = await answerText(answer, ANSWER_BYTES);
-  return { ok: answer.status === 200, status: answer.status, text: async () => text };
+  const response = await httpRequest(new URL(url), AbortSignal.timeout(TIMEOUT_MS), body);
+  const text = await readResponseText(response, MAX_RESPONSE_BYTES);
+  return { ok: response.status === 200, status: response.status, text: async () => text };
 }

@@ -2,7 +2,7 @@ import { linkSync, mkdirSync, readFileSync, rmSync, writeFileSync, existsSync } 
 import { dirname } from "node:path";
 import { LRUCache } from "lru-cache";
 import { generateSecretKey } from "nostr-tools/pure";
-import { KINDS, parseJson, questionSchema, type Answer, type Question } from "../../protocol/world/relay";
+import { KINDS, parseJson, questionSchema, type KeyResponse, type Question } from "../../protocol/world/relay";
 import { refuse } from "../../runtime/config/settings";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Log } from "../../runtime/log/log";
@@ -19,7 +19,7 @@ const HELD_MS = 30_000;
 
 /** Gives the keys of locked files to the holders of their tickets. Its only state is its secret key. */
 export class KeyHost {
-  private readonly answered = new LRUCache<string, true>({ max: KEPT });
+  private readonly responded = new LRUCache<string, true>({ max: KEPT });
   private readonly holders = new LRUCache<string, Promise<boolean>>({ max: KEPT, ttl: HELD_MS });
   private readonly warnings: RateLimit;
 
@@ -36,19 +36,19 @@ export class KeyHost {
     const link: RelayLink = new RelayLink(origin, this.secret, {
       connect,
       onState: (isUp) => this.deps.log.info({ relay: origin }, isUp ? "key host joined" : "key host disconnected"),
-      wants: ({ kind, id }) => kind === KINDS.question && !this.answered.has(id),
+      wants: ({ kind, id }) => kind === KINDS.question && !this.responded.has(id),
       onEvent: async ({ id, pubkey }, text) => {
-        this.answered.set(id, true);
+        this.responded.set(id, true);
         const question = parseJson(questionSchema, text);
         if (question === undefined) return;
-        const answer = JSON.stringify(await this.answer(pubkey, question));
-        await link.publish(link.seal(KINDS.answer, pubkey, answer, ["e", id]));
+        const response = JSON.stringify(await this.respond(pubkey, question));
+        await link.publish(link.seal(KINDS.response, pubkey, response, ["e", id]));
       },
     });
     return link;
   }
 
-  private async answer(visitor: string, { header, item, voucher }: Question): Promise<Answer> {
+  private async respond(visitor: string, { header, item, voucher }: Question): Promise<KeyResponse> {
     const { chainId, assets } = this.realm;
     const isForHere = voucher.chainId === chainId && voucher.assets.toLowerCase() === assets.toLowerCase();
     if (!isForHere || !vouchesFor(voucher, visitor, this.deps.clock.now())) return { error: "NOT_VOUCHED" };

@@ -1,17 +1,17 @@
 import type { FastifyInstance } from "fastify";
 import * as z from "zod";
-import { answerText, httpRequest } from "../../runtime/http/httpRequest";
+import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
 import { clientAddress } from "../../runtime/http/clientAddress";
 import { EndpointWords } from "../../runtime/chain/endpoints/endpointWords";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
 import type { CallLimits } from "./callLimits";
-import { RecentAnswers, type Outcome } from "./recentAnswers";
+import { ResponseCache, type Outcome } from "./responseCache";
 
 const TIMEOUT_MS = 10_000;
 /** Longest answer in bytes; contract code and a block's hashes are the largest. */
-const ANSWER_BYTES = 524_288;
+const MAX_RESPONSE_BYTES = 524_288;
 /** Most calls in one request. */
 const MAX_BATCH = 50;
 
@@ -59,7 +59,7 @@ export function addChainProxy(
   { limits, clock, log }: { readonly limits: CallLimits; readonly clock: Clock; readonly log: Log },
 ): void {
   const words = new EndpointWords(endpoint);
-  const cache = new RecentAnswers(clock);
+  const cache = new ResponseCache(clock);
   const fail = (reason: string): never => {
     log.warn({ path, reason }, "the endpoint of a chain does not answer");
     throw new HttpError(502, "CHAIN_SILENT", "the endpoint of this chain does not answer: try again");
@@ -70,9 +70,9 @@ export function addChainProxy(
   const ask = async (calls: readonly Call[]): Promise<readonly Outcome[]> => {
     const numbered = calls.map((each, id) => ({ ...each, id }));
     const body = JSON.stringify(calls.length === 1 ? numbered[0] : numbered);
-    const answer = await httpRequest(new URL(endpoint), AbortSignal.timeout(TIMEOUT_MS), body).catch(lost);
-    const text = await answerText(answer, ANSWER_BYTES).catch(lost);
-    if (answer.status !== 200) return fail(`HTTP status ${answer.status}: ${words.first(text)}`);
+    const response = await httpRequest(new URL(endpoint), AbortSignal.timeout(TIMEOUT_MS), body).catch(lost);
+    const text = await readResponseText(response, MAX_RESPONSE_BYTES).catch(lost);
+    if (response.status !== 200) return fail(`HTTP status ${response.status}: ${words.first(text)}`);
     return outcomesIn(words.whole(text), calls.length) ?? fail(`the answer is not JSON-RPC: ${words.first(text)}`);
   };
 
@@ -81,16 +81,16 @@ export function addChainProxy(
     const calls = isBatch ? parseRequest(batch, request.body) : [parseRequest(call, request.body)];
     const visitor = clientAddress(request.ip);
     limits.countAsked(visitor, calls.length);
-    const answers = new Map(calls.map((each) => [each, cache.get(each)]));
-    const missing = calls.filter((each) => answers.get(each) === undefined);
+    const responses = new Map(calls.map((each) => [each, cache.get(each)]));
+    const missing = calls.filter((each) => responses.get(each) === undefined);
     if (missing.length > 0) {
       limits.countForwarded(visitor, missing.length);
       const fresh = await cache.keep(missing, ask(missing));
-      for (const [at, each] of missing.entries()) answers.set(each, fresh[at]);
+      for (const [at, each] of missing.entries()) responses.set(each, fresh[at]);
     }
-    let left = ANSWER_BYTES;
+    let left = MAX_RESPONSE_BYTES;
     const texts = calls.map((each) => {
-      const text = JSON.stringify({ jsonrpc: "2.0", id: each.id, ...answers.get(each) });
+      const text = JSON.stringify({ jsonrpc: "2.0", id: each.id, ...responses.get(each) });
       // A batch may name one long cached answer many times.
       return (left -= text.length) < 0 ? fail("the answers are too long") : text;
     });

@@ -25,7 +25,7 @@ const PASSED = ["content-length", "content-range", "accept-ranges"];
 
 const BLOCK = { "content-type": "application/vnd.ipld.raw" } as const;
 const CHANGING = { "cache-control": "no-store" } as const;
-const JSON_ANSWER = { ...CHANGING, "content-type": "application/json" } as const;
+const JSON_RESPONSE = { ...CHANGING, "content-type": "application/json" } as const;
 
 const named = z.object({ cid: z.string().regex(new RegExp(`${CID.source}|^bafkqaaa$`), "give a file's CID") });
 
@@ -79,11 +79,11 @@ export async function addFileRoutes(
     app.addContentTypeParser("*", (_request, _body, done) => done(null));
     for (const path of ["/files/:cid", "/ipfs/:cid"]) app.options(path, (_request, reply) => reply.status(204).send());
     app.get("/files/:cid", serve({}));
-    app.put("/files/:cid", forward(JSON_ANSWER));
+    app.put("/files/:cid", forward(JSON_RESPONSE));
     app.get("/boards/:cid", serve({ ...BOARD_HEADERS, "content-disposition": "inline" }));
     app.get("/ipfs/:cid", (request, reply) => serve(BLOCK)(request, reply).catch(() => blockOfPeers(request, reply)));
-    app.get("/grid", (request, reply) => pass(request, reply, files, JSON_ANSWER).catch(() => gridOfPeers(request)));
-    for (const path of ["/host", "/files/:cid/hosts"]) app.get(path, forward(JSON_ANSWER));
+    app.get("/grid", (request, reply) => pass(request, reply, files, JSON_RESPONSE).catch(() => gridOfPeers(request)));
+    for (const path of ["/host", "/files/:cid/hosts"]) app.get(path, forward(JSON_RESPONSE));
     app.get("/torrents/:cid", forward({ ...CHANGING, "content-type": "application/x-bittorrent" }));
     app.get("/announce", forward(CHANGING));
   });
@@ -100,7 +100,7 @@ async function pass(request: FastifyRequest, reply: FastifyReply, files: string,
     ...(method === "PUT" && { "content-length": length ?? 0, connection: "keep-alive" }),
   };
   const path = url.replace(/^\/boards\//, "/files/");
-  const answer = await new Promise<IncomingMessage>((resolve, reject) => {
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
     const sent = sendRequest(files, { method, path, headers, timeout: SILENT_MS, agent: false }, resolve);
     sent.on("error", () => reject(filesSilent())).on("timeout", () => sent.destroy());
     reply.raw.once("close", () => {
@@ -112,14 +112,14 @@ async function pass(request: FastifyRequest, reply: FastifyReply, files: string,
     if (method === "PUT" && length !== undefined) raw.pipe(sent);
     else sent.end();
   });
-  const status = answer.statusCode ?? 0;
+  const status = response.statusCode ?? 0;
   if (!STATUSES.includes(status) && !FAILURES.includes(status)) throw filesSilent();
   reply.status(status).headers({ ...FILE_HEADERS, ...own });
-  if (FAILURES.includes(status)) return reply.headers(JSON_ANSWER).send(answer);
+  if (FAILURES.includes(status)) return reply.headers(JSON_RESPONSE).send(response);
   if ((path !== url || url.startsWith("/grid")) && status === 200 && acceptsGzip(request))
     return reply
       .headers({ "content-encoding": "gzip", vary: "accept-encoding" })
-      .send(pipeline(answer, createGzip(), () => undefined));
-  for (const name of PASSED) if (answer.headers[name] !== undefined) reply.header(name, answer.headers[name]);
-  return reply.send(answer);
+      .send(pipeline(response, createGzip(), () => undefined));
+  for (const name of PASSED) if (response.headers[name] !== undefined) reply.header(name, response.headers[name]);
+  return reply.send(response);
 }

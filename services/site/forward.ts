@@ -3,7 +3,7 @@ import { pipeline, type Readable } from "node:stream";
 import { createGzip } from "node:zlib";
 import httpProxy from "@fastify/http-proxy";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { HttpError, answerHttpError } from "../../runtime/http/httpError";
+import { HttpError, sendHttpError } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
@@ -30,7 +30,7 @@ const TYPES = new Map([
 ]);
 
 /** Headers that are passed on, if they have such a value. */
-const ANSWER_HEADERS = Object.entries({
+const RESPONSE_HEADERS = Object.entries({
   etag: /^(W\/)?"[\w.-]{0,4096}"$/,
   "retry-after": /^\d{1,4}$/,
   link: /^<\?[\w=&%]*>; rel="next"$/,
@@ -40,7 +40,7 @@ const ANSWER_HEADERS = Object.entries({
 });
 
 /** An answer of the server behind a path. */
-interface Answer {
+interface UpstreamResponse {
   readonly statusCode: number;
   readonly headers: IncomingHttpHeaders;
   readonly stream: Readable;
@@ -59,9 +59,9 @@ export async function forward(
   const warnings = new RateLimit(WARNINGS_PER_SECOND, 1, clock);
   const fail = (reply: FastifyReply, fault: string): void => {
     const message = `the server behind ${prefix} ${fault}: try again`;
-    void answerHttpError(reply, new HttpError(502, "UPSTREAM_SILENT", message));
+    void sendHttpError(reply, new HttpError(502, "UPSTREAM_SILENT", message));
   };
-  const answer = (reply: FastifyReply, { statusCode: status, headers, stream }: Answer): void => {
+  const response = (reply: FastifyReply, { statusCode: status, headers, stream }: UpstreamResponse): void => {
     const built = headersOf(status, headers, reply.request.url);
     if (built !== undefined && WITH_BODY.includes(status)) {
       if (!isCompressed(reply.request, built)) return void reply.headers(built).send(stream);
@@ -92,7 +92,7 @@ export async function forward(
       // The proxy would repeat a GET that is answered with 503, up to ten times.
       retryDelay: () => null,
       rewriteHeaders: () => ({}),
-      onResponse: (_request, reply, given) => answer(reply as FastifyReply, given as unknown as Answer),
+      onResponse: (_request, reply, given) => response(reply as FastifyReply, given as unknown as UpstreamResponse),
       onError: (reply) => fail(reply as FastifyReply, "does not answer"),
     },
   });
@@ -106,7 +106,7 @@ const isCompressed = (request: FastifyRequest, built: Record<string, string>): b
 
 /** Builds the headers of an answer to a request for `url`; undefined if its status or type is not allowed. */
 function headersOf(status: number, given: IncomingHttpHeaders, url: string): Record<string, string> | undefined {
-  const passed = ANSWER_HEADERS.filter(([name, allowed]) => allowed.test(`${given[name]}`));
+  const passed = RESPONSE_HEADERS.filter(([name, allowed]) => allowed.test(`${given[name]}`));
   const headers = {
     ...Object.fromEntries(passed.map(([name]) => [name, `${given[name]}`])),
     "content-security-policy": "sandbox; default-src 'none'; frame-ancestors 'none'",
@@ -117,7 +117,7 @@ function headersOf(status: number, given: IncomingHttpHeaders, url: string): Rec
   const shown = TYPES.get(type);
   if (shown === undefined || !WITH_BODY.includes(status)) return undefined;
   // A browser would name a saved file after the link, whose author chooses the extension.
-  const [, name = "answer"] = /^[^?]*\/(\w{1,32})(?:\.json)?(?:\?|$)/.exec(url) ?? [];
+  const [, name = "response"] = /^[^?]*\/(\w{1,32})(?:\.json)?(?:\?|$)/.exec(url) ?? [];
   return {
     ...headers,
     "content-type": `${type}; charset=utf-8`,

@@ -2,7 +2,7 @@ import type { FastifyInstance } from "fastify";
 import { IDENTITY_PATH, RETURN_PATH } from "../../protocol/api/identity";
 import { HttpError } from "../../runtime/http/httpError";
 
-const ANSWER_MS = 20_000;
+const RESPONSE_TIMEOUT_MS = 20_000;
 const LIMITS = { bodyLimit: 8_192 } as const;
 /** Paths that a game may call from its own origin. */
 const STANDARD = ["/.well-known/openid-configuration", "/jwks", "/token", "/userinfo"];
@@ -53,9 +53,9 @@ export async function addIdentityProxy(app: FastifyInstance, upstream: string): 
 }
 
 async function askJson(url: string, init: RequestInit): Promise<readonly [status: number, value: unknown]> {
-  const answer = await fetch(url, { ...init, redirect: "error", signal: AbortSignal.timeout(ANSWER_MS) })
+  const response = await fetch(url, { ...init, redirect: "error", signal: AbortSignal.timeout(RESPONSE_TIMEOUT_MS) })
     .then(async (given) => [given.status, await given.json()] as const)
     .catch(() => undefined);
-  if (answer !== undefined && STATUSES.includes(answer[0])) return answer;
+  if (response !== undefined && STATUSES.includes(response[0])) return response;
   throw new HttpError(503, "IDENTITY_SILENT", "the server of logins does not answer: try again");
 }

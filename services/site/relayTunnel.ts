@@ -24,8 +24,8 @@ export function addRelayTunnel(app: FastifyInstance, relay: string, proxies: rea
     const sent = request(relay, { path: RELAY_PATH, headers, agent: false, timeout: HANDSHAKE_MS }, reject);
     sent.on("error", reject).on("timeout", reject).end();
     open.add(socket.on("error", end).once("close", () => (open.delete(socket), sent.destroy())));
-    sent.on("upgrade", (answer, upstream: Socket, first) => {
-      const accept = `${answer.headers["sec-websocket-accept"]}`;
+    sent.on("upgrade", (response, upstream: Socket, first) => {
+      const accept = `${response.headers["sec-websocket-accept"]}`;
       upstream.on("error", end).on("close", end).setTimeout(0).setNoDelay();
       socket.once("close", () => upstream.destroy());
       if (socket.destroyed || !/^[\w+/]{27}=$/.test(accept)) return void upstream.destroy();

@@ -8,7 +8,7 @@ const HANDSHAKE_MS = 5_000;
 /** The sequencer pings twice in this time. */
 const SILENT_MS = 70_000;
 
-const answer = z.union([
+const response = z.union([
   z.object({ event: z.literal("session"), index: z.int(), session: z.unknown().optional() }),
   z.object({ event: z.literal("owner"), owner: z.string().length(42) }),
   z.object({ id: z.unknown(), subscribed: z.int().optional() }),
@@ -42,7 +42,7 @@ export class SequencerFeed {
     socket.on("error", () => socket.terminate());
     socket.on("message", (data) => {
       try {
-        this.take(answer.parse(JSON.parse(String(data))));
+        this.take(response.parse(JSON.parse(String(data))));
       } catch {
         socket.terminate();
       }
@@ -81,7 +81,7 @@ export class SequencerFeed {
     this.socket?.terminate();
   }
 
-  private take(message: z.output<typeof answer>): void {
+  private take(message: z.output<typeof response>): void {
     if ("event" in message)
       return message.event === "owner"
         ? this.tell([message.owner])

@@ -8,7 +8,7 @@ import { MAX_FILE_BYTES } from "../../protocol/files/cid";
 import { KEEPER_PATH } from "../../protocol/polls/polls";
 import { RELAY_PATH } from "../../protocol/world/relay";
 import { keepAllHeaders } from "../../runtime/http/clientAddress";
-import { answerErrors, answerHttpError, notFound } from "../../runtime/http/httpError";
+import { registerErrorHandlers, sendHttpError, notFound } from "../../runtime/http/httpError";
 import { RelayerError } from "../../runtime/errors";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
@@ -79,9 +79,9 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
       return show(reply.status(404), "index.html");
     }
     const message = `nothing is served at ${request.method} ${request.url}`;
-    return answerHttpError(reply, notFound("NOT_FOUND", message));
+    return sendHttpError(reply, notFound("NOT_FOUND", message));
   });
-  answerErrors(app, log);
+  registerErrorHandlers(app, log);
   app.addHook("onRequest", async ({ method, url }, reply) => {
     reply.headers(HEADERS);
     if (!OPEN_PATHS.test(url)) return;

@@ -207,8 +207,8 @@ export class Exits {
 
   private async advanceOf(bytes: string, block: VerifiedBlock, signal: AbortSignal) {
     const asked = ROLLUP_VAULT.encodeFunctionData("advanceOf", [keccak256(bytes)]);
-    const answer = await this.deps.reader.callAt(this.deps.config.vault, asked, block, signal);
-    const [payer, isClaimed] = ROLLUP_VAULT.decodeFunctionResult("advanceOf", answer);
+    const response = await this.deps.reader.callAt(this.deps.config.vault, asked, block, signal);
+    const [payer, isClaimed] = ROLLUP_VAULT.decodeFunctionResult("advanceOf", response);
     return { payer: payer as string, isClaimed: isClaimed as boolean };
   }
 

@@ -145,7 +145,7 @@ export class Forces {
     try {
       const steps = applyTransaction({ view, transaction, signature, clock: time, queue: ledger.queue, context });
       let step = steps.next();
-      while (step.done !== true) step = steps.next(await readers.rules.ofFollower.answer(step.value));
+      while (step.done !== true) step = steps.next(await readers.rules.ofFollower.execute(step.value));
       return step.value === RESULT.Applied;
     } finally {
       // The leaves that it read do not belong to the next batch's witness.

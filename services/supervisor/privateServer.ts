@@ -4,7 +4,7 @@ import * as z from "zod";
 import { RpcClient } from "../../runtime/chain/endpoints/rpc";
 import { parseSettings, refuse } from "../../runtime/config/settings";
 import { trustedProxies } from "../../runtime/config/trustedProxies";
-import { answerText, httpRequest } from "../../runtime/http/httpRequest";
+import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
 import { address } from "../../runtime/json";
 import type { Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
@@ -53,7 +53,7 @@ async function networkOf(site: string, directory: string): Promise<z.output<type
   const file = join(directory, `network-${encodeURIComponent(new URL(site).host)}.json`);
   if (existsSync(file)) return networkSchema.parse(JSON.parse(readFileSync(file, "utf8")));
   const network = await httpRequest(new URL("/network", site), AbortSignal.timeout(READ_MS))
-    .then(async (answer) => networkSchema.parse(JSON.parse(await answerText(answer, 1_000_000))))
+    .then(async (response) => networkSchema.parse(JSON.parse(await readResponseText(response, 1_000_000))))
     .catch((cause: unknown): never => {
       throw refuse([`site: ${site}/network names no world: give a running site, which the first start needs`], cause);
     });

@@ -97,7 +97,7 @@ async function agreed<Value>(
   const needed = Math.max(home.quorum, Math.floor(said.length / 2) + 1);
   const found = said.find((text) => said.filter((other) => other === text).length >= needed);
   if (found !== undefined) return JSON.parse(found) as Value;
-  const answers = settled.map((each) => (each.status === "fulfilled" ? JSON.stringify(each.value) : `${each.reason}`));
-  const message = `the endpoints of ${home.name} do not agree (${answers.join("; ")}): try again, or replace one`;
+  const responses = settled.map((each) => (each.status === "fulfilled" ? JSON.stringify(each.value) : `${each.reason}`));
+  const message = `the endpoints of ${home.name} do not agree (${responses.join("; ")}): try again, or replace one`;
   throw new RelayerError("ENDPOINT_UNAVAILABLE", message);
 }

@@ -1,6 +1,6 @@
 import { realpathSync } from "node:fs";
 import { createHttpApi } from "../../runtime/http/httpApi";
-import { answerText, httpRequest } from "../../runtime/http/httpRequest";
+import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
 import { listen } from "../../runtime/http/listen";
 import type { Started } from "../../runtime/lifecycle";
 import type { ReadinessReport } from "../../runtime/metrics/readiness";
@@ -9,8 +9,8 @@ import { servicesOf } from "./services";
 import { urlOf, type SiteConfig } from "./siteConfig";
 import { SiteMetrics, mergeMetrics } from "./siteMetrics";
 
-const ANSWER_MS = 5_000;
-const ANSWER_BYTES = 4_000_000;
+const RESPONSE_TIMEOUT_MS = 5_000;
+const MAX_RESPONSE_BYTES = 4_000_000;
 
 /** A service in the supervisor's answer to `GET /ready`. */
 export interface ServiceReport extends ReadinessReport {
@@ -26,8 +26,8 @@ export interface SiteReport extends ReadinessReport {
 /** Returns a server's answer; undefined if it gives none in time. */
 export async function ask(url: string): Promise<{ readonly ok: boolean; readonly text: string } | undefined> {
   try {
-    const answer = await httpRequest(new URL(url), AbortSignal.timeout(ANSWER_MS));
-    return { ok: answer.status === 200, text: await answerText(answer, ANSWER_BYTES) };
+    const response = await httpRequest(new URL(url), AbortSignal.timeout(RESPONSE_TIMEOUT_MS));
+    return { ok: response.status === 200, text: await readResponseText(response, MAX_RESPONSE_BYTES) };
   } catch {
     return undefined;
   }
@@ -77,13 +77,13 @@ export async function supervise(site: SiteConfig, deps: ProcessDeps): Promise<St
   };
 }
 
-function reasonsOf(answer: Awaited<ReturnType<typeof ask>>, { pid, lastEnd }: ServiceProcess): readonly string[] {
+function reasonsOf(response: Awaited<ReturnType<typeof ask>>, { pid, lastEnd }: ServiceProcess): readonly string[] {
   if (pid === undefined) return [`it ${lastEnd ?? "has not begun"}; it is started again`];
-  if (answer === undefined)
+  if (response === undefined)
     return [`it starts, or does not answer${lastEnd === undefined ? "" : `; it last ${lastEnd}`}`];
-  if (answer.ok) return [];
+  if (response.ok) return [];
   try {
-    const { reasons } = JSON.parse(answer.text) as ReadinessReport;
+    const { reasons } = JSON.parse(response.text) as ReadinessReport;
     if (reasons.length > 0) return reasons.map(String);
   } catch {
     // Reported below.

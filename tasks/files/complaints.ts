@@ -27,13 +27,13 @@ withCommonParams(task("files:complain", "Asks the arbiter to block a file, a par
     return id;
   });
 
-withCommonParams(task("files:answer", "Answers an open complaint"))
+withCommonParams(task("files:respond", "Answers an open complaint"))
   .addParam("complaint", "Its number")
   .addParam("text", "Public for ever; at most 2,000 bytes")
   .setAction(async (args: Args<"complaint" | "text">, hre): Promise<void> => {
     const session = await openSession(hre, args);
     const { files } = await openWorld(session);
-    const data = files.interface.encodeFunctionData("answer", [parseWhole("complaint", args.complaint), args.text]);
+    const data = files.interface.encodeFunctionData("respond", [parseWhole("complaint", args.complaint), args.text]);
     await submit(session, `Answer complaint ${args.complaint}`, { to: await files.getAddress(), data });
   });
 

@@ -1,4 +1,4 @@
-import { MAX_MOVE_BYTES, isEncodableMove } from "../../protocol/game/gameAnswer";
+import { MAX_MOVE_BYTES, isEncodableMove } from "../../protocol/game/gameCall";
 import type { Session } from "../session";
 import type { Board } from "./board";
 import { terminalLiarsDice } from "./liarsDice";

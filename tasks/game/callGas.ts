@@ -1,4 +1,4 @@
-import { MAX_CALL_GAS, MIN_CALL_GAS, isCallGas } from "../../protocol/game/gameAnswer";
+import { MAX_CALL_GAS, MIN_CALL_GAS, isCallGas } from "../../protocol/game/gameCall";
 import { parseWhole } from "../parseValues";
 import { TaskError } from "../taskError";
 

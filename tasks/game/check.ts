@@ -6,7 +6,7 @@ import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import { requireAdmitted } from "./purity";
 import { parseCallGas } from "./callGas";
-import { MAX_CALL_GAS, MIN_CALL_GAS } from "../../protocol/game/gameAnswer";
+import { MAX_CALL_GAS, MIN_CALL_GAS } from "../../protocol/game/gameCall";
 import { rulesOfCode } from "../../sdk/rules/ruleBook";
 import { playTrials } from "../../sdk/rules/trialGames";
 

@@ -3,7 +3,7 @@ import { ZeroAddress, formatUnits } from "ethers";
 import { task } from "hardhat/config";
 import { GAME_ENGINE } from "../../protocol/abi/gameEngine";
 import type { GameContracts } from "../../deploy/record/deployedContracts";
-import { MAX_MOVE_BYTES, isEncodableMove } from "../../protocol/game/gameAnswer";
+import { MAX_MOVE_BYTES, isEncodableMove } from "../../protocol/game/gameCall";
 import { openCurrency, type Currency } from "../currency";
 import { parseNumber } from "../parseValues";
 import { allowPayment, type Payment } from "../transactions/allowance";

@@ -1,5 +1,5 @@
 import { getBytes } from "ethers";
-import { MAX_MOVE_BYTES, isEncodableMove } from "../../protocol/game/gameAnswer";
+import { MAX_MOVE_BYTES, isEncodableMove } from "../../protocol/game/gameCall";
 import {
   MAX_LIFE_SECONDS,
   MAX_PLAYERS,

@@ -71,14 +71,14 @@ async function rotate(session: Session, { gateway }: DeployedContracts, list?: s
   const bySigner = new Map<string, { readonly rotation: Rotation; readonly signatures: Map<string, string> }>();
   const silent: string[] = [];
   for (const endpoint of endpoints) {
-    let answers: readonly RotationAttestation[];
+    let responses: readonly RotationAttestation[];
     try {
-      answers = await ask(endpoint, target.chainId, current);
+      responses = await ask(endpoint, target.chainId, current);
     } catch (error) {
       silent.push(`${endpoint} (${error instanceof Error ? error.message : String(error)})`);
       continue;
     }
-    for (const { rotation, signature } of answers) {
+    for (const { rotation, signature } of responses) {
       // What a peer says of itself counts for nothing: the signature names its signer.
       const digest = rotationDigest(rotation, target);
       const signer = signerOf(digest, signature);

@@ -15,7 +15,7 @@ import { TaskError } from "../taskError";
 import { inWords, openBuildSession, type Session } from "../session";
 import { submit } from "../transactions/submit";
 import { withCommonParams, type BuildArgs } from "../taskParams";
-import { lostEndpoint } from "../signers/unanswered";
+import { lostEndpoint } from "../signers/noResponse";
 import { findCounterpart, requireCounterpart } from "./counterpart";
 import { inboundInWords, parseInbound, withInboundParams, type InboundArgs } from "./inbound";
 import { requireWayOut } from "./wayOut";

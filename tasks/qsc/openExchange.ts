@@ -4,7 +4,7 @@ import { openToken } from "../openDeployment";
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
-import { lostEndpoint } from "../signers/unanswered";
+import { lostEndpoint } from "../signers/noResponse";
 
 /** A token, and the contract that exchanges it with other chains: a QSC is its own, any other token has a lockbox. */
 export interface ExchangedToken {

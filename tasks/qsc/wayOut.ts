@@ -7,7 +7,7 @@ import { interoperableAddress } from "../../protocol/crosschain/message";
 import { unitOf } from "../currency";
 import { explain } from "../explain";
 import type { Session } from "../session";
-import { lostEndpoint } from "../signers/unanswered";
+import { lostEndpoint } from "../signers/noResponse";
 import { TaskError } from "../taskError";
 
 /** Gas of the largest transaction, by EIP-7825. */
@@ -50,16 +50,16 @@ export async function requireWayOut(session: Session, { token, holder, plan, lin
     gas: toQuantity(TRIAL_GAS),
   };
   const overrides = { [holder]: { code }, [await gateway.getAddress()]: { code } };
-  const answer = await session.hre.network.provider
+  const response = await session.hre.network.provider
     .send("eth_call", [call, "latest", overrides])
     .catch(async (error: unknown) => {
       if (lostEndpoint(error) !== undefined) throw error;
       throw refusal((await explain(error, session.artifacts)) ?? `${error}`, error);
     });
   // An endpoint that ignores the overrides calls an account without code.
-  if (answer === "0x") throw refusal("the endpoint does not override state in eth_call");
+  if (response === "0x") throw refusal("the endpoint does not override state in eth_call");
 
-  const [gas, { maxGas }] = [BigInt(answer as string), await gateway.laneState(link.chainId)];
+  const [gas, { maxGas }] = [BigInt(response as string), await gateway.laneState(link.chainId)];
   if (gas > maxGas) throw refusal(`a transfer takes ${gas} gas, and a message of this lane has at most ${maxGas}`);
   session.say(`${unit.show(amount)} entered the lockbox and came out again in a trial`);
   if (gas > EXCHANGE_GAS) session.say(`  it took up to ${gas} gas: the way back may cost a higher fee`);

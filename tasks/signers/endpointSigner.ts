@@ -12,7 +12,7 @@ import {
 } from "ethers";
 import { setTimeout as delay } from "node:timers/promises";
 import { TaskError } from "../taskError";
-import { Unanswered } from "./unanswered";
+import { NoWalletResponseError } from "./noResponse";
 import { WalletEndpoint } from "./walletEndpoint";
 
 /** Longest time that a transaction may take from the wallet's node to ours. */
@@ -70,7 +70,7 @@ export class EndpointSigner extends AbstractSigner {
       const sent = await this.connected().getTransaction(hash);
       if (sent !== null) return sent;
       if (performance.now() > deadline) {
-        throw new Unanswered(`the wallet sent ${hash}, which this network's endpoint does not know yet`);
+        throw new NoWalletResponseError(`the wallet sent ${hash}, which this network's endpoint does not know yet`);
       }
       await delay(LOOK_MS);
     }

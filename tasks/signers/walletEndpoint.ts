@@ -1,6 +1,6 @@
 import { FetchRequest, JsonRpcProvider, Network, Transaction, getAddress, type TransactionLike } from "ethers";
 import { TaskError } from "../taskError";
-import { Unanswered, lostEndpoint } from "./unanswered";
+import { NoWalletResponseError, lostEndpoint } from "./noResponse";
 
 /** A transaction as JSON-RPC names its fields, all of them quantities or data. */
 export type WalletTransaction = Readonly<Record<string, string | undefined>>;
@@ -33,7 +33,7 @@ const ADVICE: readonly { readonly said: RegExp; readonly advice: string }[] = [
   { said: /chainid .* does not match/i, advice: "start Clef with --chainid, and this network's id" },
 ];
 
-interface Answer {
+interface RpcResponse {
   readonly code: number;
   readonly message: string;
 }
@@ -52,13 +52,13 @@ export class WalletEndpoint {
     const connection = new FetchRequest(url);
     connection.timeout = DECISION_MS;
     const rpc = new JsonRpcProvider(connection, Network.from(chainId), options);
-    const { answer: stands } = await ask(url, rpc, ["eth_chainId"], () => []);
+    const { response: stands } = await ask(url, rpc, ["eth_chainId"], () => []);
     if (stands !== undefined && BigInt(stands as string) !== chainId) {
       throw new TaskError(
         `SIGNER_RPC: the wallet at ${url} is on chain ${BigInt(stands as string)}: switch it to ${chainId}`,
       );
     }
-    const { answer: accounts } = await ask(url, rpc, LISTS, () => []);
+    const { response: accounts } = await ask(url, rpc, LISTS, () => []);
     if (accounts === undefined)
       throw new TaskError(`SIGNER_RPC: what answers at ${url} lists no accounts: it is no wallet`);
     const shown = accounts as readonly string[];
@@ -68,31 +68,31 @@ export class WalletEndpoint {
   }
 
   async sign(transaction: WalletTransaction): Promise<Signed> {
-    const { method, answer } = await ask(this.url, this.rpc, SIGNS, () => [transaction]);
+    const { method, response } = await ask(this.url, this.rpc, SIGNS, () => [transaction]);
     if (method === undefined) throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} signs no transactions`);
-    if (method === SENDS) return { hash: answer as string };
-    const raw = typeof answer === "string" ? answer : (answer as { readonly raw: string }).raw;
+    if (method === SENDS) return { hash: response as string };
+    const raw = typeof response === "string" ? response : (response as { readonly raw: string }).raw;
     this.requireSame(Transaction.from(raw), transaction);
     return { raw };
   }
 
   /** @param payload As EIP-712 has it. */
   async signTypedData(account: string, payload: unknown): Promise<string> {
-    const { answer } = await ask(this.url, this.rpc, SIGNS_TYPED_DATA, (method) =>
+    const { response } = await ask(this.url, this.rpc, SIGNS_TYPED_DATA, (method) =>
       method.startsWith("eth_") ? [account, JSON.stringify(payload)] : [account, payload],
     );
-    if (answer === undefined) {
+    if (response === undefined) {
       throw new TaskError(
         `SIGNER_RPC: the wallet at ${this.url} signs no typed data: where Clef is behind it, name Clef itself`,
       );
     }
-    return answer as string;
+    return response as string;
   }
 
   async signMessage(account: string, data: string): Promise<string> {
-    const { answer } = await ask(this.url, this.rpc, ["personal_sign"], () => [data, account]);
-    if (answer === undefined) throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} signs no messages`);
-    return answer as string;
+    const { response } = await ask(this.url, this.rpc, ["personal_sign"], () => [data, account]);
+    if (response === undefined) throw new TaskError(`SIGNER_RPC: the wallet at ${this.url} signs no messages`);
+    return response as string;
   }
 
   /** Refuses a transaction that the wallet has changed; only the gas settings may differ. */
@@ -115,12 +115,12 @@ async function ask<Method extends string>(
   rpc: JsonRpcProvider,
   methods: readonly Method[],
   paramsOf: (method: Method) => readonly unknown[],
-): Promise<{ readonly method?: Method; readonly answer?: unknown }> {
+): Promise<{ readonly method?: Method; readonly response?: unknown }> {
   for (const method of methods) {
     try {
-      return { method, answer: await rpc.send(method, [...paramsOf(method)]) };
+      return { method, response: await rpc.send(method, [...paramsOf(method)]) };
     } catch (error) {
-      if (!lacksMethod(answerIn(error))) throw refusalOf(url, method, error);
+      if (!lacksMethod(responseIn(error))) throw refusalOf(url, method, error);
     }
   }
   return {};
@@ -128,19 +128,19 @@ async function ask<Method extends string>(
 
 /** In the wallet's own words, in one line: what the libraries add is the whole request. */
 function refusalOf(url: string, method: string, error: unknown): Error {
-  const answer = answerIn(error);
-  const lost = answer === undefined ? (lostEndpoint(error) ?? "no answer") : undefined;
-  const late = answer !== undefined && TIMED_OUT.test(answer.message);
-  if (method === SENDS && (answer === undefined || late)) {
-    return new Unanswered(`the wallet at ${url}: ${lost ?? answer?.message}`, { cause: error });
+  const response = responseIn(error);
+  const lost = response === undefined ? (lostEndpoint(error) ?? "no answer") : undefined;
+  const late = response !== undefined && TIMED_OUT.test(response.message);
+  if (method === SENDS && (response === undefined || late)) {
+    return new NoWalletResponseError(`the wallet at ${url}: ${lost ?? response?.message}`, { cause: error });
   }
-  if (answer === undefined) {
+  if (response === undefined) {
     return new TaskError(
       `SIGNER_RPC: the wallet at ${url} does not answer (${lost}): start it, and allow this request`,
       error,
     );
   }
-  const words = answer.message.split("\n", 1)[0] ?? "";
+  const words = response.message.split("\n", 1)[0] ?? "";
   const advice = late
     ? "nobody approved in the wallet's time, and who does so now has nothing sent: run this again"
     : ADVICE.find(({ said }) => said.test(words))?.advice;
@@ -148,12 +148,12 @@ function refusalOf(url: string, method: string, error: unknown): Error {
 }
 
 /** The error that the wallet answered with; undefined where it answered nothing. */
-function answerIn(error: unknown): Answer | undefined {
+function responseIn(error: unknown): RpcResponse | undefined {
   const { error: inner, info } = error as { readonly error?: unknown; readonly info?: { readonly error?: unknown } };
-  const answer = (inner ?? info?.error) as Partial<Answer> | undefined;
-  return typeof answer?.message === "string" ? { code: answer.code ?? 0, message: answer.message } : undefined;
+  const response = (inner ?? info?.error) as Partial<RpcResponse> | undefined;
+  return typeof response?.message === "string" ? { code: response.code ?? 0, message: response.message } : undefined;
 }
 
-function lacksMethod(answer: Answer | undefined): boolean {
-  return answer !== undefined && (answer.code === NO_METHOD || NO_METHOD_WORDS.test(answer.message));
+function lacksMethod(response: RpcResponse | undefined): boolean {
+  return response !== undefined && (response.code === NO_METHOD || NO_METHOD_WORDS.test(response.message));
 }

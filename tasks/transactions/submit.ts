@@ -5,7 +5,7 @@ import { withGasMargin } from "../../protocol/gasMargin";
 import { TaskError } from "../taskError";
 import type { TaskSigner } from "../signers/accounts";
 import { inWords, type Session } from "../session";
-import { Unanswered, lostEndpoint } from "../signers/unanswered";
+import { NoWalletResponseError, lostEndpoint } from "../signers/noResponse";
 
 export interface Call {
   readonly to: string;
@@ -63,7 +63,7 @@ async function onceOnly<Result>(what: string, nonce: number, send: () => Promise
   try {
     return await send();
   } catch (error) {
-    const reason = error instanceof Unanswered ? error.message : lostEndpoint(error);
+    const reason = error instanceof NoWalletResponseError ? error.message : lostEndpoint(error);
     if (reason === undefined) throw error;
     throw new TaskError(
       `this may be sent all the same (${reason}): ${what}. Run this again with --nonce ${nonce}: of two with one nonce only ` +

@@ -245,11 +245,11 @@ describe("deployment", () => {
           if (fragment.name === "setAuthority") continue;
           const zeros = fragment.inputs.map(({ type, components }) => zeroOf(type, components));
           const data = contract.interface.encodeFunctionData(fragment, zeros);
-          const answer = await ethers.provider
+          const response = await ethers.provider
             .call({ from: await user.getAddress(), to: target, data })
             .catch((error: { data?: string }) => error.data ?? "0x");
-          if (answer === "0x") continue;
-          if (contract.interface.parseError(answer)?.name === "AccessManagedUnauthorized")
+          if (response === "0x") continue;
+          if (contract.interface.parseError(response)?.name === "AccessManagedUnauthorized")
             restricted.push(fragment.name);
         }
         const assigned = ROLES.flatMap(({ functions }) => functions[name] ?? []);

@@ -11,7 +11,7 @@ import { isEvent } from "../../protocol/api/indexedEvents";
 import type { IndexedEvent } from "../../protocol/api/indexApi";
 import { fieldsOf, type Views } from "../../protocol/contractAbi";
 import type { ErrorCatalogue } from "../../protocol/contractErrors/words";
-import { revertName } from "../../runtime/chain/contractAnswer";
+import { revertName } from "../../runtime/chain/callResult";
 import type { ContractRevert } from "../../runtime/errors";
 import type { ContractClient } from "../../sdk/chain/contractClient";
 import type { Handlers } from "../../services/index/handlers/handler";

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { AbiCoder, hexlify } from "ethers";
-import { MAX_INPUT_BYTES, MAX_MOVE_BYTES } from "../../protocol/game/gameAnswer";
+import { MAX_INPUT_BYTES, MAX_MOVE_BYTES } from "../../protocol/game/gameCall";
 import { WireWriter } from "../../protocol/layer2/wireFormat";
 import { LocalTable } from "../../sdk/board/localTable";
 import { decodeRecord } from "../../sdk/channel/record";
@@ -8,11 +8,11 @@ import { RuleBook, rulesOfCode } from "../../sdk/rules/ruleBook";
 import { codeOf } from "../support/failures";
 import { atVersion, clientsOf, table } from "../support/games/channelPlayers";
 import { take } from "../support/games/countdown";
-import { answeringCode } from "../support/games/gameRules";
+import { codeReturning } from "../support/games/gameRules";
 
 const STATE = Uint8Array.of(1);
 /** Code of rules that accept any setup and any move. */
-const LENIENT_RULES = answeringCode(AbiCoder.defaultAbiCoder().encode(["bytes"], [STATE]));
+const LENIENT_RULES = codeReturning(AbiCoder.defaultAbiCoder().encode(["bytes"], [STATE]));
 const [LONGEST, TOO_LONG] = [new Uint8Array(MAX_MOVE_BYTES), new Uint8Array(MAX_MOVE_BYTES + 1)];
 
 describe("The max size of a move or a setup", () => {

@@ -6,7 +6,7 @@ import type { NamedBy } from "../../protocol/api/hostApi";
 import { fileIdOf } from "../../protocol/files/blocks";
 import type { FileId } from "../../protocol/files/cid";
 import { jsonFile } from "../../protocol/world/scene";
-import { answerErrors } from "../../runtime/http/httpError";
+import { registerErrorHandlers } from "../../runtime/http/httpError";
 import { systemClock } from "../../runtime/systemClock";
 import { uploadFiles } from "../../sdk/files/uploadFiles";
 import { filesSettings } from "../../services/files/filesConfig";
@@ -63,7 +63,7 @@ export class HostScene {
     const host = await Host.open(settings, { ...this.ports(), ...ports });
     const [app, web] = [buildFiles(host), fastify({ forceCloseConnections: true })];
     const files = await app.listen({ host: "127.0.0.1", port: 0 });
-    answerErrors(web, LOG);
+    registerErrorHandlers(web, LOG);
     await addFileRoutes(web, { pages: temporaryFolder("pages-"), files, fallback: settings });
     const url = await web.listen({ host: "127.0.0.1", port: 0 });
     this.closers.push(() => Promise.all([web.close(), app.close()]));

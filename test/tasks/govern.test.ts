@@ -107,7 +107,7 @@ describe("The tasks of governance", () => {
     await token!.cos.connect(user).approve(files!, await files!.COMPLAINT_FEE());
     await files!.connect(user).complain(ethers.id("a file"), "stolen");
     await handedOver("arbitration");
-    await time.increase(await files!.ANSWER_SECONDS());
+    await time.increase(await files!.RESPONSE_SECONDS());
     const steps = [
       () => ask<string>("govern:grant", VALIDATOR, { ...grant, amount: "500" }),
       () => propose("Files.rule(1,true,7)"),

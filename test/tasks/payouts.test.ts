@@ -46,7 +46,7 @@ describe("payouts", () => {
 
   it("withdraws the rest where one token refuses, and fails", async () => {
     const { token, amounts, to } = await loadFixture(owing);
-    await token.setAnswersFalse(true);
+    await token.setReturnsFalse(true);
     await refusal(amounts({ withdraw: true, to }));
     expect(await ethers.provider.getBalance(to)).to.equal(12n);
     expect(await amounts()).to.deep.equal([3n, 70n]);

@@ -73,7 +73,7 @@ describe("The tasks of the world", () => {
       await ask("files:complain", { subject, reason: "stolen" });
     }
     expect((await files!.complaintOf(2)).subject).to.equal(toBeHex(parcel, 32));
-    await ask("files:answer", { complaint: "1", text: "mine" });
+    await ask("files:respond", { complaint: "1", text: "mine" });
     await time.increase(7 * DAY);
     const ruling = { contract: "Files", function: "rule", args: "1,true,4000000000" };
     await run(fixture.file, "role:call", { ...ruling, from: fixture.deployment.parameters.multisig });

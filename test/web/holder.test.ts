@@ -208,12 +208,12 @@ describe("A holder, by the pages' code", () => {
 
   it("sends nothing from a wallet that is locked, has another account, or stays on another chain", async () => {
     const action = await node();
-    for (const [asked, answer, code] of [
+    for (const [asked, respond, code] of [
       ["eth_accounts", [], "WALLET_LOCKED"],
       ["eth_accounts", [FRIEND], "OTHER_ACCOUNT"],
       ["eth_chainId", "0x1", "OTHER_CHAIN"],
     ] as const) {
-      scene.script.wallet = (method) => (method === asked ? answer : undefined);
+      scene.script.wallet = (method) => (method === asked ? respond : undefined);
       expect(await codeOf(transact(holder, action))).to.equal(code);
     }
     expect(scene.prompts).to.deep.equal([]);
@@ -305,15 +305,15 @@ describe("A holder, by the pages' code", () => {
   describe("that is a Safe", () => {
     type Proposal = Awaited<ReturnType<typeof signBySafe>>;
 
-    /** Makes the holder a Safe with exactly the price of a node, whose wallet answers a transaction by `answer`. */
-    async function becomeSafe(answer: (proposal: Proposal) => Promise<string>): Promise<void> {
+    /** Makes the holder a Safe with exactly the price of a node, whose wallet answers a transaction by `respond`. */
+    async function becomeSafe(respond: (proposal: Proposal) => Promise<string>): Promise<void> {
       const { user } = await parts();
       const address = await createSafe(user);
       await setBalance(address, parseEther("1"));
       const request: Holder["wallet"]["request"] = async ({ method, params = [] }) => {
         if (method !== SEND) return walletOf(address).request({ method, params });
         const { to, value, data, gas } = params[0] as Record<"to" | "value" | "data" | "gas", string>;
-        return answer(await signBySafe(user, address, [to, BigInt(value), data, 0, BigInt(gas)]));
+        return respond(await signBySafe(user, address, [to, BigInt(value), data, 0, BigInt(gas)]));
       };
       holder = holderOf(scene.site, { address, wallet: { request } }, holder.store, holder.review);
     }

@@ -9,7 +9,7 @@ import { readArguments } from "../arguments";
 const BLOCKS_PER_DAY = 192_000n;
 const RANGES = [1_000, 5_000] as const;
 /** Latency of `eth_getLogs` over the internet. */
-const ANSWER_MS = 100;
+const RESPONSE_TIMEOUT_MS = 100;
 /** Simulated rate limit: all endpoints refuse for 0.3 s every 10 s. */
 const REFUSAL = { milliseconds: 300, everyMs: 10_000 } as const;
 
@@ -21,13 +21,13 @@ async function main(): Promise<void> {
     const { questions, refused, seconds } = await catchUp(store, {
       shape,
       range,
-      answerMs: ANSWER_MS,
+      queryTimeoutMs: RESPONSE_TIMEOUT_MS,
       refusal: REFUSAL,
     });
     await store.close();
     console.log(
       `${days} days are ${shape.blocks} blocks; by ${range}: ${questions} questions, ${refused} of them refused, ` +
-        `${Math.round(seconds / 60)} min at ${ANSWER_MS} ms an answer`,
+        `${Math.round(seconds / 60)} min at ${RESPONSE_TIMEOUT_MS} ms an answer`,
     );
   }
 }

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { endWithParent } from "../../devnet/endWithParent";
 import type { IndexedChain, WholeMessage } from "../../protocol/api/indexApi";
-import { answerText, httpRequest } from "../../runtime/http/httpRequest";
+import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
 import { eventKey } from "../../services/index/facts";
 import {
   GATEWAY_ADDRESS,
@@ -52,9 +52,9 @@ const PATHS: Readonly<Record<string, (seq: number) => string>> = {
 
 async function measure(url: string, began: number, folder: string) {
   const get = async <Value>(path: string): Promise<Value> => {
-    const answer = await httpRequest(new URL(`${url}/api${path}`), new AbortController().signal);
-    const text = await answerText(answer, 2 ** 24);
-    if (answer.status !== 200) throw new Error(`${path}: ${text}`);
+    const response = await httpRequest(new URL(`${url}/api${path}`), new AbortController().signal);
+    const text = await readResponseText(response, 2 ** 24);
+    if (response.status !== 200) throw new Error(`${path}: ${text}`);
     return JSON.parse(text) as Value;
   };
   while (!(await get<IndexedChain[]>("/chains")).every(({ read }) => read?.block === BLOCKS)) await delay(500);

@@ -56,8 +56,8 @@ class Player {
     const fetcher: Server["fetcher"] = (url, { body, ...init }) =>
       new Promise((done, fail) => {
         this.requests++;
-        const sent = request(url, { ...init, agent, localAddress }, (answer) =>
-          done({ ok: answer.statusCode === 200, status: answer.statusCode ?? 0, text: () => text(answer) }),
+        const sent = request(url, { ...init, agent, localAddress }, (response) =>
+          done({ ok: response.statusCode === 200, status: response.statusCode ?? 0, text: () => text(response) }),
         );
         sent.on("error", fail).end(body);
       });

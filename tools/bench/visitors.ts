@@ -25,13 +25,13 @@ async function serve(folder: string, relay: string | undefined): Promise<void> {
   process.on("disconnect", () => process.exit()).send?.(origin);
 }
 
-const answerOf = async <Value>(child: ChildProcess) => ((await once(child, "message")) as [Value])[0];
+const responseOf = async <Value>(child: ChildProcess) => ((await once(child, "message")) as [Value])[0];
 
 async function main(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "visitors-"));
   const relay = fork(__filename, ["serve", folder]);
-  const web = fork(__filename, ["serve", folder, await answerOf<string>(relay)]);
-  const origin = await answerOf<string>(web);
+  const web = fork(__filename, ["serve", folder, await responseOf<string>(relay)]);
+  const origin = await responseOf<string>(web);
   const got = { frames: 0, bytes: 0 };
   const connect = (url: string) =>
     new WebSocket(url).on("message", (data: Buffer) => void (got.frames++, (got.bytes += data.length)));
@@ -42,7 +42,7 @@ async function main(): Promise<void> {
     });
   }
   const measure = async (milliseconds: number) => {
-    const used = () => Promise.all([relay, web].map((child) => (child.send("cpu"), answerOf<number>(child))));
+    const used = () => Promise.all([relay, web].map((child) => (child.send("cpu"), responseOf<number>(child))));
     const [before, since, { frames, bytes }] = [await used(), performance.now(), got];
     await delay(milliseconds);
     const [after, time] = [await used(), performance.now() - since];

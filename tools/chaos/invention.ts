@@ -48,10 +48,10 @@ export class Invention {
       headers.push({ ...forged, hash });
     }
     const invention = new Invention(headers, state, logOf(lane, message, headers[0] as RpcHeader));
-    return (method, params, truth) => invention.answer(method, params, truth);
+    return (method, params, truth) => invention.respond(method, params, truth);
   }
 
-  private async answer(method: string, params: readonly unknown[], truth: () => Promise<unknown>): Promise<unknown> {
+  private async respond(method: string, params: readonly unknown[], truth: () => Promise<unknown>): Promise<unknown> {
     const [first, second, third] = params;
     switch (method) {
       case "eth_blockNumber":

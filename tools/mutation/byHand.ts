@@ -335,7 +335,7 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
     ["(status.phase, status.deadline) = (ChannelPhase.Playing, deadline);", "status.deadline = deadline;"],
     ["(status.phase == ChannelPhase.Disputed ? channel.challengeSeconds : 0)", "0"],
     ["if (_moveDeadline(channel, status) >= status.end) return state.balances;", "return state.balances;"],
-    ["uint256 minLife = MIN_MOVES_IN_LIFE * answerTime;", "uint256 minLife = answerTime;"],
+    ["uint256 minLife = MIN_MOVES_IN_LIFE * responseTime;", "uint256 minLife = responseTime;"],
     ["if (isOver) revert NothingToPlay(channelId);", ""],
     ["if (given != status.stateHash) revert", "if (given == 0) revert"],
     ["if (state.version != 0) {", "if (state.version != 0 || signatures.length != 0) {"],

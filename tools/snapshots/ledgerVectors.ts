@@ -4,7 +4,7 @@ import { getBytes, hexlify } from "ethers";
 import { decodeEntry, type Entry } from "../../protocol/layer2/transactions/entries";
 import { FREE_SEAT, encodeLeaf, type Leaf } from "../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../protocol/layer2/ledger/ledger";
-import type { RulesAnswer, RulesCall } from "../../protocol/layer2/transition/rulesCall";
+import type { RulesResult, RulesCall } from "../../protocol/layer2/transition/rulesCall";
 import {
   TRANSACTIONS,
   encodeTransaction,
@@ -13,7 +13,7 @@ import {
   type TransactionKind,
 } from "../../protocol/layer2/transactions/transactions";
 import { LedgerTree } from "../../protocol/layer2/ledger/tree";
-import { BookAnswers } from "../../sdk/rules/rulesAnswers";
+import { RulesBookExecutor } from "../../sdk/rules/rulesExecutor";
 import { runSegment } from "../../relayer/layer2/follower/replica/segmentRun";
 import { SdkError } from "../../sdk/errors";
 import { EvmRules, createRulesEvm } from "../../sdk/rules/evmRules";
@@ -170,7 +170,7 @@ async function segments(): Promise<unknown> {
   const path = resolve(__dirname, "../../artifacts/contracts/mocks/ScriptedGameMock.sol/ScriptedGameMock.json");
   const { deployedBytecode } = JSON.parse(readFileSync(path, "utf8")) as { deployedBytecode: string };
   const [evm, code] = [await createRulesEvm(), getBytes(deployedBytecode)];
-  const book = new BookAnswers({
+  const book = new RulesBookExecutor({
     rulesAt: async (address, callGas) => {
       if (address !== hexlify(RULES)) throw new SdkError("RULES_MISSING", { context: { address } });
       return new EvmRules(evm, code, callGas);
@@ -190,10 +190,10 @@ async function segments(): Promise<unknown> {
     ledger.discard();
     const answers: unknown[] = [];
     const asked = {
-      answer: async (call: RulesCall): Promise<RulesAnswer> => {
-        const answer = await book.answer(call);
-        answers.push(answer ?? null);
-        return answer;
+      execute: async (call: RulesCall): Promise<RulesResult> => {
+        const result = await book.execute(call);
+        answers.push(result ?? null);
+        return result;
       },
     };
     const { root, nextLeaf, queue, gas } = ledger.state();

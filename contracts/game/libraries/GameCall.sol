@@ -75,9 +75,9 @@ library GameCall {
 
     function turn(Rules rules, bytes memory state) internal view returns (bool ok, uint256 player) {
         if (!_isState(state)) return (false, 0);
-        bytes memory answer = ask(rules, abi.encodeCall(IGame.turn, (state)), 32);
-        if (answer.length != 32) return (false, 0);
-        return (true, _word(answer, 0));
+        bytes memory returnData = ask(rules, abi.encodeCall(IGame.turn, (state)), 32);
+        if (returnData.length != 32) return (false, 0);
+        return (true, _word(returnData, 0));
     }
 
     function expire(Rules rules, bytes memory state) internal view returns (bool ok, bytes memory next) {
@@ -93,24 +93,24 @@ library GameCall {
     ) internal view returns (bool ok, bool over, uint256[] memory shareBps) {
         if (!_isState(state) || players == 0 || players > MAX_PLAYERS) return (false, false, shareBps);
         uint256 size = 96 + 32 * players;
-        bytes memory answer = ask(rules, abi.encodeCall(IGame.outcome, (state)), size);
-        if (answer.length != size || _word(answer, 0) > 1) return (false, false, shareBps);
-        if (_word(answer, 32) != 64 || _word(answer, 64) != players) return (false, false, shareBps);
-        over = _word(answer, 0) == 1;
-        if (over && !_isWhole(answer, players)) return (false, false, shareBps);
+        bytes memory returnData = ask(rules, abi.encodeCall(IGame.outcome, (state)), size);
+        if (returnData.length != size || _word(returnData, 0) > 1) return (false, false, shareBps);
+        if (_word(returnData, 32) != 64 || _word(returnData, 64) != players) return (false, false, shareBps);
+        over = _word(returnData, 0) == 1;
+        if (over && !_isWhole(returnData, players)) return (false, false, shareBps);
         // The answer already contains the array with its length: a copy would double the cost.
         assembly ("memory-safe") {
-            shareBps := add(answer, 96)
+            shareBps := add(returnData, 96)
         }
         return (true, over, shareBps);
     }
 
     /// @dev True if the shares of an answer sum to `TOTAL_BPS`. Larger shares are refused first, so that no sum
     /// overflows.
-    function _isWhole(bytes memory answer, uint256 players) private pure returns (bool) {
+    function _isWhole(bytes memory returnData, uint256 players) private pure returns (bool) {
         uint256 sum = 0;
         for (uint256 i = 0; i < players; ++i) {
-            uint256 share = _word(answer, 96 + 32 * i);
+            uint256 share = _word(returnData, 96 + 32 * i);
             if (share > TOTAL_BPS) return false;
             sum += share;
         }
@@ -122,29 +122,29 @@ library GameCall {
     }
 
     /// @dev Decodes a state; `ok` is false unless the answer is its exact encoding.
-    function _toState(bytes memory answer) private pure returns (bool ok, bytes memory state) {
+    function _toState(bytes memory returnData) private pure returns (bool ok, bytes memory state) {
         // The shortest answer is a state of one word; an empty state has no third word.
-        if (answer.length < 96 || _word(answer, 0) != 32) return (false, "");
-        uint256 length = _word(answer, 32);
+        if (returnData.length < 96 || _word(returnData, 0) != 32) return (false, "");
+        uint256 length = _word(returnData, 32);
         if (length > MAX_STATE_BYTES) return (false, "");
-        if (answer.length != 64 + ((length + 31) & ~uint256(31))) return (false, "");
+        if (returnData.length != 64 + ((length + 31) & ~uint256(31))) return (false, "");
         // The answer already contains the bytes with their length: a copy would double the cost.
         assembly ("memory-safe") {
-            state := add(answer, 64)
+            state := add(returnData, 64)
         }
         return (true, state);
     }
 
     /// @dev Word at `offset`; the answer must be long enough.
-    function _word(bytes memory answer, uint256 offset) private pure returns (uint256 word) {
+    function _word(bytes memory returnData, uint256 offset) private pure returns (uint256 word) {
         assembly ("memory-safe") {
-            word := mload(add(add(answer, 32), offset))
+            word := mload(add(add(returnData, 32), offset))
         }
     }
 
     /// @notice Result of any call of the rules; empty if the call failed or returned more than `maxBytes`. Solidity's
     /// own call would copy all returned data, at the caller's cost.
-    function ask(Rules rules, bytes memory input, uint256 maxBytes) internal view returns (bytes memory answer) {
+    function ask(Rules rules, bytes memory input, uint256 maxBytes) internal view returns (bytes memory returnData) {
         uint256 callGas = Rules.unwrap(rules) >> 160;
         (uint256 left, uint256 required) = (gasleft(), callGas + GAS_MARGIN);
         if (left < required) revert NotEnoughGas(left, required);
@@ -156,10 +156,10 @@ library GameCall {
             if gt(size, maxBytes) {
                 size := 0
             }
-            answer := mload(0x40)
-            mstore(answer, size)
-            returndatacopy(add(answer, 32), 0, size)
-            mstore(0x40, and(add(add(answer, size), 63), not(31)))
+            returnData := mload(0x40)
+            mstore(returnData, size)
+            returndatacopy(add(returnData, 32), 0, size)
+            mstore(0x40, and(add(add(returnData, size), 63), not(31)))
         }
     }
 }

@@ -12,7 +12,7 @@ library BlobElements {
     uint256 private constant ROOT = 0x564c0a11a0f704f4fc3e8acfe0f8245f0ad1347b378fbf96e206da11a5d36306;
     address private constant POINT_EVALUATION = address(0x0A);
     /// @dev Length of the precompile's answer to a valid proof.
-    uint256 private constant ANSWER_BYTES = 64;
+    uint256 private constant RESULT_BYTES = 64;
 
     /// @notice Point at which the polynomial has the value of element `index` of the blob.
     function pointOf(uint256 index) internal pure returns (uint256 point) {
@@ -37,7 +37,7 @@ library BlobElements {
         uint256 offset
     ) internal view returns (bool ok) {
         uint256 point = pointOf(index);
-        uint256 answer = ANSWER_BYTES;
+        uint256 returnSize = RESULT_BYTES;
         address precompile = POINT_EVALUATION;
         assembly ("memory-safe") {
             let input := mload(0x40)
@@ -48,7 +48,7 @@ library BlobElements {
             mcopy(add(input, 144), add(add(proofs, 32), offset), 48)
             ok := staticcall(gas(), precompile, input, 192, 0, 0)
             // If the chain has no precompile, the call succeeds without an answer.
-            ok := and(ok, eq(returndatasize(), answer))
+            ok := and(ok, eq(returndatasize(), returnSize))
         }
     }
 }

@@ -13,7 +13,7 @@ export type RulesCall = { readonly rules: Uint8Array; readonly callGas: number }
 );
 
 /** Decoded answer, as `GameCall` decodes it; undefined if the call failed or its answer is malformed. */
-export type RulesAnswer = { readonly state: Uint8Array } | Outcome | undefined;
+export type RulesResult = { readonly state: Uint8Array } | Outcome | undefined;
 
 export interface Outcome {
   readonly over: boolean;
@@ -22,4 +22,4 @@ export interface Outcome {
 }
 
 /** A computation that yields calls to rules and returns a value. */
-export type Asking<Value> = Generator<RulesCall, Value, RulesAnswer>;
+export type Asking<Value> = Generator<RulesCall, Value, RulesResult>;

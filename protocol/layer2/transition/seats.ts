@@ -119,8 +119,8 @@ function mayStart({ forced, clock, queue, context }: Step): boolean {
 
 function* start({ view, context }: Step, index: number, session: SessionLeaf, game: LeafOf<"Game">): Asking<void> {
   const { state: setup, players, items } = session;
-  const answer = yield { call: "start", ...grantCall(view, game), setup, players, items };
-  if (answer === undefined || !("state" in answer)) return giveBack(view, index, session);
+  const response = yield { call: "start", ...grantCall(view, game), setup, players, items };
+  if (response === undefined || !("state" in response)) return giveBack(view, index, session);
   const now = gameTime(context.movesHalt, context.time);
   const [deadline, endsBy] = [now + BigInt(session.moveSeconds), now + BigInt(session.lifeSeconds)];
   view.put(index, {
@@ -128,7 +128,7 @@ function* start({ view, context }: Step, index: number, session: SessionLeaf, ga
     phase: RUNNING,
     deadline,
     endsBy,
-    state: answer.state,
+    state: response.state,
     guests: new Uint8Array(),
     items: [],
   });

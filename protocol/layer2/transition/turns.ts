@@ -32,11 +32,11 @@ export function* playMove(step: Step, transaction: TransactionOf<"SessionMove">)
   const nonce = authorizeAt(step, (view.leaf(seat.balance) as LeafOf<"Balance">).account, seat);
   if (nonce === undefined) return RESULT.NotAuthorized;
   const game = view.leaf(session.game) as Game;
-  const answer = yield { call: "play", ...grantCall(view, game), state: session.state, player, move };
-  if (answer === undefined || !("state" in answer)) return RESULT.RulesRefused;
+  const response = yield { call: "play", ...grantCall(view, game), state: session.state, player, move };
+  if (response === undefined || !("state" in response)) return RESULT.RulesRefused;
 
   const seats = session.seats.with(player, { ...seat, nonce });
-  view.put(transaction.session, { ...nextTurn(step, session, answer.state), seats });
+  view.put(transaction.session, { ...nextTurn(step, session, response.state), seats });
   return RESULT.Applied;
 }
 
@@ -84,9 +84,9 @@ function isOverdue({ forced, clock, queue, context }: Step, session: SessionLeaf
 
 function* expire(step: Step, index: number, session: SessionLeaf, game: Game): Asking<void> {
   const { view } = step;
-  const answer = yield { call: "expire", ...grantCall(view, game), state: session.state };
-  if (answer === undefined || !("state" in answer) || same(answer.state, session.state)) giveBack(view, index, session);
-  else view.put(index, nextTurn(step, session, answer.state));
+  const response = yield { call: "expire", ...grantCall(view, game), state: session.state };
+  if (response === undefined || !("state" in response) || same(response.state, session.state)) giveBack(view, index, session);
+  else view.put(index, nextTurn(step, session, response.state));
 }
 
 /** Ends a finished game and pays its outcome; refunds the stakes if the outcome is malformed. */
@@ -128,8 +128,8 @@ function turnFrom(now: bigint, session: SessionLeaf, used: bigint): SessionLeaf 
 
 /** Outcome of a session's state; undefined if the rules fail or answer malformed data. */
 function* outcomeOf(view: LedgerView, { players, state }: SessionLeaf, game: Game): Asking<Outcome | undefined> {
-  const answer = yield { call: "outcome", ...grantCall(view, game), state, players };
-  return answer !== undefined && "over" in answer ? answer : undefined;
+  const response = yield { call: "outcome", ...grantCall(view, game), state, players };
+  return response !== undefined && "over" in response ? response : undefined;
 }
 
 /** Counts the gas of one call, and returns the rules to call. */

@@ -2,7 +2,7 @@ import { quorumOf } from "../../../protocol/crosschain/quorum";
 import type { ChainAccess } from "../chainAccess";
 import type { RelayerConfig } from "../../config/config";
 import { withoutCredentials } from "../../../runtime/log/log";
-import { answersOk, peerRequest } from "../../role/peerRequest";
+import { respondsOk, peerRequest } from "../../role/peerRequest";
 import { fail, find, type Finding } from "./finding";
 
 /** Checks that enough peers answer for a quorum with this operator: an attestor signs nothing before they do. */
@@ -19,10 +19,10 @@ export function peersFinding(
       ? (await Promise.all([...access.values()].map((chain) => chain.announcedEndpoints(signal)))).flat()
       : [];
     const wanted = [...new Set([...peers.static, ...announced])].filter((endpoint) => endpoint !== api.publicEndpoint);
-    const answers = await Promise.all(
-      wanted.map((endpoint) => answersOk(peerRequest(config), endpoint, "health", signal)),
+    const responses = await Promise.all(
+      wanted.map((endpoint) => respondsOk(peerRequest(config), endpoint, "health", signal)),
     );
-    const silent = wanted.filter((_, index) => answers[index] !== true).map(withoutCredentials);
+    const silent = wanted.filter((_, index) => responses[index] !== true).map(withoutCredentials);
     const sets = await Promise.all([...access.values()].map((chain) => chain.currentEpoch(signal)));
     const needed = Math.max(
       ...sets.map(({ signers }) => quorumOf(signers.length) - (signers.includes(signer) ? 1 : 0)),

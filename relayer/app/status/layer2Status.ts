@@ -47,7 +47,7 @@ export async function describeRollup(
   ];
   if (head.frozen) needs.push("layer 2 has ended: stop the roles that serve it (docs/OPERATING.md, RollupFrozen)");
   if (service.state === "overdue") needs.push("layer 2 is overdue: a sequencer must post before it can be frozen");
-  const progress = process.kind === "answering" ? process.progress : undefined;
+  const progress = process.kind === "responding" ? process.progress : undefined;
   if (progress !== undefined) {
     lines.push(`  re-executed here up to ${progress.executed}, final up to ${progress.final}`);
     if (progress.falseBatch !== undefined) {

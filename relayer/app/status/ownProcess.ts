@@ -1,6 +1,6 @@
 import { within } from "../../../runtime/async/abort";
 import type { RelayerConfig } from "../../config/config";
-import { progressAnswer, type RollupProgress } from "../../layer2/follower/peers/nodeMessages";
+import { progressResponseSchema, type RollupProgress } from "../../layer2/follower/peers/nodeMessages";
 
 /** Timeout of requests to a process on this machine. */
 const TIMEOUT_MS = 5_000;
@@ -9,7 +9,7 @@ const TIMEOUT_MS = 5_000;
 export type OwnProcess =
   | { readonly kind: "silent" }
   | {
-      readonly kind: "answering";
+      readonly kind: "responding";
       readonly ready: boolean;
       readonly reasons: readonly string[];
       /** Undefined if it follows no rollup or has not polled it yet. */
@@ -27,12 +27,12 @@ export async function askOwnProcess(config: RelayerConfig, signal: AbortSignal):
   try {
     return await within(TIMEOUT_MS, signal, async (limited) => {
       const get = (path: string): Promise<Response> => fetch(new URL(path, ownUrl(config.api)), { signal: limited });
-      const answer = await get("/ready");
-      const { ready, reasons } = (await answer.json()) as { readonly ready: boolean; readonly reasons: string[] };
+      const response = await get("/ready");
+      const { ready, reasons } = (await response.json()) as { readonly ready: boolean; readonly reasons: string[] };
       const followed = await get("/rollup/progress");
-      const progress = followed.ok ? progressAnswer.parse(await followed.json()) : undefined;
+      const progress = followed.ok ? progressResponseSchema.parse(await followed.json()) : undefined;
       return {
-        ...{ kind: "answering", ready, reasons },
+        ...{ kind: "responding", ready, reasons },
         progress: progress && { ...progress, falseBatch: progress.falseBatch },
       };
     });

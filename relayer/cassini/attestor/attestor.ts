@@ -27,7 +27,7 @@ const RECOVERY_ROUND_MS = 5_000;
 /** Signs a lane's headers in epochs that include this operator. Signatures are stored before they are served. */
 export class Attestor {
   private recovered = false;
-  private readonly answered = new Set<string>();
+  private readonly responded = new Set<string>();
   /** Source block up to which each peer has returned this operator's signatures. */
   private readonly heardTo = new Map<string, bigint>();
   private adopted = 0;
@@ -121,12 +121,12 @@ export class Attestor {
     const needed = quorumOf(signers.length) - (signers.includes(signer.address) ? 1 : 0);
     const from = (await store.attestations.lastBlockOf(this.lane, signer.address)) ?? 0n;
     for (;;) {
-      const open = peers().filter((peer) => !this.answered.has(peer.endpoint));
+      const open = peers().filter((peer) => !this.responded.has(peer.endpoint));
       await Promise.all(
         open.map(async (peer) => {
           try {
             await within(RECOVERY_ROUND_MS, signal, (limited) => this.adoptFrom(peer, from, limited));
-            this.answered.add(peer.endpoint);
+            this.responded.add(peer.endpoint);
           } catch (error) {
             emit({
               kind: "failed",
@@ -139,13 +139,13 @@ export class Attestor {
           }
         }),
       );
-      const answered = this.answered.size;
-      if (answered >= needed) {
-        emit({ kind: "recovered", lane: this.lane, answered, adopted: this.adopted });
+      const responded = this.responded.size;
+      if (responded >= needed) {
+        emit({ kind: "recovered", lane: this.lane, responded, adopted: this.adopted });
         this.recovered = true;
         return;
       }
-      emit({ kind: "recovering", lane: this.lane, answered, needed });
+      emit({ kind: "recovering", lane: this.lane, responded, needed });
       await clock.sleep(RECOVERY_PAUSE_MS, signal);
       signal.throwIfAborted();
     }

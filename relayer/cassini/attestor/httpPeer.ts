@@ -1,4 +1,4 @@
-import { answerText, httpRequest } from "../../../runtime/http/httpRequest";
+import { readResponseText, httpRequest } from "../../../runtime/http/httpRequest";
 import { within } from "../../../runtime/async/abort";
 import { RelayerError } from "../../../runtime/errors";
 import type { Attestation, AttestationPeer, RotationAttestation } from "../../../runtime/ports";
@@ -6,7 +6,7 @@ import { peerUrl, PEER_TIMEOUT_MS, type PeerRequest } from "../../role/peerReque
 import { WAIT_LIMIT_MS, parseAttestations, parseRotations } from "./peerMessages";
 
 /** Largest answer that is read, in bytes; a full page is smaller. */
-const ANSWER_BYTES = 1_048_576;
+const MAX_RESPONSE_BYTES = 1_048_576;
 
 type Query = Readonly<Record<string, bigint | number | string | undefined>>;
 
@@ -44,7 +44,7 @@ export class HttpPeer implements AttestationPeer {
     try {
       return await within(waitMs + PEER_TIMEOUT_MS, signal, async (limited) => {
         const response = await this.request(url, limited);
-        const text = await answerText(response, ANSWER_BYTES);
+        const text = await readResponseText(response, MAX_RESPONSE_BYTES);
         if (response.status !== 200) throw new Error(`HTTP status ${response.status}: ${text.slice(0, 200)}`);
         return JSON.parse(text) as unknown;
       });

@@ -8,7 +8,7 @@ import { laneId } from "../../store/repositories/laneRepository";
 import type { Store } from "../../store/store";
 import type { Emit } from "../cassiniEvents";
 import { GATEWAY } from "../../../protocol/abi/gateway";
-import { contractAnswer, revertName } from "../../../runtime/chain/contractAnswer";
+import { decodeCallResult, revertName } from "../../../runtime/chain/callResult";
 import { targetOf } from "../lane";
 import {
   batchesOf,
@@ -168,7 +168,7 @@ export class Deliverer {
       if ((this.refusedEpochs.get(epoch) ?? 0) > this.deps.clock.monotonic()) continue;
       const call = GATEWAY.encodeFunctionData("epochValidUntil", [epoch]);
       const data = await this.deps.target.call(this.lane.targetGateway, call, signal);
-      if (contractAnswer(GATEWAY, "epochValidUntil", data) === 0n) continue;
+      if (decodeCallResult(GATEWAY, "epochValidUntil", data) === 0n) continue;
       sets.set(epoch, await this.deps.sets.of(targetOf(this.lane), epoch, signal));
     }
     return provenHeaders(view, candidates, sets);

@@ -1,5 +1,5 @@
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
-import { contractAnswer } from "../../../runtime/chain/contractAnswer";
+import { decodeCallResult } from "../../../runtime/chain/callResult";
 import type { ChainReader } from "../../../runtime/ports";
 import { GATEWAY } from "../../../protocol/abi/gateway";
 import type { TargetState } from "./deliveryPlan";
@@ -18,5 +18,5 @@ export async function readTarget(
 ): Promise<TargetView> {
   const call = GATEWAY.encodeFunctionData("laneState", [lane.sourceChainId]);
   const data = await target[method](lane.targetGateway, call, signal);
-  return contractAnswer(GATEWAY, "laneState", data);
+  return decodeCallResult(GATEWAY, "laneState", data);
 }

@@ -9,7 +9,7 @@ import type { Emit } from "../cassiniEvents";
 import { turnOf } from "../deliverer/deliveryPlan";
 import { gasLimitFor } from "../../../runtime/sender/fees/gasLimit";
 import { VALIDATOR_REGISTRY, type ValidatorRegistryAbi } from "../../../protocol/abi/validatorRegistry";
-import { contractAnswer, revertName, revertOf } from "../../../runtime/chain/contractAnswer";
+import { decodeCallResult, revertName, revertOf } from "../../../runtime/chain/callResult";
 import type { SignerSets } from "../signerSets";
 
 /** Seed of the turn order for publishing epochs. */
@@ -73,7 +73,7 @@ export class EpochPublisher {
   ): Promise<Returned<ValidatorRegistryAbi, Name>> {
     const { reader } = this.deps;
     const data = await reader.cachedCall(this.authority.registry, VALIDATOR_REGISTRY.encodeFunctionData(name), signal);
-    return contractAnswer(VALIDATOR_REGISTRY, name, data);
+    return decodeCallResult(VALIDATOR_REGISTRY, name, data);
   }
 
   /**

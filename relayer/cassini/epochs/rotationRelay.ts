@@ -16,7 +16,7 @@ import { submitAttempt } from "../../store/submitAttempt";
 import { EPOCHS_BACK, type AuthorityEpochs } from "./authorityEpochs";
 import type { Emit } from "../cassiniEvents";
 import { GATEWAY } from "../../../protocol/abi/gateway";
-import { contractError, revertOf } from "../../../runtime/chain/contractAnswer";
+import { contractError, revertOf } from "../../../runtime/chain/callResult";
 import { turnOf } from "../deliverer/deliveryPlan";
 import { type SignerSets, calledEpoch } from "../signerSets";
 

@@ -11,7 +11,7 @@ import { submitAttempt } from "../../store/submitAttempt";
 import type { Emit, LivenessCall } from "../cassiniEvents";
 import { LIVENESS, type LivenessAbi } from "../../../protocol/abi/liveness";
 import { gasLimitFor } from "../../../runtime/sender/fees/gasLimit";
-import { contractAnswer, revertName, revertOf, type RevertName } from "../../../runtime/chain/contractAnswer";
+import { decodeCallResult, revertName, revertOf, type RevertName } from "../../../runtime/chain/callResult";
 import { turnOf } from "../deliverer/deliveryPlan";
 import { type SignerSets, calledEpoch } from "../signerSets";
 
@@ -115,7 +115,7 @@ export class LivenessKeeper {
     signal: AbortSignal,
   ): Promise<Returned<LivenessAbi, Name>> {
     const data = LIVENESS.encodeFunctionData(name, args);
-    return contractAnswer(LIVENESS, name, await this.deps.reader.cachedCall(this.target.liveness, data, signal));
+    return decodeCallResult(LIVENESS, name, await this.deps.reader.cachedCall(this.target.liveness, data, signal));
   }
 
   /**

@@ -1,5 +1,5 @@
 import type { AbiTypes, Args, ContractAbi, FunctionName, Returned } from "../../../protocol/contractAbi";
-import { contractAnswer } from "../../../runtime/chain/contractAnswer";
+import { decodeCallResult } from "../../../runtime/chain/callResult";
 import type { StateReader, VerifiedBlock } from "../../../runtime/ports";
 
 /** Reads one contract at final blocks, without trust in a single endpoint. */
@@ -18,7 +18,7 @@ export class ContractView<Abi extends AbiTypes> {
     signal: AbortSignal,
   ): Promise<Returned<Abi, Name>> {
     const data = this.contract.encodeFunctionData(name, args);
-    const answer = await this.reader.callAt(this.address, data, block, signal);
-    return contractAnswer(this.contract, name, answer);
+    const response = await this.reader.callAt(this.address, data, block, signal);
+    return decodeCallResult(this.contract, name, response);
   }
 }

@@ -5,7 +5,7 @@ import { ContractRevert } from "../../../runtime/errors";
 import type { ChainReader, TransactionCall, TransactionOutcome, TransactionSender } from "../../../runtime/ports";
 import type { Layer2Store } from "../layer2Store";
 import { ROLLUP } from "../../../protocol/abi/rollup";
-import { revertName, revertOf } from "../../../runtime/chain/contractAnswer";
+import { revertName, revertOf } from "../../../runtime/chain/callResult";
 
 /**
  * Result of a call. `known`: it had already succeeded before. A string is the name of the error with which it would

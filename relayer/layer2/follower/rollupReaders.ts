@@ -6,8 +6,8 @@ import type { BodyReader, ChainReader, StateReader } from "../../../runtime/port
 import type { Layer2Store } from "../layer2Store";
 import { QueueReader, type EntryPeer } from "./queueReader";
 import { RollupView, type RollupConstants } from "../contract/rollupView";
-import { BookAnswers } from "../../../sdk/rules/rulesAnswers";
-import { sharedAnswers, type SharedAnswers } from "./sharedAnswers";
+import { RulesBookExecutor } from "../../../sdk/rules/rulesExecutor";
+import { sharedExecutors, type SharedExecutors } from "./sharedExecutors";
 import { StoredRules } from "./storedRules";
 
 /** A rollup's constants, and the digests of transactions that follow from them. */
@@ -21,7 +21,7 @@ export class RollupReaders {
   readonly view: RollupView;
   readonly queue: QueueReader;
   readonly codes: StoredRules;
-  readonly rules: SharedAnswers;
+  readonly rules: SharedExecutors;
   private readonly reader: ChainReader & StateReader;
   private known: RollupDomain | undefined;
   private ending = new AbortController().signal;
@@ -41,7 +41,7 @@ export class RollupReaders {
     this.view = new RollupView(rollup.rollup, reader);
     this.queue = new QueueReader(rollup, { reader, view: this.view, store, peers, startBlock });
     this.codes = new StoredRules(rollup, store, { getCode: (address) => this.codeAt(address) });
-    this.rules = sharedAnswers(new BookAnswers(this.codes));
+    this.rules = sharedExecutors(new RulesBookExecutor(this.codes));
   }
 
   /** Reads the rollup's constants; a second call returns the same object. */

@@ -9,7 +9,7 @@ import { EvmRules, createRulesEvm } from "../../../sdk/rules/evmRules";
 import { requirePure, type CodeSource } from "../../../sdk/rules/ruleBook";
 import type { Rules } from "../../../sdk/rules/rules";
 import type { Layer2Store } from "../layer2Store";
-import type { RulesSource } from "../../../sdk/rules/rulesAnswers";
+import type { RulesSource } from "../../../sdk/rules/rulesExecutor";
 import { TimeSlices } from "../../../runtime/async/timeSlices";
 import type { Ledger } from "../../../protocol/layer2/ledger/ledger";
 

@@ -1,6 +1,6 @@
 import { openBlobSegment, type BlobOpening } from "../../../protocol/layer2/batches/blobs";
 import type { SidecarBlob } from "../../../runtime/ports";
-import { answerJobs } from "../../../runtime/threads/jobProgram";
+import { serveJobs } from "../../../runtime/threads/jobProgram";
 import { createKzg } from "./kzg";
 
 const kzg = createKzg();
@@ -18,4 +18,4 @@ const jobs = {
 
 export type KzgJobs = typeof jobs;
 
-answerJobs(jobs);
+serveJobs(jobs);

@@ -16,7 +16,7 @@ const DIGEST_BYTES = 32;
 const ITEM_BYTES = 96;
 const ADDRESS_BYTES = 20;
 /** A flag byte and the address. */
-const ANSWER_BYTES = 1 + ADDRESS_BYTES;
+const RESULT_BYTES = 1 + ADDRESS_BYTES;
 
 /** Packs items into one buffer, which is copied between threads at once. */
 export function packItems(items: readonly SignatureItem[]): Uint8Array<ArrayBuffer> {
@@ -31,25 +31,25 @@ export function packItems(items: readonly SignatureItem[]): Uint8Array<ArrayBuff
   return packed;
 }
 
-export function answerItems(
+export function processItems(
   packed: Uint8Array,
   recover: (digest: Uint8Array, signature: Uint8Array) => Uint8Array | undefined,
 ): Uint8Array<ArrayBuffer> {
   const count = packed.length / ITEM_BYTES;
-  const answers = new Uint8Array(ANSWER_BYTES * count);
+  const results = new Uint8Array(RESULT_BYTES * count);
   for (let i = 0; i < count; i++) {
     const item = packed.subarray(ITEM_BYTES * i, ITEM_BYTES * (i + 1));
     const address = recover(item.subarray(0, DIGEST_BYTES), item.subarray(DIGEST_BYTES));
     if (address === undefined) continue;
-    answers[ANSWER_BYTES * i] = 1;
-    answers.set(address, ANSWER_BYTES * i + 1);
+    results[RESULT_BYTES * i] = 1;
+    results.set(address, RESULT_BYTES * i + 1);
   }
-  return answers;
+  return results;
 }
 
-export function unpackAnswers(answers: Uint8Array): (Uint8Array | undefined)[] {
-  return Array.from({ length: answers.length / ANSWER_BYTES }, (_, i) => {
-    const start = ANSWER_BYTES * i;
-    return answers[start] === 1 ? answers.slice(start + 1, start + ANSWER_BYTES) : undefined;
+export function unpackResults(results: Uint8Array): (Uint8Array | undefined)[] {
+  return Array.from({ length: results.length / RESULT_BYTES }, (_, i) => {
+    const start = RESULT_BYTES * i;
+    return results[start] === 1 ? results.slice(start + 1, start + RESULT_BYTES) : undefined;
   });
 }

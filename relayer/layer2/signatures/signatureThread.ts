@@ -1,14 +1,14 @@
-import { answerJobs } from "../../../runtime/threads/jobProgram";
+import { serveJobs } from "../../../runtime/threads/jobProgram";
 import { createLedgerCrypto } from "./ledgerCrypto";
-import { answerItems } from "./signatureBatch";
+import { processItems } from "./signatureBatch";
 
 /** Jobs of a `SignatureWorkers` thread. */
 export type SignatureJobs = { readonly recover: (packed: Uint8Array) => Uint8Array };
 
 async function main(): Promise<void> {
   const { recover } = await createLedgerCrypto();
-  const jobs: SignatureJobs = { recover: (packed) => answerItems(packed, recover) };
-  answerJobs(jobs);
+  const jobs: SignatureJobs = { recover: (packed) => processItems(packed, recover) };
+  serveJobs(jobs);
 }
 
 void main();

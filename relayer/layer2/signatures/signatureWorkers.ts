@@ -1,6 +1,6 @@
 import { availableParallelism } from "node:os";
 import { JobThread } from "../../../runtime/threads/jobThread";
-import { packItems, unpackAnswers, type SignatureItem } from "./signatureBatch";
+import { packItems, unpackResults, type SignatureItem } from "./signatureBatch";
 import type { SignatureJobs } from "./signatureThread";
 
 /** Items per message: enough to amortize its cost, few enough to keep all threads busy. */
@@ -28,7 +28,7 @@ export class SignatureWorkers {
     const parts: Promise<(Uint8Array | undefined)[]>[] = [];
     for (let from = 0; from < items.length; from += ITEMS_IN_MESSAGE) {
       const packed = packItems(items.slice(from, from + ITEMS_IN_MESSAGE));
-      parts.push(this.idlest().ask("recover", packed).then(unpackAnswers));
+      parts.push(this.idlest().ask("recover", packed).then(unpackResults));
     }
     return (await Promise.all(parts)).flat();
   }

@@ -20,7 +20,7 @@ export interface ForwardedRequest {
   readonly body: Uint8Array | undefined;
 }
 
-export interface ForwardedAnswer {
+export interface ForwardedResponse {
   readonly status: number;
   readonly contentType: string | undefined;
   readonly body: string;
@@ -32,7 +32,7 @@ export interface ForwardedAnswer {
  */
 export function forwardRequests(
   api: FastifyInstance,
-  ask: (request: ForwardedRequest) => Promise<ForwardedAnswer>,
+  ask: (request: ForwardedRequest) => Promise<ForwardedResponse>,
 ): void {
   const waiting = new WaitingRequests();
   const handler = async (request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> => {
@@ -41,11 +41,11 @@ export function forwardRequests(
     const body = request.body === undefined ? undefined : new Uint8Array(request.body as Buffer);
     const method = request.method as ForwardedRequest["method"];
     const done = waiting.add(clientAddress(ip), 1 + Math.floor((body?.length ?? 0) / UNIT_BYTES));
-    const answer = await ask({ method, url, ip, contentType: headers["content-type"], body })
+    const response = await ask({ method, url, ip, contentType: headers["content-type"], body })
       .catch(restarting)
       .finally(done);
-    if (answer.contentType !== undefined) reply.type(answer.contentType);
-    return reply.status(answer.status).send(answer.body);
+    if (response.contentType !== undefined) reply.type(response.contentType);
+    return reply.status(response.status).send(response.body);
   };
   allowPages(api);
   void api.register(async (own) => {

@@ -2,13 +2,13 @@ import type { FastifyInstance } from "fastify";
 import { createHttpApi } from "../../../runtime/http/httpApi";
 import type { SocketHandler } from "../../../runtime/http/socketServer";
 import { assembleSequencer, type RunningSequencer, type SequencerRunDeps } from "../sequencer/runSequencer";
-import type { ForwardedAnswer, ForwardedRequest } from "./forwardRequests";
+import type { ForwardedResponse, ForwardedRequest } from "./forwardRequests";
 import type { ThreadPorts } from "./threadPorts";
 
 /** A sequencer that answers the requests and socket messages which the main thread forwards. */
 export interface ServedSequencer extends Pick<RunningSequencer, "sequencer" | "work"> {
   readonly sockets: SocketHandler;
-  answer(request: ForwardedRequest): Promise<ForwardedAnswer>;
+  respond(request: ForwardedRequest): Promise<ForwardedResponse>;
 }
 
 /** Assembles a sequencer with its routes, which listen on no port. Waits for the chain until `signal` aborts. */
@@ -21,19 +21,19 @@ export async function serveSequencer(
   const api = createHttpApi([], log);
   routes(api);
   await api.ready();
-  return { sequencer, work, sockets: sockets(sendToSockets), answer: (request) => answerRequest(api, request) };
+  return { sequencer, work, sockets: sockets(sendToSockets), respond: (request) => handleRequest(api, request) };
 }
 
 /** Answers a forwarded request by the routes of `api`. */
-export async function answerRequest(
+export async function handleRequest(
   api: FastifyInstance,
   { method, url, ip, contentType, body }: ForwardedRequest,
-): Promise<ForwardedAnswer> {
-  const answer = await api.inject({
+): Promise<ForwardedResponse> {
+  const response = await api.inject({
     ...{ method, url, remoteAddress: ip, validate: false },
     ...(contentType !== undefined && { headers: { "content-type": contentType } }),
     ...(body !== undefined && { payload: Buffer.from(body.buffer, body.byteOffset, body.length) }),
   });
-  const type = answer.headers["content-type"];
-  return { status: answer.statusCode, contentType: type === undefined ? undefined : String(type), body: answer.body };
+  const type = response.headers["content-type"];
+  return { status: response.statusCode, contentType: type === undefined ? undefined : String(type), body: response.body };
 }

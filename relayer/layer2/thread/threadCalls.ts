@@ -10,7 +10,7 @@ import type { Layer2Store } from "../layer2Store";
 import type { SendText } from "../sequencer/api/layer2Socket";
 import type { SocketHandler } from "../../../runtime/http/socketServer";
 import type { SequencerEvent } from "../sequencer/sequencerEvents";
-import type { ForwardedAnswer, ForwardedRequest } from "./forwardRequests";
+import type { ForwardedResponse, ForwardedRequest } from "./forwardRequests";
 import type { SenderCalls } from "./remoteSender";
 
 /** Functions of the chain's reader that the main thread answers: it knows which blocks are final. */
@@ -67,7 +67,7 @@ export type ThreadCalls = {
   /** Replaces the peers that the registry names. */
   readonly announce: (endpoints: readonly string[]) => void;
   /** This and the next two are for a sequencer only. */
-  readonly request: (request: ForwardedRequest) => Promise<ForwardedAnswer>;
+  readonly request: (request: ForwardedRequest) => Promise<ForwardedResponse>;
   readonly socketMessage: SocketHandler["received"];
   readonly socketClosed: SocketHandler["closed"];
 };

@@ -25,7 +25,7 @@ const calls: ThreadCalls = {
   check: async () => roles?.sequencer?.sequencer.requireTaking(),
   progress: () => roles?.runner.progress,
   announce: (endpoints) => peers.announce(endpoints),
-  request: (request) => sequencer().answer(request),
+  request: (request) => sequencer().respond(request),
   socketMessage: (client, source, text) => sequencer().sockets.received(client, source, text),
   socketClosed: (client) => sequencer().sockets.closed(client),
 };

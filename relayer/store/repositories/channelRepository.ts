@@ -12,12 +12,12 @@ export interface WatchedChannel {
   readonly channelId: string;
   readonly version: bigint;
   readonly challengeSeconds: bigint;
-  /** Encoded call of `answer` with this state. */
-  readonly answer: string;
+  /** Encoded call of `respond` with this state. */
+  readonly response: string;
   /** Unix milliseconds at which it was first seen closed, or its challenge expired. */
   readonly endedAt: number | undefined;
   /** Answers sent for the channel so far. */
-  readonly answers: number;
+  readonly responses: number;
 }
 
 /** Stores versions as padded text, which sorts numerically: integer columns do not hold 64 unsigned bits. */
@@ -28,9 +28,9 @@ function readChannel(row: Selectable<Schema["watched_channels"]>): WatchedChanne
     channelId: row.channel_id,
     version: BigInt(row.version),
     challengeSeconds: row.challenge_seconds,
-    answer: row.answer,
+    response: row.response,
     endedAt: row.ended_at === null ? undefined : Number(row.ended_at),
-    answers: Number(row.answers),
+    responses: Number(row.responses),
   };
 }
 
@@ -44,12 +44,12 @@ export class ChannelRepository {
    */
   async keep(
     contract: ChannelsContract,
-    channel: Omit<WatchedChannel, "endedAt" | "answers">,
+    channel: Omit<WatchedChannel, "endedAt" | "responses">,
     keptAt: number,
   ): Promise<boolean> {
     const content = {
       version: versionText(channel.version),
-      answer: channel.answer,
+      response: channel.response,
       check_at: 0n,
       ended_at: null,
       kept_at: BigInt(keptAt),
@@ -61,7 +61,7 @@ export class ChannelRepository {
         contract: contract.channels.toLowerCase(),
         channel_id: channel.channelId,
         challenge_seconds: channel.challengeSeconds,
-        answers: 0n,
+        responses: 0n,
         ...content,
       })
       .onConflict((conflict) =>
@@ -128,10 +128,10 @@ export class ChannelRepository {
   }
 
   /** Counts an answer, successful or not. */
-  async countAnswer(contract: ChannelsContract, channelId: string): Promise<void> {
+  async countResponse(contract: ChannelsContract, channelId: string): Promise<void> {
     await this.db
       .updateTable("watched_channels")
-      .set((row) => ({ answers: row("answers", "+", 1n) }))
+      .set((row) => ({ responses: row("responses", "+", 1n) }))
       .where("chain_id", "=", contract.chainId)
       .where("contract", "=", contract.channels.toLowerCase())
       .where("channel_id", "=", channelId)

@@ -13,8 +13,8 @@ const POINT_BYTES = 48;
  */
 export async function blobsOf(ask: Ask, transaction: string): Promise<readonly ServedBlob[] | undefined> {
   try {
-    const answer = await ask("eth_getBlobSidecarByTxHash", [transaction, true]);
-    return answer === null ? undefined : sidecarOf(fields(answer, "blob sidecar").blobSidecar);
+    const response = await ask("eth_getBlobSidecarByTxHash", [transaction, true]);
+    return response === null ? undefined : sidecarOf(fields(response, "blob sidecar").blobSidecar);
   } catch (error) {
     if (!(error instanceof RpcError)) throw error;
     const blobs = await ask("anvil_getBlobsByTransactionHash", [transaction]);
@@ -22,8 +22,8 @@ export async function blobsOf(ask: Ask, transaction: string): Promise<readonly S
   }
 }
 
-function sidecarOf(answer: unknown): readonly ServedBlob[] {
-  const sidecar = fields(answer, "blob sidecar");
+function sidecarOf(response: unknown): readonly ServedBlob[] {
+  const sidecar = fields(response, "blob sidecar");
   const blobs = parse(sidecar.blobs, "blob", BLOB_BYTES);
   const commitments = parse(sidecar.commitments ?? [], "commitment", POINT_BYTES);
   const proofs = parse(sidecar.proofs ?? [], "proof", POINT_BYTES);
@@ -35,6 +35,6 @@ function sidecarOf(answer: unknown): readonly ServedBlob[] {
   });
 }
 
-function parse(answer: unknown, what: string, length: number): readonly Uint8Array[] {
-  return list(answer, `${what}s`).map((each) => hexToBytes(bytes(each, what, length)));
+function parse(response: unknown, what: string, length: number): readonly Uint8Array[] {
+  return list(response, `${what}s`).map((each) => hexToBytes(bytes(each, what, length)));
 }

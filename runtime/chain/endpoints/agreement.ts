@@ -1,6 +1,6 @@
 import { linkAbort } from "../../async/abort";
 import { RelayerError, type RelayerErrorCode, describeError } from "../../errors";
-import { NoAnswer, countOperators, type Endpoint, type EndpointPool, type Statement } from "./endpointPool";
+import { NoResponseError, countOperators, type Endpoint, type EndpointPool, type Statement } from "./endpointPool";
 
 /** Requests that a quorum of endpoint operators must answer alike. */
 export class Agreement {
@@ -83,7 +83,7 @@ export function endpointsFailed(
   subject: string,
   worse: readonly RelayerErrorCode[] = [],
 ): unknown {
-  if (!(error instanceof NoAnswer)) return error;
+  if (!(error instanceof NoResponseError)) return error;
   const causes = error.errors.map(({ cause }) => cause);
   const silent = causes.every((cause) => cause instanceof RelayerError && cause.code === "ENDPOINT_UNAVAILABLE");
   const chosen = codeAmong(causes, [...worse, "CHAIN_ID_MISMATCH"]) ?? (silent ? "ENDPOINT_UNAVAILABLE" : code);

@@ -122,7 +122,7 @@ export const countOperators = (endpoints: Iterable<Endpoint>): number =>
   new Set([...endpoints].map(({ operator }) => operator)).size;
 
 /** None of the endpoints that were asked has answered. */
-export class NoAnswer extends RelayerError {
+export class NoResponseError extends RelayerError {
   /** @param errors One for each endpoint, with its own error as the cause. */
   constructor(readonly errors: readonly Error[]) {
     const said = errors.map(({ message }) => message);
@@ -166,14 +166,14 @@ export class EndpointPool {
       return await operation(endpoint, signal);
     } catch (error) {
       if (signal.aborted) throw signal.reason;
-      throw new NoAnswer([named(endpoint, error)]);
+      throw new NoResponseError([named(endpoint, error)]);
     }
   }
 
   /**
    * First answer of any endpoint, starting with number `rotation`. The next one is asked when one fails or is slow;
    * with `strict` only when one fails. A revert counts as an answer once a second operator's endpoint confirms it, if
-   * any other answers. Throws the aborted signal's reason, otherwise `NoAnswer`.
+   * any other answers. Throws the aborted signal's reason, otherwise `NoResponseError`.
    */
   async first<Result>(
     operation: (endpoint: Endpoint, signal: AbortSignal) => Promise<Result>,
@@ -213,7 +213,7 @@ export class EndpointPool {
             }
             errors.push(named(endpoint, error));
             if (errors.length < queue.length) askNext();
-            else reject(reverted?.error ?? new NoAnswer(errors));
+            else reject(reverted?.error ?? new NoResponseError(errors));
           });
         };
         askNext();
@@ -229,42 +229,42 @@ export class EndpointPool {
    * Answers of several endpoints, for values that no single one may decide. Asks all that are not paused at once. Ends
    * as soon as more than half give the same answer, or `hedgeMs` after the first answer if more than half have answered
    * by then. Fewer answers, which may be quick lies, count only after four times as long. `wording` defines equality.
-   * Throws the aborted signal's reason, or `NoAnswer`.
+   * Throws the aborted signal's reason, or `NoResponseError`.
    */
-  async survey<Answer>(
-    question: (endpoint: Endpoint) => Promise<Answer>,
+  async survey<Reply>(
+    question: (endpoint: Endpoint) => Promise<Reply>,
     signal: AbortSignal,
-    wording: (answer: Answer) => string = String,
-  ): Promise<readonly Answer[]> {
+    wording: (response: Reply) => string = String,
+  ): Promise<readonly Reply[]> {
     signal.throwIfAborted();
     const asked = this.candidates(1);
-    const answers: Answer[] = [];
+    const responses: Reply[] = [];
     const errors: Error[] = [];
     let patience: NodeJS.Timeout | undefined;
     try {
-      return await new Promise<readonly Answer[]>((resolve, reject) => {
+      return await new Promise<readonly Reply[]>((resolve, reject) => {
         const end = (): void => {
-          if (answers.length > 0) resolve([...answers]);
-          else reject(signal.aborted ? signal.reason : new NoAnswer(errors));
+          if (responses.length > 0) resolve([...responses]);
+          else reject(signal.aborted ? signal.reason : new NoResponseError(errors));
         };
-        const isMajority = (given: readonly Answer[]): boolean => 2 * given.length > asked.length;
+        const isMajority = (given: readonly Reply[]): boolean => 2 * given.length > asked.length;
         let isLate = false;
         const waitForMajority = (): void => {
           isLate = true;
-          if (isMajority(answers)) end();
+          if (isMajority(responses)) end();
           else patience = setTimeout(end, (LONGEST_SURVEY - 1) * this.hedgeMs);
         };
-        const accept = (answer: Answer): void => {
-          answers.push(answer);
+        const accept = (response: Reply): void => {
+          responses.push(response);
           patience ??= setTimeout(waitForMajority, this.hedgeMs);
-          const alike = answers.filter((each) => wording(each) === wording(answer));
-          if (isMajority(alike) || (isLate && isMajority(answers))) end();
+          const alike = responses.filter((each) => wording(each) === wording(response));
+          if (isMajority(alike) || (isLate && isMajority(responses))) end();
         };
         for (const endpoint of asked) {
           question(endpoint)
             .then(accept, (error: unknown) => void errors.push(named(endpoint, error)))
             .finally(() => {
-              if (answers.length + errors.length === asked.length) end();
+              if (responses.length + errors.length === asked.length) end();
             });
         }
       });

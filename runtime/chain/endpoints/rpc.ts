@@ -1,5 +1,5 @@
 import { isHexBytes } from "../../../protocol/hex";
-import { AnswerTooLarge, answerText, httpRequest } from "../../http/httpRequest";
+import { ResponseTooLargeError, readResponseText, httpRequest } from "../../http/httpRequest";
 import { ContractRevert, RelayerError } from "../../errors";
 import { TimedOut, within } from "../../async/abort";
 import { EndpointWords } from "./endpointWords";
@@ -23,7 +23,7 @@ export class RpcError extends Error {
 export type Ask = (method: string, params: readonly unknown[]) => Promise<unknown>;
 
 /** Largest normal answer in bytes: many requests run concurrently, and an endpoint may fill each answer. */
-const ANSWER_BYTES = 4 * 1024 * 1024;
+const MAX_RESPONSE_BYTES = 4 * 1024 * 1024;
 /**
  * Largest answer whose length depends on block contents. The maximum is the logs of one block: 17.5 MB at 8 gas a byte
  * and 140 million gas, doubled by hex.
@@ -33,7 +33,7 @@ export const BLOCK_BYTES = 64 * 1024 * 1024;
 /** Answers with block contents: logs, receipts and full blocks. */
 function maxBytesOf(method: string, params: readonly unknown[]): number {
   const holdsBlock = /^eth_get(Logs|TransactionReceipt|BlockReceipts)$/.test(method) || params[1] === true;
-  return holdsBlock ? BLOCK_BYTES : ANSWER_BYTES;
+  return holdsBlock ? BLOCK_BYTES : MAX_RESPONSE_BYTES;
 }
 
 /** Scheme, host and port of a URL; everything else may contain a key. */
@@ -55,7 +55,7 @@ function revertData(error: RpcError): string | undefined {
 }
 
 /** Errors that are passed on; any other one means that there was no answer. */
-const ANSWERS = [RpcError, RelayerError, ContractRevert, AnswerTooLarge] as const;
+const RESPONSE_ERRORS = [RpcError, RelayerError, ContractRevert, ResponseTooLargeError] as const;
 
 /** JSON-RPC over HTTP to one endpoint. All errors name the endpoint without its credentials. */
 export class RpcClient {
@@ -78,7 +78,7 @@ export class RpcClient {
 
   /**
    * Returns the result of one call. Throws an {@link RpcError} if the endpoint returned an error, a ContractRevert if
-   * that is a revert, ENDPOINT_UNAVAILABLE without an answer, AnswerTooLarge beyond `maxBytes`, and the signal's
+   * that is a revert, ENDPOINT_UNAVAILABLE without an answer, ResponseTooLargeError beyond `maxBytes`, and the signal's
    * reason once it aborts.
    */
   async request(
@@ -92,11 +92,11 @@ export class RpcClient {
     try {
       return await within(this.timeoutMs, signal, async (limited) => {
         const response = await httpRequest(this.url, limited, JSON.stringify({ jsonrpc: "2.0", id, method, params }));
-        return this.result({ id, method }, response.status, await answerText(response, maxBytes));
+        return this.result({ id, method }, response.status, await readResponseText(response, maxBytes));
       });
     } catch (error) {
       if (signal.aborted) throw signal.reason;
-      if (ANSWERS.some((kind) => error instanceof kind)) throw error;
+      if (RESPONSE_ERRORS.some((kind) => error instanceof kind)) throw error;
       throw this.unavailable(method, this.explain(error), error instanceof TimedOut ? "timeout" : undefined);
     }
   }
@@ -107,9 +107,9 @@ export class RpcClient {
     text: string,
   ): unknown {
     const said = (): string => `HTTP status ${status}: ${this.words.first(text)}`;
-    let answer: Readonly<Record<string, unknown>>;
+    let reply: Readonly<Record<string, unknown>>;
     try {
-      answer = fields(JSON.parse(text), "JSON-RPC answer");
+      reply = fields(JSON.parse(text), "JSON-RPC answer");
     } catch {
       throw this.unavailable(
         method,
@@ -118,14 +118,14 @@ export class RpcClient {
       );
     }
     // Errors have no id if the endpoint could not parse the request.
-    const isError = answer.error !== undefined && answer.error !== null;
-    if (answer.id !== id && !(isError && (answer.id ?? null) === null)) {
+    const isError = reply.error !== undefined && reply.error !== null;
+    if (reply.id !== id && !(isError && (reply.id ?? null) === null)) {
       throw this.unavailable(method, status === 200 ? "the answer belongs to another request" : said(), status);
     }
     if (isError) {
       // Rate limits and rejected keys often come without a code.
-      if (typeof answer.error !== "object") throw this.unavailable(method, said(), status);
-      const { code, message, data } = fields(answer.error, "JSON-RPC error");
+      if (typeof reply.error !== "object") throw this.unavailable(method, said(), status);
+      const { code, message, data } = fields(reply.error, "JSON-RPC error");
       // The HTTP status identifies a rate limit more reliably than the provider's code.
       const kind = status === 429 ? status : Number(code ?? 0);
       const error = new RpcError(this.name, method, kind, this.words.first(String(message ?? "")), data);
@@ -134,8 +134,8 @@ export class RpcClient {
       throw error;
     }
     if (status !== 200) throw this.unavailable(method, said(), status);
-    if (!("result" in answer)) throw this.unavailable(method, `the answer has no result: ${this.words.first(text)}`);
-    return answer.result;
+    if (!("result" in reply)) throw this.unavailable(method, `the answer has no result: ${this.words.first(text)}`);
+    return reply.result;
   }
 
   /** Error for a missing answer; `status` is the HTTP status, if any. */

@@ -24,16 +24,16 @@ export class AgreedBlocks implements FinalBlocks {
 
   async newest(signal: AbortSignal): Promise<VerifiedHeader> {
     const { quorum } = this.agreement;
-    const answered = new Set<Endpoint>();
+    const responded = new Set<Endpoint>();
     await this.agreement.collect(
       "finalized block",
       async (endpoint, abort) => {
         abort.throwIfAborted();
         const { number } = await this.head(endpoint);
-        answered.add(endpoint);
+        responded.add(endpoint);
         return `block ${number}`;
       },
-      () => (this.agreement.reached(answered) ? true : undefined),
+      () => (this.agreement.reached(responded) ? true : undefined),
       signal,
     );
 

@@ -18,7 +18,7 @@ export interface PollingOptions {
 const MAX_PERIOD_MS = 10_000;
 const MAX_PERIOD_POLLS = 20;
 /** Periods for which answers of single endpoints are kept without news. */
-const ANSWER_PERIODS = 3;
+const CACHE_PERIODS = 3;
 /** Polls that read the final block after a hint, before the next hint is requested. */
 const BUSY_POLLS = 4;
 /** Final blocks whose logs are still news: a lane has a header only at each fourth block. */
@@ -36,8 +36,8 @@ const HINT_BYTES = 256 * 1024;
 export class HeadReader {
   /** True if the latest poll had no reason to read the final block. */
   isQuiet = false;
-  /** Answers of single endpoints in one round of {@link ANSWER_PERIODS}, since its last news. */
-  private answers = { round: NaN, byKey: new Map<string, Promise<string>>() };
+  /** Answers of single endpoints in one round of {@link CACHE_PERIODS}, since its last news. */
+  private responses = { round: NaN, byKey: new Map<string, Promise<string>>() };
   private readonly periodPolls: number;
   private readonly pollsPerHint: number;
   private latest: { poll: number; readonly block: Promise<VerifiedBlock> } | undefined;
@@ -76,15 +76,15 @@ export class HeadReader {
    * @param ask Gets the round's number, so that each round can ask another endpoint.
    */
   cached(key: string, ask: (round: number, signal: AbortSignal) => Promise<string>): Promise<string> {
-    const round = Math.floor(this.period / ANSWER_PERIODS);
-    if (this.answers.round !== round) this.answers = { round, byKey: new Map() };
-    const { byKey } = this.answers;
+    const round = Math.floor(this.period / CACHE_PERIODS);
+    if (this.responses.round !== round) this.responses = { round, byKey: new Map() };
+    const { byKey } = this.responses;
     const known = byKey.get(key);
     if (known !== undefined) return known;
-    const answer = ask(round, new AbortController().signal);
-    byKey.set(key, answer);
-    answer.catch(() => byKey.delete(key));
-    return answer;
+    const response = ask(round, new AbortController().signal);
+    byKey.set(key, response);
+    response.catch(() => byKey.delete(key));
+    return response;
   }
 
   private get poll(): number {
@@ -101,7 +101,7 @@ export class HeadReader {
     if (known?.period === period) {
       this.isQuiet = !(await this.hasNews(known.block, poll, signal));
       if (this.isQuiet) return known.block;
-      this.answers.byKey.clear();
+      this.responses.byKey.clear();
     }
     [this.known, this.isQuiet] = [undefined, false];
     const block = await this.final.newest(signal);

@@ -88,15 +88,15 @@ export class VotedBlocks implements FinalBlocks {
       if (first !== undefined) this.turn = this.isRecent() ? first : first + 1;
       if (first !== undefined && this.isRecent()) return this.last as VerifiedHeader;
     }
-    let answered = false;
+    let responded = false;
     await this.agreement.collect(
       "a final block",
       async (endpoint) => {
         await this.refresh(endpoint);
-        answered = true;
+        responded = true;
         return this.last === undefined ? "that the latest votes make no block final" : `block ${this.last.number}`;
       },
-      () => (answered && this.last !== undefined ? true : undefined),
+      () => (responded && this.last !== undefined ? true : undefined),
       signal,
     );
     this.wasRecent = this.isRecent();
@@ -228,9 +228,9 @@ export class VotedBlocks implements FinalBlocks {
     const { trustedBlock, memory, epochLength } = this.options;
     const known = await memory.load();
     const hash = known?.trustedBlock === trustedBlock ? known.hash : trustedBlock;
-    const answer = await endpoint.ask("eth_getBlockByHash", [hash, false], signal);
-    if (answer === null) throw new Error(`it does not have the trusted block ${hash}`);
-    const header = fields(answer, "block header");
+    const response = await endpoint.ask("eth_getBlockByHash", [hash, false], signal);
+    if (response === null) throw new Error(`it does not have the trusted block ${hash}`);
+    const header = fields(response, "block header");
     const rules = { ...BSC_RULES, ...(epochLength !== undefined && { epochLength }) };
     try {
       const finality = new BscFinality(header, hash, parseBlsKeys, rules);
@@ -254,9 +254,9 @@ export class VotedBlocks implements FinalBlocks {
 }
 
 async function headerOf(endpoint: Endpoint, at: bigint | "latest", signal: AbortSignal): Promise<RpcHeader> {
-  const answer = await endpoint.ask("eth_getBlockByNumber", [at === "latest" ? at : toQuantity(at), false], signal);
-  if (answer === null) throw new Error(`it has no block ${at}`);
-  const header = fields(answer, "block header");
+  const response = await endpoint.ask("eth_getBlockByNumber", [at === "latest" ? at : toQuantity(at), false], signal);
+  if (response === null) throw new Error(`it has no block ${at}`);
+  const header = fields(response, "block header");
   // Votes prove that a header is final, not that it is the one that was asked for.
   if (at !== "latest" && quantity(header.number, "block number") !== at) throw new Error(`its block ${at} is another`);
   return header;

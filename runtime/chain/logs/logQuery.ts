@@ -1,13 +1,13 @@
-import { AnswerTooLarge } from "../../http/httpRequest";
+import { ResponseTooLargeError } from "../../http/httpRequest";
 import { RelayerError } from "../../errors";
 import type { ChainLog, LogFilter } from "../../ports";
 import { bytes, fields, list, quantity } from "../endpoints/quantity";
 import { RpcError } from "../endpoints/rpc";
 
 /** Parses an answer to `eth_getLogs`; throws LOGS_INCOMPLETE on a log outside the filter. */
-export function parseLogs(answer: unknown, filter: LogFilter, from: bigint, to: bigint): readonly ChainLog[] {
+export function parseLogs(response: unknown, filter: LogFilter, from: bigint, to: bigint): readonly ChainLog[] {
   const logs: ChainLog[] = [];
-  for (const raw of list(answer, "logs")) {
+  for (const raw of list(response, "logs")) {
     const entry = fields(raw, "log");
     if (entry.removed === true) continue;
     const log = {
@@ -75,7 +75,7 @@ const BUSY_OR_TOO_MUCH: ReadonlySet<unknown> = new Set([500, 502, 503, 504, "tim
  * - `other`: a smaller range is no remedy.
  */
 export function refusalOf(error: unknown): "size" | "size or load" | "load" | "other" {
-  if (error instanceof AnswerTooLarge) return "size";
+  if (error instanceof ResponseTooLargeError) return "size";
   if (error instanceof RpcError) {
     if (error.code === 429 || TOO_OFTEN.test(error.message)) return "load";
     return error.code === -32005 || TOO_MUCH.test(error.message) ? "size" : "other";

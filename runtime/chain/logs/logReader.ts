@@ -3,7 +3,7 @@ import { RelayerError, describeError } from "../../errors";
 import type { ChainLog, LogFilter, LogPage } from "../../ports";
 import type { VerifiedHeader } from "../finality/verifyHeader";
 import { endpointHeader } from "../finality/endpointHeader";
-import { NoAnswer, type Endpoint, type EndpointPool } from "../endpoints/endpointPool";
+import { NoResponseError, type Endpoint, type EndpointPool } from "../endpoints/endpointPool";
 import { parseLogs, refusalOf, sortLogs, valuesOf } from "./logQuery";
 import { bloomAdmits } from "./logsBloom";
 import { receiptLogs } from "./receiptLogs";
@@ -22,14 +22,14 @@ const BLOCKS_BY_HASH = 8n;
  * Consecutive answers after which the range doubles again. Some endpoints give the same error for a large range and for
  * overload; if the range is the reason, only one request in this many fails.
  */
-const ANSWERS_TO_WIDEN = 8;
+const SUCCESSES_TO_WIDEN = 8;
 /** Refused requests for single blocks that are remembered. */
 const MAX_REFUSED = 256;
 
 /** Reads logs of final blocks page by page. Endpoints have different limits and may omit logs. */
 export class LogReader {
   /** Reduced range per endpoint, with the number of answers since. */
-  private readonly narrowed = new Map<Endpoint, { readonly range: bigint; readonly answers: number }>();
+  private readonly narrowed = new Map<Endpoint, { readonly range: bigint; readonly responses: number }>();
   private readonly refused = new LRUCache<string, true>({ max: MAX_REFUSED });
 
   constructor(
@@ -71,8 +71,8 @@ export class LogReader {
       const blocks = to - from + 1n;
       try {
         const filter = { address, topics, fromBlock: toQuantity(from), toBlock: toQuantity(to) };
-        const answer = await endpoint.ask("eth_getLogs", [filter], signal, blocks === 1n ? undefined : PAGE_BYTES);
-        const logs = sortLogs(checkedLogs(endpoint, answer, query, from, to));
+        const response = await endpoint.ask("eth_getLogs", [filter], signal, blocks === 1n ? undefined : PAGE_BYTES);
+        const logs = sortLogs(checkedLogs(endpoint, response, query, from, to));
         this.widen(endpoint);
         return { logs, to };
       } catch (error) {
@@ -81,10 +81,10 @@ export class LogReader {
         if (refusal === "load" || refusal === "other") throw error;
         if (blocks === 1n) {
           if (!this.isRefusedAgain(endpoint, query)) throw error;
-          const answer = await receiptLogs(endpoint, query, from, signal);
-          return { logs: sortLogs(checkedLogs(endpoint, answer, query, from, to)), to };
+          const response = await receiptLogs(endpoint, query, from, signal);
+          return { logs: sortLogs(checkedLogs(endpoint, response, query, from, to)), to };
         }
-        this.narrowed.set(endpoint, { range: blocks / 2n, answers: 0 });
+        this.narrowed.set(endpoint, { range: blocks / 2n, responses: 0 });
         if (refusal === "size or load") throw error;
       }
     }
@@ -101,9 +101,9 @@ export class LogReader {
   private widen(endpoint: Endpoint): void {
     const narrowed = this.narrowed.get(endpoint);
     if (narrowed === undefined) return;
-    const { range, answers } = narrowed;
-    if (answers + 1 < ANSWERS_TO_WIDEN) this.narrowed.set(endpoint, { range, answers: answers + 1 });
-    else if (range * 2n < BigInt(this.range)) this.narrowed.set(endpoint, { range: range * 2n, answers: 0 });
+    const { range, responses } = narrowed;
+    if (responses + 1 < SUCCESSES_TO_WIDEN) this.narrowed.set(endpoint, { range, responses: responses + 1 });
+    else if (range * 2n < BigInt(this.range)) this.narrowed.set(endpoint, { range: range * 2n, responses: 0 });
     else this.narrowed.delete(endpoint);
   }
 
@@ -122,8 +122,8 @@ export class LogReader {
       if (!mayHold(logsBloom, query)) continue;
       const found = await this.ask(
         async (endpoint, abort) => {
-          const answer = await endpoint.ask("eth_getLogs", [{ address, topics, blockHash: hash }], abort);
-          return sortLogs(checkedLogs(endpoint, answer, query, number, number, hash));
+          const response = await endpoint.ask("eth_getLogs", [{ address, topics, blockHash: hash }], abort);
+          return sortLogs(checkedLogs(endpoint, response, query, number, number, hash));
         },
         query,
         signal,
@@ -138,7 +138,7 @@ export class LogReader {
 
 /** True if every endpoint answered with an error other than overload. */
 function servesNoRange(error: unknown): boolean {
-  return error instanceof NoAnswer && error.errors.every(({ cause }) => cause instanceof RpcError);
+  return error instanceof NoResponseError && error.errors.every(({ cause }) => cause instanceof RpcError);
 }
 
 /** Treats a rate-limited endpoint as unavailable, so that the range is not reduced. */
@@ -163,12 +163,12 @@ async function chainBelow(
   signal: AbortSignal,
 ): Promise<readonly VerifiedHeader[]> {
   const numbers = Array.from({ length: Number(tip.number - low) }, (_, index) => tip.number - 1n - BigInt(index));
-  const answers = await Promise.all(
+  const responses = await Promise.all(
     numbers.map((number) => endpoint.ask("eth_getBlockByNumber", [toQuantity(number), false], signal)),
   );
   const headers = [tip];
-  for (const answer of answers) {
-    const header = endpointHeader(endpoint, answer);
+  for (const response of responses) {
+    const header = endpointHeader(endpoint, response);
     const child = headers[0] as VerifiedHeader;
     if (header.hash !== child.parentHash) {
       throw new RelayerError("HEADER_HASH_MISMATCH", `block ${header.number} is not the parent of the next`, {
@@ -183,14 +183,14 @@ async function chainBelow(
 
 function checkedLogs(
   endpoint: Endpoint,
-  answer: unknown,
+  response: unknown,
   filter: LogFilter,
   from: bigint,
   to: bigint,
   blockHash?: string,
 ): readonly ChainLog[] {
   try {
-    const logs = parseLogs(answer, filter, from, to);
+    const logs = parseLogs(response, filter, from, to);
     const stray = logs.find((log) => blockHash !== undefined && log.blockHash !== blockHash);
     if (stray === undefined) return logs;
     throw new RelayerError("LOGS_INCOMPLETE", `a log of block ${stray.blockHash} in an answer for ${blockHash}`, {

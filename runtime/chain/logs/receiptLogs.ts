@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { within } from "../../async/abort";
-import { AnswerTooLarge } from "../../http/httpRequest";
+import { ResponseTooLargeError } from "../../http/httpRequest";
 import type { LogFilter } from "../../ports";
 import type { Endpoint } from "../endpoints/endpointPool";
 import { bytes, fields, list, toQuantity } from "../endpoints/quantity";
@@ -15,7 +15,7 @@ const PAUSE_MS = 500;
 
 /**
  * Reads a block's logs from its receipts: all at once, or else one by one. Returns what `eth_getLogs` would have, unchecked.
- * Throws if a receipt is missing, TimedOut after a minute, and AnswerTooLarge for more logs than a block can have.
+ * Throws if a receipt is missing, TimedOut after a minute, and ResponseTooLargeError for more logs than a block can have.
  */
 export function receiptLogs(
   endpoint: Endpoint,
@@ -30,7 +30,7 @@ export function receiptLogs(
       for (const log of list(fields(receipt, "receipt").logs, "logs")) {
         if (!matches(filteredFields(fields(log, "log")), filter)) continue;
         size += JSON.stringify(log).length;
-        if (size > BLOCK_BYTES) throw new AnswerTooLarge(BLOCK_BYTES);
+        if (size > BLOCK_BYTES) throw new ResponseTooLargeError(BLOCK_BYTES);
         logs.push(log);
       }
     }

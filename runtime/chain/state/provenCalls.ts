@@ -14,7 +14,7 @@ const CALL_GAS = 30_000_000n;
 /** Functions whose last slots are cached. */
 const KEPT_FUNCTIONS = 256;
 /** Calls whose last answer is cached. */
-const KEPT_ANSWERS = 256;
+const KEPT_RESPONSES = 256;
 
 const WORD_BYTES = 32;
 const ZERO_ADDRESS = createZeroAddress().toString();
@@ -25,8 +25,8 @@ type Block = NonNullable<EVMRunCallOpts["block"]>;
 type Slots = ReadonlyMap<string, ReadonlySet<string>>;
 
 /** An answer of a call that saw neither number nor time of its block, with the state that it read. */
-interface KnownAnswer {
-  readonly answer: string;
+interface KnownResult {
+  readonly returnData: string;
   readonly read: Slots;
   readonly values: string;
 }
@@ -138,7 +138,7 @@ function blockOf({ number, timestamp }: VerifiedBlock, onSeen: () => void): Bloc
 export class ProvenCalls {
   /** Slots that the last call of each function read; the next call reads mostly the same. */
   private readonly slots = new LRUCache<string, Slots>({ max: KEPT_FUNCTIONS });
-  private readonly answers = new LRUCache<string, KnownAnswer>({ max: KEPT_ANSWERS });
+  private readonly responses = new LRUCache<string, KnownResult>({ max: KEPT_RESPONSES });
   private readonly common: Common;
 
   constructor(
@@ -155,10 +155,10 @@ export class ProvenCalls {
   async call(to: string, data: string, block: VerifiedBlock, signal: AbortSignal): Promise<string> {
     const name = `${to.toLowerCase()} ${data.slice(0, 10)}`;
     const key = `${to.toLowerCase()} ${data}`;
-    const known = this.answers.get(key);
+    const known = this.responses.get(key);
     const state = new ProvenState(this.proofs, block, signal, known?.read ?? this.slots.get(name) ?? new Map());
-    if (known !== undefined && (await state.valuesOf(known.read)) === known.values) return known.answer;
-    this.answers.delete(key);
+    if (known !== undefined && (await state.valuesOf(known.read)) === known.values) return known.returnData;
+    this.responses.delete(key);
 
     let seesBlock = false;
     const evm = await createEVM({ common: this.common, stateManager: state });
@@ -170,10 +170,10 @@ export class ProvenCalls {
       block: blockOf(block, () => (seesBlock = true)),
     });
     this.slots.set(name, state.read);
-    const answer = hexlify(execResult.returnValue);
+    const returnData = hexlify(execResult.returnValue);
     const { exceptionError } = execResult;
-    if (exceptionError !== undefined) throw new ContractRevert(answer, `the call reverts: ${exceptionError.error}`);
-    if (!seesBlock) this.answers.set(key, { answer, read: state.read, values: await state.valuesOf(state.read) });
-    return answer;
+    if (exceptionError !== undefined) throw new ContractRevert(returnData, `the call reverts: ${exceptionError.error}`);
+    if (!seesBlock) this.responses.set(key, { returnData, read: state.read, values: await state.valuesOf(state.read) });
+    return returnData;
   }
 }

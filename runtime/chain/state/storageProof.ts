@@ -8,9 +8,9 @@ export function verifyAccount(
   stateRoot: string,
   account: string,
   slots: readonly string[],
-  answer: unknown,
+  response: unknown,
 ): ProvenAccount {
-  const { accountProof, storageProof } = fields(answer, "eth_getProof");
+  const { accountProof, storageProof } = fields(response, "eth_getProof");
   // Nodes may leave out the storage of an account that does not exist.
   const storage = list(storageProof ?? [], "storageProof").flatMap((entry) =>
     nodesOf(fields(entry, "storage proof").proof ?? []),

@@ -99,12 +99,12 @@ export class FeeMarket implements GasMarket {
 }
 
 /** Median of each price, so that no single endpoint decides. */
-function medianOf(answers: readonly ChainPrices[]): ChainPrices {
+function medianOf(responses: readonly ChainPrices[]): ChainPrices {
   return {
-    baseFee: median(answers.map(({ baseFee }) => baseFee)),
-    gasPrice: median(answers.map(({ gasPrice }) => gasPrice)),
-    priorityFee: median(answers.map(({ priorityFee }) => priorityFee)),
-    takesBlobs: 2 * answers.filter(({ takesBlobs }) => takesBlobs).length > answers.length,
+    baseFee: median(responses.map(({ baseFee }) => baseFee)),
+    gasPrice: median(responses.map(({ gasPrice }) => gasPrice)),
+    priorityFee: median(responses.map(({ priorityFee }) => priorityFee)),
+    takesBlobs: 2 * responses.filter(({ takesBlobs }) => takesBlobs).length > responses.length,
   };
 }
 

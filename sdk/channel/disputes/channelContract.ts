@@ -90,8 +90,8 @@ export class ChannelContract {
   }
 
   /** Replaces the disputed state with a newer one during the challenge period. Anyone can call this. */
-  answer(sender: Signer, { state, signatures }: SignedState): Promise<TransactionReceipt> {
-    return this.contract.write(sender, "answer", [this.channel, state, packSignatures(signatures)]);
+  respond(sender: Signer, { state, signatures }: SignedState): Promise<TransactionReceipt> {
+    return this.contract.write(sender, "respond", [this.channel, state, packSignatures(signatures)]);
   }
 
   /**

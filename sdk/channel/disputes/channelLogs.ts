@@ -59,7 +59,7 @@ export class ChannelLogs {
     let state = base;
     for (const log of logs) {
       const event = STATE_CHANNELS.parseLog(log);
-      if (event?.name === "Challenged" || event?.name === "Answered") {
+      if (event?.name === "Challenged" || event?.name === "ChallengeResponded") {
         const { version, stake, balances, gameState } = event.args.state;
         state = { channelId: this.id, version, stake, balances: [...balances], gameState };
       }

@@ -29,7 +29,7 @@ export type DisputeStep =
   /** The channel is not in dispute. */
   | { readonly kind: "none" }
   /** This participant has a newer state than the disputed one, and must submit it by `deadline`. */
-  | { readonly kind: "answer"; readonly deadline: bigint }
+  | { readonly kind: "respond"; readonly deadline: bigint }
   /** All participants have signed to close and no newer state is in dispute, so the close can be submitted. */
   | { readonly kind: "close"; readonly close: SignedClose }
   /** The challenge period is still running, or it is another player's turn. That period or turn ends at `until`. */
@@ -65,7 +65,7 @@ export async function disputeStep(rules: Rules, view: DisputeView): Promise<Disp
   if (status.phase === "closed") return { kind: "closed" };
   if (status.phase !== "disputed" && status.phase !== "playing") return { kind: "none" };
   const isWindowOpen = status.phase === "disputed" && time <= status.deadline;
-  if (isWindowOpen && agreed.state.version > status.version) return { kind: "answer", deadline: status.deadline };
+  if (isWindowOpen && agreed.state.version > status.version) return { kind: "respond", deadline: status.deadline };
   // `deadline` is the last second of the window.
   if (isWindowOpen) return { kind: "wait", until: status.deadline + 1n };
   if (time > status.end || state.gameState === "0x") return { kind: "conclude", state };
@@ -136,7 +136,7 @@ export class Dispute {
     const { agreed, known, me, signedClose: close } = this.client;
     // An answer needs the versions alone: nothing that an endpoint may withhold can delay it.
     const isStale = status.phase === "disputed" && agreed.state.version > status.version;
-    if (isStale && !this.isTooLate) return { kind: "answer", deadline: status.deadline };
+    if (isStale && !this.isTooLate) return { kind: "respond", deadline: status.deadline };
     if (close !== undefined && close.version >= status.version) return { kind: "close", close };
     if (status.phase === "open") return { kind: "none" };
     const [time, state] = await Promise.all([
@@ -149,14 +149,14 @@ export class Dispute {
   }
 
   /**
-   * Determines the next step and sends its transaction, if the step is `answer`, `close`, `expire` or `conclude`. A
+   * Determines the next step and sends its transaction, if the step is `respond`, `close`, `expire` or `conclude`. A
    * `move` is left to the player. The client signs no states while the channel is reported as disputed.
    *
    * @returns The step that was determined.
    */
   async act(): Promise<DisputeStep> {
     const step = await this.step();
-    if (step.kind === "answer" && !(await this.answer())) return this.act();
+    if (step.kind === "respond" && !(await this.respond())) return this.act();
     if (step.kind === "close") await this.close(step.close);
     if (step.kind === "expire") await this.expire(step.state);
     if (step.kind === "conclude") await this.contract.conclude(this.sender, step.state);
@@ -210,9 +210,9 @@ export class Dispute {
   }
 
   /** Submits the newest state; false if the window is over. */
-  private async answer(): Promise<boolean> {
+  private async respond(): Promise<boolean> {
     try {
-      await this.contract.answer(this.sender, this.client.agreed);
+      await this.contract.respond(this.sender, this.client.agreed);
     } catch (error) {
       this.isTooLate =
         error instanceof SdkError && error.context.error === ("WindowOver" satisfies ErrorName<StateChannelsAbi>);

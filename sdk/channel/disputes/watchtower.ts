@@ -1,6 +1,6 @@
 import { channelId, type Channel, type ChannelVenue, type SignedState } from "../../../protocol/game/channel";
 import { SdkError } from "../../errors";
-import { firstWords, request, type Answer, type Fetch } from "../../transport/fetch";
+import { firstWords, request, type FetchResponse, type Fetch } from "../../transport/fetch";
 import type { ChannelClient } from "../channelClient";
 import { toWire } from "../messages/channelMessages";
 
@@ -31,8 +31,8 @@ export class Watchtower {
   async keep(channel: Channel, venue: ChannelVenue, { state, signatures }: SignedState): Promise<void> {
     const { version, stake, balances, gameState } = state;
     const submission = { chainId: venue.chainId, channel, state: { version, stake, balances, gameState }, signatures };
-    const answer = await this.ask("POST", "/channels", JSON.stringify(toWire(submission)));
-    if (answer.status !== OK) throw refused(answer);
+    const response = await this.ask("POST", "/channels", JSON.stringify(toWire(submission)));
+    if (response.status !== OK) throw refused(response);
   }
 
   /**
@@ -42,14 +42,14 @@ export class Watchtower {
    * @throws `WATCHTOWER_REFUSED` if the watchtower returns an error, or `WATCHTOWER_SILENT` if it is unavailable.
    */
   async newest(channel: Channel, venue: ChannelVenue): Promise<bigint | undefined> {
-    const answer = await this.ask("GET", `/channels/${venue.chainId}/${channelId(channel, venue)}`);
-    const { version } = fieldsOf(answer);
-    if (answer.status === OK && typeof version === "string" && /^[0-9]{1,20}$/.test(version)) return BigInt(version);
-    if (fieldsOf(answer).error === NOT_KEPT) return undefined;
-    throw refused(answer);
+    const response = await this.ask("GET", `/channels/${venue.chainId}/${channelId(channel, venue)}`);
+    const { version } = fieldsOf(response);
+    if (response.status === OK && typeof version === "string" && /^[0-9]{1,20}$/.test(version)) return BigInt(version);
+    if (fieldsOf(response).error === NOT_KEPT) return undefined;
+    throw refused(response);
   }
 
-  private async ask(method: "GET" | "POST", path: string, body?: string): Promise<Answer> {
+  private async ask(method: "GET" | "POST", path: string, body?: string): Promise<FetchResponse> {
     try {
       return await request(this.fetcher, `${this.endpoint}${path}`, method, body);
     } catch (cause) {
@@ -59,12 +59,12 @@ export class Watchtower {
 }
 
 /** Takes `code` and `message` from the watchtower's answer, if a watchtower answered. */
-function refused(answer: Answer): SdkError {
-  const { error: code, message = firstWords(answer.text) } = fieldsOf(answer);
-  return new SdkError("WATCHTOWER_REFUSED", { context: { status: answer.status, code, message } });
+function refused(response: FetchResponse): SdkError {
+  const { error: code, message = firstWords(response.text) } = fieldsOf(response);
+  return new SdkError("WATCHTOWER_REFUSED", { context: { status: response.status, code, message } });
 }
 
-function fieldsOf({ text }: Answer): Readonly<Record<string, unknown>> {
+function fieldsOf({ text }: FetchResponse): Readonly<Record<string, unknown>> {
   try {
     const value: unknown = JSON.parse(text);
     return typeof value === "object" && value !== null ? { ...value } : {};

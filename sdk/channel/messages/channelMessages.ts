@@ -1,7 +1,7 @@
 import { keccak256, toUtf8Bytes } from "ethers";
 import * as z from "zod";
 import { MAX_PARTICIPANTS } from "../../../protocol/game/channelFault";
-import { MAX_INPUT_BYTES, MAX_STATE_BYTES } from "../../../protocol/game/gameAnswer";
+import { MAX_INPUT_BYTES, MAX_STATE_BYTES } from "../../../protocol/game/gameCall";
 import { isHexBytes } from "../../../protocol/hex";
 import { isSdkErrorCode, type SdkErrorCode } from "../../errors";
 

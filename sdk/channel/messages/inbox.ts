@@ -42,17 +42,17 @@ export class Inbox {
 
   /** Handles a message again that arrived too early. */
   readAgain(peer: number, message: Message): void {
-    const read = this.participant.enqueue(() => this.breaks.after(() => this.answer(peer, message)));
+    const read = this.participant.enqueue(() => this.breaks.after(() => this.respond(peer, message)));
     read.catch(() => undefined);
   }
 
   private async read(peer: number, body: unknown): Promise<void> {
     const message = parseMessage(body);
     if (message === undefined) return this.messenger.refuse(peer, "", 0n, "GARBAGE");
-    await this.answer(peer, message);
+    await this.respond(peer, message);
   }
 
-  private async answer(peer: number, message: Message): Promise<void> {
+  private async respond(peer: number, message: Message): Promise<void> {
     const code = await this.handle(peer, message);
     if (code !== undefined) await this.messenger.refuse(peer, message.type, this.versionOf(message), code);
     this.participant.changed.notify();

@@ -1,4 +1,4 @@
-import { isEncodableMove } from "../../../protocol/game/gameAnswer";
+import { isEncodableMove } from "../../../protocol/game/gameCall";
 import { hexToBytes } from "../../../protocol/hex";
 import { SdkError, type SdkErrorCode } from "../../errors";
 import { ANYONE } from "../../rules/rules";

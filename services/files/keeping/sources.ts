@@ -13,12 +13,12 @@ import { CID, MAX_FILE_BYTES, cidIn, digestOf, fileAt, type FileId } from "../..
 import { EDGE, SCENE_LIMITS, MAX_BYTES } from "../../../protocol/world/scene";
 import { within } from "../../../runtime/async/abort";
 import { HttpError } from "../../../runtime/http/httpError";
-import { answerText, httpRequest } from "../../../runtime/http/httpRequest";
+import { readResponseText, httpRequest } from "../../../runtime/http/httpRequest";
 import type { Log } from "../../../runtime/log/log";
 
 const READ_MS = 8_000;
 const GRID_MS = 3_000;
-const ANSWER_BYTES = 1_000_000;
+const MAX_RESPONSE_BYTES = 1_000_000;
 /** Rows of a page, and pages of a list: enough for all land. */
 export const [PAGE_ROWS, MAX_PAGES] = [100, 1_000];
 /** Seconds that a page waits for the index's rate limit. */
@@ -82,8 +82,8 @@ const grid = z.array(parcel).max((2 * GRID_RADIUS + 1) ** 2);
 
 async function jsonAt(url: string, milliseconds: number, signal: AbortSignal, patience = 0): Promise<unknown> {
   const [status, text] = await within(milliseconds, signal, async (limited) => {
-    const answer = await httpRequest(new URL(url), limited);
-    return [answer.status, await answerText(answer, ANSWER_BYTES)] as const;
+    const response = await httpRequest(new URL(url), limited);
+    return [response.status, await readResponseText(response, MAX_RESPONSE_BYTES)] as const;
   });
   if (status === 200) return JSON.parse(text);
   if (status !== 429 || patience === 0) throw new Error(`${url} answers ${status}`);
@@ -163,7 +163,7 @@ export function chainAt(endpoint: Endpoint, log: Pick<Log, "warn">): ChainPort {
     endpoint
       .addressOf(contract)
       .then((to) => request("eth_call", { to, data: abi.encodeFunctionData(name, args) }))
-      .then((answer) => abi.decodeReturned(name, answer))
+      .then((response) => abi.decodeReturned(name, response))
       .catch(silent);
   const registry: Views<GameRegistryAbi> = (name, ...args) => view("GameRegistry", GAME_REGISTRY, name, ...args);
   const named = (digest: string, size: bigint) => (size === 0n ? undefined : fileAt(digest, Number(size)));

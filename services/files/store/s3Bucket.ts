@@ -30,18 +30,18 @@ export function s3Bucket({ url, ...credentials }: S3Settings, log: ErrorLog): Bu
       const hash = createHash("sha256").update(body ?? "");
       const headers = { "x-amz-content-sha256": hash.digest("hex"), "accept-encoding": "identity" };
       const signal = AbortSignal.timeout(REQUEST_MS);
-      const answer = await client.fetch(`${base}/${path}`, {
+      const response = await client.fetch(`${base}/${path}`, {
         method,
         headers,
         body: body as Uint8Array<ArrayBuffer> | null,
         signal,
         redirect: "error",
       });
-      const bytes = Buffer.from(await answer.arrayBuffer());
-      if (answer.ok) return { bytes, size: Number(answer.headers.get("content-length")) };
+      const bytes = Buffer.from(await response.arrayBuffer());
+      if (response.ok) return { bytes, size: Number(response.headers.get("content-length")) };
       const code = element(`${bytes}`, "Code");
-      if (answer.status === 404 && code !== "NoSuchBucket") return undefined;
-      throw new Error(`files.s3 answers ${answer.status} ${code ?? ""}: check its url, region and keys`);
+      if (response.status === 404 && code !== "NoSuchBucket") return undefined;
+      throw new Error(`files.s3 answers ${response.status} ${code ?? ""}: check its url, region and keys`);
     } catch (error) {
       log.error({ error }, "object store failed");
       throw new HttpError(503, "STORE_SILENT", "this host's object store does not answer: try again");

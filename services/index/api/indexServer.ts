@@ -6,8 +6,8 @@ import { closingSignal } from "../../../runtime/http/closingSignal";
 import { isRetriable } from "../../../runtime/errors";
 import {
   HttpError,
-  answerErrors,
-  answerHttpError,
+  registerErrorHandlers,
+  sendHttpError,
   notFound,
   parseRequest,
   rateLimited,
@@ -46,9 +46,9 @@ export function buildIndexApi(index: Index, log: Log): FastifyInstance {
   keepAllHeaders(app.server);
   const rate = new RateLimit(config.requestsPerSecond, BURST_SECONDS * config.requestsPerSecond, clock);
   const charge = (client: string, text: string): void => rate.charge(client, text.length / CHARACTERS_PER_REQUEST);
-  answerErrors(app, log);
+  registerErrorHandlers(app, log);
   app.setNotFoundHandler(async (_request, reply) =>
-    answerHttpError(reply, notFound("NOT_FOUND", "no such route: see /openapi.json")),
+    sendHttpError(reply, notFound("NOT_FOUND", "no such route: see /openapi.json")),
   );
   app.addHook("onRequest", async (request, reply) => {
     reply.headers({
@@ -63,17 +63,17 @@ export function buildIndexApi(index: Index, log: Log): FastifyInstance {
   app.addHook("onSend", async (request, _reply, body) => {
     if (typeof body === "string") charge(clientAddress(request.ip), body);
   });
-  const answers = new Answers(index, closingSignal(app), log);
-  for (const route of ROUTES) app.get(`/api${route.path}`, (request, reply) => answers.answer(route, request, reply));
+  const dispatcher = new RouteDispatcher(index, closingSignal(app), log);
+  for (const route of ROUTES) app.get(`/api${route.path}`, (request, reply) => dispatcher.handler(route, request, reply));
   app.options("/api/*", async (_request, reply) =>
     reply.header("access-control-allow-headers", "*").status(204).send(),
   );
   app.post("/api/chains/:chainId/rpc", async (request) => {
     const chain = chainOf(index, parseRequest(z.object({ chainId: PARAMETER.whole }), request.params).chainId);
     const { method, params } = parseRequest(chainReadSchema, request.body);
-    return { result: await answers.remote(request, (signal) => chain.ask(method, params, signal)) };
+    return { result: await dispatcher.remote(request, (signal) => chain.ask(method, params, signal)) };
   });
-  app.post("/api/orders", (request) => answers.remote(request, (signal) => addOrder(index, request.body, signal)));
+  app.post("/api/orders", (request) => dispatcher.remote(request, (signal) => addOrder(index, request.body, signal)));
   addEventStream(app, index, { allows: (client) => rate.allows(client, 0), charge }, log);
   let description: object | undefined;
   app.get("/openapi.json", async () => (description ??= openApiOf(ROUTES)));
@@ -97,7 +97,7 @@ async function lagsOf({ config, store, clock }: Index): Promise<readonly string[
 }
 
 /** Answers routes, each within the limits of its cost. */
-class Answers {
+class RouteDispatcher {
   private readonly shared = new Map<string, Promise<unknown>>();
   /** Client of each request that waits for others' servers. */
   private readonly waiting: string[] = [];
@@ -108,17 +108,17 @@ class Answers {
     private readonly log: Log,
   ) {}
 
-  async answer(route: Route, request: FastifyRequest, reply: FastifyReply): Promise<unknown> {
+  async handler(route: Route, request: FastifyRequest, reply: FastifyReply): Promise<unknown> {
     const given = { ...(request.query as Record<string, unknown>), ...(request.params as Record<string, unknown>) };
     if (isList(route) && given.format === "csv") return this.csv(route, given, request, reply);
-    const answer = (): Promise<unknown> => route.answer(this.index, given, this.closing);
-    if (route.cost === "live") return answer();
-    if (route.cost === "remote") return this.remote(request, answer);
-    if (route.cost === "shared") return Object.keys(given).length === 0 ? this.share(route.path, answer) : answer();
+    const handler = (): Promise<unknown> => route.handler(this.index, given, this.closing);
+    if (route.cost === "live") return handler();
+    if (route.cost === "remote") return this.remote(request, handler);
+    if (route.cost === "shared") return Object.keys(given).length === 0 ? this.share(route.path, handler) : handler();
     const cursors = await this.index.store.factsUnder("cursor");
     const tag = `"${[...cursors].map(([chain, { block, time }]) => `${chain}-${block}-${time}`).join(".")}"`;
     if (request.headers["if-none-match"] === tag) return reply.header("etag", tag).status(304).send();
-    const body = await answer();
+    const body = await handler();
     return reply.header("etag", tag).send(body);
   }
 
@@ -144,9 +144,9 @@ class Answers {
     }
   }
 
-  private share(path: string, answer: () => Promise<unknown>): Promise<unknown> {
+  private share(path: string, handler: () => Promise<unknown>): Promise<unknown> {
     const forget = (): void => void setTimeout(() => this.shared.delete(path), this.index.config.pollMs).unref();
-    const shared = this.shared.get(path) ?? answer().finally(forget);
+    const shared = this.shared.get(path) ?? handler().finally(forget);
     this.shared.set(path, shared);
     return shared;
   }
@@ -160,7 +160,7 @@ class Answers {
     const rows: object[] = [];
     let { before } = given;
     for (let pages = 0; pages < CSV_PAGES && (pages === 0 || before !== undefined); pages++) {
-      const page = (await route.answer(this.index, { ...given, before, limit: "100" }, this.closing)) as Page<object>;
+      const page = (await route.handler(this.index, { ...given, before, limit: "100" }, this.closing)) as Page<object>;
       rows.push(...page.rows);
       before = page.next;
     }

@@ -32,7 +32,7 @@ interface Definition<Input extends z.ZodRawShape, Output extends z.ZodType> {
   /** Parameters of path and query. */
   readonly input: Input;
   readonly output: Output;
-  readonly answer: (
+  readonly handler: (
     index: Index,
     input: z.output<z.ZodObject<Input>>,
     signal: AbortSignal,
@@ -48,7 +48,7 @@ export function route<Input extends z.ZodRawShape, Output extends z.ZodType>(
   const schema = z.strictObject(definition.input);
   return {
     ...definition,
-    answer: async (index, given, signal) => definition.answer(index, parseRequest(schema, given), signal),
+    handler: async (index, given, signal) => definition.handler(index, parseRequest(schema, given), signal),
   };
 }
 

@@ -26,18 +26,18 @@ export async function readAttestations(
   );
   if (eas === undefined || waiting.length === 0) return false;
   const view = home.views(EAS, eas, await home.reader.finalized(signal), signal);
-  const answers = await Promise.allSettled(waiting.map(({ uid }) => view("getAttestation", uid)));
+  const responses = await Promise.allSettled(waiting.map(({ uid }) => view("getAttestation", uid)));
   signal.throwIfAborted();
   await store.write(async (inner) => {
     for (const [at, { uid, tries }] of waiting.entries()) {
-      const answer = answers[at];
+      const response = responses[at];
       // An endpoint that is behind the stored blocks answers with zeros.
-      if (answer?.status === "fulfilled" && answer.value.uid === uid && (await settle(inner, answer.value))) continue;
+      if (response?.status === "fulfilled" && response.value.uid === uid && (await settle(inner, response.value))) continue;
       const due = clock.now() + 1_000 * 2 ** Math.min(Number(tries), MAX_DOUBLINGS);
       await inner.query("update index_records set tries = tries + 1, due = ? where uid = ?", [due, uid]);
     }
   });
-  const failure = answers.find((answer) => answer.status === "rejected");
+  const failure = responses.find((response) => response.status === "rejected");
   if (failure !== undefined) log.warn({ error: failure.reason }, "attestation not read");
   return waiting.length === AT_ONCE;
 }

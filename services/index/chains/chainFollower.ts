@@ -71,12 +71,12 @@ export class ChainFollower {
     const filter = { address: this.chain.gateway, topics: [MESSAGE_SENT] };
     const from = BigInt(cursor.block);
     try {
-      const answer = await this.chain.ask(
+      const response = await this.chain.ask(
         "eth_getLogs",
         [{ ...filter, fromBlock: toQuantity(from), toBlock: "latest" }],
         signal,
       );
-      const logs = parseLogs(answer, filter, from, 2n ** 53n).filter(({ blockNumber }) => blockNumber > from);
+      const logs = parseLogs(response, filter, from, 2n ** 53n).filter(({ blockNumber }) => blockNumber > from);
       this.seen = logs
         .slice(-MAX_SEEN)
         .reverse()
@@ -219,8 +219,8 @@ export class ChainFollower {
     const call = (name: FunctionTaking<QSCAbi, []>): Promise<string> =>
       this.chain.reader.callAt(address, QSC.encodeFunctionData(name), block, signal);
     // An issuer's bytes need not be UTF-8.
-    const text = (answer: string): string =>
-      Buffer.from(answer.slice(130), "hex").toString("utf8").replaceAll("\0", "").slice(0, NAME_CHARACTERS);
+    const text = (response: string): string =>
+      Buffer.from(response.slice(130), "hex").toString("utf8").replaceAll("\0", "").slice(0, NAME_CHARACTERS);
     const [symbol, name, decimals] = await Promise.all([call("symbol"), call("name"), call("decimals")]);
     return { symbol: text(symbol), name: text(name), decimals: Number(decimals) };
   }

@@ -2,14 +2,14 @@ import type { AbiTypes, ContractAbi, Views } from "../../../protocol/contractAbi
 import { linkAbort } from "../../../runtime/async/abort";
 import { RelayerError } from "../../../runtime/errors";
 import type { ChainLog, LogFilter, LogPage, VerifiedBlock } from "../../../runtime/ports";
-import { contractAnswer } from "../../../runtime/chain/contractAnswer";
+import { decodeCallResult } from "../../../runtime/chain/callResult";
 import { EndpointPool } from "../../../runtime/chain/endpoints/endpointPool";
 import { EndpointQuorum } from "../../../runtime/chain/endpointQuorum";
 import type { PollingOptions } from "../../../runtime/chain/finality/headReader";
 import type { IndexChainConfig } from "../indexConfig";
 
 /** Largest answer of a single endpoint. */
-const ANSWER_BYTES = 2 * 1024 * 1024;
+const MAX_RESPONSE_BYTES = 2 * 1024 * 1024;
 
 export const logsUpTo = (logs: readonly ChainLog[], to: bigint): ChainLog[] =>
   logs.filter(({ blockNumber }) => blockNumber <= to);
@@ -38,7 +38,7 @@ export class ChainSource {
 
   /** Returns the unverified answer of any one endpoint. */
   ask(method: string, params: readonly unknown[], signal: AbortSignal): Promise<unknown> {
-    return this.pool.first((endpoint, abort) => endpoint.ask(method, params, abort, ANSWER_BYTES), signal);
+    return this.pool.first((endpoint, abort) => endpoint.ask(method, params, abort, MAX_RESPONSE_BYTES), signal);
   }
 
   /** Returns a function that calls a contract's views at a final block. */
@@ -49,7 +49,7 @@ export class ChainSource {
     signal: AbortSignal,
   ): Views<Abi> {
     return async (name, ...args) =>
-      contractAnswer(abi, name, await this.reader.callAt(address, abi.encodeFunctionData(name, args), block, signal));
+      decodeCallResult(abi, name, await this.reader.callAt(address, abi.encodeFunctionData(name, args), block, signal));
   }
 
   /** Reads the logs of contracts in final blocks from `from` on, as far as a quorum of operators answers alike. */
@@ -62,15 +62,15 @@ export class ChainSource {
   ): Promise<LogPage> {
     const { endpoints, quorum, name } = this.config;
     const { controller, unlink } = linkAbort(signal);
-    const answers: { readonly operator: string; readonly page: LogPage }[] = [];
+    const responses: { readonly operator: string; readonly page: LogPage }[] = [];
     const isAgreed = (page: LogPage): boolean => {
-      const alike = answers.filter((other) => other.page === page || continues(other.page, page));
+      const alike = responses.filter((other) => other.page === page || continues(other.page, page));
       return new Set(alike.map(({ operator }) => operator)).size >= quorum;
     };
     const asked = endpoints.map(async ({ operator }, index) => {
       const query = { address, topics, from, to, attempt: endpoints.length + index };
-      answers.push({ operator, page: await this.reader.logs(query, controller.signal) });
-      const agreed = answers.find(({ page }) => isAgreed(page));
+      responses.push({ operator, page: await this.reader.logs(query, controller.signal) });
+      const agreed = responses.find(({ page }) => isAgreed(page));
       if (agreed === undefined) throw new Error(`too few others confirm endpoint ${index + 1}`);
       return agreed.page;
     });

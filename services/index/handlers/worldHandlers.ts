@@ -82,14 +82,14 @@ export const FILES_HANDLERS: Handlers<FilesAbi> = {
   },
   Complained({ changes, place, text, number }) {
     const [id, subject] = [number("complaintId"), text("subject")];
-    const complaint = { id, subject, plaintiff: text("plaintiff"), reason: text("reason"), opened: place, answers: 0 };
+    const complaint = { id, subject, plaintiff: text("plaintiff"), reason: text("reason"), opened: place, responses: 0 };
     changes.set("complaint", complaintId(id), complaint);
     changes.set("accused", `${subject}:${complaintId(id)}`, true);
   },
-  ComplaintAnswered({ changes, key, place, text, number }) {
+  ComplaintResponded({ changes, key, place, text, number }) {
     const id = complaintId(number("complaintId"));
-    changes.set("answer", `${id}:${key}`, { ...place, account: text("account"), text: text("answer") });
-    changes.update("complaint", id, (open) => open && { ...open, answers: open.answers + 1 });
+    changes.set("response", `${id}:${key}`, { ...place, account: text("account"), text: text("response") });
+    changes.update("complaint", id, (open) => open && { ...open, responses: open.responses + 1 });
   },
   ComplaintRuled(event) {
     if (event.args.upheld !== true) return close(event, { outcome: "dismissed" });

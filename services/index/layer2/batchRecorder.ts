@@ -156,9 +156,9 @@ async function execute(
   for (const segment of posted.segments) {
     const steps = replay.execute(segment, entries, context, observe);
     for (let step = steps.next(); step.done !== true;) {
-      const answer = await readers.rules.ofFollower.answer(step.value);
-      if (answer !== undefined && "over" in answer) shares = answer.shareBps;
-      step = steps.next(answer);
+      const rulesResult = await readers.rules.ofFollower.execute(step.value);
+      if (rulesResult !== undefined && "over" in rulesResult) shares = rulesResult.shareBps;
+      step = steps.next(rulesResult);
     }
     await slices.next();
     signal.throwIfAborted();

@@ -12,7 +12,7 @@ import { countKeys, type MailFilter, type MailStore, type Stored } from "./mailS
 const { profile, wrap, relays, blocked, set } = CHAT_KINDS;
 export const STORED_KINDS: readonly number[] = [profile, wrap, relays, blocked, set];
 /** Bytes of the stored events in one answer: half of what a connection may leave unread. */
-const ANSWER_BYTES = 131_072;
+const MAX_RESPONSE_BYTES = 131_072;
 /** Least bytes that a read or a write counts as, and most kinds in the filters of a subscription. */
 const [MIN_BYTES, MAX_LOOKUPS] = [2_048, 8];
 /** Bytes that each id, author or account in a filter counts as, because the database looks up every one. */
@@ -118,7 +118,7 @@ export class Mail {
     if (lookups.length === 0) return undefined;
     if (lookups.length > MAX_LOOKUPS) return "restricted: ask for fewer kinds at once";
     if (!this.limits.read.allows(reader.source, lookups.length * MIN_BYTES)) return LIMITED;
-    let left = ANSWER_BYTES;
+    let left = MAX_RESPONSE_BYTES;
     try {
       for (const { kind, filter } of lookups) {
         this.limits.read.charge(reader.source, countKeys(filter) * KEY_BYTES);

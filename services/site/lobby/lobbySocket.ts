@@ -59,7 +59,7 @@ export function addLobby(
   clock: Pick<Clock, "monotonic" | "now">,
 ): void {
   const [challenges, rate] = [new Map<number, string | undefined>(), new RateLimit(...RATE, clock)];
-  const send = (client: number, answer: FromLobby): void => sockets.send([client], JSON.stringify(answer));
+  const send = (client: number, response: FromLobby): void => sockets.send([client], JSON.stringify(response));
   const session = (index: number, source: string) =>
     new SequencerApi(config.sequencer, fetchFor(addressWithin(source))).session(index);
   const chainTime = (source: string) => readChainTime(app, source, clock);

@@ -347,13 +347,13 @@ describe("Mutual", () => {
     });
 
     it("waits while the token is frozen or paused, and claims and notices go on", async () => {
-      await f.token.setAnswersFalse(true);
+      await f.token.setReturnsFalse(true);
       await refused(f.by(0).deposit(1, 1), "SafeERC20FailedOperation", f.token);
       await pay(5);
       await f.by(0).giveNotice(1);
       await time.increase(14 * DAY);
       await refused(f.by(0).withdraw(1, 320, accountAt(0)), "SafeERC20FailedOperation", f.token);
-      await f.token.setAnswersFalse(false);
+      await f.token.setReturnsFalse(false);
       await f.by(0).withdraw(1, 320, accountAt(0));
     });
 

@@ -477,7 +477,7 @@ describe("Known attacks on the message protocol", () => {
       for (const call of calls) {
         const { seq } = remote.send({ recipient, payload: PAYLOAD.reenter(call), gasLimit: 2_000_000n });
         await gateway.deliver(encodeDelivery(remote.delivery(wallets, { from: seq })));
-        expect([await receiver.reentered(), await receiver.reentryAnswer()]).to.deep.equal([false, locked]);
+        expect([await receiver.reentered(), await receiver.reentryReturnData()]).to.deep.equal([false, locked]);
         expect(await receiver.executions(remote.receiveId(seq))).to.equal(1n);
       }
     });
@@ -491,15 +491,15 @@ describe("Known attacks on the message protocol", () => {
       await gateway.deliver(encodeDelivery(remote.delivery(wallets, { from: 2n })));
       await gateway.retry(REMOTE_CHAIN, encodeMessage(remote.messages[1]!));
       expect(await receiver.reentered()).to.equal(false);
-      expect(await receiver.reentryAnswer()).to.equal(
+      expect(await receiver.reentryReturnData()).to.equal(
         gateway.interface.getError("ReentrancyGuardReentrantCall")!.selector,
       );
     });
 
     it("lets a recipient send while it receives, and keeps both directions right", async () => {
       const { gateway, remote, wallets, recipient, receiver, target } = await load(deployGatewayWithReceiver);
-      const answer = gateway.interface.encodeFunctionData("sendMessage", [onRemote(PAYOUT), "0xc0ffee", []]);
-      remote.send({ recipient, payload: PAYLOAD.reenter(answer), gasLimit: 2_000_000n });
+      const response = gateway.interface.encodeFunctionData("sendMessage", [onRemote(PAYOUT), "0xc0ffee", []]);
+      remote.send({ recipient, payload: PAYLOAD.reenter(response), gasLimit: 2_000_000n });
       await gateway.deliver(encodeDelivery(remote.delivery(wallets)));
       expect(await receiver.reentered()).to.equal(true);
       const state = await gateway.laneState(REMOTE_CHAIN);

@@ -311,7 +311,7 @@ describe("Fees", () => {
       await expect(withdraw(await operator.getAddress())).to.changeEtherBalance(gateway, -feeOf(0n));
       expect(await operator.reacted()).to.equal(false);
       const locked = gateway.interface.getError("ReentrancyGuardReentrantCall")!.selector;
-      expect(await operator.answer()).to.equal(locked);
+      expect(await operator.returnData()).to.equal(locked);
     });
 
     it("is locked while the gateway delivers", async () => {
@@ -320,7 +320,7 @@ describe("Fees", () => {
       remote.send({ recipient, payload: PAYLOAD.reenter(call), gasLimit: 2_000_000n });
       await gateway.deliver(encodeDelivery(remote.delivery(wallets)));
       const locked = gateway.interface.getError("ReentrancyGuardReentrantCall")!.selector;
-      expect([await receiver.reentered(), await receiver.reentryAnswer()]).to.deep.equal([false, locked]);
+      expect([await receiver.reentered(), await receiver.reentryReturnData()]).to.deep.equal([false, locked]);
     });
 
     it("pays no coin that was forced in", async () => {

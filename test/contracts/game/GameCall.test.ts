@@ -2,7 +2,7 @@ import { loadFixture, setCode } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { concat, dataSlice, hexlify, toBeHex, type Result } from "ethers";
 import { ethers } from "hardhat";
-import { OUTCOMES, STATES, TURNS, bytes, encodeOutcome, encodeState, word } from "../../support/games/gameAnswers";
+import { OUTCOMES, STATES, TURNS, bytes, encodeOutcome, encodeState, word } from "../../support/games/returnDataCases";
 import { scripted } from "../../support/contracts/gamesFixture";
 import { MANY_SWORDS, NEXT, Scene, joinOf, openOf } from "../../support/layer2/scene";
 import type { GameCallMock, HostileGameMock } from "../../../typechain-types";
@@ -23,9 +23,9 @@ async function deployed(): Promise<Fixture> {
   return { call: await ethers.deployContract("GameCallMock"), rules: await ethers.deployContract("HostileGameMock") };
 }
 
-async function answering(answer: string): Promise<Fixture> {
+async function responding(returnData: string): Promise<Fixture> {
   const fixture = await loadFixture(deployed);
-  await fixture.rules.setAnswer(answer);
+  await fixture.rules.setReturnData(returnData);
   return fixture;
 }
 
@@ -52,9 +52,9 @@ const FAILURES = [
 ];
 
 describe("GameCall", () => {
-  for (const { title, answer, state } of STATES) {
+  for (const { title, returnData, state } of STATES) {
     it(`${state === undefined ? "refuses" : "takes"} ${title}`, async () => {
-      const { call, rules } = await answering(answer);
+      const { call, rules } = await responding(returnData);
       const expected = state === undefined ? [false, "0x"] : [true, state];
       expect(await call.start(rules, "0x", 2)).to.deep.equal(expected);
       expect(await call.play(rules, STATE, 0, "0x")).to.deep.equal(expected);
@@ -62,16 +62,16 @@ describe("GameCall", () => {
     });
   }
 
-  for (const { title, answer, player } of TURNS) {
+  for (const { title, returnData, player } of TURNS) {
     it(`${player === undefined ? "refuses" : "takes"} ${title} as the turn`, async () => {
-      const { call, rules } = await answering(answer);
+      const { call, rules } = await responding(returnData);
       expect(await call.turn(rules, STATE)).to.deep.equal(player === undefined ? [false, 0n] : [true, player]);
     });
   }
 
-  for (const { title, answer, players, outcome } of OUTCOMES) {
+  for (const { title, returnData, players, outcome } of OUTCOMES) {
     it(`${outcome === undefined ? "refuses" : "takes"} ${title} as the outcome`, async () => {
-      const { call, rules } = await answering(answer);
+      const { call, rules } = await responding(returnData);
       const expected = outcome === undefined ? [false, false, []] : [true, outcome.over, outcome.shareBps];
       expect(plain(await call.outcome(rules, STATE, players))).to.deep.equal(expected);
     });
@@ -79,7 +79,7 @@ describe("GameCall", () => {
 
   for (const behaviour of ["Revert", "BurnGas", "ReturnBomb", "RevertBomb", "Write"] as const) {
     it(`takes rules that ${behaviour} for a failure`, async () => {
-      const fixture = await answering(encodeState(bytes(5)));
+      const fixture = await responding(encodeState(bytes(5)));
       await fixture.rules.setBehaviour(BEHAVIOUR[behaviour]);
       expect(await all(fixture, await fixture.rules.getAddress())).to.deep.equal(FAILURES);
     });
@@ -91,13 +91,13 @@ describe("GameCall", () => {
   });
 
   it("survives rules that call themselves as deep as the gas lasts", async () => {
-    const { call, rules } = await answering(encodeState(bytes(5)));
+    const { call, rules } = await responding(encodeState(bytes(5)));
     await rules.setBehaviour(BEHAVIOUR.Recurse);
     expect(await call.expire(rules, STATE)).to.deep.equal([true, bytes(5)]);
   });
 
   it("passes on the call exactly as Solidity encodes it", async () => {
-    const { call, rules } = await answering("0x");
+    const { call, rules } = await responding("0x");
     await rules.setBehaviour(BEHAVIOUR.Echo);
     const [setup, state, move] = [bytes(33), bytes(256), bytes(7)];
     expect(await call.start(rules, setup, 3)).to.deep.equal([true, IGAME.encodeFunctionData("start", [setup, 3])]);
@@ -124,14 +124,14 @@ describe("GameCall", () => {
 
   it("keeps an answer whatever happens in memory behind it", async () => {
     for (const length of [1, 32, 33]) {
-      const { call, rules } = await answering(encodeState(bytes(length)));
+      const { call, rules } = await responding(encodeState(bytes(length)));
       expect(await call.twice(rules, STATE)).to.deep.equal([bytes(length), bytes(length)]);
     }
   });
 
   describe("without a call", () => {
     /** Rules that accept everything. */
-    const willing = (): Promise<Fixture> => answering(encodeState(bytes(5)));
+    const willing = (): Promise<Fixture> => responding(encodeState(bytes(5)));
 
     it("refuses a setup over 256 bytes, and takes one of 256", async () => {
       const { call, rules } = await willing();
@@ -161,9 +161,9 @@ describe("GameCall", () => {
         const state = bytes(length);
         expect(await call.play(rules, state, 0, "0x")).to.deep.equal([false, "0x"]);
         expect(await call.expire(rules, state)).to.deep.equal([false, "0x"]);
-        await rules.setAnswer(word(1));
+        await rules.setReturnData(word(1));
         expect(await call.turn(rules, state)).to.deep.equal([false, 0n]);
-        await rules.setAnswer(encodeOutcome(1, [4_000, 6_000]));
+        await rules.setReturnData(encodeOutcome(1, [4_000, 6_000]));
         expect(plain(await call.outcome(rules, state, 2))).to.deep.equal([false, false, []]);
       });
     }
@@ -173,9 +173,9 @@ describe("GameCall", () => {
       const state = bytes(1_024);
       expect(await call.play(rules, state, 0, "0x")).to.deep.equal([true, bytes(5)]);
       expect(await call.expire(rules, state)).to.deep.equal([true, bytes(5)]);
-      await rules.setAnswer(word(1));
+      await rules.setReturnData(word(1));
       expect(await call.turn(rules, state)).to.deep.equal([true, 1n]);
-      await rules.setAnswer(encodeOutcome(1, [4_000, 6_000]));
+      await rules.setReturnData(encodeOutcome(1, [4_000, 6_000]));
       expect(plain(await call.outcome(rules, state, 2))).to.deep.equal([true, true, [4_000n, 6_000n]]);
     });
   });
@@ -218,8 +218,8 @@ describe("GameCall", () => {
       const seen = { reverted: 0, taken: 0 };
       for (let gas = 1_020_000; gas < 1_070_000; gas += 250) {
         try {
-          const answer = await ethers.provider.call({ to, data: input, gasLimit: gas });
-          expect(dataSlice(answer, 0, 32), `with ${gas} gas`).to.equal(word(1));
+          const returnData = await ethers.provider.call({ to, data: input, gasLimit: gas });
+          expect(dataSlice(returnData, 0, 32), `with ${gas} gas`).to.equal(word(1));
           ++seen.taken;
         } catch (error) {
           const { data } = error as { data?: string };
@@ -235,7 +235,7 @@ describe("GameCall", () => {
     });
 
     it("reverts with what is left and what is required", async () => {
-      const { call, rules } = await answering(encodeState(bytes(5)));
+      const { call, rules } = await responding(encodeState(bytes(5)));
       await expect(call.expire(rules, STATE, { gasLimit: 1_000_000 }))
         .to.be.revertedWithCustomError(call, "NotEnoughGas")
         .withArgs((left: bigint) => left > 900_000n && left < 1_000_000n, 1_030_000);

@@ -126,7 +126,7 @@ describe("GameEngine", () => {
         .to.be.revertedWithCustomError(engine, "StakeNotReceived")
         .withArgs(STAKE - 10n, STAKE);
       await gold.setFee(0);
-      await gold.setAnswersFalse(true);
+      await gold.setReturnsFalse(true);
       await expect(engine.connect(alice).createGame(1, terms({ token: gold })))
         .to.be.revertedWithCustomError(engine, "SafeERC20FailedOperation")
         .withArgs(gold);
@@ -181,7 +181,7 @@ describe("GameEngine", () => {
       const fixture = await loaded();
       const { engine, gold, alice, bob } = fixture;
       for (const player of [alice, bob]) await gold.connect(player).approve(engine, 0);
-      await gold.setAnswersFalse(true);
+      await gold.setReturnsFalse(true);
       await play(fixture, { token: gold, stake: 0n });
       await engine.connect(alice).playGame(1, scripted("finish", "nothing", [10_000, 0]));
       expect((await engine.sessionOf(1)).phase).to.equal(PHASE.settled);
@@ -788,7 +788,7 @@ describe("GameEngine", () => {
       await wallet.setReaction(engine, call);
       await wallet.execute(engine, call);
       expect(await wallet.reacted()).to.equal(false);
-      expect(engine.interface.parseError(await wallet.answer())?.name).to.equal("ReentrancyGuardReentrantCall");
+      expect(engine.interface.parseError(await wallet.returnData())?.name).to.equal("ReentrancyGuardReentrantCall");
       expect(await ethers.provider.getBalance(wallet)).to.equal(PRIZE / 2n);
     });
 
@@ -799,13 +799,13 @@ describe("GameEngine", () => {
         const sessionId = await play(fixture, { token });
         await engine.connect(alice).playGame(sessionId, scripted("finish", "nothing", [10_000, 0]));
       }
-      await gold.setAnswersFalse(true);
+      await gold.setReturnsFalse(true);
       await expect(engine.connect(alice).withdraw(gold, alice)).to.be.revertedWithCustomError(
         engine,
         "SafeERC20FailedOperation",
       );
       await expect(engine.connect(alice).withdraw(silver, alice)).to.changeTokenBalance(silver, alice, PRIZE);
-      await gold.setAnswersFalse(false);
+      await gold.setReturnsFalse(false);
       await expect(engine.connect(alice).withdraw(gold, alice)).to.changeTokenBalance(gold, alice, PRIZE);
     });
   });
@@ -831,7 +831,7 @@ describe("GameEngine", () => {
         await engine.connect(bob).joinGame.staticCall(open);
         await create(fixture, { token: gold }, alice);
         expect(await gold.reacted()).to.equal(false);
-        expect(coder.parseError(await gold.answer())?.name).to.equal("ReentrancyGuardReentrantCall");
+        expect(coder.parseError(await gold.returnData())?.name).to.equal("ReentrancyGuardReentrantCall");
       }
     });
   });

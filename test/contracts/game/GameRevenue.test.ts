@@ -109,7 +109,7 @@ describe("GameRevenue", () => {
       await gold.setReaction(revenue, revenue.interface.encodeFunctionData("credit", [1, BNB, SALE]));
       await revenue.connect(alice).credit(1, gold, SALE);
       expect(await gold.reacted()).to.equal(false);
-      expect(revenue.interface.parseError(await gold.answer())?.name).to.equal("ReentrancyGuardReentrantCall");
+      expect(revenue.interface.parseError(await gold.returnData())?.name).to.equal("ReentrancyGuardReentrantCall");
     });
   });
 });

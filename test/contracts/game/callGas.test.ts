@@ -4,7 +4,7 @@ import { RESULT } from "../../../protocol/layer2/transition/result";
 import { deployFurnace } from "../../support/games/furnace";
 import { create, deployGames } from "../../support/contracts/gamesFixture";
 import { ChallengerRig } from "../../support/layer2/adversary";
-import { answer, furnaceScene, settling } from "../../support/layer2/furnaceScene";
+import { callRules, furnaceScene, settling } from "../../support/layer2/furnaceScene";
 import { commit } from "../../support/layer2/rollup";
 import { Bout, deployChannels, deposit, newChannel } from "../../support/contracts/stateChannels";
 
@@ -70,7 +70,7 @@ describe("The gas that a game names for its calls", () => {
       const { address, gas } = await deployFurnace(ROUNDS);
       const layer2 = await furnaceScene(address, gas - missing);
       const { rollup, prover } = layer2.fixture;
-      const posted = await layer2.run([settling(1)], missing === 0 ? { answer } : {});
+      const posted = await layer2.run([settling(1)], missing === 0 ? { callRules } : {});
       expect(posted.segments[0]?.results).to.deep.equal([missing === 0 ? RESULT.RulesRefused : RESULT.Applied]);
       expect(posted.state.gas).to.equal(2 * (gas - missing));
       await commit(layer2.fixture, posted, 0);

@@ -11,7 +11,7 @@ import {
   bytesOf,
   deployVault,
   load,
-  scriptedAnswer,
+  scriptedResult,
   somebody,
 } from "../../support/layer2/vault";
 
@@ -45,7 +45,7 @@ async function played() {
   });
   const running = seatOf(1);
   await quests.defineQuest(terms);
-  await bankOf.layer2.run([segmentOf(0, [{ kind: "SessionSettle", session: SESSION }])], { answer: scriptedAnswer });
+  await bankOf.layer2.run([segmentOf(0, [{ kind: "SessionSettle", session: SESSION }])], { callRules: scriptedResult });
   return { ...fixture, bankOf, quests, terms, opening, running, seatOf, lost: seatOf(0), won: seatOf(1) };
 }
 

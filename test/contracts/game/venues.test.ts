@@ -4,11 +4,11 @@ import { ZeroAddress, getBytes } from "ethers";
 import type { Entry } from "../../../protocol/layer2/transactions/entries";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { RESULT } from "../../../protocol/layer2/transition/result";
-import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
+import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import type { Transaction } from "../../../protocol/layer2/transactions/transactions";
 import { DEED, PHASE, STAKE, deployGames, play, scripted } from "../../support/contracts/gamesFixture";
 import { NEVER, OPEN_TABLE, TIME, crypto, player, run, segmentOf, sign } from "../../support/layer2/ledger";
-import { scriptedAnswer } from "../../support/layer2/vault";
+import { scriptedResult } from "../../support/layer2/vault";
 import { Bout, deployChannels } from "../../support/contracts/stateChannels";
 
 const TIMES = { moveSeconds: 7_200, lifeSeconds: 720_000 };
@@ -49,9 +49,9 @@ async function inChannel(gameState: string, seconds: number): Promise<readonly b
 }
 
 /** The scripted rules, with the deeds of the cases below. */
-function answer(call: RulesCall): RulesAnswer {
+function callRules(call: RulesCall): RulesResult {
   if (call.call === "outcome" && call.state[0] === DEED.revert) return undefined;
-  if (call.call !== "expire" || call.state[1] === DEED.nothing) return scriptedAnswer(call);
+  if (call.call !== "expire" || call.state[1] === DEED.nothing) return scriptedResult(call);
   return call.state[1] === DEED.finish ? { state: Uint8Array.of(DEED.finish, ...call.state.slice(1)) } : undefined;
 }
 
@@ -92,11 +92,11 @@ function onLayer2(state: string, seconds: number): readonly bigint[] {
     [bob, join],
   ] as const) {
     const segment = segmentOf(0, [transaction, sign(key, transaction, 0n, ledger)]);
-    expect(run(ledger, segment, [], {}, answer).transactions).to.deep.equal([RESULT.Applied]);
+    expect(run(ledger, segment, [], {}, callRules).transactions).to.deep.equal([RESULT.Applied]);
   }
   const later = TIME + BigInt(seconds);
   const send = (kind: "SessionTimeout" | "SessionSettle", at: bigint) =>
-    run(ledger, segmentOf(0, [{ kind, session: 6 }]), [], { time: at, queueTime: at }, answer);
+    run(ledger, segmentOf(0, [{ kind, session: 6 }]), [], { time: at, queueTime: at }, callRules);
   // So late a time-out gives an open turn again; the prompt one after that decides.
   send("SessionTimeout", later);
   const session = ledger.committedLeaf(6);

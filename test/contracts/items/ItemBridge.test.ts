@@ -187,7 +187,7 @@ describe("ItemBridge", () => {
       const args = [await leave(potion, 2n, f.manager), alice.address, REMOTE, potion, 2n] as const;
       await hook.setReaction(lockbox, lockbox.interface.encodeFunctionData("reclaim", [...args, alice.address]));
       await lockbox.connect(alice).reclaim(...args, hook);
-      expect(lockbox.interface.parseError(await hook.answer())?.name).to.equal("NothingToReclaim");
+      expect(lockbox.interface.parseError(await hook.returnData())?.name).to.equal("NothingToReclaim");
     });
   });
 

@@ -10,7 +10,7 @@ import type { Rollup } from "../../../typechain-types";
 import { deployFurnace } from "../../support/games/furnace";
 import { player, segmentOf } from "../../support/layer2/ledger";
 import { Random } from "../../support/random";
-import { RATES, SESSION, answer, furnaceScene, settling } from "../../support/layer2/furnaceScene";
+import { RATES, SESSION, callRules, furnaceScene, settling } from "../../support/layer2/furnaceScene";
 import { expectCaught } from "../../support/layer2/lies";
 import {
   DAY,
@@ -284,7 +284,7 @@ describe("The gas in a state", () => {
   async function cost(layer2: Layer2, body: Uint8Array) {
     const { rollup } = layer2.fixture;
     const before = await rollup.work();
-    const posted = await layer2.run([body], { answer });
+    const posted = await layer2.run([body], { callRules });
     await expect(prove(layer2, posted))
       .to.be.revertedWithCustomError(rollup, "BatchIsTrue")
       .withArgs(posted.batch.number, 0);
@@ -306,7 +306,7 @@ describe("The gas in a state", () => {
 
   it("is proven false by the segment that claims one less", async () => {
     const layer2 = await running();
-    const draft = await layer2.draft([settling(2), settling(1)], { answer });
+    const draft = await layer2.draft([settling(2), settling(1)], { callRules });
     const posted = await layer2.post(Layer2.lie(draft, 1, (state) => ({ ...state, gas: state.gas - 1n })));
     await expectCaught({ fixture: layer2.fixture, layer2 }, posted, 1);
     expect((await layer2.fixture.rollup.work()).gas).to.equal(CALL_GAS);

@@ -235,7 +235,7 @@ describe("ConsumptionMining", () => {
       ]) {
         await token.setReaction(mining, call);
         await mining.lock(token, 1);
-        expect(abi.parseError(await token.answer())?.name).to.equal("ReentrancyGuardReentrantCall");
+        expect(abi.parseError(await token.returnData())?.name).to.equal("ReentrancyGuardReentrantCall");
       }
     });
 

@@ -110,16 +110,16 @@ describe("SavingsModule", () => {
       await expect(key.pay(safe, token, SHOP, 0)).to.be.revertedWithCustomError(module, "AllowanceExceeded");
       await module.connect(asSafe).setAllowance(token, 5);
       await key.pay(safe, token, SHOP, 1);
-      for (const [answer, reverts] of [
+      for (const [returnData, reverts] of [
         [toBeHex(0, 32), false],
         ["0x1234", true],
       ] as const) {
-        await token.setAnswer(answer, reverts);
+        await token.setReturnData(returnData, reverts);
         await expect(key.pay(safe, token, SHOP, 1))
           .to.be.revertedWithCustomError(module, "SafeCallFailed")
-          .withArgs(answer);
+          .withArgs(returnData);
       }
-      await token.setAnswer(toBeHex(1, 32), false);
+      await token.setReturnData(toBeHex(1, 32), false);
       await key.pay(safe, token, SHOP, 1);
     });
   });

@@ -47,7 +47,7 @@ describe("Lockbox with hostile tokens", function () {
     await homeGateway.fail(failed);
     const there = await sendIdOf(lockbox, lockbox.connect(alice).qcpExchange(at(REMOTE, bob), 10n));
     await homeGateway.deliver(there, remoteGateway);
-    await token.setAnswersFalse(true);
+    await token.setReturnsFalse(true);
     await expect(lockbox.connect(alice).qcpExchange(at(REMOTE, alice), 1n))
       .to.be.revertedWithCustomError(lockbox, "SafeERC20FailedOperation")
       .withArgs(token);
@@ -57,7 +57,7 @@ describe("Lockbox with hostile tokens", function () {
     const back = await sendIdOf(remote, remote.connect(bob).qcpExchange(at(HOME, bob), 10n));
     await remoteGateway.deliver(back, homeGateway);
     expect(await remoteGateway.statusOf(back)).to.equal(STATUS.failedFinal);
-    await token.setAnswersFalse(false);
+    await token.setReturnsFalse(false);
     await expect(lockbox.qcpReclaim(failed)).to.changeTokenBalance(token, alice, 10n);
     await expect(remote.qcpReclaim(back)).to.changeTokenBalance(remote, bob, 10n);
     expect(await lockbox.locked()).to.equal(10n);

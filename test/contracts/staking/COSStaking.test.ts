@@ -195,7 +195,7 @@ describe("COSStaking", () => {
         await hostile.setReaction(pool, call);
         await pool.connect(alice).pledge(QUARTER, MINIMUM, 0);
         expect(await hostile.reacted()).to.equal(false);
-        expect(pool.interface.parseError(await hostile.answer())?.name).to.equal("ReentrancyGuardReentrantCall");
+        expect(pool.interface.parseError(await hostile.returnData())?.name).to.equal("ReentrancyGuardReentrantCall");
       }
     });
   });

@@ -374,14 +374,14 @@ describe("NodeStaking", () => {
         await pledgeNode(pool, alice, KIND.cellular);
         await pool.connect(vault).fund(RATE * DAY, (await now()) + DAY + 1n);
       });
-      await hostile.setAnswersFalse(true);
+      await hostile.setReturnsFalse(true);
       await time.increase(LOCK);
       await expect(pool.connect(alice).claim(1, NOBODY)).to.be.revertedWithCustomError(
         pool,
         "SafeERC20FailedOperation",
       );
       await expect(pool.connect(alice).withdraw(1, NOBODY)).to.changeEtherBalance(NOBODY, PRICE[0]);
-      await hostile.setAnswersFalse(false);
+      await hostile.setReturnsFalse(false);
       await expect(pool.connect(alice).claim(1, NOBODY)).to.changeTokenBalance(hostile, NOBODY, RATE * DAY);
     });
 
@@ -412,7 +412,7 @@ describe("NodeStaking", () => {
         await receiver.setReaction(pool, reaction);
         await receiver.execute(pool, withdrawal);
         expect(await receiver.reacted()).to.equal(false);
-        expect(pool.interface.parseError(await receiver.answer())?.name).to.equal("ReentrancyGuardReentrantCall");
+        expect(pool.interface.parseError(await receiver.returnData())?.name).to.equal("ReentrancyGuardReentrantCall");
         expect(await ethers.provider.getBalance(receiver)).to.equal(PRICE[0]);
         expect(await ethers.provider.getBalance(pool)).to.equal(PRICE[0]);
         await network.provider.send("evm_revert", [snapshot]);

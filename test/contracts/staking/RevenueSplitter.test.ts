@@ -169,7 +169,7 @@ describe("RevenueSplitter", () => {
 
     it("reverts when the token answers false", async () => {
       const fixture = await loadFixture(deploySplitter);
-      await fixture.gold.setAnswersFalse(true);
+      await fixture.gold.setReturnsFalse(true);
       await expect(credit(fixture, fixture.gold, 100n))
         .to.be.revertedWithCustomError(fixture.splitter, "SafeERC20FailedOperation")
         .withArgs(await fixture.gold.getAddress());
@@ -269,7 +269,7 @@ describe("RevenueSplitter", () => {
         await gold.setReaction(address, call);
         await credit(fixture, gold, 100n);
         expect(await gold.reacted()).to.equal(false);
-        expect(await gold.answer()).to.equal(splitter.interface.encodeErrorResult("ReentrancyGuardReentrantCall", []));
+        expect(await gold.returnData()).to.equal(splitter.interface.encodeErrorResult("ReentrancyGuardReentrantCall", []));
       }
       expect(await splitter.outstanding(gold)).to.equal(400n);
     });
@@ -679,12 +679,12 @@ describe("RevenueSplitter", () => {
       await credit(fixture, silver, STREAM);
       await time.increaseTo(startOf(first + 2n));
       const as = splitter.connect(alice);
-      await gold.setAnswersFalse(true);
+      await gold.setReturnsFalse(true);
       await expect(as.claim(POOL.node, position, gold, RECEIVER)).to.be.revertedWithCustomError(
         splitter,
         "SafeERC20FailedOperation",
       );
-      await gold.setAnswersFalse(false);
+      await gold.setReturnsFalse(false);
       await gold.burn(address, STREAM);
       await expect(as.claim(POOL.node, position, gold, RECEIVER)).to.be.revertedWithCustomError(
         gold,
@@ -706,7 +706,7 @@ describe("RevenueSplitter", () => {
         splitter.interface.encodeFunctionData("claim", [POOL.node, position, await gold.getAddress(), RECEIVER]),
       );
       await splitter.connect(alice).claim(POOL.node, position, gold, RECEIVER);
-      expect(await gold.answer()).to.equal(splitter.interface.encodeErrorResult("ReentrancyGuardReentrantCall", []));
+      expect(await gold.returnData()).to.equal(splitter.interface.encodeErrorResult("ReentrancyGuardReentrantCall", []));
       expect(await gold.balanceOf(RECEIVER)).to.equal(NODES_PER_SECOND * EPOCH);
     });
   });
@@ -747,7 +747,7 @@ describe("RevenueSplitter", () => {
       await account.setReaction(address, call);
       await expect(account.execute(address, call)).to.changeEtherBalance(address, -7_000n);
       expect(await account.reacted()).to.equal(false);
-      expect(await account.answer()).to.equal(splitter.interface.encodeErrorResult("ReentrancyGuardReentrantCall", []));
+      expect(await account.returnData()).to.equal(splitter.interface.encodeErrorResult("ReentrancyGuardReentrantCall", []));
     });
 
     it("pays the caller's parts, once", async () => {

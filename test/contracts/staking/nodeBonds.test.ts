@@ -264,7 +264,7 @@ describe("NodeStaking, deposits of operators", () => {
       await pool.connect(timelock).setTreasury(treasury);
       await byRegistry.slash(operator);
       await pool.sweepSlashed();
-      expect(pool.interface.parseError(await treasury.answer())?.name).to.equal("ReentrancyGuardReentrantCall");
+      expect(pool.interface.parseError(await treasury.returnData())?.name).to.equal("ReentrancyGuardReentrantCall");
       expect(await ethers.provider.getBalance(treasury)).to.equal(PRICE[1]);
     });
   });

@@ -200,7 +200,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
           await pool.connect(vault).fund(parseEther("100"), (await now()) + DAY);
         });
         expect(await hostile.reacted()).to.equal(false);
-        expect(pool.interface.parseError(await hostile.answer())?.name).to.equal("ReentrancyGuardReentrantCall");
+        expect(pool.interface.parseError(await hostile.returnData())?.name).to.equal("ReentrancyGuardReentrantCall");
       }
     });
 

@@ -181,7 +181,7 @@ describe("ReleaseSchedule", function () {
       await time.increaseTo(start + PHASE);
       await schedule.release();
       expect(await token.reacted()).to.equal(false);
-      expect(schedule.interface.parseError(await token.answer())?.name).to.equal("ReentrancyGuardReentrantCall");
+      expect(schedule.interface.parseError(await token.returnData())?.name).to.equal("ReentrancyGuardReentrantCall");
     });
   });
 

@@ -334,7 +334,7 @@ describe("MerkleAirdrop", function () {
       await token.setReaction(airdrop, reaction);
       await airdrop.connect(treasurer).claim(0n, 0n, 40n, [...proofs[0]!]);
       expect(await token.reacted()).to.equal(false);
-      expect(airdrop.interface.parseError(await token.answer())?.name).to.equal("ReentrancyGuardReentrantCall");
+      expect(airdrop.interface.parseError(await token.returnData())?.name).to.equal("ReentrancyGuardReentrantCall");
       expect((await airdrop.roundOf(0n)).remaining).to.equal(60n);
     });
   });
@@ -454,7 +454,7 @@ describe("MerkleAirdrop", function () {
         await manager.grantRole(8n, token, 0);
         await token.setReaction(airdrop, reaction);
         await airdrop.claimFor(0n, 0n, alice, 40n, [], signature);
-        expect(airdrop.interface.parseError(await token.answer())?.name).to.equal("ReentrancyGuardReentrantCall");
+        expect(airdrop.interface.parseError(await token.returnData())?.name).to.equal("ReentrancyGuardReentrantCall");
         await ethers.provider.send("evm_revert", [before]);
       }
     });
@@ -506,7 +506,7 @@ describe("MerkleAirdrop", function () {
       await token.setFee(100);
       await token.setReaction(airdrop, airdrop.interface.encodeFunctionData("topUp", [0, 100]));
       await expect(airdrop.topUp(0, 100)).to.emit(airdrop, "RoundToppedUp").withArgs(0, 99);
-      expect(airdrop.interface.parseError(await token.answer())?.name).to.equal("ReentrancyGuardReentrantCall");
+      expect(airdrop.interface.parseError(await token.returnData())?.name).to.equal("ReentrancyGuardReentrantCall");
       expect((await airdrop.roundOf(0)).remaining).to.equal(199);
     });
   });

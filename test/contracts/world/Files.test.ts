@@ -47,8 +47,8 @@ describe("Files", () => {
 
     it("takes anybody's answer, and texts of at most 2,000 bytes", async () => {
       const { files, carol } = await loaded();
-      await expect(files.connect(carol).answer(1, TEXT)).to.emit(files, "ComplaintAnswered").withArgs(1, carol, TEXT);
-      for (const sent of [() => files.answer(1, `${TEXT}x`), () => files.complain(DIGEST, `${TEXT}x`)])
+      await expect(files.connect(carol).respond(1, TEXT)).to.emit(files, "ComplaintResponded").withArgs(1, carol, TEXT);
+      for (const sent of [() => files.respond(1, `${TEXT}x`), () => files.complain(DIGEST, `${TEXT}x`)])
         await expect(sent()).to.be.revertedWithCustomError(files, "TextTooLong").withArgs(2_001, 2_000);
     });
 
@@ -121,7 +121,7 @@ describe("Files", () => {
         for (const sent of [
           () => files.rule(closed, true, 0),
           () => files.lapse(closed),
-          () => files.answer(closed, ""),
+          () => files.respond(closed, ""),
         ])
           await expect(sent()).to.be.revertedWithCustomError(files, "ComplaintNotOpen").withArgs(closed);
       }

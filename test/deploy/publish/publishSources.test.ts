@@ -19,7 +19,7 @@ import type { ContractRecord } from "../../../deploy/record/record";
 import { actors, paramsOf } from "../../support/contracts/qsc";
 import { deployBusiness, deployHome, testArtifacts } from "../../support/scenes/deployment";
 import {
-  answerOf,
+  responseOf,
   startExplorerStub,
   type ExplorerBehaviour,
   type ExplorerStub,
@@ -38,8 +38,8 @@ describe("sources for an explorer", () => {
   let stub: ExplorerStub;
   afterEach(() => stub.stop());
 
-  async function start(answer?: ExplorerBehaviour["answer"]): Promise<void> {
-    stub = await startExplorerStub({ apiKey: KEY, chainId: `${CHAIN}`, ...(answer === undefined ? {} : { answer }) });
+  async function start(override?: ExplorerBehaviour["override"]): Promise<void> {
+    stub = await startExplorerStub({ apiKey: KEY, chainId: `${CHAIN}`, ...(override === undefined ? {} : { override }) });
   }
 
   function publish(
@@ -122,8 +122,8 @@ describe("sources for an explorer", () => {
     const deployment = await loadFixture(deployBusiness);
     const { address } = deployment.record.contracts.Gateway as ContractRecord;
     await start((call) => {
-      if (call.contractaddress === address) return answerOf("Contract source code already verified", "0");
-      return call.guid?.startsWith("receipt-") === true ? answerOf("Already Verified", "0") : undefined;
+      if (call.contractaddress === address) return responseOf("Contract source code already verified", "0");
+      return call.guid?.startsWith("receipt-") === true ? responseOf("Already Verified", "0") : undefined;
     });
     const published = await publish(deployment);
     expect(published.map(({ outcome }) => outcome)).to.deep.equal(published.map(() => "already verified"));
@@ -133,9 +133,9 @@ describe("sources for an explorer", () => {
     const deployment = await loadFixture(deployBusiness);
     await start((call, count) => {
       if (call.action === "getsourcecode" && count < 3)
-        return answerOf("Max calls per sec rate limit reached (3/sec)", "0");
+        return responseOf("Max calls per sec rate limit reached (3/sec)", "0");
       if (call.action !== "verifysourcecode" || count > 1) return undefined;
-      return answerOf(`Unable to locate ContractCode at ${call.contractaddress}`, "0");
+      return responseOf(`Unable to locate ContractCode at ${call.contractaddress}`, "0");
     });
     const published = await publish(deployment);
     expect(published.map(({ outcome }) => outcome)).to.deep.equal(published.map(() => "verified"));
@@ -145,8 +145,8 @@ describe("sources for an explorer", () => {
     const deployment = await loadFixture(deployBusiness);
     const { AccessManager, Gateway } = deployment.record.contracts;
     await start(({ guid }) => {
-      if (guid === `receipt-${Gateway?.address}`) return answerOf("Fail - Unable to verify", "0");
-      return guid === `receipt-${AccessManager?.address}` ? answerOf("Pending in queue", "0") : undefined;
+      if (guid === `receipt-${Gateway?.address}`) return responseOf("Fail - Unable to verify", "0");
+      return guid === `receipt-${AccessManager?.address}` ? responseOf("Pending in queue", "0") : undefined;
     });
     const published = await publish(deployment);
     expect(published.map(({ name, outcome, reason }) => [name, outcome, reason])).to.deep.equal([

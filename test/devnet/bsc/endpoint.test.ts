@@ -9,7 +9,7 @@ const wallet = new Wallet(id("a sender"));
 const payee = new Wallet(id("a payee of the pool")).address;
 const fee = parseUnits("3", "gwei");
 
-interface Answer {
+interface RpcResponse {
   readonly result?: unknown;
   readonly error?: { readonly code: number; readonly message: string };
 }
@@ -34,15 +34,15 @@ describe("the local BSC endpoint", () => {
     const response = await fetch(endpoint.url, { method: "POST", body: JSON.stringify(body) });
     return (await response.json()) as Body;
   }
-  const ask = (method: string, ...params: unknown[]): Promise<Answer> =>
-    post<Answer>({ jsonrpc: "2.0", id: 1, method, params });
+  const ask = (method: string, ...params: unknown[]): Promise<RpcResponse> =>
+    post<RpcResponse>({ jsonrpc: "2.0", id: 1, method, params });
   const refusal = (message: string, code = -32_000): object => ({ jsonrpc: "2.0", id: 1, error: { code, message } });
   const mine = (count = 1): Promise<void> => mineBlocks(node, count);
   const sign = (change: TransactionLike = {}): Promise<string> => {
     const usual = { to: payee, value: 1n, gasLimit: 21_000n, nonce: 0, chainId: 97n, gasPrice: minPrice };
     return wallet.signTransaction({ ...usual, ...change });
   };
-  const send = async (change: TransactionLike = {}): Promise<Answer> =>
+  const send = async (change: TransactionLike = {}): Promise<RpcResponse> =>
     ask("eth_sendRawTransaction", await sign(change));
   const balance = (): Promise<string> => node.rpc<string>("eth_getBalance", [payee, "latest"]);
 
@@ -121,7 +121,7 @@ describe("the local BSC endpoint", () => {
       await ask("eth_getProof", payee, [], "0x1"),
     ]).to.deep.equal([old, old, old]);
     expect(await ask("eth_getBalance", payee, "0x2")).to.have.property("result", "0x0");
-    const logs = (fromBlock: number, toBlock: number): Promise<Answer> =>
+    const logs = (fromBlock: number, toBlock: number): Promise<RpcResponse> =>
       ask("eth_getLogs", { fromBlock: toQuantity(fromBlock), toBlock: toQuantity(toBlock) });
     expect(await logs(1, 130)).to.have.property("result");
     expect(await logs(1, 131)).to.deep.equal(refusal("invalid block range params"));
@@ -142,9 +142,9 @@ describe("the local BSC endpoint", () => {
   it("obeys, signs and serves no logs where it is told to", async () => {
     const other = await BscEndpoint.before(node.url, { ...BSC_TESTNET_RULES, obeys: true, servesLogs: false });
     try {
-      const asked = async (method: string, params: readonly unknown[]): Promise<Answer> => {
+      const asked = async (method: string, params: readonly unknown[]): Promise<RpcResponse> => {
         const body = JSON.stringify({ jsonrpc: "2.0", id: 1, method, params });
-        return (await (await fetch(other.url, { method: "POST", body })).json()) as Answer;
+        return (await (await fetch(other.url, { method: "POST", body })).json()) as RpcResponse;
       };
       const [from] = await node.rpc<readonly string[]>("eth_accounts");
       expect(await asked("eth_sendTransaction", [{ from, to: payee, value: "0x7" }])).to.have.property("result");
@@ -159,9 +159,9 @@ describe("the local BSC endpoint", () => {
   it("answers several calls in one request", async () => {
     await mine(3);
     const calls = ["eth_chainId", "eth_unknown", "eth_blockNumber"];
-    const answers = await post<readonly Answer[]>(
+    const responses = await post<readonly RpcResponse[]>(
       calls.map((method, at) => ({ jsonrpc: "2.0", id: at, method, params: [] })),
     );
-    expect(answers.map(({ result, error }) => result ?? error?.code)).to.deep.equal(["0x61", -32_601, "0x3"]);
+    expect(responses.map(({ result, error }) => result ?? error?.code)).to.deep.equal(["0x61", -32_601, "0x3"]);
   });
 });

@@ -81,12 +81,12 @@ describe("An account", () => {
     await button(page, "I am new here").click();
     await writeWordsDown(page);
     await page.getByRole("link", { name: /^Your account/ }).click();
-    for (const [answer, stays] of [
+    for (const [choice, stays] of [
       ["Cancel", true],
       ["I have my sheet", false],
     ] as const) {
       await button(page, "Sign out").click();
-      await button(page.getByRole("dialog"), answer).click();
+      await button(page.getByRole("dialog"), choice).click();
       await button(page, stays ? "Sign out" : "Sign in").waitFor();
     }
   });

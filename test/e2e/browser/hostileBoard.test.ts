@@ -23,7 +23,7 @@ describe("A hostile board at a table with stakes", () => {
   let release: () => Promise<number>;
   /** Everything that has reached the foreign server. */
   const leaks: string[] = [];
-  const server = createServer(({ url = "" }, answer) => answer.end(`${leaks.push(url)}`));
+  const server = createServer(({ url = "" }, response) => response.end(`${leaks.push(url)}`));
   const stun = createSocket("udp4").on("message", () => leaks.push("WebRTC"));
   const folder = temporaryFolder("hostile-");
   const frameOf = async (page: Page) =>

@@ -39,7 +39,7 @@ export class InstalledWallet {
 
   async install(name: string): Promise<this> {
     await this.context.exposeFunction(this.binding, ({ method, params }: { method: string; params: unknown[] }) =>
-      this.answer(method, params).then(
+      this.respond(method, params).then(
         (result) => ({ result }),
         ({ code }: { code: unknown }) => ({ error: { code } }),
       ),
@@ -53,7 +53,7 @@ export class InstalledWallet {
       await page.evaluate(`${this.binding}Events.dispatchEvent(new Event("${event}"))`);
   }
 
-  private async answer(method: string, [first, second]: readonly unknown[]): Promise<unknown> {
+  private async respond(method: string, [first, second]: readonly unknown[]): Promise<unknown> {
     if (method === "eth_chainId") return toQuantity(this.chainId);
     if (method === "eth_accounts") return this.isLocked ? [] : [this.key.address.toLowerCase()];
     this.prompts.push(method);

@@ -75,8 +75,8 @@ export async function newPerson(
   });
   context.on("console", (message) => {
     // Failed requests are expected: the server answers 404 for a finished table, and some tests stop the server.
-    const isAnswer = /^(Failed to load resource|WebSocket connection)/.test(message.text());
-    if (message.type() === "error" && !isAnswer) problems.push(message.text());
+    const isResponse = /^(Failed to load resource|WebSocket connection)/.test(message.text());
+    if (message.type() === "error" && !isResponse) problems.push(message.text());
   });
   const page = await context.newPage();
   const session = await context.newCDPSession(page);

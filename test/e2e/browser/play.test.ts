@@ -106,9 +106,9 @@ describe("Two people without a wallet", () => {
   it("see a quest's progress while the sponsor is still counting, of which no event tells", async () => {
     await local.stockShop();
     const page = await bob.context.newPage();
-    let answers = 0;
+    let responses = 0;
     await page.route("**/sponsor/quests/*", (route) => {
-      const played = ++answers > 3 ? 1 : 0;
+      const played = ++responses > 3 ? 1 : 0;
       return route.fulfill({ json: [{ quest: 1, played, won: 0, achievements: "0", pending: 1 - played }] });
     });
     await page.goto("/play/heist");

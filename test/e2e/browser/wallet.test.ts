@@ -297,9 +297,9 @@ describe("A holder with an installed wallet", () => {
     await page.route("**/rpc/31338", async (route) => {
       const calls = route.request().postDataJSON() as { id: number; params: [{ gas?: string }?] }[];
       const isShort = (id: number) => calls.some((call) => call.id === id && Number(call.params[0]?.gas) < 600_000);
-      const answers = (await (await route.fetch()).json()) as { id: number }[];
+      const responses = (await (await route.fetch()).json()) as { id: number }[];
       const error = { message: "out of gas" };
-      await route.fulfill({ json: answers.map((answer) => (isShort(answer.id) ? { id: answer.id, error } : answer)) });
+      await route.fulfill({ json: responses.map((response) => (isShort(response.id) ? { id: response.id, error } : response)) });
     });
     const send = await fillBridge(page, "GOLD: Home → Away", "3");
     await see(page, "This token needs more gas than most");

@@ -26,9 +26,9 @@ describe("world.html in a folder, on a stranger's host", () => {
   const errors: string[] = [];
 
   before(async () => {
-    const answer = await fetch(`${(await playground()).pages.url}/world.html`);
-    expect(answer.headers.get("content-disposition")).to.equal("attachment");
-    writeFileSync(file, await answer.text());
+    const response = await fetch(`${(await playground()).pages.url}/world.html`);
+    expect(response.headers.get("content-disposition")).to.equal("attachment");
+    writeFileSync(file, await response.text());
     [browser, host] = await Promise.all([startBrowser(WEBGL), PlainHost.start()]);
     // A model of its own for each parcel, so that nothing is shared.
     for (const [at, { x, y }] of around({ x: 50, y: 50 }, 10).entries())

@@ -59,7 +59,7 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
   }
   const report = (port: number): Promise<SiteReport | undefined> =>
     fetch(`http://127.0.0.1:${port + 1}/ready`).then(
-      (answer) => answer.json() as Promise<SiteReport>,
+      (response) => response.json() as Promise<SiteReport>,
       () => undefined,
     );
   const ready = (port: number): Promise<void> =>

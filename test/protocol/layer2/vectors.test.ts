@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { getBytes, hexlify } from "ethers";
 import { decodeEntry, type Entry } from "../../../protocol/layer2/transactions/entries";
 import { decodeLeaf, encodeLeaf } from "../../../protocol/layer2/ledger/leaves";
-import type { RulesAnswer } from "../../../protocol/layer2/transition/rulesCall";
+import type { RulesResult } from "../../../protocol/layer2/transition/rulesCall";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
 import { executeSegment } from "../../../protocol/layer2/batches/segment";
 import {
@@ -33,11 +33,11 @@ function readable(value: unknown): unknown {
   return Object.fromEntries(parts.map(([name, part]) => [name, readable(part)]));
 }
 
-function answerOf(answer: SegmentVector["answers"][number] | undefined): RulesAnswer {
-  if (answer === undefined) throw new Error("more calls of rules than answers");
-  if (answer === null) return undefined;
-  if (answer.state !== undefined) return { state: getBytes(answer.state) };
-  return { over: answer.over === true, shareBps: (answer.shareBps ?? []).map(BigInt) };
+function resultOf(result: SegmentVector["answers"][number] | undefined): RulesResult {
+  if (result === undefined) throw new Error("more calls of rules than answers");
+  if (result === null) return undefined;
+  if (result.state !== undefined) return { state: getBytes(result.state) };
+  return { over: result.over === true, shareBps: (result.shareBps ?? []).map(BigInt) };
 }
 
 function valueOf(wire: Wire, value: string | number): Value<Wire> {
@@ -110,7 +110,7 @@ describe("the ledger's vectors in TypeScript", () => {
         }),
       );
       let step = steps.next();
-      for (let call = 0; step.done !== true; call++) step = steps.next(answerOf(answers[call]));
+      for (let call = 0; step.done !== true; call++) step = steps.next(resultOf(answers[call]));
       const { leaves, siblings } = ledger.witness();
       expect(leaves.map(({ index }) => index)).to.deep.equal(witness.indices);
       expect(readable(siblings)).to.deep.equal(witness.siblings);

@@ -262,7 +262,7 @@ describe("runCassini over two model chains", () => {
     here.settle();
     await start(alice);
     await untilTrue(() => alice.count("recovering") > 1);
-    expect(alice.events.find(({ kind }) => kind === "recovering")).to.deep.include({ answered: 0, needed: 2 });
+    expect(alice.events.find(({ kind }) => kind === "recovering")).to.deep.include({ responded: 0, needed: 2 });
     expect(alice.count("signed")).to.equal(0);
     for (const peer of peers) if ([bob.name, carol.name].includes(peer.endpoint)) peer.down = false;
     await untilTrue(() => alice.count("signed") > 0);
@@ -282,7 +282,7 @@ describe("runCassini over two model chains", () => {
     const told = () =>
       alice.events.find((event) => event.kind.startsWith("recover") && "lane" in event && event.lane === THERE);
     await untilTrue(() => told() !== undefined);
-    expect(told()).to.deep.include({ kind: "recovering", answered: 0, needed: 2 });
+    expect(told()).to.deep.include({ kind: "recovering", responded: 0, needed: 2 });
   });
 
   it("signs although an endpoint says that it is in no set", async () => {
@@ -302,9 +302,9 @@ describe("runCassini over two model chains", () => {
     const [alice] = operators as [Operator];
     here.send();
     here.settle();
-    const ofAlice = (endpoint: string, answer: AttestationPeer["attestations"]): AttestationPeer => ({
+    const ofAlice = (endpoint: string, response: AttestationPeer["attestations"]): AttestationPeer => ({
       endpoint,
-      attestations: async (query, signal) => (query.signer === undefined ? [] : answer(query, signal)),
+      attestations: async (query, signal) => (query.signer === undefined ? [] : response(query, signal)),
       rotations: async () => [],
     });
     const endless = ofAlice("endless", async ({ after }) => {
@@ -316,7 +316,7 @@ describe("runCassini over two model chains", () => {
     const silent = ofAlice("silent", (_, signal) => orAborted(new Promise<never>(() => undefined), signal));
     await start(alice, {}, [...peers.slice(1, 3), endless, silent]);
     await untilTrue(() => alice.count("signed") > 0);
-    expect(alice.events.find(({ kind }) => kind === "recovered")).to.deep.include({ answered: 2 });
+    expect(alice.events.find(({ kind }) => kind === "recovered")).to.deep.include({ responded: 2 });
   });
 
   it("keeps both signatures of an equivocation, and reports it", async () => {

@@ -6,7 +6,7 @@ import { HttpPeer } from "../../../relayer/cassini/attestor/httpPeer";
 import { NodePeer } from "../../../relayer/layer2/follower/peers/nodePeer";
 import { PeerList } from "../../../relayer/role/peerList";
 import { peerRequest, type PeerSettings } from "../../../relayer/role/peerRequest";
-import { answerText } from "../../../runtime/http/httpRequest";
+import { readResponseText } from "../../../runtime/http/httpRequest";
 import { isPublicAddress, publicLookup } from "../../../runtime/http/publicAddress";
 
 describe("A request to a URL that a validator has registered", () => {
@@ -20,7 +20,7 @@ describe("A request to a URL that a validator has registered", () => {
   const urlOf = (host: string): string => `http://${host}:${(server.address() as AddressInfo).port}`;
   const outcome = (host: string, settings: Partial<PeerSettings> = {}): Promise<string> =>
     peerRequest({ ...NONE, ...settings })(new URL(urlOf(host)), signal)
-      .then((answer) => answerText(answer, 100))
+      .then((response) => readResponseText(response, 100))
       .then(
         () => "reached",
         ({ name }: Error) => name,

@@ -30,9 +30,9 @@ const attempt = (nonce: bigint): TransactionAttempt => ({
   createdAt: 2,
 });
 
-function taken(answer: SenderLease | { readonly heldBy: string }): SenderLease {
-  if ("term" in answer) return answer;
-  throw new Error(`held by ${answer.heldBy}`);
+function taken(response: SenderLease | { readonly heldBy: string }): SenderLease {
+  if ("term" in response) return response;
+  throw new Error(`held by ${response.heldBy}`);
 }
 
 /** @param open Opens the same store once more, as another process does. */
@@ -48,12 +48,12 @@ export function shouldLeaseAccounts(first: () => Store, open: () => Promise<Stor
 
     it("give it to exactly one of many that ask at once", async () => {
       const stores = [first(), await open(), await open()];
-      const answers = await Promise.all(
+      const responses = await Promise.all(
         Array.from({ length: 12 }, (_, index) =>
           (stores[index % 3] as Store).leases.take(ACCOUNT, claimant(`process ${index}`), LONG),
         ),
       );
-      expect(answers.filter((answer) => "term" in answer)).to.have.length(1);
+      expect(responses.filter((response) => "term" in response)).to.have.length(1);
     });
 
     it("pass on once they were not renewed for as long as they were given", async () => {

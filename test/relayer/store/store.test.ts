@@ -500,7 +500,7 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): vo
       channelId: id(name),
       version,
       challengeSeconds: 3_600n,
-      answer: `0x${version.toString(16).padStart(16, "0")}`,
+      response: `0x${version.toString(16).padStart(16, "0")}`,
     });
     const U64_MAX = (1n << 64n) - 1n;
 
@@ -520,17 +520,17 @@ function shouldBehaveLikeAStore(freshLocation: () => Promise<StoreLocation>): vo
       expect(await store.channels.find(CONTRACT, id("one"))).to.deep.equal({
         ...state("one", U64_MAX),
         endedAt: undefined,
-        answers: 0,
+        responses: 0,
       });
       expect(await store.channels.count(CONTRACT)).to.equal(1);
     });
 
     it("counts the answers of a channel through all of its states", async () => {
       await store.channels.keep(CONTRACT, state("one", 1n), 1);
-      await store.channels.countAnswer(CONTRACT, id("one"));
+      await store.channels.countResponse(CONTRACT, id("one"));
       await store.channels.keep(CONTRACT, state("one", 2n), 1);
-      await store.channels.countAnswer(CONTRACT, id("one"));
-      expect((await store.channels.find(CONTRACT, id("one")))?.answers).to.equal(2);
+      await store.channels.countResponse(CONTRACT, id("one"));
+      expect((await store.channels.find(CONTRACT, id("one")))?.responses).to.equal(2);
     });
 
     it("keeps the newest when several come at once", async () => {
@@ -816,7 +816,7 @@ describe("Store", () => {
             0,
           () => "nothing migrates",
         );
-        const store = await Store.open(location, undefined, { answerMs: SHORT_MS });
+        const store = await Store.open(location, undefined, { queryTimeoutMs: SHORT_MS });
         await store.check();
         await store.close();
         await slow;
@@ -826,7 +826,7 @@ describe("Store", () => {
     });
 
     it("gives up a server that does not answer, and the connection to it", async () => {
-      const engine = openPostgres<Schema>((await freshLocation()).postgres, () => undefined, { answerMs: SHORT_MS });
+      const engine = openPostgres<Schema>((await freshLocation()).postgres, () => undefined, { queryTimeoutMs: SHORT_MS });
       try {
         const asked = Array.from({ length: 20 }, () =>
           sql`select pg_sleep(60)`.execute(engine.db).catch(() => "given up"),

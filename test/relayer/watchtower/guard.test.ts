@@ -4,7 +4,7 @@ import { channelId, type Channel } from "../../../protocol/game/channel";
 import { Store } from "../../../relayer/store/store";
 import type { WatchtowerEvent } from "../../../relayer/watchtower/watchtowerEvents";
 import { ChannelGuard } from "../../../relayer/watchtower/guard";
-import { encodeAnswer } from "../../../relayer/watchtower/submissions";
+import { encodeResponse } from "../../../relayer/watchtower/submissions";
 import { FakeChannels, VENUE, kinds, sampleChannel, sampleState, signaturesOf } from "./support";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
@@ -30,9 +30,9 @@ describe("watchtower guard", () => {
 
   const keep = async (of: Channel, version: bigint): Promise<void> => {
     const state = sampleState(of, version);
-    const answer = encodeAnswer(of, state, signaturesOf(state));
+    const response = encodeResponse(of, state, signaturesOf(state));
     const { challengeSeconds } = of;
-    await store.channels.keep(VENUE, { channelId: channelId(of, VENUE), version, challengeSeconds, answer }, now);
+    await store.channels.keep(VENUE, { channelId: channelId(of, VENUE), version, challengeSeconds, response }, now);
   };
 
   const step = async (): Promise<void> => {
@@ -91,7 +91,7 @@ describe("watchtower guard", () => {
     chain.challenge(channel, 3n);
     const { channels, transactions } = store;
     const away = async (): Promise<never> => Promise.reject(new Error("the store is away"));
-    const cutOff = Object.assign(Object.create(channels) as typeof channels, { recordPoll: away, countAnswer: away });
+    const cutOff = Object.assign(Object.create(channels) as typeof channels, { recordPoll: away, countResponse: away });
     const before = guard;
     guard = new ChannelGuard(
       { ...VENUE, reader: chain.asReader() },
@@ -120,7 +120,7 @@ describe("watchtower guard", () => {
       `answer:${VENUE.channels}:${channelId(channel, VENUE)}:7:0`,
     ]);
     expect(chain.get(channel)?.version).to.equal(7n);
-    expect(kinds(events)).to.deep.equal(["stale_challenge", "answered"]);
+    expect(kinds(events)).to.deep.equal(["stale_challenge", "responded"]);
   });
 
   it("answers one that an endpoint keeps to itself, well within the time", async () => {
@@ -213,7 +213,7 @@ describe("watchtower guard", () => {
     }
     expect(chain.sent).to.have.length(3);
     expect(chain.get(channel)?.version).to.equal(4n);
-    expect(kinds(events)).to.include("answer_refused");
+    expect(kinds(events)).to.include("response_refused");
   });
 
   it("leaves a challenge with the kept state or a newer one alone", async () => {
@@ -234,7 +234,7 @@ describe("watchtower guard", () => {
     }
     chain.revert = "0xdeadbeef";
     await step();
-    expect(kinds(events).filter((kind) => kind === "answer_refused")).to.have.length(2);
+    expect(kinds(events).filter((kind) => kind === "response_refused")).to.have.length(2);
     chain.revert = undefined;
     await step();
     expect(chain.sent).to.have.length(0);
@@ -252,7 +252,7 @@ describe("watchtower guard", () => {
       now += HOUR_MS / 4;
     }
     expect(chain.sent).to.have.length(0);
-    expect(kinds(events)).to.deep.equal(["answer_missed"]);
+    expect(kinds(events)).to.deep.equal(["response_missed"]);
   });
 
   it("answers in the last second of the window", async () => {

@@ -89,8 +89,8 @@ describe("watchtower submissions", () => {
     it(`refuses ${title} with ${code}, and keeps nothing`, async () => {
       const body = submission(channel, 7n);
       change(body);
-      const answer = await post(body);
-      expect([answer.status, answer.body.error]).to.deep.equal([status, code]);
+      const reply = await post(body);
+      expect([reply.status, reply.body.error]).to.deep.equal([status, code]);
       expect(await store.channels.count(VENUE)).to.equal(0);
       expect(chain.calls).to.equal(0);
       expect(kinds(events)).to.deep.equal(["state_refused"]);
@@ -112,8 +112,8 @@ describe("watchtower submissions", () => {
   ] as const) {
     it(`refuses a state of a channel that ${title}`, async () => {
       chain.set(channel, view);
-      const answer = await post(submission(channel, 7n));
-      expect([answer.status, answer.body.error]).to.deep.equal([409, "CHANNEL_NOT_OPEN"]);
+      const reply = await post(submission(channel, 7n));
+      expect([reply.status, reply.body.error]).to.deep.equal([409, "CHANNEL_NOT_OPEN"]);
       expect(await store.channels.count(VENUE)).to.equal(0);
     });
   }
@@ -153,9 +153,9 @@ describe("watchtower submissions", () => {
 
   it("refuses a state of a channel that was answered for three times", async () => {
     await post(submission(channel, 7n));
-    for (let answer = 0; answer < 3; answer++) await store.channels.countAnswer(VENUE, channelId(channel, VENUE));
-    const answer = await post(submission(channel, 8n));
-    expect([answer.status, answer.body.error]).to.deep.equal([409, "ANSWERS_SPENT"]);
+    for (let reply = 0; reply < 3; reply++) await store.channels.countResponse(VENUE, channelId(channel, VENUE));
+    const reply = await post(submission(channel, 8n));
+    expect([reply.status, reply.body.error]).to.deep.equal([409, "RESPONSE_LIMIT_REACHED"]);
   });
 
   it("asks again about a channel that was seen to be over, and about a window that passed", async () => {

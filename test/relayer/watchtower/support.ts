@@ -167,7 +167,7 @@ export class FakeChannels implements Pick<ChainReader, "chainId" | "finalized" |
   }
 
   private decode(data: string): { readonly id: string; readonly version: bigint } {
-    const [channel, state] = STATE_CHANNELS.decodeFunctionData("answer", data);
+    const [channel, state] = STATE_CHANNELS.decodeFunctionData("respond", data);
     const participants = channel.participants.map(fieldsOf);
     return { id: channelId({ ...fieldsOf(channel), participants }, VENUE), version: state.version };
   }

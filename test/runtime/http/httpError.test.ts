@@ -3,7 +3,7 @@ import { request } from "node:http";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { expect } from "chai";
 import fastify from "fastify";
-import { answerErrors } from "../../../runtime/http/httpError";
+import { registerErrorHandlers } from "../../../runtime/http/httpError";
 
 describe("errors of routes", () => {
   for (const [name, leaves, logged] of [
@@ -13,7 +13,7 @@ describe("errors of routes", () => {
   ] as const) {
     it(`leave ${logged} log entries for ${name} if the caller ${leaves ? "has left" : "waits"}`, async () => {
       const [app, route, entries] = [fastify(), new EventEmitter(), [] as unknown[]];
-      answerErrors(app, { error: (entry) => entries.push(entry) });
+      registerErrorHandlers(app, { error: (entry) => entries.push(entry) });
       app.get("/", async (_request, reply) => {
         if (leaves) await Promise.all([once(reply.raw, "close"), caller.destroy()]);
         route.emit("fails");

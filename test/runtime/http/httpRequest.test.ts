@@ -4,7 +4,7 @@ import { createServer, type RequestListener, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { gzipSync } from "node:zlib";
 import { expect } from "chai";
-import { AnswerTooLarge, answerText, httpRequest } from "../../../runtime/http/httpRequest";
+import { ResponseTooLargeError, readResponseText, httpRequest } from "../../../runtime/http/httpRequest";
 
 const MAX_BYTES = 10_000;
 const GZIP = { "content-encoding": "gzip" };
@@ -26,7 +26,7 @@ describe("a relayer's HTTP request", () => {
   }
   const outcome = (listener: RequestListener): Promise<unknown> =>
     ask(listener)
-      .then((answer) => answerText(answer, MAX_BYTES))
+      .then((response) => readResponseText(response, MAX_BYTES))
       .catch((error: unknown) => error);
 
   it("reads a compressed answer", async () => {
@@ -38,7 +38,7 @@ describe("a relayer's HTTP request", () => {
     expect(await outcome(echo)).to.equal("");
     server.close().closeAllConnections();
     // Another name of the same server.
-    expect(await answerText(await ask(echo, "0.0.0.0"), MAX_BYTES)).to.equal("gzip");
+    expect(await readResponseText(await ask(echo, "0.0.0.0"), MAX_BYTES)).to.equal("gzip");
   });
 
   it("decompresses six blobs in few steps, however small the chunks in which they are sent", async () => {
@@ -71,12 +71,12 @@ describe("a relayer's HTTP request", () => {
 
   it("limits an answer by its decompressed size", async () => {
     const bomb = gzipSync(Buffer.alloc(100 * MAX_BYTES));
-    expect(await outcome((_, reply) => reply.writeHead(200, GZIP).end(bomb))).to.be.instanceOf(AnswerTooLarge);
+    expect(await outcome((_, reply) => reply.writeHead(200, GZIP).end(bomb))).to.be.instanceOf(ResponseTooLargeError);
   });
 
   it("limits a compressed answer without content", async () => {
     const empty = Buffer.concat(Array<Buffer>(300_000).fill(gzipSync("")));
-    expect(await outcome((_, reply) => reply.writeHead(200, GZIP).end(empty))).to.be.instanceOf(AnswerTooLarge);
+    expect(await outcome((_, reply) => reply.writeHead(200, GZIP).end(empty))).to.be.instanceOf(ResponseTooLargeError);
   });
 
   it("follows no redirect", async () => {
@@ -97,7 +97,7 @@ describe("a relayer's HTTP request", () => {
   }
 
   it("stops reading a body that never ends when its signal aborts", async () => {
-    const reading = answerText(await ask((_, reply) => reply.write("first")), MAX_BYTES);
+    const reading = readResponseText(await ask((_, reply) => reply.write("first")), MAX_BYTES);
     end.abort();
     expect(await reading.catch((error: unknown) => error)).to.be.instanceOf(Error);
   });

@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { Duplex } from "node:stream";
 import { expect } from "chai";
-import { answerText, httpRequest } from "../../../runtime/http/httpRequest";
+import { readResponseText, httpRequest } from "../../../runtime/http/httpRequest";
 import { proxyFor } from "../../../runtime/http/outboundProxy";
 
 describe("The environment's proxy", () => {
@@ -31,7 +31,7 @@ describe("The environment's proxy", () => {
     let end: AbortController;
     const ask = (url: string): Promise<unknown> =>
       httpRequest(new URL(url), end.signal)
-        .then((answer) => answerText(answer, 100))
+        .then((response) => readResponseText(response, 100))
         .catch((error: unknown) => error);
     const tunnel = async () => (await once(server, "connect")) as [IncomingMessage, Duplex];
 
@@ -48,12 +48,12 @@ describe("The environment's proxy", () => {
     });
 
     it("carries it, on one connection for several, unless it is for this machine", async () => {
-      const answer = ask("http://rpc.example/one");
+      const response = ask("http://rpc.example/one");
       const [{ url, headers }, socket] = await tunnel();
       expect([url, headers["proxy-authorization"]]).to.deep.equal(["rpc.example:80", `Basic ${btoa("user:p@ss")}`]);
       socket.write("HTTP/1.1 200 OK\r\n\r\n");
       server.emit("connection", socket);
-      expect(await answer).to.equal("/one");
+      expect(await response).to.equal("/one");
       expect([await ask("http://rpc.example/two"), await ask(`http://127.0.0.1:${port}/own`)]).to.deep.equal([
         "/two",
         "/own",
@@ -61,21 +61,21 @@ describe("The environment's proxy", () => {
     });
 
     it("sees only TLS to an HTTPS host", async () => {
-      const answer = ask("https://rpc.example/key");
+      const response = ask("https://rpc.example/key");
       const [, socket] = await tunnel();
       socket.write("HTTP/1.1 200 OK\r\n\r\n");
       const [hello] = (await once(socket, "data")) as [Buffer];
       socket.destroy();
       expect([hello[0], hello.includes("rpc.example"), hello.includes("/key")]).to.deep.equal([0x16, true, false]);
-      expect(await answer).to.be.instanceOf(Error);
+      expect(await response).to.be.instanceOf(Error);
     });
 
     it("fails it by a refusal, and cannot hold it beyond its signal", async () => {
       for (const act of [(socket: Duplex) => socket.write("HTTP/1.1 407 No\r\n\r\n"), () => end.abort()]) {
-        const answer = ask("http://other.example");
+        const response = ask("http://other.example");
         const [, socket] = await tunnel();
         act(socket);
-        expect(await answer).to.be.instanceOf(Error);
+        expect(await response).to.be.instanceOf(Error);
         socket.destroy();
       }
     });

@@ -1,5 +1,5 @@
 import { isMainThread } from "node:worker_threads";
-import { answerJobs } from "../../../runtime/threads/jobProgram";
+import { serveJobs } from "../../../runtime/threads/jobProgram";
 
 /** A worker thread's program that can be made to fail, and to end. */
 const jobs = {
@@ -16,4 +16,4 @@ const jobs = {
 
 export type EndingJobs = typeof jobs;
 
-if (!isMainThread) answerJobs(jobs);
+if (!isMainThread) serveJobs(jobs);

@@ -47,8 +47,8 @@ describe("A link between threads", () => {
   it("rejects a call whose answer or error cannot be copied, and goes on", async () => {
     const circular = new RelayerError("LOG_FAILED", "a", { context: { retry: () => 1 } });
     circular.cause = circular;
-    const { near } = linked({ answer: () => () => 1, fail: () => Promise.reject(circular), one: () => 1 });
-    expect(await failureOf(near.ask("answer"))).to.include({ name: "DataCloneError" });
+    const { near } = linked({ response: () => () => 1, fail: () => Promise.reject(circular), one: () => 1 });
+    expect(await failureOf(near.ask("response"))).to.include({ name: "DataCloneError" });
     expect(await failureOf(near.ask("fail"))).to.include({ code: "LOG_FAILED" });
     expect(await near.ask("one")).to.equal(1);
   });

@@ -29,11 +29,11 @@ describe("The host of a board", () => {
     ])
       await host.receive({ ...request, id: 1 });
     for (const junk of [null, undefined, "play", 7, { type: "play", move: "0x01" }]) await host.receive(junk);
-    expect(sent).to.deep.equal(Array(6).fill({ type: "answer", id: 1, error: "MALFORMED" }));
+    expect(sent).to.deep.equal(Array(6).fill({ type: "response", id: 1, error: "MALFORMED" }));
     await host.receive({ type: "play", id: 2, move: bytes(255), note: bytes(1_024), seat: 1, session: 9 });
     await host.receive({ type: "hash", id: 3, data: "0x01" });
     expect(played).to.deep.equal([{ move: bytes(255), note: bytes(1_024), reveals: false }]);
-    expect(sent.at(-1)).to.deep.equal({ type: "answer", id: 3, hash: keccak256("0x01") });
+    expect(sent.at(-1)).to.deep.equal({ type: "response", id: 3, hash: keccak256("0x01") });
   });
 
   it("takes ten requests a second", async () => {

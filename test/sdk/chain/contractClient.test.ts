@@ -142,18 +142,18 @@ describe("ContractClient", () => {
   });
 
   it("asks for fewer blocks where the endpoint refuses so many", async () => {
-    const answered: number[] = [];
+    const responded: number[] = [];
     const client = clientOf({
       getBlockNumber: async () => 5_000,
       getLogs: async ({ fromBlock, toBlock }: { fromBlock: number; toBlock: number }) => {
         const blocks = toBlock - fromBlock + 1;
         if (blocks > 1_300) throw new Error("block range too large");
-        answered.push(blocks);
+        responded.push(blocks);
         return [];
       },
     });
     expect(await client.logsBackwards([null], 1, () => false)).to.deep.equal([]);
-    expect(answered).to.deep.equal([1_250, 1_250, 1_250, 1_250]);
+    expect(responded).to.deep.equal([1_250, 1_250, 1_250, 1_250]);
   });
 
   it("says that the endpoint failed where it has no logs or no block", async () => {

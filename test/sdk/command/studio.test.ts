@@ -23,7 +23,7 @@ describe("A studio's key at a hostile site", () => {
   /** Values of the transactions that the site has got signed. */
   let signed: bigint[];
 
-  function answer({ id, method, params }: { id: number; method: string; params: string[] }): object {
+  function respond({ id, method, params }: { id: number; method: string; params: string[] }): object {
     if (method === "eth_sendRawTransaction") {
       signed.push(Transaction.from(params[0]).value);
       return { id, error: { message: "kept for later" } };
@@ -52,7 +52,7 @@ describe("A studio's key at a hostile site", () => {
       const holders = { chains: [{ walletRpc: site }], contracts: told.contracts };
       if (request.method === "GET")
         return reply.end(JSON.stringify({ state: "ready", chainId: told.chainId, rollup: HONEST, holders }));
-      return reply.end(JSON.stringify(([await json(request)].flat() as Parameters<typeof answer>).map(answer)));
+      return reply.end(JSON.stringify(([await json(request)].flat() as Parameters<typeof respond>).map(respond)));
     }).listen(0, "127.0.0.1");
     await once(server, "listening");
     site = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;

@@ -12,18 +12,18 @@ describe("Transfers of files", () => {
   const scene = new HostScene();
   after(() => scene.stop());
   const blocks = new Map([SMALL, LARGE].flatMap(blocksOf).map(({ cid, bytes }) => [`/ipfs/${cid}?format=raw`, bytes]));
-  const honest = () => scene.serve(({ url }, answer) => answer.end(blocks.get(`${url}`)));
-  const flood = (answer: ServerResponse): unknown => answer.write(LARGE, (error) => error || flood(answer));
+  const honest = () => scene.serve(({ url }, response) => response.end(blocks.get(`${url}`)));
+  const flood = (response: ServerResponse): unknown => response.write(LARGE, (error) => error || flood(response));
 
   it("get past a lying, an endless and a redirecting host, each asked once", async () => {
     let [asked, misled] = [0, 0];
-    const location = await scene.serve((_request, answer) => answer.end(`${misled++}`));
+    const location = await scene.serve((_request, response) => response.end(`${misled++}`));
     const ways = [
-      (answer: ServerResponse) => answer.end("lie"),
+      (response: ServerResponse) => response.end("lie"),
       flood,
-      (answer: ServerResponse) => answer.writeHead(302, { location }).end(),
+      (response: ServerResponse) => response.writeHead(302, { location }).end(),
     ];
-    const bad = await Promise.all(ways.map((way) => scene.serve((_request, answer) => void [asked++, way(answer)])));
+    const bad = await Promise.all(ways.map((way) => scene.serve((_request, response) => void [asked++, way(response)])));
     expect(LARGE.equals(await fetchFile({ origins: [...bad, await honest()] }, fileIdOf(LARGE)))).to.equal(true);
     expect([asked, misled, await codeOf(fetchFile({ origins: bad }, fileIdOf(SMALL)))]).to.deep.equal([
       3,
@@ -35,7 +35,7 @@ describe("Transfers of files", () => {
   it("leave a silent host for the next one", async () => {
     const origins = [
       await scene.serve(() => undefined),
-      await scene.serve((_request, answer) => answer.flushHeaders()),
+      await scene.serve((_request, response) => response.flushHeaders()),
     ];
     expect(await codeOf(fetchFile({ origins, blockMs: 20 }, fileIdOf(SMALL)))).to.equal("FILE_MISSING");
   });
@@ -50,14 +50,14 @@ describe("Transfers of files", () => {
 
   it("upload again while the host lags, and not after a lasting refusal", async () => {
     const errors = ["NOT_NAMED", "BUSY", "FULL", "unasked"];
-    const origin = await scene.serve((_request, answer) =>
-      answer.writeHead(403).end(JSON.stringify({ error: errors.shift() })),
+    const origin = await scene.serve((_request, response) =>
+      response.writeHead(403).end(JSON.stringify({ error: errors.shift() })),
     );
     expect([await codeOf(uploadFiles(origin, [SMALL], { game: 1 }, { pausesMs: [0, 0, 0] })), errors]).to.deep.equal([
       "FULL",
       ["unasked"],
     ]);
-    const endless = await scene.serve((_request, answer) => flood(answer.writeHead(500)));
+    const endless = await scene.serve((_request, response) => flood(response.writeHead(500)));
     expect(await codeOf(uploadFiles(endless, [SMALL], { game: 1 }, { pausesMs: [] }))).to.equal("FILES_SILENT");
   });
 });

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { getBytes, keccak256 } from "ethers";
 import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
-import type { RulesAnswer } from "../../../protocol/layer2/transition/rulesCall";
+import type { RulesResult } from "../../../protocol/layer2/transition/rulesCall";
 import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
 import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
 import { SequencerApi, type LeafNamed, type Submitted } from "../../../sdk/layer2/sequencerApi";
@@ -14,7 +14,7 @@ const [FUNDS, STAKE, ID] = [10_000n, 100n, 7n << 128n];
 const [MINE, BNB] = [balanceOf(0), { index: balanceOf(0), asset: 0 }];
 const BOB = { index: accountOf(1), owner: walletOf(1).address };
 const TERMS = { stake: STAKE, players: 2, moveSeconds: 3_600, lifeSeconds: 360_000, setup: new Uint8Array() };
-const rules = (): RulesAnswer => ({ state: Uint8Array.of(1) });
+const rules = (): RulesResult => ({ state: Uint8Array.of(1) });
 
 /** Answers every transaction with a refusal, and keeps it. */
 class Denying extends SequencerApi {

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { Wallet, ZeroAddress, hexlify } from "ethers";
-import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
+import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { SCOPE } from "../../../protocol/layer2/transactions/transactions";
 import { SdkError } from "../../../sdk/errors";
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
@@ -27,7 +27,7 @@ const FUNDS = 1_000_000n;
 const TO_BOB = { receiver: walletOf(1).address, asset: 0 };
 
 /** Player 0 moves once, and has won. */
-function oneMove(call: RulesCall): RulesAnswer {
+function oneMove(call: RulesCall): RulesResult {
   if (call.call === "start") return { state: Uint8Array.of(1) };
   if (call.call === "play") return call.move[0] === 7 ? undefined : { state: Uint8Array.of(2) };
   if (call.call === "outcome") return { over: call.state[0] === 2, shareBps: [10_000n, 0n] };

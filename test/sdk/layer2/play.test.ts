@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { ZeroAddress, ZeroHash, hexlify, keccak256, type Provider } from "ethers";
-import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
+import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { placedAt } from "../../../protocol/layer2/transactions/transactions";
 import { systemClock } from "../../../runtime/systemClock";
 import { KEPT_MS } from "../../../relayer/layer2/sequencer/execution/freeLeaves";
@@ -25,7 +25,7 @@ const ID = 7n << 128n;
 const FUNDS = 1_000n;
 
 /** Any move, and a missed deadline, end the game: player 1 has won. */
-function rules(call: RulesCall): RulesAnswer {
+function rules(call: RulesCall): RulesResult {
   if (call.call === "outcome") return { over: call.state[0] === 2, shareBps: [0n, 10_000n] };
   return { state: Uint8Array.of(call.call === "start" ? 1 : 2) };
 }

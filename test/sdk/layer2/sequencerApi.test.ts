@@ -50,9 +50,9 @@ describe("SequencerApi", () => {
       "results",
     ],
   };
-  for (const [name, [ask, answer, other, list]] of Object.entries(questions)) {
+  for (const [name, [ask, response, other, list]] of Object.entries(questions)) {
     it(`does not take ${name} for the answer`, async () => {
-      const answering = (value: object): SequencerApi => {
+      const responding = (value: object): SequencerApi => {
         const text = JSON.stringify(list === undefined ? value : { [list]: [value] });
         return new SequencerApi("https://layer2.example", async () => ({
           ok: true,
@@ -60,8 +60,8 @@ describe("SequencerApi", () => {
           text: async () => text,
         }));
       };
-      await ask(answering(answer));
-      const error = await ask(answering({ ...answer, ...other })).catch((thrown: unknown) => thrown);
+      await ask(responding(response));
+      const error = await ask(responding({ ...response, ...other })).catch((thrown: unknown) => thrown);
       expect(error).to.be.instanceOf(SdkError).with.property("code", "SEQUENCER_FAILED");
     });
   }

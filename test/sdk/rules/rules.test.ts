@@ -7,8 +7,8 @@ import { RuleBook } from "../../../sdk/rules/ruleBook";
 import type { Rules } from "../../../sdk/rules/rules";
 import type { GameCallMock } from "../../../typechain-types";
 import { codeOf } from "../../support/failures";
-import { OUTCOMES, STATES, TURNS } from "../../support/games/gameAnswers";
-import { HOSTILE_CODES, SAMPLES, answeringCode, dice } from "../../support/games/gameRules";
+import { OUTCOMES, STATES, TURNS } from "../../support/games/returnDataCases";
+import { HOSTILE_CODES, SAMPLES, codeReturning, dice } from "../../support/games/gameRules";
 
 const CODE_AT = "0x00000000000000000000000000000000000c0de1";
 const STEPS = 120;
@@ -107,8 +107,8 @@ describe("EvmRules", () => {
   }
 
   it("answers as the chain does for every answer that rules may give", async () => {
-    for (const { answer } of [...STATES, ...TURNS]) await (await put(answeringCode(answer))).all("0x01", 2);
-    for (const { answer, players } of OUTCOMES) await (await put(answeringCode(answer))).look("0x01", players);
+    for (const { returnData } of [...STATES, ...TURNS]) await (await put(codeReturning(returnData))).all("0x01", 2);
+    for (const { returnData, players } of OUTCOMES) await (await put(codeReturning(returnData))).look("0x01", players);
   });
 });
 

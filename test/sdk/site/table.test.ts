@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { ZeroAddress, getBytes, hexlify, keccak256, toBeHex } from "ethers";
 import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
-import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
+import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { ticTacToe } from "../../../sdk/games/ticTacToe";
 import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
 import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
@@ -20,7 +20,7 @@ const FUNDS = 1_000n;
 const STAKE = 100n;
 
 /** The sequencer's rules of tic-tac-toe, in TypeScript: the scene needs its answers at once. */
-function rules(call: RulesCall): RulesAnswer {
+function rules(call: RulesCall): RulesResult {
   if (call.call === "start") return { state: new Uint8Array(3) };
   if (call.call === "expire") return undefined;
   const view = ticTacToe.read(call.state);

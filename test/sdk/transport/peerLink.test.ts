@@ -30,14 +30,14 @@ async function arrived(): Promise<void> {
 describe("PeerLink", () => {
   let raw: Transport;
   let link: PeerLink;
-  let answers: { readonly channel: string; readonly body: { readonly code: string } }[];
+  let responses: { readonly channel: string; readonly body: { readonly code: string } }[];
 
   beforeEach(() => {
     const [mine, theirs] = memoryTransports();
     link = new PeerLink(mine);
     raw = theirs;
-    answers = [];
-    raw.onText((text) => answers.push(JSON.parse(text)));
+    responses = [];
+    raw.onText((text) => responses.push(JSON.parse(text)));
   });
 
   const say = (channel: unknown, body: unknown): void => raw.send(JSON.stringify({ channel, body }));
@@ -54,9 +54,9 @@ describe("PeerLink", () => {
     say("0x01", 3);
     await arrived();
     expect(one.heard).to.deep.equal([1]);
-    expect(answers).to.have.length(1);
-    expect(answers[0]).to.deep.include({ channel: "0x01" });
-    expect(answers[0]?.body.code).to.equal("UNKNOWN_CHANNEL");
+    expect(responses).to.have.length(1);
+    expect(responses[0]).to.deep.include({ channel: "0x01" });
+    expect(responses[0]?.body.code).to.equal("UNKNOWN_CHANNEL");
   });
 
   it("lets a channel that is opened again take the place of the one before, which cannot make it leave", async () => {
@@ -84,8 +84,8 @@ describe("PeerLink", () => {
     for (const text of ["", "{", "null", "7", "[]", "{}", '{"channel":7}']) raw.send(text);
     say("0x01", "x".repeat(longest + 1));
     await arrived();
-    expect(answers.map(({ body }) => body.code)).to.deep.equal(new Array<string>(8).fill("GARBAGE"));
-    for (const { body } of answers) expect(parseMessage(body)).to.include({ type: "refuse", code: "GARBAGE" });
+    expect(responses.map(({ body }) => body.code)).to.deep.equal(new Array<string>(8).fill("GARBAGE"));
+    for (const { body } of responses) expect(parseMessage(body)).to.include({ type: "refuse", code: "GARBAGE" });
     expect(end.heard).to.deep.equal([]);
     say("0x01", "x".repeat(longest));
     await arrived();
@@ -105,6 +105,6 @@ describe("PeerLink", () => {
     expect(texts).to.equal(1);
     say("0x01", { ...REFUSAL, version: "0" });
     await arrived();
-    expect(answers).to.deep.equal([]);
+    expect(responses).to.deep.equal([]);
   });
 });

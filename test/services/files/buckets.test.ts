@@ -20,11 +20,11 @@ const LOG = { error: () => undefined };
 /** Serves the bucket `bucket`, with lists in pages of two. */
 function standIn(): Server {
   const objects = new Map<string, Buffer>();
-  return createServer(async (request, answer) => {
+  return createServer(async (request, response) => {
     const { pathname, searchParams } = new URL(`${request.url}`, "http://store");
     const key = pathname.slice("/bucket/".length);
-    if (!request.headers.authorization?.includes(`Credential=${S3_KEY}/`)) return answer.writeHead(403).end();
-    if (!pathname.startsWith("/bucket/")) return answer.writeHead(404).end("<Error><Code>NoSuchBucket</Code></Error>");
+    if (!request.headers.authorization?.includes(`Credential=${S3_KEY}/`)) return response.writeHead(403).end();
+    if (!pathname.startsWith("/bucket/")) return response.writeHead(404).end("<Error><Code>NoSuchBucket</Code></Error>");
     if (key === "") {
       const from = Number(searchParams.get("continuation-token"));
       const found = [...objects].filter(([name]) => name.startsWith(`${searchParams.get("prefix")}`)).slice(from);
@@ -33,13 +33,13 @@ function standIn(): Server {
         .slice(0, 2)
         .map(([name, { length }]) => `<Contents><Key>${name}</Key>${time}<Size>${length}</Size></Contents>`);
       const next = `<NextContinuationToken>${from + 2}</NextContinuationToken>`;
-      return answer.end(`<IsTruncated>${found.length > 2}</IsTruncated>${next}${page.join("")}`);
+      return response.end(`<IsTruncated>${found.length > 2}</IsTruncated>${next}${page.join("")}`);
     }
     if (request.method === "PUT") objects.set(key, await buffer(request));
     if (request.method === "DELETE") objects.delete(key);
-    if (request.method === "PUT" || request.method === "DELETE") return answer.end();
+    if (request.method === "PUT" || request.method === "DELETE") return response.end();
     const bytes = objects.get(key);
-    return answer.writeHead(bytes ? 200 : 404, { "content-length": bytes?.length ?? 0 }).end(bytes);
+    return response.writeHead(bytes ? 200 : 404, { "content-length": bytes?.length ?? 0 }).end(bytes);
   });
 }
 

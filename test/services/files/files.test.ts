@@ -5,7 +5,7 @@ import fastify, { type FastifyInstance } from "fastify";
 import type { HostedGame } from "../../../protocol/api/hostedGames";
 import { blocksOf, fileIdOf } from "../../../protocol/files/blocks";
 import { BOARD_HEADERS } from "../../../protocol/game/tableProtocol";
-import { answerErrors } from "../../../runtime/http/httpError";
+import { registerErrorHandlers } from "../../../runtime/http/httpError";
 import { systemClock } from "../../../runtime/systemClock";
 import { filesSettings, type FilesConfig } from "../../../services/files/filesConfig";
 import { buildFiles } from "../../../services/files/filesServer";
@@ -54,7 +54,7 @@ describe("The files of games, through a site", () => {
     const ports = { bucket: diskBucket(directory), index, chain, clock: systemClock, log: LOG };
     const files = buildFiles(await Host.open({ ...filesSettings.parse({}), proxies: [], ...config }, ports));
     const web = fastify({ forceCloseConnections: true });
-    answerErrors(web, LOG);
+    registerErrorHandlers(web, LOG);
     const network = () => ({ state: "starting", name: "", stake: "1", steps: [] }) as const;
     await addGameRoutes(web, { pages: directory, files: await files.listen({ host: "127.0.0.1", port: 0 }), network });
     origin = await web.listen({ host: "127.0.0.1", port: 0 });

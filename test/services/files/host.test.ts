@@ -313,7 +313,7 @@ describe("A host", () => {
     const [first, bucket] = [await town.start(), diskBucket(temporaryFolder("host-"))];
     const files = town.build(1, [ONE, LARGE]);
     await first.put(files, at(1));
-    const liar = await town.serve((_request, answer) => answer.end("lie"));
+    const liar = await town.serve((_request, response) => response.end("lie"));
     const second = await town.start({ peers: [liar, first.url] }, { bucket });
     await second.refresh();
     await second.host.exchange(signal);
@@ -337,7 +337,7 @@ describe("A host", () => {
   it("asks for a missing file with growing pauses", async () => {
     let asked = 0;
     const { host, refresh } = await town.start({
-      peers: [await town.serve((_request, answer) => answer.writeHead(404).end(`${asked++}`))],
+      peers: [await town.serve((_request, response) => response.writeHead(404).end(`${asked++}`))],
     });
     town.list(BOB, ONE);
     await refresh();
@@ -364,14 +364,14 @@ describe("A host", () => {
       const [{ host }, leaf] = [await town.start({ requestsPerSecond: 1 }), fileOf("x", 1_000_000)];
       await host.store.put(blocksOf(leaf));
       const [app, url] = [buildFiles(host), `/${route}/${fileIdOf(leaf).cid}`];
-      const answers = await Promise.all(Array.from({ length: 30 }, () => app.inject(url)));
-      expect(answers.filter(({ statusCode }) => statusCode === 200).length).to.be.within(1, 6);
+      const responses = await Promise.all(Array.from({ length: 30 }, () => app.inject(url)));
+      expect(responses.filter(({ statusCode }) => statusCode === 200).length).to.be.within(1, 6);
     });
 
   it("is not passed over for its peers by a request that is too long for it alone", async () => {
-    const { url } = await town.start({ peers: [await town.serve((_request, answer) => answer.end(ONE))] });
+    const { url } = await town.start({ peers: [await town.serve((_request, response) => response.end(ONE))] });
     const path = `/ipfs/${fileIdOf(ONE).cid}?`.padEnd(2 ** 14 - 70, "x");
-    const status = await new Promise((resolve) => get(url + path, (answer) => resolve(answer.resume().statusCode)));
+    const status = await new Promise((resolve) => get(url + path, (response) => resolve(response.resume().statusCode)));
     expect(status).to.equal(431);
   });
 

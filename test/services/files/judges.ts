@@ -49,10 +49,10 @@ async function byKubo(url: string): Promise<void> {
     "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=localhost -keyout key -out cert",
   );
   const [key, cert] = ["key", "cert"].map((name) => readFileSync(join(folder, name)));
-  const proxy = createSecureServer({ key, cert }, (asked, answer) =>
+  const proxy = createSecureServer({ key, cert }, (asked, response) =>
     request(url + asked.url, { method: asked.method }, (given) => {
       const { connection: _connection, "keep-alive": _alive, "transfer-encoding": _chunks, ...headers } = given.headers;
-      given.pipe(answer.writeHead(given.statusCode ?? 502, headers));
+      given.pipe(response.writeHead(given.statusCode ?? 502, headers));
     }).end(),
   ).unref();
   await once(proxy.listen(0, "127.0.0.1"), "listening");
@@ -64,8 +64,8 @@ async function byKubo(url: string): Promise<void> {
     },
     Addrs: [`/ip4/127.0.0.1/tcp/${(proxy.address() as AddressInfo).port}/tls/http`],
   };
-  const router = await town.serve((_asked, answer) =>
-    answer
+  const router = await town.serve((_asked, response) =>
+    response
       .writeHead(200, { "content-type": "application/json" })
       .end(JSON.stringify({ Providers: [provider], Peers: [] })),
   );

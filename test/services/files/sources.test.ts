@@ -9,12 +9,12 @@ describe("A host's reading of the index", () => {
     const listed = (account: string, count: number) =>
       Array.from({ length: count }, (_, at) => ({ account, ...fileIdOf(Buffer.from(`${at}`)) }));
     const files = [...listed(CAROL, 1_000), ...listed(BOB, 150), ...listed(ALICE, 1)];
-    const index = await listen(({ url = "" }, answer) => {
+    const index = await listen(({ url = "" }, response) => {
       const { pathname, searchParams } = new URL(url, "http://index");
       const [only, from] = [searchParams.get("account"), Number(searchParams.get("before"))];
       const all = pathname === "/api/files" ? files.filter(({ account }) => account === (only ?? account)) : [];
       const to = from + Number(searchParams.get("limit"));
-      answer.end(JSON.stringify({ rows: all.slice(from, to), next: to < all.length ? `${to}` : undefined }));
+      response.end(JSON.stringify({ rows: all.slice(from, to), next: to < all.length ? `${to}` : undefined }));
     });
     const pledges = new Map(Object.entries({ [CAROL]: 1n, [BOB]: 9n }));
     const { listings } = await indexAt(index.url, ALICE, 2).lists(signal, pledges).finally(index.stop);

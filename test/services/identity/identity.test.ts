@@ -11,11 +11,11 @@ import {
   type AccountLogins,
   type Greeting,
   type Proof,
-  type ProviderAnswer,
+  type ProviderResponse,
   type ProviderName,
 } from "../../../protocol/api/identity";
 import { freePort } from "../../../devnet/nodes/nodes";
-import { answerErrors } from "../../../runtime/http/httpError";
+import { registerErrorHandlers } from "../../../runtime/http/httpError";
 import { createLog } from "../../../runtime/log/log";
 import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
 import { openPostgres } from "../../../runtime/sql/postgres";
@@ -76,7 +76,7 @@ describe("The service identity, judged by openid-client", () => {
     behind: readonly (() => Promise<unknown>)[] = [],
   ): Promise<string> {
     const web = fastify({ forceCloseConnections: true });
-    answerErrors(web, log);
+    registerErrorHandlers(web, log);
     await addIdentityProxy(web, upstream);
     stops.unshift(() => web.close(), ...behind);
     return web.listen({ ...LOCAL, port });
@@ -144,7 +144,7 @@ describe("The service identity, judged by openid-client", () => {
   }
 
   /** Logs in at a provider as a browser does, and returns what the site's page gets. */
-  async function visit(provider: ProviderName, name: string): Promise<ProviderAnswer> {
+  async function visit(provider: ProviderName, name: string): Promise<ProviderResponse> {
     const { url, flow } = await post<Record<"url" | "flow", string>>("provider", { provider });
     const begun = await fetch(url, { redirect: "manual" });
     const cookie = begun.headers
@@ -155,7 +155,7 @@ describe("The service identity, judged by openid-client", () => {
       fetch(new URL(from.headers.get("location") + more, url), { redirect: "manual", headers: { cookie } });
     const end = await follow(await follow(begun, `?name=${name}`));
     if (provider === "google")
-      return { provider, flow, answer: new URL(`${end.headers.get("location")}`).search.slice(1) };
+      return { provider, flow, response: new URL(`${end.headers.get("location")}`).search.slice(1) };
     const fields = [...(await end.text()).matchAll(/name="(\w+)" value="([^"]*)"/g)].map(
       ([, key = "", value = ""]): [string, string] => [key, value],
     );
@@ -164,7 +164,7 @@ describe("The service identity, judged by openid-client", () => {
       body: new URLSearchParams(fields),
       redirect: "manual",
     });
-    return { provider, flow, answer: `${posted.headers.get("location")}`.replace("/login/back#", "") };
+    return { provider, flow, response: `${posted.headers.get("location")}`.replace("/login/back#", "") };
   }
 
   it("gives two games the same sub, with tokens of an hour and none to refresh them", async () => {
@@ -325,11 +325,11 @@ describe("The service identity, judged by openid-client", () => {
     hostile.get("/identity/userinfo", async (_request, reply) => reply.redirect("/identity/jwks"));
     hostile.get("/identity/token", async (_request, reply) => reply.type("text/javascript").send("alert(1)"));
     const at = await startProxy(await hostile.listen(LOCAL), 0, [() => hostile.close()]);
-    const answers = await Promise.all(
+    const responses = await Promise.all(
       ["jwks", "userinfo", "token"].map((path) => fetch(`${at}/identity/${path}`, { redirect: "manual" })),
     );
-    expect(answers.map(({ status }) => status)).to.deep.equal([200, 503, 503]);
-    for (const { headers } of answers)
+    expect(responses.map(({ status }) => status)).to.deep.equal([200, 503, 503]);
+    for (const { headers } of responses)
       expect([headers.get("content-type"), headers.get("set-cookie")]).to.deep.equal([
         "application/json; charset=utf-8",
         null,

@@ -117,13 +117,13 @@ describe("The index of a whole home chain", () => {
   it("answers with what it has read while its endpoint is dead, and keeps the endpoint's words to itself", async () => {
     isDead = true;
     const body = JSON.stringify({ method: "eth_getBlockByNumber", params: ["latest", false] });
-    const answer = await index.request("/chains/31337/rpc", {
+    const response = await index.request("/chains/31337/rpc", {
       method: "POST",
       headers: { "content-type": "application/json" },
       body,
     });
-    expect(answer.status).to.equal(503);
-    expect(await answer.text()).not.to.contain("secret-key");
+    expect(response.status).to.equal(503);
+    expect(await response.text()).not.to.contain("secret-key");
     expect((await index.get<api.Validators>("/validators")).validators).to.have.length(4);
     isDead = false;
     await ethers.provider.send("evm_mine", []);

@@ -12,14 +12,14 @@ describe("The index's reading of validators", () => {
   it("follows an event with all calls, attendance with one, and a delivery with none", async () => {
     const store = await IndexStore.open({ sqlite: ":memory:" }, "", () => undefined);
     const asked: string[] = [];
-    const answers = {
+    const responses = {
       operatorOf: { status: 0n, signer: "0x", endpoint: "" },
       poolOf: { bond: 0n, commissionBps: 0n },
       depositOf: { position: 0n },
     };
     const view = async (name: string, ..._args: readonly unknown[]): Promise<never> => {
       asked.push(name);
-      return ({ ...answers, attendanceOf: { sampled: BigInt(events), missed: 0n } }[name] ?? 0n) as never;
+      return ({ ...responses, attendanceOf: { sampled: BigInt(events), missed: 0n } }[name] ?? 0n) as never;
     };
     const names = ["ValidatorRegistry", "Delegation", "Liveness", "NodeStaking"];
     const chain: HomeChain = {

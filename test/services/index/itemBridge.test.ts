@@ -35,12 +35,12 @@ describe("The index of items on other chains", () => {
     const store = await IndexStore.open({ sqlite: ":memory:" }, "", () => undefined);
     try {
       await store.write((inner) => changes.write(inner));
-      const answer = await ITEM_BRIDGE_ROUTES[0]?.answer(
+      const response = await ITEM_BRIDGE_ROUTES[0]?.handler(
         { store } as Index,
         { account: HOLDER },
         new AbortController().signal,
       );
-      const { held, ...rest } = bridgedItemsSchema.parse(answer);
+      const { held, ...rest } = bridgedItemsSchema.parse(response);
       expect([held[0], held.length]).to.deep.equal([{ chainId: 7, id: "9", amount: "2" }, 100]);
       expect(rest).to.deep.equal({ sent: [own], isComplete: false });
     } finally {

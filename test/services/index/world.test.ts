@@ -193,14 +193,14 @@ describe("The index of the world", () => {
     const [work] = await all<api.IndexedWork>("/works");
     await files.connect(bob).complain(toBeHex(work!.id, 32), "a copy\0");
     const id = await files.complaintCount();
-    for (const text of ["no", "mine", "see"]) await files.connect(ada).answer(id, text);
+    for (const text of ["no", "mine", "see"]) await files.connect(ada).respond(id, text);
     await time.increase(45 * DAY);
     await files.lapse(id);
     const complaint = await get<api.IndexedComplaint>(`/complaints/${id}`);
-    expect(complaint).to.include({ plaintiff: lower(bob), reason: "a copy\0", answers: 3, isWork: true });
+    expect(complaint).to.include({ plaintiff: lower(bob), reason: "a copy\0", responses: 3, isWork: true });
     expect(complaint.closed).to.include({ outcome: "lapsed" });
-    const answers = await all<api.ComplaintAnswer>(`/complaints/${id}/answers`);
-    expect(answers.map(({ text }) => text)).to.deep.equal(["no", "mine", "see"]);
+    const responses = await all<api.ComplaintResponse>(`/complaints/${id}/responses`);
+    expect(responses.map(({ text }) => text)).to.deep.equal(["no", "mine", "see"]);
     const about = await all<api.IndexedComplaint>(`/complaints?subject=${toBeHex(land + 1n, 32)}`);
     expect(about.map(({ closed, parcel }) => [closed?.outcome, parcel?.x])).to.deep.equal([
       ["dismissed", 1],

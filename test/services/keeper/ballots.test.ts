@@ -74,8 +74,8 @@ describe("The keeper of polls", () => {
 
   /** Returns the answer's error, or `sent`. */
   async function post(data: string, remoteAddress = "10.0.0.1"): Promise<string> {
-    const answer = await api.inject({ method: "POST", url: "/keeper/polls", payload: { data }, remoteAddress });
-    return answer.json<{ error?: string }>().error ?? "sent";
+    const response = await api.inject({ method: "POST", url: "/keeper/polls", payload: { data }, remoteAddress });
+    return response.json<{ error?: string }>().error ?? "sent";
   }
 
   /** Returns five members without coins, on the pages' code; the first has a wallet. */

@@ -66,12 +66,12 @@ describe("The relay", () => {
     const host = join("home");
     for (const source of ["a", "b", "c", "d", "e", "f", "g"]) {
       const asker = join(source);
-      const [question, answer] = [
+      const [question, response] = [
         asker.sign(KINDS.question, { p: host.key }),
-        host.sign(KINDS.answer, { p: asker.key }),
+        host.sign(KINDS.response, { p: asker.key }),
       ];
       for (let count = 0; count < 64; count++)
-        expect([asker.ask("EVENT", question), host.ask("EVENT", answer)].map(verdict)).to.deep.equal([true, true]);
+        expect([asker.ask("EVENT", question), host.ask("EVENT", response)].map(verdict)).to.deep.equal([true, true]);
       const again = join(source);
       expect(verdict(again.ask("EVENT", again.sign(KINDS.question, { p: host.key })))).to.equal("rate-limited");
     }

@@ -197,7 +197,7 @@ describe("A visit of the world", () => {
     });
     const sequencer = await app.listen({ host: "127.0.0.1", port: 0 });
     const { holds } = holdingsAt({ ...REALM, sequencer, endpoint: `${sequencer}/rpc` });
-    const answers = [1n, 2n, 3n, 99n, 9n].map((item) => holds(holder.address, item).catch(() => "silent"));
-    expect(await Promise.all(answers)).to.deep.equal([true, false, true, false, "silent"]);
+    const responses = [1n, 2n, 3n, 99n, 9n].map((item) => holds(holder.address, item).catch(() => "silent"));
+    expect(await Promise.all(responses)).to.deep.equal([true, false, true, false, "silent"]);
   });
 });

@@ -1,7 +1,7 @@
 import type { AddressInfo } from "node:net";
 import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
-import { answerErrors } from "../../../runtime/http/httpError";
+import { registerErrorHandlers } from "../../../runtime/http/httpError";
 import { createLog } from "../../../runtime/log/log";
 import { CallLimits } from "../../../services/site/callLimits";
 import { addChainProxy } from "../../../services/site/chainProxy";
@@ -19,7 +19,7 @@ describe("The pages' proxy of a chain", () => {
   let asked: number;
 
   /** Returns the call's first parameter if it is an object, otherwise the number of the call. */
-  const answer = ({ id, params: [given] }: Call): object => {
+  const response = ({ id, params: [given] }: Call): object => {
     asked += 1;
     return typeof given === "object" ? { id, ...given } : { id, result: asked };
   };
@@ -27,13 +27,13 @@ describe("The pages' proxy of a chain", () => {
   beforeEach(async () => {
     [now, asked, node, web] = [0, 0, fastify(), fastify()];
     node.post<{ Body: Call | Call[] }>("/", async ({ body }) =>
-      Array.isArray(body) ? body.map(answer).reverse() : answer(body),
+      Array.isArray(body) ? body.map(response).reverse() : response(body),
     );
     await node.listen({ host: "127.0.0.1", port: 0 });
     const clock = { now: () => now, monotonic: () => now, sleep: async () => undefined };
     const log = createLog({ operator: "test", level: "silent" }, process.stdout);
     const limits = new CallLimits({ callsPerSecond: 5, totalCallsPerSecond: 20 }, clock);
-    answerErrors(web, log);
+    registerErrorHandlers(web, log);
     addChainProxy(web, "/rpc", `http://127.0.0.1:${(node.server.address() as AddressInfo).port}`, {
       limits,
       clock,

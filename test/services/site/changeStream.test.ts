@@ -53,16 +53,16 @@ describe("The stream of changes", () => {
     const connected = once(sequencer, "connection");
     const pages = [await page([ADA]), await page([ADA])];
     const [socket] = (await connected) as [WebSocket];
-    const answer = async (): Promise<unknown> => {
+    const response = async (): Promise<unknown> => {
       const [text] = (await once(socket, "message")) as [Buffer];
       socket.send(JSON.stringify({ id: 0, subscribed: 1 }));
       return JSON.parse(String(text));
     };
-    expect(await answer()).to.deep.include({ subscribe: { sessions: [], owners: [ADA] } });
+    expect(await response()).to.deep.include({ subscribe: { sessions: [], owners: [ADA] } });
     socket.send(JSON.stringify({ event: "owner", owner: ADA, leaves: [1] }));
     for (const each of pages) expect(await each.next()).to.deep.equal([ADA]);
     for (const each of pages) each.socket.close();
-    expect(await answer()).to.deep.include({ unsubscribe: { sessions: [], owners: [ADA] } });
+    expect(await response()).to.deep.include({ unsubscribe: { sessions: [], owners: [ADA] } });
   });
 
   it("keeps a table reading while the sequencer confirms nothing", async () => {

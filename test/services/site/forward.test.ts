@@ -32,9 +32,9 @@ describe("A forwarded answer", () => {
   /** Returns what a browser gets of an answer, without the headers of the connection. */
   async function passed(status: number, given: Record<string, string | string[]>, path = "/api/events") {
     listener = (_, reply) => reply.writeHead(status, given).end("[]");
-    const answer = await fetch(origin + path, { redirect: "manual" });
-    const own = [...answer.headers].filter(([name]) => !/^(date|connection|keep-alive|transfer-encoding)$/.test(name));
-    return { status: answer.status, headers: Object.fromEntries(own), body: await answer.text() };
+    const fetched = await fetch(origin + path, { redirect: "manual" });
+    const own = [...fetched.headers].filter(([name]) => !/^(date|connection|keep-alive|transfer-encoding)$/.test(name));
+    return { status: fetched.status, headers: Object.fromEntries(own), body: await fetched.text() };
   }
 
   it("has no header of its server's choice, and is sandboxed", async () => {
@@ -72,12 +72,12 @@ describe("A forwarded answer", () => {
 
   it("is refused unless its type is data and its status an answer, and that is logged once", async () => {
     const types = ["text/html", "text/javascript", "image/svg+xml", "application/pdf", "application/json, text/html"];
-    const answers = [
+    const responses = [
       ...types.map((type) => [200, { "content-type": type }] as const),
       [404, {}] as const,
       ...[206, 301, 302, 307, 401, 407, 999].map((status) => [status, { ...JSON_TYPE, location: "/" }] as const),
     ];
-    for (const [given, headers] of answers) {
+    for (const [given, headers] of responses) {
       const { status, body } = await passed(given, headers);
       expect([status, JSON.parse(body).error], `${given} ${Object.values(headers)}`).to.deep.equal([
         502,
@@ -102,7 +102,7 @@ describe("A forwarded answer", () => {
       "cache-control": "no-cache",
       "content-disposition": 'attachment; filename="events.csv"',
     });
-    expect((await passed(200, csv, "/api/wallet.exe")).headers["content-disposition"]).to.contain('"answer.csv"');
+    expect((await passed(200, csv, "/api/wallet.exe")).headers["content-disposition"]).to.contain('"response.csv"');
   });
 
   it("is streamed, and ends at the server when its reader leaves", async () => {

@@ -19,9 +19,9 @@ const PAGE = { accept: "text/html" };
 /** A server that answers with the request it got, in place of sequencer and layer 1. */
 async function echo(): Promise<{ readonly app: FastifyInstance; readonly url: string }> {
   const app = fastify();
-  const answer = ({ id, method }: Record<string, unknown>): object => ({ id, result: method });
+  const respond = ({ id, method }: Record<string, unknown>): object => ({ id, result: method });
   app.post<{ Body: Record<string, unknown> }>("/", async ({ body }) =>
-    Array.isArray(body) ? body.map(answer) : answer(body),
+    Array.isArray(body) ? body.map(respond) : respond(body),
   );
   app.all("/*", async ({ url, headers, body }) => ({ url, from: headers["x-forwarded-for"], body }));
   return { app, url: await app.listen({ host: "127.0.0.1", port: 0 }) };
@@ -140,8 +140,8 @@ describe("The server of the pages", () => {
         return socket;
       }),
     );
-    const answer = await fetch(`http://127.0.0.1:${port}/rollup`);
-    expect(await answer.json()).to.include({ url: "/rollup" });
+    const respond = await fetch(`http://127.0.0.1:${port}/rollup`);
+    expect(await respond.json()).to.include({ url: "/rollup" });
     for (const socket of strangers) socket.destroy();
   });
 
@@ -170,8 +170,8 @@ describe("The server of the pages", () => {
     const endless = await startCannedEndpoint({ eth_gasPrice: "0".repeat(1_000_000) });
     const behind = await webWith({ endpoint: endless.url });
     const payload = { jsonrpc: "2.0", id: 1, method: "eth_gasPrice" };
-    const answer = await behind.inject({ method: "POST", url: "/rpc", payload });
-    expect([answer.statusCode, answer.json<{ error: string }>().error]).to.deep.equal([502, "CHAIN_SILENT"]);
+    const respond = await behind.inject({ method: "POST", url: "/rpc", payload });
+    expect([respond.statusCode, respond.json<{ error: string }>().error]).to.deep.equal([502, "CHAIN_SILENT"]);
     await behind.close();
     await endless.stop();
   });

@@ -35,8 +35,8 @@ describe("The sponsor's guests", () => {
   it("get an account and no gift on BSC", () =>
     funded(async (scene) => {
       const [[guests], { address }] = [await twoProcesses(scene, 56n), Wallet.createRandom()];
-      const answers = [await guests.welcome(address, "a"), await outcomeOf(guests.welcome(address, "a"))];
-      expect([answers, await amountsOf(scene, address)]).to.deep.equal([[1n, "ENOUGH_COINS"], [1n]]);
+      const responses = [await guests.welcome(address, "a"), await outcomeOf(guests.welcome(address, "a"))];
+      expect([responses, await amountsOf(scene, address)]).to.deep.equal([[1n, "ENOUGH_COINS"], [1n]]);
     }));
 
   it("get one gift each from two processes that are asked at once", () =>

@@ -77,8 +77,8 @@ describe("The sponsor's quests on PostgreSQL", () => {
 
   it("hold an address's limit against requests at once", async () => {
     const { sit } = scene();
-    const answers = await Promise.allSettled([1, 2, 3, 4, 5, 6].map((player) => sit(100 * player, "thief")));
-    expect(answers.filter(({ status }) => status === "fulfilled")).to.have.length(3);
+    const responses = await Promise.allSettled([1, 2, 3, 4, 5, 6].map((player) => sit(100 * player, "thief")));
+    expect(responses.filter(({ status }) => status === "fulfilled")).to.have.length(3);
   });
 
   it("keep a player's table, however many longer ones a stranger names", async () => {

@@ -75,12 +75,12 @@ describe("The sponsor", () => {
   /** Returns the code of the sponsor's answer. */
   async function post(name: string, body: object, from = `10.1.0.${++clients}`): Promise<string> {
     const headers = { "content-type": "application/json", "x-forwarded-for": from };
-    const answer = await fetch(`${sponsor.url}/sponsor/${name}`, {
+    const response = await fetch(`${sponsor.url}/sponsor/${name}`, {
       method: "POST",
       headers,
       body: JSON.stringify(body),
     });
-    return ((await answer.json()) as { readonly error?: string }).error ?? "OK";
+    return ((await response.json()) as { readonly error?: string }).error ?? "OK";
   }
   const readiness = async () => (await (await fetch(`${sponsor.url}/ready`)).json()) as ReadinessReport;
   const balancesOf = async (owner: string) =>
@@ -114,8 +114,8 @@ describe("The sponsor", () => {
     relay.all("/*", async ({ method, url, body }, reply) => {
       if (isDown) return reply.status(502).send();
       const sent = { method, headers: { "content-type": "application/json" }, body: JSON.stringify(body) };
-      const answer = await fetch(layer2.url + url, sent);
-      return reply.status(answer.status).send(await answer.text());
+      const response = await fetch(layer2.url + url, sent);
+      return reply.status(response.status).send(await response.text());
     });
     site = siteOf({
       ...{ chains: [hardhatChain(file, endpoint.url)], stake: 0.1, pollMs: 20, peers: {} },
@@ -143,8 +143,8 @@ describe("The sponsor", () => {
 
   it("gives a guest one gift, however often it asks", async () => {
     const { address } = Wallet.createRandom();
-    const answers = await Promise.all([1, 2, 3].map(() => post("coins", { address })));
-    expect(answers.sort()).to.deep.equal(["ENOUGH_COINS", "ENOUGH_COINS", "OK"]);
+    const responses = await Promise.all([1, 2, 3].map(() => post("coins", { address })));
+    expect(responses.sort()).to.deep.equal(["ENOUGH_COINS", "ENOUGH_COINS", "OK"]);
     expect((await balancesOf(address)).map(({ amount }) => amount)).to.deep.equal([GIFT]);
   });
 
@@ -267,14 +267,14 @@ describe("The sponsor", () => {
     expect((await (await witness.table(session))?.whole())?.players[1]).to.deep.equal(seen.players[1]);
     expect(await witness.table(999_999)).to.equal(undefined);
     const forged = `${hexlify(leaving).slice(0, -8)}00000000`;
-    const answers = [
+    const responses = [
       await move(ada, 0, 5),
       await move(bob, 1, 0),
       { signed: forged },
       { signed: "0x00" },
       { signed: hexlify(leaving) },
     ];
-    expect(await Promise.all(answers.map((body) => post("forces", body)))).to.deep.equal([
+    expect(await Promise.all(responses.map((body) => post("forces", body)))).to.deep.equal([
       ...["FORCING_ANOTHER", "NOT_APPLICABLE", "NOT_APPLICABLE", "BAD_REQUEST", "OK"],
     ]);
     await until(async () => (await api.session(session))?.players[0]?.nonce === seen.players[0]!.nonce + 1n);

@@ -207,12 +207,12 @@ export class Bout {
     return this.as(by).challenge(this.struct, struct(state), signatures);
   }
 
-  async answer(
+  async respond(
     state: ChannelState,
     by: Signer = this.fixture.outsider,
     signatures = this.signed(state),
   ): Promise<ContractTransactionResponse> {
-    return this.fixture.channels.connect(by).answer(this.struct, struct(state), signatures);
+    return this.fixture.channels.connect(by).respond(this.struct, struct(state), signatures);
   }
 
   async play(state: ChannelState, participant: number, move: string): Promise<ContractTransactionResponse> {

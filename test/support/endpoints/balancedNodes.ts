@@ -15,7 +15,7 @@ const BLOCK_AT: Readonly<Record<string, number>> = {
 /** Starts a load balancer in front of two nodes, of which the second is `blocks` behind. */
 export async function startBalancedNodes(node: LocalNode, blocks: number): Promise<Listening> {
   const either = generator(blocks);
-  const answer = async ({ method, params }: RpcCall): Promise<unknown> => {
+  const response = async ({ method, params }: RpcCall): Promise<unknown> => {
     const newest = Number(await node.rpc<string>("eth_blockNumber"));
     const head = Math.max(0, newest - either(2) * blocks);
     const hex = `0x${head.toString(16)}`;
@@ -30,5 +30,5 @@ export async function startBalancedNodes(node: LocalNode, blocks: number): Promi
     const isAhead = method === "eth_getTransactionReceipt" && Number(found?.blockNumber) > head;
     return isAhead ? null : found;
   };
-  return listenForRpc(answer);
+  return listenForRpc(response);
 }

@@ -44,7 +44,7 @@ export interface CatchUpOptions {
   /** Blocks per request. */
   readonly range: number;
   /** Milliseconds from a request to its answer. */
-  readonly answerMs: number;
+  readonly queryTimeoutMs: number;
   /** All endpoints answer HTTP 429 for so long, once in `everyMs`. */
   readonly refusal?: { readonly milliseconds: number; readonly everyMs: number };
 }
@@ -60,7 +60,7 @@ export interface CaughtUp {
 
 /** Lets a watcher with an empty store read a chain of any length, and counts its requests. */
 export async function catchUp(store: Store, options: CatchUpOptions): Promise<CaughtUp> {
-  const { shape, range, answerMs, refusal } = options;
+  const { shape, range, queryTimeoutMs, refusal } = options;
   const lane = new LongLane(LANE, shape);
   const clock = new CountedClock();
   let refused = 0;
@@ -68,7 +68,7 @@ export async function catchUp(store: Store, options: CatchUpOptions): Promise<Ca
     chainId: LANE.sourceChainId,
     logs: (from, to) => lane.logs(from, to),
     refusal: () => {
-      clock.pass(answerMs);
+      clock.pass(queryTimeoutMs);
       if (refusal === undefined || clock.now() % refusal.everyMs >= refusal.milliseconds) return undefined;
       refused += 1;
       return { status: 429 };

@@ -19,10 +19,10 @@ export interface ExplorerBehaviour {
    * Overrides the stub's answer unless it returns undefined. `count` is the number of calls of this action for this
    * subject.
    */
-  readonly answer?: (call: ExplorerCall, count: number) => unknown;
+  readonly override?: (call: ExplorerCall, count: number) => unknown;
 }
 
-export const answerOf = (result: unknown, status = "1"): unknown => ({
+export const responseOf = (result: unknown, status = "1"): unknown => ({
   status,
   message: status === "1" ? "OK" : "NOTOK",
   result,
@@ -32,7 +32,7 @@ export const answerOf = (result: unknown, status = "1"): unknown => ({
  * Starts a stub of Etherscan's API version 2 for sources. It refuses other keys and chains, and verifies at the second
  * request.
  */
-export async function startExplorerStub({ apiKey, chainId, answer }: ExplorerBehaviour): Promise<ExplorerStub> {
+export async function startExplorerStub({ apiKey, chainId, override }: ExplorerBehaviour): Promise<ExplorerStub> {
   const calls: ExplorerCall[] = [];
   const sources = new Map<string, ExplorerCall>();
   const asked = new Map<string, number>();
@@ -41,20 +41,20 @@ export async function startExplorerStub({ apiKey, chainId, answer }: ExplorerBeh
     const subject = `${call.action} ${call.address ?? call.contractaddress ?? call.guid}`;
     const count = (asked.get(subject) ?? 0) + 1;
     asked.set(subject, count);
-    if (call.apikey !== apiKey) return answerOf("Invalid API Key (#err2)|REDACTED", "0");
-    if (call.chainid !== chainId) return answerOf("Missing or unsupported chainid parameter", "0");
-    const own = answer?.(call, count);
+    if (call.apikey !== apiKey) return responseOf("Invalid API Key (#err2)|REDACTED", "0");
+    if (call.chainid !== chainId) return responseOf("Missing or unsupported chainid parameter", "0");
+    const own = override?.(call, count);
     if (own !== undefined) return own;
     switch (call.action) {
       case "getsourcecode":
-        return answerOf([{ SourceCode: sources.get(call.address ?? "")?.sourceCode ?? "" }]);
+        return responseOf([{ SourceCode: sources.get(call.address ?? "")?.sourceCode ?? "" }]);
       case "verifysourcecode":
         sources.set(call.contractaddress ?? "", call);
-        return answerOf(`receipt-${call.contractaddress}`);
+        return responseOf(`receipt-${call.contractaddress}`);
       case "checkverifystatus":
-        return count === 1 ? answerOf("Pending in queue", "0") : answerOf("Pass - Verified");
+        return count === 1 ? responseOf("Pending in queue", "0") : responseOf("Pass - Verified");
       default:
-        return answerOf("Error! Missing Or invalid Action name", "0");
+        return responseOf("Error! Missing Or invalid Action name", "0");
     }
   };
 

@@ -162,9 +162,9 @@ export class FaultyEndpoint {
       this.calls.set(call.method, this.count(call.method) + 1);
       this.onCall?.(call.method, request.headers["user-agent"] ?? "");
       if (this.faults.length === 0) {
-        const answer = await this.node.post(body, gone.signal);
-        this.passed += answer.length;
-        return void response.writeHead(200, { "content-type": "application/json" }).end(answer);
+        const reply = await this.node.post(body, gone.signal);
+        this.passed += reply.length;
+        return void response.writeHead(200, { "content-type": "application/json" }).end(reply);
       }
 
       if (this.fault("hang")) return;
@@ -178,7 +178,7 @@ export class FaultyEndpoint {
       let outcome: Json;
       let httpStatus = 200;
       try {
-        outcome = { result: await this.answer(call.method, call.params ?? []) };
+        outcome = { result: await this.respond(call.method, call.params ?? []) };
       } catch (error) {
         if (!(error instanceof JsonRpcFailure)) throw error;
         outcome = { error: { code: error.code, message: error.message, data: error.data } };
@@ -192,15 +192,15 @@ export class FaultyEndpoint {
   }
 
   private async forward(method: string, params: Params): Promise<unknown> {
-    const answer = JSON.parse(await this.node.post(JSON.stringify({ jsonrpc: "2.0", id: 1, method, params }))) as {
+    const reply = JSON.parse(await this.node.post(JSON.stringify({ jsonrpc: "2.0", id: 1, method, params }))) as {
       result?: unknown;
       error?: { code: number; message: string; data?: unknown };
     };
-    if (answer.error) throw new JsonRpcFailure(answer.error.code, answer.error.message, answer.error.data);
-    return answer.result;
+    if (reply.error) throw new JsonRpcFailure(reply.error.code, reply.error.message, reply.error.data);
+    return reply.result;
   }
 
-  private async answer(method: string, params: Params): Promise<unknown> {
+  private async respond(method: string, params: Params): Promise<unknown> {
     this.refuse(method, params);
     const said = this.faults.find((fault) => fault.kind === "says" && fault.method === method);
     if (said?.kind === "says") return said.result;

@@ -29,10 +29,10 @@ export async function listen(listener: RequestListener): Promise<Listening> {
   };
 }
 
-/** Serves JSON-RPC. A rejection of `answer` is answered as an error, with its `code` and `data`. */
-export function listenForRpc(answer: (call: RpcCall) => Promise<unknown>): Promise<Listening> {
+/** Serves JSON-RPC. A rejection of `handler` is answered as an error, with its `code` and `data`. */
+export function listenForRpc(handler: (call: RpcCall) => Promise<unknown>): Promise<Listening> {
   const responseTo = async (call: RpcRequest): Promise<object> => {
-    const outcome = await answer(call).then(
+    const outcome = await handler(call).then(
       (result) => ({ result }),
       ({ code = -32_000, message, data }: Readonly<Record<string, unknown>>) => ({ error: { code, message, data } }),
     );

@@ -72,10 +72,10 @@ export const SAMPLES: readonly SampleGame[] = [
 ];
 
 /** Returns pure code that answers every call with these bytes. */
-export function answeringCode(answer: string): string {
-  const length = getBytes(answer).length;
+export function codeReturning(returnData: string): string {
+  const length = getBytes(returnData).length;
   const stores = Array.from({ length: Math.ceil(length / 32) }, (_, index) => {
-    const word = zeroPadBytes(dataSlice(answer, 32 * index, Math.min(length, 32 * index + 32)), 32);
+    const word = zeroPadBytes(dataSlice(returnData, 32 * index, Math.min(length, 32 * index + 32)), 32);
     // PUSH32 word, PUSH2 offset, MSTORE.
     return concat(["0x7f", word, "0x61", toBeHex(32 * index, 2), "0x52"]);
   });

@@ -22,7 +22,7 @@ import { Follower } from "../../../relayer/layer2/follower/follower";
 import { QueueReader } from "../../../relayer/layer2/follower/queueReader";
 import { MemoryJournal } from "../../../relayer/layer2/follower/replica/journal";
 import { Replica } from "../../../relayer/layer2/follower/replica/replica";
-import { BookAnswers } from "../../../sdk/rules/rulesAnswers";
+import { RulesBookExecutor } from "../../../sdk/rules/rulesExecutor";
 import { RollupView } from "../../../relayer/layer2/contract/rollupView";
 import { firstBatch } from "../../../relayer/layer2/contract/rollupCalls";
 import { Store } from "../../../relayer/store/store";
@@ -169,7 +169,7 @@ export class ChallengerRig {
     const codes = new StoredRules(target, store, { getCode: (address) => reader.codeAt(address) });
     const batch = firstBatch({ number: beginning.blockNumber, timestamp: beginning.time });
     const replica = new Replica(
-      { ledger: new Ledger(crypto), crypto, digests, rules: new BookAnswers(codes) },
+      { ledger: new Ledger(crypto), crypto, digests, rules: new RulesBookExecutor(codes) },
       new MemoryJournal({ batch, hash: hashOf(beginning) }),
     );
     const node = new Follower({

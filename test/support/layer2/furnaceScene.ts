@@ -1,6 +1,6 @@
 import { getBytes } from "ethers";
 import { ethers } from "hardhat";
-import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
+import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { NEVER, OPEN_TABLE, player, segmentOf } from "./ledger";
 import { Layer2, PARAMS, bodyOf, deployRollupFrom } from "./rollup";
 
@@ -15,7 +15,7 @@ export const RATES = {
 export const SESSION = 6;
 
 /** Answers of `deployFurnace`'s rules, which a poster knows without running them. */
-export const answer = ({ call }: RulesCall): RulesAnswer =>
+export const callRules = ({ call }: RulesCall): RulesResult =>
   call === "outcome" ? { over: false, shareBps: [0n, 0n] } : { state: Uint8Array.of(0) };
 
 /** A segment that asks `count` times to settle the session: five bytes and one call of rules each. */
@@ -46,6 +46,6 @@ export async function furnaceScene(
   const terms = { stake: 0n, players: 2, moveSeconds: 7_200, lifeSeconds: 720_000, setup: new Uint8Array() };
   const open = { kind: "SessionOpen", ...OPEN_TABLE, balance: 2, game: 5, ...terms } as const;
   const join = { kind: "SessionJoin", item: 0, session: SESSION, balance: 4, validUntil: NEVER } as const;
-  await layer2.run([bodyOf(layer2, 0, [player(0).key, open, 0n], [player(1).key, join, 0n])], { answer });
+  await layer2.run([bodyOf(layer2, 0, [player(0).key, open, 0n], [player(1).key, join, 0n])], { callRules });
   return layer2;
 }

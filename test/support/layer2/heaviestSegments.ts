@@ -3,7 +3,7 @@ import type { BatchContext } from "../../../protocol/layer2/transition/authority
 import { decodeEntry, encodeEntry, type Entry } from "../../../protocol/layer2/transactions/entries";
 import { FREE_SEAT, RUNNING, WAITING, type LeafOf } from "../../../protocol/layer2/ledger/leaves";
 import { MAX_IN_SEGMENT, METER, SEGMENT_METER, meterOf } from "../../../protocol/layer2/batches/meter";
-import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
+import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { executeSegment, type SegmentResult } from "../../../protocol/layer2/batches/segment";
 import {
   MAX_KEYS,
@@ -99,7 +99,7 @@ export const HEAVY_RULES = {
   undecided: { address: getBytes("0x1111111111111111111111111111111111111104"), code: UNDECIDED_RULES },
 } as const;
 
-function answerOf({ rules, call }: RulesCall): RulesAnswer {
+function resultOf({ rules, call }: RulesCall): RulesResult {
   if (rules[19] === HEAVY_RULES.undecided.address[19]) {
     return call === "outcome" ? { over: false, shareBps: Array<bigint>(PLAYERS).fill(0n) } : undefined;
   }
@@ -351,7 +351,7 @@ export function heavySegment(
   const entryAt = (number: bigint): Entry => decodeEntry(entries[Number(number - queue)] as Uint8Array) as Entry;
   const steps = executeSegment(tree, body, queue, entryAt, context);
   let step = steps.next();
-  while (step.done !== true) step = steps.next(answerOf(step.value));
+  while (step.done !== true) step = steps.next(resultOf(step.value));
   const { indices, leaves, siblings, before, after } = tree.proof();
   return {
     before: { root: before, nextLeaf, queue, gas },

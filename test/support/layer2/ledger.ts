@@ -12,7 +12,7 @@ import type { BatchContext } from "../../../protocol/layer2/transition/authority
 import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
 import { forcedBytes, type Entry } from "../../../protocol/layer2/transactions/entries";
 import { Ledger, type Undo } from "../../../protocol/layer2/ledger/ledger";
-import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
+import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { executeSegment, type SegmentResult } from "../../../protocol/layer2/batches/segment";
 import { leafContextOf } from "../../../protocol/layer2/transactions/leafContext";
 import {
@@ -161,7 +161,7 @@ export function run(
   body: Uint8Array,
   entries: readonly Entry[] = [],
   overrides: Partial<BatchContext> = {},
-  answer: (call: RulesCall) => RulesAnswer = () => undefined,
+  callRules: (call: RulesCall) => RulesResult = () => undefined,
 ): SegmentResult & { readonly undo: Undo } {
   const queueTo = ledger.queue + BigInt(entries.length);
   const from = ledger.queue;
@@ -173,6 +173,6 @@ export function run(
     contextOf({ queueTo, ...overrides }),
   );
   let step = steps.next();
-  while (step.done !== true) step = steps.next(answer(step.value));
+  while (step.done !== true) step = steps.next(callRules(step.value));
   return { ...step.value, undo: ledger.commit(step.value.queue) };
 }

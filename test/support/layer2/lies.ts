@@ -4,7 +4,7 @@ import { getBytes } from "ethers";
 import { ethers } from "hardhat";
 import type { Leaf, LeafKind } from "../../../protocol/layer2/ledger/leaves";
 import type { Ledger } from "../../../protocol/layer2/ledger/ledger";
-import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
+import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import type { Transaction } from "../../../protocol/layer2/transactions/transactions";
 import { NEVER, OPEN_TABLE, player } from "./ledger";
 import {
@@ -36,7 +36,7 @@ function board(state: Uint8Array): { readonly first: number; readonly second: nu
 }
 
 /** Answers of tic-tac-toe without its refusals: honest posters follow the rules. */
-export function answerOf(call: RulesCall): RulesAnswer {
+export function resultOf(call: RulesCall): RulesResult {
   if (call.call === "start") return { state: new Uint8Array(3) };
   if (call.call !== "play") return { over: false, shareBps: [5_000n, 5_000n] };
   const { first, second } = board(call.state);
@@ -71,7 +71,7 @@ async function postScene() {
   const { key: alice } = player(ALICE.number);
   const { key: bob } = player(BOB.number);
   const session = bodyOf(layer2, 0, [alice, { ...open, ...terms }, 0n], [bob, join, 0n]);
-  await layer2.post(await layer2.draft([session], { answer: answerOf }));
+  await layer2.post(await layer2.draft([session], { callRules: resultOf }));
   return { fixture, entries: layer2.entries, batches: layer2.batches };
 }
 
@@ -84,14 +84,14 @@ export async function openScene(): Promise<Scene> {
     const { segments, time, queueTime } = batch;
     await layer2.draft(
       segments.map(({ body }) => body),
-      { answer: answerOf, time, queueTime },
+      { callRules: resultOf, time, queueTime },
     );
     layer2.batches.push(batch);
   }
   return {
     fixture,
     layer2,
-    draft: (bodies) => layer2.draft(bodies, { answer: answerOf }),
+    draft: (bodies) => layer2.draft(bodies, { callRules: resultOf }),
     body: (...transactions) =>
       bodyOf(layer2, 0, ...transactions.map(([who, what, nonce]) => [player(who).key, what, nonce] as const)),
   };
@@ -124,7 +124,7 @@ export async function tampered(
   const after = layer2.ledger.state();
   const segments = [...honest.segments.slice(0, -1), { ...honest.segments.at(-1)!, after, claimed: after.hash }];
   if (rest.length === 0) return { ...honest, segments, state: after };
-  const more = await layer2.draft(rest, { answer: answerOf, time: honest.time, queueTime: honest.queueTime });
+  const more = await layer2.draft(rest, { callRules: resultOf, time: honest.time, queueTime: honest.queueTime });
   return { ...more, segments: [...segments, ...more.segments] };
 }
 

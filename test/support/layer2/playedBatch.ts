@@ -1,5 +1,5 @@
 import { getBytes } from "ethers";
-import type { RulesAnswer } from "../../../protocol/layer2/transition/rulesCall";
+import type { RulesResult } from "../../../protocol/layer2/transition/rulesCall";
 import type { TicTacToe } from "../../../typechain-types";
 import { deploy } from "../contracts/crosschain";
 import { NEVER, OPEN_TABLE, player } from "./ledger";
@@ -24,7 +24,7 @@ export async function postPlayedBatches(layer2: Layer2): Promise<readonly [Poste
   const funded = await layer2.run([bodyOf(layer2, 2), bodyOf(layer2, 1)]);
   const [one, two] = [player(1).key, player(2).key];
   const started = await game.start("0x", 2);
-  const answers: RulesAnswer[] = [started, await game.play(started, 0, "0x04")].map((state) => ({
+  const results: RulesResult[] = [started, await game.play(started, 0, "0x04")].map((state) => ({
     state: getBytes(state),
   }));
   const terms = {
@@ -50,5 +50,5 @@ export async function postPlayedBatches(layer2: Layer2): Promise<readonly [Poste
       [two, { kind: "Withdraw", from: 4, amount: 30n, receiver: player(2).address, fee: 0n }, 1n],
     ),
   ];
-  return [funded, await layer2.run(bodies, { answer: () => answers.shift() })];
+  return [funded, await layer2.run(bodies, { callRules: () => results.shift() })];
 }

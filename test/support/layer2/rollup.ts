@@ -24,7 +24,7 @@ import { encodeBlobs } from "../../../protocol/layer2/batches/blobs";
 import { decodeEntry, encodeEntry, type Entry, type ForcedEntry } from "../../../protocol/layer2/transactions/entries";
 import { Ledger, type Undo, type Witness } from "../../../protocol/layer2/ledger/ledger";
 import type { Result } from "../../../protocol/layer2/transition/result";
-import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
+import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { leafContextOf } from "../../../protocol/layer2/transactions/leafContext";
 import { executeSegment, type SegmentResult } from "../../../protocol/layer2/batches/segment";
 import { TRANSACTIONS, TransactionDigests, type Transaction } from "../../../protocol/layer2/transactions/transactions";
@@ -270,7 +270,7 @@ export interface DraftOptions {
   readonly time?: bigint;
   readonly queueTime?: bigint;
   readonly movesHalt?: Halt;
-  readonly answer?: (call: RulesCall) => RulesAnswer;
+  readonly callRules?: (call: RulesCall) => RulesResult;
 }
 
 /** A state that differs from the true one. */
@@ -386,18 +386,18 @@ export class Layer2 {
     const { digests } = this.fixture;
     const movesHalt = options.movesHalt ?? NO_HALT;
     const context: BatchContext = { time, queueTime, queueTo, movesHalt, digests, crypto };
-    const segments = bodies.map((body) => this.execute(body, context, options.answer));
+    const segments = bodies.map((body) => this.execute(body, context, options.callRules));
     return { segments, state: this.ledger.state(), time, queueTime };
   }
 
   private execute(
     body: Uint8Array,
     context: BatchContext,
-    answer: (call: RulesCall) => RulesAnswer = () => undefined,
+    callRules: (call: RulesCall) => RulesResult = () => undefined,
   ): DraftSegment {
     const { ledger } = this;
     const before = ledger.state();
-    const { entries, transactions, queue } = this.steps(body, context, answer);
+    const { entries, transactions, queue } = this.steps(body, context, callRules);
     const witness = ledger.witness();
     const undo = ledger.commit(queue);
     const after = ledger.state();
@@ -406,11 +406,11 @@ export class Layer2 {
     return { body, claimed: after.hash, before, after, witness, undo, entries: read, results };
   }
 
-  private steps(body: Uint8Array, context: BatchContext, answer: (call: RulesCall) => RulesAnswer): SegmentResult {
+  private steps(body: Uint8Array, context: BatchContext, callRules: (call: RulesCall) => RulesResult): SegmentResult {
     const entryAt = (number: bigint): Entry => decodeEntry(this.entries[Number(number)] as Uint8Array) as Entry;
     const steps = executeSegment(this.ledger, body, this.ledger.queue, entryAt, context);
     let step = steps.next();
-    while (step.done !== true) step = steps.next(answer(step.value));
+    while (step.done !== true) step = steps.next(callRules(step.value));
     return step.value;
   }
 

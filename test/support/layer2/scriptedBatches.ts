@@ -59,7 +59,7 @@ export class ScriptedBatches {
 
   /** A replica that executes these batches. */
   replica(ledgers: Ledgers, journal: Journal, recovery?: SignatureRecovery): Replica {
-    const rules = { answer: () => Promise.reject(new Error("nobody plays here")) };
+    const rules = { execute: () => Promise.reject(new Error("nobody plays here")) };
     return new Replica({ ...ledgers, crypto: this.crypto, digests, rules, recovery }, journal);
   }
 

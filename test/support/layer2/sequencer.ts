@@ -5,7 +5,7 @@ import type { ErrorName } from "../../../protocol/contractAbi";
 import { batchHash, calldataCommitment, claimedState, type Batch } from "../../../protocol/layer2/batches/batch";
 import { encodeEntry } from "../../../protocol/layer2/transactions/entries";
 import { Ledger } from "../../../protocol/layer2/ledger/ledger";
-import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
+import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { encodeTransaction, type Transaction } from "../../../protocol/layer2/transactions/transactions";
 import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
 import type { GasMeter } from "../../../sdk/rules/rules";
@@ -237,7 +237,7 @@ export interface StartOptions extends Partial<Omit<SequencerOptions, "directory"
   readonly events?: SequencerEvent[];
   readonly send?: boolean;
   readonly stakes?: StakeSource;
-  readonly answer?: (call: RulesCall, meter: GasMeter) => RulesAnswer | Promise<RulesAnswer>;
+  readonly callRules?: (call: RulesCall, meter: GasMeter) => RulesResult | Promise<RulesResult>;
   readonly states?: StateSource;
   readonly clock?: Clock;
   /** Signatures are verified once this has resolved. */
@@ -255,7 +255,7 @@ export function stakesOf(shares: Readonly<Record<number, number>>, developer?: n
 
 /** Starts a sequencer on a chain in memory. */
 export async function start(chain: MemoryChain, directory: string, options: StartOptions = {}): Promise<Running> {
-  const { send = true, stakes = NO_STAKES, answer = () => undefined, states, clock = systemClock, ...rest } = options;
+  const { send = true, stakes = NO_STAKES, callRules = () => undefined, states, clock = systemClock, ...rest } = options;
   const native = await createLedgerCrypto();
   const { events = [] } = options;
   const sequencer = new Sequencer(
@@ -270,7 +270,7 @@ export async function start(chain: MemoryChain, directory: string, options: Star
           return items.map(({ digest, signature }) => native.recover(digest, signature));
         },
       },
-      rules: { answer: async (call, meter) => answer(call, meter) },
+      rules: { execute: async (call, meter) => callRules(call, meter) },
       stakes,
       queue: chain,
       chain,

@@ -8,7 +8,7 @@ import {
   type Transaction,
   type TransactionOf,
 } from "../../../protocol/layer2/transactions/transactions";
-import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
+import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { sequencerOf } from "../../../relayer/app/loadConfig";
 import { sequencerSchema } from "../../../relayer/config/configSchema";
 import { ROUND_MS } from "../../../relayer/layer2/sequencer/execution/timeouts";
@@ -58,7 +58,7 @@ export function runningSession(game: number, balance = 0): SessionLeaf {
 }
 
 /** Rules that count moves and refuse an empty one; a time-out ends the game for the second player. */
-export function counting(call: RulesCall): RulesAnswer {
+export function counting(call: RulesCall): RulesResult {
   if (call.call === "outcome") return { over: call.state[0] === EXPIRED, shareBps: [0n, 10_000n] };
   if (call.call !== "play") return { state: Uint8Array.of(call.call === "start" ? 0 : EXPIRED) };
   return call.move.length === 0 ? undefined : { state: Uint8Array.of(((call.state[0] ?? 0) + 1) % EXPIRED) };
@@ -127,7 +127,7 @@ export class SequencerScene {
   /** Starts the sequencer, also after `stop`. */
   async start(): Promise<void> {
     this.running = await start(this.chain, this.directory, {
-      ...{ clock: this.clock, answer: counting, work: LIVE_WORK, quotas: DEFAULTS.quotas, pollMs: 1 },
+      ...{ clock: this.clock, callRules: counting, work: LIVE_WORK, quotas: DEFAULTS.quotas, pollMs: 1 },
       limits: { ...OPTIONS.limits, ageMs: 1, ageBehindMs: 1, emptyAgeMs: 1 },
       ...this.options,
     });

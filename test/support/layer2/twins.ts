@@ -4,7 +4,7 @@ import type { BatchContext } from "../../../protocol/layer2/transition/authority
 import type { Ledger, Undo } from "../../../protocol/layer2/ledger/ledger";
 import type { Result } from "../../../protocol/layer2/transition/result";
 import { runSegment } from "../../../relayer/layer2/follower/replica/segmentRun";
-import { BookAnswers } from "../../../sdk/rules/rulesAnswers";
+import { RulesBookExecutor } from "../../../sdk/rules/rulesExecutor";
 import { SdkError } from "../../../sdk/errors";
 import { EvmRules, createRulesEvm } from "../../../sdk/rules/evmRules";
 import type { RollupVerifier } from "../../../typechain-types";
@@ -35,7 +35,7 @@ export class Twins {
   private constructor(
     private readonly verifier: RollupVerifier,
     private readonly address: string,
-    private readonly answers: BookAnswers,
+    private readonly responses: RulesBookExecutor,
     readonly games: readonly GeneratedGame[],
   ) {}
 
@@ -52,14 +52,14 @@ export class Twins {
     for (const name of ["TicTacToe", "RockPaperScissors", "LiarsDice"]) {
       games.push(sampleGame(name, await deployed(name)));
     }
-    const answers = new BookAnswers({
+    const responses = new RulesBookExecutor({
       rulesAt: async (address, callGas) => {
         const code = codes.get(address);
         if (code === undefined) throw new SdkError("RULES_MISSING", { context: { address } });
         return new EvmRules(evm, code, callGas);
       },
     });
-    return new Twins(verifier, await verifier.getAddress(), answers, games);
+    return new Twins(verifier, await verifier.getAddress(), responses, games);
   }
 
   /** Executes a segment in both, and commits TypeScript's result. The witness also has the `surplus` leaves. */
@@ -77,7 +77,7 @@ export class Twins {
     const context: BatchContext = { time, queueTime, queueTo, movesHalt, ...common };
     const body = bodyOf(segment);
     const entryAt = (number: bigint): Uint8Array => entries[Number(number - from)] as Uint8Array;
-    const run = await runSegment(ledger, body, entryAt, context, this.answers);
+    const run = await runSegment(ledger, body, entryAt, context, this.responses);
     for (const index of surplus) ledger.leaf(index);
     const { leaves, siblings } = ledger.witness();
     const applied = variantsOf(body, run, context, (index) => ledger.committedLeaf(index));
@@ -107,8 +107,8 @@ export class Twins {
     const { interface: abi } = this.verifier;
     const data = abi.encodeFunctionData("execute", call);
     try {
-      const answer = (await network.provider.send("eth_call", [{ to: this.address, data }, "latest"])) as string;
-      const [state, results] = abi.decodeFunctionResult("execute", answer);
+      const response = (await network.provider.send("eth_call", [{ to: this.address, data }, "latest"])) as string;
+      const [state, results] = abi.decodeFunctionResult("execute", response);
       return describe(state.root, Number(state.nextLeaf), state.queue, state.gas, (results as bigint[]).map(Number));
     } catch (error) {
       return `failed: ${error instanceof Error ? error.message : String(error)}`;

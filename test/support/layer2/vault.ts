@@ -11,7 +11,7 @@ import {
 } from "ethers";
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { encodeLeaf, type Leaf } from "../../../protocol/layer2/ledger/leaves";
-import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
+import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { rootOf } from "../../../protocol/layer2/ledger/tree";
 import { encodeTransaction, type Transaction } from "../../../protocol/layer2/transactions/transactions";
 import type { GameAssets, Marketplace, RollupVault } from "../../../typechain-types";
@@ -117,7 +117,7 @@ export function rootOfPath({ index, leaf, siblings }: LeafProofStruct): string {
 }
 
 /** Answers of the scripted rules for well-behaved states. */
-export function scriptedAnswer(call: RulesCall): RulesAnswer {
+export function scriptedResult(call: RulesCall): RulesResult {
   if (call.call === "start") return { state: call.setup };
   if (call.call === "play") return { state: call.move };
   if (call.call === "expire") return { state: call.state };
@@ -216,7 +216,7 @@ export class Bank {
 
   /** Consumes all waiting entries, executes these transactions, and posts everything as one batch. */
   async post(...transactions: readonly (readonly [SigningKey, Transaction, bigint])[]): Promise<PostedBatch> {
-    return this.layer2.run([this.body(...transactions)], { answer: scriptedAnswer });
+    return this.layer2.run([this.body(...transactions)], { callRules: scriptedResult });
   }
 
   body(...transactions: readonly (readonly [SigningKey, Transaction, bigint])[]): Uint8Array {
@@ -246,7 +246,7 @@ export class Bank {
   /** Posts a false batch, and has it rolled back. */
   async lieAndProve(body = this.body()): Promise<PostedBatch> {
     const { rollup, sequencer, prover } = this.fixture;
-    const draft = await this.layer2.draft([body], { answer: scriptedAnswer });
+    const draft = await this.layer2.draft([body], { callRules: scriptedResult });
     const posted = await this.layer2.post(Layer2.lie(draft, 0));
     await commit(this.fixture, posted, 0);
     await rollup.proveFraud(this.layer2.proofOf(posted, 0, await prover.getAddress()));

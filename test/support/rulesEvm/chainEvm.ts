@@ -30,14 +30,14 @@ export class ChainEvm {
   }
 
   async run(code: Uint8Array, data: Uint8Array, gas: number): Promise<CallResult> {
-    const answer = (await this.provider.send("eth_call", [
+    const response = (await this.provider.send("eth_call", [
       { to: PROBE, data: hexlify(data), gas: CALL_GAS },
       "latest",
       { [PROBE]: { code: hexlify(probeOf(gas)) }, [TARGET]: { code: hexlify(code) } },
     ])) as string;
-    const gasUsed = Number(dataSlice(answer, 32, 64)) - this.overhead;
-    const output = dataLength(answer) === 64 ? new Uint8Array(0) : getBytes(dataSlice(answer, 64));
-    if (BigInt(dataSlice(answer, 0, 32)) === 1n) return { kind: "returned", output, gasUsed };
+    const gasUsed = Number(dataSlice(response, 32, 64)) - this.overhead;
+    const output = dataLength(response) === 64 ? new Uint8Array(0) : getBytes(dataSlice(response, 64));
+    if (BigInt(dataSlice(response, 0, 32)) === 1n) return { kind: "returned", output, gasUsed };
     // The chain tells a failure from a revert only by these.
     return { kind: gasUsed === gas && output.length === 0 ? "failed" : "reverted", output, gasUsed };
   }

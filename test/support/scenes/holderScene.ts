@@ -118,7 +118,7 @@ function serverOf(script: Script): Fetch {
       return { id, error: { message, data } };
     }
   };
-  const answer = async ({ pathname, searchParams }: URL, body = ""): Promise<unknown> => {
+  const respond = async ({ pathname, searchParams }: URL, body = ""): Promise<unknown> => {
     if (pathname === "/rpc") return Promise.all((JSON.parse(body) as Parameters<typeof call>[0][]).map(call));
     if (pathname.startsWith("/rollup")) return script.sequencer?.[pathname.split("/").at(-1) ?? ""];
     if (pathname === "/api/chains") return [{ read: { time: (await time.latest()) - (script.lag ?? 0) } }];
@@ -128,7 +128,7 @@ function serverOf(script: Script): Fetch {
     return entries.filter(({ account }) => pathname === `/airdrops/${account}`).map((entry) => ({ ...entry, root }));
   };
   return async (url, { body }) => {
-    const value = await answer(new URL(url), body);
+    const value = await respond(new URL(url), body);
     return {
       ok: value !== undefined,
       status: value === undefined ? 502 : 200,

@@ -1,7 +1,7 @@
 import type { AddressInfo } from "node:net";
 import { Wallet } from "ethers";
 import fastify from "fastify";
-import type { RulesAnswer, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
+import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { HttpError } from "../../../runtime/http/httpError";
 import { addRollupRoutes } from "../../../relayer/layer2/sequencer/api/layer2Routes";
 import { SubmissionRate } from "../../../relayer/layer2/sequencer/api/submissionRate";
@@ -28,7 +28,7 @@ export interface Scene {
 
 /** Runs a test with a sequencer and its HTTP interface, an in-memory layer 1, three funded players and a game. */
 export async function withScene(
-  answer: (call: RulesCall) => RulesAnswer,
+  callRules: (call: RulesCall) => RulesResult,
   funds: bigint,
   play: (scene: Scene) => Promise<void>,
   options: StartOptions = {},
@@ -37,7 +37,7 @@ export async function withScene(
   fund(chain, 3, funds);
   const rules = new Uint8Array(20).fill(9);
   chain.enqueue({ kind: "ListGame", gameId: 1n, rules, asset: 0, rakeBps: 0, callGas: 1_000_000 } as never);
-  const running = await start(chain, newDirectory(), { answer, ...options });
+  const running = await start(chain, newDirectory(), { callRules, ...options });
   const app = fastify();
   app.setErrorHandler((error, _request, reply) => {
     if (!(error instanceof HttpError)) throw error;

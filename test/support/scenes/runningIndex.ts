@@ -53,12 +53,12 @@ export async function runIndex(chains: readonly ChainSettings[], settings: objec
   /** Polls a path until its answer is wanted. */
   async function until<Value>(path: string, isWanted: (value: Value) => unknown): Promise<Value> {
     let body: unknown;
-    const isAnswered = async (): Promise<boolean> => {
+    const hasResponded = async (): Promise<boolean> => {
       const response = await request(path);
       body = await response.json();
       return response.ok && Boolean(isWanted(body as Value));
     };
-    await pollUntil(isAnswered, () => `${path} stays ${JSON.stringify(body)}: ${warnings.at(-1)}`);
+    await pollUntil(hasResponded, () => `${path} stays ${JSON.stringify(body)}: ${warnings.at(-1)}`);
     return get(path);
   }
   /**

@@ -28,7 +28,7 @@ export async function startSignerStub(
   { change = {}, refusal }: SignerBehaviour = {},
 ): Promise<Listening> {
   const { list, sign, signTyped } = METHODS[dialect];
-  const answer = async ({ method, params }: RpcCall): Promise<unknown> => {
+  const response = async ({ method, params }: RpcCall): Promise<unknown> => {
     if (method === list) return [wallet.address.toLowerCase()];
     if (method !== sign && method !== signTyped) throw methodNotFound(method);
     if (refusal !== undefined) throw new Error(refusal);
@@ -44,7 +44,7 @@ export async function startSignerStub(
     const raw = await wallet.signTransaction({ ...numbers, type, gasLimit: gas ?? "0x0", ...change });
     return dialect === "clef" ? { raw, tx: {} } : raw;
   };
-  return listenForRpc(answer);
+  return listenForRpc(response);
 }
 
 function signTypedData(wallet: Wallet, { domain, types, message }: TypedData): Promise<string> {

@@ -11,7 +11,7 @@ export class PlainHost {
   readonly blocks = new Map<string, Uint8Array>();
   readonly parcels = new Map<string, GridParcel>();
   readonly asked: string[] = [];
-  private readonly server = createServer(({ url = "" }, answer) => {
+  private readonly server = createServer(({ url = "" }, response) => {
     const { pathname, searchParams } = new URL(url, this.origin);
     const [x = 0, y = 0, radius = 0] = ["x", "y", "radius"].map((name) => Number(searchParams.get(name)));
     const near = [...this.parcels.values()].filter(
@@ -20,7 +20,7 @@ export class PlainHost {
     const body =
       pathname === "/grid" && near.length > 0 ? JSON.stringify(near) : this.blocks.get(pathname.slice("/ipfs/".length));
     this.asked.push(pathname);
-    answer.writeHead(body === undefined ? 404 : 200, { "access-control-allow-origin": "*" }).end(body);
+    response.writeHead(body === undefined ? 404 : 200, { "access-control-allow-origin": "*" }).end(body);
   });
 
   static async start(): Promise<PlainHost> {

@@ -5,7 +5,7 @@ import { ethers } from "hardhat";
 import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
 import type { Escaped } from "../../../tasks/layer2/contract/escape";
 import { deployPureCode, idOf, params } from "../../support/contracts/assets";
-import { answerOf } from "../../support/layer2/lies";
+import { resultOf } from "../../support/layer2/lies";
 import { bodyOf } from "../../support/layer2/rollup";
 import { parts } from "../../support/scenes/deployment";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
@@ -56,7 +56,7 @@ async function silent() {
       fee: 0n,
     }),
   );
-  await layer2.run([bodyOf(layer2, 2)], { answer: answerOf });
+  await layer2.run([bodyOf(layer2, 2)], { callRules: resultOf });
   await deposit(70n, await user.getAddress());
   return { ...fixture, user: await user.getAddress(), other: other.address };
 }

@@ -52,9 +52,9 @@ interface Lies {
   readonly evidence?: (evidence: Evidence) => unknown;
   readonly batch?: (batch: IndexedBatch) => unknown;
   readonly replay?: (replay: Replay) => unknown;
-  readonly eth_getBlockByNumber?: (answer: { result: RpcHeader }, chainId: number) => unknown;
-  readonly eth_getProof?: (answer: { result: { storageProof: { proof: string[] }[] } }, chainId: number) => unknown;
-  readonly eth_getCode?: (answer: { result: string }) => unknown;
+  readonly eth_getBlockByNumber?: (response: { result: RpcHeader }, chainId: number) => unknown;
+  readonly eth_getProof?: (response: { result: { storageProof: { proof: string[] }[] } }, chainId: number) => unknown;
+  readonly eth_getCode?: (response: { result: string }) => unknown;
 }
 
 /** Changes the last digit. */
@@ -82,10 +82,10 @@ describe("Proofs in the browser", () => {
       { site, trust, report: (finding) => findings.push(finding) },
     );
     async function ask(path: string, body?: object): Promise<unknown> {
-      const answer = await honest.ask(path, body);
+      const response = await honest.ask(path, body);
       const name = (body && "method" in body ? body.method : path.split("/").at(-1)) as keyof Lies;
-      if ((answer as { result?: unknown }).result !== null) lies[name]?.(answer as never, Number(path.split("/")[2]));
-      return answer;
+      if ((response as { result?: unknown }).result !== null) lies[name]?.(response as never, Number(path.split("/")[2]));
+      return response;
     }
     return { ...honest, ask, pause: () => scene.home.mine(1) };
   }
@@ -175,14 +175,14 @@ describe("Proofs in the browser", () => {
   });
 
   const withVotes = (bits: string): Lies => ({
-    eth_getBlockByNumber(answer, chainId) {
-      const { extraData, number } = answer.result as { extraData: string; number: string };
+    eth_getBlockByNumber(response, chainId) {
+      const { extraData, number } = response.result as { extraData: string; number: string };
       if (chainId !== 31_337 || Number(number) % EPOCH_LENGTH === 0) return;
       const votes = dataSlice(extraData, 32, -65);
       if (votes === "0x") return;
       const [, ...rest] = decodeRlp(votes);
-      answer.result = {
-        ...answer.result,
+      response.result = {
+        ...response.result,
         extraData: concat([dataSlice(extraData, 0, 32), encodeRlp([bits, ...rest]), dataSlice(extraData, -65)]),
       };
     },
@@ -222,7 +222,7 @@ describe("Proofs in the browser", () => {
     ["another target", "subject", { evidence: ({ target }) => (target.gateway = CARRIER) }],
     ["a message left out", "hash chain", { evidence: ({ leavesAfter }) => leavesAfter.shift() }],
     ["another signer set", "signer set", { evidence: ({ signed }) => (signed!.members[3] = CARRIER) }],
-    ["other code of the signer set", "storage", { eth_getCode: (answer) => (answer.result = changed(answer.result)) }],
+    ["other code of the signer set", "storage", { eth_getCode: (response) => (response.result = changed(response.result)) }],
     ["other storage of the source", "storage", withStorage(31_337)],
     ["other storage of the target", "storage", withStorage(31_338)],
     ["another status", "result", { message: (message) => (message.status = "failed") }],
@@ -233,11 +233,11 @@ describe("Proofs in the browser", () => {
       "an invented block with its own hash",
       "block",
       {
-        eth_getBlockByNumber(answer, chainId) {
+        eth_getBlockByNumber(response, chainId) {
           // The first epoch header is trusted by its hash; only the votes refute a later block.
           if (chainId !== 31_337 || start() === undefined) return;
-          const header = { ...answer.result, stateRoot: ZeroHash };
-          answer.result = { ...header, hash: headerHash(header) };
+          const header = { ...response.result, stateRoot: ZeroHash };
+          response.result = { ...header, hash: headerHash(header) };
         },
       },
     ],
@@ -245,8 +245,8 @@ describe("Proofs in the browser", () => {
       "a changed block of a chain without votes",
       "block",
       {
-        eth_getBlockByNumber: (answer, chainId) =>
-          chainId === 31_338 && (answer.result = { ...answer.result, stateRoot: ZeroHash }),
+        eth_getBlockByNumber: (response, chainId) =>
+          chainId === 31_338 && (response.result = { ...response.result, stateRoot: ZeroHash }),
       },
     ],
   ];
@@ -449,7 +449,7 @@ describe("Proofs in the browser", () => {
       ["a true batch that is shown as false", 1, "batch", { batch: ({ execution }) => (execution!.falseSegment = 0) }],
       ["no leaves", 1, "inputs", { replay: (data) => (data.leaves = []) }],
       ["another deposit", 0, "inputs", { replay: ({ entries }) => (entries[0] = changed(entries[0]!)) }],
-      ["other rules", 1, "storage", { eth_getCode: (answer) => (answer.result = changed(answer.result)) }],
+      ["other rules", 1, "storage", { eth_getCode: (response) => (response.result = changed(response.result)) }],
     ];
     for (const [lie, batch, part, lies] of BATCH_LIES) {
       it(`blame the server for ${lie}`, async () =>

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { Wallet, ZeroAddress, getBytes, hexlify, keccak256, toQuantity } from "ethers";
 import { ROLLUP_VAULT } from "../../../protocol/abi/rollupVault";
-import type { RulesAnswer } from "../../../protocol/layer2/transition/rulesCall";
+import type { RulesResult } from "../../../protocol/layer2/transition/rulesCall";
 import { exitBytes, type Exit } from "../../../sdk/layer2/exit";
 import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
 import type { Fetch } from "../../../sdk/transport/fetch";
@@ -50,7 +50,7 @@ const NETWORK: ReadyNetwork = {
 };
 
 /** Rules of a game that accepts every move. */
-const rules = (): RulesAnswer => ({ state: new Uint8Array(3) });
+const rules = (): RulesResult => ({ state: new Uint8Array(3) });
 
 /** Answers of the site and of layer 1. */
 interface Script {
@@ -105,10 +105,10 @@ function serverOf({ endpoint, api }: Scene, script: Script): Server {
     if (script.losses && (await response.clone().text()).includes('"running"') && script.losses--)
       throw new TypeError("lost");
     if (script.denies !== true) return response;
-    const answer = (await response.clone().json()) as { phase?: string; results?: { hash: string }[] };
-    if (answer.phase === "running") return Response.json({}, { status: 404 });
-    if (answer.results === undefined) return response;
-    return Response.json({ results: answer.results.map(({ hash }) => ({ hash, error: "WRONG_PHASE", message: "" })) });
+    const reply = (await response.clone().json()) as { phase?: string; results?: { hash: string }[] };
+    if (reply.phase === "running") return Response.json({}, { status: 404 });
+    if (reply.results === undefined) return response;
+    return Response.json({ results: reply.results.map(({ hash }) => ({ hash, error: "WRONG_PHASE", message: "" })) });
   };
   return { origin: endpoint, fetcher, connect: () => lobbySaying(script.lobby ?? []) };
 }

@@ -17,7 +17,7 @@ interface Costs {
   readonly openFund: number;
   readonly close: number;
   readonly challenge: number;
-  readonly answer: number;
+  readonly respond: number;
   readonly play: number;
 }
 
@@ -36,12 +36,12 @@ async function costs(fixture: ChannelFixture, token: string, players: number): P
   const state = disputed.state();
   const challenge = await gasOf(disputed.challenge(state));
   const newer = { ...state, version: 2n };
-  const answer = await gasOf(disputed.answer(newer));
+  const respond = await gasOf(disputed.respond(newer));
   await time.setNextBlockTimestamp((await disputed.status()).deadline + 1n);
   const shares = balances.map((_, index) => (index === 0 ? 10_000 : 0));
   // The move ends the round, so the channel is paid out.
   const play = await gasOf(disputed.as(0).play(disputed.struct, struct(newer), 0, puppet(0, MODE.over, shares)));
-  return { openFund, close, challenge, answer, play };
+  return { openFund, close, challenge, respond, play };
 }
 
 /**
@@ -62,7 +62,7 @@ export async function channelGas(): Promise<GasFigures> {
     channelOpenFund2: two.openFund,
     channelClose: two.close,
     channelChallenge: two.challenge,
-    channelAnswer: two.answer,
+    channelRespond: two.respond,
     channelPlay: two.play,
     channelOpenFund2Cos: twoInCos.openFund,
     channelCloseCos: twoInCos.close,

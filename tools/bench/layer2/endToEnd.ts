@@ -99,9 +99,9 @@ interface Status {
 
 async function untilStatus(url: string, holds: (status: Status) => boolean): Promise<void> {
   for (const end = performance.now() + PATIENCE_MS; performance.now() < end; await delay(POLL_MS)) {
-    const answer = await fetch(`${url}/rollup`);
-    const status = (await answer.json()) as Status;
-    if (answer.ok && holds(status)) return;
+    const response = await fetch(`${url}/rollup`);
+    const status = (await response.json()) as Status;
+    if (response.ok && holds(status)) return;
   }
   throw new Error("the sequencer does not post its batches");
 }
@@ -132,7 +132,7 @@ async function signedRequests(separator: Uint8Array): Promise<readonly (readonly
   });
 }
 
-interface Answer {
+interface ApiResponse {
   readonly results: readonly { readonly batch?: string; readonly error?: string }[];
 }
 
@@ -142,7 +142,7 @@ async function submitAll(url: string, bodies: readonly Uint8Array[]): Promise<nu
   for (const body of bodies) {
     const headers = { "content-type": "application/octet-stream" };
     const response = await fetch(url, { method: "POST", headers, body: Buffer.from(body) });
-    const { results } = (await response.json()) as Answer;
+    const { results } = (await response.json()) as ApiResponse;
     for (const { batch, error } of results) {
       if (batch === undefined) throw new Error(`a transfer was refused: ${error}`);
       last = Math.max(last, Number(batch));

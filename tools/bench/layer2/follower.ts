@@ -83,7 +83,7 @@ async function follow(directory: string): Promise<Record<string, unknown>> {
   const recovery: SignatureRecovery = {
     recover: (items) => workers.recover(items).then((found) => (poster === "honest" ? found : fail("in vain"))),
   };
-  const rules = { answer: () => fail("nobody plays here") };
+  const rules = { execute: () => fail("nobody plays here") };
   const replica = new Replica({ ledger, crypto, digests, rules, recovery }, file.begin(batchOf(0n)));
   await replica.save(true);
   const used: number[] = [];

@@ -4,7 +4,7 @@ import { METER, SEGMENT_METER } from "../../../protocol/layer2/batches/meter";
 import { leafContextOf } from "../../../protocol/layer2/transactions/leafContext";
 import { FREE_SEAT, RUNNING } from "../../../protocol/layer2/ledger/leaves";
 import { encodeTransaction, type Transaction } from "../../../protocol/layer2/transactions/transactions";
-import { BookAnswers } from "../../../sdk/rules/rulesAnswers";
+import { RulesBookExecutor } from "../../../sdk/rules/rulesExecutor";
 import { EvmRules, createRulesEvm } from "../../../sdk/rules/evmRules";
 import { contextOf, makeAccounts, type Load } from "./transfers";
 
@@ -16,7 +16,7 @@ export const MOVES_IN_SEGMENT = Math.floor(SEGMENT_METER / METER.SessionMove);
 
 /** A ledger with running sessions of tic-tac-toe, and all their moves: one of each session by turns. */
 export interface Moves extends Load {
-  readonly rules: BookAnswers;
+  readonly rules: RulesBookExecutor;
 }
 
 export async function makeMoves(sessions: number, senders: number): Promise<Moves> {
@@ -74,5 +74,5 @@ export async function makeMoves(sessions: number, senders: number): Promise<Move
       Buffer.concat([Uint8Array.of(0), ...moves.slice(segment * MOVES_IN_SEGMENT, (segment + 1) * MOVES_IN_SEGMENT)]),
     ),
   );
-  return { ledger, crypto, digests, bodies, rules: new BookAnswers({ rulesAt: async () => evm }) };
+  return { ledger, crypto, digests, bodies, rules: new RulesBookExecutor({ rulesAt: async () => evm }) };
 }

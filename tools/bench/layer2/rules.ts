@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { getBytes } from "ethers";
 import { artifacts } from "hardhat";
-import { MAX_CALL_GAS } from "../../../protocol/game/gameAnswer";
+import { MAX_CALL_GAS } from "../../../protocol/game/gameCall";
 import { opcodeName } from "../../../protocol/game/opcodes";
 import { isAdmitted } from "../../../protocol/game/purity";
 import type { RulesEvm } from "../../../sdk/rules/engine/rulesEvm";

@@ -11,7 +11,7 @@ import { Random } from "../../../test/support/random";
 import { fetchFrom } from "./actor";
 import { deployMock } from "../mocks";
 import type { SessionId } from "../../../sdk/layer2/terms";
-import { MAX_CALL_GAS } from "../../../protocol/game/gameAnswer";
+import { MAX_CALL_GAS } from "../../../protocol/game/gameCall";
 
 interface Burner {
   /** Asks from the burner's own network address. */

@@ -53,7 +53,7 @@ export class Gamers {
   /** Number of refusals by code. */
   readonly refusals = new Map<string, number>();
   /** Transactions without an answer, which may have been taken or not. */
-  readonly unanswered = new Set<string>();
+  readonly pending = new Set<string>();
   /** Leaves of acknowledged exits. */
   readonly exits: number[] = [];
   /** False: they withdraw no more. */
@@ -209,7 +209,7 @@ export class Gamers {
     const code = error instanceof SdkError ? String(error.context?.error ?? error.code) : "LAYER_1";
     this.refusals.set(code, (this.refusals.get(code) ?? 0) + 1);
     if (error instanceof SdkError && typeof error.context?.hash === "string" && error.code !== "LEDGER_REFUSED") {
-      this.unanswered.add(error.context.hash);
+      this.pending.add(error.context.hash);
     }
     await delay(SILENCE_MS, undefined, { signal }).catch(() => undefined);
   }
@@ -217,9 +217,9 @@ export class Gamers {
   /** Looks up the transactions without an answer; those that were taken count as acknowledged. */
   async clearUp(): Promise<number> {
     let taken = 0;
-    for (const hash of this.unanswered) {
+    for (const hash of this.pending) {
       const receipt = await this.api.receipt(hash);
-      this.unanswered.delete(hash);
+      this.pending.delete(hash);
       if (receipt === undefined) continue;
       taken += 1;
       this.journal.note("unanswered", receipt);

@@ -10,7 +10,7 @@ import { MemoryJournal } from "../../../relayer/layer2/follower/replica/journal"
 import { Replica, type PostedBatch } from "../../../relayer/layer2/follower/replica/replica";
 import { calldataBatch, decodePosting, firstBatch } from "../../../relayer/layer2/contract/rollupCalls";
 import { ticTacToe } from "../../../sdk/games/ticTacToe";
-import { BookAnswers } from "../../../sdk/rules/rulesAnswers";
+import { RulesBookExecutor } from "../../../sdk/rules/rulesExecutor";
 import { ASSET } from "../../../sdk/layer2/rollupClient";
 import { RuleBook } from "../../../sdk/rules/ruleBook";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
@@ -37,7 +37,7 @@ export async function readLedger(
     throw new Error("the rollup's first block is missing");
   const first = firstBatch({ number: BigInt(block.number), timestamp: BigInt(block.timestamp) });
   const digests = new TransactionDigests(crypto, getBytes(await rollup.domainSeparator()));
-  const rules = new BookAnswers(new RuleBook(provider));
+  const rules = new RulesBookExecutor(new RuleBook(provider));
   const ledger = new Ledger(crypto);
   const replica = new Replica(
     { ledger, crypto, digests, rules },

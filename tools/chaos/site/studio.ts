@@ -12,7 +12,7 @@ import { serverFor, type Step, type Visit } from "./visit";
 const BOARD_BYTES = 4 * BLOCK_BYTES;
 const PICTURE = Buffer.from("\x89PNG\r\n\x1a\n", "latin1");
 const REDIRECT = "https://game.example/back";
-const ANSWER_MS = 30_000;
+const RESPONSE_TIMEOUT_MS = 30_000;
 
 /** A studio publishes new boards of its game. The host keeps each that it took, and serves a cut one whole or not at all. */
 export function studio({ network, promises, signal }: Visit, developer: Actor, game: number): Step {
@@ -20,9 +20,9 @@ export function studio({ network, promises, signal }: Visit, developer: Actor, g
   const registry = `${home.deployment.record.contracts.GameRegistry?.address}`;
   /** Returns the CID of what is served under a CID. */
   const served = async (cid: string): Promise<string | undefined> => {
-    const answer = await fetch(`${origin}/files/${cid}`, { signal: AbortSignal.timeout(ANSWER_MS) });
-    const bytes = new Uint8Array(await answer.arrayBuffer());
-    return answer.status === 404 ? undefined : fileIdOf(bytes).cid;
+    const response = await fetch(`${origin}/files/${cid}`, { signal: AbortSignal.timeout(RESPONSE_TIMEOUT_MS) });
+    const bytes = new Uint8Array(await response.arrayBuffer());
+    return response.status === 404 ? undefined : fileIdOf(bytes).cid;
   };
   return async () => {
     const bytes = randomBytes(BOARD_BYTES);

@@ -37,9 +37,9 @@ function walletOf(site: Site, { wallet: id }: Remembered): Wallet {
   return {
     ...((id === undefined || id === "test") && { hasNoWindow: true }),
     async request(request) {
-      const answer = await (opened ??= await open()).request(request);
-      const isLocked = request.method === "eth_accounts" && (answer as readonly string[]).length === 0;
-      return isLocked ? opened.request({ method: "eth_requestAccounts", params: [] }) : answer;
+      const response = await (opened ??= await open()).request(request);
+      const isLocked = request.method === "eth_accounts" && (response as readonly string[]).length === 0;
+      return isLocked ? opened.request({ method: "eth_requestAccounts", params: [] }) : response;
     },
   };
 }

@@ -17,7 +17,7 @@ export class RpcError extends Error {
   }
 }
 
-interface Answer {
+interface RpcResponse {
   readonly id: number;
   readonly result?: unknown;
   readonly error?: { readonly message: string; readonly data?: unknown };
@@ -25,14 +25,14 @@ interface Answer {
 
 /** Returns the client of a chain behind the pages' server. Calls of the same moment share a request. */
 export function batchingRpc(server: Server, path: string): Rpc {
-  let open: { readonly calls: object[]; readonly answers: Promise<readonly Answer[]> } | undefined;
-  const send = async (calls: readonly object[]): Promise<readonly Answer[]> => {
+  let open: { readonly calls: object[]; readonly responses: Promise<readonly RpcResponse[]> } | undefined;
+  const send = async (calls: readonly object[]): Promise<readonly RpcResponse[]> => {
     await new Promise((resolve) => setTimeout(resolve));
     if (open?.calls === calls) open = undefined;
     for (let attempt = 1; ; attempt++) {
       try {
-        const answers = await ask<readonly Answer[]>(server, path, calls);
-        return Array.isArray(answers) ? answers : [];
+        const responses = await ask<readonly RpcResponse[]>(server, path, calls);
+        return Array.isArray(responses) ? responses : [];
       } catch (error) {
         if ((error as ServerError).code !== "RATE_LIMITED" || attempt === LIMITED.attempts) throw error;
         await new Promise((resolve) => setTimeout(resolve, LIMITED.waitMs));
@@ -42,13 +42,13 @@ export function batchingRpc(server: Server, path: string): Rpc {
   return async <Result>(method: string, ...params: readonly unknown[]) => {
     if (open === undefined || open.calls.length === BATCH) {
       const calls: object[] = [];
-      open = { calls, answers: send(calls) };
+      open = { calls, responses: send(calls) };
     }
     const id = open.calls.length;
     open.calls.push({ jsonrpc: "2.0", id, method, params });
-    const answer = (await open.answers).find((each) => each.id === id);
-    if (answer?.error !== undefined) throw new RpcError(answer.error.message, answer.error.data);
-    if (answer?.result === undefined) throw new ServerError("CHAIN_SILENT");
-    return answer.result as Result;
+    const response = (await open.responses).find((each) => each.id === id);
+    if (response?.error !== undefined) throw new RpcError(response.error.message, response.error.data);
+    if (response?.result === undefined) throw new ServerError("CHAIN_SILENT");
+    return response.result as Result;
   };
 }

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import type { Page } from "../../../protocol/api/indexApi";
-import type { ComplaintAnswer, IndexedComplaint } from "../../../protocol/api/worldApi";
+import type { ComplaintResponse, IndexedComplaint } from "../../../protocol/api/worldApi";
 import { BLOCK_BYTES, fileAt } from "../../../protocol/files/cid";
 import { requireHolder } from "../account/holder";
 import { transact } from "../chain/transact";
@@ -30,7 +30,7 @@ export const ComplaintPage = ({ id }: { readonly id: string }) =>
   );
 
 const MEANINGS: Readonly<Record<Stage, string>> = {
-  answers: t("Anybody can answer. The complaint itself blocks nothing."),
+  responses: t("Anybody can answer. The complaint itself blocks nothing."),
   ruling: t("The arbiter can rule now. Until then anybody can answer."),
   overdue: t("The time for a ruling is over. Anybody can return the fee to the plaintiff."),
   upheld: t("The arbiter agreed with the plaintiff, who got the fee back."),
@@ -49,7 +49,7 @@ function Complaint({ id, ...arbitration }: Arbitration & { readonly id: string }
   const dates = closed
     ? { [t("Closed on")]: momentText(closed.time) }
     : {
-        [t("Ruling from")]: momentText(opened.time + rules.answerSeconds),
+        [t("Ruling from")]: momentText(opened.time + rules.responseSeconds),
         [t("Ruling until")]: momentText(opened.time + rules.lapseSeconds),
       };
   return (
@@ -64,7 +64,7 @@ function Complaint({ id, ...arbitration }: Arbitration & { readonly id: string }
       <Section title={t("The plaintiff’s reason")}>
         <Statement account={plaintiff} time={opened.time} text={reason} />
       </Section>
-      <Answers {...props} />
+      <Responses {...props} />
       {stage === "ruling" && <RulingForm {...props} />}
     </>
   );
@@ -101,7 +101,7 @@ function Subject({ complaint, rules }: Props) {
   );
 }
 
-const Statement = ({ account, time, text }: Pick<ComplaintAnswer, "account" | "time" | "text">) => (
+const Statement = ({ account, time, text }: Pick<ComplaintResponse, "account" | "time" | "text">) => (
   <>
     <small class="muted">
       <a href={`/explorer/addresses/${account}`}>{accountText(account)}</a> · {momentText(time)}
@@ -112,11 +112,11 @@ const Statement = ({ account, time, text }: Pick<ComplaintAnswer, "account" | "t
   </>
 );
 
-function Answers({ site, rules, complaint: { id, closed } }: Props) {
-  const page = useFiles<Page<ComplaintAnswer>>(site, `/complaints/${id}/answers${usePageQuery()}`);
+function Responses({ site, rules, complaint: { id, closed } }: Props) {
+  const page = useFiles<Page<ComplaintResponse>>(site, `/complaints/${id}/responses${usePageQuery()}`);
   const [text, label] = [useSignal(""), t("Publish the answer")];
-  const answer = async (): Promise<string> => {
-    const call = filesOf(site).call("answer", [id, statementOf(text.value, rules)]);
+  const response = async (): Promise<string> => {
+    const call = filesOf(site).call("respond", [id, statementOf(text.value, rules)]);
     await transact(await requireHolder(), { label, call });
     return t("Your answer is published. It appears here in a moment.");
   };
@@ -128,7 +128,7 @@ function Answers({ site, rules, complaint: { id, closed } }: Props) {
       ))}
       <NextPage next={page.value?.next} />
       {closed === undefined && (
-        <ActionForm label={label} action={answer} clears={text}>
+        <ActionForm label={label} action={response} clears={text}>
           <StatementField label={t("Your answer")} value={text} />
         </ActionForm>
       )}

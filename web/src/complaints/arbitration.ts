@@ -17,7 +17,7 @@ const NEVER = 1e11;
 /** The rules of `Files`, and the chain's time. Durations are seconds. */
 export interface Rules {
   readonly fee: bigint;
-  readonly answerSeconds: number;
+  readonly responseSeconds: number;
   readonly lapseSeconds: number;
   readonly maxBytes: number;
   readonly now: number;
@@ -27,14 +27,14 @@ export const filesOf = (site: Site) => site.contract("Files", FILES, COS_TOKEN);
 
 async function readRules(site: Site): Promise<Rules> {
   const files = filesOf(site);
-  const [fee, answer, lapse, max, now] = await Promise.all([
+  const [fee, response, lapse, max, now] = await Promise.all([
     site.constant(files, "COMPLAINT_FEE"),
-    site.constant(files, "ANSWER_SECONDS"),
+    site.constant(files, "RESPONSE_SECONDS"),
     site.constant(files, "LAPSE_SECONDS"),
     site.constant(files, "MAX_TEXT_BYTES"),
     timeOf(site.home),
   ]);
-  return { fee, answerSeconds: Number(answer), lapseSeconds: Number(lapse), maxBytes: Number(max), now: Number(now) };
+  return { fee, responseSeconds: Number(response), lapseSeconds: Number(lapse), maxBytes: Number(max), now: Number(now) };
 }
 
 export const useRules = (site: Site): Reading<Rules> =>
@@ -44,16 +44,16 @@ export const useRules = (site: Site): Reading<Rules> =>
 export const useFiles = <Value>(site: Site, path: string): Reading<Value> =>
   useReading(path, () => ask<Value>(site.server, `/api${path}`), { topics: [site.contracts.Files] });
 
-export type Stage = "answers" | "ruling" | "overdue" | NonNullable<IndexedComplaint["closed"]>["outcome"];
+export type Stage = "responses" | "ruling" | "overdue" | NonNullable<IndexedComplaint["closed"]>["outcome"];
 
-export function stageOf({ opened, closed }: IndexedComplaint, { now, answerSeconds, lapseSeconds }: Rules): Stage {
+export function stageOf({ opened, closed }: IndexedComplaint, { now, responseSeconds, lapseSeconds }: Rules): Stage {
   if (closed !== undefined) return closed.outcome;
-  if (now < opened.time + answerSeconds) return "answers";
+  if (now < opened.time + responseSeconds) return "responses";
   return now < opened.time + lapseSeconds ? "ruling" : "overdue";
 }
 
 export const STAGE_NAMES: Readonly<Record<Stage, string>> = {
-  answers: t("open for answers"),
+  responses: t("open for answers"),
   ruling: t("waits for a ruling"),
   overdue: t("not ruled in time"),
   upheld: t("upheld"),

@@ -30,7 +30,7 @@ function WithRules({ site, content }: { readonly site: Site; readonly content: C
 }
 
 /** The badges' colours, by the words that have them. */
-const COLOURS: Partial<Record<Stage, string>> = { answers: "open", ruling: "sent", overdue: "late" };
+const COLOURS: Partial<Record<Stage, string>> = { responses: "open", ruling: "sent", overdue: "late" };
 
 export const StageBadge = ({ stage }: { readonly stage: Stage }) => (
   <Badge word={COLOURS[stage] ?? stage} text={STAGE_NAMES[stage]} />

@@ -204,7 +204,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   DepositWithdrawn: "A player took a stake back from a channel",
   ChannelFunded: "All players have paid into a channel",
   Challenged: "A channel was disputed with state {version}",
-  Answered: "A dispute was answered with state {version}",
+  ChallengeResponded: "A dispute was answered with state {version}",
   MovePlayed: "A move was made in a dispute",
   MoveExpired: "A move was missed in a dispute",
   ChannelClosed: "A channel was closed and paid",
@@ -248,7 +248,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   WorkBought: "{buyer} bought a work for {price_cos}",
   FileKept: "{account} listed or dropped a file",
   Complained: "{plaintiff} opened complaint {complaintId}",
-  ComplaintAnswered: "{account} answered complaint {complaintId}",
+  ComplaintResponded: "{account} answered complaint {complaintId}",
   ComplaintRuled: "The arbiter ruled on complaint {complaintId}",
   ComplaintLapsed: "Complaint {complaintId} lapsed without a ruling",
 

@@ -103,9 +103,9 @@ interface FileProps extends HolderProps {
 /** The buttons of a file that begins as a private one does. */
 function Private({ holder, file }: FileProps) {
   const { value } = useReading(`start ${file.cid}`, async () => {
-    const answer = await fetch(`/files/${file.cid}`, { headers: { range: `bytes=0-${PRIVATE_MARK.length - 1}` } });
-    if (!answer.ok) throw new ServerError("FILES_SILENT");
-    return isPrivate(new Uint8Array(await answer.arrayBuffer()));
+    const response = await fetch(`/files/${file.cid}`, { headers: { range: `bytes=0-${PRIVATE_MARK.length - 1}` } });
+    if (!response.ok) throw new ServerError("FILES_SILENT");
+    return isPrivate(new Uint8Array(await response.arrayBuffer()));
   });
   const [open, share] = [t("Open the private file"), t("Share with a friend")];
   return value !== true ? null : (

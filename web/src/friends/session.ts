@@ -35,9 +35,9 @@ export const unread = computed((): readonly Message[] => {
   const [chat, { seen = 0, upTo = {} }] = [currentChat(), readSoFar()];
   if (chat === undefined) return [];
   const { shown, requests, key } = chat;
-  const answered = new Map(shown.filter(({ from }) => from === key).map((own) => [own.conversation, own.number]));
+  const responded = new Map(shown.filter(({ from }) => from === key).map((own) => [own.conversation, own.number]));
   return [...shown, ...requests].filter(
-    ({ number, conversation }) => number > Math.max(seen, upTo[conversation] ?? 0, answered.get(conversation) ?? 0),
+    ({ number, conversation }) => number > Math.max(seen, upTo[conversation] ?? 0, responded.get(conversation) ?? 0),
   );
 });
 

@@ -70,7 +70,7 @@ function meaningOf(proposal: Proposal): string {
     pending: t("The vote begins on {time}. What is pledged or bonded then counts.", { time }),
     active: t("The vote ends on {time}. After a late change of the outcome there is {answer} to answer.", {
       time,
-      answer: durationText(rules.answerSeconds),
+      answer: durationText(rules.extensionSeconds),
     }),
     succeeded: t("Anybody can queue it until {time}.", { time }),
     queued:

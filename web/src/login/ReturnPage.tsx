@@ -14,10 +14,10 @@ const LOGINS_PATH = "/account/logins";
 export function ReturnPage() {
   const [{ problem, run }, { route }, again] = [useAction(), useLocation(), useSignal(LOGINS_PATH)];
   const finish = async (): Promise<void> => {
-    const [visit, answer] = [takeVisit(), (location.hash || location.search).slice(1)];
+    const [visit, response] = [takeVisit(), (location.hash || location.search).slice(1)];
     history.replaceState(null, "", RETURN_PATH);
     if (visit === null) return rethrow({ code: "PROVIDER_REFUSED" });
-    const given = { provider: visit.provider, flow: visit.flow, answer };
+    const given = { provider: visit.provider, flow: visit.flow, response };
     if ("query" in visit) {
       again.value = `${PORTAL_PATH}?${visit.query}`;
       return finishLogin(visit.query, { bound: given });

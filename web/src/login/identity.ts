@@ -74,9 +74,9 @@ export function takeVisit(): (Visit & { readonly flow: string }) | null {
 }
 
 /** Returns the game's own redirect with the parameters of an answer. No server chooses where the player goes. */
-export function wayBack(query: string, answer: string): string {
+export function wayBack(query: string, response: string): string {
   const url = new URL(`${new URLSearchParams(query).get("redirect_uri")}`);
-  for (const [name, value] of new URL(answer, location.href).searchParams) url.searchParams.set(name, value);
+  for (const [name, value] of new URL(response, location.href).searchParams) url.searchParams.set(name, value);
   return url.href;
 }
 

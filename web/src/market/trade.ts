@@ -1,5 +1,5 @@
 import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
-import { TOTAL_BPS } from "../../../protocol/game/gameAnswer";
+import { TOTAL_BPS } from "../../../protocol/game/gameCall";
 import { firstItems, type LeafNamed, type SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { after } from "../../../sdk/site/layer1";
 import { ServerError } from "../../../sdk/site/server";

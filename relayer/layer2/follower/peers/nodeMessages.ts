@@ -45,7 +45,7 @@ export interface RollupProgress {
   readonly falseBatch: bigint | undefined;
 }
 
-export const progressAnswer = z.object({
+export const progressResponseSchema = z.object({
   latest: uint64,
   executed: uint64,
   final: uint64,

@@ -1,6 +1,6 @@
 import { getBytes } from "ethers";
 import type { z } from "zod";
-import { AnswerTooLarge, answerText, httpRequest, type HttpAnswer } from "../../../../runtime/http/httpRequest";
+import { ResponseTooLargeError, readResponseText, httpRequest, type HttpResponse } from "../../../../runtime/http/httpRequest";
 import { within } from "../../../../runtime/async/abort";
 import { RelayerError } from "../../../../runtime/errors";
 import type { SignedCertificate } from "../../../../runtime/ports";
@@ -10,7 +10,7 @@ import type { EntryPeer } from "../queueReader";
 import { certificatesPage, entriesPage } from "./nodeMessages";
 
 /** Largest answer that is read, in bytes; full pages are smaller. */
-const ANSWER_BYTES = 1_048_576;
+const MAX_RESPONSE_BYTES = 1_048_576;
 
 /** Another rollup node over HTTP. Only the format of answers is checked here; callers verify the content. */
 export class NodePeer implements CertificatePeer, EntryPeer {
@@ -43,8 +43,8 @@ export class NodePeer implements CertificatePeer, EntryPeer {
   private async page<Page extends z.ZodType>(path: string, page: Page, signal: AbortSignal): Promise<z.output<Page>> {
     const text = await within(PEER_TIMEOUT_MS, signal, async (limited) => {
       const response = await this.get(path, limited);
-      return answerText(response, ANSWER_BYTES).catch((error: unknown) => {
-        throw error instanceof AnswerTooLarge ? this.unusable("too long an answer", error) : error;
+      return readResponseText(response, MAX_RESPONSE_BYTES).catch((error: unknown) => {
+        throw error instanceof ResponseTooLargeError ? this.unusable("too long an answer", error) : error;
       });
     });
     try {
@@ -54,7 +54,7 @@ export class NodePeer implements CertificatePeer, EntryPeer {
     }
   }
 
-  private async get(path: string, signal: AbortSignal): Promise<HttpAnswer> {
+  private async get(path: string, signal: AbortSignal): Promise<HttpResponse> {
     const url = peerUrl(this.endpoint, path);
     try {
       const response = await this.request(url, signal);

@@ -12,7 +12,7 @@ import { redoBatch, undoBatch, type Journal } from "./journal";
 import type { KnownBatch } from "./knownBatch";
 import { KnownSigners } from "../../signatures/knownSigners";
 import { encodeChanges } from "./leafChanges";
-import type { RulesAnswers } from "../../../../sdk/rules/rulesAnswers";
+import type { RulesExecutor } from "../../../../sdk/rules/rulesExecutor";
 import { runSegment, type EntryBytes } from "./segmentRun";
 import { SignersAhead } from "../../signatures/signersAhead";
 import type { SignatureRecovery } from "../../signatures/signatureBatch";
@@ -70,7 +70,7 @@ const wrongRoot = (ledger: string): Error => damagedState(`the ledger of the ${l
 export class Replica {
   private readonly slices = new TimeSlices();
   private readonly signers: KnownSigners;
-  private readonly rules: RulesAnswers;
+  private readonly rules: RulesExecutor;
 
   constructor(
     private readonly deps: {
@@ -79,7 +79,7 @@ export class Replica {
       readonly settled?: Ledger;
       readonly crypto: LedgerCrypto;
       readonly digests: TransactionDigests;
-      readonly rules: RulesAnswers;
+      readonly rules: RulesExecutor;
       /** Recovers signers in threads; absent: they are recovered during the execution. */
       readonly recovery?: SignatureRecovery | undefined;
     },
@@ -88,10 +88,10 @@ export class Replica {
   ) {
     this.signers = new KnownSigners(deps.crypto);
     this.rules = {
-      answer: async (call) => {
-        const answer = await deps.rules.answer(call);
+      execute: async (call) => {
+        const result = await deps.rules.execute(call);
         await this.slices.next();
-        return answer;
+        return result;
       },
     };
   }

@@ -2,7 +2,7 @@ import type { BatchContext } from "../../../../protocol/layer2/transition/author
 import { decodeEntry, type Entry } from "../../../../protocol/layer2/transactions/entries";
 import type { Ledger } from "../../../../protocol/layer2/ledger/ledger";
 import { executeSegment, type SegmentResult } from "../../../../protocol/layer2/batches/segment";
-import type { RulesAnswers } from "../../../../sdk/rules/rulesAnswers";
+import type { RulesExecutor } from "../../../../sdk/rules/rulesExecutor";
 
 /** Returns the queue entry with this number, as layer 1 has it. */
 export type EntryBytes = (number: bigint) => Uint8Array;
@@ -19,7 +19,7 @@ export async function runSegment(
   body: Uint8Array,
   entryAt: EntryBytes,
   context: BatchContext,
-  rules: RulesAnswers,
+  rules: RulesExecutor,
 ): Promise<SegmentRun> {
   const read: Uint8Array[] = [];
   const entry = (number: bigint): Entry => {
@@ -31,6 +31,6 @@ export async function runSegment(
   };
   const steps = executeSegment(ledger, body, ledger.queue, entry, context);
   let step = steps.next();
-  while (step.done !== true) step = steps.next(await rules.answer(step.value));
+  while (step.done !== true) step = steps.next(await rules.execute(step.value));
   return { ...step.value, read };
 }

@@ -6,7 +6,7 @@ import type { RollupTarget } from "../../../../protocol/layer2/batches/certifica
 import { FREE_SEAT, encodeLeaf, type Seat } from "../../../../protocol/layer2/ledger/leaves";
 import type { Ledger } from "../../../../protocol/layer2/ledger/ledger";
 import { MAX_PLAYERS } from "../../../../protocol/layer2/transition/seats";
-import { MAX_STATE_BYTES } from "../../../../protocol/game/gameAnswer";
+import { MAX_STATE_BYTES } from "../../../../protocol/game/gameCall";
 import { toJson, uint64 } from "../../../../runtime/json";
 import { RelayerError } from "../../../../runtime/errors";
 import { batchCodec, uint32 } from "../replica/batchJson";

@@ -77,7 +77,7 @@ export class Layer2Socket implements SocketHandler {
     const client = this.clients.get(id) ?? { id, source, topics: new Set() };
     this.clients.set(id, client);
     // Not awaited: a client's next submission need not wait for this one's receipts.
-    void this.answer(client, text).then((answer) => this.deps.send([id], JSON.stringify(answer)));
+    void this.respond(client, text).then((response) => this.deps.send([id], JSON.stringify(response)));
   }
 
   closed(id: number): void {
@@ -127,7 +127,7 @@ export class Layer2Socket implements SocketHandler {
     this.deps.send(clients, JSON.stringify(event()));
   }
 
-  private async answer(client: Client, text: string): Promise<JsonValue> {
+  private async respond(client: Client, text: string): Promise<JsonValue> {
     let id: string | number | null = null;
     try {
       const { sequencer, rate } = this.deps;

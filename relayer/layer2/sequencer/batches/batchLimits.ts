@@ -5,7 +5,7 @@ import type { SignedTransaction } from "../../../../protocol/layer2/transactions
 import type { DataRoute } from "../../../config/config";
 import type { Engine } from "../execution/engine";
 import { MICROS, savedMicros, type WorkTerms } from "../../../../protocol/layer2/batches/workClock";
-import { MAX_CALL_GAS } from "../../../../protocol/game/gameAnswer";
+import { MAX_CALL_GAS } from "../../../../protocol/game/gameCall";
 
 /** Limits of a batch and its parts. */
 export interface BatchLimits {

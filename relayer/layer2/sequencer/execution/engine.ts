@@ -5,7 +5,7 @@ import { decodeEntry } from "../../../../protocol/layer2/transactions/entries";
 import type { Ledger, LedgerState, Undo } from "../../../../protocol/layer2/ledger/ledger";
 import { METER, meterOf } from "../../../../protocol/layer2/batches/meter";
 import { RESULT, type Result } from "../../../../protocol/layer2/transition/result";
-import type { Asking, RulesAnswer, RulesCall } from "../../../../protocol/layer2/transition/rulesCall";
+import type { Asking, RulesResult, RulesCall } from "../../../../protocol/layer2/transition/rulesCall";
 import {
   encodeSigned,
   type SignedTransaction,
@@ -58,7 +58,7 @@ export type Execution = {
 /** Answers calls to rules; rejects if the answer is unavailable, never guesses. */
 export interface RulesPort {
   /** @param meter Counts the gas that the call uses. */
-  answer(call: RulesCall, meter: GasMeter): Promise<RulesAnswer>;
+  execute(call: RulesCall, meter: GasMeter): Promise<RulesResult>;
 }
 
 export interface EngineDeps {
@@ -289,13 +289,13 @@ export class Engine {
 
   private async drive(steps: Asking<Result>, meter: GasMeter): Promise<Result> {
     let step = steps.next();
-    while (step.done !== true) step = steps.next(await this.answer(step.value, meter));
+    while (step.done !== true) step = steps.next(await this.callRules(step.value, meter));
     return step.value;
   }
 
-  private async answer(call: RulesCall, meter: GasMeter): Promise<RulesAnswer> {
+  private async callRules(call: RulesCall, meter: GasMeter): Promise<RulesResult> {
     try {
-      return await this.deps.rules.answer(call, meter);
+      return await this.deps.rules.execute(call, meter);
     } catch (error) {
       throw new RelayerError("ENDPOINT_UNAVAILABLE", "a game's rules cannot be called", {
         retriable: true,

@@ -11,7 +11,7 @@ import {
 } from "../../../../protocol/layer2/batches/batch";
 import { blobsCommitment } from "../../../../protocol/layer2/batches/blobs";
 import type { LedgerCrypto } from "../../../../protocol/layer2/crypto";
-import { contractAnswer } from "../../../../runtime/chain/contractAnswer";
+import { decodeCallResult } from "../../../../runtime/chain/callResult";
 import { versionedHash } from "../../../../protocol/layer2/batches/versionedHash";
 import { RelayerError, retriableError } from "../../../../runtime/errors";
 import type { BodyReader, ChainReader, Clock, StateReader, VerifiedBlock } from "../../../../runtime/ports";
@@ -192,8 +192,8 @@ export class Layer1 implements QueueSource, PostingChain {
     args: Args<RollupAbi, Name>,
     signal: AbortSignal,
   ): Promise<Returned<RollupAbi, Name>> {
-    const answer = await this.deps.reader.call(this.deps.rollup, ROLLUP.encodeFunctionData(name, args), signal);
-    return contractAnswer(ROLLUP, name, answer);
+    const response = await this.deps.reader.call(this.deps.rollup, ROLLUP.encodeFunctionData(name, args), signal);
+    return decodeCallResult(ROLLUP, name, response);
   }
 
   /** Contract state at the latest final block. */

@@ -11,7 +11,7 @@ import { RelayerError } from "../../../../runtime/errors";
 import type { ChainReader, GasMarket, GasPrices, SidecarBlob, TransactionSender } from "../../../../runtime/ports";
 import type { Layer2Store } from "../../layer2Store";
 import { ROLLUP } from "../../../../protocol/abi/rollup";
-import { contractError, revertOf } from "../../../../runtime/chain/contractAnswer";
+import { contractError, revertOf } from "../../../../runtime/chain/callResult";
 import type { SealedBatch } from "../execution/engine";
 import { fitsIn } from "../batches/batchLimits";
 import type { ChainHead, PostingOutcome } from "../sequencerPorts";
@@ -162,9 +162,9 @@ export class Poster {
     data: string,
     signal: AbortSignal,
   ): Promise<Refused | undefined> {
-    const answer = await this.estimate(data, signal);
-    if (typeof answer === "bigint") return undefined;
-    return answer.message === `SegmentsOutOfRange(${segments.length}, 0)` ? undefined : answer;
+    const response = await this.estimate(data, signal);
+    if (typeof response === "bigint") return undefined;
+    return response.message === `SegmentsOutOfRange(${segments.length}, 0)` ? undefined : response;
   }
 }
 

@@ -5,7 +5,7 @@ import { GAME_REGISTRY } from "../../../../protocol/abi/gameRegistry";
 import { GAME_REVENUE } from "../../../../protocol/abi/gameRevenue";
 import { ROLLUP } from "../../../../protocol/abi/rollup";
 import { ROLLUP_VAULT } from "../../../../protocol/abi/rollupVault";
-import { contractAnswer } from "../../../../runtime/chain/contractAnswer";
+import { decodeCallResult } from "../../../../runtime/chain/callResult";
 import type { ChainReader, Clock } from "../../../../runtime/ports";
 import type { StakeSource } from "../sequencerPorts";
 
@@ -14,12 +14,12 @@ const KEPT_MS = 60_000;
 /** Time limit of a read, and the pause after a failed one. */
 const READ_MS = 5_000;
 /** Most answers of a kind in memory; the least recently used one is dropped first. */
-const MAX_ANSWERS = 100_000;
+const MAX_CACHE_ENTRIES = 100_000;
 
 /** Answers by key, each read at most once a minute. While reads fail, the last answer stays. */
-class Answers<Value> {
+class ReadCache<Value> {
   private readonly known = new LRUCache<string, { readonly value: Value | undefined; readonly until: number }>({
-    max: MAX_ANSWERS,
+    max: MAX_CACHE_ENTRIES,
   });
   private readonly asked = new Map<string, Promise<void>>();
 
@@ -55,8 +55,8 @@ class Answers<Value> {
 
 /** Stakes from `COSStaking`, and developers from the registry of the rollup's games. No transaction waits for a read. */
 export class ChainStakes implements StakeSource {
-  private readonly shares: Answers<number>;
-  private readonly developers: Answers<string>;
+  private readonly shares: ReadCache<number>;
+  private readonly developers: ReadCache<string>;
   private registry: string | undefined;
 
   constructor(
@@ -64,15 +64,15 @@ export class ChainStakes implements StakeSource {
     private readonly reader: Pick<ChainReader, "call">,
     clock: Pick<Clock, "monotonic">,
   ) {
-    const total = new Answers(() => this.call(contracts.staking, COS_STAKING, "totalStaked"), clock);
-    this.shares = new Answers(async (owner) => {
+    const total = new ReadCache(() => this.call(contracts.staking, COS_STAKING, "totalStaked"), clock);
+    this.shares = new ReadCache(async (owner) => {
       const stake = await this.call(contracts.staking, COS_STAKING, "stakedOf", owner);
       if (stake === 0n) return 0;
       const all = await total.fresh("all");
       if (all === undefined) throw new Error("the sum of all stakes cannot be read");
       return Math.min(1, Number(stake) / Number(all));
     }, clock);
-    this.developers = new Answers((gameId) => this.readDeveloper(gameId), clock);
+    this.developers = new ReadCache((gameId) => this.readDeveloper(gameId), clock);
   }
 
   shareOf(owner: string): number {
@@ -103,8 +103,8 @@ export class ChainStakes implements StakeSource {
     name: Name,
     ...args: Args<Abi, Name>
   ): Promise<Returned<Abi, Name>> {
-    const answer = await this.reader.call(to, abi.encodeFunctionData(name, args), AbortSignal.timeout(READ_MS));
-    return contractAnswer(abi, name, answer);
+    const response = await this.reader.call(to, abi.encodeFunctionData(name, args), AbortSignal.timeout(READ_MS));
+    return decodeCallResult(abi, name, response);
   }
 }
 

@@ -6,7 +6,7 @@ extends Node
 signal changed
 signal opened
 signal closed
-signal _answered(answer: Dictionary)
+signal _responded(response: Dictionary)
 
 ## From 0.
 var seat := -1
@@ -62,15 +62,15 @@ func _process(_delta: float) -> void:
 		if now == WebSocketPeer.STATE_OPEN:
 			opened.emit()
 		elif now == WebSocketPeer.STATE_CLOSED:
-			_answered.emit({"error": "CLOSED"})
+			_responded.emit({"error": "CLOSED"})
 			closed.emit()
 	while _socket.get_available_packet_count() > 0:
 		_take(JSON.parse_string(_socket.get_packet().get_string_from_utf8()))
 
 
 func _take(message: Dictionary) -> void:
-	if message.type == "answer":
-		_answered.emit(message)
+	if message.type == "response":
+		_responded.emit(message)
 		return
 	seat = int(message.seat)
 	seats = int(message.seats)
@@ -87,11 +87,11 @@ func _ask(type: String, fields: Dictionary) -> Dictionary:
 	request.merge({"type": type, "id": _last_id}, true)
 	if _socket.send_text(JSON.stringify(request)) != OK:
 		return {"error": "CLOSED"}
-	var answer: Dictionary = await _answered
-	while int(answer.get("id", request.id)) != request.id:
-		answer = await _answered
-	if answer.get("error") != "RATE_LIMITED":
-		return answer
+	var response: Dictionary = await _responded
+	while int(response.get("id", request.id)) != request.id:
+		response = await _responded
+	if response.get("error") != "RATE_LIMITED":
+		return response
 	await get_tree().create_timer(0.25).timeout
 	return await _ask(type, fields)
 

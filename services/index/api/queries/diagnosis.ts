@@ -100,8 +100,8 @@ async function simulate(
   // A call pays for its transaction and its data too, at most 40 gas a byte.
   const gas = toQuantity(BigInt(gasLimit + 21_000 + 20 * data.length));
   try {
-    const answer = await chain.ask("eth_call", [{ from: chain.gateway, to: recipient, data, gas }, "latest"], signal);
-    return String(answer).startsWith(data.slice(0, 10).padEnd(66, "0"))
+    const response = await chain.ask("eth_call", [{ from: chain.gateway, to: recipient, data, gas }, "latest"], signal);
+    return String(response).startsWith(data.slice(0, 10).padEnd(66, "0"))
       ? undefined
       : "it is not a contract that takes messages";
   } catch (error) {

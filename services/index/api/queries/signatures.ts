@@ -55,21 +55,21 @@ export function openLeg(message: IndexedMessage): Leg | undefined {
 }
 
 /** Returns the answers of all relayers that answer in time. */
-async function askPeers<Answer>(
+async function askPeers<Result>(
   { config, store }: Index,
-  ask: (peer: HttpPeer, signal: AbortSignal) => Promise<Answer>,
+  ask: (peer: HttpPeer, signal: AbortSignal) => Promise<Result>,
   signal: AbortSignal,
-): Promise<Answer[]> {
+): Promise<Result[]> {
   const validators = config.peers.fromRegistry ? ((await store.fact("validators", ONLY))?.validators ?? []) : [];
   const registered = validators.filter(({ status }) => status === "active").map(({ endpoint }) => endpoint);
   const request = peerRequest(config);
   const peers = [...new Set([...config.peers.static, ...registered])].map(
     (endpoint) => new HttpPeer(endpoint, request),
   );
-  const answers = await Promise.allSettled(
+  const responses = await Promise.allSettled(
     peers.map((peer) => within(PEER_MS, signal, (limited) => ask(peer, limited))),
   );
-  return answers.flatMap((answer) => (answer.status === "fulfilled" ? [answer.value] : []));
+  return responses.flatMap((response) => (response.status === "fulfilled" ? [response.value] : []));
 }
 
 /** Keeps one signature of each member. */
@@ -112,10 +112,10 @@ export async function publishedHeader(
   signal: AbortSignal,
 ): Promise<SignedHeader | "silent" | undefined> {
   const query = { source: BigInt(leg.from), target: BigInt(leg.to), after: BigInt(leg.block - 1), waitMs: 0 };
-  const answers = await askPeers(index, (peer, limited) => peer.attestations(query, limited), signal);
-  if (answers.length === 0) return "silent";
+  const responses = await askPeers(index, (peer, limited) => peer.attestations(query, limited), signal);
+  if (responses.length === 0) return "silent";
   const groups = new Map<string, { readonly header: Header; readonly byPeer: Map<number, string> }>();
-  for (const [peer, attestations] of answers.entries()) {
+  for (const [peer, attestations] of responses.entries()) {
     for (const { header, signature } of attestations
       .filter((each) => covers(leg, each.header))
       .slice(0, HEADERS.ofPeer)) {
@@ -195,9 +195,9 @@ export async function rotationOf(
   const authority = (index.home ?? chainOf(index, chainId)).config.chainId;
   const { validUntil, signers } = known(await index.store.fact("epoch", `${authority}:${epoch}`), `epoch ${epoch}`);
   const query = { target: BigInt(chainId), afterEpoch: BigInt(epoch - 1) };
-  const answers = await askPeers(index, (peer, limited) => peer.rotations(query, limited), signal);
-  const signatures = answers.flatMap(
-    (answer) => answer.find(({ rotation }) => Number(rotation.epoch) === epoch)?.signature ?? [],
+  const responses = await askPeers(index, (peer, limited) => peer.rotations(query, limited), signal);
+  const signatures = responses.flatMap(
+    (response) => response.find(({ rotation }) => Number(rotation.epoch) === epoch)?.signature ?? [],
   );
   return { epoch, validUntil, signers, signatures };
 }

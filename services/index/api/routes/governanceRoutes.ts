@@ -82,7 +82,7 @@ export const GOVERNANCE_ROUTES: readonly Route[] = [
     cost: "stored",
     input: PAGING,
     output: pageOf(api.proposalSchema),
-    async answer(index, { before = "~", limit }) {
+    async handler(index, { before = "~", limit }) {
       const found = await rowsOf(index, `key < ? order by key desc limit ${limit + 1}`, before);
       const { rows, next } = paged(found, limit, ({ key }) => key);
       return { rows: rows.map(proposalOf), next };
@@ -94,7 +94,7 @@ export const GOVERNANCE_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { id: z.string().regex(/^\d{1,78}$/, "expected a proposal ID in decimal digits") },
     output: api.wholeProposalSchema,
-    async answer({ store }, { id }) {
+    async handler({ store }, { id }) {
       const row = known(
         (await store.query<Row>("select * from index_proposals where id = ?", [id]))[0],
         "such proposal",
@@ -108,7 +108,7 @@ export const GOVERNANCE_ROUTES: readonly Route[] = [
     cost: "shared",
     input: {},
     output: api.openProposalsSchema,
-    answer: openProposals,
+    handler: openProposals,
   }),
   route({
     path: "/voters/:account",
@@ -116,7 +116,7 @@ export const GOVERNANCE_ROUTES: readonly Route[] = [
     cost: "live",
     input: { account: PARAMETER.address },
     output: api.dueVotesSchema,
-    answer: (index, { account }) => dueVotes(index, account),
+    handler: (index, { account }) => dueVotes(index, account),
   }),
   route({
     path: "/governor/simulation",
@@ -124,6 +124,6 @@ export const GOVERNANCE_ROUTES: readonly Route[] = [
     cost: "remote",
     input: simulated,
     output: api.simulationSchema,
-    answer: simulate,
+    handler: simulate,
   }),
 ];

@@ -17,7 +17,7 @@ export const LAYER2_ROUTES: readonly Route[] = [
     cost: "live",
     input: PAGING,
     output: api.pageOf(api.batchSchema),
-    async answer({ store }, paging) {
+    async handler({ store }, paging) {
       const { rows, next } = await eventsNamed(store, "BatchPosted", paging);
       return { rows: await batchesOf(store, rows), next };
     },
@@ -28,7 +28,7 @@ export const LAYER2_ROUTES: readonly Route[] = [
     cost: "live",
     input: { id: batch },
     output: api.batchSchema,
-    answer: (index, { id }) => batchOf(index, id),
+    handler: (index, { id }) => batchOf(index, id),
   }),
   route({
     path: "/batches/:id/certifiers",
@@ -36,7 +36,7 @@ export const LAYER2_ROUTES: readonly Route[] = [
     cost: "remote",
     input: { id: batch },
     output: api.certifiersSchema,
-    answer: async (index, { id }, signal) => certifiersOf(index, await batchOf(index, id), signal),
+    handler: async (index, { id }, signal) => certifiersOf(index, await batchOf(index, id), signal),
   }),
   route({
     path: "/batches/:id/replay",
@@ -44,7 +44,7 @@ export const LAYER2_ROUTES: readonly Route[] = [
     cost: "remote",
     input: { id: batch },
     output: api.replaySchema,
-    async answer(index, { id }, signal) {
+    async handler(index, { id }, signal) {
       const { posted, hash } = await batchOf(index, id);
       const data = known(
         await index.store.fact("replay", replayId(posted.time, hash)),
@@ -64,7 +64,7 @@ export const LAYER2_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { leaf: whole },
     output: api.leafSchema,
-    answer: async ({ store }, { leaf }) => known((await leavesWhere(store, "leaf = ?", [leaf]))[0], `leaf ${leaf}`),
+    handler: async ({ store }, { leaf }) => known((await leavesWhere(store, "leaf = ?", [leaf]))[0], `leaf ${leaf}`),
   }),
   route({
     path: "/addresses/:address/leaves",
@@ -72,7 +72,7 @@ export const LAYER2_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { address, ...BY_NUMBER },
     output: api.pageOf(api.leafSchema),
-    async answer({ store }, { address, before, limit }) {
+    async handler({ store }, { address, before, limit }) {
       const leaves = await leavesWhere(store, `owner = ? and leaf < ? order by leaf desc limit ${limit + 1}`, [
         address,
         before,

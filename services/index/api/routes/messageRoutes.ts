@@ -16,7 +16,7 @@ export const MESSAGE_ROUTES: readonly Route[] = [
     cost: "shared",
     input: {},
     output: z.array(api.laneSchema),
-    answer: ({ store }) => lanesOf(store),
+    handler: ({ store }) => lanesOf(store),
   }),
   route({
     path: "/lanes/:lane/deliveries",
@@ -24,7 +24,7 @@ export const MESSAGE_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { lane, ...BY_NUMBER },
     output: api.pageOf(api.deliverySchema),
-    async answer({ store }, { lane, before, limit }) {
+    async handler({ store }, { lane, before, limit }) {
       const text = `select body from index_deliveries where lane = ? and leg = 'message' and seq < ? order by seq desc limit ${limit + 1}`;
       return paged(await store.bodies<api.IndexedDelivery>(text, [lane, before]), limit, ({ last }) => `${last}`);
     },
@@ -35,7 +35,7 @@ export const MESSAGE_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { lane: lane.optional(), address: address.optional(), ...PAGING },
     output: api.pageOf(api.messageSchema),
-    answer({ store }, query) {
+    handler({ store }, query) {
       requireOne({ lane: query.lane, address: query.address });
       return messagesOf(store, query);
     },
@@ -46,7 +46,7 @@ export const MESSAGE_ROUTES: readonly Route[] = [
     cost: "live",
     input: {},
     output: z.array(api.messageSchema),
-    answer: async ({ seen }) => seen().map(({ payload: _payload, ...message }) => message),
+    handler: async ({ seen }) => seen().map(({ payload: _payload, ...message }) => message),
   }),
   route({
     path: "/messages/:id",
@@ -54,7 +54,7 @@ export const MESSAGE_ROUTES: readonly Route[] = [
     cost: "live",
     input: { id: hash },
     output: api.wholeMessageSchema,
-    answer: (index, { id }) => messageOf(index, id),
+    handler: (index, { id }) => messageOf(index, id),
   }),
   route({
     path: "/messages/:id/diagnosis",
@@ -62,7 +62,7 @@ export const MESSAGE_ROUTES: readonly Route[] = [
     cost: "remote",
     input: { id: hash },
     output: api.diagnosisSchema,
-    answer: async (index, { id }, signal) => diagnose(index, await messageOf(index, id), signal),
+    handler: async (index, { id }, signal) => diagnose(index, await messageOf(index, id), signal),
   }),
   route({
     path: "/messages/:id/delivery",
@@ -70,7 +70,7 @@ export const MESSAGE_ROUTES: readonly Route[] = [
     cost: "remote",
     input: { id: hash, payout: address },
     output: api.deliveryCallSchema,
-    answer: async (index, { id, payout }, signal) => deliveryCall(index, await messageOf(index, id), payout, signal),
+    handler: async (index, { id, payout }, signal) => deliveryCall(index, await messageOf(index, id), payout, signal),
   }),
   route({
     path: "/messages/:id/evidence",
@@ -78,6 +78,6 @@ export const MESSAGE_ROUTES: readonly Route[] = [
     cost: "remote",
     input: { id: hash },
     output: api.evidenceSchema,
-    answer: async (index, { id }, signal) => evidenceOf(index, await messageOf(index, id), signal),
+    handler: async (index, { id }, signal) => evidenceOf(index, await messageOf(index, id), signal),
   }),
 ];

@@ -17,7 +17,7 @@ export const NAME_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { accounts },
     output: shownNamesSchema,
-    answer: (index, given) => shownNames(index, [...new Set(given.accounts.split(","))]),
+    handler: (index, given) => shownNames(index, [...new Set(given.accounts.split(","))]),
   }),
   route({
     path: "/names/:name",
@@ -25,7 +25,7 @@ export const NAME_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { name: z.string() },
     output: indexedNameSchema,
-    answer: async (index, { name }) => known(await findName(index, name), "such name: give one like ada or ada@dice"),
+    handler: async (index, { name }) => known(await findName(index, name), "such name: give one like ada or ada@dice"),
   }),
   route({
     path: "/players/:owner/names",
@@ -33,7 +33,7 @@ export const NAME_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { owner: PARAMETER.address, ...PAGING },
     output: pageOf(indexedNameSchema),
-    async answer({ store }, { owner, before, limit }) {
+    async handler({ store }, { owner, before, limit }) {
       const found = await store.factsUnder("named", `${owner}:`, before, limit + 1);
       const { rows: nodes, next } = paged([...found.keys()], limit, (node) => node);
       const names = await store.facts("name", nodes);

@@ -12,7 +12,7 @@ export const PAYMENT_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { payee: PARAMETER.address, minAmount: minPaymentSchema.default("0"), ...PAGING },
     output: pageOf(paymentSchema),
-    async answer({ store }, { payee, minAmount, ...paging }) {
+    async handler({ store }, { payee, minAmount, ...paging }) {
       const { rows, next } = await eventsOf(store, { subject: paymentsTo(payee, minAmount) }, paging);
       return { rows: rows.map((event) => paymentSchema.parse({ ...event, ...event.args })), next };
     },

@@ -21,7 +21,7 @@ export const PLAY_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { table: z.string().regex(/^\d{1,10}-\w{1,13}$/, "give the end of a table's link, such as 26-3k9f1") },
     output: api.resultSchema,
-    answer: async ({ store }, { table }) => known(await store.fact("result", table), `result of table ${table}`),
+    handler: async ({ store }, { table }) => known(await store.fact("result", table), `result of table ${table}`),
   }),
   route({
     path: "/players/:address",
@@ -29,7 +29,7 @@ export const PLAY_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { address },
     output: api.playerSchema,
-    async answer({ store }, { address }) {
+    async handler({ store }, { address }) {
       const ratings = await store.factsUnder("rating", `${address}:`, undefined, MAX_GAMES);
       return { ratings: [...ratings.values()].map(withoutOpponents) };
     },
@@ -40,7 +40,7 @@ export const PLAY_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { address, ...PAGING },
     output: api.pageOf(api.resultSchema),
-    async answer(index, { address, ...paging }) {
+    async handler(index, { address, ...paging }) {
       const { rows: tables, next } = valuesOf(await descending(index, "played", `${address}:`, paging));
       const results = await index.store.facts("result", tables);
       return { rows: tables.flatMap((table) => results.get(table) ?? []), next };
@@ -52,7 +52,7 @@ export const PLAY_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { gameId: whole, ...PAGING },
     output: api.pageOf(api.ratingSchema),
-    answer: async (index, { gameId, ...paging }) => valuesOf(await descending(index, "rank", `${gameId}:`, paging)),
+    handler: async (index, { gameId, ...paging }) => valuesOf(await descending(index, "rank", `${gameId}:`, paging)),
   }),
   route({
     path: "/games/:gameId/points",
@@ -60,7 +60,7 @@ export const PLAY_ROUTES: readonly Route[] = [
     cost: "remote",
     input: { gameId: whole, from: whole, until: whole },
     output: z.array(api.scoreSchema),
-    async answer({ store }, { gameId, from, until }) {
+    async handler({ store }, { gameId, from, until }) {
       const text = `select body from index_facts where kind = 'points' and id >= ? and id < ? order by id limit ${TOURNAMENT.games}`;
       const range = [from, until].map((time) => `${gameId}:${sortable(time, 9)}`);
       const scores = new Map<string, api.Score>();
@@ -79,7 +79,7 @@ export const PLAY_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { gameId: whole, player: address.optional() },
     output: api.questsSchema,
-    async answer({ store }, { gameId, player }) {
+    async handler({ store }, { gameId, player }) {
       const quests = [...(await store.factsUnder("quest", `${gameId}:`, undefined, MAX_QUESTS)).values()];
       const rewarded = await store.facts(
         "rewarded",
@@ -95,7 +95,7 @@ export const PLAY_ROUTES: readonly Route[] = [
     cost: "remote",
     input: { id: PARAMETER.item },
     output: z.array(api.orderSchema),
-    answer: (index, { id }, signal) => ordersFor(index, id, signal),
+    handler: (index, { id }, signal) => ordersFor(index, id, signal),
   }),
   route({
     path: "/addresses/:address/orders",
@@ -103,6 +103,6 @@ export const PLAY_ROUTES: readonly Route[] = [
     cost: "remote",
     input: { address },
     output: z.array(api.orderSchema),
-    answer: (index, { address }, signal) => ordersBy(index, address, signal),
+    handler: (index, { address }, signal) => ordersBy(index, address, signal),
   }),
 ];

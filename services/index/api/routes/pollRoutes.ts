@@ -13,7 +13,7 @@ export const POLL_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { account: PARAMETER.address, list: pollListSchema, ...PAGING },
     output: pageOf(listedPollSchema),
-    async answer(index, { account, list, before = "~", limit }) {
+    async handler(index, { account, list, before = "~", limit }) {
       const found = await index.store.query<Record<"poll" | "creator" | "key", string>>(
         `select poll, creator, key from index_voters it where member = ? and ${CONDITIONS[list]} and due > ? and key < ?
          order by due desc, key desc limit ${limit + 1}`,

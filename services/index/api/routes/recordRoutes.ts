@@ -59,7 +59,7 @@ export const RECORD_ROUTES: readonly Route[] = [
       ...PAGING,
     },
     output: recordPageSchema,
-    async answer(index, { writers, order, before, limit, refersTo, ...columns }) {
+    async handler(index, { writers, order, before, limit, refersTo, ...columns }) {
       const { certified, shown } = await conditionsOf(index);
       const uids = async (rest: string, ...values: readonly (string | number)[]) =>
         (await index.store.query<{ uid: string }>(`select uid from index_records it where ${rest}`, values)).map(
@@ -88,6 +88,6 @@ export const RECORD_ROUTES: readonly Route[] = [
     cost: "live",
     input: { uid: PARAMETER.hash },
     output: recordSchema,
-    answer: async (index, { uid }) => known((await shownWhere(index, "uid = ?", [uid]))[0], "such record").record,
+    handler: async (index, { uid }) => known((await shownWhere(index, "uid = ?", [uid]))[0], "such record").record,
   }),
 ];

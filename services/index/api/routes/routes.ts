@@ -72,7 +72,7 @@ export const ROUTES: readonly Route[] = [
     cost: "shared",
     input: {},
     output: z.array(api.chainSchema),
-    answer: chainsOf,
+    handler: chainsOf,
   }),
   route({
     path: "/chains/:chainId/rotations/:epoch",
@@ -80,7 +80,7 @@ export const ROUTES: readonly Route[] = [
     cost: "remote",
     input: { chainId: whole, epoch: whole },
     output: api.rotationSchema,
-    answer: (index, { chainId, epoch }, signal) => rotationOf(index, chainId, epoch, signal),
+    handler: (index, { chainId, epoch }, signal) => rotationOf(index, chainId, epoch, signal),
   }),
   route({
     path: "/search",
@@ -88,7 +88,7 @@ export const ROUTES: readonly Route[] = [
     cost: "live",
     input: { q: z.string().trim().min(1).max(100) },
     output: z.array(api.matchSchema),
-    answer: (index, { q }) => search(index, q),
+    handler: (index, { q }) => search(index, q),
   }),
   route({
     path: "/events",
@@ -112,7 +112,7 @@ export const ROUTES: readonly Route[] = [
       ...PAGING,
     },
     output: api.pageOf(api.eventSchema),
-    answer({ store }, { address, subject, name, transaction, chainId, ...paging }) {
+    handler({ store }, { address, subject, name, transaction, chainId, ...paging }) {
       requireOne({ address, subject, transaction, chainId });
       requireOne({ name, transaction, chainId });
       return eventsOf(store, { subject: subject ?? address, name, hash: transaction, chain: chainId }, paging);
@@ -124,7 +124,7 @@ export const ROUTES: readonly Route[] = [
     cost: "stored",
     input: { address, ...PAGING },
     output: api.pageOf(api.balanceSchema),
-    answer: async (index, query) => valuesOf(await descending(index, "balance", `${query.address}:`, query)),
+    handler: async (index, query) => valuesOf(await descending(index, "balance", `${query.address}:`, query)),
   }),
   route({
     path: "/addresses/:address/positions",
@@ -132,7 +132,7 @@ export const ROUTES: readonly Route[] = [
     cost: "stored",
     input: { address, ...PAGING },
     output: api.pageOf(api.positionSchema),
-    answer: async (index, query) => valuesOf(await descending(index, "position", `${query.address}:`, query)),
+    handler: async (index, query) => valuesOf(await descending(index, "position", `${query.address}:`, query)),
   }),
   route({
     path: "/tokens",
@@ -140,7 +140,7 @@ export const ROUTES: readonly Route[] = [
     cost: "shared",
     input: {},
     output: z.array(api.supplySchema),
-    answer: ({ store }) => suppliesOf(store),
+    handler: ({ store }) => suppliesOf(store),
   }),
   route({
     path: "/tokens/:chainId/:address/distribution",
@@ -148,7 +148,7 @@ export const ROUTES: readonly Route[] = [
     cost: "stored",
     input: { chainId: PARAMETER.whole, address },
     output: distributionSchema,
-    async answer({ store }, query) {
+    async handler({ store }, query) {
       const known = await store.fact("distribution", `${query.chainId}:${query.address}`);
       return { state: known?.state ?? "none", allocations: known?.state === "filled" ? known.allocations : [] };
     },
@@ -159,7 +159,7 @@ export const ROUTES: readonly Route[] = [
     cost: "shared",
     input: {},
     output: z.array(api.revenueSchema),
-    answer: async ({ store }) => [...(await store.factsUnder("revenue"))].map(([token, amount]) => ({ token, amount })),
+    handler: async ({ store }) => [...(await store.factsUnder("revenue"))].map(([token, amount]) => ({ token, amount })),
   }),
   route({
     path: "/roles",
@@ -167,7 +167,7 @@ export const ROUTES: readonly Route[] = [
     cost: "shared",
     input: {},
     output: z.array(api.rolesSchema),
-    answer: allRoles,
+    handler: allRoles,
   }),
   route({
     path: "/operations",
@@ -175,7 +175,7 @@ export const ROUTES: readonly Route[] = [
     cost: "shared",
     input: {},
     output: z.array(api.conditionSchema),
-    answer: operationsOf,
+    handler: operationsOf,
   }),
   ...MESSAGE_ROUTES,
   ...LAYER2_ROUTES,

@@ -25,7 +25,7 @@ export const SAVINGS_ROUTES: readonly Route[] = [
     cost: "live",
     input: { account: PARAMETER.address },
     output: saverSchema,
-    async answer({ store }, { account }) {
+    async handler({ store }, { account }) {
       const safes = async (acted: number, order: string): Promise<string[]> => {
         const text = `select safe from index_savers where owner = ? and owns = 1 and acted = ? order by since ${order}`;
         const rows = await store.query<{ safe: string }>(`${text} limit ${MAX_SAFES}`, [account, acted]);
@@ -40,7 +40,7 @@ export const SAVINGS_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { safe: PARAMETER.address },
     output: openPlansSchema,
-    async answer(index, { safe }) {
+    async handler(index, { safe }) {
       const found = await plansOf(index, `safe = ? order by administers desc, id desc limit ${MAX_PLANS + 1}`, [safe]);
       return { plans: found.slice(0, MAX_PLANS), hasMore: found.length > MAX_PLANS };
     },
@@ -51,7 +51,7 @@ export const SAVINGS_ROUTES: readonly Route[] = [
     cost: "live",
     input: PAGING,
     output: pageOf(planSchema),
-    async answer(index, { before = "", limit }) {
+    async handler(index, { before = "", limit }) {
       const [, safe = "", id = 0] = /^(\w+):(\d{1,15})$/.exec(before) ?? [];
       const isGenuine = "exists (select 1 from index_safes where safe = index_plans.safe and genuine = 1)";
       const rest = `tipped = 1 and due <= ? and (safe, id) > (?, ?) and ${isGenuine} order by safe, id limit ${limit + 1}`;

@@ -15,7 +15,7 @@ export const VALIDATOR_ROUTES: readonly Route[] = [
     cost: "live",
     input: {},
     output: api.validatorsSchema,
-    answer: async ({ store }) => known(await store.fact("validators", ONLY), "validators yet"),
+    handler: async ({ store }) => known(await store.fact("validators", ONLY), "validators yet"),
   }),
   route({
     path: "/slashings",
@@ -23,7 +23,7 @@ export const VALIDATOR_ROUTES: readonly Route[] = [
     cost: "stored",
     input: PAGING,
     output: api.pageOf(api.slashingSchema),
-    async answer({ store }, paging) {
+    async handler({ store }, paging) {
       const { rows, next } = await eventsNamed(store, "OperatorSlashed", paging);
       return { rows: await Promise.all(rows.map((event) => slashingOf(store, event))), next };
     },
@@ -34,7 +34,7 @@ export const VALIDATOR_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { key },
     output: api.slashingSchema,
-    answer: (index, query) => slashingAt(index, query.key),
+    handler: (index, query) => slashingAt(index, query.key),
   }),
   route({
     path: "/slashings/:key/statements",
@@ -42,6 +42,6 @@ export const VALIDATOR_ROUTES: readonly Route[] = [
     cost: "remote",
     input: { key },
     output: api.statementsSchema,
-    answer: async (index, query, signal) => statementsOf(index, await slashingAt(index, query.key), signal),
+    handler: async (index, query, signal) => statementsOf(index, await slashingAt(index, query.key), signal),
   }),
 ];

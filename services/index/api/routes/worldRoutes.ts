@@ -37,7 +37,7 @@ export const WORLD_ROUTES: readonly Route[] = [
       radius: whole.refine((radius) => radius <= GRID_RADIUS, `give 0 to ${GRID_RADIUS}`).prefault("2"),
     },
     output: z.array(api.parcelSchema),
-    async answer(index, { x, y, radius }) {
+    async handler(index, { x, y, radius }) {
       const steps = Array.from({ length: 2 * radius + 1 }, (_, at) => at - radius);
       const ids = steps.flatMap((south) => steps.map((east) => parcelId(x + east, y + south)));
       const found = await index.store.facts("parcel", ids);
@@ -53,7 +53,7 @@ export const WORLD_ROUTES: readonly Route[] = [
     cost: "live",
     input: PAGING,
     output: pageOf(api.parcelSchema),
-    async answer(index, paging) {
+    async handler(index, paging) {
       const { rows, next } = valuesOf(await ascending(index, "parcel", "", paging));
       return { rows: await shownParcels(index, rows), next };
     },
@@ -64,7 +64,7 @@ export const WORLD_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { maker: address.optional(), ...PAGING },
     output: pageOf(api.indexedWorkSchema),
-    async answer(index, { maker, ...paging }) {
+    async handler(index, { maker, ...paging }) {
       const { rows, next } = await newest(index, "work", ["published", maker], paging);
       return { rows: await shownWorks(index, rows), next };
     },
@@ -75,7 +75,7 @@ export const WORLD_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { id: PARAMETER.item },
     output: api.indexedWorkSchema,
-    async answer(index, { id }) {
+    async handler(index, { id }) {
       const work = await index.store.fact("work", workId(id));
       return known((await shownWorks(index, work?.id === id ? [work] : []))[0], `work ${id}`);
     },
@@ -86,7 +86,7 @@ export const WORLD_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { account: address.optional(), ...PAGING },
     output: pageOf(api.listedFileSchema),
-    answer: async (index, { account = ALL, ...paging }) =>
+    handler: async (index, { account = ALL, ...paging }) =>
       valuesOf(await ascending(index, "listed", `${account}:`, paging)),
   }),
   route({
@@ -95,7 +95,7 @@ export const WORLD_ROUTES: readonly Route[] = [
     cost: "stored",
     input: PAGING,
     output: pageOf(api.blockedSchema),
-    async answer(index, paging) {
+    async handler(index, paging) {
       const [{ rows, next }, now] = [await ascending(index, "blocked", "", paging), await chainTime(index)];
       return { rows: rows.flatMap(([subject, until]) => (until > now ? [{ subject, until }] : [])), next };
     },
@@ -106,7 +106,7 @@ export const WORLD_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { subject: hash.optional(), ...PAGING },
     output: pageOf(api.complaintSchema),
-    async answer(index, { subject, ...paging }) {
+    async handler(index, { subject, ...paging }) {
       const { rows, next } = await newest(index, "complaint", ["accused", subject], paging);
       return { rows: await shownComplaints(index, rows), next };
     },
@@ -117,18 +117,18 @@ export const WORLD_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { id: whole },
     output: api.complaintSchema,
-    async answer(index, { id }) {
+    async handler(index, { id }) {
       const found = await index.store.fact("complaint", complaintId(id));
       return known((await shownComplaints(index, found ? [found] : []))[0], `complaint ${id}`);
     },
   }),
   route({
-    path: "/complaints/:id/answers",
+    path: "/complaints/:id/responses",
     summary: "The answers to a complaint, oldest first",
     cost: "stored",
     input: { id: whole, ...PAGING },
-    output: pageOf(api.answerSchema),
-    answer: async (index, { id, ...paging }) =>
-      valuesOf(await ascending(index, "answer", `${complaintId(id)}:`, paging)),
+    output: pageOf(api.complaintResponseSchema),
+    handler: async (index, { id, ...paging }) =>
+      valuesOf(await ascending(index, "response", `${complaintId(id)}:`, paging)),
   }),
 ];

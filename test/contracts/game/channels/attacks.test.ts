@@ -28,7 +28,7 @@ describe("StateChannels: attacks", () => {
     const after = puppet(1, MODE.runs, [0, 0]);
     await bout.play(one, 0, after);
     const { deadline } = await bout.status();
-    await expect(bout.answer(withheld))
+    await expect(bout.respond(withheld))
       .to.be.revertedWithCustomError(fixture.channels, "WrongChannelPhase")
       .withArgs(bout.id, PHASE.playing);
     // The cheat delays: the earlier move decides all the same.
@@ -48,7 +48,7 @@ describe("StateChannels: attacks", () => {
     for (let move = 0; move < 3; move++) {
       await expect(bout.play(old, 0, free)).to.be.revertedWithCustomError(fixture.channels, "WindowOpen");
     }
-    await bout.answer(newest);
+    await bout.respond(newest);
     expect((await bout.status()).stateHash).to.equal(hashOf(newest));
   });
 
@@ -58,7 +58,7 @@ describe("StateChannels: attacks", () => {
     await bout.challenge(bout.initial);
     const { deadline, end } = await bout.status();
     for (let version = 1n; version <= 20n; version++) {
-      await bout.answer(bout.state({ version }), fixture.accounts[0]!);
+      await bout.respond(bout.state({ version }), fixture.accounts[0]!);
     }
     expect([(await bout.status()).deadline, (await bout.status()).end]).to.deep.equal([deadline, end]);
   });

@@ -29,9 +29,9 @@ const WAYS: Readonly<Record<string, { prepare(bout: Bout): Promise<unknown>; bri
     prepare: async () => undefined,
     bring: async (bout, state, signatures) => bout.as(0).challenge(bout.struct, struct(state), signatures),
   },
-  answer: {
+  response: {
     prepare: async (bout) => bout.challenge(bout.initial),
-    bring: async (bout, state, signatures) => bout.answer(state, bout.fixture.outsider, signatures),
+    bring: async (bout, state, signatures) => bout.respond(state, bout.fixture.outsider, signatures),
   },
 };
 
@@ -221,7 +221,7 @@ describe("StateChannels: answer", () => {
   it("reverts where nothing is disputed", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
-    await expect(bout.answer(bout.state()))
+    await expect(bout.respond(bout.state()))
       .to.be.revertedWithCustomError(fixture.channels, "WrongChannelPhase")
       .withArgs(bout.id, PHASE.open);
   });
@@ -231,7 +231,7 @@ describe("StateChannels: answer", () => {
     const bout = await Bout.funded(fixture);
     await bout.challenge(bout.state({ version: 5n }));
     for (const version of [1n, 4n, 5n]) {
-      await expect(bout.answer(bout.state({ version, balances: [DEPOSIT - 1n, DEPOSIT + 1n] })))
+      await expect(bout.respond(bout.state({ version, balances: [DEPOSIT - 1n, DEPOSIT + 1n] })))
         .to.be.revertedWithCustomError(fixture.channels, "StateNotNewer")
         .withArgs(version, 5);
     }
@@ -243,10 +243,10 @@ describe("StateChannels: answer", () => {
     await bout.challenge(bout.initial);
     const { deadline } = await bout.status();
     await time.setNextBlockTimestamp(deadline);
-    await bout.answer(bout.state());
+    await bout.respond(bout.state());
     expect((await bout.status()).version).to.equal(1);
     await time.setNextBlockTimestamp(deadline + 1n);
-    await expect(bout.answer(bout.state({ version: 2n })))
+    await expect(bout.respond(bout.state({ version: 2n })))
       .to.be.revertedWithCustomError(fixture.channels, "WindowOver")
       .withArgs(deadline + 1n, deadline);
   });
@@ -258,8 +258,8 @@ describe("StateChannels: answer", () => {
     const before = await bout.status();
     await time.increase(HOUR / 2n);
     const newer = bout.state({ version: 9n, balances: [DEPOSIT + 300n, DEPOSIT - 300n] });
-    await expect(bout.answer(newer))
-      .to.emit(fixture.channels, "Answered")
+    await expect(bout.respond(newer))
+      .to.emit(fixture.channels, "ChallengeResponded")
       .withArgs(bout.id, 9, Object.values(struct(newer)));
     expect(await bout.status()).to.deep.equal([PHASE.disputed, 3, 9, before.deadline, before.end, hashOf(newer)]);
   });
@@ -268,8 +268,8 @@ describe("StateChannels: answer", () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     await bout.challenge(bout.initial);
-    await bout.answer(bout.state({ version: U64_MAX }));
-    await expect(bout.answer(bout.state({ version: U64_MAX, stake: 1n })))
+    await bout.respond(bout.state({ version: U64_MAX }));
+    await expect(bout.respond(bout.state({ version: U64_MAX, stake: 1n })))
       .to.be.revertedWithCustomError(fixture.channels, "StateNotNewer")
       .withArgs(U64_MAX, U64_MAX);
     await bout.close([0n, 2n * DEPOSIT]);

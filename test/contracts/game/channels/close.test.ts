@@ -155,7 +155,7 @@ describe("StateChannels: close", () => {
         .to.be.revertedWithCustomError(fixture.channels, "CloseOutdated")
         .withArgs(version, 5n);
     await bout.challenge(bout.initial);
-    await bout.answer(begun);
+    await bout.respond(begun);
     await refused(4n);
     await time.setNextBlockTimestamp((await bout.status()).deadline + 1n);
     await bout.play(begun, 0, puppet(1, MODE.runs, [0, 0]));

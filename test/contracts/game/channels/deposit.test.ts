@@ -179,7 +179,7 @@ describe("StateChannels: deposits", () => {
 
     it("revert in a token that says no", async () => {
       const fixture = await loadFixture(deployChannels);
-      await fixture.token.setAnswersFalse(true);
+      await fixture.token.setReturnsFalse(true);
       const channel = await newChannel(fixture, { token: await fixture.token.getAddress() });
       await expect(deposit(fixture, channel, 0))
         .to.be.revertedWithCustomError(fixture.channels, "SafeERC20FailedOperation")
@@ -194,7 +194,7 @@ describe("StateChannels: deposits", () => {
       await token.setReaction(channels, channels.interface.encodeFunctionData("deposit", [given(other), 0]));
       await deposit(fixture, channel, 0);
       expect(await token.reacted()).to.equal(false);
-      expect(await token.answer()).to.equal(channels.interface.getError("ReentrancyGuardReentrantCall")!.selector);
+      expect(await token.returnData()).to.equal(channels.interface.getError("ReentrancyGuardReentrantCall")!.selector);
       expect((await channels.statusOf(channelId(other, fixture.venue))).phase).to.equal(PHASE.none);
     });
 

@@ -125,7 +125,7 @@ describe("StateChannels: payouts", () => {
     await token.setReaction(channels, again);
     await expect(bout.close(balances)).to.changeTokenBalance(token, channels, -2n * DEPOSIT);
     expect(await token.reacted()).to.equal(false);
-    expect(await token.answer()).to.equal(channels.interface.getError("ReentrancyGuardReentrantCall")!.selector);
+    expect(await token.returnData()).to.equal(channels.interface.getError("ReentrancyGuardReentrantCall")!.selector);
   });
 
   it("in a token that calls back reach no other function either", async () => {
@@ -136,7 +136,7 @@ describe("StateChannels: payouts", () => {
     const calls = [
       channels.interface.encodeFunctionData("withdrawDeposit", [bout.struct, 0]),
       channels.interface.encodeFunctionData("challenge", [bout.struct, struct(state), bout.signed(state)]),
-      channels.interface.encodeFunctionData("answer", [bout.struct, struct(state), bout.signed(state)]),
+      channels.interface.encodeFunctionData("respond", [bout.struct, struct(state), bout.signed(state)]),
       channels.interface.encodeFunctionData("play", [bout.struct, struct(state), 0, state.gameState]),
       channels.interface.encodeFunctionData("expire", [bout.struct, struct(state)]),
       channels.interface.encodeFunctionData("conclude", [bout.struct, struct(state)]),
@@ -146,7 +146,7 @@ describe("StateChannels: payouts", () => {
       await token.setReaction(channels, call);
       await (await Bout.funded(fixture, { token: await token.getAddress() })).close([DEPOSIT, DEPOSIT]);
       expect(await token.reacted(), call.slice(0, 10)).to.equal(false);
-      expect(await token.answer(), call.slice(0, 10)).to.equal(
+      expect(await token.returnData(), call.slice(0, 10)).to.equal(
         channels.interface.getError("ReentrancyGuardReentrantCall")!.selector,
       );
     }
@@ -157,13 +157,13 @@ describe("StateChannels: payouts", () => {
     const fixture = await loadFixture(deployChannels);
     const { channels, token, accounts } = fixture;
     const bout = await Bout.funded(fixture, { token: await token.getAddress() });
-    await token.setAnswersFalse(true);
+    await token.setReturnsFalse(true);
     await bout.close([DEPOSIT - 5n, DEPOSIT + 5n]);
     expect(await channels.owed(accounts[1]!, token)).to.equal(DEPOSIT + 5n);
     await expect(channels.connect(accounts[1]!).withdraw(token, accounts[1]!))
       .to.be.revertedWithCustomError(channels, "SafeERC20FailedOperation")
       .withArgs(token);
-    await token.setAnswersFalse(false);
+    await token.setReturnsFalse(false);
     await expect(channels.connect(accounts[1]!).withdraw(token, accounts[2]!)).to.changeTokenBalances(
       token,
       [channels, accounts[2]!],
@@ -226,7 +226,7 @@ describe("StateChannels: payouts", () => {
 describe("BoundedPayment", () => {
   const TRUE = toBeHex(1, 32);
 
-  for (const [title, answer, reverts, paid] of [
+  for (const [title, returnData, reverts, paid] of [
     ["true", TRUE, false, true],
     ["nothing", "0x", false, true],
     ["false", toBeHex(0, 32), false, false],
@@ -239,7 +239,7 @@ describe("BoundedPayment", () => {
     it(`takes a token that returns ${title} as OpenZeppelin does`, async () => {
       const token = await deployContract<SilentTokenMock>("SilentTokenMock");
       const mock = await deployContract<ChannelLibrariesMock>("ChannelLibrariesMock");
-      await token.setAnswer(answer, reverts);
+      await token.setReturnData(returnData, reverts);
       await mock.push(token, mock, 1);
       expect(await mock.pushed()).to.equal(paid);
       await mock.pushPlain(token, mock, 1);

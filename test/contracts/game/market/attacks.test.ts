@@ -61,7 +61,7 @@ describe("Marketplace: attacks", () => {
 
       it("that answers false moves nothing", async () => {
         const { market, gold, go } = await traded();
-        await gold.setAnswersFalse(true);
+        await gold.setReturnsFalse(true);
         await expect(go())
           .to.be.revertedWithCustomError(market, "SafeERC20FailedOperation")
           .withArgs(await gold.getAddress());
@@ -80,7 +80,7 @@ describe("Marketplace: attacks", () => {
           await gold.setReaction(market, door);
           await go();
           expect(await gold.reacted()).to.equal(false);
-          expect(await gold.answer()).to.equal(coder.encodeErrorResult("ReentrancyGuardReentrantCall", []));
+          expect(await gold.returnData()).to.equal(coder.encodeErrorResult("ReentrancyGuardReentrantCall", []));
         }
         expect(await market.filled(await market.hashOf(order))).to.equal(4n);
       });
@@ -118,7 +118,7 @@ describe("Marketplace: attacks", () => {
       await buyer.setReaction(market, door);
       await buyer.execute(market, call, { value: PRICE });
       expect(await buyer.reacted()).to.equal(false);
-      expect(await buyer.answer()).to.equal(coder.encodeErrorResult("ReentrancyGuardReentrantCall", []));
+      expect(await buyer.returnData()).to.equal(coder.encodeErrorResult("ReentrancyGuardReentrantCall", []));
     }
     expect(await assets.balanceOf(buyer, potion)).to.equal(4n);
     expect(await market.owed(alice, BNB)).to.equal(4n * divided(PRICE).proceeds);
@@ -136,7 +136,7 @@ describe("Marketplace: attacks", () => {
     await account.setReaction(market, coder.encodeFunctionData("withdraw", [BNB, address]));
     await account.execute(market, coder.encodeFunctionData("withdraw", [BNB, address]));
     expect(await account.reacted()).to.equal(false);
-    expect(await account.answer()).to.equal(coder.encodeErrorResult("ReentrancyGuardReentrantCall", []));
+    expect(await account.returnData()).to.equal(coder.encodeErrorResult("ReentrancyGuardReentrantCall", []));
     expect(await ethers.provider.getBalance(account)).to.equal(5n);
     expect(await held(fixture, BNB)).to.equal(5n);
   });

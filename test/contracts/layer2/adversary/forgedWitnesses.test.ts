@@ -55,9 +55,9 @@ describe("a forged witness", () => {
 
       const [state, context, body, witness] = call;
       for (const [name, forged] of Object.entries(forgeriesOf(witness, random, 1 + (number % LEAF_KINDS)))) {
-        const answer = await twins.verify([state, context, body, { ...witness, ...forged }]);
-        if (!answer.startsWith("failed"))
-          expect(answer, `${name} in segment ${number}`).to.equal(await twins.verify(call));
+        const response = await twins.verify([state, context, body, { ...witness, ...forged }]);
+        if (!response.startsWith("failed"))
+          expect(response, `${name} in segment ${number}`).to.equal(await twins.verify(call));
       }
     }
     expect(variants.size).to.be.greaterThan(15);

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { RESULT } from "../../../../protocol/layer2/transition/result";
 import type { Transaction } from "../../../../protocol/layer2/transactions/transactions";
 import { DAY, HOUR, Layer2, PARAMS, commit, type Draft, type PostedBatch } from "../../../support/layer2/rollup";
-import { ALICE, BOB, GAME, STAKE, answerOf, expectCaught, openScene, type Scene } from "../../../support/layer2/lies";
+import { ALICE, BOB, GAME, STAKE, resultOf, expectCaught, openScene, type Scene } from "../../../support/layer2/lies";
 import { NEVER, OPEN_TABLE } from "../../../support/layer2/ledger";
 import { ChallengerRig } from "../../../support/layer2/adversary";
 import { NO_HALT, type Halt } from "../../../../protocol/layer2/transition/gameClock";
@@ -56,7 +56,7 @@ async function beforeHalt(): Promise<Halted> {
 
 /** A draft by a poster that assumes `movesHalt` as the halt of its clock. */
 const draftBy = ({ layer2 }: Halted, movesHalt: Halt, ...bodies: readonly Uint8Array[]): Promise<Draft> =>
-  layer2.draft(bodies, { answer: answerOf, movesHalt });
+  layer2.draft(bodies, { callRules: resultOf, movesHalt });
 
 /** Requires that a challenger finds no fault, and that the contract accepts no proof of any segment. */
 async function expectTrue({ fixture, layer2 }: Halted, posted: PostedBatch): Promise<void> {

@@ -6,7 +6,7 @@ import { METER, SEGMENT_METER } from "../../../../protocol/layer2/batches/meter"
 import { MICROS } from "../../../../protocol/layer2/batches/workClock";
 import { deployFurnace } from "../../../support/games/furnace";
 import { ChallengerRig } from "../../../support/layer2/adversary";
-import { answer, furnaceScene, settling } from "../../../support/layer2/furnaceScene";
+import { callRules, furnaceScene, settling } from "../../../support/layer2/furnaceScene";
 import { Layer2, deployRollup, type PostedBatch } from "../../../support/layer2/rollup";
 import { StoredRules } from "../../../../relayer/layer2/follower/storedRules";
 import { Store } from "../../../../relayer/store/store";
@@ -30,7 +30,7 @@ async function post(layer2: Layer2, now: bigint, calls: number, isFalse = false)
   const bodies = Array.from({ length: Math.ceil(calls / CALLS) }, (_, i) =>
     settling(Math.min(CALLS, calls - i * CALLS)),
   );
-  const draft = await layer2.draft(bodies, { answer, time: now });
+  const draft = await layer2.draft(bodies, { callRules, time: now });
   await time.setNextBlockTimestamp(now);
   try {
     return await layer2.post(isFalse ? Layer2.lie(draft, bodies.length - 1) : draft);

@@ -130,11 +130,11 @@ describe("outages and halts, in Solidity and in TypeScript", () => {
   it("gives a player the rest of the turn after a halt, to the second, and the session the rest of its life", async () => {
     const scene = await Scene.open();
     scene.halt = { from: TIME + 10n, to: TIME + 10n + 30n * DAY, before: 500n };
-    const [answered, missed] = [await scene.start(), await scene.start(ALICES_TURN)];
+    const [responded, missed] = [await scene.start(), await scene.start(ALICES_TURN)];
     scene.time = scene.halt.to + TURN - 10n;
     expect(await scene.do(timeOutOf(missed))).to.equal(WrongTime);
-    await scene.apply(moveOf({ session: answered }));
-    expect(scene.leaf(answered, "Session").endsBy).to.equal(TIME - 500n + LIFE);
+    await scene.apply(moveOf({ session: responded }));
+    expect(scene.leaf(responded, "Session").endsBy).to.equal(TIME - 500n + LIFE);
     scene.time += 1n;
     await scene.apply(timeOutOf(missed));
     expect(isJudged(scene, missed)).to.equal(true);

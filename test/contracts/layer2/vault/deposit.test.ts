@@ -146,7 +146,7 @@ describe("RollupVault: deposits", () => {
 
     it("reverts where a token answers false", async () => {
       const { bank, payer, price, games } = await load(deployed);
-      await games.gold.setAnswersFalse(true);
+      await games.gold.setReturnsFalse(true);
       await expect(bank.connect(payer).deposit(GOLD_ASSET, 1, alice.address, 0, { value: price }))
         .to.be.revertedWithCustomError(bank, "SafeERC20FailedOperation")
         .withArgs(await games.gold.getAddress());
@@ -159,7 +159,7 @@ describe("RollupVault: deposits", () => {
       await gold.setReaction(bank, again);
       await bankOf.deposit(GOLD_ASSET, 5n, alice.address);
       expect(await gold.reacted()).to.equal(false);
-      expect(await gold.answer()).to.equal(bank.interface.encodeErrorResult("ReentrancyGuardReentrantCall", []));
+      expect(await gold.returnData()).to.equal(bank.interface.encodeErrorResult("ReentrancyGuardReentrantCall", []));
       expect(await bank.heldOf(GOLD_ASSET)).to.equal(5n);
     });
 

@@ -327,7 +327,7 @@ describe("RollupVault: exits", () => {
       await bank.claimExit(batch, exit);
       expect(await contract.singles()).to.equal(1);
       expect(await contract.reacted()).to.equal(false);
-      expect(await contract.answer()).to.equal(bank.interface.getError("ReentrancyGuardReentrantCall")!.selector);
+      expect(await contract.returnData()).to.equal(bank.interface.getError("ReentrancyGuardReentrantCall")!.selector);
       await expect(bank.claimExit(batch, exit)).to.be.revertedWithCustomError(bank, "LeafClaimed");
     });
   });
@@ -335,7 +335,7 @@ describe("RollupVault: exits", () => {
   describe("of tokens that misbehave", () => {
     it("wait where the token answers false, and are paid once it moves again", async () => {
       const { bank, batch, gold, bnb, games } = await load(withFinalExits);
-      await games.gold.setAnswersFalse(true);
+      await games.gold.setReturnsFalse(true);
       await expect(bank.claimExit(batch, gold))
         .to.emit(bank, "PayoutKept")
         .withArgs(alice.address, games.gold.target, 200);
@@ -345,7 +345,7 @@ describe("RollupVault: exits", () => {
       await expect(bank.connect(owner).withdraw(games.gold.target, alice.address))
         .to.be.revertedWithCustomError(bank, "SafeERC20FailedOperation")
         .withArgs(await games.gold.getAddress());
-      await games.gold.setAnswersFalse(false);
+      await games.gold.setReturnsFalse(false);
       await expect(bank.connect(owner).withdraw(games.gold.target, alice.address))
         .to.emit(bank, "PayoutWithdrawn")
         .withArgs(alice.address, games.gold.target, alice.address, 200);
@@ -384,7 +384,7 @@ describe("RollupVault: exits", () => {
         await games.gold.setReaction(bank, reaction);
         const name = abi.parseTransaction({ data: reaction })!.name;
         await expect(bank.claimExit(batch, gold), name).to.changeTokenBalance(games.gold, alice.address, 200);
-        expect(await games.gold.answer(), name).to.equal(
+        expect(await games.gold.returnData(), name).to.equal(
           bank.interface.getError("ReentrancyGuardReentrantCall")!.selector,
         );
         await before.restore();

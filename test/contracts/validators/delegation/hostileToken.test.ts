@@ -78,8 +78,8 @@ describe("Delegation with a token that is not COS", () => {
         await token.setReaction(address, call);
         await move(fixture);
         expect(await token.reacted()).to.equal(false);
-        const answer = delegation.interface.parseError(await token.answer());
-        expect(answer?.name).to.equal("ReentrancyGuardReentrantCall");
+        const response = delegation.interface.parseError(await token.returnData());
+        expect(response?.name).to.equal("ReentrancyGuardReentrantCall");
         await ethers.provider.send("evm_revert", [snapshot]);
         snapshot = (await ethers.provider.send("evm_snapshot", [])) as string;
       }
@@ -87,7 +87,7 @@ describe("Delegation with a token that is not COS", () => {
 
     it(`reverts ${name} where the token answers false`, async () => {
       const fixture = await loadFixture(deployed);
-      await fixture.token.setAnswersFalse(true);
+      await fixture.token.setReturnsFalse(true);
       await expect(move(fixture))
         .to.be.revertedWithCustomError(fixture.delegation, "SafeERC20FailedOperation")
         .withArgs(await fixture.token.getAddress());

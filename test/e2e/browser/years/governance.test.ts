@@ -76,7 +76,7 @@ describe("A holder who governs", () => {
       0n,
     ]);
 
-    await passSeconds(rules.voteSeconds + rules.answerSeconds);
+    await passSeconds(rules.voteSeconds + rules.extensionSeconds);
     await until("the keeper's queueing", async () => (await governor!.proposalEta(id)) !== 0n);
     await passSeconds(rules.delaySeconds + 1n);
     await page.getByText("Its calls were made.").waitFor(SLOW);

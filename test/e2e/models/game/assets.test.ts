@@ -122,8 +122,8 @@ class Run {
         expect(item.minted).to.be.at.most(item.cap);
       }
     }
-    const answer = await view(this.address, coder.encodeFunctionData("multicall", [calls]));
-    const [results] = coder.decodeFunctionResult("multicall", answer) as unknown as [readonly string[]];
+    const response = await view(this.address, coder.encodeFunctionData("multicall", [calls]));
+    const [results] = coder.decodeFunctionResult("multicall", response) as unknown as [readonly string[]];
     expect(results.map(BigInt)).to.deep.equal(expected);
   }
 

@@ -182,11 +182,11 @@ class Model {
     if (channel.phase === PHASE.open) {
       for (let count = 1 + this.pick(4); count > 0; count--) this.sign(channel);
       if (roll < 3) return this.close(channel);
-      return roll < 17 ? this.challenge(channel) : this.answer(channel);
+      return roll < 17 ? this.challenge(channel) : this.respond(channel);
     }
     if (roll === 0) return this.challenge(channel);
     if (roll === 1) return this.close(channel);
-    if (channel.phase === PHASE.disputed && roll < 9) return this.answer(channel);
+    if (channel.phase === PHASE.disputed && roll < 9) return this.respond(channel);
     if (roll < 16) return this.play(channel);
     return roll < 18 ? this.expire(channel) : this.conclude(channel);
   }
@@ -258,13 +258,13 @@ class Model {
     return concat(bout.channel.participants.map(() => signDigest(this.fixture.keys[0]!, digest)));
   }
 
-  async answer(channel: Modelled): Promise<void> {
+  async respond(channel: Modelled): Promise<void> {
     const { bout, signed, disputed } = channel;
     const state = this.pick(4) === 0 ? signed[this.pick(signed.length || 1)] : signed.at(-1);
     if (state === undefined) return;
     const isNewer = disputed !== undefined && state.version > disputed.version;
     const lawful = channel.phase === PHASE.disputed && this.now + 1n <= channel.deadline && isNewer;
-    if (await this.attempt("answer", lawful, () => bout.answer(state))) channel.disputed = state;
+    if (await this.attempt("respond", lawful, () => bout.respond(state))) channel.disputed = state;
   }
 
   async play(channel: Modelled): Promise<void> {
@@ -423,7 +423,7 @@ describe("StateChannels: model", () => {
         const gained = model.gains.get(model.key(account, token)) ?? 0n;
         expect(await fixture.token.balanceOf(account)).to.equal(before[index]! + gained);
       }
-      for (const name of ["deposit", "close", "challenge", "answer", "play", "expire", "conclude", "withdrawDeposit"]) {
+      for (const name of ["deposit", "close", "challenge", "respond", "play", "expire", "conclude", "withdrawDeposit"]) {
         expect(model.done.get(name) ?? 0, name).to.be.greaterThan(3);
       }
       for (const name of ["close refused", "answer refused", "play refused", "expire refused", "conclude refused"]) {

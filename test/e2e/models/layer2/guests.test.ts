@@ -6,7 +6,7 @@ import { SubmissionRate } from "../../../../relayer/layer2/sequencer/api/submiss
 import { optionsOf } from "../../../../relayer/layer2/sequencer/runSequencer";
 import { liarsDice } from "../../../../sdk/games/liarsDice";
 import { simpleLiarsDice } from "../../../../sdk/games/simplePlayers";
-import { BookAnswers } from "../../../../sdk/rules/rulesAnswers";
+import { RulesBookExecutor } from "../../../../sdk/rules/rulesExecutor";
 import { memorySecrets, rulesOf } from "../../../support/games/boardGames";
 import { DOMAIN, player as keysOf } from "../../../support/layer2/ledger";
 import { balanceOf } from "../../../support/layer2/sequencer";
@@ -60,10 +60,10 @@ describe("a hundred guests of one purse at one network address", () => {
       const rollup = { chainId: DOMAIN.chainId, rollup: DOMAIN.verifyingContract };
       const options = optionsOf({ config, ...rollup, pollMs: 5 }, { ...LIVE_WORK, openSeconds: 86_400n });
       const rules = await rulesOf("LiarsDice");
-      const book = new BookAnswers({ rulesAt: async () => rules });
+      const book = new RulesBookExecutor({ rulesAt: async () => rules });
       scene = await SequencerScene.open(
         1,
-        { ...options, answer: (call, meter) => book.answer(call, meter) },
+        { ...options, callRules: (call, meter) => book.execute(call, meter) },
         SAMPLE_CALL_GAS.LiarsDice,
       );
       const rate = new SubmissionRate(config.perAddress, 4 * config.perAddress, scene.clock);

@@ -14,7 +14,7 @@ import {
 } from "../../../../protocol/layer2/transactions/transactions";
 import { same, type BatchContext } from "../../../../protocol/layer2/transition/authority";
 import { RESULT, type Result } from "../../../../protocol/layer2/transition/result";
-import type { Asking, RulesAnswer, RulesCall } from "../../../../protocol/layer2/transition/rulesCall";
+import type { Asking, RulesResult, RulesCall } from "../../../../protocol/layer2/transition/rulesCall";
 import { applyEntry, applyTransaction } from "../../../../protocol/layer2/transition/transition";
 import { MAX_EXTENSIONS } from "../../../../protocol/layer2/transition/turns";
 import { Timeouts } from "../../../../relayer/layer2/sequencer/execution/timeouts";
@@ -54,7 +54,7 @@ const NOBODY = 2;
  * Rules in which the seat that the setup names wins after `LENGTH` moves, unless a player misses a turn or makes a move
  * that was meant for another one. State: moves so far, the favoured seat, the winner.
  */
-function answer(call: RulesCall): RulesAnswer {
+function callRules(call: RulesCall): RulesResult {
   if (call.call === "start") return { state: Uint8Array.of(0, call.setup[0] ?? 0, NOBODY) };
   const [moves, favoured, winner] = [...call.state] as [number, number, number];
   if (call.call === "outcome")
@@ -220,7 +220,7 @@ class World {
 
   private drive(steps: Asking<Result>): Result {
     let step = steps.next();
-    while (step.done !== true) step = steps.next(answer(step.value));
+    while (step.done !== true) step = steps.next(callRules(step.value));
     if (step.value !== RESULT.Applied) return step.value;
     for (const [, table] of this.tables.filter(([, { phase }]) => phase === RUNNING)) {
       const seat = hasTurn(table, 0) ? 0 : 1;

@@ -38,7 +38,7 @@ import {
   bytesOf,
   deployVault,
   load,
-  scriptedAnswer,
+  scriptedResult,
   somebody,
   type LeafProofStruct,
   type VaultFixture,
@@ -363,7 +363,7 @@ class Run {
     const signed = this.transactions(all);
     bodies.push(bodyOf(this.layer2, 0, ...signed));
     const items = new Map(all.map(({ index, leaf }) => [index, leaf]));
-    const draft = await this.layer2.draft(bodies, { time: BigInt(this.now), answer: scriptedAnswer });
+    const draft = await this.layer2.draft(bodies, { time: BigInt(this.now), callRules: scriptedResult });
     const burned = new Sums();
     signed.forEach(([, transaction], i) => {
       if (transaction.kind !== "ItemBurn" || draft.segments.at(-1)!.results[i] !== RESULT.Applied) return;
@@ -546,7 +546,7 @@ class Run {
       await contract.setRefuses(!(await contract.refuses()));
     } else {
       this.silverMoves = !this.silverMoves;
-      await games.silver.setAnswersFalse(!this.silverMoves);
+      await games.silver.setReturnsFalse(!this.silverMoves);
     }
     this.count("mood");
   }
@@ -554,7 +554,7 @@ class Run {
   /** Posting ends with a false batch that comes too late, and every account leaves. */
   async leave(): Promise<void> {
     const { bank, games, rollup } = this.fixture;
-    if (!this.silverMoves) await games.silver.setAnswersFalse(false);
+    if (!this.silverMoves) await games.silver.setReturnsFalse(false);
     this.silverMoves = true;
     for (let i = 0; i < 6; i++) await this.deposit();
     const { batch } = this.layer2.latest;

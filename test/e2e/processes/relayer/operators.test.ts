@@ -103,11 +103,11 @@ describe("four relayer processes over anvil and hardhat node", () => {
       const after = found.at(-1)?.header.sourceBlock ?? 0n;
       const ends = { source: BigInt(source.node.chainId), target: BigInt(other(source).node.chainId) };
       let page: readonly Attestation[] | undefined;
-      const answers = async (): Promise<boolean> => {
+      const responses = async (): Promise<boolean> => {
         page = await peer.attestations({ ...ends, after, waitMs: 0 }, signal).catch(() => undefined);
         return page !== undefined;
       };
-      await until(answers, () => `${url} does not answer`);
+      await until(responses, () => `${url} does not answer`);
       if (page === undefined || page.length === 0) return found;
       found.push(...page);
     }

@@ -49,7 +49,7 @@ describe("two relayers of one operator and a process that only answers, over one
   let gold: LinkedToken;
   let one: RelayerProcess;
   let two: RelayerProcess;
-  let answering: RelayerProcess;
+  let responding: RelayerProcess;
 
   before(async () => {
     directory = mkdtempSync(join(tmpdir(), "shared-"));
@@ -68,7 +68,7 @@ describe("two relayers of one operator and a process that only answers, over one
     });
     one = network.relayers[0] as RelayerProcess;
     two = network.second as RelayerProcess;
-    answering = network.answering as RelayerProcess;
+    responding = network.responding as RelayerProcess;
     // Without it the operator's own signatures are needed for a quorum.
     await network.relayers[3]?.stop();
     gold = await createLinkedToken(network, "GOLD", "Game Gold");
@@ -143,9 +143,9 @@ describe("two relayers of one operator and a process that only answers, over one
     );
 
   /** Everything that the operator has signed of the lane from `source`, from the process that signs nothing itself. */
-  async function answered(source: LocalChain, after = 0n, waitMs = 0): Promise<readonly Attestation[]> {
+  async function responded(source: LocalChain, after = 0n, waitMs = 0): Promise<readonly Attestation[]> {
     const ends = { source: BigInt(source.node.chainId), target: BigInt(other(source).node.chainId) };
-    const peer = new HttpPeer(answering.url);
+    const peer = new HttpPeer(responding.url);
     const found: Attestation[] = [];
     for (;;) {
       const from = found.at(-1)?.header.sourceBlock ?? after;
@@ -210,7 +210,7 @@ describe("two relayers of one operator and a process that only answers, over one
       () =>
         server.restart(async () => {
           await until(
-            async () => !(await Promise.all([one, two, answering].map(isReady))).some(Boolean),
+            async () => !(await Promise.all([one, two, responding].map(isReady))).some(Boolean),
             () => "one is ready without a database",
           );
           await sendBothWays(1);
@@ -223,7 +223,7 @@ describe("two relayers of one operator and a process that only answers, over one
       await sendBothWays(1);
     }
     await until(
-      async () => (await Promise.all([one, two, answering].map(isReady))).every(Boolean),
+      async () => (await Promise.all([one, two, responding].map(isReady))).every(Boolean),
       () => "one does not come back to its database",
     );
     await untilSettled();
@@ -301,7 +301,7 @@ describe("two relayers of one operator and a process that only answers, over one
 
   it("are answered for by a process that signs nothing and asks no chain", async () => {
     for (const source of both()) {
-      const signed = await answered(source);
+      const signed = await responded(source);
       expect(signed.length).to.be.greaterThan(0);
       const blocks = signed.map(({ header }) => header.sourceBlock);
       expect(blocks).to.deep.equal([...new Set(blocks)]);
@@ -318,7 +318,7 @@ describe("two relayers of one operator and a process that only answers, over one
       }
       // A waiting request gets the signature that another process writes meanwhile.
       const last = blocks.at(-1) as bigint;
-      const waiting = answered(source, last, WAIT_MS);
+      const waiting = responded(source, last, WAIT_MS);
       await send(source, 1);
       expect((await waiting).map(({ header }) => header.sourceBlock > last)).to.include(true);
     }

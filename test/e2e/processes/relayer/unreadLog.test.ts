@@ -45,7 +45,7 @@ function startUnread(folder: string, args: readonly string[]) {
   return { child, errors: () => errors };
 }
 
-const answers = async (port: number): Promise<boolean> =>
+const responses = async (port: number): Promise<boolean> =>
   fetch(`http://127.0.0.1:${port}/health`, { signal: AbortSignal.timeout(1_000) }).then(
     ({ ok }) => ok,
     () => false,
@@ -77,12 +77,12 @@ describe("a log that nothing reads", () => {
     writeFileSync(config, stringify(configOf(port)));
     const { child, errors } = startUnread(folder, ["run", "--config", config]);
     await until(
-      () => answers(port),
+      () => responses(port),
       () => `it does not answer: ${errors()}`,
       60_000,
     );
     // The first log line came after the server began to listen.
-    for (let count = 0; count < 3; count++) expect(await answers(port)).to.equal(true);
+    for (let count = 0; count < 3; count++) expect(await responses(port)).to.equal(true);
     const ended = once(child, "exit");
     child.kill("SIGTERM");
     expect(await ended).to.deep.equal([0, null]);

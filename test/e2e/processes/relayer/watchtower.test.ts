@@ -142,7 +142,7 @@ describe("a watchtower process over anvil", function () {
     );
     const metrics = async (): Promise<string> => (await fetch(`${relayer.url}/metrics`)).text();
     await until(
-      async () => /relayer_challenges_answered_total\{chain="31337"\} 1/.test(await metrics()),
+      async () => /relayer_challenge_responses_total\{chain="31337"\} 1/.test(await metrics()),
       () => "the answer is not counted",
     );
   });

@@ -30,11 +30,11 @@ describe("npx hardhat on a chain with BSC's rules", () => {
     chain = await startBscNode({ blockTime: 0.1 });
     const { node, endpoint } = chain;
     // As endpoints that ask for more than the validators do, twice as much once they were asked for one price, and serve no logs.
-    let answers = 0;
+    let responses = 0;
     const rules = {
       ...BSC_TESTNET_RULES,
       get minPrice() {
-        return (answers++ < 2 ? 10n : 20n) * MIN_GAS_PRICE;
+        return (responses++ < 2 ? 10n : 20n) * MIN_GAS_PRICE;
       },
       servesLogs: false,
     };
@@ -95,7 +95,7 @@ describe("npx hardhat on a chain with BSC's rules", () => {
     expect(strict.refused).to.have.lengthOf(1);
     expect(await provider.getTransactionCount(deployer.address)).to.equal(0);
 
-    answers = 0;
+    responses = 0;
     const dearer = await task("deploy", undefined, { BSC_TESTNET_RPC: strict.url });
     expect(dearer.code, dearer.output).to.equal(1);
     expect(dearer.output).to.contain("GAS_PRICE: the endpoint suggests 2.0 gwei by now, more than the 1.0 gwei");

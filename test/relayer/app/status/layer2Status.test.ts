@@ -31,15 +31,15 @@ describe("relayer status about a rollup", () => {
   let endpoint: InProcessEndpoint;
   let store: Store;
   let own: Server;
-  let answers: Record<string, unknown>;
+  let responses: Record<string, unknown>;
 
   before(async () => {
     endpoint = await startInProcessEndpoint();
     store = await Store.open({ sqlite: ":memory:" });
     own = createServer((request, response) => {
-      const answer = answers[request.url ?? ""];
-      response.statusCode = answer === undefined ? 404 : 200;
-      response.end(JSON.stringify(answer ?? {}));
+      const reply = responses[request.url ?? ""];
+      response.statusCode = reply === undefined ? 404 : 200;
+      response.end(JSON.stringify(reply ?? {}));
     });
     await new Promise<void>((resolve) => own.listen(0, "127.0.0.1", resolve));
   });
@@ -49,7 +49,7 @@ describe("relayer status about a rollup", () => {
     await endpoint?.stop();
   });
   beforeEach(() => {
-    answers = { "/ready": { ready: true, reasons: [] } };
+    responses = { "/ready": { ready: true, reasons: [] } };
   });
 
   async function lines(
@@ -74,7 +74,7 @@ describe("relayer status about a rollup", () => {
   it("shows batches, the queue, and how far the own process has come", async () => {
     const fixture = await loadFixture(posted);
     const { batch } = fixture.layer2.latest;
-    answers["/rollup/progress"] = { latest: "1", executed: "1", final: "0" };
+    responses["/rollup/progress"] = { latest: "1", executed: "1", final: "0" };
     const all = await lines(fixture, { roles: { sequencer: true } });
     const window = await fixture.rollup.CHALLENGE_SECONDS();
     const stand =
@@ -102,7 +102,7 @@ describe("relayer status about a rollup", () => {
 
   it("says that a sequencer without admission and bond needs the operator, and that a batch is false", async () => {
     const fixture = await loadFixture(posted);
-    answers["/rollup/progress"] = { latest: "1", executed: "0", final: "0", falseBatch: "1" };
+    responses["/rollup/progress"] = { latest: "1", executed: "0", final: "0", falseBatch: "1" };
     const all = await lines(fixture, { sender: STRANGER, roles: { sequencer: true } });
     expect(all).to.include(`  sequencer ${accountOf(STRANGER).address}: not admitted, bond 0.0 of 1.0 BNB`);
     expect(needs(all)).to.include.members([
@@ -121,7 +121,7 @@ describe("relayer status about a rollup", () => {
 
   it("says why the own process is not ready", async () => {
     const fixture = await loadFixture(posted);
-    answers["/ready"] = { ready: false, reasons: ["store: no disk"] };
+    responses["/ready"] = { ready: false, reasons: ["store: no disk"] };
     expect(needs(await lines(fixture))).to.include("! the relayer is not ready: store: no disk");
   });
 

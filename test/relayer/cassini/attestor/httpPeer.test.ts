@@ -76,13 +76,13 @@ describe("HttpPeer", () => {
     expect(await waiting).to.equal(reason);
   });
 
-  const answers: readonly (readonly [string, string])[] = [
+  const responses: readonly (readonly [string, string])[] = [
     ["is not JSON", "<html>"],
     ["lacks the list", "{}"],
     ["has a number for an integer", JSON.stringify({ attestations: [{ header: { source: 1 } }] })],
     ["is longer than any page", `{"attestations":[],"more":"${"x".repeat(1_100_000)}"}`],
   ];
-  for (const [what, body] of answers) {
+  for (const [what, body] of responses) {
     it(`refuses an answer that ${what}`, async () => {
       const liar = await listen((_request, response) => response.end(body));
       await refused(new HttpPeer(liar.url).attestations(QUERY, signal)).finally(liar.stop);

@@ -200,9 +200,9 @@ describe("the relayer's part in liveness", () => {
       await know("dave", headerOf(990n), NAMES);
       const keeper = await keeperOf("dave");
       const call = home.call.bind(home);
-      const answers: Readonly<Record<string, bigint>> = { SLOTS: 10_000n, openPeriod: 0n, currentSlot: 1_000_000n };
+      const responses: Readonly<Record<string, bigint>> = { SLOTS: 10_000n, openPeriod: 0n, currentSlot: 1_000_000n };
       const lies = new Map(
-        Object.entries(answers).map(([name, value]) => [
+        Object.entries(responses).map(([name, value]) => [
           LIVENESS.dynamic.encodeFunctionData(name),
           LIVENESS.dynamic.encodeFunctionResult(name, [value]),
         ]),

@@ -232,7 +232,7 @@ export class FakeChain implements ChainReader, EpochReader {
       return "0x";
     }
     return GATEWAY.dynamic.encodeFunctionResult(call.name, [
-      this.answer(call.name, call.args.length > 0 ? (call.args[0] as bigint) : 0n),
+      this.respond(call.name, call.args.length > 0 ? (call.args[0] as bigint) : 0n),
     ]);
   }
 
@@ -282,7 +282,7 @@ export class FakeChain implements ChainReader, EpochReader {
     return { source: this.chainId, sourceBlock, epoch, toSeq, acc, ackSeq, resAcc };
   }
 
-  private answer(name: string, argument: bigint): unknown {
+  private respond(name: string, argument: bigint): unknown {
     const { state, inbox } = this.lane;
     switch (name) {
       case "laneState":

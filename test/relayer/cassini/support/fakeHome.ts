@@ -65,12 +65,12 @@ export class FakeHome implements ChainReader, EpochReader {
       const call = contract.parseTransaction({ data });
       if (call === null) continue;
       const argument = call.args.length > 0 ? (call.args[0] as bigint) : 0n;
-      return Promise.resolve(contract.dynamic.encodeFunctionResult(call.name, [this.answer(call.name, argument)]));
+      return Promise.resolve(contract.dynamic.encodeFunctionResult(call.name, [this.respond(call.name, argument)]));
     }
     throw new Error("unknown call");
   }
 
-  private answer(name: string, argument: bigint): unknown {
+  private respond(name: string, argument: bigint): unknown {
     switch (name) {
       case "currentEpoch":
       case "latestEpoch":

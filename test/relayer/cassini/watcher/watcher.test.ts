@@ -21,13 +21,13 @@ describe("Watcher of a lane that is far behind", () => {
   let asked: Place[];
   let events: CassiniEvent[];
   /** Replaces the logs that an endpoint answers; an error rejects the request. */
-  let answer: (logs: readonly ChainLog[], place: Place) => readonly ChainLog[];
+  let respond: (logs: readonly ChainLog[], place: Place) => readonly ChainLog[];
 
   beforeEach(async () => {
     store = await Store.open({ sqlite: ":memory:" });
     asked = [];
     events = [];
-    answer = (logs) => logs;
+    respond = (logs) => logs;
   });
 
   afterEach(() => store.close());
@@ -38,7 +38,7 @@ describe("Watcher of a lane that is far behind", () => {
       asked.push(place);
       const end = place.from + RANGE - 1n;
       const to = end < place.to ? end : place.to;
-      return { logs: answer([...chain.logs(place.from, to)], place), to };
+      return { logs: respond([...chain.logs(place.from, to)], place), to };
     };
     const emit = (event: CassiniEvent): void => void events.push(event);
     return new Watcher(LANE, { reader: chain, logs: { page }, store, emit, startBlock: 1n, logAttempts: 4 });
@@ -64,7 +64,7 @@ describe("Watcher of a lane that is far behind", () => {
   }
 
   async function expectOnePageLostForEachRefusal(restarts: boolean): Promise<void> {
-    answer = (logs) => {
+    respond = (logs) => {
       if (asked.length % 7 === 0) throw new Error("HTTP status 429");
       return logs;
     };
@@ -80,7 +80,7 @@ describe("Watcher of a lane that is far behind", () => {
   it("goes on there in a new process after each refusal", () => expectOnePageLostForEachRefusal(true));
 
   it("records and signs nothing of what it has read before that is proven", async () => {
-    answer = (logs, { from }) => {
+    respond = (logs, { from }) => {
       if (from > 9_000n) throw new Error("HTTP status 429");
       return logs;
     };
@@ -162,7 +162,7 @@ describe("Watcher of a lane that is far behind", () => {
   ];
   for (const [what, lie] of lies) {
     it(`finds the truth at another endpoint where the first one ${what}, though that one refuses at times`, async () => {
-      answer = (logs, { attempt }) => {
+      respond = (logs, { attempt }) => {
         if (attempt % 3 !== 0 && asked.length % 11 === 0) throw new Error("HTTP status 429");
         return attempt % 3 === 0 ? lie(logs) : logs;
       };
@@ -177,7 +177,7 @@ describe("Watcher of a lane that is far behind", () => {
   it("is there after a question for each range of blocks, and one for each refusal", async () => {
     const shape = { blocks: 2_000_000n, every: 10_000n, messages: 1, payloadBytes: 32 };
     const refusal = { milliseconds: 300, everyMs: 10_000 };
-    const { questions, refused, messages } = await catchUp(store, { shape, range: 5_000, answerMs: 100, refusal });
+    const { questions, refused, messages } = await catchUp(store, { shape, range: 5_000, queryTimeoutMs: 100, refusal });
     expect(messages).to.equal(200n);
     expect(questions - refused).to.equal(400);
     expect(refused).to.be.lessThan(20);

@@ -82,12 +82,12 @@ describe("KZG with either library", () => {
   it("has the same answers for a random blob", () => {
     const random = new Random(4844);
     const blob = blobOf(() => BigInt(hexlify(random.bytes(31))));
-    const answers = libraries.map(([, kzg]) => {
+    const responses = libraries.map(([, kzg]) => {
       const commitment = kzg.blobToKzgCommitment(blob);
       return { commitment, blobProof: kzg.computeBlobKzgProof(blob, commitment), ...kzg.prove(blob, pointOf(77)) };
     });
-    for (const each of answers) expect(each).to.deep.equal(answers[0]);
-    expect(answers[0]?.value).to.deep.equal(blob.slice(32 * 77, 32 * 78));
+    for (const each of responses) expect(each).to.deep.equal(responses[0]);
+    expect(responses[0]?.value).to.deep.equal(blob.slice(32 * 77, 32 * 78));
   });
 });
 

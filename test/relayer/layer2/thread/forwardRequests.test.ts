@@ -4,7 +4,7 @@ import { text } from "node:stream/consumers";
 import type { FastifyInstance } from "fastify";
 import { createHttpApi } from "../../../../runtime/http/httpApi";
 import { forwardRequests, type ForwardedRequest } from "../../../../relayer/layer2/thread/forwardRequests";
-import { answerRequest } from "../../../../relayer/layer2/thread/serveSequencer";
+import { handleRequest } from "../../../../relayer/layer2/thread/serveSequencer";
 import { MAX_REQUEST_BYTES } from "../../../../relayer/layer2/sequencer/api/requestMessages";
 import { until } from "../../../support/scenes/operators";
 
@@ -29,7 +29,7 @@ describe("Requests for layer 2's thread", () => {
     forwardRequests(front, async (request) => {
       asked.push(request);
       await thread();
-      return answerRequest(routes, structuredClone(request));
+      return handleRequest(routes, structuredClone(request));
     });
     await front.listen({ host: LOOPBACK, port: 0 });
     ({ port } = front.server.address() as AddressInfo);
@@ -104,8 +104,8 @@ describe("Requests for layer 2's thread", () => {
   it("are answered with BUSY, also to browsers, if the thread ends", async () => {
     await start([]);
     thread = () => Promise.reject(new Error("the thread has ended"));
-    const answer = await post("a");
-    expect([answer.status, answer.headers.get("access-control-allow-origin")]).to.deep.equal([503, "*"]);
-    expect(await answer.json()).to.include({ error: "BUSY" });
+    const response = await post("a");
+    expect([response.status, response.headers.get("access-control-allow-origin")]).to.deep.equal([503, "*"]);
+    expect(await response.json()).to.include({ error: "BUSY" });
   });
 });

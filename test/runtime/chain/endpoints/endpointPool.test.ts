@@ -11,15 +11,15 @@ const HEDGE_MS = 60_000;
 
 describe("an answer of any endpoint", () => {
   /** The outcome of a request to endpoints of these operators, each of which reverts or answers. */
-  async function told(answers: readonly (readonly [operator: string, answer: string | ContractRevert])[]) {
-    const endpoints = answers.map(([operator], index) => ({ url: `http://127.0.0.1:${index + 1}`, operator }));
+  async function told(responses: readonly (readonly [operator: string, response: string | ContractRevert])[]) {
+    const endpoints = responses.map(([operator], index) => ({ url: `http://127.0.0.1:${index + 1}`, operator }));
     const pool = new EndpointPool({ chainId: CHAIN_ID, endpoints, hedgeMs: HEDGE_MS });
     const asked: string[] = [];
     const ask = async (endpoint: Endpoint): Promise<string> => {
       asked.push(endpoint.operator);
-      const answer = answers[pool.endpoints.indexOf(endpoint)]?.[1];
-      if (typeof answer !== "string") throw answer ?? new Error("it was not to be asked");
-      return answer;
+      const response = responses[pool.endpoints.indexOf(endpoint)]?.[1];
+      if (typeof response !== "string") throw response ?? new Error("it was not to be asked");
+      return response;
     };
     return { result: await pool.first(ask, signal).catch((error: unknown) => error), asked };
   }
@@ -54,16 +54,16 @@ describe("an answer of any endpoint", () => {
   });
 
   it("comes from each of them by turns", async () => {
-    const answers = ["0x01", "0x02"];
+    const responses = ["0x01", "0x02"];
     const endpoints = await Promise.all(
-      answers.map((answer) => startCannedEndpoint({ eth_chainId: "0x38", eth_call: answer })),
+      responses.map((response) => startCannedEndpoint({ eth_chainId: "0x38", eth_call: response })),
     );
     try {
       const urls = endpoints.map(({ url }) => url);
       const reader = new EndpointQuorum({ chainId: CHAIN_ID, endpoints: urls, quorum: 2, hedgeMs: HEDGE_MS });
       const heard = new Set<string>();
       for (let call = 0; call < 200; call++) heard.add(await reader.call(`0x${"11".repeat(20)}`, "0x", signal));
-      expect([...heard]).to.deep.equal(answers);
+      expect([...heard]).to.deep.equal(responses);
     } finally {
       await Promise.all(endpoints.map((endpoint) => endpoint.stop()));
     }

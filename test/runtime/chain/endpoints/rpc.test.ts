@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { AnswerTooLarge } from "../../../../runtime/http/httpRequest";
+import { ResponseTooLargeError } from "../../../../runtime/http/httpRequest";
 import { RelayerError } from "../../../../runtime/errors";
 import { RpcClient, RpcError, redactUrl } from "../../../../runtime/chain/endpoints/rpc";
 import { FaultyEndpoint } from "../../../support/endpoints/faultyEndpoint";
@@ -76,7 +76,7 @@ describe("RpcClient", () => {
     proxy.set(...methods.map((method) => ({ kind: "says", method, result }) as const));
     const client = new RpcClient(proxy.url, 10_000);
     const refused = await client.request("eth_chainId", [], signal).catch((error: unknown) => error);
-    expect(refused).to.be.instanceOf(AnswerTooLarge);
+    expect(refused).to.be.instanceOf(ResponseTooLargeError);
     expect(await client.request("eth_getTransactionReceipt", [], signal)).to.have.length(result.length);
   });
 

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { id } from "ethers";
 import type { ChainLog } from "../../../../runtime/ports";
-import { EndpointPool, type NoAnswer } from "../../../../runtime/chain/endpoints/endpointPool";
+import { EndpointPool, type NoResponseError } from "../../../../runtime/chain/endpoints/endpointPool";
 import { LogReader } from "../../../../runtime/chain/logs/logReader";
 import { LogEndpoint, type LogQuestion, type LogRefusal } from "../../../support/endpoints/logEndpoint";
 
@@ -95,7 +95,7 @@ describe("LogReader", () => {
     const reader = await start({ refusal: () => ({ status: 429 }) });
     const query = { address: ADDRESS, topics: [TOPIC], from: 1n, to: 9n, attempt: 0 };
     const error = await reader.page(query, signal).catch((thrown: unknown) => thrown);
-    expect((error as NoAnswer).errors[0]).to.have.nested.property("cause.context.status", 429);
+    expect((error as NoResponseError).errors[0]).to.have.nested.property("cause.context.status", 429);
   });
 
   it("reads no more than a bounded part of an answer, whatever strangers wrote", async () => {

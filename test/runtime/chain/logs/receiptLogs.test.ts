@@ -34,8 +34,8 @@ describe("A block with more logs than an endpoint returns", () => {
         eth_getBlockByNumber: { transactions: RECEIPTS.map(({ hash }) => hash) },
         eth_getTransactionReceipt: RECEIPTS.find(({ hash }) => hash === body.params[0]),
       }[body.method];
-      const answer = special(body.method) ?? (result === undefined ? TOO_MANY : { result });
-      return typeof answer === "number" ? reply.status(answer).send("no") : { id: body.id, ...answer };
+      const response = special(body.method) ?? (result === undefined ? TOO_MANY : { result });
+      return typeof response === "number" ? reply.status(response).send("no") : { id: body.id, ...response };
     });
     const endpoints = [await app.listen({ host: "127.0.0.1", port: 0 })];
     const reader = new LogReader(new EndpointPool({ chainId: 56n, endpoints }), 1, () =>
@@ -49,8 +49,8 @@ describe("A block with more logs than an endpoint returns", () => {
 
   for (const refusal of [TOO_MANY, 413, 504]) {
     it(`is read from its receipts after ${JSON.stringify(refusal)}`, async () => {
-      const answers: Record<string, object | number> = { eth_getLogs: refusal, eth_getTransactionReceipt: NO_METHOD };
-      expect(await positions((method) => answers[method])).to.deep.equal([0, 2, 4, 6, 8, 10]);
+      const responses: Record<string, object | number> = { eth_getLogs: refusal, eth_getTransactionReceipt: NO_METHOD };
+      expect(await positions((method) => responses[method])).to.deep.equal([0, 2, 4, 6, 8, 10]);
     });
   }
 

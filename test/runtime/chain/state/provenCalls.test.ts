@@ -33,12 +33,12 @@ describe("a proven call", () => {
   it("is executed again only in a block where what it reads has changed", async () => {
     const proofs = new CountingProofs();
     const calls = new ProvenCalls(CHAIN_ID, proofs);
-    const found: (readonly [answer: bigint, isExecuted: boolean])[] = [];
+    const found: (readonly [response: bigint, isExecuted: boolean])[] = [];
     for (const number of [10n, 11n, 20n, 21n]) {
       const block = { number, timestamp: number, hash: ZeroHash, parentHash: ZeroHash, stateRoot: ZeroHash };
       const { loads } = proofs;
-      const answer = await calls.call(CONTRACT, "0x", block, new AbortController().signal);
-      found.push([BigInt(answer), proofs.loads > loads]);
+      const response = await calls.call(CONTRACT, "0x", block, new AbortController().signal);
+      found.push([BigInt(response), proofs.loads > loads]);
     }
     expect(found).to.deep.equal([
       [1n, true],

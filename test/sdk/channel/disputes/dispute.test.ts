@@ -113,7 +113,7 @@ describe("Dispute", () => {
     const digest = closeDigest(it.contract.id, 7n, closed.balances, channelDomain(it.contract.venue));
     expect(signatures.recover(digest, closed.signatures[1] as string)).to.equal(keyOf(1).address.toLowerCase());
     // The answer comes first: it costs less gas, and is enough.
-    expect((await first.dispute.act()).kind).to.equal("answer");
+    expect((await first.dispute.act()).kind).to.equal("respond");
     // Of two that submit the closing at once, the slower one does not fail.
     const steps = await Promise.all(it.seats.map(({ dispute }) => dispute.act()));
     expect(steps.map(({ kind }) => kind)).to.deep.equal(["close", "close"]);
@@ -135,7 +135,7 @@ describe("Dispute", () => {
     };
     await first.dispute.guard({ everyMs: 1, signal, onStep, onError: (error) => errors.push(error) });
     await passing;
-    expect(seen[0]).to.equal("answer");
+    expect(seen[0]).to.equal("respond");
     expect(seen.slice(-2)).to.deep.equal(["conclude", "closed"]);
     expect(errors).to.deep.equal([]);
   });

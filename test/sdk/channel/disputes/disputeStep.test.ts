@@ -50,7 +50,7 @@ describe("disputeStep", () => {
   });
 
   it("answers an older state to the window's last second, and no longer", async () => {
-    expect(await stepAt({ time: DEADLINE, agreed: 6n })).to.deep.equal(["answer", DEADLINE]);
+    expect(await stepAt({ time: DEADLINE, agreed: 6n })).to.deep.equal(["respond", DEADLINE]);
     expect(await stepAt({ time: DEADLINE + 1n, agreed: 6n })).to.deep.equal(["move", DEADLINE + WINDOW]);
     expect(await stepAt({ phase: "playing", time: DEADLINE, agreed: 6n })).to.deep.equal(["move", DEADLINE]);
   });

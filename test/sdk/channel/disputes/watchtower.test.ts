@@ -119,10 +119,10 @@ describe("Watchtower, over a relayer's own API", () => {
     const other = new Watchtower(`${endpoint}/elsewhere`, fetch);
     expect(((await refusalOf(other.keep(channel, VENUE, stateOf(3)))) as unknown[])[0]).to.equal(404);
     expect(((await refusalOf(other.newest(channel, VENUE))) as unknown[])[0]).to.equal(404);
-    const answering = (text: string): Watchtower =>
+    const responding = (text: string): Watchtower =>
       new Watchtower(endpoint, async () => ({ ok: true, status: 200, text: async () => text }));
     for (const text of ["<html>", "null", "7", "{}", '{"version":"-1"}', '{"version":7}']) {
-      expect(await refusalOf(answering(text).newest(channel, VENUE)), text).to.deep.equal([200, undefined]);
+      expect(await refusalOf(responding(text).newest(channel, VENUE)), text).to.deep.equal([200, undefined]);
     }
     await api.close();
     expect(await refusalOf(tower.keep(channel, VENUE, stateOf(3)))).to.equal("WATCHTOWER_SILENT");
@@ -159,8 +159,8 @@ describe("Watchtower, over a relayer's own API", () => {
     });
 
     it("goes on with what was agreed on meanwhile, and leaves out what was overtaken", async () => {
-      let answer = (): void => undefined;
-      const waiting = new Promise<void>((resolve) => (answer = resolve));
+      let response = (): void => undefined;
+      const waiting = new Promise<void>((resolve) => (response = resolve));
       const [one, two] = parties as [Party, Party];
       const feed = feedOf(one, async (url, init) => {
         await waiting;
@@ -170,7 +170,7 @@ describe("Watchtower, over a relayer's own API", () => {
       await two.client.play(take(1));
       await one.client.play(take(1));
       feed.push();
-      answer();
+      response();
       await feed.flush();
       expect(posts).to.deep.equal([`${MOVES}`, `${MOVES + 2n}`]);
       expect(await tower.newest(channel, VENUE)).to.equal(MOVES + 2n);

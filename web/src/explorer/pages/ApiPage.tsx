@@ -48,7 +48,7 @@ export function ApiPage() {
 }
 
 function Route({ path, summary, parameters }: Operation & { readonly path: string }) {
-  const [values, answer] = [useSignal<Readonly<Record<string, string>>>({}), useSignal("")];
+  const [values, reply] = [useSignal<Readonly<Record<string, string>>>({}), useSignal("")];
   const given = parameters.flatMap((each) => (each.in === "query" && values.value[each.name] ? [each.name] : []));
   const query = new URLSearchParams(given.map((name) => [name, values.value[name] ?? ""]));
   const filled = path.replace(
@@ -58,7 +58,7 @@ function Route({ path, summary, parameters }: Operation & { readonly path: strin
   const url = given.length === 0 ? filled : `${filled}?${query}`;
   const send = async (): Promise<void> => {
     const response = await fetch(url);
-    answer.value = `${response.status}\n${JSON.stringify(await response.json(), undefined, 2).slice(0, SHOWN_CHARACTERS)}`;
+    reply.value = `${response.status}\n${JSON.stringify(await response.json(), undefined, 2).slice(0, SHOWN_CHARACTERS)}`;
   };
   return (
     <details class="route">
@@ -83,7 +83,7 @@ function Route({ path, summary, parameters }: Operation & { readonly path: strin
           <code>{location.origin + url}</code>
         </p>
       </ActionForm>
-      {answer.value !== "" && <pre tabIndex={0}>{answer.value}</pre>}
+      {reply.value !== "" && <pre tabIndex={0}>{reply.value}</pre>}
     </details>
   );
 }

@@ -35,8 +35,8 @@ export function check(isTrue: boolean, part: Part, otherwise: string): asserts i
 }
 
 /** Parses an answer of the server. Throws Lie. */
-export function parsed<Value>(schema: z.ZodType<Value>, answer: unknown): Value {
-  const { success, data, error } = schema.safeParse(answer);
+export function parsed<Value>(schema: z.ZodType<Value>, response: unknown): Value {
+  const { success, data, error } = schema.safeParse(response);
   if (success) return data;
   throw new Lie(
     "format",

@@ -16,7 +16,7 @@ import { HALT_LOOKAHEAD_SECONDS, ROLLUP_SLOT } from "../../../../protocol/layer2
 import { recoverByNoble } from "../../../../sdk/keys/nobleSignatures";
 import { createKeccak256 } from "../../../../sdk/rules/engine/keccak256";
 import { RuleBook } from "../../../../sdk/rules/ruleBook";
-import { BookAnswers } from "../../../../sdk/rules/rulesAnswers";
+import { RulesBookExecutor } from "../../../../sdk/rules/rulesExecutor";
 import { decodeLeaf } from "../../../../protocol/layer2/ledger/leaves";
 import { postedSegments } from "./postedSegments";
 import { Lie, check, parsed, verdictOf, type Prover, type Verdict } from "./proof";
@@ -76,7 +76,7 @@ export function replayBatch(prover: Prover, given: ShownBatch): Promise<Verdict>
         text: t("Executing segment {at} of {segments}", { at: at + 1, segments: segments.length }),
       });
       const steps = replay.execute(segment, entries, context, () => count++);
-      for (let step = steps.next(); step.done !== true;) step = steps.next(await rules.answer(step.value));
+      for (let step = steps.next(); step.done !== true;) step = steps.next(await rules.execute(step.value));
     }
     const segment = firstFalse(replay, crypto, witness);
     report({
@@ -197,14 +197,14 @@ async function haltAt(time: bigint, wordAt: WordAt): Promise<Halt> {
 async function rulesOf(
   chain: ProvenChain,
   inputs: readonly (Entry | ReturnType<typeof decodeLeaf>)[],
-): Promise<BookAnswers> {
+): Promise<RulesBookExecutor> {
   const codes = new Map<string, string>();
   for (const address of new Set(
     inputs.flatMap((input) => (input && "rules" in input ? [bytesToHex(input.rules)] : [])),
   )) {
     codes.set(address, await chain.code(address));
   }
-  return new BookAnswers(new RuleBook({ getCode: async (address) => codes.get(address.toLowerCase()) as string }));
+  return new RulesBookExecutor(new RuleBook({ getCode: async (address) => codes.get(address.toLowerCase()) as string }));
 }
 
 function checkShown(shown: Omit<ShownBatch, "hash">, batch: Batch, count: number): void {

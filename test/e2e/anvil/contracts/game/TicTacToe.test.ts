@@ -102,12 +102,12 @@ describe("TicTacToe", () => {
         for (const late of [0, 1 + (board % 3)]) states.push(toBeHex(Number(marks) + late * 2 ** 18, 3));
       }
       for (const some of chunks(states, 500)) {
-        const answers = await survey.accepted(rules, concat(some), { gasLimit: 1_000_000_000 });
+        const responses = await survey.accepted(rules, concat(some), { gasLimit: 1_000_000_000 });
         for (const [at, state] of some.entries()) {
           const position = known.get(state);
           const expected = position === undefined ? 0 : isOver(position) ? 5 : 7;
-          if (Number(dataSlice(answers, at, at + 1)) !== expected) {
-            expect(dataSlice(answers, at, at + 1), state).to.equal(hexlify(Uint8Array.of(expected)));
+          if (Number(dataSlice(responses, at, at + 1)) !== expected) {
+            expect(dataSlice(responses, at, at + 1), state).to.equal(hexlify(Uint8Array.of(expected)));
           }
         }
       }
@@ -119,8 +119,8 @@ describe("TicTacToe", () => {
         for (const second of [first, first & -first, 511]) states.push(toBeHex(first + second * 512, 3));
       }
       for (let bit = 20; bit < 24; ++bit) states.push(toBeHex(2 ** bit, 3), toBeHex(2 ** bit + 2 ** 18, 3));
-      const answers = await survey.accepted(rules, concat(states), { gasLimit: 1_000_000_000 });
-      expect(answers).to.equal(`0x${"00".repeat(states.length)}`);
+      const responses = await survey.accepted(rules, concat(states), { gasLimit: 1_000_000_000 });
+      expect(responses).to.equal(`0x${"00".repeat(states.length)}`);
     });
   });
 });

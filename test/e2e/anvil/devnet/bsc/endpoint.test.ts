@@ -12,7 +12,7 @@ const wallet = new Wallet(id("a sender"));
 const payee = new Wallet(id("a payee of the pool")).address;
 const fee = parseUnits("3", "gwei");
 
-interface Answer {
+interface RpcResponse {
   readonly result?: unknown;
   readonly error?: { readonly code: number; readonly message: string };
 }
@@ -35,8 +35,8 @@ describe("the local BSC endpoint", () => {
     const response = await fetch(endpoint.url, { method: "POST", body: JSON.stringify(body) });
     return (await response.json()) as Body;
   }
-  const ask = (method: string, ...params: unknown[]): Promise<Answer> =>
-    post<Answer>({ jsonrpc: "2.0", id: 1, method, params });
+  const ask = (method: string, ...params: unknown[]): Promise<RpcResponse> =>
+    post<RpcResponse>({ jsonrpc: "2.0", id: 1, method, params });
   const refusal = (message: string, code = -32_000): object => ({ jsonrpc: "2.0", id: 1, error: { code, message } });
   const mine = (count = 1): Promise<unknown> => node.rpc("anvil_mine", [toQuantity(count)]);
   const sign = (change: TransactionLike = {}): Promise<string> => {

@@ -32,7 +32,7 @@ describe("a replica", () => {
       while (performance.now() < end);
       return crypto.recover(digest, signature);
     };
-    const rules = { answer: () => Promise.reject(new Error("nobody plays here")) };
+    const rules = { execute: () => Promise.reject(new Error("nobody plays here")) };
     const ledger = new Ledger(crypto);
     const replica = new Replica({ ledger, crypto: { ...crypto, recover }, digests, rules }, new MemoryJournal(first));
     const [batch] = made;

@@ -3,7 +3,7 @@ import { hexlify } from "ethers";
 import { createReadStream, readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { batchHash, type Batch } from "../../../../../protocol/layer2/batches/batch";
-import { MAX_STATE_BYTES } from "../../../../../protocol/game/gameAnswer";
+import { MAX_STATE_BYTES } from "../../../../../protocol/game/gameCall";
 import { FREE_SEAT } from "../../../../../protocol/layer2/ledger/leaves";
 import { Ledger } from "../../../../../protocol/layer2/ledger/ledger";
 import { firstBatch } from "../../../../../relayer/layer2/contract/rollupCalls";

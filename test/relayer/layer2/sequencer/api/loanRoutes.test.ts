@@ -4,7 +4,7 @@ import fastify, { type FastifyInstance } from "fastify";
 import { LOAN_TYPES, type Loan } from "../../../../../protocol/layer2/loan";
 import { loanRoutes } from "../../../../../relayer/layer2/sequencer/api/loanRoutes";
 import { SubmissionRate } from "../../../../../relayer/layer2/sequencer/api/submissionRate";
-import { answerErrors } from "../../../../../runtime/http/httpError";
+import { registerErrorHandlers } from "../../../../../runtime/http/httpError";
 import { DOMAIN, player } from "../../../../support/layer2/ledger";
 
 const LOAN: Loan = { borrower: `0x${"ab".repeat(20)}`, gameId: 0n, shareBps: 2_000, until: 100n };
@@ -17,7 +17,7 @@ describe("the route for loans", () => {
 
   beforeEach(() => {
     [api, lent] = [fastify(), []];
-    answerErrors(api, { error: () => undefined });
+    registerErrorHandlers(api, { error: () => undefined });
     const rate = new SubmissionRate(500, 2_000, { monotonic: () => 0 });
     loanRoutes(api, { lend: async (...given) => void lent.push(given) }, DOMAIN, rate);
   });
@@ -32,8 +32,8 @@ describe("the route for loans", () => {
   it("lends for the signer of these terms on this rollup alone", async () => {
     expect((await post()).json()).to.deep.equal({ lender });
     expect(lent).to.deep.equal([[lender, LOAN]]);
-    for (const answer of [await post({ shareBps: 2_001 }), await post({}, { ...DOMAIN, chainId: 1n })]) {
-      expect(answer.json()).to.have.property("lender").that.does.not.equal(lender);
+    for (const response of [await post({ shareBps: 2_001 }), await post({}, { ...DOMAIN, chainId: 1n })]) {
+      expect(response.json()).to.have.property("lender").that.does.not.equal(lender);
     }
   });
 

@@ -18,7 +18,7 @@ type Runner = ConstructorParameters<typeof ReplicaArchive>[0];
 function replicaAt([first, ...others]: readonly KnownBatch[]): Replica {
   const journal = new MemoryJournal(first as KnownBatch);
   for (const batch of others) journal.push(batch, new Uint8Array());
-  const rules = { answer: () => Promise.reject(new Error("nobody plays here")) };
+  const rules = { execute: () => Promise.reject(new Error("nobody plays here")) };
   return new Replica({ ledger: new Ledger(crypto), crypto, digests, rules }, journal);
 }
 

@@ -83,8 +83,8 @@ describe("socket of layer 2", () => {
 
   async function ask(socket: WebSocket, message: unknown): Promise<unknown> {
     socket.send(JSON.stringify(message));
-    const [answer] = (await once(socket, "message")) as [Buffer];
-    return JSON.parse(String(answer));
+    const [response] = (await once(socket, "message")) as [Buffer];
+    return JSON.parse(String(response));
   }
 
   it("reads no more from a client while its handler is busy, and loses none of its messages", async () => {
@@ -94,14 +94,14 @@ describe("socket of layer 2", () => {
     const socket = await open(SOCKET.path);
     const [served] = await accepted;
     const ids = Array.from({ length: 40 }, (_, id) => id);
-    const answers = on(socket, "message");
+    const responses = on(socket, "message");
     for (const id of ids) socket.send(JSON.stringify({ id, subscribe: {} }).padEnd(200_000));
     await once(served, "pause");
     expect(served.bytesRead).to.be.below(400_000);
     take();
     for (const id of ids) {
-      const [answer] = (await answers.next()).value as [Buffer];
-      expect(JSON.parse(String(answer))).to.deep.equal({ id, subscribed: 0 });
+      const [response] = (await responses.next()).value as [Buffer];
+      expect(JSON.parse(String(response))).to.deep.equal({ id, subscribed: 0 });
     }
   });
 
@@ -162,7 +162,7 @@ describe("socket of layer 2", () => {
     /** Messages that arrive before the answer to a later request. */
     const tellOf = async (now: Partial<Progress>): Promise<readonly unknown[]> => {
       const heard: object[] = [];
-      const answered = new Promise<void>((resolve) => {
+      const responded = new Promise<void>((resolve) => {
         socket.on("message", (data) => {
           const message = JSON.parse(String(data)) as object;
           if ("id" in message) resolve();
@@ -172,7 +172,7 @@ describe("socket of layer 2", () => {
       Object.assign(progress, now);
       tell({ receipts: [], changes: [] });
       socket.send(JSON.stringify({ id: 2, subscribe: {} }));
-      await answered;
+      await responded;
       socket.removeAllListeners("message");
       return heard;
     };
@@ -244,8 +244,8 @@ describe("socket of layer 2", () => {
     const owners = (from: number, count: number): readonly string[] =>
       Array.from({ length: count }, (_, i) => toBeHex(from + i, 20));
     for (let i = 0; i < 4; i++) {
-      const answer = await ask(socket, { id: i, subscribe: { owners: owners(1 + 1_000 * i, 1_000) } });
-      expect(answer).to.deep.equal({ id: i, subscribed: 1_000 * (i + 1) });
+      const response = await ask(socket, { id: i, subscribe: { owners: owners(1 + 1_000 * i, 1_000) } });
+      expect(response).to.deep.equal({ id: i, subscribed: 1_000 * (i + 1) });
     }
     const refused = (await ask(socket, { id: 5, subscribe: { owners: owners(5_000, 1_000) } })) as { error: string };
     expect(refused.error).to.equal("TOO_MANY_TOPICS");

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
 import { hexlify } from "ethers";
 import { type LeafOf, type Leaf } from "../../../../../protocol/layer2/ledger/leaves";
-import { answerErrors } from "../../../../../runtime/http/httpError";
+import { registerErrorHandlers } from "../../../../../runtime/http/httpError";
 import { stateRoutes } from "../../../../../relayer/layer2/sequencer/api/stateRoutes";
 import { OwnerIndex } from "../../../../../relayer/layer2/sequencer/execution/ownerIndex";
 import { SequencerApi } from "../../../../../sdk/layer2/sequencerApi";
@@ -64,7 +64,7 @@ describe("what the sequencer shows of its state", () => {
     index.rebuild(leaves.length);
     decoded = 0;
     api = fastify();
-    answerErrors(api, { error: () => undefined });
+    registerErrorHandlers(api, { error: () => undefined });
     stateRoutes(api, { state: { leaf, index }, intake: {} } as unknown as Parameters<typeof stateRoutes>[1]);
   });
   afterEach(() => api.close());

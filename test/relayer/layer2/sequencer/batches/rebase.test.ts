@@ -180,8 +180,8 @@ describe("sequencer and what layer 1 makes of its batches", () => {
 
     it("a payment that waits in the intake, whose signature is being verified", async () => {
       const chain = funded();
-      let [isVerifying, answer] = [false, (): void => undefined];
-      const checking = new Promise<void>((resolve) => (answer = resolve));
+      let [isVerifying, callRules] = [false, (): void => undefined];
+      const checking = new Promise<void>((resolve) => (callRules = resolve));
       const running = await begin(newDirectory(), chain, { verifying: () => (isVerifying ? checking : undefined) });
       const { sequencer, events } = running;
       await until(() => sequencer.unposted === 0 && sequencer.state?.engine.open === undefined);
@@ -198,7 +198,7 @@ describe("sequencer and what layer 1 makes of its batches", () => {
       refuse();
       await until(() => events.some(({ kind }) => kind === "posting_refused"));
       await until(() => sequencer.state !== undefined && balance(running, 3) === 1n);
-      answer();
+      callRules();
       const [paid] = await paying;
       expect(paid).to.have.nested.property("refused.code", "FORGED");
       expect(balance(running, 1)).to.equal(1_000_000n);
@@ -221,8 +221,8 @@ describe("sequencer and what layer 1 makes of its batches", () => {
             stake,
             ...terms,
           }) as const;
-        const answer = () => ({ state: Uint8Array.of(1) });
-        const first = await begin(directory, chain, { send: false, answer });
+        const callRules = () => ({ state: Uint8Array.of(1) });
+        const first = await begin(directory, chain, { send: false, callRules });
         await until(() => first.sequencer.state?.leaf(game) !== undefined);
         await first.sequencer.intake.submit(SOURCE, [signedNow(first, open(1n, balanceOf(0)), 0, 0n)]);
         const join = { kind: "SessionJoin", item: 0, validUntil: NEVER, session, balance: balanceOf(1) } as const;
@@ -232,7 +232,7 @@ describe("sequencer and what layer 1 makes of its batches", () => {
         const body = encodeTransaction(open(stake, balanceOf(2)));
         chain.enqueue({ kind: "Forced", sender: player(2).address, body });
         chain.ahead = 2_000n;
-        const second = await begin(directory, chain, { answer });
+        const second = await begin(directory, chain, { callRules });
         expect(second.sequencer.state?.leaf(session)).to.include({ stake, joined: 1 });
         expect(balance(second, 1)).to.equal(1_000_000n);
         await second.stop();

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import type { RulesAnswer, RulesCall } from "../../../../../protocol/layer2/transition/rulesCall";
+import type { RulesResult, RulesCall } from "../../../../../protocol/layer2/transition/rulesCall";
 import { encodeTransaction, type Transaction } from "../../../../../protocol/layer2/transactions/transactions";
 import { signingOf } from "../../../../../protocol/layer2/transactions/signing";
 import { MICROS, MILLIS } from "../../../../../protocol/layer2/batches/workClock";
@@ -31,7 +31,7 @@ const TERMS = {
   challengeSeconds: 30n,
 };
 
-const answer = ({ call }: RulesCall): RulesAnswer =>
+const callRules = ({ call }: RulesCall): RulesResult =>
   call === "outcome" ? { over: false, shareBps: [0n, 0n] } : { state: Uint8Array.of(1) };
 
 /** A chain whose time passes only by `ahead`. It begins a while from now, so that this machine's never decides. */
@@ -59,7 +59,7 @@ describe("The sequencer under layer 1's clocks", () => {
       work: chain.terms,
       clock: { ...systemClock, monotonic: () => systemClock.monotonic() + 1_000 * Number(chain.ahead) },
       limits: { ...OPTIONS.limits, ...workLimits(chain.terms), ageMs: 10, ageBehindMs: 10 },
-      ...{ answer, pollMs: 2, maxUnposted: 64, checkpointBytes: 1 },
+      ...{ callRules, pollMs: 2, maxUnposted: 64, checkpointBytes: 1 },
       // No quota binds.
       quotas: { ...OPTIONS.quotas, burstSeconds: 3_600 },
       stakes: stakesOf({ [STAKER]: 1 }),

@@ -27,7 +27,7 @@ describe("charging at the sequencer's intake", () => {
       attackers + 1,
       {
         stakes: stakesOf({ [staked]: 0.01 }),
-        answer: (call) => {
+        callRules: (call) => {
           const balance = scene.leaf(balanceOf(staked));
           if (call.call === "play")
             order.push(balance?.kind === "Balance" && balance.amount < 1_000_000n ? "after" : "before");
@@ -60,11 +60,11 @@ describe("charging at the sequencer's intake", () => {
   it("gives other work of the process a turn after each heavy move", async () => {
     let turn = 0;
     const turns: number[] = [];
-    const answer: typeof counting = (call) => {
+    const callRules: typeof counting = (call) => {
       if (call.call === "play") turns.push(turn);
       return counting(call);
     };
-    scene = await SequencerScene.open(1, { quotas: OPTIONS.quotas, answer }, HEAVY);
+    scene = await SequencerScene.open(1, { quotas: OPTIONS.quotas, callRules }, HEAVY);
     const session = await scene.table(0, 0);
     let next = setImmediate(function count() {
       turn += 1;
@@ -153,11 +153,11 @@ describe("charging at the sequencer's intake", () => {
 
   it("keeps a seat's move if it was too busy for it, and across a restart", async () => {
     let isBroken = false;
-    const answer: typeof counting = (call) => {
+    const callRules: typeof counting = (call) => {
       if (isBroken) throw new Error("the code cannot be fetched");
       return counting(call);
     };
-    scene = await SequencerScene.open(2, { answer });
+    scene = await SequencerScene.open(2, { callRules });
     const session = await scene.table(0, 1);
     await scene.stop();
     await scene.start();

@@ -221,7 +221,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     await rig.post(await sealFirst(rig));
     await mine(2);
     const { hash, blockNumber } = await layer1.head(signal);
-    const answers = (name: "head" | "batchHashOf" | "isProvenFalse", value: unknown): void => {
+    const responses = (name: "head" | "batchHashOf" | "isProvenFalse", value: unknown): void => {
       const data = ROLLUP.dynamic.encodeFunctionResult(name, [value]);
       const selector = ROLLUP.getFunction(name)?.selector;
       rig.reader.lie = (asked) => (selector !== undefined && asked.startsWith(selector) ? data : undefined);
@@ -233,11 +233,11 @@ describe("the layer 1 of a sequencer, over the contract", () => {
       );
     const retriable = ["ENDPOINT_UNAVAILABLE", true];
     const { time: clock, queue, postedAt, queueLength } = await rollup.head();
-    answers("head", [1n, clock, queue, postedAt, blockNumber, queueLength, false]);
+    responses("head", [1n, clock, queue, postedAt, blockNumber, queueLength, false]);
     expect(await refusal(layer1.head(signal)), "behind").to.deep.equal(retriable);
-    answers("batchHashOf", ZeroHash);
+    responses("batchHashOf", ZeroHash);
     expect(await refusal(layer1.head(signal)), "another hash").to.deep.equal(retriable);
-    answers("isProvenFalse", true);
+    responses("isProvenFalse", true);
     expect(await refusal(layer1.isProvenFalse(hash, signal)), "a proof").to.deep.equal(retriable);
     rig.reader.lie = () => undefined;
     expect((await layer1.head(signal)).number).to.equal(2n);

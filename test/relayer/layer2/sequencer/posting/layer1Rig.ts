@@ -62,7 +62,7 @@ export class Layer1Rig {
     readonly layer1: Layer1,
   ) {
     const { digests } = fixture;
-    const rules = { answer: () => Promise.reject(new Error("nobody plays here")) };
+    const rules = { execute: () => Promise.reject(new Error("nobody plays here")) };
     this.engine = new Engine(new Ledger(crypto), fixture.first?.batch.number ?? 0n, { digests, crypto, rules });
   }
 

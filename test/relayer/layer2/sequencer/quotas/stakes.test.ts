@@ -8,12 +8,12 @@ import { ChainStakes } from "../../../../../relayer/layer2/sequencer/quotas/stak
 const [OWNER, ROLLUP] = [toBeHex(1, 20), toBeHex(2, 20)];
 
 function begin() {
-  const chain = { now: 0, reads: 0, answer: toBeHex(7, 32) as string | Error };
+  const chain = { now: 0, reads: 0, response: toBeHex(7, 32) as string | Error };
   const call = async (_to: string, data: string): Promise<string> => {
     if (data === COS_STAKING.encodeFunctionData("totalStaked")) return toBeHex(100, 32);
     chain.reads += 1;
-    if (chain.answer instanceof Error) throw chain.answer;
-    return chain.answer;
+    if (chain.response instanceof Error) throw chain.response;
+    return chain.response;
   };
   const stakes = new ChainStakes({ staking: ZeroAddress, rollup: ROLLUP }, { call }, { monotonic: () => chain.now });
   /** The share at a time, after the read that is due then. */
@@ -30,7 +30,7 @@ describe("the stakes that a sequencer knows", () => {
     expect([stakes.shareOf(OWNER), await stakes.readShare(OWNER), stakes.shareOf(OWNER)]).to.deep.equal([
       0, 0.07, 0.07,
     ]);
-    chain.answer = toBeHex(9, 32);
+    chain.response = toBeHex(9, 32);
     expect([await shareAt(59_999), chain.reads]).to.deep.equal([0.07, 1]);
     expect([await shareAt(60_000), chain.reads]).to.deep.equal([0.09, 2]);
   });
@@ -39,16 +39,16 @@ describe("the stakes that a sequencer knows", () => {
     it(`stay while endpoints ${name}`, async () => {
       const { chain, shareAt } = begin();
       await shareAt(0);
-      chain.answer = failure;
+      chain.response = failure;
       expect([await shareAt(60_000), await shareAt(600_000), chain.reads]).to.deep.equal([0.07, 0.07, 3]);
     });
   }
 
   it("are none if the first read fails, which is repeated after five seconds", async () => {
     const { chain, shareAt } = begin();
-    chain.answer = new Error("refused");
+    chain.response = new Error("refused");
     expect(await shareAt(0)).to.equal(0);
-    chain.answer = toBeHex(7, 32);
+    chain.response = toBeHex(7, 32);
     expect([await shareAt(4_999), await shareAt(5_000)]).to.deep.equal([0, 0.07]);
   });
 

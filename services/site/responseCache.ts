@@ -29,7 +29,7 @@ export interface Outcome {
 const keyOf = ({ method, params }: Call): string => `${method} ${JSON.stringify(params)}`;
 
 /** The latest results of one chain, for all visitors. None is older than a receipt that a visitor has seen. */
-export class RecentAnswers {
+export class ResponseCache {
   private readonly kept = new LRUCache<string, { readonly outcome: Outcome; readonly until: number }>({
     maxSize: KEPT_CHARACTERS,
     sizeCalculation: ({ outcome }, key) => key.length + JSON.stringify(outcome).length,
@@ -45,11 +45,11 @@ export class RecentAnswers {
   }
 
   /** Waits for the answers to `calls`, and keeps those that visitors share. */
-  async keep(calls: readonly Call[], answering: Promise<readonly Outcome[]>): Promise<readonly Outcome[]> {
+  async keep(calls: readonly Call[], responding: Promise<readonly Outcome[]>): Promise<readonly Outcome[]> {
     const { mined } = this;
-    const outcomes = await answering;
-    const answered = calls.map((call, at) => ({ call, outcome: outcomes[at] as Outcome }));
-    for (const { call, outcome } of answered) {
+    const outcomes = await responding;
+    const responded = calls.map((call, at) => ({ call, outcome: outcomes[at] as Outcome }));
+    for (const { call, outcome } of responded) {
       if (call.method !== "eth_getTransactionReceipt") continue;
       const block = Number((outcome.result as { readonly blockNumber?: unknown } | null | undefined)?.blockNumber);
       if (block > this.mined) this.mined = block;
@@ -60,7 +60,7 @@ export class RecentAnswers {
       return outcomes;
     }
     const until = this.clock.monotonic() + KEPT_MS;
-    for (const { call, outcome } of answered) {
+    for (const { call, outcome } of responded) {
       if (SHARED.has(call.method) && outcome.result != null) this.kept.set(keyOf(call), { outcome, until });
     }
     return outcomes;

@@ -1,24 +1,24 @@
 import { expect } from "chai";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
-import { contractAnswer } from "../../../runtime/chain/contractAnswer";
+import { decodeCallResult } from "../../../runtime/chain/callResult";
 import { RelayerError } from "../../../runtime/errors";
 
 describe("contract answer", () => {
   it("is the function's result", () => {
     expect(
-      contractAnswer(COS_TOKEN, "totalSupply", COS_TOKEN.dynamic.encodeFunctionResult("totalSupply", [7n])),
+      decodeCallResult(COS_TOKEN, "totalSupply", COS_TOKEN.dynamic.encodeFunctionResult("totalSupply", [7n])),
     ).to.equal(7n);
   });
 
-  for (const [name, answer] of [
+  for (const [name, returnData] of [
     ["totalSupply", "0x"],
     ["totalSupply", "0x01"],
     ["name", `0x${"ff".repeat(64)}`],
   ] as const) {
-    it(`passes as an endpoint's failure where ${name} is answered with ${answer.slice(0, 6)}`, () => {
+    it(`passes as an endpoint's failure where ${name} is answered with ${returnData.slice(0, 6)}`, () => {
       let error: unknown;
       try {
-        contractAnswer(COS_TOKEN, name, answer);
+        decodeCallResult(COS_TOKEN, name, returnData);
       } catch (thrown) {
         error = thrown;
       }

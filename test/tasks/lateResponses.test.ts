@@ -7,7 +7,7 @@ import { accountsOf } from "../../tasks/signers/accounts";
 import type { TaskSigner } from "../../tasks/signers/accounts";
 import { openSession, type Session } from "../../tasks/session";
 import { submit } from "../../tasks/transactions/submit";
-import { Unanswered } from "../../tasks/signers/unanswered";
+import { NoWalletResponseError } from "../../tasks/signers/noResponse";
 import { businessParameters, optionsFor } from "../support/scenes/deployment";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
 import { afresh, refusal, running } from "./support";
@@ -63,7 +63,7 @@ describe("a transaction of which nobody said what became of it", () => {
     };
     isLate = false;
     const options = { ...(await optionsFor(await businessParameters())), signer, observe };
-    await errorOf(deploy(options), Unanswered);
+    await errorOf(deploy(options), NoWalletResponseError);
     expect(sent.at(-1)).to.equal("hand over");
     const { record } = await deploy(options);
     expect(record.handedOver).to.equal(true);

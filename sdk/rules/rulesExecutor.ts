@@ -1,11 +1,11 @@
 import { hexlify } from "ethers";
-import type { RulesAnswer, RulesCall } from "../../protocol/layer2/transition/rulesCall";
+import type { RulesResult, RulesCall } from "../../protocol/layer2/transition/rulesCall";
 import { SdkError } from "../errors";
 import type { GasMeter, Rules } from "./rules";
 
 /** Answers the ledger's calls to game rules exactly as layer 1 would. */
-export interface RulesAnswers {
-  answer(call: RulesCall, meter?: GasMeter): Promise<RulesAnswer>;
+export interface RulesExecutor {
+  execute(call: RulesCall, meter?: GasMeter): Promise<RulesResult>;
 }
 
 /** Source of game rules by address; throws if their code is unavailable or not pure. */
@@ -17,10 +17,10 @@ export interface RulesSource {
  * Runs the bytecode of layer 1 locally. A call to an address without code has no answer, as on chain. Code that is not
  * pure could give different answers elsewhere, so it is rejected and execution stops.
  */
-export class BookAnswers implements RulesAnswers {
+export class RulesBookExecutor implements RulesExecutor {
   constructor(private readonly source: RulesSource) {}
 
-  async answer(call: RulesCall, meter?: GasMeter): Promise<RulesAnswer> {
+  async execute(call: RulesCall, meter?: GasMeter): Promise<RulesResult> {
     const rules = await this.rules(hexlify(call.rules), call.callGas);
     if (rules === undefined) return undefined;
     switch (call.call) {
@@ -46,6 +46,6 @@ export class BookAnswers implements RulesAnswers {
   }
 }
 
-function asState(state: Uint8Array | undefined): RulesAnswer {
+function asState(state: Uint8Array | undefined): RulesResult {
   return state === undefined ? undefined : { state };
 }

@@ -2,13 +2,13 @@ import type { AbiTypes, ContractAbi, FunctionName, ParsedError, Returned, ErrorN
 import { RelayerError, ContractRevert } from "../errors";
 
 /** Decodes the result of a view function. A malformed answer is the endpoint's fault and retriable. */
-export function contractAnswer<Abi extends AbiTypes, Name extends FunctionName<Abi>>(
+export function decodeCallResult<Abi extends AbiTypes, Name extends FunctionName<Abi>>(
   contract: ContractAbi<Abi>,
   name: Name,
-  answer: string,
+  returnData: string,
 ): Returned<Abi, Name> {
   try {
-    return contract.decodeReturned(name, answer);
+    return contract.decodeReturned(name, returnData);
   } catch (cause) {
     throw new RelayerError("ENDPOINT_UNAVAILABLE", `an endpoint returned a malformed answer to ${name}`, {
       retriable: true,

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import type { RulesCall } from "../../../../protocol/layer2/transition/rulesCall";
-import { sharedAnswers, type SharedAnswers } from "../../../../relayer/layer2/follower/sharedAnswers";
+import { sharedExecutors, type SharedExecutors } from "../../../../relayer/layer2/follower/sharedExecutors";
 
 const GAME = { rules: new Uint8Array(20).fill(1), callGas: 1_000_000 };
 const MOVE = { ...GAME, call: "play", state: Uint8Array.of(1, 2), player: 0, move: Uint8Array.of(3) } as const;
@@ -8,10 +8,10 @@ const START = { ...GAME, call: "start", setup: new Uint8Array(), players: 2, ite
 const REFUSED = Uint8Array.of(0);
 
 /** Rules that answer with the number of their run, and use 7 gas. */
-function countingRules(): SharedAnswers {
+function countingRules(): SharedExecutors {
   let runs = 0;
-  return sharedAnswers({
-    answer: async (call, meter) => {
+  return sharedExecutors({
+    execute: async (call, meter) => {
       runs += 1;
       if (meter !== undefined) meter.used += 7n;
       return call.call === "play" && call.move === REFUSED ? undefined : { state: Uint8Array.of(runs) };
@@ -24,14 +24,14 @@ const ofRun = (run: number): unknown => ({ state: Uint8Array.of(run) });
 describe("the answers that a sequencer shares with its follower", () => {
   it("spare the follower a heavy call, also with the bytes of another copy", async () => {
     const { ofSequencer, ofFollower } = countingRules();
-    await ofSequencer.answer(MOVE);
-    expect(await ofFollower.answer({ ...MOVE, state: Buffer.from(MOVE.state) })).to.deep.equal(ofRun(1));
+    await ofSequencer.execute(MOVE);
+    expect(await ofFollower.execute({ ...MOVE, state: Buffer.from(MOVE.state) })).to.deep.equal(ofRun(1));
   });
 
   it("are not used for a call that differs in any field", async () => {
     const { ofSequencer, ofFollower } = countingRules();
-    await ofSequencer.answer(MOVE);
-    await ofSequencer.answer(START);
+    await ofSequencer.execute(MOVE);
+    await ofSequencer.execute(START);
     const others: RulesCall[] = [
       { ...MOVE, rules: new Uint8Array(20).fill(2) },
       { ...MOVE, callGas: 999_999 },
@@ -41,13 +41,13 @@ describe("the answers that a sequencer shares with its follower", () => {
       { ...GAME, call: "expire", state: MOVE.state },
       { ...START, items: [12n, 3n] },
     ];
-    for (const [i, call] of others.entries()) expect(await ofFollower.answer(call)).to.deep.equal(ofRun(3 + i));
+    for (const [i, call] of others.entries()) expect(await ofFollower.execute(call)).to.deep.equal(ofRun(3 + i));
   });
 
   it("never hide gas from a meter, so that a repeated move costs its sender as much as the first", async () => {
     const { ofSequencer, ofFollower } = countingRules();
     const meter = { used: 0n };
-    for (const rules of [ofSequencer, ofSequencer, ofFollower]) await rules.answer(MOVE, meter);
+    for (const rules of [ofSequencer, ofSequencer, ofFollower]) await rules.execute(MOVE, meter);
     expect(meter.used).to.equal(21n);
   });
 
@@ -55,13 +55,13 @@ describe("the answers that a sequencer shares with its follower", () => {
     const { ofSequencer, ofFollower } = countingRules();
     const submit = async (changed: Partial<RulesCall>): Promise<void> => {
       for (let player = 1; player <= 2_048; player++)
-        await ofSequencer.answer({ ...MOVE, player, ...changed } as RulesCall);
+        await ofSequencer.execute({ ...MOVE, player, ...changed } as RulesCall);
     };
-    await ofSequencer.answer(MOVE);
+    await ofSequencer.execute(MOVE);
     await submit({ move: REFUSED });
     await submit({ callGas: 99_999 });
-    expect(await ofFollower.answer(MOVE)).to.deep.equal(ofRun(1));
+    expect(await ofFollower.execute(MOVE)).to.deep.equal(ofRun(1));
     await submit({});
-    expect(await ofFollower.answer(MOVE)).to.deep.equal(ofRun(2 + 3 * 2_048));
+    expect(await ofFollower.execute(MOVE)).to.deep.equal(ofRun(2 + 3 * 2_048));
   });
 });

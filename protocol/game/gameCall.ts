@@ -59,26 +59,26 @@ export function isPlayerCount(players: bigint): boolean {
 }
 
 /** Decodes an answer of `start`, `play` or `expire`; undefined if malformed. Padding after the state is ignored. */
-export function readState(answer: Uint8Array): Uint8Array | undefined {
-  if (answer.length < 96 || answer.length > 64 + MAX_STATE_BYTES || word(answer, 0) !== 32n) return undefined;
-  const length = word(answer, 32);
+export function readState(returnData: Uint8Array): Uint8Array | undefined {
+  if (returnData.length < 96 || returnData.length > 64 + MAX_STATE_BYTES || word(returnData, 0) !== 32n) return undefined;
+  const length = word(returnData, 32);
   if (length === 0n || length > BigInt(MAX_STATE_BYTES)) return undefined;
-  if (answer.length !== 64 + Math.ceil(Number(length) / 32) * 32) return undefined;
-  return answer.slice(64, 64 + Number(length));
+  if (returnData.length !== 64 + Math.ceil(Number(length) / 32) * 32) return undefined;
+  return returnData.slice(64, 64 + Number(length));
 }
 
 /** Decodes an answer of `turn`; undefined if malformed. */
-export function readTurn(answer: Uint8Array): bigint | undefined {
-  return answer.length === 32 ? word(answer, 0) : undefined;
+export function readTurn(returnData: Uint8Array): bigint | undefined {
+  return returnData.length === 32 ? word(returnData, 0) : undefined;
 }
 
 /** Decodes an answer of `outcome`; undefined if malformed. */
-export function readOutcome(answer: Uint8Array, players: bigint): Outcome | undefined {
-  if (!isPlayerCount(players) || answer.length !== 96 + 32 * Number(players)) return undefined;
-  const first = word(answer, 0);
-  if (first > 1n || word(answer, 32) !== 64n || word(answer, 64) !== players) return undefined;
+export function readOutcome(returnData: Uint8Array, players: bigint): Outcome | undefined {
+  if (!isPlayerCount(players) || returnData.length !== 96 + 32 * Number(players)) return undefined;
+  const first = word(returnData, 0);
+  if (first > 1n || word(returnData, 32) !== 64n || word(returnData, 64) !== players) return undefined;
   const over = first === 1n;
-  const shareBps = Array.from({ length: Number(players) }, (_, index) => word(answer, 96 + 32 * index));
+  const shareBps = Array.from({ length: Number(players) }, (_, index) => word(returnData, 96 + 32 * index));
   if (over && shareBps.reduce((sum, share) => sum + share, 0n) !== TOTAL_BPS) return undefined;
   return { over, shareBps };
 }

@@ -10,26 +10,26 @@ import {
   readOutcome,
   readState,
   readTurn,
-} from "../../../protocol/game/gameAnswer";
-import { OUTCOMES, STATES, TURNS } from "../../support/games/gameAnswers";
+} from "../../../protocol/game/gameCall";
+import { OUTCOMES, STATES, TURNS } from "../../support/games/returnDataCases";
 
 describe("gameAnswer", () => {
-  for (const { title, answer, state } of STATES) {
+  for (const { title, returnData, state } of STATES) {
     it(`${state === undefined ? "refuses" : "takes"} ${title}`, () => {
-      const read = readState(getBytes(answer));
+      const read = readState(getBytes(returnData));
       expect(read && hexlify(read)).to.equal(state);
     });
   }
 
-  for (const { title, answer, player } of TURNS) {
+  for (const { title, returnData, player } of TURNS) {
     it(`${player === undefined ? "refuses" : "takes"} ${title} as the turn`, () => {
-      expect(readTurn(getBytes(answer))).to.equal(player);
+      expect(readTurn(getBytes(returnData))).to.equal(player);
     });
   }
 
-  for (const { title, answer, players, outcome } of OUTCOMES) {
+  for (const { title, returnData, players, outcome } of OUTCOMES) {
     it(`${outcome === undefined ? "refuses" : "takes"} ${title} as the outcome`, () => {
-      expect(readOutcome(getBytes(answer), BigInt(players))).to.deep.equal(outcome);
+      expect(readOutcome(getBytes(returnData), BigInt(players))).to.deep.equal(outcome);
     });
   }
 
