@@ -11,6 +11,6 @@ export class DeploymentError extends Error {
 }
 
 /** Refuses the value of a parameter. */
-export function refuse(key: string, message: string): never {
+export function throwInvalid(key: string, message: string): never {
   throw new DeploymentError(message, { key });
 }

@@ -19,20 +19,20 @@ export async function eventsSince<Event>(
   const last = await provider.getBlockNumber();
   const events: Event[] = [];
   let window = last - first + 1;
-  let [responses, refusals] = [0, 0];
+  let [responses, rejections] = [0, 0];
   for (let from = first; from <= last;) {
     const to = Math.min(from + window - 1, last);
     try {
       for (const event of await read(from, to)) events.push(event);
       from = to + 1;
-      refusals = 0;
+      rejections = 0;
       responses += 1;
       if (responses % SUCCESSES_TO_WIDEN === 0) window *= 2;
     } catch (error) {
       if (isError(error, "CALL_EXCEPTION")) throw error;
       responses = 0;
       if (window > MIN_LOG_WINDOW) window = Math.max(Math.floor(window / 2), MIN_LOG_WINDOW);
-      else if (++refusals === MIN_WINDOW_ATTEMPTS) return undefined;
+      else if (++rejections === MIN_WINDOW_ATTEMPTS) return undefined;
       else await delay(pauseMs);
     }
   }

@@ -1,4 +1,4 @@
-import { refuse } from "./deploymentError";
+import { throwInvalid } from "./deploymentError";
 import { isLocalChain, type DeploymentParameters } from "./parameters";
 import { AccountRules } from "./parameters/accounts";
 import { requireFollowable } from "./parameters/followerShare";
@@ -19,33 +19,33 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
   accounts.require("MULTISIG", multisig);
   accounts.require("GUARDIAN", guardian);
   if (live && minSigners < MIN_LIVE_SIGNERS) {
-    refuse("MIN_SIGNERS", `is ${minSigners}: fewer than ${MIN_LIVE_SIGNERS} signers tolerate no fault`);
+    throwInvalid("MIN_SIGNERS", `is ${minSigners}: fewer than ${MIN_LIVE_SIGNERS} signers tolerate no fault`);
   }
   if (registry === undefined) {
-    if (genesis.epoch === 0n) refuse("GENESIS_EPOCH", "is 0: a business chain starts with an epoch of the home chain");
+    if (genesis.epoch === 0n) throwInvalid("GENESIS_EPOCH", "is 0: a business chain starts with an epoch of the home chain");
     const size = BigInt(genesis.signers.length);
     if (size < minSigners) {
-      refuse("GENESIS_SIGNERS", `names ${size} signers, MIN_SIGNERS asks for ${minSigners}: take the home chain's set`);
+      throwInvalid("GENESIS_SIGNERS", `names ${size} signers, MIN_SIGNERS asks for ${minSigners}: take the home chain's set`);
     }
     for (const signer of genesis.signers) accounts.requireSecret("GENESIS_SIGNERS", signer);
   } else {
     if (genesis.epoch !== 0n) {
-      refuse("GENESIS_EPOCH", "is set on the home chain, whose registry makes epoch 1: remove it");
+      throwInvalid("GENESIS_EPOCH", "is set on the home chain, whose registry makes epoch 1: remove it");
     }
     validateRegistry(registry, minSigners, accounts);
     validateNodeTerms(registry.nodes, parameters.chainId);
   }
-  if ((token === undefined) !== (registry === undefined)) refuse("HOME_CHAIN", "has COS and the registry, or neither");
-  if ((delegation === undefined) !== (registry === undefined)) refuse("HOME_CHAIN", "has bonds and COS, or neither");
+  if ((token === undefined) !== (registry === undefined)) throwInvalid("HOME_CHAIN", "has COS and the registry, or neither");
+  if ((delegation === undefined) !== (registry === undefined)) throwInvalid("HOME_CHAIN", "has bonds and COS, or neither");
   if ((revenue === undefined) !== (token === undefined))
-    refuse("HOME_CHAIN", "divides revenue and has COS, or neither");
+    throwInvalid("HOME_CHAIN", "divides revenue and has COS, or neither");
   if ((games === undefined) !== (revenue === undefined))
-    refuse("HOME_CHAIN", "has games and divides revenue, or neither");
-  if ((rollup === undefined) !== (games === undefined)) refuse("HOME_CHAIN", "has a rollup and games, or neither");
+    throwInvalid("HOME_CHAIN", "has games and divides revenue, or neither");
+  if ((rollup === undefined) !== (games === undefined)) throwInvalid("HOME_CHAIN", "has a rollup and games, or neither");
   if ((parameters.world === undefined) !== (games === undefined))
-    refuse("HOME_CHAIN", "has land and games, or neither");
-  if (parameters.people !== undefined && token === undefined) refuse("HOME_CHAIN", "has names only with COS");
-  if (parameters.governance !== undefined && token === undefined) refuse("HOME_CHAIN", "has a governor only with COS");
+    throwInvalid("HOME_CHAIN", "has land and games, or neither");
+  if (parameters.people !== undefined && token === undefined) throwInvalid("HOME_CHAIN", "has names only with COS");
+  if (parameters.governance !== undefined && token === undefined) throwInvalid("HOME_CHAIN", "has a governor only with COS");
   if (delegation !== undefined) validateDelegation(delegation, accounts);
   if (token !== undefined) validateToken(token, accounts);
   if (games !== undefined) validateGames(games, live);
@@ -53,11 +53,11 @@ export function validateParameters(parameters: DeploymentParameters, deployer: s
   if (rollup !== undefined) validateRollup(rollup, accounts);
   if (rollup !== undefined && !isLocalChain(parameters.chainId)) requireFollowable(rollup.rates);
   if (parameters.commerce.itemLockbox !== undefined && !parameters.commerce.parts.includes("items"))
-    refuse("ITEM_LOCKBOX", "is set, but COMMERCE lacks items: add that part, or remove this value");
+    throwInvalid("ITEM_LOCKBOX", "is set, but COMMERCE lacks items: add that part, or remove this value");
   const reached = new Set<bigint>();
   for (const { chainId } of parameters.lanes) {
-    if (chainId === parameters.chainId) refuse("LANES", `leads from chain ${chainId} to itself`);
-    if (reached.has(chainId)) refuse("LANES", `names chain ${chainId} twice: a lane leads to one gateway, for good`);
+    if (chainId === parameters.chainId) throwInvalid("LANES", `leads from chain ${chainId} to itself`);
+    if (reached.has(chainId)) throwInvalid("LANES", `names chain ${chainId} twice: a lane leads to one gateway, for good`);
     reached.add(chainId);
   }
 }

@@ -91,7 +91,7 @@ async function play({ home, sequencer }: LocalNetwork): Promise<boolean> {
     await keyed.play(session, player, Uint8Array.of(cell));
     console.log(`${name}: cell ${cell + 1}`);
   }
-  const stolen = await refusal(
+  const stolen = await rejection(
     bob.keyed.transfer(bob.balance, alice.balance, 1n, { receiver: alice.wallet.address, asset: ASSET.BNB }),
   );
   console.log(`Bob's key tries to pay somebody: ${stolen}`);
@@ -145,7 +145,7 @@ async function seen<Found>(look: () => Promise<Found | undefined>): Promise<Foun
   }
 }
 
-async function refusal(attempt: Promise<unknown>): Promise<unknown> {
+async function rejection(attempt: Promise<unknown>): Promise<unknown> {
   try {
     await attempt;
     return "it is paid";

@@ -9,7 +9,7 @@ export type RelayerErrorCode =
   | "LOGS_INCOMPLETE"
   | "DATA_UNAVAILABLE"
   | "STATE_ROLLED_BACK"
-  | "SNAPSHOT_REFUSED"
+  | "SNAPSHOT_REJECTED"
   | "CHAIN_ID_MISMATCH"
   | "FINALITY_UNPROVEN"
   | "TRUST_EXPIRED"
@@ -31,7 +31,7 @@ export type RelayerErrorCode =
   | "LOG_FAILED"
   | "LOG_DIVERGED"
   | "FOREIGN_BATCH"
-  | "POSTING_REFUSED";
+  | "POSTING_REJECTED";
 
 export class RelayerError extends Error {
   readonly code: RelayerErrorCode;

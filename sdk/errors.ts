@@ -87,7 +87,7 @@ export const SDK_ERRORS = {
     "use an endpoint that still has them",
   ],
   WATCHTOWER_SILENT: ["the watchtower does not answer", "try again, or use another watchtower"],
-  WATCHTOWER_REFUSED: [
+  WATCHTOWER_REJECTED: [
     "the watchtower did not take the state",
     "see `code` and `message` in the context; or use another watchtower",
   ],
@@ -101,9 +101,9 @@ export const SDK_ERRORS = {
     "the sequencer does not answer",
     "repeat the call on the same LedgerAccount, or force the transaction on layer 1 with the nonce in the context",
   ],
-  SEQUENCER_REFUSED: ["the sequencer did not take the request", "see `error` and `message` in the context"],
+  SEQUENCER_REJECTED: ["the sequencer did not take the request", "see `error` and `message` in the context"],
   SEQUENCER_FAILED: ["the sequencer's answer is not one of this protocol", "use the same version of the SDK"],
-  LEDGER_REFUSED: ["the sequencer refused the transaction", "see `error` and `message` in the context"],
+  LEDGER_REJECTED: ["the sequencer refused the transaction", "see `error` and `message` in the context"],
   UNKNOWN_LEDGER_LEAF: ["a leaf that the transaction names does not exist, or is of another kind", "look it up again"],
   UNKNOWN_LEDGER_ACCOUNT: ["there is no such account on layer 2", "deposit to it first"],
   AMOUNT_NOT_PAYABLE: [

@@ -132,7 +132,7 @@ contract GameEngine is IGameEngine, Payouts {
         if (block.timestamp > deadline) revert MoveTooLate(block.timestamp, deadline);
         uint256 seat = _requireSeat(sessionId);
         (bool ok, bytes memory next) = GameCall.play(_rulesOf(session), _states[sessionId], seat, move);
-        if (!ok) revert MoveRefused(sessionId, seat);
+        if (!ok) revert MoveRejected(sessionId, seat);
 
         // Effect
         emit MoveMade(sessionId, msg.sender, move);
@@ -298,10 +298,10 @@ contract GameEngine is IGameEngine, Payouts {
     function _firstState(uint256 gameId, Rules rules, Terms calldata terms) private view returns (bytes memory state) {
         bool ok;
         (ok, state) = GameCall.start(rules, terms.setup, terms.players);
-        if (!ok) revert StartRefused(gameId);
+        if (!ok) revert StartRejected(gameId);
         bool over;
         (ok, over, ) = GameCall.outcome(rules, state, terms.players);
-        if (!ok || over) revert StartRefused(gameId);
+        if (!ok || over) revert StartRejected(gameId);
     }
 
     function _inPhase(uint256 sessionId, Phase expected) private view returns (Session storage session) {

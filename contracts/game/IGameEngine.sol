@@ -137,7 +137,7 @@ interface IGameEngine is IPayouts {
     error InvalidInvitation(address account);
     /// @notice The game cannot start. Its rules rejected the setup or the number of players, or the initial state is
     /// already over or has no valid outcome.
-    error StartRefused(uint256 gameId);
+    error StartRejected(uint256 gameId);
     /// @notice The wager token is not on the revenue splitter's list of allowed tokens.
     error StakeTokenNotAllowed(address token);
     /// @notice `msg.value` is wrong. It must equal the wager in a BNB session, and be zero in an ERC-20 session.
@@ -156,7 +156,7 @@ interface IGameEngine is IPayouts {
     /// @notice The move deadline has passed. Call `expireGame` to resolve the missed move.
     error MoveTooLate(uint256 timestamp, uint256 deadline);
     /// @notice The rules rejected the move as illegal or out of turn, or the call to the rules failed.
-    error MoveRefused(uint256 sessionId, uint256 seat);
+    error MoveRejected(uint256 sessionId, uint256 seat);
     /// @notice The move deadline has not passed yet. Call `expireGame` after `deadline`.
     error MoveStillDue(uint256 timestamp, uint256 deadline);
 
@@ -165,7 +165,7 @@ interface IGameEngine is IPayouts {
     /// @dev The initial game state is computed here, so the session cannot fail to start after other players have
     /// paid.
     ///
-    /// Reverts with `UnknownGame` or `GameIsRetired` if the game is not available, and with `StartRefused` if its
+    /// Reverts with `UnknownGame` or `GameIsRetired` if the game is not available, and with `StartRejected` if its
     /// rules reject the settings. Invalid settings revert with `SeatsOutOfRange`, `InvitedOutOfRange`,
     /// `InvalidInvitation`, `ZeroMoveTime`, `SessionLifeOutOfRange` or `StakeTokenNotAllowed`. An incorrect payment
     /// reverts with `StakeValueMismatch` or `StakeNotReceived`.
@@ -191,7 +191,7 @@ interface IGameEngine is IPayouts {
     /// `NotEnoughGas`.
     ///
     /// Reverts with `WrongPhase` unless the session is `Playing`, with `MoveTooLate` after the deadline, with
-    /// `NotSeated` if the caller has no seat, and with `MoveRefused` if the rules reject the move.
+    /// `NotSeated` if the caller has no seat, and with `MoveRejected` if the rules reject the move.
     /// @param move The move in the game's own encoding, at most 256 bytes.
     function playGame(uint256 sessionId, bytes calldata move) external;
 

@@ -216,7 +216,7 @@ interface IStateChannels is IPayouts {
     /// @notice The move deadline has not passed yet, so the move cannot be timed out.
     error MoveStillPossible(uint256 timestamp, uint256 deadline);
     /// @notice The rules rejected the move as illegal or out of turn, or the call to the rules failed.
-    error ChannelMoveRefused(uint256 participant);
+    error ChannelMoveRejected(uint256 participant);
     /// @notice The time for on-chain play has ended. Call `conclude` to pay out the channel.
     error LifeOver(uint256 timestamp, uint256 end);
     /// @notice The round is still in progress. Finish it with `play` or `expire`, or call `conclude` after `end`.
@@ -279,7 +279,7 @@ interface IStateChannels is IPayouts {
     ///
     /// Reverts with `WindowOpen`, `ChannelMoveTooLate` or `LifeOver` outside the allowed time, with
     /// `NotTheDisputedState` if `state` is wrong, with `NothingToPlay` if no round is in progress, with
-    /// `NotTheParticipant` for another caller, and with `ChannelMoveRefused` if the rules reject the move.
+    /// `NotTheParticipant` for another caller, and with `ChannelMoveRejected` if the rules reject the move.
     /// @param state The disputed state, with `gameState` set to the current on-chain game state.
     /// @param participant The index of the participant who moves.
     /// @param move The move in the game's own encoding, at most 256 bytes.

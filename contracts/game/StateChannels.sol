@@ -175,7 +175,7 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
         if (!_speaksFor(msg.sender, party)) revert NotTheParticipant(msg.sender, participant);
 
         (bool ok, bytes memory next) = GameCall.play(_rulesOf(channel), state.gameState, participant, move);
-        if (!ok) revert ChannelMoveRefused(participant);
+        if (!ok) revert ChannelMoveRejected(participant);
         (uint40 nextDeadline, uint256[] memory payouts) = _advance(channel, channelId, state, next);
         emit MovePlayed(channelId, participant, move, nextDeadline, next);
         if (payouts.length != 0) _settle(channel, channelId, payouts);

@@ -5,7 +5,7 @@ pragma solidity 0.8.30;
 contract ChannelPartyMock {
     enum Behaviour {
         Accept,
-        Refuse,
+        Reject,
         BurnGas,
         ReturnBomb,
         Reenter
@@ -18,10 +18,10 @@ contract ChannelPartyMock {
     /// @dev Result of the call made within `receive`; an event, because little gas is left.
     event Reentered(bool done, bytes returnData);
 
-    error Refuses();
+    error Rejects();
 
     receive() external payable {
-        if (behaviour == Behaviour.Refuse) revert Refuses();
+        if (behaviour == Behaviour.Reject) revert Rejects();
         if (behaviour == Behaviour.BurnGas) {
             while (true) continue;
         }

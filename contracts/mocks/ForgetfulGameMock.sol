@@ -8,15 +8,15 @@ import {IGame} from "../game/IGame.sol";
 contract ForgetfulGameMock is IGame {
     uint8 private constant MOVES = 3;
 
-    error Refused();
+    error Rejected();
 
     function start(bytes calldata, uint256 players) external pure returns (bytes memory state) {
-        if (players != 2) revert Refused();
+        if (players != 2) revert Rejected();
         return new bytes(2);
     }
 
     function play(bytes calldata state, uint256 player, bytes calldata move) external pure returns (bytes memory next) {
-        if (player != uint8(state[0]) || move.length != 1 || move[0] != 0x01) revert Refused();
+        if (player != uint8(state[0]) || move.length != 1 || move[0] != 0x01) revert Rejected();
         return abi.encodePacked(uint8(1 - player), uint8(state[1]) + 1);
     }
 

@@ -22,7 +22,7 @@ contract HostileGameMock {
     bytes public returnData;
     uint256 private _writes;
 
-    error Refused(bytes data);
+    error Rejected(bytes data);
 
     function setBehaviour(Behaviour value) external {
         behaviour = value;
@@ -35,7 +35,7 @@ contract HostileGameMock {
 
     fallback() external {
         Behaviour current = behaviour;
-        if (current == Behaviour.Revert) revert Refused(returnData);
+        if (current == Behaviour.Revert) revert Rejected(returnData);
         if (current == Behaviour.BurnGas) {
             assembly ("memory-safe") {
                 invalid()

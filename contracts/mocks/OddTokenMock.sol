@@ -6,7 +6,7 @@ import {ERC20} from "@openzeppelin/contracts/token/ERC20/ERC20.sol";
 /// @notice A token that keeps a fee of every transfer, or moves nothing and returns false.
 contract OddTokenMock is ERC20 {
     uint256 public feeBps;
-    bool public refuses;
+    bool public rejects;
 
     constructor(address holder, uint256 supply) ERC20("Odd", "ODD") {
         _mint(holder, supply);
@@ -16,16 +16,16 @@ contract OddTokenMock is ERC20 {
         feeBps = bps;
     }
 
-    function setRefuses(bool refused) external {
-        refuses = refused;
+    function setRejects(bool rejected) external {
+        rejects = rejected;
     }
 
     function transfer(address to, uint256 value) public override returns (bool) {
-        return !refuses && super.transfer(to, value);
+        return !rejects && super.transfer(to, value);
     }
 
     function transferFrom(address from, address to, uint256 value) public override returns (bool) {
-        return !refuses && super.transferFrom(from, to, value);
+        return !rejects && super.transferFrom(from, to, value);
     }
 
     function _update(address from, address to, uint256 value) internal override {

@@ -3,22 +3,22 @@ pragma solidity 0.8.30;
 
 /// @notice An account that makes the given calls, and refuses coin or makes a configured call in response.
 contract OperatorMock {
-    bool public refuses;
+    bool public rejects;
     address public callee;
     bytes public reaction;
     /// @notice True if the call in response to the last coin succeeded.
     bool public reacted;
     bytes public returnData;
 
-    error CoinRefused(uint256 value);
+    error CoinRejected(uint256 value);
 
     receive() external payable {
-        if (refuses) revert CoinRefused(msg.value);
+        if (rejects) revert CoinRejected(msg.value);
         if (callee != address(0)) (reacted, returnData) = callee.call(reaction);
     }
 
-    function setRefuses(bool value) external {
-        refuses = value;
+    function setRejects(bool value) external {
+        rejects = value;
     }
 
     function setReaction(address to, bytes calldata data) external {

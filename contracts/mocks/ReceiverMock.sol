@@ -39,7 +39,7 @@ contract ReceiverMock is IERC7786Recipient {
     mapping(bytes32 receiveId => bytes32 hash) public callHash;
     bytes32[] private _received;
 
-    error Refused(bytes32 receiveId);
+    error Rejected(bytes32 receiveId);
     error TooLittleGas(uint256 available, uint256 required);
 
     /// @inheritdoc IERC7786Recipient
@@ -51,7 +51,7 @@ contract ReceiverMock is IERC7786Recipient {
         uint256 available = gasleft();
         Behaviour behaviour = Behaviour.Accept;
         if (payload.length != 0 && !healed) behaviour = Behaviour(uint8(payload[0]));
-        if (behaviour == Behaviour.Revert) revert Refused(receiveId);
+        if (behaviour == Behaviour.Revert) revert Rejected(receiveId);
         if (behaviour == Behaviour.NeedGas) {
             uint256 required = uint256(bytes32(payload[1:]));
             if (available < required) revert TooLittleGas(available, required);

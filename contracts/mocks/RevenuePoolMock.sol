@@ -9,7 +9,7 @@ contract RevenuePoolMock is IRevenuePool {
     uint256 public idle;
     uint64 public syncedAt = uint64(block.timestamp);
     uint256 public weight;
-    bool public refuses;
+    bool public rejects;
 
     Span[] private _spans;
     mapping(uint256 week => uint256) private _integrals;
@@ -17,7 +17,7 @@ contract RevenuePoolMock is IRevenuePool {
 
     error WeekNotReached(uint256 week, uint256 syncedWeek);
     error UnknownPosition(uint256 position);
-    error SyncRefused();
+    error SyncRejected();
 
     function begin(address owner, uint256 amount) external returns (uint256 position) {
         sync();
@@ -33,12 +33,12 @@ contract RevenuePoolMock is IRevenuePool {
         (span.to, span.integralTo) = (uint64(block.timestamp), integral);
     }
 
-    function setRefuses(bool value) external {
-        refuses = value;
+    function setRejects(bool value) external {
+        rejects = value;
     }
 
     function sync() public {
-        if (refuses) revert SyncRefused();
+        if (rejects) revert SyncRejected();
         for (uint256 week = syncedAt / WEEK_SECONDS + 1; week * WEEK_SECONDS <= block.timestamp; ++week) {
             _advance(week * WEEK_SECONDS);
             (_integrals[week], _idles[week]) = (integral, idle);

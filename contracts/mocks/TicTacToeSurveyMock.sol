@@ -19,10 +19,10 @@ contract TicTacToeSurveyMock {
             (, uint256 turn) = GameCall.turn(_withMaxGas(rules), state);
             (, bool over, uint256[] memory shares) = GameCall.outcome(_withMaxGas(rules), state, 2);
             (bool ok, bytes memory next) = GameCall.expire(_withMaxGas(rules), state);
-            bytes memory moves = _orRefused(ok, next);
+            bytes memory moves = _orRejected(ok, next);
             for (uint256 j = 0; j < 2 * CELLS; ++j) {
                 (ok, next) = GameCall.play(_withMaxGas(rules), state, j / CELLS, abi.encodePacked(uint8(j % CELLS)));
-                moves = bytes.concat(moves, _orRefused(ok, next));
+                moves = bytes.concat(moves, _orRejected(ok, next));
             }
             records[i] = abi.encodePacked(uint8(turn), over, uint16(shares[0]), uint16(shares[1]), moves);
         }
@@ -40,7 +40,7 @@ contract TicTacToeSurveyMock {
         }
     }
 
-    function _orRefused(bool ok, bytes memory next) private pure returns (bytes memory) {
+    function _orRejected(bool ok, bytes memory next) private pure returns (bytes memory) {
         return ok ? next : bytes(hex"ffffff");
     }
 

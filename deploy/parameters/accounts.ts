@@ -1,5 +1,5 @@
 import { HDNodeWallet, Mnemonic, ZeroAddress } from "ethers";
-import { DeploymentError, refuse } from "../deploymentError";
+import { DeploymentError, throwInvalid } from "../deploymentError";
 import type { EnvironmentReader } from "./environment";
 
 /** The mnemonic of all development nodes. */
@@ -25,9 +25,9 @@ export class AccountRules {
 
   /** Refuses an account that would hold or receive something. */
   require(key: string, account: string): void {
-    if (account === ZeroAddress) refuse(key, "is the zero address: name a real account");
+    if (account === ZeroAddress) throwInvalid(key, "is the zero address: name a real account");
     if (account === this.deployer)
-      refuse(key, `is the deployer ${account}, which is to hold nothing: name another account`);
+      throwInvalid(key, `is the deployer ${account}, which is to hold nothing: name another account`);
     this.requireSecret(key, account);
   }
 

@@ -1,5 +1,5 @@
 import { ZeroAddress, getAddress, isAddress } from "ethers";
-import { DeploymentError, refuse } from "../deploymentError";
+import { DeploymentError, throwInvalid } from "../deploymentError";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -48,7 +48,7 @@ export class EnvironmentReader {
     const value = this.optional(key);
     if (value === undefined) return undefined;
     const numbers = value.split(":").map((part) => parseInteger(key, part.trim()));
-    if (numbers.length !== names.length) refuse(key, `"${value}" is not of the form ${names.join(":")}`);
+    if (numbers.length !== names.length) throwInvalid(key, `"${value}" is not of the form ${names.join(":")}`);
     return Object.fromEntries(names.map((name, index) => [name, numbers[index]])) as Record<Name, bigint>;
   }
 

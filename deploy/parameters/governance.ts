@@ -1,4 +1,4 @@
-import { refuse } from "../deploymentError";
+import { throwInvalid } from "../deploymentError";
 import type { EnvironmentReader } from "./environment";
 import { DAY, MINUTE } from "./time";
 import { COS } from "./token";
@@ -44,7 +44,7 @@ export function readGovernance(read: EnvironmentReader): GovernorRules {
   const { threshold, quorum, wait, vote, delay } = given;
   const areDays = [wait, vote, delay].every((days) => days >= 1n && days <= 30n);
   if (!areDays || threshold === 0n || threshold > quorum || quorum * COS > MAX_QUORUM) {
-    refuse("GOVERNOR_RULES", "give 0 < threshold <= quorum <= 300000000 COS, and 1 to 30 days for wait, vote and delay");
+    throwInvalid("GOVERNOR_RULES", "give 0 < threshold <= quorum <= 300000000 COS, and 1 to 30 days for wait, vote and delay");
   }
   return {
     ...GOVERNANCE,

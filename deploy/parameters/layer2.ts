@@ -1,5 +1,5 @@
 import { parseEther } from "ethers";
-import { refuse } from "../deploymentError";
+import { throwInvalid } from "../deploymentError";
 import type { EnvironmentReader } from "./environment";
 import { readAccount, type AccountRules } from "./accounts";
 import { DAY, MINUTE } from "./time";
@@ -72,17 +72,17 @@ export function readRollup(read: EnvironmentReader, multisig: string): RollupPar
 /** Refuses a rollup behind which nothing stands, or that the contracts would refuse. */
 export function validateRollup(rollup: RollupParameters, accounts: AccountRules): void {
   const { bond, challengeSeconds, entryPrice, sequencer, repaid, repaymentBps } = rollup;
-  if (bond === 0n) refuse("SEQUENCER_BOND", "is 0: a false batch would cost nothing");
+  if (bond === 0n) throwInvalid("SEQUENCER_BOND", "is 0: a false batch would cost nothing");
   if (bond > MAX_BOND) {
-    refuse("SEQUENCER_BOND", `is ${bond / parseEther("1")}: give whole BNB, at most ${MAX_BOND / parseEther("1")}`);
+    throwInvalid("SEQUENCER_BOND", `is ${bond / parseEther("1")}: give whole BNB, at most ${MAX_BOND / parseEther("1")}`);
   }
   if (challengeSeconds > MAX_CHALLENGE_SECONDS) {
-    refuse("CHALLENGE_DAYS", `is ${challengeSeconds / DAY}: give days, at most ${MAX_CHALLENGE_SECONDS / DAY}`);
+    throwInvalid("CHALLENGE_DAYS", `is ${challengeSeconds / DAY}: give days, at most ${MAX_CHALLENGE_SECONDS / DAY}`);
   }
-  if (challengeSeconds === 0n) refuse("CHALLENGE_DAYS", "is 0: nobody could prove a batch false");
-  if (entryPrice > MAX_ENTRY_PRICE) refuse("ENTRY_PRICE", `is ${entryPrice} wei: at most ${MAX_ENTRY_PRICE}`);
+  if (challengeSeconds === 0n) throwInvalid("CHALLENGE_DAYS", "is 0: nobody could prove a batch false");
+  if (entryPrice > MAX_ENTRY_PRICE) throwInvalid("ENTRY_PRICE", `is ${entryPrice} wei: at most ${MAX_ENTRY_PRICE}`);
   if (repaymentBps > MAX_REPAYMENT_BPS) {
-    refuse("POSTING_REPAYMENT_BPS", `is ${repaymentBps}: give basis points, at most ${MAX_REPAYMENT_BPS}`);
+    throwInvalid("POSTING_REPAYMENT_BPS", `is ${repaymentBps}: give basis points, at most ${MAX_REPAYMENT_BPS}`);
   }
   if (sequencer !== undefined) accounts.require("SEQUENCER", sequencer);
   accounts.require("POSTING_RECEIVER", repaid);

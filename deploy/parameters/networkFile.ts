@@ -91,7 +91,7 @@ export function networkSettings(
 }
 
 function readValues(file: string): Readonly<Record<string, string>> {
-  const refuse = (message: string, cause?: unknown): never => {
+  const reject = (message: string, cause?: unknown): never => {
     throw new DeploymentError(`${file}: ${message}`, { cause });
   };
   let content: unknown;
@@ -99,16 +99,16 @@ function readValues(file: string): Readonly<Record<string, string>> {
     // As text: 0x… must stay an address, and 1e3 no number.
     content = parse(readFileSync(file, "utf8"), { schema: "failsafe" });
   } catch (cause) {
-    return refuse(`is not YAML: ${(cause as Error).message.trim()}`, cause);
+    return reject(`is not YAML: ${(cause as Error).message.trim()}`, cause);
   }
   if (typeof content !== "object" || content === null || Array.isArray(content))
-    return refuse("is not a list of KEY: value");
+    return reject("is not a list of KEY: value");
   const values: Record<string, string> = {};
   for (const [key, value] of Object.entries(content)) {
-    if (!NETWORK_KEYS.includes(key)) refuse(`${key} is nothing that a network's file sets: check its spelling`);
+    if (!NETWORK_KEYS.includes(key)) reject(`${key} is nothing that a network's file sets: check its spelling`);
     if (typeof value === "string") values[key] = value.trim();
     else if (Array.isArray(value) && value.every((entry) => typeof entry === "string")) values[key] = value.join(",");
-    else refuse(`${key} is neither a value nor a list of values`);
+    else reject(`${key} is neither a value nor a list of values`);
   }
   return values;
 }

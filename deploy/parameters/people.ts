@@ -1,4 +1,4 @@
-import { refuse } from "../deploymentError";
+import { throwInvalid } from "../deploymentError";
 import type { EnvironmentReader } from "./environment";
 import { DAY, HOUR } from "./time";
 import { COS } from "./token";
@@ -26,12 +26,12 @@ export const readPeople = (read: EnvironmentReader): PeopleParameters => ({
 function readNamePrices(read: EnvironmentReader): readonly bigint[] {
   const given = read.integers("NAME_PRICES", "three", "four", "more");
   const prices = given === undefined ? PEOPLE.namePrices : Object.values(given).map((whole) => whole * COS);
-  return prices.includes(0n) ? refuse("NAME_PRICES", "has a price of 0: give whole COS above that") : prices;
+  return prices.includes(0n) ? throwInvalid("NAME_PRICES", "has a price of 0: give whole COS above that") : prices;
 }
 
 /** Reads `POLL_SECONDS=registration:voting`. */
 function readPollSeconds(read: EnvironmentReader): readonly bigint[] {
   const seconds = Object.values(read.integers("POLL_SECONDS", "registration", "voting") ?? PEOPLE.pollSeconds);
-  if (seconds.some((each) => each < HOUR || each > 30n * DAY)) refuse("POLL_SECONDS", "give an hour to 30 days each");
+  if (seconds.some((each) => each < HOUR || each > 30n * DAY)) throwInvalid("POLL_SECONDS", "give an hour to 30 days each");
   return seconds;
 }

@@ -1,6 +1,6 @@
 import { parseEther } from "ethers";
 import type { ContractName } from "../contracts";
-import { refuse } from "../deploymentError";
+import { throwInvalid } from "../deploymentError";
 import type { EnvironmentReader } from "./environment";
 import type { AccountRules } from "./accounts";
 import { DAY, isStart } from "./time";
@@ -95,20 +95,20 @@ export function validateToken({ vesting, release }: TokenParameters, accounts: A
     const { beneficiary, start, cliff, duration } = vesting[group];
     const key = group.toUpperCase();
     accounts.require(key, beneficiary);
-    if (!isStart(start)) refuse("COS_START", `is ${start}: give Unix seconds`);
+    if (!isStart(start)) throwInvalid("COS_START", `is ${start}: give Unix seconds`);
     if (duration > MAX_DURATION) {
-      refuse(`${key}_VESTING`, `lasts ${duration / DAY} days: give days, at most ${MAX_DURATION / DAY}`);
+      throwInvalid(`${key}_VESTING`, `lasts ${duration / DAY} days: give days, at most ${MAX_DURATION / DAY}`);
     }
     if (duration === 0n || cliff > duration) {
-      refuse(`${key}_VESTING`, `has a cliff of ${cliff} s within ${duration} s: the cliff ends first`);
+      throwInvalid(`${key}_VESTING`, `has a cliff of ${cliff} s within ${duration} s: the cliff ends first`);
     }
   }
   const { budget, start } = release;
   const max = (COS_SUPPLY * 5_000n) / 10_000n;
   if (budget > max) {
-    refuse("RELEASE_BUDGET", `is ${budget / COS}: give whole COS, of which the ecosystem's vault has ${max / COS}`);
+    throwInvalid("RELEASE_BUDGET", `is ${budget / COS}: give whole COS, of which the ecosystem's vault has ${max / COS}`);
   }
-  if (!isStart(start)) refuse("RELEASE_START", `is ${start}: give Unix seconds`);
+  if (!isStart(start)) throwInvalid("RELEASE_START", `is ${start}: give Unix seconds`);
 }
 
 function readStart(read: EnvironmentReader): bigint {

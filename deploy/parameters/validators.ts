@@ -1,5 +1,5 @@
 import { parseEther, parseUnits } from "ethers";
-import { DeploymentError, refuse } from "../deploymentError";
+import { DeploymentError, throwInvalid } from "../deploymentError";
 import type { EnvironmentReader } from "./environment";
 import { readAccount, type AccountRules } from "./accounts";
 import { readYearlyBps } from "./staking";
@@ -138,25 +138,25 @@ export function validateRegistry(registry: RegistryParameters, minSigners: bigin
   const { nodes, admissionBps, genesisOperators } = registry;
   const count = BigInt(genesisOperators.length);
   if (count < minSigners) {
-    refuse("GENESIS_OPERATORS", `names ${count} accounts, MIN_SIGNERS asks for ${minSigners}: name more operators`);
+    throwInvalid("GENESIS_OPERATORS", `names ${count} accounts, MIN_SIGNERS asks for ${minSigners}: name more operators`);
   }
   if (new Set(genesisOperators).size !== genesisOperators.length) {
-    refuse("GENESIS_OPERATORS", "names an account twice");
+    throwInvalid("GENESIS_OPERATORS", "names an account twice");
   }
   for (const operator of genesisOperators) accounts.requireSecret("GENESIS_OPERATORS", operator);
   for (const [key, places] of [
     ["CELLULAR_CAP", nodes.cellularCap],
     ["CORE_CAP", nodes.coreCap],
   ] as const) {
-    if (places > MAX_PLACES) refuse(key, `is ${places}: at most ${MAX_PLACES} places`);
+    if (places > MAX_PLACES) throwInvalid(key, `is ${places}: at most ${MAX_PLACES} places`);
   }
-  if (nodes.cellularCap === 0n) refuse("CELLULAR_CAP", "is 0: at least one place");
+  if (nodes.cellularCap === 0n) throwInvalid("CELLULAR_CAP", "is 0: at least one place");
   if (nodes.coreOpensAt > nodes.cellularCap) {
-    refuse("CORE_OPENS_AT", `is ${nodes.coreOpensAt}: at most CELLULAR_CAP, ${nodes.cellularCap}`);
+    throwInvalid("CORE_OPENS_AT", `is ${nodes.coreOpensAt}: at most CELLULAR_CAP, ${nodes.cellularCap}`);
   }
-  if (nodes.coreCap < count) refuse("CORE_CAP", `is ${nodes.coreCap}: each of ${count} genesis operators has a place`);
+  if (nodes.coreCap < count) throwInvalid("CORE_CAP", `is ${nodes.coreCap}: each of ${count} genesis operators has a place`);
   if (admissionBps < MIN_ADMISSION_BPS || admissionBps > MAX_ADMISSION_BPS) {
-    refuse("ADMISSION_BPS", `is ${admissionBps}: ${MIN_ADMISSION_BPS} (half) to ${MAX_ADMISSION_BPS} (all)`);
+    throwInvalid("ADMISSION_BPS", `is ${admissionBps}: ${MIN_ADMISSION_BPS} (half) to ${MAX_ADMISSION_BPS} (all)`);
   }
 }
 

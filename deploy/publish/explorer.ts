@@ -59,7 +59,7 @@ export class Explorer {
 
   async isVerified(address: string): Promise<boolean> {
     const { status, result } = await this.call("getsourcecode", { address });
-    if (status !== "1" || !Array.isArray(result)) throw refused(result);
+    if (status !== "1" || !Array.isArray(result)) throw rejected(result);
     const [first] = result as readonly { readonly SourceCode?: string }[];
     return (first?.SourceCode ?? "") !== "";
   }
@@ -84,7 +84,7 @@ export class Explorer {
     );
     if (status === "1") return { receipt: String(result) };
     if (ALREADY.test(String(result))) return undefined;
-    throw refused(result);
+    throw rejected(result);
   }
 
   async verdict(receipt: string): Promise<Verdict> {
@@ -146,7 +146,7 @@ function unavailable(reason: string): ExplorerResponse {
   return { status: "0", message: "NOTOK", result: `temporarily unavailable: ${reason}` };
 }
 
-function refused(result: unknown): DeploymentError {
+function rejected(result: unknown): DeploymentError {
   const reason = String(result);
   return /api key/i.test(reason)
     ? new DeploymentError(`is refused by the explorer: ${reason}`, { key: "ETHERSCAN_API_KEY" })

@@ -23,7 +23,7 @@ export async function sendAndWait(
 ): Promise<TransactionReceipt> {
   const offered = await fees?.();
   const { hash } = await signer.sendTransaction({ ...transaction, ...offered }).catch((error: unknown) => {
-    throw refusalOf(step, error) ?? error;
+    throw rejectionOf(step, error) ?? error;
   });
   // Looks itself: ethers looks only once per 4 s.
   const receipt = await until(
@@ -66,7 +66,7 @@ async function until<Result>(pollMs: number, look: () => Promise<Result | undefi
 }
 
 /** Errors of nodes that reject a transaction, with the remedy; every client has its own words. */
-const REFUSALS: readonly { readonly said: RegExp; readonly key?: string; readonly advice: string }[] = [
+const REJECTIONS: readonly { readonly said: RegExp; readonly key?: string; readonly advice: string }[] = [
   {
     said: /nonce too low|nonce has already been used|already known|replacement/i,
     advice: "another transaction of this account came first: let no other deployment run, then run again",
@@ -79,9 +79,9 @@ const REFUSALS: readonly { readonly said: RegExp; readonly key?: string; readonl
   { said: /insufficient funds/i, advice: "send the deployer more, then run again" },
 ];
 
-function refusalOf(step: string, error: unknown): DeploymentError | undefined {
+function rejectionOf(step: string, error: unknown): DeploymentError | undefined {
   const reason = innermost(error);
-  const known = REFUSALS.find(({ said }) => said.test(reason));
+  const known = REJECTIONS.find(({ said }) => said.test(reason));
   if (known === undefined) return undefined;
   const options = { cause: error, ...(known.key === undefined ? {} : { key: known.key }) };
   return new DeploymentError(`${step}: the endpoint refuses (${reason}): ${known.advice}`, options);

@@ -63,7 +63,7 @@ const FOLLOW_BLOBS_MS = 20;
  */
 export class BscEndpoint {
   /** Reasons of refused transactions. */
-  readonly refused: string[] = [];
+  readonly rejected: string[] = [];
   private readonly stopped = new AbortController();
   private readonly following: Promise<void>;
   private readonly translator: BlockTranslator;
@@ -153,11 +153,11 @@ export class BscEndpoint {
       const result = await this.ownResult(method, params);
       if (result !== undefined) return JSON.stringify({ jsonrpc: "2.0", id, result });
       const reply = await this.node.post(await this.translator.toNode(text));
-      if (reply.includes('"error":')) throwRefusal(reply, method);
+      if (reply.includes('"error":')) throwRejection(reply, method);
       return await this.translator.fromNode(reply, call);
     } catch (error) {
       if (!(error instanceof RpcFailure)) throw error;
-      if (method === "eth_sendRawTransaction") this.refused.push(error.message);
+      if (method === "eth_sendRawTransaction") this.rejected.push(error.message);
       return JSON.stringify({ jsonrpc: "2.0", id, error: { code: error.code, message: error.message } });
     }
   }
@@ -203,7 +203,7 @@ export class BscEndpoint {
 }
 
 /** Throws the node's refusal in BSC's words; ignores errors that are worded alike on all nodes. */
-function throwRefusal(reply: string, method: string): void {
+function throwRejection(reply: string, method: string): void {
   const { error } = JSON.parse(reply) as { readonly error?: { readonly code: number; readonly message: string } };
   if (error === undefined) return;
   if (UNKNOWN_METHOD_CODES.includes(error.code)) throw methodNotFound(method);

@@ -404,7 +404,7 @@ tests:
   - name: LogsIncomplete fires
     interval: 1m
     input_series:
-      - series: relayer_refusals_total{job="relayer",instance="relayer:7400",part="watcher",code="LOGS_INCOMPLETE"}
+      - series: relayer_rejections_total{job="relayer",instance="relayer:7400",part="watcher",code="LOGS_INCOMPLETE"}
         values: 0+1x60
     alert_rule_test:
       - eval_time: 31m
@@ -422,7 +422,7 @@ tests:
   - name: SigningConflict fires
     interval: 1m
     input_series:
-      - series: relayer_refusals_total{job="relayer",instance="relayer:7400",part="attestor",code="SIGNING_CONFLICT"}
+      - series: relayer_rejections_total{job="relayer",instance="relayer:7400",part="attestor",code="SIGNING_CONFLICT"}
         values: _x10 1x90
     alert_rule_test:
       - eval_time: 12m
@@ -474,7 +474,7 @@ tests:
   - name: EpochStuck fires
     interval: 1m
     input_series:
-      - series: relayer_refusals_total{job="relayer",instance="relayer:7400",part="rotation deliverer",code="SET_EXPIRED"}
+      - series: relayer_rejections_total{job="relayer",instance="relayer:7400",part="rotation deliverer",code="SET_EXPIRED"}
         values: _x10 1x90
     alert_rule_test:
       - eval_time: 12m
@@ -489,14 +489,14 @@ tests:
             exp_annotations:
               summary: An epoch cannot be published, or not be relayed to a gateway
               runbook: docs/OPERATING.md#epochstuck
-  - name: AttendanceRefused fires
+  - name: AttendanceRejected fires
     interval: 1m
     input_series:
-      - series: relayer_refusals_total{job="relayer",instance="relayer:7400",part="liveness",code="NotSignedByMember"}
+      - series: relayer_rejections_total{job="relayer",instance="relayer:7400",part="liveness",code="NotSignedByMember"}
         values: 0+1x90
     alert_rule_test:
       - eval_time: 31m
-        alertname: AttendanceRefused
+        alertname: AttendanceRejected
         exp_alerts:
           - exp_labels:
               severity: warning
@@ -541,14 +541,14 @@ tests:
             exp_annotations:
               summary: A false batch of layer 2 is final
               runbook: docs/OPERATING.md#falsebatchfinal
-  - name: ProofRefused fires
+  - name: ProofRejected fires
     interval: 1m
     input_series:
-      - series: relayer_refusals_total{job="relayer",instance="relayer:7400",part="challenger",code="NotCanonical"}
+      - series: relayer_rejections_total{job="relayer",instance="relayer:7400",part="challenger",code="NotCanonical"}
         values: _x10 1x90
     alert_rule_test:
       - eval_time: 12m
-        alertname: ProofRefused
+        alertname: ProofRejected
         exp_alerts:
           - exp_labels:
               severity: critical
@@ -651,7 +651,7 @@ tests:
   - name: SequencerBusy fires
     interval: 1m
     input_series:
-      - series: relayer_l2_refusals_total{job="relayer",instance="relayer:7400",code="BUSY"}
+      - series: relayer_l2_rejections_total{job="relayer",instance="relayer:7400",code="BUSY"}
         values: 0+20x60
     alert_rule_test:
       - eval_time: 15m
@@ -666,7 +666,7 @@ tests:
   - name: Layer2ThreadEnded fires
     interval: 1m
     input_series:
-      - series: relayer_refusals_total{job="relayer",instance="relayer:7400",part="layer 2 thread",code="THREAD_ENDED"}
+      - series: relayer_rejections_total{job="relayer",instance="relayer:7400",part="layer 2 thread",code="THREAD_ENDED"}
         values: _x10 1x90
     alert_rule_test:
       - eval_time: 12m
@@ -687,7 +687,7 @@ tests:
   - name: SequencerFails fires
     interval: 1m
     input_series:
-      - series: relayer_refusals_total{job="relayer",instance="relayer:7400",part="sequencer",code="LOG_FAILED"}
+      - series: relayer_rejections_total{job="relayer",instance="relayer:7400",part="sequencer",code="LOG_FAILED"}
         values: 0+1x60
     alert_rule_test:
       - eval_time: 31m
@@ -790,7 +790,7 @@ tests:
         values: 2+4x240
       - series: relayer_l2_batch{job="relayer",instance="relayer:7400",stage="posted"}
         values: 0+4x240
-      - series: relayer_l2_refusals_total{job="relayer",instance="relayer:7400",code="BUSY"}
+      - series: relayer_l2_rejections_total{job="relayer",instance="relayer:7400",code="BUSY"}
         values: 0+1x240
     alert_rule_test:
       - eval_time: 30m
@@ -944,10 +944,10 @@ tests:
         alertname: EpochStuck
         exp_alerts: []
       - eval_time: 30m
-        alertname: AttendanceRefused
+        alertname: AttendanceRejected
         exp_alerts: []
       - eval_time: 3h
-        alertname: AttendanceRefused
+        alertname: AttendanceRejected
         exp_alerts: []
       - eval_time: 30m
         alertname: FalseBatch
@@ -962,10 +962,10 @@ tests:
         alertname: FalseBatchFinal
         exp_alerts: []
       - eval_time: 30m
-        alertname: ProofRefused
+        alertname: ProofRejected
         exp_alerts: []
       - eval_time: 3h
-        alertname: ProofRefused
+        alertname: ProofRejected
         exp_alerts: []
       - eval_time: 30m
         alertname: RollupFrozen
@@ -1018,25 +1018,25 @@ tests:
   - name: endpoints that fail are not the contract that refuses
     interval: 1m
     input_series:
-      - series: relayer_refusals_total{job="relayer",instance="relayer:7400",part="epoch publisher",code="ENDPOINT_UNAVAILABLE"}
+      - series: relayer_rejections_total{job="relayer",instance="relayer:7400",part="epoch publisher",code="ENDPOINT_UNAVAILABLE"}
         values: _x10 1+1x90
-      - series: relayer_refusals_total{job="relayer",instance="relayer:7400",part="rotation deliverer",code="ENDPOINT_UNAVAILABLE"}
+      - series: relayer_rejections_total{job="relayer",instance="relayer:7400",part="rotation deliverer",code="ENDPOINT_UNAVAILABLE"}
         values: _x10 1+1x90
-      - series: relayer_refusals_total{job="relayer",instance="relayer:7400",part="challenger",code="ENDPOINT_UNAVAILABLE"}
+      - series: relayer_rejections_total{job="relayer",instance="relayer:7400",part="challenger",code="ENDPOINT_UNAVAILABLE"}
         values: _x10 1+1x90
-      - series: relayer_refusals_total{job="relayer",instance="relayer:7400",part="liveness",code="ENDPOINT_UNAVAILABLE"}
+      - series: relayer_rejections_total{job="relayer",instance="relayer:7400",part="liveness",code="ENDPOINT_UNAVAILABLE"}
         values: _x10 1+1x90
-      - series: relayer_refusals_total{job="relayer",instance="relayer:7400",part="sequencer",code="ENDPOINT_UNAVAILABLE"}
+      - series: relayer_rejections_total{job="relayer",instance="relayer:7400",part="sequencer",code="ENDPOINT_UNAVAILABLE"}
         values: _x10 1+1x90
     alert_rule_test:
       - eval_time: 31m
         alertname: EpochStuck
         exp_alerts: []
       - eval_time: 31m
-        alertname: ProofRefused
+        alertname: ProofRejected
         exp_alerts: []
       - eval_time: 31m
-        alertname: AttendanceRefused
+        alertname: AttendanceRejected
         exp_alerts: []
       - eval_time: 31m
         alertname: SequencerFails

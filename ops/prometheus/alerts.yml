@@ -192,7 +192,7 @@ groups:
           runbook: docs/OPERATING.md#deliveriesfail
       - alert: LogsIncomplete
         expr: >-
-          increase(relayer_refusals_total{part="watcher",code="LOGS_INCOMPLETE"}[30m]) > 10
+          increase(relayer_rejections_total{part="watcher",code="LOGS_INCOMPLETE"}[30m]) > 10
         labels:
           severity: warning
         annotations:
@@ -202,8 +202,8 @@ groups:
     rules:
       - alert: SigningConflict
         expr: >-
-          increase(relayer_refusals_total{code="SIGNING_CONFLICT"}[1h]) > 0
-          or (relayer_refusals_total{code="SIGNING_CONFLICT"} > 0 unless relayer_refusals_total{code="SIGNING_CONFLICT"} offset 1h)
+          increase(relayer_rejections_total{code="SIGNING_CONFLICT"}[1h]) > 0
+          or (relayer_rejections_total{code="SIGNING_CONFLICT"} > 0 unless relayer_rejections_total{code="SIGNING_CONFLICT"} offset 1h)
         labels:
           severity: critical
         annotations:
@@ -229,16 +229,16 @@ groups:
           runbook: docs/OPERATING.md#epochendssoon
       - alert: EpochStuck
         expr: >-
-          increase(relayer_refusals_total{part=~"epoch publisher|rotation deliverer",code!~"ENDPOINT_.*|PROOF_.*|LOGS_INCOMPLETE|DATA_UNAVAILABLE|UNEXPECTED"}[30m]) > 0
-          or (relayer_refusals_total{part=~"epoch publisher|rotation deliverer",code!~"ENDPOINT_.*|PROOF_.*|LOGS_INCOMPLETE|DATA_UNAVAILABLE|UNEXPECTED"} > 0 unless relayer_refusals_total{part=~"epoch publisher|rotation deliverer",code!~"ENDPOINT_.*|PROOF_.*|LOGS_INCOMPLETE|DATA_UNAVAILABLE|UNEXPECTED"} offset 30m)
+          increase(relayer_rejections_total{part=~"epoch publisher|rotation deliverer",code!~"ENDPOINT_.*|PROOF_.*|LOGS_INCOMPLETE|DATA_UNAVAILABLE|UNEXPECTED"}[30m]) > 0
+          or (relayer_rejections_total{part=~"epoch publisher|rotation deliverer",code!~"ENDPOINT_.*|PROOF_.*|LOGS_INCOMPLETE|DATA_UNAVAILABLE|UNEXPECTED"} > 0 unless relayer_rejections_total{part=~"epoch publisher|rotation deliverer",code!~"ENDPOINT_.*|PROOF_.*|LOGS_INCOMPLETE|DATA_UNAVAILABLE|UNEXPECTED"} offset 30m)
         labels:
           severity: critical
         annotations:
           summary: "An epoch cannot be published, or not be relayed to a gateway"
           runbook: docs/OPERATING.md#epochstuck
-      - alert: AttendanceRefused
+      - alert: AttendanceRejected
         expr: >-
-          increase(relayer_refusals_total{part="liveness",code!~"ENDPOINT_.*|PROOF_.*|LOGS_INCOMPLETE|DATA_UNAVAILABLE|UNEXPECTED"}[1h]) > 3
+          increase(relayer_rejections_total{part="liveness",code!~"ENDPOINT_.*|PROOF_.*|LOGS_INCOMPLETE|DATA_UNAVAILABLE|UNEXPECTED"}[1h]) > 3
         labels:
           severity: warning
         annotations:
@@ -263,10 +263,10 @@ groups:
         annotations:
           summary: "A false batch of layer 2 is final"
           runbook: docs/OPERATING.md#falsebatchfinal
-      - alert: ProofRefused
+      - alert: ProofRejected
         expr: >-
-          increase(relayer_refusals_total{part="challenger",code!~"ENDPOINT_.*|PROOF_.*|LOGS_INCOMPLETE|DATA_UNAVAILABLE|UNEXPECTED"}[30m]) > 0
-          or (relayer_refusals_total{part="challenger",code!~"ENDPOINT_.*|PROOF_.*|LOGS_INCOMPLETE|DATA_UNAVAILABLE|UNEXPECTED"} > 0 unless relayer_refusals_total{part="challenger",code!~"ENDPOINT_.*|PROOF_.*|LOGS_INCOMPLETE|DATA_UNAVAILABLE|UNEXPECTED"} offset 30m)
+          increase(relayer_rejections_total{part="challenger",code!~"ENDPOINT_.*|PROOF_.*|LOGS_INCOMPLETE|DATA_UNAVAILABLE|UNEXPECTED"}[30m]) > 0
+          or (relayer_rejections_total{part="challenger",code!~"ENDPOINT_.*|PROOF_.*|LOGS_INCOMPLETE|DATA_UNAVAILABLE|UNEXPECTED"} > 0 unless relayer_rejections_total{part="challenger",code!~"ENDPOINT_.*|PROOF_.*|LOGS_INCOMPLETE|DATA_UNAVAILABLE|UNEXPECTED"} offset 30m)
         labels:
           severity: critical
         annotations:
@@ -291,8 +291,8 @@ groups:
           runbook: docs/OPERATING.md#rollupnotfollowed
       - alert: Layer2ThreadEnded
         expr: >-
-          increase(relayer_refusals_total{part="layer 2 thread"}[30m]) > 0
-          or (relayer_refusals_total{part="layer 2 thread"} > 0 unless relayer_refusals_total{part="layer 2 thread"} offset 30m)
+          increase(relayer_rejections_total{part="layer 2 thread"}[30m]) > 0
+          or (relayer_rejections_total{part="layer 2 thread"} > 0 unless relayer_rejections_total{part="layer 2 thread"} offset 30m)
         labels:
           severity: warning
         annotations:
@@ -331,7 +331,7 @@ groups:
           runbook: docs/OPERATING.md#batchesnotposted
       - alert: SequencerBusy
         expr: >-
-          sum by (instance) (increase(relayer_l2_refusals_total{code="BUSY"}[10m])) > 100
+          sum by (instance) (increase(relayer_l2_rejections_total{code="BUSY"}[10m])) > 100
         labels:
           severity: warning
         annotations:
@@ -339,7 +339,7 @@ groups:
           runbook: docs/OPERATING.md#sequencerbusy
       - alert: SequencerFails
         expr: >-
-          increase(relayer_refusals_total{part="sequencer",code!~"ENDPOINT_.*|PROOF_.*|DATA_UNAVAILABLE"}[30m]) > 5
+          increase(relayer_rejections_total{part="sequencer",code!~"ENDPOINT_.*|PROOF_.*|DATA_UNAVAILABLE"}[30m]) > 5
         labels:
           severity: critical
         annotations:

@@ -8,7 +8,7 @@ export const GAME_ENGINE = new ContractAbi<GameEngineAbi>([
   "error InsufficientBalance(uint256 balance, uint256 needed)",
   "error InvalidInvitation(address account)",
   "error InvitedOutOfRange(uint256 invited, uint256 seats)",
-  "error MoveRefused(uint256 sessionId, uint256 seat)",
+  "error MoveRejected(uint256 sessionId, uint256 seat)",
   "error MoveStillDue(uint256 timestamp, uint256 deadline)",
   "error MoveTooLate(uint256 timestamp, uint256 deadline)",
   "error NotEnoughGas(uint256 left, uint256 required)",
@@ -23,7 +23,7 @@ export const GAME_ENGINE = new ContractAbi<GameEngineAbi>([
   "error StakeNotReceived(uint256 received, uint256 stake)",
   "error StakeTokenNotAllowed(address token)",
   "error StakeValueMismatch(uint256 value, uint256 expected)",
-  "error StartRefused(uint256 gameId)",
+  "error StartRejected(uint256 gameId)",
   "error WrongPhase(uint256 sessionId, uint8 phase, uint8 expected)",
   "error ZeroMoveTime()",
   "error ZeroReceiver()",
@@ -100,7 +100,7 @@ export interface GameEngineAbi {
     InsufficientBalance: readonly [balance: Integer, needed: Integer];
     InvalidInvitation: readonly [account: string];
     InvitedOutOfRange: readonly [invited: Integer, seats: Integer];
-    MoveRefused: readonly [sessionId: Integer, seat: Integer];
+    MoveRejected: readonly [sessionId: Integer, seat: Integer];
     MoveStillDue: readonly [timestamp: Integer, deadline: Integer];
     MoveTooLate: readonly [timestamp: Integer, deadline: Integer];
     NotEnoughGas: readonly [left: Integer, required: Integer];
@@ -115,7 +115,7 @@ export interface GameEngineAbi {
     StakeNotReceived: readonly [received: Integer, stake: Integer];
     StakeTokenNotAllowed: readonly [token: string];
     StakeValueMismatch: readonly [value: Integer, expected: Integer];
-    StartRefused: readonly [gameId: Integer];
+    StartRejected: readonly [gameId: Integer];
     WrongPhase: readonly [sessionId: Integer, phase: Integer, expected: Integer];
     ZeroMoveTime: readonly [];
     ZeroReceiver: readonly [];

@@ -6,7 +6,7 @@ export const STATE_CHANNELS = new ContractAbi<StateChannelsAbi>([
   "error BalanceCount(uint256 count, uint256 participants)",
   "error BalancesNotDeposits(uint256 balances, uint256 deposits)",
   "error ChallengeTimeOutOfRange(uint256 given, uint256 min, uint256 max)",
-  "error ChannelMoveRefused(uint256 participant)",
+  "error ChannelMoveRejected(uint256 participant)",
   "error ChannelMoveTooLate(uint256 timestamp, uint256 deadline)",
   "error CloseOutdated(uint64 version, uint64 disputed)",
   "error DepositMissing(uint256 participant)",
@@ -126,7 +126,7 @@ export interface StateChannelsAbi {
     BalanceCount: readonly [count: Integer, participants: Integer];
     BalancesNotDeposits: readonly [balances: Integer, deposits: Integer];
     ChallengeTimeOutOfRange: readonly [given: Integer, min: Integer, max: Integer];
-    ChannelMoveRefused: readonly [participant: Integer];
+    ChannelMoveRejected: readonly [participant: Integer];
     ChannelMoveTooLate: readonly [timestamp: Integer, deadline: Integer];
     CloseOutdated: readonly [version: Integer, disputed: Integer];
     DepositMissing: readonly [participant: Integer];

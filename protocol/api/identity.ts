@@ -28,7 +28,7 @@ export interface Challenge {
 export interface Greeting extends Challenge {
   readonly providers: readonly ProviderName[];
   /** The game's redirect with an error, if its request is refused. */
-  readonly refusal?: string | undefined;
+  readonly rejection?: string | undefined;
 }
 
 /** A signed `loginMessage`. */

@@ -50,7 +50,7 @@ export type FromLobby =
   | { readonly type: "join"; readonly session: number }
   | { readonly type: "begun" }
   /** The wish has ended. */
-  | { readonly type: "refused"; readonly error: "FORGED" | "UNDERFUNDED" | "BUSY" | "REPLACED" | "TOO_SLOW" };
+  | { readonly type: "rejected"; readonly error: "FORGED" | "UNDERFUNDED" | "BUSY" | "REPLACED" | "TOO_SLOW" };
 
 /** An entry of the answer to `GET /lobby?game&room`: the players who wait for these terms. */
 export interface WaitingPlayers extends TableTerms {

@@ -35,7 +35,7 @@ export const CHANNEL_ERRORS: ErrorCatalogue = {
   NothingToPlay: ["no round runs, or it is over", "conclude"],
   ChannelMoveTooLate: ["the move's deadline has passed", "have it expired"],
   MoveStillPossible: ["the move may still be made", "wait for its deadline"],
-  ChannelMoveRefused: ["the rules refuse the move: illegal, or not your turn", "choose another move"],
+  ChannelMoveRejected: ["the rules refuse the move: illegal, or not your turn", "choose another move"],
   LifeOver: ["the time for moves on chain is over", "conclude"],
   RoundRuns: ["the round is neither over nor out of time", "play on"],
 };

@@ -24,7 +24,7 @@ export const GAME_ERRORS: ErrorCatalogue = {
   ],
   InvitedOutOfRange: ["the number of invited players does not match the seats", "invite one per other seat, or none"],
   InvalidInvitation: ["an invited account is zero, yourself or named twice", "name each other player once"],
-  StartRefused: ["the rules refuse the setup or the number of players", "use a setup that the game knows"],
+  StartRejected: ["the rules refuse the setup or the number of players", "use a setup that the game knows"],
   StakeTokenNotAllowed: [
     "this token cannot be staked",
     "stake BNB, COS or another token that the revenue splitter allows",
@@ -36,7 +36,7 @@ export const GAME_ERRORS: ErrorCatalogue = {
   NotInvited: ["this account is not invited", "ask the creator for another session"],
   NotSeated: ["this account has no seat", "use the account that joined"],
   MoveTooLate: ["the move's deadline has passed", "anyone may have the move expired"],
-  MoveRefused: ["the rules refuse the move: illegal, or not your turn", "read the state again and choose another move"],
+  MoveRejected: ["the rules refuse the move: illegal, or not your turn", "read the state again and choose another move"],
   MoveStillDue: ["the move may still be made", "wait until its deadline has passed"],
   NothingOwed: ["nothing is owed to this account", "nothing to do: it is paid already, or nothing came in"],
   ZeroReceiver: ["the receiver is the zero address", "name a receiver"],

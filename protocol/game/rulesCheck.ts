@@ -22,7 +22,7 @@ export function missingFunctions(abi: InterfaceAbi): readonly string[] {
 }
 
 /** Explains why the registry refuses the code of rules; undefined if it admits them. */
-export function whyRefused(code: Uint8Array): string | undefined {
+export function rejectionReason(code: Uint8Array): string | undefined {
   const purity = inspectCode(code);
   if (purity.kind === "pure") return undefined;
   if (purity.kind === "empty") return "it has no code";

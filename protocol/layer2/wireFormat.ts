@@ -157,7 +157,7 @@ export class WireWriter {
   }
 
   private small(value: number, size: number): this {
-    if (!Number.isInteger(value) || value < 0 || value >= 2 ** (8 * size)) return refuse(value, size);
+    if (!Number.isInteger(value) || value < 0 || value >= 2 ** (8 * size)) return reject(value, size);
     const start = this.reserve(size);
     for (let i = size - 1, rest = value; i >= 0; i--, rest = Math.floor(rest / 256)) this.buffer[start + i] = rest;
     return this;
@@ -168,7 +168,7 @@ export class WireWriter {
     let rest = value;
     // `setBigUint64` writes the lowest 64 bits.
     for (let i = size - 8; i >= 0; i -= 8, rest >>= 64n) this.view.setBigUint64(start + i, rest);
-    return rest === 0n ? this : refuse(value, size);
+    return rest === 0n ? this : reject(value, size);
   }
 
   private amount(amount: bigint): this {
@@ -190,7 +190,7 @@ export class WireWriter {
   }
 }
 
-function refuse(value: number | bigint, size: number): never {
+function reject(value: number | bigint, size: number): never {
   throw new RangeError(`${value} has more than ${size} bytes`);
 }
 

@@ -6,22 +6,22 @@ import type { LaneEnds } from "../../protocol/crosschain/hashChain";
 import type { ChainConfig, RelayerConfig, RollupConfig, SequencerConfig } from "../config/config";
 import type { KeySource } from "../../runtime/config/keystore";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
-import { refuseConflicts, type ConfigRule } from "../config/configConflicts";
+import { validateConflicts, type ConfigRule } from "../config/configConflicts";
 import { withRecords, type ConfigDocument } from "../config/configDocument";
 import { documentSchema, sequencerSchema, type ConfigFile } from "../config/configSchema";
 import { endpointOf, majorityOf } from "../../runtime/config/endpointRules";
-import { parseSettings, readSettings, refuse } from "../../runtime/config/settings";
-import { refuseCassini } from "../cassini/cassiniConfig";
-import { refuseRollup } from "../layer2/layer2Config";
-import { refuseSequencer } from "../layer2/sequencer/sequencerConfig";
-import { refuseWatchtower } from "../watchtower/watchtowerConfig";
+import { parseSettings, readSettings, configError } from "../../runtime/config/settings";
+import { validateCassini } from "../cassini/cassiniConfig";
+import { validateRollup } from "../layer2/layer2Config";
+import { validateSequencer } from "../layer2/sequencer/sequencerConfig";
+import { validateWatchtower } from "../watchtower/watchtowerConfig";
 
 /** Environment variables that override the file. */
 export type ConfigEnvironment = Readonly<
   Partial<Record<"DATABASE_URL" | "RELAYER_SIGNER_PASSWORD_FILE" | "RELAYER_SENDER_PASSWORD_FILE", string>>
 >;
 
-const RULES: readonly ConfigRule[] = [refuseConflicts, refuseCassini, refuseWatchtower, refuseRollup, refuseSequencer];
+const RULES: readonly ConfigRule[] = [validateConflicts, validateCassini, validateWatchtower, validateRollup, validateSequencer];
 
 /** Reads and parses a configuration file. */
 export function loadConfig(path: string, environment: ConfigEnvironment): RelayerConfig {
@@ -39,7 +39,7 @@ export function resolveConfig(file: ConfigFile, directory: string, environment: 
   const given = withRecords(file, directory);
   const problems: string[] = [];
   for (const rule of RULES) rule(given, (path, message) => problems.push(`${path.join(".")}: ${message}`));
-  if (problems.length > 0) throw refuse(problems);
+  if (problems.length > 0) throw configError(problems);
   const chains = given.chains.map(chainFrom);
   const chainNamed = (name: string): ChainConfig => chains.find((chain) => chain.name === name) as ChainConfig;
   return freeze({
@@ -151,7 +151,7 @@ function storeOf(given: ConfigDocument["store"], databaseUrl: string | undefined
 /** Returns the URL of a database. Throws CONFIG_INVALID for the setting `name` if it is none. */
 export function postgresUrl(name: string, value: string): string {
   if (/^postgres(ql)?:\/\//.test(value) && URL.canParse(value)) return value;
-  throw refuse([`${name}: give a URL such as postgres://user:password@host:5432/database`]);
+  throw configError([`${name}: give a URL such as postgres://user:password@host:5432/database`]);
 }
 
 function freeze<T>(value: T): T {

@@ -33,7 +33,7 @@ export type CassiniEvent =
   | { readonly kind: "read_ahead"; readonly lane: LaneEnds; readonly block: bigint; readonly to: bigint }
   /** The logs do not match the proven state and are requested again. */
   | {
-      readonly kind: "logs_refused";
+      readonly kind: "logs_rejected";
       readonly lane: LaneEnds;
       readonly from: bigint;
       readonly to: bigint;
@@ -47,7 +47,7 @@ export type CassiniEvent =
   /**
    * This key has signed another content for the same block, sequence or acknowledgement, so this one is never signed.
    */
-  | { readonly kind: "signing_refused"; readonly lane: LaneEnds; readonly header: Header; readonly error: unknown }
+  | { readonly kind: "signing_rejected"; readonly lane: LaneEnds; readonly header: Header; readonly error: unknown }
   | {
       readonly kind: "collected";
       readonly lane: LaneEnds;
@@ -106,7 +106,7 @@ export type CassiniEvent =
       readonly lane: LaneEnds;
       readonly inSeq: bigint;
       readonly ackSeq: bigint;
-      readonly refusals: number;
+      readonly rejections: number;
     }
   /** The registry's set became the authority's next epoch after `after`. */
   | {
@@ -124,7 +124,7 @@ export type CassiniEvent =
     }
   /** The registry should accept a new epoch but rejects it: too few members, or the gateway refuses. */
   | {
-      readonly kind: "publication_refused";
+      readonly kind: "publication_rejected";
       readonly target: Target;
       readonly after: bigint;
       readonly reason: string;
@@ -138,7 +138,7 @@ export type CassiniEvent =
       readonly transactionHash: string;
     }
   | {
-      readonly kind: "liveness_refused";
+      readonly kind: "liveness_rejected";
       readonly target: Target;
       readonly call: LivenessCall;
       readonly subject: bigint;

@@ -10,11 +10,11 @@ type Progress = Exclude<CassiniEvent, { readonly kind: "failed" }>;
 const LINES: LogLines<Progress["kind"]> = {
   watched: ["debug", "blocks processed"],
   read_ahead: ["debug", "unproven logs stored"],
-  logs_refused: ["warn", "logs do not match the proven state"],
+  logs_rejected: ["warn", "logs do not match the proven state"],
   recovering: ["info", "recovering own signatures from peers"],
   recovered: ["info", "own signatures recovered"],
   signed: ["info", "header signed"],
-  signing_refused: ["error", "header not signed: this key signed another content"],
+  signing_rejected: ["error", "header not signed: this key signed another content"],
   collected: ["debug", "signatures collected"],
   peer_misbehaved: ["warn", "peer misbehaved"],
   equivocation: ["error", "equivocation: one key signed two different headers"],
@@ -24,10 +24,10 @@ const LINES: LogLines<Progress["kind"]> = {
   delivery_failed: ["warn", "delivery failed"],
   delivery_stuck: ["error", "lane stuck: the target rejects every delivery"],
   epoch_published: ["info", "epoch published"],
-  publication_refused: ["error", "epoch publication rejected"],
+  publication_rejected: ["error", "epoch publication rejected"],
   seat_taken: ["info", "seat given to a standby operator"],
   liveness_called: ["info", "liveness transaction sent"],
-  liveness_refused: ["error", "liveness transaction rejected"],
+  liveness_rejected: ["error", "liveness transaction rejected"],
   rotation_stuck: ["error", "gateway cannot rotate to the next epoch"],
   rotation_signed: ["info", "rotation signed"],
   rotation_delivered: ["info", "rotation delivered"],
@@ -76,16 +76,16 @@ type LaneEvent = Extract<Progress, { readonly lane: unknown }>;
 
 function countOfLane(metrics: Metrics, lane: string, event: LaneEvent): void {
   switch (event.kind) {
-    case "logs_refused":
-      return metrics.refusals.inc({ part: "watcher", code: "LOGS_INCOMPLETE" });
+    case "logs_rejected":
+      return metrics.rejections.inc({ part: "watcher", code: "LOGS_INCOMPLETE" });
     case "signed":
       return metrics.headersSigned.inc({ lane });
-    case "signing_refused":
-      return metrics.refusals.inc({ part: "attestor", code: failureCode(event.error) });
+    case "signing_rejected":
+      return metrics.rejections.inc({ part: "attestor", code: failureCode(event.error) });
     case "collected":
       return metrics.attestationsCollected.inc({ lane, peer: new URL(event.peer).host }, event.signatures);
     case "peer_misbehaved":
-      return metrics.refusals.inc({ part: "collector", code: event.reason.toUpperCase() });
+      return metrics.rejections.inc({ part: "collector", code: event.reason.toUpperCase() });
     case "equivocation":
       return metrics.equivocations.inc({ lane });
     case "delivered":
@@ -98,7 +98,7 @@ function countOfLane(metrics: Metrics, lane: string, event: LaneEvent): void {
     case "delivery_failed":
       return metrics.deliveries.inc({ lane, outcome: "failed" });
     case "delivery_stuck":
-      return metrics.refusals.inc({ part: "deliverer", code: "DELIVERY_STUCK" });
+      return metrics.rejections.inc({ part: "deliverer", code: "DELIVERY_STUCK" });
   }
 }
 
@@ -106,16 +106,16 @@ function countOfGateway(metrics: Metrics, chain: string, event: Exclude<Progress
   switch (event.kind) {
     case "epoch_published":
       return metrics.epochsPublished.inc({ chain });
-    case "publication_refused":
-      return metrics.refusals.inc({ part: "epoch publisher", code: event.reason });
+    case "publication_rejected":
+      return metrics.rejections.inc({ part: "epoch publisher", code: event.reason });
     case "seat_taken":
       return metrics.seatsTaken.inc({ chain });
     case "liveness_called":
       return metrics.livenessCalls.inc({ chain, call: event.call });
-    case "liveness_refused":
-      return metrics.refusals.inc({ part: "liveness", code: event.reason });
+    case "liveness_rejected":
+      return metrics.rejections.inc({ part: "liveness", code: event.reason });
     case "rotation_stuck":
-      return metrics.refusals.inc({ part: "rotation deliverer", code: event.reason });
+      return metrics.rejections.inc({ part: "rotation deliverer", code: event.reason });
     case "rotation_signed":
       return metrics.rotationsSigned.inc({ chain });
     case "rotation_delivered":

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import * as z from "zod";
-import { refuse } from "../../runtime/config/settings";
+import { configError } from "../../runtime/config/settings";
 import { address } from "../../runtime/json";
 
 const deployed = z.object({ address: address.transform((value) => value.toLowerCase()), block: z.int().nonnegative() });
@@ -24,15 +24,15 @@ export type Deployed = z.output<typeof recordSchema>;
  * @param key The setting that names the file.
  */
 export function readRecord(path: string, key: string): Deployed {
-  const refused = (problem: string, cause?: unknown) => refuse([`${key}: ${path} ${problem}`], cause);
+  const rejected = (problem: string, cause?: unknown) => configError([`${key}: ${path} ${problem}`], cause);
   let record: Deployed;
   try {
     record = recordSchema.parse(JSON.parse(readFileSync(path, "utf8")));
   } catch (error) {
     const problem = error instanceof z.ZodError || error instanceof SyntaxError ? "is no record" : "cannot be read";
-    throw refused(`${problem}: name the file that the deployment wrote, deploy/deployments/<network>.json`, error);
+    throw rejected(`${problem}: name the file that the deployment wrote, deploy/deployments/<network>.json`, error);
   }
   // Contracts may be missing, and with them the roles that are on by default.
-  if (!record.handedOver) throw refused("is of an unfinished deployment: its deployer runs `npx hardhat deploy` again");
+  if (!record.handedOver) throw rejected("is of an unfinished deployment: its deployer runs `npx hardhat deploy` again");
   return record;
 }

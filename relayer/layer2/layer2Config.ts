@@ -9,7 +9,7 @@ const requiresForChallenger = requires("challenger", {
 });
 
 /** Reports what the roles certifier and challenger lack. */
-export const refuseRollup: ConfigRule = (document, refuse) => {
-  requiresForCertifier(document, refuse);
-  requiresForChallenger(document, refuse);
+export const validateRollup: ConfigRule = (document, addIssue) => {
+  requiresForCertifier(document, addIssue);
+  requiresForChallenger(document, addIssue);
 };

@@ -62,7 +62,7 @@ export class StartingState {
     const min = saved?.journal.last.batch.number ?? 0n;
     const trusts = async (header: SnapshotHeader, limited: AbortSignal): Promise<boolean> => {
       if (header.batch.number > min) return this.trusts(header, limited);
-      throw new RelayerError("SNAPSHOT_REFUSED", `the snapshot is not newer than batch ${min}, which is known`);
+      throw new RelayerError("SNAPSHOT_REJECTED", `the snapshot is not newer than batch ${min}, which is known`);
     };
     const begun = await this.beginFromSnapshot(trusts, signal);
     if (begun !== undefined) return begun;
@@ -81,7 +81,7 @@ export class StartingState {
     const { batch, hash } = saved.journal.first;
     if ((await view.batchHash(batch.number, block, signal)) === hash) return saved;
     const reason = `its batch ${batch.number} is not the one on chain`;
-    this.deps.emit({ kind: "snapshot_refused", source: "the saved state", reason });
+    this.deps.emit({ kind: "snapshot_rejected", source: "the saved state", reason });
     return undefined;
   }
 
@@ -107,7 +107,7 @@ export class StartingState {
       } catch (error) {
         signal.throwIfAborted();
         const reason = describeError(error);
-        emit({ kind: "snapshot_refused", source: name, reason });
+        emit({ kind: "snapshot_rejected", source: name, reason });
       }
     }
     return undefined;

@@ -137,7 +137,7 @@ export class ChannelGuard {
     const { channelId, version } = channel;
     if (this.responding.has(channelId)) return;
     if (channel.responses >= MAX_CACHE_ENTRIES) {
-      emit({ kind: "response_refused", chainId, channelId, version, reason: "RESPONSE_LIMIT_REACHED" });
+      emit({ kind: "response_rejected", chainId, channelId, version, reason: "RESPONSE_LIMIT_REACHED" });
       return;
     }
     emit({ kind: "stale_challenge", chainId, channelId, disputed, version });
@@ -165,7 +165,7 @@ export class ChannelGuard {
     const gas = await reader.estimateGas({ from: sender.address, to, data }, signal).catch(revertOf);
     if (gas instanceof ContractRevert) {
       const reason = revertName(STATE_CHANNELS, gas);
-      if (!OVERTAKEN.has(reason)) emit({ kind: "response_refused", chainId, channelId, version, reason });
+      if (!OVERTAKEN.has(reason)) emit({ kind: "response_rejected", chainId, channelId, version, reason });
       return;
     }
     const request = { chainId, key: `answer:${to}:${channelId}:${version}`, to, data, gasLimit: gasLimitFor(gas) };

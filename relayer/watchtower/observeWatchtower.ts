@@ -20,8 +20,8 @@ export function watchtowerObserver(deps: {
         metrics.statesKept.inc({ chain: `${event.chainId}` });
         log.info(event, "channel state stored");
         return;
-      case "state_refused":
-        metrics.refusals.inc({ part: PART, code: event.code });
+      case "state_rejected":
+        metrics.rejections.inc({ part: PART, code: event.code });
         log.debug(event, "channel state rejected");
         return;
       case "stale_challenge":
@@ -32,8 +32,8 @@ export function watchtowerObserver(deps: {
         metrics.challengeResponses.inc({ chain: `${event.chainId}` });
         log.info(event, "challenge answered");
         return;
-      case "response_refused":
-        metrics.refusals.inc({ part: PART, code: event.reason });
+      case "response_rejected":
+        metrics.rejections.inc({ part: PART, code: event.reason });
         log.error(event, "answer to a challenge rejected");
         return;
       case "response_missed":

@@ -79,7 +79,7 @@ export class Submissions {
       return await this.accept(parseRequest(submissionCodec, body), signal);
     } catch (error) {
       if (error instanceof HttpError) {
-        this.deps.emit({ kind: "state_refused", code: error.code, message: error.message });
+        this.deps.emit({ kind: "state_rejected", code: error.code, message: error.message });
       }
       throw error;
     }
@@ -100,7 +100,7 @@ export class Submissions {
     const state: ChannelState = { channelId: id, ...given };
     const { version } = state;
     if (version === 0n) throw new HttpError(422, "NOTHING_TO_KEEP", "version 0 needs no signature and no keeper");
-    refuseFault(channelFault(channel) ?? stateFault(channel, chain, state));
+    throwIfFault(channelFault(channel) ?? stateFault(channel, chain, state));
 
     const known = await store.channels.find(chain, id);
     if (known !== undefined && known.version > version) {
@@ -114,7 +114,7 @@ export class Submissions {
     if (known === undefined && (await store.channels.count(chain)) >= max) {
       throw new HttpError(503, "WATCHTOWER_FULL", `${max} channels are watched already: ask another watchtower`);
     }
-    refuseFault(signaturesFault(channel, stateDigest(state, channelDomain(chain)), signatures));
+    throwIfFault(signaturesFault(channel, stateDigest(state, channelDomain(chain)), signatures));
     await this.requireGuard(chainId);
     // The same state was submitted before: the answer may have been lost.
     if (known?.version === version) return { channelId: id, version };
@@ -155,8 +155,8 @@ export class Submissions {
   }
 }
 
-function refuseFault(fault: string | undefined): void {
-  if (fault !== undefined) throw new HttpError(422, "STATE_REFUSED", `the contract would refuse this state: ${fault}`);
+function throwIfFault(fault: string | undefined): void {
+  if (fault !== undefined) throw new HttpError(422, "STATE_REJECTED", `the contract would refuse this state: ${fault}`);
 }
 
 /** Encodes the call that answers a stale challenge. */

@@ -7,18 +7,18 @@ const requiresSender = requires("watchtower", {
 });
 
 /** Reports what the role watchtower lacks, or a process that accepts states for another one's watchtower. */
-export const refuseWatchtower: ConfigRule = (document, refuse) => {
+export const validateWatchtower: ConfigRule = (document, addIssue) => {
   const { api, chains, roles } = document;
   const hasChannels = chains.some(({ contracts }) => contracts.StateChannels !== undefined);
-  requiresSender(document, refuse);
+  requiresSender(document, addIssue);
   if (roles.watchtower && !hasChannels) {
-    refuse(["chains"], "roles.watchtower is on: add a chain whose record has StateChannels");
+    addIssue(["chains"], "roles.watchtower is on: add a chain whose record has StateChannels");
   }
   if (!api.channels) return;
   if (Object.values(roles).some(Boolean)) {
-    refuse(["api", "channels"], "only for a process without roles: roles.watchtower accepts states anyway");
+    addIssue(["api", "channels"], "only for a process without roles: roles.watchtower accepts states anyway");
   }
   if (!hasChannels) {
-    refuse(["chains"], "api.channels is on: add a chain whose record has StateChannels");
+    addIssue(["chains"], "api.channels is on: add a chain whose record has StateChannels");
   }
 };

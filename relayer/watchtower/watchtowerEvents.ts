@@ -6,12 +6,12 @@ interface OfChannel {
 /** All watchtower events; log and metrics handle them by exhaustive switch. */
 export type WatchtowerEvent =
   | ({ readonly kind: "state_kept"; readonly version: bigint } & OfChannel)
-  | { readonly kind: "state_refused"; readonly code: string; readonly message: string }
+  | { readonly kind: "state_rejected"; readonly code: string; readonly message: string }
   /** A challenge shows a state older than the stored one. */
   | ({ readonly kind: "stale_challenge"; readonly disputed: bigint; readonly version: bigint } & OfChannel)
   | ({ readonly kind: "responded"; readonly version: bigint; readonly transactionHash: string } & OfChannel)
   /** The contract rejected an answer, and not because it came too late. */
-  | ({ readonly kind: "response_refused"; readonly version: bigint; readonly reason: string } & OfChannel)
+  | ({ readonly kind: "response_rejected"; readonly version: bigint; readonly reason: string } & OfChannel)
   /** The time to answer has passed, and an older state is final. */
   | ({ readonly kind: "response_missed"; readonly disputed: bigint; readonly version: bigint } & OfChannel)
   | ({ readonly kind: "forgotten" } & OfChannel)

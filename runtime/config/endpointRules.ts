@@ -12,7 +12,7 @@ export interface ChainEndpoint {
 export type GivenEndpoint = string | ChainEndpoint;
 
 /** Reports a problem with the value at a path. */
-export type Refuse = (path: readonly (string | number)[], message: string) => void;
+export type AddIssue = (path: readonly (string | number)[], message: string) => void;
 
 interface GivenChain {
   readonly chainId: bigint;
@@ -35,33 +35,33 @@ export const majorityOf = (endpoints: readonly ChainEndpoint[]): number =>
 const PLACEHOLDER = /<|^https?:\/\/([^/:]+\.)?(example|example\.(com|net|org))([/:]|$)/;
 
 /** Reports endpoints that are placeholders, can never agree, or would have to be trusted alone. */
-export function refuseEndpoints(chain: GivenChain, refuse: Refuse): void {
+export function validateEndpoints(chain: GivenChain, addIssue: AddIssue): void {
   const endpoints = chain.endpoints.map(endpointOf);
   if (endpoints.length === 0) return;
   const [operators, quorum] = [countOperators(endpoints), chain.quorum ?? majorityOf(endpoints)];
   if (new Set(endpoints.map(({ url }) => url)).size !== endpoints.length) {
-    refuse(["endpoints"], "an endpoint is listed twice: remove one");
+    addIssue(["endpoints"], "an endpoint is listed twice: remove one");
   }
   if (quorum > operators) {
-    refuse(["quorum"], `${quorum} of ${operators} operators can never agree: lower it or add endpoints of others`);
+    addIssue(["quorum"], `${quorum} of ${operators} operators can never agree: lower it or add endpoints of others`);
   }
   if (isLocalChain(chain.chainId)) return;
   endpoints.forEach(({ url }, index) => {
     if (!PLACEHOLDER.test(url)) return;
-    refuse(["endpoints", index], "this is a placeholder: name an endpoint that serves eth_getProof and eth_getLogs");
+    addIssue(["endpoints", index], "this is a placeholder: name an endpoint that serves eth_getProof and eth_getLogs");
   });
-  if (chain.votes === undefined) refuseOneVoice(chain, quorum, refuse);
+  if (chain.votes === undefined) requireIndependentEndpoints(chain, quorum, addIssue);
 }
 
 /**
  * Reports a set of endpoints in which one operator could forge what this relayer signs. On a live chain without
  * verified votes, their agreement is the only evidence.
  */
-function refuseOneVoice({ chainId, endpoints }: GivenChain, quorum: number, refuse: Refuse): void {
+function requireIndependentEndpoints({ chainId, endpoints }: GivenChain, quorum: number, addIssue: AddIssue): void {
   const byHost = new Map<string, string>();
   endpoints.forEach((given, index) => {
     if (typeof given === "string") {
-      refuse(
+      addIssue(
         ["endpoints", index],
         "name its operator: { url: <URL>, operator: <name> }, with own: true for your own node",
       );
@@ -70,16 +70,16 @@ function refuseOneVoice({ chainId, endpoints }: GivenChain, quorum: number, refu
     const { host } = new URL(given.url);
     const known = byHost.get(host) ?? given.operator;
     if (known !== given.operator)
-      refuse(["endpoints", index], `${host} is listed under ${known} too: one host has one operator`);
+      addIssue(["endpoints", index], `${host} is listed under ${known} too: one host has one operator`);
     byHost.set(host, known);
   });
   const named = endpoints.filter((given) => typeof given !== "string");
   if (named.length < endpoints.length || quorum >= 2 || named.every(({ own }) => own)) return;
   if (countOperators(named) > 1) {
-    refuse(["quorum"], "one operator alone could forge what is signed: require 2 to agree, or use only your own nodes");
+    addIssue(["quorum"], "one operator alone could forge what is signed: require 2 to agree, or use only your own nodes");
     return;
   }
   const remedy = "add an endpoint of another operator, or your own node with own: true";
   const orVotes = isBsc(chainId) ? "; or give votes.trustedBlock, with which no endpoint is trusted" : "";
-  refuse(["endpoints"], `${named[0]?.operator} alone could forge what is signed: ${remedy}${orVotes}`);
+  addIssue(["endpoints"], `${named[0]?.operator} alone could forge what is signed: ${remedy}${orVotes}`);
 }

@@ -35,14 +35,14 @@ function useNativeScrypt(): void {
   );
 }
 
-const refuse = (message: string, path: string, cause?: unknown): RelayerError =>
+const configError = (message: string, path: string, cause?: unknown): RelayerError =>
   new RelayerError("KEYSTORE_INVALID", message, { context: { path }, cause });
 
 async function readText(path: string, what: string): Promise<string> {
   try {
     return await readFile(path, "utf8");
   } catch (error) {
-    throw refuse(`${what} cannot be read: ${path}`, path, error);
+    throw configError(`${what} cannot be read: ${path}`, path, error);
   }
 }
 
@@ -66,7 +66,7 @@ export async function loadPrivateKey(source: KeySource, options: KeyOptions): Pr
   } else if (options.prompt !== undefined) {
     password = await options.prompt(`Password of ${source.keystore}: `);
   } else {
-    throw refuse(
+    throw configError(
       "name the file of its password (passwordFile, --password-file or KEYSTORE_PASSWORD_FILE): there is no terminal to ask at",
       source.keystore,
     );
@@ -76,7 +76,7 @@ export async function loadPrivateKey(source: KeySource, options: KeyOptions): Pr
     return (await Wallet.fromEncryptedJson(json, password)).privateKey;
   } catch (error) {
     const wrongPassword = error instanceof Error && error.message.includes("incorrect password");
-    throw refuse(
+    throw configError(
       wrongPassword ? "the password does not open the keystore" : "the file is no encrypted JSON keystore",
       source.keystore,
       error,
@@ -91,7 +91,7 @@ export async function writeKeystore(
   password: string,
   options: { readonly light: boolean },
 ): Promise<string> {
-  if (password.length === 0) throw refuse("an empty password protects nothing", path);
+  if (password.length === 0) throw configError("an empty password protects nothing", path);
   useNativeScrypt();
   const address = computeAddress(privateKey);
   const json = await encryptKeystoreJson({ address, privateKey }, password, {
@@ -100,7 +100,7 @@ export async function writeKeystore(
   try {
     await writeFile(path, `${json}\n`, { flag: "wx", mode: 0o600 });
   } catch (error) {
-    throw refuse(`the keystore cannot be written: ${path}`, path, error);
+    throw configError(`the keystore cannot be written: ${path}`, path, error);
   }
   return address;
 }
@@ -112,9 +112,9 @@ export async function keystoreAddress(path: string): Promise<string> {
     const { address } = JSON.parse(json) as { readonly address?: unknown };
     if (typeof address === "string") return getAddress(address.startsWith("0x") ? address : `0x${address}`);
   } catch (error) {
-    throw refuse("the file is no encrypted JSON keystore", path, error);
+    throw configError("the file is no encrypted JSON keystore", path, error);
   }
-  throw refuse("the keystore names no address", path);
+  throw configError("the keystore names no address", path);
 }
 
 /** Signs headers, rotations and certificates; the key is never exposed. */

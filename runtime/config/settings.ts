@@ -4,7 +4,7 @@ import type { z } from "zod";
 import { RelayerError, describeError } from "../errors";
 
 /** CONFIG_INVALID error that lists every problem. */
-export function refuse(problems: readonly string[], cause?: unknown): RelayerError {
+export function configError(problems: readonly string[], cause?: unknown): RelayerError {
   const lines = problems.map((each) => `  ${each}`).join("\n");
   return new RelayerError("CONFIG_INVALID", `the configuration is refused\n${lines}`, { context: { problems }, cause });
 }
@@ -14,7 +14,7 @@ export function readSettings(path: string, example: string): string {
   try {
     return readFileSync(path, "utf8");
   } catch (error) {
-    throw refuse([`(file): ${path} cannot be read: copy ${example}, or name another with --config`], error);
+    throw configError([`(file): ${path} cannot be read: copy ${example}, or name another with --config`], error);
   }
 }
 
@@ -24,10 +24,10 @@ export function parseSettings<Schema extends z.ZodType>(schema: Schema, text: st
   try {
     document = parseYaml(text);
   } catch (error) {
-    throw refuse([`(file): not YAML: ${describeError(error)}`], error);
+    throw configError([`(file): not YAML: ${describeError(error)}`], error);
   }
   const parsed = schema.safeParse(document ?? {});
-  if (!parsed.success) throw refuse(parsed.error.issues.flatMap(describe));
+  if (!parsed.success) throw configError(parsed.error.issues.flatMap(describe));
   return parsed.data;
 }
 

@@ -13,7 +13,7 @@ export function observeFailure(
   part: string,
   event: { readonly kind: "failed"; readonly error: unknown },
 ): void {
-  metrics.refusals.inc({ part, code: failureCode(event.error) });
+  metrics.rejections.inc({ part, code: failureCode(event.error) });
   const alert = event.error instanceof RelayerError && event.error.alert;
   log[alert ? "error" : "warn"](event, "part failed, retrying");
 }

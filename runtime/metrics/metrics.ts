@@ -51,7 +51,7 @@ export class Metrics {
   readonly rollupFrozen = this.gauge("rollup_frozen", "1 if the rollup is frozen", ["chain"]);
   readonly rollupTransactions = this.counter("rollup_transactions_total", "Transactions re-executed", ["chain"]);
   readonly l2Transactions = this.counter("l2_transactions_total", "Layer 2 transactions acknowledged", []);
-  readonly l2Refusals = this.counter("l2_refusals_total", "Layer 2 transactions rejected", ["code"]);
+  readonly l2Refusals = this.counter("l2_rejections_total", "Layer 2 transactions rejected", ["code"]);
   readonly l2Waiting = this.gauge("l2_waiting", "Layer 2 transactions waiting for execution", []);
   readonly l2Batch = this.gauge("l2_batch", "Latest own batch by stage", ["stage"]);
   readonly l2PostingGas = this.counter("l2_posting_gas_total", "Gas of own batches", []);
@@ -64,7 +64,7 @@ export class Metrics {
   readonly epochEnd = this.gauge("epoch_valid_until_timestamp_seconds", "End of the current epoch, Unix seconds", [
     "chain",
   ]);
-  readonly refusals = this.counter("refusals_total", "Failures and rejections by error code", ["part", "code"]);
+  readonly rejections = this.counter("rejections_total", "Failures and rejections by error code", ["part", "code"]);
   readonly attestationsCollected = this.counter(
     "attestations_collected_total",
     "Verified signatures collected from other operators",

@@ -1,11 +1,11 @@
-import { classifyRefusal, minPriceOf, type BroadcastRefusal } from "./broadcastError";
+import { classifyRejection, minPriceOf, type BroadcastRejection } from "./broadcastError";
 import { type EndpointPool } from "../chain/endpoints/endpointPool";
 import { RpcError } from "../chain/endpoints/rpc";
 import { describeError } from "../errors";
 
 /** Result of broadcasting a transaction; `silent` if no endpoint answered. */
 export interface Broadcast {
-  readonly kind: "taken" | "silent" | Exclude<BroadcastRefusal, "known">;
+  readonly kind: "taken" | "silent" | Exclude<BroadcastRejection, "known">;
   /** Answers of all endpoints. */
   readonly reason: string;
   /** Lowest price that a pool asked for, in wei per gas, if any did. */
@@ -26,7 +26,7 @@ export async function broadcast(pool: EndpointPool, raw: string, signal: AbortSi
           await endpoint.ask("eth_sendRawTransaction", [raw], signal);
           return { kind: "taken", reason: "" };
         } catch (error) {
-          if (error instanceof RpcError) return refusalOf(error);
+          if (error instanceof RpcError) return rejectionOf(error);
           throw error;
         }
       },
@@ -45,8 +45,8 @@ export async function broadcast(pool: EndpointPool, raw: string, signal: AbortSi
   return { kind, reason, ...(minPrice !== undefined && { minPrice }) };
 }
 
-function refusalOf(error: RpcError): BroadcastResponse {
-  const kind = classifyRefusal(error);
+function rejectionOf(error: RpcError): BroadcastResponse {
+  const kind = classifyRejection(error);
   if (kind === "known") return { kind: "taken", reason: "" };
   const minPrice = kind === "underpriced" ? minPriceOf(error) : undefined;
   return { kind, reason: error.message, ...(minPrice !== undefined && { minPrice }) };

@@ -5,7 +5,7 @@ import { describeError } from "../errors";
  * Reason for which a node rejected a raw transaction. Error texts differ by node software. `busy`: the node accepts
  * nothing at the moment; `other`: it will never accept this transaction.
  */
-export type BroadcastRefusal =
+export type BroadcastRejection =
   | "known"
   | "nonceUsed"
   | "nonceAhead"
@@ -18,7 +18,7 @@ export type BroadcastRefusal =
 /** Error codes of rate limits: EIP-1474, and common extensions of providers. */
 const BUSY_CODES: ReadonlySet<number> = new Set([429, -32_005, -32_007, -32_016]);
 
-const KINDS: readonly (readonly [BroadcastRefusal, RegExp])[] = [
+const KINDS: readonly (readonly [BroadcastRejection, RegExp])[] = [
   [
     "known",
     /already ?known|already imported|known transaction|already in (the )?(mem)?pool|transaction already exists|existing txn? with same hash/i,
@@ -38,7 +38,7 @@ const KINDS: readonly (readonly [BroadcastRefusal, RegExp])[] = [
   ],
 ];
 
-export function classifyRefusal(error: unknown): BroadcastRefusal {
+export function classifyRejection(error: unknown): BroadcastRejection {
   if (error instanceof RpcError && BUSY_CODES.has(error.code)) return "busy";
   const message = describeError(error);
   return KINDS.find(([, pattern]) => pattern.test(message))?.[0] ?? "other";

@@ -52,7 +52,7 @@ export class OpenTransaction {
   private takenAt = Number.NEGATIVE_INFINITY;
   private restsUntil = Number.NEGATIVE_INFINITY;
   /** Time since which pools reject it for good, and their reason. */
-  private refused: { readonly since: number; readonly reason: string } | undefined;
+  private rejected: { readonly since: number; readonly reason: string } | undefined;
   /** Time since which pools are busy or accept no more from this sender, and their reason. */
   private putOff: { readonly since: number; readonly reason: string } | undefined;
   private bumps = 0;
@@ -110,7 +110,7 @@ export class OpenTransaction {
   async restart(row: TransactionRow): Promise<void> {
     await this.working;
     this.current = row;
-    this.missing = this.refused = this.putOff = this.alerted = undefined;
+    this.missing = this.rejected = this.putOff = this.alerted = undefined;
     this.isTaken = false;
     this.wasTaken = this.latest !== undefined;
     this.restsUntil = Number.NEGATIVE_INFINITY;
@@ -148,18 +148,18 @@ export class OpenTransaction {
     }
     const { latest } = this;
     // Pools that accept later ones are not busy: they reject this one.
-    const refused = this.refused ?? (isHoldingUp && !this.wasTaken ? this.putOff : undefined);
-    if (this.isClosed || latest === undefined || (!this.isTaken && refused === undefined)) return;
+    const rejected = this.rejected ?? (isHoldingUp && !this.wasTaken ? this.putOff : undefined);
+    if (this.isClosed || latest === undefined || (!this.isTaken && rejected === undefined)) return;
     const { clock, limits, market, fees: policy } = this.deps;
-    if (clock.monotonic() - (refused?.since ?? this.takenAt) < limits.stuckMs) return;
+    if (clock.monotonic() - (rejected?.since ?? this.takenAt) < limits.stuckMs) return;
     // No pool ever had it, so its nonce is free without a no-op.
-    if (refused !== undefined && !this.wasTaken) return this.abandon(`is rejected by every pool: ${refused.reason}`);
+    if (rejected !== undefined && !this.wasTaken) return this.abandon(`is rejected by every pool: ${rejected.reason}`);
 
     const fees = await (latest.maxFeePerBlobGas === undefined ? market.fees(signal) : market.blobFees(signal));
     // A later transaction may be waiting for an earlier one: its own price is the reason only if it is below the
     // market's.
-    if (!isNext && refused === undefined && isAbove(latest, fees)) return;
-    const mayRise = latest.kind === "call" && refused === undefined && this.bumps < limits.maxBumps;
+    if (!isNext && rejected === undefined && isAbove(latest, fees)) return;
+    const mayRise = latest.kind === "call" && rejected === undefined && this.bumps < limits.maxBumps;
     const raised = mayRise ? bumpedFees(latest, fees, policy, "call") : undefined;
     if (raised !== undefined) {
       this.bumps += 1;
@@ -177,7 +177,7 @@ export class OpenTransaction {
   /** Runs steps one at a time. A failure is reported, and the next poll retries. */
   private async inTurn(step: () => Promise<void>): Promise<void> {
     this.working = this.working.then(step).catch((error: unknown) => {
-      this.tellRefused(describeError(error));
+      this.reportRejected(describeError(error));
       // If the store is unavailable, keep the transaction open: its nonce must not stay unused.
       if (!(error instanceof RelayerError && error.code === "INSUFFICIENT_BALANCE")) return;
       // The row keeps its nonce in the store, and the next submit with the key continues it.
@@ -206,7 +206,7 @@ export class OpenTransaction {
 
   /** Records that a pool accepted the latest attempt; from now on it can be stuck. */
   private take(): void {
-    this.refused = this.putOff = undefined;
+    this.rejected = this.putOff = undefined;
     if (this.isTaken) return;
     this.isTaken = this.wasTaken = true;
     this.takenAt = this.deps.clock.monotonic();
@@ -255,10 +255,10 @@ export class OpenTransaction {
     // A silent endpoint may have accepted it.
     this.wasTaken ||= response.kind === "silent";
     if (response.kind !== "silent" && response.kind !== "busy") this.isTaken = false;
-    const refusal = { since: clock.monotonic(), reason: response.reason };
-    this.refused = response.kind === "other" ? (this.refused ?? refusal) : undefined;
-    this.putOff = response.kind === "busy" ? (this.putOff ?? refusal) : undefined;
-    this.tellRefused(response.reason);
+    const rejection = { since: clock.monotonic(), reason: response.reason };
+    this.rejected = response.kind === "other" ? (this.rejected ?? rejection) : undefined;
+    this.putOff = response.kind === "busy" ? (this.putOff ?? rejection) : undefined;
+    this.reportRejected(response.reason);
     if (response.kind === "insufficientFunds") throw this.insufficientBalance(attempt);
     if (response.kind === "underpriced") await this.raise(attempt, response, signal);
   }
@@ -295,9 +295,9 @@ export class OpenTransaction {
     this.deps.observe({ ...event, alert: true, key, nonce });
   }
 
-  private tellRefused(reason: string): void {
+  private reportRejected(reason: string): void {
     const { key, nonce } = this.current;
-    this.deps.observe({ kind: "refused", key, nonce, reason });
+    this.deps.observe({ kind: "rejected", key, nonce, reason });
   }
 
   private async isKnown({ hash }: TransactionAttempt, signal: AbortSignal): Promise<boolean> {

@@ -6,7 +6,7 @@ interface Of {
 /** Events of an account's transactions; those with `alert` need the operator. */
 export type SenderEvent =
   | (Of & { readonly kind: "sent" | "bumped" | "given_up"; readonly hash: string })
-  | (Of & { readonly kind: "refused"; readonly reason: string })
+  | (Of & { readonly kind: "rejected"; readonly reason: string })
   /** Someone else used the nonce: the transaction is sent again with another one. */
   | (Of & { readonly kind: "displaced"; readonly alert: true; readonly reason: string })
   /** Not mined at the highest allowed price. */

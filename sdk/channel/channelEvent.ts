@@ -16,7 +16,7 @@ export type ChannelEvent =
   /** A peer sent an invalid message. This client rejected it, and it had no effect. */
   | { readonly kind: "fault"; readonly by: number; readonly code: SdkErrorCode; readonly of: string }
   /** A peer rejected a message from this client. */
-  | { readonly kind: "refused"; readonly by: number; readonly code: SdkErrorCode; readonly of: string }
+  | { readonly kind: "rejected"; readonly by: number; readonly code: SdkErrorCode; readonly of: string }
   /**
    * All participants have signed to close, and the guard submits the signatures. The balances are neither paid nor
    * guaranteed until the channel is closed on chain.

@@ -32,7 +32,7 @@ export class Participant {
   /** Peers that have sent their record. */
   readonly heard = new Set<number>();
   /** Refusals by peers of the open proposal, request and invitation. */
-  readonly refusals = new Map<"propose" | "request" | "invite", SdkErrorCode>();
+  readonly rejections = new Map<"propose" | "request" | "invite", SdkErrorCode>();
   readonly consent: Consent;
   readonly phase: PhaseReadings;
   /** Requests and invitations that follow an older state than this version are void. */

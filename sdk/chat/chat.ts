@@ -319,15 +319,15 @@ export class Chat {
   /** Sends a message to each reader, and then keeps a copy. Returns the number of refusals; throws if all refuse. */
   private async post(readers: readonly string[], text: string, tags: string[][]): Promise<number> {
     const wrap = wrapper(this.options.secret, text, [...readers.map((key) => ["p", key]), ...tags]);
-    const refusals: unknown[] = [];
+    const rejections: unknown[] = [];
     for (const reader of readers) {
       await this.connected()
         .publish(wrap(reader))
-        .catch((error: unknown) => refusals.push(error));
+        .catch((error: unknown) => rejections.push(error));
     }
-    if (refusals.length > 0 && refusals.length === readers.length) throw refusals[0];
+    if (rejections.length > 0 && rejections.length === readers.length) throw rejections[0];
     await this.connected().publish(wrap(this.key));
-    return refusals.length;
+    return rejections.length;
   }
 
   private async query(...filters: readonly Query[]): Promise<readonly Found[]> {

@@ -9,7 +9,7 @@ const MESSAGES = {
   BAD_TEAM: "a team has a name of at most 40 characters, and one to nine friends besides you",
   TOO_MANY_TEAMS: "you have founded ten teams: end one",
   NOT_A_MEMBER: "you are not in this team any more",
-  REFUSED: "the relay refuses this: check this device's clock, and turn chat on again",
+  REJECTED: "the relay refuses this: check this device's clock, and turn chat on again",
 } as const;
 
 /** An error of friends and chat. Its cause is the relay's reason, if there is one. */

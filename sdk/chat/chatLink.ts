@@ -38,7 +38,7 @@ export interface ChatLinkHandlers extends Pick<LinkHandlers, "connect" | "onStat
 /** Queries and writes stored events. Both reject with ChatError. */
 export class ChatLink {
   readonly link: RelayLink;
-  private readonly waiting = new Map<string, { readonly found: Found[]; end(refusal?: string): void }>();
+  private readonly waiting = new Map<string, { readonly found: Found[]; end(rejection?: string): void }>();
   /** A relay allows few subscriptions, so queries take turns. */
   private turn: Promise<unknown> = Promise.resolve();
   private count = 0;
@@ -87,12 +87,12 @@ export class ChatLink {
       if (!this.link.isConnected) return reject(new ChatError("SILENT"));
       const found: Found[] = [];
       const timer = setTimeout(() => this.link.retry(), RESPONSE_TIMEOUT_MS);
-      const end = (refusal?: string): void => {
+      const end = (rejection?: string): void => {
         clearTimeout(timer);
         this.waiting.delete(name);
-        if (refusal === undefined) return resolve(found);
-        const [, code = "REFUSED"] = Object.entries(CODES).find(([prefix]) => refusal.startsWith(prefix)) ?? [];
-        reject(new ChatError(code, { cause: refusal }));
+        if (rejection === undefined) return resolve(found);
+        const [, code = "REJECTED"] = Object.entries(CODES).find(([prefix]) => rejection.startsWith(prefix)) ?? [];
+        reject(new ChatError(code, { cause: rejection }));
       };
       this.waiting.set(name, { found, end });
       this.link.send(...frame);

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { getBytes, isHexString, type InterfaceAbi } from "ethers";
-import { describeCallGas, missingFunctions, whyRefused } from "../../protocol/game/rulesCheck";
+import { describeCallGas, missingFunctions, rejectionReason } from "../../protocol/game/rulesCheck";
 import { CommandError } from "./commandError";
 import { MAX_CALL_GAS, MIN_CALL_GAS, isCallGas } from "../../protocol/game/gameCall";
 import { rulesOfCode } from "../rules/ruleBook";
@@ -28,7 +28,7 @@ export async function checkRules(path: string): Promise<string> {
     );
   }
   const bytes = getBytes(code);
-  const reason = whyRefused(bytes);
+  const reason = rejectionReason(bytes);
   if (reason !== undefined) throw new CommandError(`${path} is refused: ${reason}`);
   const { fault, summary } = await playTrials(await rulesOfCode(code));
   if (fault !== undefined) throw new CommandError(`${path} ${fault}`);

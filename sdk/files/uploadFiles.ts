@@ -7,7 +7,7 @@ import { ServerError } from "../site/server";
 const PASSING = ["NOT_NAMED", "OVER_PLEDGE", "CHAIN_SILENT", "STORE_SILENT", "FILES_SILENT", "BUSY", "RATE_LIMITED"];
 const PAUSES_MS = [500, 1_000, 2_000, 4_000, 8_000];
 /** Characters of a refusal that are read. */
-const REFUSAL_LENGTH = 1_024;
+const REJECTION_LENGTH = 1_024;
 
 export interface UploadOptions {
   readonly signal?: AbortSignal;
@@ -62,7 +62,7 @@ async function put(url: string, file: Uint8Array, signal: AbortSignal): Promise<
 /** Reads the start of an answer, which may be endless. */
 async function startOf({ body }: Response): Promise<string> {
   let text = "";
-  for (const reader = body?.getReader(); reader !== undefined && text.length < REFUSAL_LENGTH;) {
+  for (const reader = body?.getReader(); reader !== undefined && text.length < REJECTION_LENGTH;) {
     const { done, value } = await reader.read();
     if (done) break;
     text += new TextDecoder().decode(value);

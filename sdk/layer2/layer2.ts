@@ -178,7 +178,7 @@ export class Layer2 {
    * Delegates part of the layer 2 quota that the wallet gets for staking COS. No funds move. The wallet signs the
    * delegation (EIP-712), and it is sent to the sequencer.
    *
-   * @throws `SEQUENCER_REFUSED` if the sequencer rejects the delegation. The reason is in the error's `context`.
+   * @throws `SEQUENCER_REJECTED` if the sequencer rejects the delegation. The reason is in the error's `context`.
    */
   async lend(wallet: Pick<Signer, "signTypedData">, terms: Loan): Promise<void> {
     const loan = { ...terms, borrower: await addressOf(terms.borrower, this.sequencer.names) };

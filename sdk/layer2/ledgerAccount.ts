@@ -424,7 +424,7 @@ export class LedgerAccount {
    *
    * @param player The seat number, counted from 0.
    * @param move The move in the game's own encoding, at most 255 bytes.
-   * @throws `LEDGER_REFUSED` if the sequencer rejects the move, for example because it is illegal.
+   * @throws `LEDGER_REJECTED` if the sequencer rejects the move, for example because it is illegal.
    */
   play({ index: session, opening }: SessionId, player: number, move: Uint8Array): Promise<Receipt> {
     return this.send({ kind: "SessionMove", session, player, move }, { opening });
@@ -499,7 +499,7 @@ export class LedgerAccount {
    *
    * @param expected The expected contents of the leaves that the transaction refers to.
    * @returns The sequencer's receipt.
-   * @throws `LEDGER_REFUSED` if the sequencer rejects the transaction, with the reason in `context.error` and
+   * @throws `LEDGER_REJECTED` if the sequencer rejects the transaction, with the reason in `context.error` and
    *   `context.message`, or `SEQUENCER_SILENT` if it does not respond. If the failure happens during submission,
    *   `context` also has the `hash`, the `nonce` and the `signed` bytes in hex, which anyone can force through layer 1.
    * @throws `OTHER_TERMS` if a leaf differs from `expected`, or `UNKNOWN_LEDGER_LEAF` if it does not exist.
@@ -519,7 +519,7 @@ export class LedgerAccount {
    * nonce instead of the account's.
    *
    * @returns The encoded transaction with its signature.
-   * @throws The same errors as `send`, including `NONCE_MOVED` and `NONCE_WENT_BACK`, except for `LEDGER_REFUSED`.
+   * @throws The same errors as `send`, including `NONCE_MOVED` and `NONCE_WENT_BACK`, except for `LEDGER_REJECTED`.
    */
   signOnly(transaction: Transaction, expected: LeafContext = {}): Promise<Uint8Array> {
     return this.queue.next(async () => (await this.sender.signNext(transaction, expected)).signed);

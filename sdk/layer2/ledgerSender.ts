@@ -85,7 +85,7 @@ export class LedgerSender {
     if (result !== undefined && "status" in result) return result;
     // The cached leaves may have changed.
     this.known.clear();
-    throw new SdkError("LEDGER_REFUSED", { context: { kind, ...result, ...named } });
+    throw new SdkError("LEDGER_REJECTED", { context: { kind, ...result, ...named } });
   }
 
   async sign(unsigned: Transaction, leafContext: LeafContext, { slot, ...account }: SignedAs): Promise<Uint8Array> {

@@ -155,10 +155,10 @@ const RECEIPT = z.object({
  */
 export type Receipt = z.infer<typeof RECEIPT>;
 
-const REFUSED = z.object({ hash: hex, error: z.string(), message: z.string(), nonce: whole.optional() });
-const RESULTS = z.object({ results: z.array(z.union([REFUSED, RECEIPT])) });
+const REJECTED = z.object({ hash: hex, error: z.string(), message: z.string(), nonce: whole.optional() });
+const RESULTS = z.object({ results: z.array(z.union([REJECTED, RECEIPT])) });
 /** The result of submitting one transaction: a receipt, or a rejection with an `error` code and no `status`. */
-export type Submitted = z.infer<typeof REFUSED> | Receipt;
+export type Submitted = z.infer<typeof REJECTED> | Receipt;
 
 const SESSION = z.object({
   index,
@@ -248,7 +248,7 @@ const FAILURE = z.object({ error: z.string(), message: z.string() });
  * Responses are checked for their format, but they are not verified against layer 1. The safety of funds depends only
  * on signatures and on layer 1. Every method can throw an `SdkError` with one of these codes:
  * - `SEQUENCER_SILENT`: the request failed or timed out.
- * - `SEQUENCER_REFUSED`: the sequencer, or a proxy in front of it, returned an HTTP error.
+ * - `SEQUENCER_REJECTED`: the sequencer, or a proxy in front of it, returned an HTTP error.
  * - `SEQUENCER_FAILED`: the response is malformed, or is about a different leaf, owner or transaction than requested.
  */
 export class SequencerApi {
@@ -524,12 +524,12 @@ function read<Value>(path: string, status: number, text: string, form: z.ZodType
   } catch (cause) {
     // The answer of a proxy in front of the sequencer, such as a rate limit.
     if (status !== 200)
-      throw new SdkError("SEQUENCER_REFUSED", { context: { path, status, message: firstWords(text) } });
+      throw new SdkError("SEQUENCER_REJECTED", { context: { path, status, message: firstWords(text) } });
     throw new SdkError("SEQUENCER_FAILED", { context: { path, status }, cause });
   }
   if (status !== 200) {
     const failure = FAILURE.safeParse(value);
-    throw new SdkError("SEQUENCER_REFUSED", { context: { path, status, ...(failure.data ?? {}) } });
+    throw new SdkError("SEQUENCER_REJECTED", { context: { path, status, ...(failure.data ?? {}) } });
   }
   const parsed = form.safeParse(value);
   if (!parsed.success) throw new SdkError("SEQUENCER_FAILED", { context: { path }, cause: parsed.error });

@@ -240,8 +240,8 @@ export async function tablesOf(guest: Guest): Promise<readonly LedgerSession[]> 
   return sessions.flatMap((session) => (session?.players.some((seat) => playsAt(guest, seat)) ? [session] : []));
 }
 
-export function ignoreRefusal(error: unknown): void {
-  if (!(error instanceof SdkError) || error.code !== "LEDGER_REFUSED") throw error;
+export function ignoreRejection(error: unknown): void {
+  if (!(error instanceof SdkError) || error.code !== "LEDGER_REJECTED") throw error;
 }
 
 /** Grants this browser's key a budget. @param account The account, signed for by its owner at `address`. */

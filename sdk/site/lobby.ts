@@ -12,7 +12,7 @@ import { SdkError } from "../errors";
 import type { LedgerSession } from "../layer2/sequencerApi";
 import { NO_ITEM, type ItemId, type SessionId } from "../layer2/terms";
 import { Turns } from "../turns";
-import { ignoreRefusal, type Guest } from "./guest";
+import { ignoreRejection, type Guest } from "./guest";
 import { after } from "./layer1";
 import { ServerError, socketAt, type Server } from "./server";
 import { waitsOn } from "./tableTerms";
@@ -94,7 +94,7 @@ async function visit({ server, guest, wish, onStage, signal }: Seeking, seat: Se
   let [isOver, end] = [false, (): void => undefined];
   const take = async (message: FromLobby): Promise<void> => {
     if (isOver) return;
-    if (message.type === "refused") throw new ServerError(message.error);
+    if (message.type === "rejected") throw new ServerError(message.error);
     if (message.type === "challenge") {
       const signature = await guest.signText(wishText(message.challenge, wish));
       send({ type: "wish", wish, account: guest.account.index, signature });
@@ -183,7 +183,7 @@ class Seat {
       if (!found?.players.some(({ account }) => account === guest.account.index)) break;
       if (found.phase === "running") return { index: found.index, opening: found.opening };
       // Refused if the last player has just sat down.
-      if (!isLast) await guest.account.leaveSession(table, guest.balance).catch(ignoreRefusal);
+      if (!isLast) await guest.account.leaveSession(table, guest.balance).catch(ignoreRejection);
     }
     // That it has come back is the sequencer's word.
     if (wish.stake !== "0") throw new ServerError("NOBODY_SAT");

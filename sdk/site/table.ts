@@ -9,7 +9,7 @@ import { parseSession, type LedgerSession, type SequencerApi } from "../layer2/s
 import type { SessionId } from "../layer2/terms";
 import { ANYONE, type Rules } from "../rules/rules";
 import { Turns } from "../turns";
-import { ignoreRefusal, playsAt, type Guest, type KeyStore } from "./guest";
+import { ignoreRejection, playsAt, type Guest, type KeyStore } from "./guest";
 import { noteAfter, parseKept, withMove, type Kept } from "./keptMoves";
 import { isFast } from "./tableTerms";
 import { PATIENCE_SECONDS, PostedWatch, type PostedSources } from "./postedWatch";
@@ -55,14 +55,14 @@ export interface TableView {
   /** The time at which requests to the server began to fail, in Unix milliseconds, or `undefined` if it responds. */
   readonly silentSince?: number | undefined;
   /** The error code with which the sequencer rejected the last action, unless the code is reported in `delay`. */
-  readonly refusal?: string | undefined;
+  readonly rejection?: string | undefined;
   /** The error code of a temporary rejection, such as `RATE_LIMITED`. The move is sent again automatically. */
   readonly delay?: string | undefined;
   /**
    * Set once the site's sponsor was asked to force the move through layer 1 because the sequencer did not include it.
-   * It is `accepted` if the sponsor took the request, and `refused` if the request failed.
+   * It is `accepted` if the sponsor took the request, and `rejected` if the request failed.
    */
-  readonly forcing?: "accepted" | "refused" | undefined;
+  readonly forcing?: "accepted" | "rejected" | undefined;
   /** True if the sequencer contradicts the batches posted on layer 1. The view then follows the posted batches. */
   readonly differs: boolean;
   /** True while a move that reveals a secret is held back until validators have certified all commitments. */
@@ -168,8 +168,8 @@ export class Table {
       try {
         again = await this.step();
         [failures, this.isForceWanted] = [0, false];
-        if ((this.view.silentSince ?? this.view.delay ?? this.view.refusal) !== undefined)
-          this.show({ silentSince: undefined, delay: undefined, refusal: undefined });
+        if ((this.view.silentSince ?? this.view.delay ?? this.view.rejection) !== undefined)
+          this.show({ silentSince: undefined, delay: undefined, rejection: undefined });
       } catch (error) {
         if (failures++ === 0) failingSince = performance.now();
         this.explain(error);
@@ -383,10 +383,10 @@ export class Table {
     if (signed.acknowledgedAt) {
       // A sequencer that acknowledges a move and does not show it is treated as one that refuses it.
       if (performance.now() < signed.acknowledgedAt + CERTIFICATE_MS) return;
-      throw new SdkError("LEDGER_REFUSED", { context: { error: "BUSY" } });
+      throw new SdkError("LEDGER_REJECTED", { context: { error: "BUSY" } });
     }
     const [result] = await this.options.api.submit([signed.bytes]);
-    if (result === undefined || !("status" in result)) throw new SdkError("LEDGER_REFUSED", { context: { ...result } });
+    if (result === undefined || !("status" in result)) throw new SdkError("LEDGER_REJECTED", { context: { ...result } });
     signed.acknowledgedAt = performance.now();
   }
 
@@ -399,7 +399,7 @@ export class Table {
       await forcing.ask(hexlify(signed.bytes));
       this.show({ forcing: "accepted" });
     } catch {
-      if (this.view.forcing === undefined) this.show({ forcing: "refused" });
+      if (this.view.forcing === undefined) this.show({ forcing: "rejected" });
     }
   }
 
@@ -409,7 +409,7 @@ export class Table {
     if (this.view.seat === undefined) return false;
     this.isOld = true;
     // Refused if another player was faster, or while moves are halted.
-    return (await guest?.account.settle(session).catch(ignoreRefusal)) !== undefined;
+    return (await guest?.account.settle(session).catch(ignoreRejection)) !== undefined;
   }
 
   /** Shows a session that is closed. @param state Its last state, if it was paid by its outcome. */
@@ -424,11 +424,11 @@ export class Table {
   private explain(error: unknown): void {
     if (!(error instanceof SdkError)) throw error;
     this.isOld = true;
-    if (error.code === "LEDGER_REFUSED") {
+    if (error.code === "LEDGER_REJECTED") {
       const code = String(error.context.error);
       // The move stays while the rules allow it: a refusal is not believed, and ends in forcing.
-      const [delay, refusal] = DELAYS.includes(code) ? [code] : [undefined, code];
-      this.show({ delay, refusal, silentSince: undefined });
+      const [delay, rejection] = DELAYS.includes(code) ? [code] : [undefined, code];
+      this.show({ delay, rejection, silentSince: undefined });
     } else if (this.view.silentSince === undefined) this.show({ silentSince: Date.now() });
   }
 

@@ -54,14 +54,14 @@ export class PeerLink {
 
   private read(text: string): void {
     const envelope = text.length <= MAX_MESSAGE_CHARACTERS ? parse(text) : undefined;
-    if (envelope === undefined) return this.refuse("", "GARBAGE");
+    if (envelope === undefined) return this.reject("", "GARBAGE");
     const end = this.ends.get(envelope.channel);
     if (end !== undefined) end.receive(envelope.body);
     // A refusal is not answered: two peers without each other's channels would exchange refusals for ever.
-    else if (!isRefusal(envelope.body)) this.refuse(envelope.channel, "UNKNOWN_CHANNEL");
+    else if (!isRejection(envelope.body)) this.reject(envelope.channel, "UNKNOWN_CHANNEL");
   }
 
-  private refuse(channelId: string, code: SdkErrorCode): void {
+  private reject(channelId: string, code: SdkErrorCode): void {
     this.send(channelId, { type: "refuse", of: "", version: 0n, code, signature: null });
   }
 }
@@ -80,6 +80,6 @@ function parse(text: string): Envelope | undefined {
   }
 }
 
-function isRefusal(body: unknown): boolean {
+function isRejection(body: unknown): boolean {
   return typeof body === "object" && body !== null && "type" in body && body.type === "refuse";
 }

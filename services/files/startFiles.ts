@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import type { FastifyInstance } from "fastify";
-import { refuse } from "../../runtime/config/settings";
+import { configError } from "../../runtime/config/settings";
 import { listen } from "../../runtime/http/listen";
 import type { Closable, Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
@@ -42,7 +42,7 @@ async function startSeeder(host: Host): Promise<readonly Closable[]> {
   if (seeding === undefined) return [];
   const { server, close } = createSeeder(host);
   await once(server.listen(seeding.port, seeding.host), "listening").catch((cause: unknown): never => {
-    throw refuse([`files.seeding: ${seeding.host}:${seeding.port} cannot be opened: choose another port`], cause);
+    throw configError([`files.seeding: ${seeding.host}:${seeding.port} cannot be opened: choose another port`], cause);
   });
   return [{ name: "seeder", close }];
 }
@@ -51,7 +51,7 @@ async function bucketOf({ directory, s3 }: FilesConfig, log: Log): Promise<Bucke
   if (s3 === undefined) return diskBucket(directory);
   const { secretFile, ...settings } = s3;
   const secret = await readFile(secretFile, "utf8").catch((): never => {
-    throw refuse([`files.s3.secretFile: ${secretFile} cannot be read: write the secret access key into it`]);
+    throw configError([`files.s3.secretFile: ${secretFile} cannot be read: write the secret access key into it`]);
   });
   return s3Bucket({ ...settings, secretAccessKey: secret.trim() }, log);
 }

@@ -56,10 +56,10 @@ export class Logins {
 
   /** Checks a game's request, if one is given, and makes a challenge. It stores nothing. */
   async greet(visitor: string, query?: string): Promise<Greeting> {
-    const refusal = query === undefined ? undefined : await this.deps.provider.authorize(visitor, query);
+    const rejection = query === undefined ? undefined : await this.deps.provider.authorize(visitor, query);
     const issuedAt = this.seconds();
     const nonce = this.nonceOf(randomBytes(HALF_NONCE / 2).toString("hex"), issuedAt);
-    return { nonce, issuedAt, providers: this.deps.upstreams.names, refusal };
+    return { nonce, issuedAt, providers: this.deps.upstreams.names, rejection };
   }
 
   /** Logs a player in by a signature, which works once. Returns the game's redirect. Throws `BAD_PROOF`. */

@@ -26,7 +26,7 @@ export interface OpenIdProvider {
   call(visitor: string, request: InjectOptions): Promise<LightMyRequestResponse>;
   /**
    * Runs a game's request, and returns the game's redirect with a code or an error. Without `login` it only checks, and
-   * returns undefined for a good request. Throws `REQUEST_REFUSED` if there is no redirect to trust.
+   * returns undefined for a good request. Throws `REQUEST_REJECTED` if there is no redirect to trust.
    */
   authorize(
     visitor: string,
@@ -50,7 +50,7 @@ export async function openIdProvider(origin: string, deps: ProviderDeps): Promis
 
   const authorize: OpenIdProvider["authorize"] = async (visitor, query, login) => {
     const asked = new URLSearchParams(query);
-    if ((asked.get("response_mode") ?? "query") !== "query") throw refused("response_mode must be query");
+    if ((asked.get("response_mode") ?? "query") !== "query") throw rejected("response_mode must be query");
     const begun = await call(visitor, { url: `${PORTAL_PATH}?${asked}` });
     const next = locationOf(begun);
     if (!next.startsWith(INTERACTION)) return next;
@@ -64,17 +64,17 @@ export async function openIdProvider(origin: string, deps: ProviderDeps): Promis
     const end = locationOf(await call(visitor, { url: `${PORTAL_PATH}/${interaction.uid}`, headers: { cookie } }));
     if (!end.startsWith(INTERACTION)) return end;
     await grant.destroy();
-    throw refused("the game asks for another account");
+    throw rejected("the game asks for another account");
   };
   return { call, authorize };
 }
 
-const refused = (reason: string): HttpError => new HttpError(400, "REQUEST_REFUSED", reason);
+const rejected = (reason: string): HttpError => new HttpError(400, "REQUEST_REJECTED", reason);
 
 function locationOf(response: LightMyRequestResponse): string {
   if (response.headers.location !== undefined) return response.headers.location;
   if (response.statusCode >= 500) throw new HttpError(503, "IDENTITY_SILENT", "the login failed: try again");
-  throw refused(response.json<{ readonly error_description: string }>().error_description);
+  throw rejected(response.json<{ readonly error_description: string }>().error_description);
 }
 
 function configurationOf(library: Library, deps: ProviderDeps): Configuration {

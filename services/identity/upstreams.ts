@@ -2,7 +2,7 @@ import { createHash, createPrivateKey, randomBytes, sign } from "node:crypto";
 import { readFileSync } from "node:fs";
 import type { Configuration } from "openid-client";
 import { PROVIDERS, RETURN_PATH, type ProviderResponse, type ProviderName } from "../../protocol/api/identity";
-import { refuse } from "../../runtime/config/settings";
+import { configError } from "../../runtime/config/settings";
 import { HttpError } from "../../runtime/http/httpError";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
@@ -31,7 +31,7 @@ export class Upstreams {
         const secret = readFileSync(config[name]?.secretFile ?? "", "utf8").trim();
         this.secrets.set(name, name === "apple" ? this.appleSecrets(secret) : () => secret);
       } catch (error) {
-        throw refuse([`identity.${name}.secretFile: give the file of its secret (${(error as Error).message})`]);
+        throw configError([`identity.${name}.secretFile: give the file of its secret (${(error as Error).message})`]);
       }
     }
   }
@@ -50,7 +50,7 @@ export class Upstreams {
     });
   }
 
-  /** Redeems a provider's answer, and returns its issuer and subject as one text. Throws `PROVIDER_REFUSED`. */
+  /** Redeems a provider's answer, and returns its issuer and subject as one text. Throws `PROVIDER_REJECTED`. */
   finish({ provider, flow, response }: ProviderResponse): Promise<string> {
     return this.using(provider, async (client, found) => {
       const back = new URL(`${this.config.origin}${RETURN_PATH}?${new URLSearchParams(response)}`);
@@ -69,7 +69,7 @@ export class Upstreams {
   ): Promise<Value> {
     const [settings, secret] = [this.config[name], this.secrets.get(name)];
     if (settings === undefined || secret === undefined)
-      throw new HttpError(400, "PROVIDER_REFUSED", `this site has no login by ${name}`);
+      throw new HttpError(400, "PROVIDER_REJECTED", `this site has no login by ${name}`);
     const client = await import("openid-client");
     try {
       const issuer = new URL(settings.issuer);
@@ -85,7 +85,7 @@ export class Upstreams {
     } catch (error) {
       const { message, error: code } = error as Error & { readonly error?: string };
       this.log.warn({ provider: name, reason: `${message} ${code ?? ""}`.slice(0, 200) }, "provider's login failed");
-      throw new HttpError(400, "PROVIDER_REFUSED", `${name} has not confirmed the login: begin again`);
+      throw new HttpError(400, "PROVIDER_REJECTED", `${name} has not confirmed the login: begin again`);
     }
   }
 

@@ -58,16 +58,16 @@ export function addBallotRoutes(api: FastifyInstance, deps: BallotDeps, signal: 
 
 /** Makes the transaction of a registration or a ballot. It is encoded anew, so nothing else is carried along. */
 function callOf({ polls: to, sender }: BallotDeps, given: string): TransactionCall {
-  const refuse = (remedy: string) => new HttpError(400, "BAD_REQUEST", `data: ${remedy}`);
+  const reject = (remedy: string) => new HttpError(400, "BAD_REQUEST", `data: ${remedy}`);
   const call = decoded(given);
-  if (call === undefined) throw refuse("give a call of register or vote");
+  if (call === undefined) throw reject("give a call of register or vote");
   const { name, pollId, signed, data } = call;
-  if (signed.payee !== sender.address) throw refuse(`sign for the payee ${sender.address}`);
+  if (signed.payee !== sender.address) throw reject(`sign for the payee ${sender.address}`);
   if (name === "register") {
-    if (signed.consent.length !== CONSENT_CHARACTERS) throw refuse("give a consent of 65 bytes");
+    if (signed.consent.length !== CONSENT_CHARACTERS) throw reject("give a consent of 65 bytes");
     return { key: `register ${pollId} ${signed.seat}`, to, data, gasLimit: REGISTRATION_GAS };
   }
-  if (signed.responses.length > POLL_LIMITS.maxMembers) throw refuse("give one response for each key");
+  if (signed.responses.length > POLL_LIMITS.maxMembers) throw reject("give one response for each key");
   return { key: `vote ${pollId} ${signed.tag.x}`, to, data, gasLimit: voteGas(signed.responses.length) };
 }
 

@@ -3,7 +3,7 @@ import { dirname } from "node:path";
 import { LRUCache } from "lru-cache";
 import { generateSecretKey } from "nostr-tools/pure";
 import { KINDS, parseJson, questionSchema, type KeyResponse, type Question } from "../../protocol/world/relay";
-import { refuse } from "../../runtime/config/settings";
+import { configError } from "../../runtime/config/settings";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
@@ -76,10 +76,10 @@ export function loadHostKey(path: string): Uint8Array {
     if (!existsSync(path)) makeHostKey(path);
     text = readFileSync(path, "utf8").trim();
   } catch (cause) {
-    throw refuse([`relay.keyFile: ${path} cannot be read or made: check its folder's permissions`], cause);
+    throw configError([`relay.keyFile: ${path} cannot be read or made: check its folder's permissions`], cause);
   }
   if (/^[0-9a-f]{64}$/.test(text)) return Buffer.from(text, "hex");
-  throw refuse([`relay.keyFile: ${path} must hold 64 hex digits: restore it, since locked files need this key`]);
+  throw configError([`relay.keyFile: ${path} must hold 64 hex digits: restore it, since locked files need this key`]);
 }
 
 /** The file appears whole, and never replaces the one that another process has made meanwhile. */

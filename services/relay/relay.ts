@@ -121,10 +121,10 @@ export class Relay {
     if (frame === undefined) return tell(client, "NOTICE", "invalid: this is no frame of NIP-01, NIP-42 or presence");
     const [{ mail }, { reader }] = [this, client];
     if (isStored && mail && reader)
-      return mail.write(reader, frame[1]).then((refusal) => tell(client, "OK", frame[1].id, !refusal, refusal ?? ""));
+      return mail.write(reader, frame[1]).then((rejection) => tell(client, "OK", frame[1].id, !rejection, rejection ?? ""));
     if (frame[0] === "AUTH" || frame[0] === "EVENT") {
-      const refusal = frame[0] === "AUTH" ? this.prove(client, frame[1]) : this.deliver(client, frame[1], isReply);
-      return tell(client, "OK", frame[1].id, refusal === undefined, refusal ?? "");
+      const rejection = frame[0] === "AUTH" ? this.prove(client, frame[1]) : this.deliver(client, frame[1], isReply);
+      return tell(client, "OK", frame[1].id, rejection === undefined, rejection ?? "");
     }
     if (frame[0] === "REQ") return subscribe(client, frame[1], frame.slice(2) as Filter[], mail);
     if (frame[0] === "CLOSE") return void client.subscriptions.delete(frame[1]);
@@ -204,10 +204,10 @@ function subscribe(client: Client, subscription: string, filters: Filter[], mail
     return tell(client, "CLOSED", subscription, "restricted: too many subscriptions: close one");
   client.subscriptions.set(subscription, filters);
   if (mail === undefined) return tell(client, "EOSE", subscription);
-  return mail.read(client.reader, subscription, filters).then((refusal) => {
-    if (refusal === undefined) return tell(client, "EOSE", subscription);
+  return mail.read(client.reader, subscription, filters).then((rejection) => {
+    if (rejection === undefined) return tell(client, "EOSE", subscription);
     client.subscriptions.delete(subscription);
-    tell(client, "CLOSED", subscription, refusal);
+    tell(client, "CLOSED", subscription, rejection);
   });
 }
 

@@ -10,7 +10,7 @@ import type { Holdings } from "./holdings";
 
 const KEPT = { max: 5_000, ttl: 60_000 } as const;
 /** Time for which a refusal is kept: the account may be buying the item. */
-const REFUSED_MS = 3_000;
+const REJECTION_CACHE_MS = 3_000;
 const MAX_URI_LENGTH = 512;
 
 const params = z.strictObject({
@@ -37,7 +37,7 @@ export function addWearables(app: FastifyInstance, holdings: Holdings, perAddres
     const asked = known ?? lookUp(account, BigInt(item));
     if (known === undefined) uris.set(claim, asked);
     const uri = await asked.catch(() => undefined);
-    if (known === undefined && typeof uri !== "string") uris.set(claim, asked, { ttl: REFUSED_MS });
+    if (known === undefined && typeof uri !== "string") uris.set(claim, asked, { ttl: REJECTION_CACHE_MS });
     if (uri === undefined) throw new HttpError(503, "CHAIN_SILENT", "the chain does not answer: try again");
     return { uri };
   });

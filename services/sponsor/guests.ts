@@ -73,13 +73,13 @@ export class Guests {
     this.waiting++;
     const given = this.turns.next(async () => {
       await budget.demand("gifts", client, charge);
-      let refusal: string | undefined = "NONCE_USED";
-      for (let attempt = 0; attempt < ATTEMPTS && (refusal === "NONCE_USED" || refusal === "FORGED"); attempt++) {
-        refusal = await this.give(guest.toLowerCase(), client).catch((error: unknown) => {
+      let rejection: string | undefined = "NONCE_USED";
+      for (let attempt = 0; attempt < ATTEMPTS && (rejection === "NONCE_USED" || rejection === "FORGED"); attempt++) {
+        rejection = await this.give(guest.toLowerCase(), client).catch((error: unknown) => {
           throw error instanceof SdkError ? new HttpError(503, "BUSY", "the sequencer does not answer") : error;
         });
       }
-      if (refusal !== undefined) throw new HttpError(503, "BUSY", `the sequencer refuses the gift: ${refusal}`);
+      if (rejection !== undefined) throw new HttpError(503, "BUSY", `the sequencer refuses the gift: ${rejection}`);
       return gift;
     });
     return given.finally(() => this.waiting--);
@@ -155,13 +155,13 @@ export class Guests {
     const { sequencer, budget } = this.deps;
     const [{ day }, { charge }] = [budget, this.terms];
     await budget.spend("gifts", client, charge);
-    const refusal = await sequencer.submit([signed]).then(
+    const rejection = await sequencer.submit([signed]).then(
       ([result]) => (result !== undefined && "status" in result ? undefined : (result?.error ?? "no answer")),
       (error: SdkError) =>
-        error.code === "SEQUENCER_REFUSED" && Number(error.context?.status) < 500 ? error.code : Promise.reject(error),
+        error.code === "SEQUENCER_REJECTED" && Number(error.context?.status) < 500 ? error.code : Promise.reject(error),
     );
-    if (refusal !== undefined) await budget.refund("gifts", client, gweiOf(charge), day);
-    return refusal;
+    if (rejection !== undefined) await budget.refund("gifts", client, gweiOf(charge), day);
+    return rejection;
   }
 
   /** Returns a guest's largest balance, if any. Throws ENOUGH_COINS if the guest needs nothing. */

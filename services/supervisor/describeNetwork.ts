@@ -10,7 +10,7 @@ import {
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { isTestChain } from "../../protocol/chains";
 import { ChainAccess } from "../../relayer/app/chainAccess";
-import { refuse } from "../../runtime/config/settings";
+import { configError } from "../../runtime/config/settings";
 import { ASSET } from "../../sdk/layer2/rollupClient";
 import type { SiteChain, SiteConfig } from "./siteConfig";
 import type { SiteFacts } from "./siteFacts";
@@ -28,7 +28,7 @@ export function listedChains({ chains }: SiteConfig): HolderNetwork["chains"] {
     const known = KNOWN.get(chain.chainId);
     const { title = known?.title, coin = known?.coin, walletRpc = known?.walletRpc } = chain;
     if (title === undefined || coin === undefined || walletRpc === undefined) {
-      throw refuse([`chains.${at}: give title, coin and walletRpc, which wallets get`]);
+      throw configError([`chains.${at}: give title, coin and walletRpc, which wallets get`]);
     }
     const [gateway, optional] = [getAddress(chain.gateway), optionalContracts(chain.record)];
     return { chainId: Number(chain.chainId), name: title, coin, walletRpc, gateway, optional };

@@ -14,7 +14,7 @@ import { sendOnce, type Call } from "../../relayer/layer2/contract/sendOnce";
 import { Store } from "../../relayer/store/store";
 import { EndpointQuorum } from "../../runtime/chain/endpointQuorum";
 import { addressOf, loadPrivateKey, type KeySource } from "../../runtime/config/keystore";
-import { refuse } from "../../runtime/config/settings";
+import { configError } from "../../runtime/config/settings";
 import { RelayerError } from "../../runtime/errors";
 import { NonceSender } from "../../runtime/sender/sender";
 import { systemClock as clock } from "../../runtime/systemClock";
@@ -56,7 +56,7 @@ export async function planLaunch(site: SiteConfig, signal: AbortSignal): Promise
   const bond = head.number === 0n && head.queueLength === 0n ? required - poster.bond : 0n;
   const lacking = bond + RESERVE_GAS * access.config.maxGasPrice - (await access.balance(sequencer, signal));
   if (bond > 0n && lacking > 0n) {
-    throw refuse([`sequencer.sender: send ${sequencer} ${formatEther(lacking)} BNB more, for its bond and gas`]);
+    throw configError([`sequencer.sender: send ${sequencer} ${formatEther(lacking)} BNB more, for its bond and gas`]);
   }
   const games = GAMES.filter((game) => !(game in found));
   return bond === 0n && games.length === 0 ? undefined : { bond, games };

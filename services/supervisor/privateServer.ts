@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "
 import { join } from "node:path";
 import * as z from "zod";
 import { RpcClient } from "../../runtime/chain/endpoints/rpc";
-import { parseSettings, refuse } from "../../runtime/config/settings";
+import { parseSettings, configError } from "../../runtime/config/settings";
 import { trustedProxies } from "../../runtime/config/trustedProxies";
 import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
 import { address } from "../../runtime/json";
@@ -55,7 +55,7 @@ async function networkOf(site: string, directory: string): Promise<z.output<type
   const network = await httpRequest(new URL("/network", site), AbortSignal.timeout(READ_MS))
     .then(async (response) => networkSchema.parse(JSON.parse(await readResponseText(response, 1_000_000))))
     .catch((cause: unknown): never => {
-      throw refuse([`site: ${site}/network names no world: give a running site, which the first start needs`], cause);
+      throw configError([`site: ${site}/network names no world: give a running site, which the first start needs`], cause);
     });
   mkdirSync(directory, { recursive: true });
   writeFileSync(`${file}.partial`, JSON.stringify(network), { flush: true });

@@ -4,7 +4,7 @@ import type { Listening } from "../../runtime/http/listen";
 import type { Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import { systemClock } from "../../runtime/systemClock";
-import { refuse } from "../../runtime/config/settings";
+import { configError } from "../../runtime/config/settings";
 import { describeNetwork } from "./describeNetwork";
 import { urlOf, type SiteConfig } from "./siteConfig";
 import { siteFacts } from "./siteFacts";
@@ -27,7 +27,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     server: ({ sequencer }) => sequencer?.api,
     ...{ ready: "/ready", hasMetrics: true },
     async start(site, log, signal) {
-      if (site.sequencer === undefined) throw refuse(["sequencer: this file names another site's: give its sender"]);
+      if (site.sequencer === undefined) throw configError(["sequencer: this file names another site's: give its sender"]);
       const { startRelayer } = await import("../../relayer/app/startRelayer");
       return startRelayer(sponsoring(site.sequencer, await listedGames(site, signal)), log, undefined);
     },
@@ -46,7 +46,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     server: ({ keeper }) => keeper,
     ...{ ready: "/health", hasMetrics: false },
     async start({ keeper }, log) {
-      if (keeper === undefined) throw refuse(["keeper: give its sender"]);
+      if (keeper === undefined) throw configError(["keeper: give its sender"]);
       return (await import("../keeper/startKeeper")).startKeeper(keeper, log);
     },
   },

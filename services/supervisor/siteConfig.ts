@@ -10,7 +10,7 @@ import { documentSchema, httpUrl, sequencerSchema, type ConfigFile } from "../..
 import { readRecord, type Deployed } from "../../relayer/config/deploymentRecord";
 import { coins } from "../../runtime/config/coins";
 import type { KeySource } from "../../runtime/config/keystore";
-import { parseSettings, readSettings, refuse } from "../../runtime/config/settings";
+import { parseSettings, readSettings, configError } from "../../runtime/config/settings";
 import { trustedProxies } from "../../runtime/config/trustedProxies";
 import type { Listening } from "../../runtime/http/listen";
 import { address } from "../../runtime/json";
@@ -218,7 +218,7 @@ export function siteChainOf(
 function identityOf({ identity }: SiteFile, folder: string): SiteFile["identity"] {
   const { origin, google, apple } = identity;
   if (origin === undefined && (google ?? apple) !== undefined)
-    throw refuse(["identity.origin: give the pages' origin, to which Google and Apple send players back"]);
+    throw configError(["identity.origin: give the pages' origin, to which Google and Apple send players back"]);
   const found = <Given extends { secretFile: string }>(given?: Given) =>
     given && { ...given, secretFile: resolve(folder, given.secretFile) };
   return { ...identity, google: found(google), apple: found(apple) };
@@ -241,7 +241,7 @@ function chainsOf(file: SiteFile, folder: string): SiteConfig["chains"] {
       100 * Number(gift) > Number(dailyGifts) * addressPercent &&
       "sponsor.dailyGifts: one address's part of it is less than a gift: raise it, or addressPercent",
   ].filter((problem) => problem !== false);
-  if (problems.length > 0) throw refuse(problems);
+  if (problems.length > 0) throw configError(problems);
   return [home, ...chains.slice(1)];
 }
 

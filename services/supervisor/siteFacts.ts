@@ -8,7 +8,7 @@ import { SAMPLE_RULES } from "../../protocol/game/sampleRules";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { fields, toQuantity } from "../../runtime/chain/endpoints/quantity";
 import { addressOf, type KeySource } from "../../runtime/config/keystore";
-import { refuse } from "../../runtime/config/settings";
+import { configError } from "../../runtime/config/settings";
 import { RelayerError } from "../../runtime/errors";
 import type { SiteConfig, SiteGames } from "./siteConfig";
 
@@ -29,7 +29,7 @@ export function keptFacts(site: SiteConfig): SiteFacts | undefined {
   if (!existsSync(fileOf(site))) return undefined;
   const kept = JSON.parse(readFileSync(fileOf(site), "utf8")) as SiteFacts;
   if (kept.rollup === site.rollup.address) return { ...kept, games: site.games ?? kept.games };
-  throw refuse([`directory: ${site.directory} belongs to the rollup ${kept.rollup}: give this deployment a new one`]);
+  throw configError([`directory: ${site.directory} belongs to the rollup ${kept.rollup}: give this deployment a new one`]);
 }
 
 /** Returns the kept facts, or reads and keeps them. Throws CONFIG_INVALID if a game is missing, and as `findGames`. */

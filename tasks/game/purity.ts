@@ -1,8 +1,8 @@
-import { whyRefused } from "../../protocol/game/rulesCheck";
+import { rejectionReason } from "../../protocol/game/rulesCheck";
 import { TaskError } from "../taskError";
 
 /** Refuses rules that the registry refuses, and says why. */
 export function requireAdmitted(name: string, code: Uint8Array): void {
-  const reason = whyRefused(code);
+  const reason = rejectionReason(code);
   if (reason !== undefined) throw new TaskError(`${name} is refused: ${reason}`);
 }

@@ -28,13 +28,13 @@ function howToForce({ code, context }: SdkError): string {
   return `. To have it executed once in any case: layer2:force --signed ${signed}`;
 }
 
-function inWords(refusal: SdkError): string {
-  const { error, message, endpoint, hash } = refusal.context as Told;
-  if (refusal.code === "SEQUENCER_SILENT") {
+function inWords(rejection: SdkError): string {
+  const { error, message, endpoint, hash } = rejection.context as Told;
+  if (rejection.code === "SEQUENCER_SILENT") {
     const silent = `no sequencer answers at ${endpoint}: is it running, and is that its URL?`;
     // It may have been taken: who signs again pays twice.
     return hash === undefined ? silent : `${silent} It may have taken ${hash} before: look before you run this again`;
   }
-  if (message !== undefined) return `${message} (${error ?? refusal.code})`;
-  return `${refusal.message.replace(`${refusal.code}: `, "")} (${refusal.code}): ${refusal.remedy}`;
+  if (message !== undefined) return `${message} (${error ?? rejection.code})`;
+  return `${rejection.message.replace(`${rejection.code}: `, "")} (${rejection.code}): ${rejection.remedy}`;
 }

@@ -46,18 +46,18 @@ export async function requireArrival(session: Session, token: ContractTypes["QSC
     const there = await connect("QSC", counterpart, provider, session.artifacts);
     await requireRoom(session, there, arrival);
     const from = await there.GATEWAY();
-    let refusal: unknown;
+    let rejection: unknown;
     for (const gas of steps) {
       try {
         await there.receiveMessage.staticCall(...message, { from, gasLimit: gas });
         return gas;
       } catch (error) {
         if (!isError(error, "CALL_EXCEPTION")) throw error;
-        refusal = error;
+        rejection = error;
       }
     }
-    const reason = (await explain(refusal, session.artifacts)) ?? `it fails even with ${steps.at(-1)} gas`;
-    throw new TaskError(`chain ${chainId} would not release them: ${reason}`, refusal);
+    const reason = (await explain(rejection, session.artifacts)) ?? `it fails even with ${steps.at(-1)} gas`;
+    throw new TaskError(`chain ${chainId} would not release them: ${reason}`, rejection);
   });
 }
 

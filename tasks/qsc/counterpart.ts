@@ -79,20 +79,20 @@ export async function requireCounterpart(session: Session, terms: CounterpartTer
       `the counterpart cannot be checked: name chain ${chainId} by --target, or create the lockbox all the same by --unchecked`,
     );
   }
-  const refuse = (reason: string): never => {
+  const reject = (reason: string): never => {
     throw new TaskError(`--counterpart ${counterpart}: ${reason}`);
   };
   const qsc = await buildCompilations(session.hre.config.paths.artifacts)("QSC");
   await onOtherChain(session, { key: "target", named, chainId }, async (provider: Provider) => {
     const code = await provider.getCode(counterpart);
-    if (!isCodeOf(code, qsc)) refuse(`the code there is not that of this build's QSC (checked by ${named})`);
+    if (!isCodeOf(code, qsc)) reject(`the code there is not that of this build's QSC (checked by ${named})`);
     const there = await connect("QSC", counterpart, provider, session.artifacts);
     const home = await there.HOME_CHAIN_ID();
     if (home !== session.chainId)
-      refuse(`its home is chain ${home}, where more of it can be issued, and not this chain`);
+      reject(`its home is chain ${home}, where more of it can be issued, and not this chain`);
     const scale = await there.decimals();
-    if (scale !== decimals) refuse(`it has ${scale} decimals, and the token here ${decimals}`);
+    if (scale !== decimals) reject(`it has ${scale} decimals, and the token here ${decimals}`);
     const through = await there.GATEWAY();
-    if (through !== gateway) refuse(`it trusts the gateway ${through}, and the lane leads to ${gateway}`);
+    if (through !== gateway) reject(`it trusts the gateway ${through}, and the lane leads to ${gateway}`);
   });
 }

@@ -35,7 +35,7 @@ export async function requireWayOut(session: Session, { token, holder, plan, lin
   }
   const usual = whole > VISIBLE_AMOUNT ? whole : VISIBLE_AMOUNT;
   const amount = [held, link.inbound.capacity].reduce((min, each) => (each < min ? each : min), usual);
-  const refusal = (reason: string, cause?: unknown): TaskError =>
+  const rejection = (reason: string, cause?: unknown): TaskError =>
     new TaskError(
       `--token: ${unit.show(amount)} did not enter the lockbox and come out again in a trial (--untried leaves it out): ${reason}`,
       cause,
@@ -54,13 +54,13 @@ export async function requireWayOut(session: Session, { token, holder, plan, lin
     .send("eth_call", [call, "latest", overrides])
     .catch(async (error: unknown) => {
       if (lostEndpoint(error) !== undefined) throw error;
-      throw refusal((await explain(error, session.artifacts)) ?? `${error}`, error);
+      throw rejection((await explain(error, session.artifacts)) ?? `${error}`, error);
     });
   // An endpoint that ignores the overrides calls an account without code.
-  if (response === "0x") throw refusal("the endpoint does not override state in eth_call");
+  if (response === "0x") throw rejection("the endpoint does not override state in eth_call");
 
   const [gas, { maxGas }] = [BigInt(response as string), await gateway.laneState(link.chainId)];
-  if (gas > maxGas) throw refusal(`a transfer takes ${gas} gas, and a message of this lane has at most ${maxGas}`);
+  if (gas > maxGas) throw rejection(`a transfer takes ${gas} gas, and a message of this lane has at most ${maxGas}`);
   session.say(`${unit.show(amount)} entered the lockbox and came out again in a trial`);
   if (gas > EXCHANGE_GAS) session.say(`  it took up to ${gas} gas: the way back may cost a higher fee`);
 }

@@ -78,13 +78,13 @@ export function actForRole(context: RoleContext, what: string, call: Call): Prom
   return inWords(context.session, async () => {
     const wanted = await understand(context, what, call);
     if (context.args.cancel === true) return cancel(context, wanted);
-    await refuseForGovernor(context, wanted);
+    await rejectForGovernor(context, wanted);
     return (await findDone(context, wanted)) ?? advance(context, wanted);
   });
 }
 
 /** Refuses a call whose role the governor holds, and names the command that proposes it. */
-async function refuseForGovernor(
+async function rejectForGovernor(
   { session, record }: RoleContext,
   { what, call, role, holder }: Wanted,
 ): Promise<void> {

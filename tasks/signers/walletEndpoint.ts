@@ -120,14 +120,14 @@ async function ask<Method extends string>(
     try {
       return { method, response: await rpc.send(method, [...paramsOf(method)]) };
     } catch (error) {
-      if (!lacksMethod(responseIn(error))) throw refusalOf(url, method, error);
+      if (!lacksMethod(responseIn(error))) throw rejectionOf(url, method, error);
     }
   }
   return {};
 }
 
 /** In the wallet's own words, in one line: what the libraries add is the whole request. */
-function refusalOf(url: string, method: string, error: unknown): Error {
+function rejectionOf(url: string, method: string, error: unknown): Error {
   const response = responseIn(error);
   const lost = response === undefined ? (lostEndpoint(error) ?? "no answer") : undefined;
   const late = response !== undefined && TIMED_OUT.test(response.message);

@@ -16,12 +16,12 @@ export async function openWorld(
 
 /** Reads a file of 1 to `max` bytes. */
 export async function readBytes(key: string, path: string, max: number): Promise<Uint8Array> {
-  const refuse = (why: string): never => {
+  const reject = (why: string): never => {
     throw new TaskError(`--${key} ${path}: ${why}`);
   };
-  const unreadable = (): never => refuse("cannot be read");
+  const unreadable = (): never => reject("cannot be read");
   const { size } = await stat(path).catch(unreadable);
-  if (size === 0 || size > max) refuse(`has ${size} bytes: give 1 to ${max}`);
+  if (size === 0 || size > max) reject(`has ${size} bytes: give 1 to ${max}`);
   return readFile(path).catch(unreadable);
 }
 

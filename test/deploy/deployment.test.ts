@@ -20,7 +20,7 @@ import { memoryRecorder, type DeploymentRecord } from "../../deploy/record/recor
 import { ADMIN_ROLE, ROLES } from "../../deploy/roles/roles";
 import { readWiring } from "../../deploy/wiring";
 import { readRoleTable } from "../../deploy/roles/roleTable";
-import { rejection, errorOf } from "../support/refusal";
+import { rejection, errorOf } from "../support/expectError";
 import {
   REMOTE_CHAIN,
   REMOTE_GATEWAY,

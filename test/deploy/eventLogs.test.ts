@@ -5,15 +5,15 @@ describe("eventsSince", () => {
   const LAST = 1_000_000;
   const provider = { getBlockNumber: async () => LAST };
 
-  /** Reads a chain with one event in each 1,000 blocks from an endpoint that refuses where `refuses` says so. */
-  async function read(refuses: (question: number, blocks: number) => boolean) {
+  /** Reads a chain with one event in each 1,000 blocks from an endpoint that refuses where `rejects` says so. */
+  async function read(rejects: (question: number, blocks: number) => boolean) {
     let questions = 0;
     const found = await eventsSince(
       provider,
       1,
       async (from, to) => {
         questions += 1;
-        if (refuses(questions, to - from + 1)) throw new Error("refused");
+        if (rejects(questions, to - from + 1)) throw new Error("refused");
         const first = Math.ceil(from / 1_000);
         return Array.from({ length: Math.floor(to / 1_000) - first + 1 }, (_, index) => (first + index) * 1_000);
       },

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { Wallet, ZeroAddress, id } from "ethers";
 import { liveParameters, type DeploymentParameters } from "../../deploy/parameters";
 import { cautionsOf, validateParameters } from "../../deploy/validateParameters";
-import { refusalOf } from "../support/refusal";
+import { thrownBy } from "../support/expectError";
 import { LIVE_RATES } from "../../deploy/parameters/layer2";
 import { requireFollowable } from "../../deploy/parameters/followerShare";
 
@@ -59,7 +59,7 @@ describe("deployment parameters of a live network", () => {
 
   it("name all that are missing at once", () => {
     const missing = (network: string): readonly string[] => {
-      const { message } = refusalOf(() => liveParameters(network, 97n, {}));
+      const { message } = thrownBy(() => liveParameters(network, 97n, {}));
       return message.split("\n").map((line) => line.split(": is missing: ")[0] ?? "");
     };
     expect(missing("bscTestnet")).to.have.members(Object.keys(HOME));
@@ -118,7 +118,7 @@ describe("deployment parameters of a live network", () => {
     const onBSC = (values: object) => () =>
       validateParameters(liveParameters("bsc", 56n, { ...HOME, ...values }), DEPLOYER);
     expect(onBSC({})).to.not.throw();
-    expect(refusalOf(onBSC(change)).key).to.equal("CELLULAR_PRICE");
+    expect(thrownBy(onBSC(change)).key).to.equal("CELLULAR_PRICE");
   });
 
   it("give the nodes six tenths of what stakers get, or what the environment says", () => {
@@ -200,7 +200,7 @@ describe("deployment parameters of a live network", () => {
   it("have no rates at which the recorded follower needs more than half of its time", () => {
     const live = parameters();
     const rollup = { ...live.rollup!, rates: { ...LIVE_RATES, segmentMicros: 1n } };
-    expect(refusalOf(() => validateParameters({ ...live, rollup }, DEPLOYER)).key).to.equal("rates.segment");
+    expect(thrownBy(() => validateParameters({ ...live, rollup }, DEPLOYER)).key).to.equal("rates.segment");
     validateParameters({ ...live, rollup, chainId: 31_337n }, DEPLOYER);
 
     const costs = { followerBatchMs: 50, followerBlobMs: 5, followerSegmentMs: 1, rulesWorstGasPerSecond: 40e6 };
@@ -219,9 +219,9 @@ describe("deployment parameters of a live network", () => {
       rules: { gasPerMicro: 21n },
     };
     for (const [part, change] of Object.entries(changes)) {
-      expect(refusalOf(() => requireFollowable({ ...rates, ...change }, costs)).key).to.equal(`rates.${part}`);
+      expect(thrownBy(() => requireFollowable({ ...rates, ...change }, costs)).key).to.equal(`rates.${part}`);
     }
-    expect(refusalOf(() => requireFollowable(rates, { ...costs, followerBlobMs: undefined })).key).to.equal("rates");
+    expect(thrownBy(() => requireFollowable(rates, { ...costs, followerBlobMs: undefined })).key).to.equal("rates");
   });
 
   it("pay what is slashed to the treasury and the community's part to the community, the multisig by default", () => {
@@ -242,7 +242,7 @@ describe("deployment parameters of a live network", () => {
     expect(parameters({}, "custom").delegation).to.equal(undefined);
   });
 
-  const refused: readonly (readonly [string, string, Readonly<Record<string, string>>, string?])[] = [
+  const rejected: readonly (readonly [string, string, Readonly<Record<string, string>>, string?])[] = [
     ["a bond in wei", "SEQUENCER_BOND", { SEQUENCER_BOND: "100000000000000000000" }],
     ["a price in BNB", "CELLULAR_PRICE", { CELLULAR_PRICE: "1" }],
     ["a price above the paper's", "CELLULAR_PRICE", { CELLULAR_PRICE: "1000000000000000001" }],
@@ -319,14 +319,14 @@ describe("deployment parameters of a live network", () => {
     ["too few signers", "GENESIS_SIGNERS", { GENESIS_SIGNERS: OPERATORS.slice(1).join(",") }, "custom"],
     ["a well-known signer", "GENESIS_SIGNERS", { GENESIS_SIGNERS: [...OPERATORS, DEV].join(",") }, "custom"],
   ];
-  for (const [what, key, change, network] of refused) {
+  for (const [what, key, change, network] of rejected) {
     it(`refuse ${what} and name ${key}`, () => {
-      expect(refusalOf(() => parameters(change, network)).key).to.equal(key);
+      expect(thrownBy(() => parameters(change, network)).key).to.equal(key);
     });
   }
 
   it("refuse a well-known deployer and name DEPLOYER_KEY", () => {
     const read = liveParameters("bscTestnet", 97n, HOME);
-    expect(refusalOf(() => validateParameters(read, DEV)).key).to.equal("DEPLOYER_KEY");
+    expect(thrownBy(() => validateParameters(read, DEV)).key).to.equal("DEPLOYER_KEY");
   });
 });

@@ -7,7 +7,7 @@ import { CREATE2_PROXY } from "../../protocol/chains";
 import { deploy, deployChain } from "../../deploy/deployment";
 import type { DeploymentParameters } from "../../deploy/parameters";
 import { preflight, type Preflight } from "../../deploy/preflight";
-import { rejection } from "../support/refusal";
+import { rejection } from "../support/expectError";
 import { businessParameters, homeParameters, optionsFor, parts, testArtifacts } from "../support/scenes/deployment";
 
 async function check(
@@ -23,7 +23,7 @@ async function check(
   });
 }
 
-const refusal = async (promise: Promise<unknown>): Promise<string> => (await rejection(promise)).message;
+const errorMessageOf = async (promise: Promise<unknown>): Promise<string> => (await rejection(promise)).message;
 
 /** Contracts of which one has this many bytes of code. */
 function grown(field: "bytecode" | "deployedBytecode", bytes: number): ArtifactSource {
@@ -71,20 +71,20 @@ describe("preflight", () => {
   it("refuses a deployer that cannot pay for it, and says how much is missing", async () => {
     const deployer = new Wallet(id("a poor deployer"), ethers.provider);
     await setBalance(deployer.address, 1n);
-    const message = await refusal(check(await businessParameters(), { deployer }));
+    const message = await errorMessageOf(check(await businessParameters(), { deployer }));
     expect(message).to.contain("holds 0.000000000000000001 coins").and.contain("send it");
   });
 
   it("refuses another chain and parameters that are unsafe", async () => {
-    expect(await refusal(check({ ...(await businessParameters()), chainId: 31_338n }))).to.contain("not 31338");
+    expect(await errorMessageOf(check({ ...(await businessParameters()), chainId: 31_338n }))).to.contain("not 31338");
     const { deployer } = await parts();
     const own = { ...(await businessParameters()), multisig: await deployer.getAddress() };
-    expect(await refusal(check(own))).to.match(/^MULTISIG: /);
+    expect(await errorMessageOf(check(own))).to.match(/^MULTISIG: /);
   });
 
   it("refuses a multisig without code on this chain, unless a plain account is meant", async () => {
     const parameters = await businessParameters({ plainMultisig: false });
-    expect(await refusal(check(parameters))).to.match(/^MULTISIG: .* has no code on chain 31337/);
+    expect(await errorMessageOf(check(parameters))).to.match(/^MULTISIG: .* has no code on chain 31337/);
     await check({ ...parameters, plainMultisig: true });
     await check({ ...parameters, multisig: CREATE2_PROXY });
   });
@@ -95,8 +95,8 @@ describe("preflight", () => {
     const until = (validUntil: bigint): DeploymentParameters => {
       return { ...parameters, genesis: { ...parameters.genesis, validUntil } };
     };
-    expect(await refusal(check(until(now)))).to.match(/^GENESIS_VALID_UNTIL: .* is past/);
-    expect(await refusal(check(until(now + 700_000n)))).to.match(/^GENESIS_VALID_UNTIL: .* more than 7 days ahead/);
+    expect(await errorMessageOf(check(until(now)))).to.match(/^GENESIS_VALID_UNTIL: .* is past/);
+    expect(await errorMessageOf(check(until(now + 700_000n)))).to.match(/^GENESIS_VALID_UNTIL: .* more than 7 days ahead/);
     const { genesis } = parameters;
     await deployChain(await optionsFor(parameters));
     await time.increaseTo(genesis.validUntil + 1n);
@@ -106,10 +106,10 @@ describe("preflight", () => {
   it("refuses code and creation code that no chain takes", async () => {
     const parameters = await businessParameters();
     const artifacts = grown("deployedBytecode", 24_577);
-    expect(await refusal(check(parameters, { artifacts }))).to.equal(
+    expect(await errorMessageOf(check(parameters, { artifacts }))).to.equal(
       "the code of QSCFactory has 24577 bytes, a chain takes 24576",
     );
-    const initCode = await refusal(check(parameters, { artifacts: grown("bytecode", 49_152) }));
+    const initCode = await errorMessageOf(check(parameters, { artifacts: grown("bytecode", 49_152) }));
     expect(initCode).to.contain("the creation code of QSCFactory");
   });
 
@@ -120,7 +120,7 @@ describe("preflight", () => {
     const parameters = { ...(await businessParameters()), live: true, multisig, guardian };
     const code = await ethers.provider.getCode(CREATE2_PROXY);
     await setCode(CREATE2_PROXY, "0x");
-    const message = await refusal(check(parameters, { deployer: secret })).finally(() => setCode(CREATE2_PROXY, code));
+    const message = await errorMessageOf(check(parameters, { deployer: secret })).finally(() => setCode(CREATE2_PROXY, code));
     expect(message).to.contain(CREATE2_PROXY);
   });
 });

@@ -6,7 +6,7 @@ import type { Environment } from "../../deploy/parameters/environment";
 import { COMMERCE_PARTS } from "../../deploy/parameters/commerce";
 import { NETWORK_KEYS, networkSettings } from "../../deploy/parameters/networkFile";
 import { liveParameters } from "../../deploy/parameters";
-import { refusalOf } from "../support/refusal";
+import { thrownBy } from "../support/expectError";
 import { temporaryFolder } from "../support/temporaryFolder";
 
 const ROOT = resolve(__dirname, "../..");
@@ -108,7 +108,7 @@ describe("settings", () => {
     const folder = temporaryFolder("networks-");
     for (const content of ["DEPLOYER_KEY: 0x01", "MULTISIG: { a: b }", "- MULTISIG", "MULTISIG: [", ""]) {
       await writeFile(join(folder, "bsc.yaml"), content);
-      expect(refusalOf(() => networkSettings("bsc", {}, folder)).message, content).to.contain("bsc.yaml");
+      expect(thrownBy(() => networkSettings("bsc", {}, folder)).message, content).to.contain("bsc.yaml");
     }
   });
 });

@@ -11,7 +11,7 @@ import type { AirdropFile } from "../../protocol/token/airdropList";
 import type { OpenResult } from "../../tasks/airdrop/open";
 import { homeParameters, optionsFor, parts } from "../support/scenes/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
-import { refusal } from "./support";
+import { errorMessageOf } from "./support";
 
 interface Files {
   readonly record: string;
@@ -115,28 +115,28 @@ describe("airdrop tasks", () => {
         `${ALICE.toLowerCase()},2`,
       ];
       await writeFile(files.csv, lines.join("\n"));
-      const words = await refusal(run(files, "airdrop:build", { csv: files.csv, out: files.tree }));
+      const words = await errorMessageOf(run(files, "airdrop:build", { csv: files.csv, out: files.tree }));
       for (let line = 3; line <= lines.length; ++line) expect(words).to.contain(`line ${line}: `);
       expect(words).not.to.contain("line 2: ");
       expect(words).to.contain("does not match its checksum").and.contain(`${ALICE} is on line 2 already`);
-      expect(await refusal(run(files, "airdrop:claim", { tree: files.tree, round: "0" }))).to.contain("cannot be read");
+      expect(await errorMessageOf(run(files, "airdrop:claim", { tree: files.tree, round: "0" }))).to.contain("cannot be read");
     });
 
     it("names at most 20 lines", async () => {
-      const words = await refusal(build("x\n".repeat(25)));
+      const words = await errorMessageOf(build("x\n".repeat(25)));
       expect(words).to.contain("line 20: ").and.contain("and 5 more").and.not.contain("line 21: ");
     });
 
     it("refuses an empty list, one that is beyond counting, and files that it cannot read or write", async () => {
-      expect(await refusal(build("account,amount\n"))).to.contain("has no entries");
-      expect(await refusal(build(`${ALICE},340282366920938463464\n`))).to.contain("line 1: the amounts sum to");
+      expect(await errorMessageOf(build("account,amount\n"))).to.contain("has no entries");
+      expect(await errorMessageOf(build(`${ALICE},340282366920938463464\n`))).to.contain("line 1: the amounts sum to");
       const files = await folder();
-      expect(await refusal(run(files, "airdrop:build", { csv: files.csv, out: files.tree }))).to.contain(
+      expect(await errorMessageOf(run(files, "airdrop:build", { csv: files.csv, out: files.tree }))).to.contain(
         `--csv ${files.csv}`,
       );
       await writeFile(files.csv, `${ALICE},1`);
       const out = join(files.tree, "in", "no", "folder");
-      expect(await refusal(run(files, "airdrop:build", { csv: files.csv, out }))).to.contain(`--out ${out}`);
+      expect(await errorMessageOf(run(files, "airdrop:build", { csv: files.csv, out }))).to.contain(`--out ${out}`);
     });
   });
 
@@ -180,24 +180,24 @@ describe("airdrop tasks", () => {
 
     it("refuses a window, a tree and a sum that cannot be", async () => {
       const fixture = await loadFixture(home);
-      const refused = async (change: Readonly<Record<string, string>>): Promise<string> =>
-        refusal(open(fixture, change));
-      expect(await refused({ end: `${fixture.start}` })).to.contain("not after the start");
-      expect(await refused({ start: "1", end: "2" })).to.contain("is over");
-      expect(await refused({ start: "tomorrow" })).to.contain("--start tomorrow");
-      expect(await refused({ start: "2027-01-31" })).to.contain("--start 2027-01-31");
-      expect(await refused({ tree: fixture.files.csv })).to.contain("not a file of airdrop:build");
+      const rejected = async (change: Readonly<Record<string, string>>): Promise<string> =>
+        errorMessageOf(open(fixture, change));
+      expect(await rejected({ end: `${fixture.start}` })).to.contain("not after the start");
+      expect(await rejected({ start: "1", end: "2" })).to.contain("is over");
+      expect(await rejected({ start: "tomorrow" })).to.contain("--start tomorrow");
+      expect(await rejected({ start: "2027-01-31" })).to.contain("--start 2027-01-31");
+      expect(await rejected({ tree: fixture.files.csv })).to.contain("not a file of airdrop:build");
       const changed = (await readFile(fixture.files.tree, "utf8")).replace(
         "100500000000000000000",
         "900500000000000000000",
       );
       const tree = `${fixture.files.tree}.changed`;
       await writeFile(tree, changed);
-      expect(await refused({ tree })).to.contain("changed since");
+      expect(await rejected({ tree })).to.contain("changed since");
       await writeFile(fixture.files.csv, `${ALICE},200000001\n`);
       const large = `${fixture.files.tree}.large`;
       await run(fixture.files, "airdrop:build", { csv: fixture.files.csv, out: large });
-      expect(await refused({ tree: large })).to.contain("the airdrop's vault holds 200000000.0");
+      expect(await rejected({ tree: large })).to.contain("the airdrop's vault holds 200000000.0");
     });
   });
 
@@ -208,14 +208,14 @@ describe("airdrop tasks", () => {
       const done = await run(files, "airdrop:claim", args);
       expect(done).to.deep.equal({ account: accounts[0], amount: parseEther("100.5") });
       expect(await token.cos.balanceOf(accounts[0] ?? "")).to.equal(parseEther("100.5"));
-      expect(await refusal(run(files, "airdrop:claim", args))).to.contain("was paid in round 0 already");
+      expect(await errorMessageOf(run(files, "airdrop:claim", args))).to.contain("was paid in round 0 already");
     });
 
     it("prints what another account has to sign, and pays it with its signature", async () => {
       const { files, token, accounts } = await loadFixture(opened);
       const account = accounts[2] ?? "";
       const args = { tree: files.tree, round: "0", account };
-      const words = await refusal(run(files, "airdrop:claim", args));
+      const words = await errorMessageOf(run(files, "airdrop:claim", args));
       const { domain, message } = JSON.parse(words.slice(words.indexOf("{"))) as {
         domain: Record<string, unknown>;
         message: Record<string, unknown>;
@@ -231,7 +231,7 @@ describe("airdrop tasks", () => {
       const [wrong, right] = await Promise.all(
         [1, 2].map(async (index) => (await ethers.getSigners())[index]?.signTypedData(domain, types, message)),
       );
-      const forged = await refusal(run(files, "airdrop:claim", { ...args, signature: wrong }));
+      const forged = await errorMessageOf(run(files, "airdrop:claim", { ...args, signature: wrong }));
       expect(forged).to.contain("Claim not signed");
       await run(files, "airdrop:claim", { ...args, signature: right });
       expect(await token.cos.balanceOf(account)).to.equal(parseEther("102.5"));
@@ -241,7 +241,7 @@ describe("airdrop tasks", () => {
       const fixture = await loadFixture(opened);
       const { files } = fixture;
       const claim = (change: Readonly<Record<string, string>>): Promise<string> =>
-        refusal(run(files, "airdrop:claim", { tree: files.tree, round: "0", ...change }));
+        errorMessageOf(run(files, "airdrop:claim", { tree: files.tree, round: "0", ...change }));
       expect(await claim({ round: "1" })).to.contain("1 rounds were opened");
       expect(await claim({ from: "7" })).to.contain("is not on the list");
       expect(await claim({ account: BOB, signature: "sure" })).to.contain("--signature sure");
@@ -258,7 +258,7 @@ describe("airdrop tasks", () => {
       await open(fixture, { from: "1" });
       await time.increase(61);
       await open(fixture, { from: "1" });
-      const words = await refusal(run(fixture.files, "airdrop:claim", { tree: fixture.files.tree, round: "0" }));
+      const words = await errorMessageOf(run(fixture.files, "airdrop:claim", { tree: fixture.files.tree, round: "0" }));
       expect(words).to.contain("opens at");
     });
   });
@@ -270,12 +270,12 @@ describe("vesting:release", () => {
     await time.increase(730 * 86_400);
     const done = await run(files, "vesting:release", { group: "advisors", from: "7" });
     expect(done).to.deep.equal({ beneficiary: deployment.parameters.multisig, amount: parseEther("50000000") });
-    expect(await refusal(run(files, "vesting:release", { group: "advisors" }))).to.contain("released already");
+    expect(await errorMessageOf(run(files, "vesting:release", { group: "advisors" }))).to.contain("released already");
   });
 
   it("refuses another group and a time before the cliff", async () => {
     const { files } = await loadFixture(home);
-    expect(await refusal(run(files, "vesting:release", { group: "friends" }))).to.contain("--group friends");
+    expect(await errorMessageOf(run(files, "vesting:release", { group: "friends" }))).to.contain("--group friends");
     const later = await folder();
     const parameters = await homeParameters();
     if (parameters.token === undefined) throw new Error("no COS");
@@ -283,7 +283,7 @@ describe("vesting:release", () => {
     const { vesting } = parameters.token;
     const token = { ...parameters.token, vesting: { ...vesting, advisors: { ...vesting.advisors, start } } };
     await deploy({ ...(await optionsFor({ ...parameters, token })), recorder: fileRecorder(later.record) });
-    expect(await refusal(run(later, "vesting:release", { group: "advisors" }))).to.contain(
+    expect(await errorMessageOf(run(later, "vesting:release", { group: "advisors" }))).to.contain(
       "nothing is released before",
     );
   });

@@ -2,7 +2,7 @@ import { impersonateAccount, loadFixture, setBalance, time } from "@nomicfoundat
 import { expect } from "chai";
 import { ethers } from "hardhat";
 import { ZeroAddress, parseEther } from "ethers";
-import { refusal, run as runTask, deployed } from "./support";
+import { errorMessageOf, run as runTask, deployed } from "./support";
 
 const DAY = 86_400;
 /** By index: who delegates, and who is the validator. */
@@ -87,7 +87,7 @@ describe("tasks of bonds", () => {
       const { delegator } = fixture;
       const before = await ethers.provider.getTransactionCount(delegator);
       const words = (args: Readonly<Record<string, unknown>>): Promise<string> =>
-        refusal(run(fixture, "validator:delegate", { amount: "1", ...args }));
+        errorMessageOf(run(fixture, "validator:delegate", { amount: "1", ...args }));
       expect(await words({ validator: "0x12" })).to.contain("--validator 0x12: not an address");
       expect(await words({ amount: "much" })).to.contain("--amount much: not an amount");
       expect(await words({ validator: delegator })).to.contain("no validator has registered with this account");
@@ -103,8 +103,8 @@ describe("tasks of bonds", () => {
       const { id } = await run<{ id: bigint }>(fixture, "validator:undelegate", { amount: "30" });
       expect(id).to.equal(0n);
       expect(await delegation.bondOf(validator)).to.equal(parseEther("70"));
-      expect(await refusal(run(fixture, "validator:withdraw"))).to.contain("nothing is ready");
-      expect(await refusal(run(fixture, "validator:withdraw", { id: "0" }))).to.contain("Still unbonding");
+      expect(await errorMessageOf(run(fixture, "validator:withdraw"))).to.contain("nothing is ready");
+      expect(await errorMessageOf(run(fixture, "validator:withdraw", { id: "0" }))).to.contain("Still unbonding");
       await time.increase(15 * DAY);
       const result = await run(fixture, "validator:withdraw", { to: validator });
       expect(result).to.deep.equal({ paid: parseEther("30"), ids: [0n] });
@@ -142,15 +142,15 @@ describe("tasks of bonds", () => {
 
     it("refuse bad input in words", async () => {
       const fixture = await loadFixture(bonded);
-      expect(await refusal(run(fixture, "validator:undelegate", { amount: "101" }))).to.contain(
+      expect(await errorMessageOf(run(fixture, "validator:undelegate", { amount: "101" }))).to.contain(
         "the bond is 100.0 COS",
       );
-      expect(await refusal(run(fixture, "validator:undelegate", { from: "7" }))).to.contain("has no bond at");
-      expect(await refusal(run(fixture, "validator:withdraw"))).to.contain("has taken nothing out");
-      expect(await refusal(run(fixture, "validator:withdraw", { id: "3" }))).to.contain(
+      expect(await errorMessageOf(run(fixture, "validator:undelegate", { from: "7" }))).to.contain("has no bond at");
+      expect(await errorMessageOf(run(fixture, "validator:withdraw"))).to.contain("has taken nothing out");
+      expect(await errorMessageOf(run(fixture, "validator:withdraw", { id: "3" }))).to.contain(
         "there is no unbonding of this number",
       );
-      expect(await refusal(run(fixture, "validator:withdraw", { id: "x" }))).to.contain("--id x: not a whole number");
+      expect(await errorMessageOf(run(fixture, "validator:withdraw", { id: "x" }))).to.contain("--id x: not a whole number");
     });
   });
 
@@ -158,7 +158,7 @@ describe("tasks of bonds", () => {
     it("pays a delegator, and the validator its commission", async () => {
       const fixture = await loadFixture(bonded);
       const { cos, delegator, validator } = fixture;
-      expect(await refusal(run(fixture, "validator:claim"))).to.contain("wait for the next");
+      expect(await errorMessageOf(run(fixture, "validator:claim"))).to.contain("wait for the next");
       await fixture.settle();
       const { paid } = await run<{ paid: bigint }>(fixture, "validator:claim");
       expect(await cos.balanceOf(delegator)).to.equal(parseEther("900") + paid);
@@ -174,12 +174,12 @@ describe("tasks of bonds", () => {
     it("changes it a day after the opening, within its bounds", async () => {
       const fixture = await loadFixture(opened);
       const set = (percent: string) => run(fixture, "validator:commission", { percent, from: String(VALIDATOR) });
-      expect(await refusal(set("12"))).to.contain("one change in 24 hours");
+      expect(await errorMessageOf(set("12"))).to.contain("one change in 24 hours");
       await time.increase(DAY);
-      expect(await refusal(set("20.01"))).to.contain("the commission is above the pool's maximum");
-      expect(await refusal(set("11.01"))).to.contain("change it in steps");
-      expect(await refusal(set("a lot"))).to.contain("--percent a lot: not a percentage");
-      expect(await refusal(set("1.234"))).to.contain("at most two decimals");
+      expect(await errorMessageOf(set("20.01"))).to.contain("the commission is above the pool's maximum");
+      expect(await errorMessageOf(set("11.01"))).to.contain("change it in steps");
+      expect(await errorMessageOf(set("a lot"))).to.contain("--percent a lot: not a percentage");
+      expect(await errorMessageOf(set("1.234"))).to.contain("at most two decimals");
       expect(await set("11")).to.deep.equal({ commissionBps: 1_100n });
     });
   });

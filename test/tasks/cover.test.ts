@@ -5,7 +5,7 @@ import { ethers } from "hardhat";
 import { fileRecorder } from "../../deploy/record/record";
 import { DAY } from "../support/contracts/cover";
 import { signerAs } from "../support/scenes/holderScene";
-import { afresh, refusal, run, running } from "./support";
+import { afresh, errorMessageOf, run, running } from "./support";
 
 describe("The tasks of mutual cover", () => {
   it("found a club, admit, pay a claim, expel and leave", async () => {
@@ -14,9 +14,9 @@ describe("The tasks of mutual cover", () => {
       run(file, `cover:${name}`, { from: `${5 + from}`, club: "1", ...args });
     const people = (await ethers.getSigners()).slice(5, 9).map(({ address }) => address);
     const cos = deployment.token!.cos.connect(await signerAs(deployment.token!.ecosystemVault));
-    expect(await refusal(ask("show", 0))).to.contain("no such club");
+    expect(await errorMessageOf(ask("show", 0))).to.contain("no such club");
     expect(await ask("found", 0, { name: "Bikes", cap: "10", friends: people.slice(1, 3).join() })).to.equal(1);
-    expect(await refusal(ask("join", 3))).to.contain("no invitation");
+    expect(await errorMessageOf(ask("join", 3))).to.contain("no invitation");
     for (const from of [0, 1, 2]) {
       await cos.transfer(people[from]!, parseEther("10"));
       if (from > 0) await ask("join", from);
@@ -30,15 +30,15 @@ describe("The tasks of mutual cover", () => {
     await time.increase(30 * DAY);
     const claim = { claim: "1", amount: "4", document: __filename };
     expect(await ask("claim", 0, claim)).to.equal(1);
-    expect(await refusal(ask("vote", 1, { ...claim, document: file }))).to.contain("not the document");
-    expect(await refusal(ask("vote", 1, { ...claim, claim: "2" }))).to.contain("no such claim");
+    expect(await errorMessageOf(ask("vote", 1, { ...claim, document: file }))).to.contain("not the document");
+    expect(await errorMessageOf(ask("vote", 1, { ...claim, claim: "2" }))).to.contain("no such claim");
     for (const from of [1, 2]) await ask("vote", from, claim);
     for (const from of [0, 1, 2]) await ask("expel", from, fourth);
     await ask("leave", 2);
     expect(await ask("show", 0)).to.deep.equal(["covered", "covered", "leaving", "leaving"]);
     await time.increase(7 * DAY);
     expect([await ask("settle", 3, claim), await ask("withdraw", 0)]).to.deep.equal([parseEther("8"), parseEther("8")]);
-    expect(await refusal(ask("withdraw", 2))).to.contain("nothing is free");
+    expect(await errorMessageOf(ask("withdraw", 2))).to.contain("nothing is free");
     await time.increase(7 * DAY);
     await ask("withdraw", 2);
     expect(await cos.balanceOf(people[2]!)).to.equal(parseEther("6"));
@@ -50,6 +50,6 @@ describe("The tasks of mutual cover", () => {
       Object.entries(deployment.record.contracts).filter(([name]) => name !== "Mutual"),
     );
     await fileRecorder(file).save({ ...deployment.record, contracts });
-    expect(await refusal(run(file, "cover:show", { club: "1" }))).to.contain("COMMERCE");
+    expect(await errorMessageOf(run(file, "cover:show", { club: "1" }))).to.contain("COMMERCE");
   });
 });

@@ -8,7 +8,7 @@ import { readDistribution } from "../../tasks/qsc/distribution";
 import { openSession } from "../../tasks/session";
 import { buyName } from "../support/scenes/buyName";
 import { temporaryFolder } from "../support/temporaryFolder";
-import { refusal, deployed } from "./support";
+import { errorMessageOf, deployed } from "./support";
 
 const [CHAOS, QOS] = ["examples/tokens/chaos.yaml", "examples/tokens/qos.yaml"];
 const YEAR = 365 * 86_400;
@@ -54,14 +54,14 @@ describe("A token with its distribution", () => {
       .to.be.revertedWithCustomError(token, "CapExceeded")
       .withArgs(1, 0);
     await time.setNextBlockTimestamp(start + 2 * YEAR - 1);
-    expect(await refusal(release({ from: "3" }))).to.contain(new Date((start + 2 * YEAR) * 1_000).toISOString());
+    expect(await errorMessageOf(release({ from: "3" }))).to.contain(new Date((start + 2 * YEAR) * 1_000).toISOString());
     for (let year = 3; year <= 7; year++) {
       await time.setNextBlockTimestamp(start + year * YEAR);
       expect(await release({ from: "3" })).to.deep.equal({ amount: million / 5n });
     }
     await release({ beneficiary: account(1) });
     expect(await balances()).to.deep.equal([million, 6n * million, million, 2n * million]);
-    expect(await refusal(release({ from: "3" }))).to.contain("no wallet");
+    expect(await errorMessageOf(release({ from: "3" }))).to.contain("no wallet");
   });
 
   it("runs QOS's table: 49 % at once, and 51 % as the emission's seven phases give them", async () => {
@@ -86,7 +86,7 @@ describe("A token with its distribution", () => {
     const now = (await time.latest()) + 1_000;
     await time.setNextBlockTimestamp(now);
     await certifier.certify(account(0), now + 1_001, ZeroHash);
-    expect(await refusal(create(CHAOS))).to.contain("certif");
+    expect(await errorMessageOf(create(CHAOS))).to.contain("certif");
     const abandoned = await distributions!.walletsOf(await qscFactory.addressOf(account(0), "APP", 31_337));
     expect([abandoned.length, await qscFactory.tokenOf("APP")]).to.deep.equal([2, ZeroAddress]);
     await certifier.certify(account(0), now + YEAR, ZeroHash);
@@ -108,10 +108,10 @@ describe("A token with its distribution", () => {
     await token.frozen(first, 1);
     await time.increase(YEAR);
     expect(await release({ beneficiary: "miner" })).to.deep.equal({ amount: parseEther("50") });
-    expect(await refusal(release({ from: "5" }))).to.contain(first);
+    expect(await errorMessageOf(release({ from: "5" }))).to.contain(first);
     await token.unfrozen(first, 1);
     await token.pause();
-    expect(await refusal(release({ from: "5" }))).to.contain("paused");
+    expect(await errorMessageOf(release({ from: "5" }))).to.contain("paused");
     await token.unpause();
     expect(await release({ from: "5" })).to.deep.equal({ amount: parseEther("50") });
   });
@@ -120,21 +120,21 @@ describe("A token with its distribution", () => {
     const { deployment, account, create, write } = await loadFixture(certified);
     const changed = (from: string, to: string) => write(readFileSync(CHAOS, "utf8").replace(from, to));
     const block = await ethers.provider.getBlockNumber();
-    expect(await refusal(create("missing.yaml"))).to.contain("missing.yaml");
-    expect(await refusal(create(write("supply: [")))).to.contain("--allocations");
-    expect(await refusal(create(changed("60%", "50%")))).to.contain("9000000");
+    expect(await errorMessageOf(create("missing.yaml"))).to.contain("missing.yaml");
+    expect(await errorMessageOf(create(write("supply: [")))).to.contain("--allocations");
+    expect(await errorMessageOf(create(changed("60%", "50%")))).to.contain("9000000");
     for (const to of [ZeroAddress, "nobody", "0x12"])
-      expect(await refusal(create(changed(account(1), to)))).to.contain("Foundation");
+      expect(await errorMessageOf(create(changed(account(1), to)))).to.contain("Foundation");
     for (const args of [{ cap: "1" }, { home: "56" }])
-      expect(await refusal(create(CHAOS, args))).to.contain("--allocations");
-    await refusal(create(CHAOS, { admin: ZeroAddress }));
+      expect(await errorMessageOf(create(CHAOS, args))).to.contain("--allocations");
+    await errorMessageOf(create(CHAOS, { admin: ZeroAddress }));
     const without = { ...deployment.record, contracts: { ...deployment.record.contracts, Distributions: undefined } };
-    expect(await refusal(create(CHAOS, { deployment: write(JSON.stringify(without)) }))).to.contain("COMMERCE");
+    expect(await errorMessageOf(create(CHAOS, { deployment: write(JSON.stringify(without)) }))).to.contain("COMMERCE");
     expect(await ethers.provider.getBlockNumber()).to.equal(block);
   });
 
   it("refuses the examples' accounts on a live network, since everybody has their keys", async () => {
     const session = { ...(await openSession(hre, { quiet: true })), live: true };
-    expect(await refusal(readDistribution(session, CHAOS, 18n))).to.contain("Angels");
+    expect(await errorMessageOf(readDistribution(session, CHAOS, 18n))).to.contain("Angels");
   });
 });

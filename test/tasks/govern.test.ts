@@ -10,7 +10,7 @@ import { callTo } from "../support/contracts/governance";
 import { parts } from "../support/scenes/deployment";
 import { signerAs } from "../support/scenes/holderScene";
 import { temporaryFolder } from "../support/temporaryFolder";
-import { afresh, differences, recordingSay, refusal, run, running, type TasksFixture } from "./support";
+import { afresh, differences, recordingSay, errorMessageOf, run, running, type TasksFixture } from "./support";
 
 /** Accounts by their numbers: the first validator, and a holder who has bonded with it. */
 const [MULTISIG, GUARDIAN, VALIDATOR, HOLDER] = ["1", "2", "3", "7"];
@@ -55,18 +55,18 @@ describe("The tasks of governance", () => {
   }
 
   it("hand the parameters over, and change the market's fee by a vote that verify:state follows", async () => {
-    expect(await refusal(propose("Marketplace.setFee(300)"))).to.contain("does not have the role");
+    expect(await errorMessageOf(propose("Marketplace.setFee(300)"))).to.contain("does not have the role");
     await handedOver("parameters");
     const call = { contract: "Marketplace", function: "setFee", args: "300" };
-    expect(await refusal(ask("role:call", MULTISIG, call))).to.contain("--calls 'Marketplace.setFee(300)'");
-    expect(await refusal(propose("Marketplace.setFee(9999)"))).to.contain("Fee out of range");
-    expect(await refusal(propose("Marketplace.setFee(1); Marketplace.setFee(1)"))).to.contain("twice");
+    expect(await errorMessageOf(ask("role:call", MULTISIG, call))).to.contain("--calls 'Marketplace.setFee(300)'");
+    expect(await errorMessageOf(propose("Marketplace.setFee(9999)"))).to.contain("Fee out of range");
+    expect(await errorMessageOf(propose("Marketplace.setFee(1); Marketplace.setFee(1)"))).to.contain("twice");
 
     const proposal = (await propose("Marketplace.setFee(300)")).slice(0, 12);
-    expect(await refusal(ask("govern:vote", HOLDER, { proposal, choice: "for" }))).to.contain("is pending");
+    expect(await errorMessageOf(ask("govern:vote", HOLDER, { proposal, choice: "for" }))).to.contain("is pending");
     await time.increase(DELAY);
     expect(await ask("govern:vote", HOLDER, { proposal, choice: "against" })).to.equal(parseEther("20000"));
-    expect(await refusal(ask("govern:vote", GUARDIAN, { proposal, choice: "for" }))).to.contain("No votes");
+    expect(await errorMessageOf(ask("govern:vote", GUARDIAN, { proposal, choice: "for" }))).to.contain("No votes");
     await queued(proposal);
     expect(await ask("govern:execute", HOLDER, { proposal })).to.equal("executed");
     expect(await fixture.deployment.games!.marketplace.feeBps()).to.equal(300);
@@ -95,7 +95,7 @@ describe("The tasks of governance", () => {
     await manager.schedule(manager, data, 0);
     await time.increase(DELAY);
     await manager.execute(manager, data);
-    expect(await refusal(handOver("parameters"))).to.contain("AccessManager.revokeRole role");
+    expect(await errorMessageOf(handOver("parameters"))).to.contain("AccessManager.revokeRole role");
     expect((await differences(fixture)).map(({ subject }) => subject)).to.deep.equal(["AccessManager.revokeRole role"]);
   });
 
@@ -103,7 +103,7 @@ describe("The tasks of governance", () => {
     const { token, files } = fixture.deployment;
     const [{ address: to }, { user }] = [Wallet.createRandom(), await parts()];
     const grant = { to, amount: "501", purpose: "a game" };
-    expect(await refusal(ask("govern:grant", VALIDATOR, grant))).to.contain("nsufficient");
+    expect(await errorMessageOf(ask("govern:grant", VALIDATOR, grant))).to.contain("nsufficient");
     await token!.cos.connect(user).approve(files!, await files!.COMPLAINT_FEE());
     await files!.connect(user).complain(ethers.id("a file"), "stolen");
     await handedOver("arbitration");
@@ -139,14 +139,14 @@ describe("The tasks of governance", () => {
     const delegation = fixture.deployment.delegation!.connect(user);
     await delegation.undelegate(operators[0]!, parseEther("20000"));
     await delegation.connect(operators[0]).undelegate(operators[0]!, parseEther("1"));
-    expect(await refusal(handOver("parameters"))).to.contain("needs 30000.0");
+    expect(await errorMessageOf(handOver("parameters"))).to.contain("needs 30000.0");
   });
 
   it("change a future issuance phase within the budget, unless the guardian vetoes it", async () => {
     const schedule = fixture.deployment.token!.releaseSchedule;
     const { total } = await schedule.phaseOf(6);
     await handedOver("parameters");
-    expect(await refusal(propose(`ReleaseSchedule.setPhase(6,${await schedule.BUDGET()})`))).to.match(/budget/i);
+    expect(await errorMessageOf(propose(`ReleaseSchedule.setPhase(6,${await schedule.BUDGET()})`))).to.match(/budget/i);
 
     const vetoed = await propose("ReleaseSchedule.setPhase(6,1)");
     await queued(vetoed);
@@ -170,6 +170,6 @@ describe("The tasks of governance", () => {
       `ReleaseSchedule.setRecipient(${account})`,
       `AccessManager.grantRole(${TREASURER_ROLE},${account},0)`,
     ])
-      expect(await refusal(propose(call)), call).to.contain("does not have the role");
+      expect(await errorMessageOf(propose(call)), call).to.contain("does not have the role");
   });
 });

@@ -15,7 +15,7 @@ import type { RoleOutcome } from "../../tasks/role/act";
 import { idOf, params } from "../support/contracts/assets";
 import { RemoteChain } from "../support/contracts/crosschain";
 import { attesters, businessParameters, parts, testArtifacts } from "../support/scenes/deployment";
-import { afresh, differences, recordFile, refusal, run, running, type TasksFixture } from "./support";
+import { afresh, differences, recordFile, errorMessageOf, run, running, type TasksFixture } from "./support";
 
 const AWAY = 31_338n;
 const [POTION, MEDAL] = [idOf("item", 1n), idOf("item", 2n, { bound: true })];
@@ -71,9 +71,9 @@ describe("tasks for items on other chains", () => {
   });
 
   it("link only the true counterpart, and report a link that is not recorded", async () => {
-    expect(await refusal(task("asset:bridge"))).to.contain("asset:link");
-    expect(await refusal(task("asset:link"))).to.contain("qcp:add-lane");
-    expect(await refusal(task("asset:link", { chain: "56" }))).to.contain("not this build's BridgedItems");
+    expect(await errorMessageOf(task("asset:bridge"))).to.contain("asset:link");
+    expect(await errorMessageOf(task("asset:link"))).to.contain("qcp:add-lane");
+    expect(await errorMessageOf(task("asset:link", { chain: "56" }))).to.contain("not this build's BridgedItems");
     await decide("qcp:add-lane", { gateway: away.gateway.target });
     await task("qcp:add-lane", { gateway: away.gateway.target });
     await decide("asset:link");
@@ -93,7 +93,7 @@ describe("tasks for items on other chains", () => {
       [{ to: away.gateway.target }, "does not accept items"],
       [{ to: home.deployment.games?.assets.target }, "is a contract that chain"],
     ] as const) {
-      expect(await refusal(task("asset:bridge", args))).to.contain(words);
+      expect(await errorMessageOf(task("asset:bridge", args))).to.contain(words);
     }
   });
 
@@ -103,7 +103,7 @@ describe("tasks for items on other chains", () => {
     await task("asset:describe");
     const reclaim = () => task("asset:reclaim", { sent: transaction, to });
     const to = await user.getAddress();
-    expect(await refusal(reclaim())).to.contain("Not reclaimable");
+    expect(await errorMessageOf(reclaim())).to.contain("Not reclaimable");
     const remote = new RemoteChain({ chainId: 31_337n, gateway: `${gateway.target}` }, AWAY, `${away.gateway.target}`);
     remote.deliverBatch(2n, 1n);
     await gateway.deliver(encodeDelivery(remote.delivery([...attesters()], { resultsFrom: 0 })));

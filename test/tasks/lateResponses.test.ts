@@ -10,8 +10,8 @@ import { submit } from "../../tasks/transactions/submit";
 import { NoWalletResponseError } from "../../tasks/signers/noResponse";
 import { businessParameters, optionsFor } from "../support/scenes/deployment";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
-import { afresh, refusal, running } from "./support";
-import { errorOf } from "../support/refusal";
+import { afresh, errorMessageOf, running } from "./support";
+import { errorOf } from "../support/expectError";
 
 const CHAIN = 31_337n;
 
@@ -45,9 +45,9 @@ describe("a transaction of which nobody said what became of it", () => {
       value: await pool.priceOf(0),
     };
     const [nonce, balance] = [await signer.getNonce(), await ethers.provider.getBalance(signer.address)];
-    const words = await refusal(submit(await sessionOf(file), "Pledge", call));
+    const words = await errorMessageOf(submit(await sessionOf(file), "Pledge", call));
     expect(words).to.contain("request timed out").and.to.contain(`--nonce ${nonce}`);
-    expect(await refusal(submit(await sessionOf(file, nonce), "Pledge", call))).to.contain("has used it");
+    expect(await errorMessageOf(submit(await sessionOf(file, nonce), "Pledge", call))).to.contain("has used it");
     const spent = balance - (await ethers.provider.getBalance(signer.address));
     expect(spent)
       .to.be.greaterThan(call.value)

@@ -14,7 +14,7 @@ import { lockboxRolesOf } from "../support/contracts/lockbox";
 import { UNLIMITED, actors } from "../support/contracts/qsc";
 import { startCounterpartChain, type CounterpartChain } from "../support/scenes/counterparts";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, attesters, parts, testArtifacts } from "../support/scenes/deployment";
-import { afresh, differences, refusal, run, running, type TasksFixture } from "./support";
+import { afresh, differences, errorMessageOf, run, running, type TasksFixture } from "./support";
 
 const HOME = 31_337n;
 const CHAIN = `${REMOTE_CHAIN}`;
@@ -63,7 +63,7 @@ describe("tasks for a lockbox", () => {
     const height = await ethers.provider.getBlockNumber();
     expect(await create(file)).to.deep.equal(created);
     expect(await ethers.provider.getBlockNumber()).to.equal(height);
-    expect(await refusal(create(file, { limit: "501" }))).to.contain(`leads to chain ${CHAIN} already`);
+    expect(await errorMessageOf(create(file, { limit: "501" }))).to.contain(`leads to chain ${CHAIN} already`);
   });
 
   it("record one that an earlier run created and could not record", async () => {
@@ -77,18 +77,18 @@ describe("tasks for a lockbox", () => {
 
   it("refuse a counterpart that could mint what was never locked", async () => {
     const { file } = await afresh(running);
-    const refused = async (changes: Readonly<Record<string, unknown>>): Promise<string> =>
-      refusal(create(file, changes));
-    expect(await refused({ counterpart: REMOTE_GATEWAY })).to.contain("not that of this build's QSC");
-    expect(await refused({ counterpart: await other.create({ homeChainId: REMOTE_CHAIN }) })).to.contain(
+    const rejected = async (changes: Readonly<Record<string, unknown>>): Promise<string> =>
+      errorMessageOf(create(file, changes));
+    expect(await rejected({ counterpart: REMOTE_GATEWAY })).to.contain("not that of this build's QSC");
+    expect(await rejected({ counterpart: await other.create({ homeChainId: REMOTE_CHAIN }) })).to.contain(
       `its home is chain ${CHAIN}`,
     );
-    expect(await refused({ counterpart: await other.create({ decimals: 6n }) })).to.contain("6 decimals");
-    expect(await refused({ counterpart: await other.create({}, counterpart) })).to.contain(
+    expect(await rejected({ counterpart: await other.create({ decimals: 6n }) })).to.contain("6 decimals");
+    expect(await rejected({ counterpart: await other.create({}, counterpart) })).to.contain(
       `the gateway ${counterpart}`,
     );
-    expect(await refused({ target: undefined })).to.contain("--target");
-    expect(await refused({ counterpart: undefined })).to.contain("--counterpart is missing");
+    expect(await rejected({ target: undefined })).to.contain("--target");
+    expect(await rejected({ counterpart: undefined })).to.contain("--counterpart is missing");
     expect((await fileRecorder(file).load())?.lockboxes).to.equal(undefined);
   });
 
@@ -101,10 +101,10 @@ describe("tasks for a lockbox", () => {
     const environment = process.env;
     process.env = { ...environment, CUSTOM_DEPLOYMENT: file };
     try {
-      expect(await refusal(findCounterpart(away, { ...query, isHome: true }))).to.contain(
+      expect(await errorMessageOf(findCounterpart(away, { ...query, isHome: true }))).to.contain(
         `qsc:lockbox --network custom --token COS --chain ${CHAIN} --counterpart ${counterpart}`,
       );
-      expect(await refusal(findCounterpart(away, query))).to.contain("qsc:create");
+      expect(await errorMessageOf(findCounterpart(away, query))).to.contain("qsc:create");
     } finally {
       process.env = environment;
       await home.stop();
@@ -113,14 +113,14 @@ describe("tasks for a lockbox", () => {
 
   it("refuse what is no existing token, and a chain without a lane", async () => {
     const { file, deployment } = await afresh(running);
-    expect(await refusal(create(file, { chain: "97" }))).to.contain("no lane leads there");
+    expect(await errorMessageOf(create(file, { chain: "97" }))).to.contain("no lane leads there");
     const gateway = await deployment.gateway.getAddress();
-    expect(await refusal(create(file, { token: gateway }))).to.contain("no ERC-20 token");
+    expect(await errorMessageOf(create(file, { token: gateway }))).to.contain("no ERC-20 token");
     const issuer = await (await parts()).deployer.getAddress();
     await run(file, "qsc:certify", { from: "1", issuer });
     const { token } = await run<{ token: string }>(file, "qsc:create", { name: "Game", symbol: "GAME" });
-    expect(await refusal(create(file, { token }))).to.contain("is a QSC, which needs no lockbox");
-    expect(await refusal(create(file, { limit: "-1" }))).to.contain("--limit -1");
+    expect(await errorMessageOf(create(file, { token }))).to.contain("is a QSC, which needs no lockbox");
+    expect(await errorMessageOf(create(file, { limit: "-1" }))).to.contain("--limit -1");
   });
 
   it("try a token's way in and out before they create one", async () => {
@@ -131,11 +131,11 @@ describe("tasks for a lockbox", () => {
       await ethers.deployContract("OddTokenMock", [carol, parseEther("5")]),
     ];
     const trial = { token: taxing.target, holder: carol.address };
-    expect(await refusal(create(file, { token: taxing.target }))).to.contain("has none of the token");
+    expect(await errorMessageOf(create(file, { token: taxing.target }))).to.contain("has none of the token");
     await odd.setFeeBps(1n);
-    expect(await refusal(create(file, { ...trial, token: odd.target }))).to.contain("Inexact transfer");
+    expect(await errorMessageOf(create(file, { ...trial, token: odd.target }))).to.contain("Inexact transfer");
     await taxing.setTransferGas(5_000_000n);
-    expect(await refusal(create(file, trial))).to.contain("a message of this lane has at most 5000000");
+    expect(await errorMessageOf(create(file, trial))).to.contain("a message of this lane has at most 5000000");
     expect((await fileRecorder(file).load())?.lockboxes).to.equal(undefined);
     await taxing.setTransferGas(300_000n);
     expect(await create(file, trial)).to.include({ symbol: "TAX" });
@@ -145,7 +145,7 @@ describe("tasks for a lockbox", () => {
   it("read a symbol of 32 bytes, and tell the highest limit in whole tokens", async () => {
     const { file } = await afresh(running);
     const old = { token: (await ethers.deployContract("WordSymbolERC20Mock")).target, untried: true };
-    expect(await refusal(create(file, { ...old, limit: "420000000000" }))).to.contain("at most 79228162514.26");
+    expect(await errorMessageOf(create(file, { ...old, limit: "420000000000" }))).to.contain("at most 79228162514.26");
     expect(await create(file, old)).to.include({ symbol: "OLD" });
   });
 
@@ -178,9 +178,9 @@ describe("tasks for a lockbox", () => {
     await (await token.setTransferGas(300_000n)).wait();
     expect(await gasOf()).to.equal(500_000n);
     expect(await gasOf({ gas: "700000" })).to.equal(700_000n);
-    expect(await refusal(gasOf({ gas: "0" }))).to.contain("at least 250000");
+    expect(await errorMessageOf(gasOf({ gas: "0" }))).to.contain("at least 250000");
     await (await token.setTransferGas(5_000_000n)).wait();
-    expect(await refusal(gasOf())).to.contain("it fails even with 5000000 gas");
+    expect(await errorMessageOf(gasOf())).to.contain("it fails even with 5000000 gas");
   });
 
   it("lock and send, and unlock what comes back", async () => {
@@ -213,15 +213,15 @@ describe("tasks for a lockbox", () => {
     const exchange = { token: "COS", chain: CHAIN, to: holder, amount: "100", from: "1", unchecked: true };
     const { id } = await run<{ id: string }>(file, "qsc:exchange", exchange);
     const reclaim = { token: "COS", id };
-    expect(await refusal(run(file, "qcp:reclaim", reclaim))).to.contain("Not reclaimable");
-    const waiting = refusal(run(file, "qsc:exchange", { ...exchange, wait: "600" }));
+    expect(await errorMessageOf(run(file, "qcp:reclaim", reclaim))).to.contain("Not reclaimable");
+    const waiting = errorMessageOf(run(file, "qsc:exchange", { ...exchange, wait: "600" }));
     while ((await deployment.gateway.laneState(CHAIN)).outSeq < 2n) await ethers.provider.getBlockNumber();
     remote.deliverBatch(2n, 3n);
     await deployment.gateway.deliver(encodeDelivery(remote.delivery([...attesters()], { resultsFrom: 0 })));
     expect(await waiting).to.contain("qcp:reclaim --network hardhat --token COS");
     expect(await run(file, "qcp:reclaim", reclaim)).to.deep.equal({ holder, amount: parseEther("100") });
     expect(await deployment.token?.cos.balanceOf(lockbox)).to.equal(parseEther("100"));
-    expect(await refusal(run(file, "qcp:reclaim", reclaim))).to.contain("Nothing to reclaim");
+    expect(await errorMessageOf(run(file, "qcp:reclaim", reclaim))).to.contain("Nothing to reclaim");
   });
 
   it("refuse in words what cannot be locked", async () => {
@@ -229,19 +229,19 @@ describe("tasks for a lockbox", () => {
     const { multisig, guardian } = await parts();
     const holder = await multisig.getAddress();
     const exchange = { token: "COS", chain: CHAIN, to: holder, amount: "1", from: "1", unchecked: true };
-    const refused = (changes: Readonly<Record<string, unknown>>): Promise<string> =>
-      refusal(run(file, "qsc:exchange", { ...exchange, ...changes }));
-    expect(await refused({ from: "2" })).to.contain("can spend 0.0 COS, not 1.0 COS");
-    expect(await refused({ chain: "97" })).to.contain("no lockbox to chain 97");
-    expect(await refused({ token: await deployment.accessManager.getAddress() })).to.contain(
+    const rejected = (changes: Readonly<Record<string, unknown>>): Promise<string> =>
+      errorMessageOf(run(file, "qsc:exchange", { ...exchange, ...changes }));
+    expect(await rejected({ from: "2" })).to.contain("can spend 0.0 COS, not 1.0 COS");
+    expect(await rejected({ chain: "97" })).to.contain("no lockbox to chain 97");
+    expect(await rejected({ token: await deployment.accessManager.getAddress() })).to.contain(
       "no lockbox of it is recorded",
     );
     // The counterpart is not linked to the lockbox yet.
-    expect(await refused({ unchecked: false, target: other.node.url })).to.contain("link it there first");
+    expect(await rejected({ unchecked: false, target: other.node.url })).to.contain("link it there first");
     expect(await run(file, "qsc:pause", { token: lockbox, from: await guardian.getAddress() })).to.deep.equal({
       paused: true,
     });
-    expect(await refused({})).to.contain("Enforced pause");
+    expect(await rejected({})).to.contain("Enforced pause");
     expect(await differences({ file, deployment })).to.have.lengthOf(1);
   });
 

@@ -6,7 +6,7 @@ import { fileRecorder } from "../../deploy/record/record";
 import { DAY, actors } from "../support/contracts/token";
 import { buyName } from "../support/scenes/buyName";
 import { signerAs } from "../support/scenes/holderScene";
-import { afresh, refusal, run, running } from "./support";
+import { afresh, errorMessageOf, run, running } from "./support";
 
 describe("The tasks of consumption mining", () => {
   it("create and fund a programme, pay a shop by its name, lock, and take everything out", async () => {
@@ -18,13 +18,13 @@ describe("The tasks of consumption mining", () => {
     await cos.connect(await signerAs(ecosystemVault)).transfer(alice, parseEther("1010"));
     await buyName(deployment, "bakery", bob.address);
 
-    expect(await refusal(ask("show"))).to.contain("mining:create");
-    expect(await refusal(ask("create", { from: "bakery", daily: "50", ceiling: "2" }))).to.contain("Not token owner");
+    expect(await errorMessageOf(ask("show"))).to.contain("mining:create");
+    expect(await errorMessageOf(ask("create", { from: "bakery", daily: "50", ceiling: "2" }))).to.contain("Not token owner");
     await ask("create", { daily: "50", ceiling: "2" });
     await ask("fund", { amount: "100", reserve: "10" });
     await ask("lock", { amount: "1" });
     const payment = { from: alice.address, to: "bakery", amount: "1000", bill: toBeHex(9, 16) };
-    expect(await refusal(ask("pay", { ...payment, bill: "9" }))).to.contain("--bill");
+    expect(await errorMessageOf(ask("pay", { ...payment, bill: "9" }))).to.contain("--bill");
     await ask("pay", payment);
     expect(await deployment.mining!.paidOf(bob, payment.bill)).to.equal(parseEther("1000"));
 
@@ -33,7 +33,7 @@ describe("The tasks of consumption mining", () => {
     await ask("claim");
     await ask("collect");
     await token.setFee(1_000);
-    expect(await refusal(ask("unlock"))).to.contain("--accept-fee");
+    expect(await errorMessageOf(ask("unlock"))).to.contain("--accept-fee");
     await ask("unlock", { acceptFee: true });
     expect([await token.balanceOf(admin), await cos.balanceOf(deployment.mining!)]).to.deep.equal([
       parseEther("2.9"),
@@ -48,6 +48,6 @@ describe("The tasks of consumption mining", () => {
     } = await afresh(running);
     const others = Object.entries(record.contracts).filter(([name]) => name !== "ConsumptionMining");
     await fileRecorder(file).save({ ...record, contracts: Object.fromEntries(others) });
-    expect(await refusal(run(file, "mining:show", { token: "GOLD" }))).to.contain("COMMERCE");
+    expect(await errorMessageOf(run(file, "mining:show", { token: "GOLD" }))).to.contain("COMMERCE");
   });
 });

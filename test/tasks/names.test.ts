@@ -4,7 +4,7 @@ import { nodeOf } from "../../protocol/people/names";
 import { openSession } from "../../tasks/session";
 import { buyName } from "../support/scenes/buyName";
 import { signerAs } from "../support/scenes/holderScene";
-import { afresh, refusal, run, running, type TasksFixture } from "./support";
+import { afresh, errorMessageOf, run, running, type TasksFixture } from "./support";
 
 describe("The tasks of names", () => {
   let fixture: TasksFixture;
@@ -18,12 +18,12 @@ describe("The tasks of names", () => {
 
   it("buy a name, give one below it, and choose the shown one", async () => {
     const { token, names } = fixture.deployment;
-    expect(await refusal(ask("name:register", { name: "Dice_" }))).to.contain("no valid name");
-    expect(await refusal(ask("name:register", { name: "dice" }))).to.contain("dice.cos costs");
+    expect(await errorMessageOf(ask("name:register", { name: "Dice_" }))).to.contain("no valid name");
+    expect(await errorMessageOf(ask("name:register", { name: "dice" }))).to.contain("dice.cos costs");
     await token!.cos.connect(await signerAs(token!.ecosystemVault)).transfer(ada, await names!.priceOf("dice"));
     const clock = setInterval(() => void hre.network.provider.send("evm_increaseTime", [10]), 200);
     await ask("name:register", { name: "dice" }).finally(() => clearInterval(clock));
-    expect(await refusal(ask("name:register", { name: "@dice" }))).to.contain("somebody has it");
+    expect(await errorMessageOf(ask("name:register", { name: "@dice" }))).to.contain("somebody has it");
 
     await ask("name:give", { from: "dice", name: "bob@dice", to: bob });
     expect(await ask("name:show", { account: "bob@dice" })).to.deep.equal({ address: bob, name: "" });
@@ -35,18 +35,18 @@ describe("The tasks of names", () => {
 
   it("refuse a name on a chain that has none, and say where its address is told", async () => {
     const session = await openSession(hre, { deployment: `${fixture.file}.other`, quiet: true });
-    expect(await refusal(session.account("to", "ada"))).to.contain("name:show prints on the home chain");
+    expect(await errorMessageOf(session.account("to", "ada"))).to.contain("name:show prints on the home chain");
     expect(await session.account("to", ada)).to.equal(ada);
   });
 
   it("refuse a name that nobody has, a number, and a name that changes hands before it is confirmed", async () => {
     await buyName(fixture.deployment, "12345", ada);
     const session = await openSession(hre, { deployment: fixture.file, quiet: true });
-    expect(await refusal(session.account("to", "nobody"))).to.contain("nobody has this name");
-    expect(await refusal(session.account("to", "12345"))).to.contain("not an address");
+    expect(await errorMessageOf(session.account("to", "nobody"))).to.contain("nobody has this name");
+    expect(await errorMessageOf(session.account("to", "12345"))).to.contain("not an address");
     expect(await session.account("to", "@12345")).to.equal(ada);
     await session.confirm("Pay");
     await fixture.deployment.names!.connect(await ethers.getSigner(ada)).transferFrom(ada, bob, nodeOf("12345.cos"));
-    expect(await refusal(session.confirm("Pay"))).to.contain(`to ${bob}`);
+    expect(await errorMessageOf(session.confirm("Pay"))).to.contain(`to ${bob}`);
   });
 });

@@ -4,7 +4,7 @@ import { ethers } from "hardhat";
 import { MaxUint256, Wallet, parseEther } from "ethers";
 import type { NodeResult } from "../../tasks/node/openedNode";
 import { startValidators } from "../support/scenes/deployment";
-import { refusal, run, deployed, type TasksFixture } from "./support";
+import { errorMessageOf, run, deployed, type TasksFixture } from "./support";
 import { signerAs } from "../support/scenes/holderScene";
 
 const DAY = 86_400n;
@@ -34,7 +34,7 @@ describe("the tasks of nodes", () => {
     expect(end).to.equal(BigInt(await time.latest()) + LOCK);
     const args = { position: `${position}`, from: "9" };
     for (const name of ["node:claim", "node:withdraw", "node:repledge"]) {
-      expect(await refusal(run(file, name, args))).to.contain(inWords(end));
+      expect(await errorMessageOf(run(file, name, args))).to.contain(inWords(end));
     }
     await time.increaseTo(end);
     const receiver = Wallet.createRandom().address;
@@ -45,8 +45,8 @@ describe("the tasks of nodes", () => {
 
     const renewed = await run<NodeResult>(file, "node:repledge", args);
     expect(renewed).to.deep.equal({ position: position + 1n, end: BigInt(await time.latest()) + LOCK });
-    expect(await refusal(run(file, "node:withdraw", args))).to.contain("holds nothing any more");
-    expect(await refusal(run(file, "node:repledge", args))).to.contain("it was renewed");
+    expect(await errorMessageOf(run(file, "node:withdraw", args))).to.contain("holds nothing any more");
+    expect(await errorMessageOf(run(file, "node:repledge", args))).to.contain("it was renewed");
 
     await time.increaseTo(renewed.end);
     const paid = await run<bigint>(file, "node:withdraw", { position: `${renewed.position}`, from: "9", to: receiver });
@@ -59,10 +59,10 @@ describe("the tasks of nodes", () => {
     const { file } = await loadFixture(funded);
     const pledge = (args: Readonly<Record<string, string>>): Promise<unknown> =>
       run(file, "node:pledge", { from: "9", ...args });
-    expect(await refusal(pledge({ kind: "big" }))).to.equal("--kind big: not one of cellular, core");
-    expect(await refusal(pledge({ kind: "core" }))).to.contain("they open once that many cellular nodes were pledged");
+    expect(await errorMessageOf(pledge({ kind: "big" }))).to.equal("--kind big: not one of cellular, core");
+    expect(await errorMessageOf(pledge({ kind: "core" }))).to.contain("they open once that many cellular nodes were pledged");
     const rewardsUntil = `${BigInt(await time.latest()) + 1_001n * DAY}`;
-    expect(await refusal(pledge({ kind: "cellular", rewardsUntil }))).to.contain("the rewards are funded until then");
+    expect(await errorMessageOf(pledge({ kind: "cellular", rewardsUntil }))).to.contain("the rewards are funded until then");
   });
 
   it("refuse another's node, and the bond of a validator", async () => {
@@ -70,8 +70,8 @@ describe("the tasks of nodes", () => {
     await startValidators(deployment);
     await time.increase(2n * LOCK);
     // Account 3 is the first operator.
-    expect(await refusal(run(file, "node:withdraw", { position: "1", from: "3" }))).to.contain("behind a validator");
-    expect(await refusal(run(file, "node:claim", { position: "1", from: "9" }))).to.contain("see --from");
-    expect(await refusal(run(file, "node:claim", { position: "9", from: "9" }))).to.contain("there are 1 to 4");
+    expect(await errorMessageOf(run(file, "node:withdraw", { position: "1", from: "3" }))).to.contain("behind a validator");
+    expect(await errorMessageOf(run(file, "node:claim", { position: "1", from: "9" }))).to.contain("see --from");
+    expect(await errorMessageOf(run(file, "node:claim", { position: "9", from: "9" }))).to.contain("there are 1 to 4");
   });
 });

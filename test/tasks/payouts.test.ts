@@ -4,7 +4,7 @@ import { ethers } from "hardhat";
 import { MaxUint256, Wallet, ZeroAddress } from "ethers";
 import type { Payout } from "../../tasks/payouts/findPayouts";
 import { parts } from "../support/scenes/deployment";
-import { refusal, run, running } from "./support";
+import { errorMessageOf, run, running } from "./support";
 
 /** The first account is owed BNB by the engine and the market, and by the engine and the splitter a token that only logs name. */
 async function owing() {
@@ -47,7 +47,7 @@ describe("payouts", () => {
   it("withdraws the rest where one token refuses, and fails", async () => {
     const { token, amounts, to } = await loadFixture(owing);
     await token.setReturnsFalse(true);
-    await refusal(amounts({ withdraw: true, to }));
+    await errorMessageOf(amounts({ withdraw: true, to }));
     expect(await ethers.provider.getBalance(to)).to.equal(12n);
     expect(await amounts()).to.deep.equal([3n, 70n]);
   });

@@ -5,7 +5,7 @@ import { MaxUint256, parseEther } from "ethers";
 import type { Deployment } from "../../deploy/deployment";
 import type { PledgeResult } from "../../tasks/cos/pledge";
 import type { WithdrawResult } from "../../tasks/cos/withdraw";
-import { refusal, run, deployed } from "./support";
+import { errorMessageOf, run, deployed } from "./support";
 import { signerAs } from "../support/scenes/holderScene";
 
 const DAY = 86_400n;
@@ -38,7 +38,7 @@ describe("the tasks of pledges", () => {
     expect(await pool.principalOf(position)).to.equal(parseEther("250.5"));
     expect(await pool.termOf(await pool.termIndexOf(position))).to.deep.equal([90n * DAY, 13_698n]);
     for (const name of ["cos:claim", "cos:withdraw"]) {
-      expect(await refusal(run(file, name, { position: `${position}`, from: "5" }))).to.contain(
+      expect(await errorMessageOf(run(file, name, { position: `${position}`, from: "5" }))).to.contain(
         new Date(Number(end) * 1_000).toISOString(),
       );
     }
@@ -51,8 +51,8 @@ describe("the tasks of pledges", () => {
     const paid = await run<WithdrawResult>(file, "cos:withdraw", { position: `${position}`, to: receiver, from: "5" });
     expect(paid).to.deep.equal({ outcome: "paid", amount: parseEther("250.5") });
     expect(await deployment.token?.cos.balanceOf(receiver)).to.equal(reward + parseEther("250.5"));
-    expect(await refusal(run(file, "cos:withdraw", { position: `${position}`, from: "5" }))).to.contain("already");
-    expect(await refusal(run(file, "cos:claim", { position: `${position}`, from: "5" }))).to.contain("paid already");
+    expect(await errorMessageOf(run(file, "cos:withdraw", { position: `${position}`, from: "5" }))).to.contain("already");
+    expect(await errorMessageOf(run(file, "cos:claim", { position: `${position}`, from: "5" }))).to.contain("paid already");
   });
 
   it("return to the vault what the pools did not pay", async () => {
@@ -75,7 +75,7 @@ describe("the tasks of pledges", () => {
     const args = { position: `${position}`, from: "5" };
     const left = await run<WithdrawResult>(file, "cos:withdraw", args);
     if (left.outcome !== "leaving") throw new Error(left.outcome);
-    expect(await refusal(run(file, "cos:withdraw", args))).to.contain(
+    expect(await errorMessageOf(run(file, "cos:withdraw", args))).to.contain(
       new Date(Number(left.withdrawableAt) * 1_000).toISOString(),
     );
     await run(file, "cos:claim", args);
@@ -90,17 +90,17 @@ describe("the tasks of pledges", () => {
     const { file, pledge } = await loadFixture(funded);
     const { end } = await pledge({ amount: "100", term: "1h" });
     expect(end).to.equal(BigInt(await time.latest()) + 3_600n);
-    expect(await refusal(run(file, "cos:pledge", { amount: "100", term: "91d", from: "5" }))).to.equal(
+    expect(await errorMessageOf(run(file, "cos:pledge", { amount: "100", term: "91d", from: "5" }))).to.equal(
       "--term 91d: not one of open, 1h, 90d, 180d, 365d, 730d",
     );
   });
 
   it("refuse too little, more than there is, and rewards that end too early", async () => {
     const { pledge } = await loadFixture(funded);
-    expect(await refusal(pledge({ amount: "99.9", term: "90d" }))).to.contain("at least 100.0 COS");
-    expect(await refusal(pledge({ amount: "1000.1", term: "90d" }))).to.contain("has 1000.0 COS");
+    expect(await errorMessageOf(pledge({ amount: "99.9", term: "90d" }))).to.contain("at least 100.0 COS");
+    expect(await errorMessageOf(pledge({ amount: "1000.1", term: "90d" }))).to.contain("has 1000.0 COS");
     const late = `${BigInt(await time.latest()) + 1_001n * DAY}`;
-    expect(await refusal(pledge({ amount: "100", term: "90d", rewardsUntil: late }))).to.contain(
+    expect(await errorMessageOf(pledge({ amount: "100", term: "90d", rewardsUntil: late }))).to.contain(
       "the rewards are funded until then",
     );
   });
@@ -108,9 +108,9 @@ describe("the tasks of pledges", () => {
   it("refuse another's position, and one that there is not", async () => {
     const { file, pledge } = await loadFixture(funded);
     await pledge({ amount: "100", term: "90d" });
-    expect(await refusal(run(file, "cos:withdraw", { position: "1", from: "6" }))).to.contain("see --from");
+    expect(await errorMessageOf(run(file, "cos:withdraw", { position: "1", from: "6" }))).to.contain("see --from");
     for (const position of ["0", "2"]) {
-      expect(await refusal(run(file, "cos:claim", { position, from: "5" }))).to.contain("there are 1 to 1");
+      expect(await errorMessageOf(run(file, "cos:claim", { position, from: "5" }))).to.contain("there are 1 to 1");
     }
   });
 });

@@ -6,7 +6,7 @@ import { RECORD_KINDS } from "../../protocol/records/records";
 import { buyName } from "../support/scenes/buyName";
 import { recordScene, type RecordScene } from "../support/scenes/recordScene";
 import { temporaryFolder } from "../support/temporaryFolder";
-import { afresh, recordingSay, refusal, run, running, type TasksFixture } from "./support";
+import { afresh, recordingSay, errorMessageOf, run, running, type TasksFixture } from "./support";
 
 describe("The tasks of records", () => {
   let [fixture, scene, file] = [] as unknown as [TasksFixture, RecordScene, string];
@@ -25,7 +25,7 @@ describe("The tasks of records", () => {
 
   it("name the value that a deployment without records lacks", async () => {
     await fileRecorder(fixture.file).save(fixture.deployment.record);
-    expect(await refusal(ask(scene.farm, "schemas", {}))).to.contain("the value EAS");
+    expect(await errorMessageOf(ask(scene.farm, "schemas", {}))).to.contain("the value EAS");
   });
 
   it("register only the schemas that nobody has registered, before or meanwhile", async () => {
@@ -42,33 +42,33 @@ describe("The tasks of records", () => {
   it("trace a lot by named writers only, publish a notice, and check a file", async () => {
     const { farm, mill, stranger } = scene;
     await buyName(fixture.deployment, "miller", mill);
-    expect(await refusal(ask(farm, "trace", { lot: " ", text: "Picked" }))).to.contain("--lot");
+    expect(await errorMessageOf(ask(farm, "trace", { lot: " ", text: "Picked" }))).to.contain("--lot");
     const after = await ask(farm, "trace", { lot: "TEA-7", text: "Picked", next: "miller", file });
-    expect(await refusal(ask(stranger, "trace", { after, text: "Taken" }))).to.contain(`names ${mill}`);
+    expect(await errorMessageOf(ask(stranger, "trace", { after, text: "Taken" }))).to.contain(`names ${mill}`);
     const uid = await ask(mill, "trace", { after, text: "Packed" });
     expect(await show({ uid, file }))
       .to.match(/Picked.*Packed.*add --site/s)
       .and.contain(`file of ${after}`);
-    expect(await refusal(show({ uid, file: __filename }))).to.contain("none of these records");
+    expect(await errorMessageOf(show({ uid, file: __filename }))).to.contain("none of these records");
     const notice = await ask(farm, "notice", { text: "Recall", file, validFrom: "2999-01-31T12:00:00Z" });
     expect(await show({ uid: notice, file })).to.contain("applies: 2999-01-31T12");
-    expect(await refusal(ask(farm, "revoke", { uid: notice }))).to.contain("cannot be revoked");
+    expect(await errorMessageOf(ask(farm, "revoke", { uid: notice }))).to.contain("cannot be revoked");
   });
 
   it("share a salted record with its subject's consent, and revoke either", async () => {
     const [{ farm, shop }, copy] = [scene, `${file}.salted`];
     const uid = await ask(farm, "credit", { subject: shop, file });
-    expect(await refusal(ask(farm, "identity", { subject: shop, file }))).to.contain("move it away");
-    expect(await refusal(show({ uid }))).to.contain("no consent");
-    expect(await refusal(ask(farm, "consent", { uid, file: copy }))).to.contain("no credit or identity record about");
-    expect(await refusal(ask(shop, "consent", { uid, file }))).to.contain("not this record's file");
-    expect(await refusal(ask(shop, "consent", { uid, file: copy, until: "1" }))).to.contain("--until");
+    expect(await errorMessageOf(ask(farm, "identity", { subject: shop, file }))).to.contain("move it away");
+    expect(await errorMessageOf(show({ uid }))).to.contain("no consent");
+    expect(await errorMessageOf(ask(farm, "consent", { uid, file: copy }))).to.contain("no credit or identity record about");
+    expect(await errorMessageOf(ask(shop, "consent", { uid, file }))).to.contain("not this record's file");
+    expect(await errorMessageOf(ask(shop, "consent", { uid, file: copy, until: "1" }))).to.contain("--until");
     const consent = await ask(shop, "consent", { uid, file: copy });
     expect(await show({ uid: consent, file: copy })).to.contain(`file of ${uid}`);
-    expect(await refusal(ask(shop, "revoke", { uid }))).to.contain(`only ${farm}`);
+    expect(await errorMessageOf(ask(shop, "revoke", { uid }))).to.contain(`only ${farm}`);
     await ask(farm, "revoke", { uid });
-    expect(await refusal(show({ uid: consent, file: copy }))).to.contain("revoked or expired");
+    expect(await errorMessageOf(show({ uid: consent, file: copy }))).to.contain("revoked or expired");
     await ask(shop, "revoke", { uid: consent });
-    expect(await refusal(show({ uid: consent }))).to.contain("no consent");
+    expect(await errorMessageOf(show({ uid: consent }))).to.contain("no consent");
   });
 });

@@ -6,7 +6,7 @@ import { ROLES } from "../../deploy/roles/roles";
 import type { OpenEpochs } from "../../tasks/revenue/closeEpoch";
 import type { Payment } from "../../tasks/revenue/withdraw";
 import { parts } from "../support/scenes/deployment";
-import { refusal, run, running, type TasksFixture } from "./support";
+import { errorMessageOf, run, running, type TasksFixture } from "./support";
 
 const EPOCH = 604_800n;
 const RECEIVER = "0x2000000000000000000000000000000000000002";
@@ -53,7 +53,7 @@ describe("tasks of revenue", () => {
     const { file } = await loadFixture(sold);
     await run(file, "payouts", { token: "BNB", to: RECEIVER, withdraw: true });
     expect(await ethers.provider.getBalance(RECEIVER)).to.equal((SALE * 7n) / 10n);
-    expect(await refusal(run(file, "revenue:withdraw", { token: "BNB" }))).to.contain("payouts --withdraw");
+    expect(await errorMessageOf(run(file, "revenue:withdraw", { token: "BNB" }))).to.contain("payouts --withdraw");
   });
 
   it("pay the treasury", async () => {
@@ -75,13 +75,13 @@ describe("tasks of revenue", () => {
     expect(paid.to).to.equal(RECEIVER);
     expect(paid.amount).to.be.within(due - 1_000n, due);
     expect(await deployment.revenueSplitter?.claimed(0, 1, ZeroAddress)).to.equal(paid.amount);
-    expect(await refusal(run(file, "revenue:withdraw", { ...args, from: "0" }))).to.contain("Not position owner");
+    expect(await errorMessageOf(run(file, "revenue:withdraw", { ...args, from: "0" }))).to.contain("Not position owner");
   });
 
   it("refuse bad input in words", async () => {
     const { file } = await loadFixture(sold);
     const withdraw = (args: Readonly<Record<string, unknown>>): Promise<string> =>
-      refusal(run(file, "revenue:withdraw", { token: "BNB", ...args }));
+      errorMessageOf(run(file, "revenue:withdraw", { token: "BNB", ...args }));
     expect(await withdraw({ token: "NONE" })).to.contain("--token NONE");
     expect(await withdraw({ pool: "node" })).to.contain("--pool and --position go together");
     expect(await withdraw({ pool: "both", position: "1" })).to.contain("--pool both");
@@ -90,7 +90,7 @@ describe("tasks of revenue", () => {
     expect(await withdraw({ treasury: true, to: RECEIVER })).to.contain("--treasury stands alone");
     expect(await withdraw({ to: "0x12" })).to.contain("--to 0x12");
     const close = { token: "BNB", max: "few" };
-    expect(await refusal(run(file, "revenue:close-epoch", close))).to.contain("--max few");
+    expect(await errorMessageOf(run(file, "revenue:close-epoch", close))).to.contain("--max few");
   });
 
   it("refuse a token in which no revenue ever came", async () => {
@@ -98,6 +98,6 @@ describe("tasks of revenue", () => {
     const { deployer } = await parts();
     await run(file, "qsc:certify", { from: "1", issuer: await deployer.getAddress() });
     await run(file, "qsc:create", { name: "Game", symbol: "GAME", cap: "1000" });
-    expect(await refusal(run(file, "revenue:close-epoch", { token: "GAME" }))).to.contain("Token never allowed");
+    expect(await errorMessageOf(run(file, "revenue:close-epoch", { token: "GAME" }))).to.contain("Token never allowed");
   });
 });

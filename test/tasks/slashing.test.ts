@@ -15,7 +15,7 @@ import { Layer2, bodyOf, commitmentOf } from "../support/layer2/rollup";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, attesters } from "../support/scenes/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
 import { postedLayer2 } from "./layer2/postedLayer2";
-import { refusal, run } from "./support";
+import { errorMessageOf, run } from "./support";
 
 const AWAY = { chainId: REMOTE_CHAIN, gateway: REMOTE_GATEWAY };
 const FALSE = id("false");
@@ -70,8 +70,8 @@ describe("validator:slash", () => {
 
   it("slashes each signer of a forged delivery once, and leaves the lanes paused", async () => {
     const input = GATEWAY.encodeFunctionData("deliver", [forged()]);
-    await refusal(slash(input));
-    await refusal(run(lane.file, "validator:pause-lanes", {}));
+    await errorMessageOf(slash(input));
+    await errorMessageOf(run(lane.file, "validator:pause-lanes", {}));
     await slash(input, { chain: "56" });
     expect(await slash(input, { chain: "56" })).to.deep.equal(Array(3).fill(OFFENCE.falseHead));
     expect((await lane.gateway.laneState(REMOTE_CHAIN)).paused).to.equal(true);
@@ -106,8 +106,8 @@ describe("validator:slash", () => {
     );
     try {
       const args = { transaction: hash, chain: "56" };
-      expect(await refusal(slash("", args))).to.contain("--rpc is missing");
-      expect(await refusal(slash("", { ...args, rpc: away.url }))).to.contain("serves chain 1, not 56");
+      expect(await errorMessageOf(slash("", args))).to.contain("--rpc is missing");
+      expect(await errorMessageOf(slash("", { ...args, rpc: away.url }))).to.contain("serves chain 1, not 56");
       served = "0x38";
       expect(await slash("", { ...args, rpc: away.url })).to.have.length(3);
     } finally {
@@ -120,7 +120,7 @@ describe("validator:slash", () => {
     const code = await ethers.provider.getCode(manager);
     // A manager without an answer permits nothing.
     await setCode(manager, "0x00");
-    await refusal(slash(GATEWAY.encodeFunctionData("deliver", [forged()]), { chain: "56" }));
+    await errorMessageOf(slash(GATEWAY.encodeFunctionData("deliver", [forged()]), { chain: "56" }));
     expect(await registry.queryFilter(registry.filters.OperatorSlashed())).to.have.length(3);
     await setCode(manager, code);
     await run(lane.file, "validator:pause-lanes");
@@ -139,7 +139,7 @@ describe("validator:slash", () => {
 
   it("proves an equivocation about another chain, and nothing by true headers or by a single one of there", async () => {
     const [{ target }, header] = [lane.remote, lane.remote.header()];
-    for (const text of [logged(AWAY, lane.early), logged(target, header), "0x1234", ""]) await refusal(slash(text));
+    for (const text of [logged(AWAY, lane.early), logged(target, header), "0x1234", ""]) await errorMessageOf(slash(text));
     expect(await slash(logged(target, header, lane.remote.header({ acc: FALSE })))).to.deep.equal([OFFENCE.messages]);
   });
 
@@ -155,7 +155,7 @@ describe("validator:slash", () => {
     const lie = await layer2.post(Layer2.lie(await layer2.draft([bodyOf(layer2, 0)]), 0));
     const { signers, signatures } = proveQuorum(attesters(), await rollup.certificateDigest(lie.hash, 3, 1));
     const { hash: transaction, from } = await rollup.certify(lie.batch, 1, signers, signatures);
-    await refusal(slash("", { transaction }));
+    await errorMessageOf(slash("", { transaction }));
     await rollup.commitProof(commitmentOf(lie.hash, 0, from));
     await mine();
     await rollup.proveFraud(layer2.proofOf(lie, 0, from));

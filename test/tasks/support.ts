@@ -9,7 +9,7 @@ import { verifyState } from "../../deploy/verify/verifyState";
 import { TaskError } from "../../tasks/taskError";
 import { homeParameters, optionsFor, startValidators, testArtifacts } from "../support/scenes/deployment";
 import { temporaryFolder } from "../support/temporaryFolder";
-import { errorOf } from "../support/refusal";
+import { errorOf } from "../support/expectError";
 import type { DeploymentParameters } from "../../deploy/parameters";
 
 export interface TasksFixture {
@@ -58,7 +58,7 @@ export function run<Result = unknown>(file: string, name: string, args: object =
 }
 
 /** The words of a task that refused. */
-export async function refusal(promise: Promise<unknown>): Promise<string> {
+export async function errorMessageOf(promise: Promise<unknown>): Promise<string> {
   return (await errorOf(promise, TaskError)).message;
 }
 

@@ -32,7 +32,7 @@ import {
 } from "../support/scenes/deployment";
 import { startCannedEndpoint } from "../support/endpoints/cannedEndpoint";
 import { startHardhatNode } from "../../devnet/nodes/nodes";
-import { afresh, recordFile, recordingSay, refusal, run, running, deployed, type TasksFixture } from "./support";
+import { afresh, recordFile, recordingSay, errorMessageOf, run, running, deployed, type TasksFixture } from "./support";
 import { listen, type Listening } from "../support/endpoints/loopback";
 import { providerAt } from "../support/localAccounts";
 
@@ -70,7 +70,7 @@ describe("tasks", () => {
       "game:play": { session: "1" },
       "market:buy": { order: "order.json" },
     })) {
-      expect(await refusal(run(file, name, args)), name).to.contain("home chain");
+      expect(await errorMessageOf(run(file, name, args)), name).to.contain("home chain");
     }
   });
 
@@ -94,7 +94,7 @@ describe("tasks", () => {
       const { guardian } = await parts();
       const manager = await ethers.getContractAt("AccessManager", contracts.AccessManager?.address ?? "", guardian);
       await manager.renounceRole(GUARDIAN_ROLE, guardian);
-      expect(await refusal(run(file, "deploy", { noCompile: true }))).to.contain(
+      expect(await errorMessageOf(run(file, "deploy", { noCompile: true }))).to.contain(
         "missing: GUARDIAN, Gateway.pauseLane",
       );
       await ethers.provider.send("evm_revert", [start]);
@@ -104,17 +104,17 @@ describe("tasks", () => {
       const { file, deployment } = await afresh(running);
       const { guardian } = await parts();
       await deployment.gateway.connect(guardian).pauseAll();
-      expect(await refusal(run(file, "verify:state", { noCompile: true }))).to.contain(
+      expect(await errorMessageOf(run(file, "verify:state", { noCompile: true }))).to.contain(
         "lane 56 paused: expected false, found true",
       );
     });
 
     it("refuse to go on without a record", async () => {
       const missing = join(tmpdir(), "no", "record.json");
-      expect(await refusal(run(missing, "verify:state", { noCompile: true }))).to.contain(
+      expect(await errorMessageOf(run(missing, "verify:state", { noCompile: true }))).to.contain(
         "npx hardhat deploy --network hardhat",
       );
-      expect(await refusal(run(missing, "qcp:status", {}))).to.contain("nothing is recorded");
+      expect(await errorMessageOf(run(missing, "qcp:status", {}))).to.contain("nothing is recorded");
     });
   });
 
@@ -135,7 +135,7 @@ describe("tasks", () => {
       expect((await run<RoleOutcome>(file, "qcp:add-lane", lane)).outcome).to.equal("done");
       const added = { chainId: "97", gateway: REMOTE_GATEWAY };
       expect((await fileRecorder(file).load())?.lanes).to.deep.equal([...deployment.record.lanes, added]);
-      expect(await refusal(run(file, "qcp:add-lane", lane))).to.contain("opened once, for good");
+      expect(await errorMessageOf(run(file, "qcp:add-lane", lane))).to.contain("opened once, for good");
     });
 
     it("schedules as the multisig, executes after the delay and records the lane", async () => {
@@ -157,7 +157,7 @@ describe("tasks", () => {
       const { multisig } = await parts();
       const sent = await multisig.getNonce();
       for (const from of ["0", "1"]) {
-        const words = await refusal(run(file, "qcp:add-lane", { ...lane, maxGas: "4000000000", from }));
+        const words = await errorMessageOf(run(file, "qcp:add-lane", { ...lane, maxGas: "4000000000", from }));
         expect(words, from).to.contain("when it could be executed, this fails: Limits undeliverable");
       }
       expect(await multisig.getNonce()).to.equal(sent);
@@ -165,15 +165,15 @@ describe("tasks", () => {
 
     it("refuses while another task writes the record", async () => {
       const { file } = await afresh(running);
-      const busy = holdingRecord(file, () => refusal(run(file, "qcp:add-lane", { ...lane, from: "1" })));
+      const busy = holdingRecord(file, () => errorMessageOf(run(file, "qcp:add-lane", { ...lane, from: "1" })));
       expect(await busy).to.contain("another task writes");
     });
 
     it("refuses a lane that is open, a chain without a number and the chain itself", async () => {
       const { file } = await afresh(running);
-      expect(await refusal(run(file, "qcp:add-lane", { ...lane, chain: "56" }))).to.contain("opened once, for good");
-      expect(await refusal(run(file, "qcp:add-lane", { ...lane, chain: "bsc" }))).to.contain("--chain bsc");
-      expect(await refusal(run(file, "qcp:add-lane", { ...lane, chain: "31337" }))).to.contain("this is that chain");
+      expect(await errorMessageOf(run(file, "qcp:add-lane", { ...lane, chain: "56" }))).to.contain("opened once, for good");
+      expect(await errorMessageOf(run(file, "qcp:add-lane", { ...lane, chain: "bsc" }))).to.contain("--chain bsc");
+      expect(await errorMessageOf(run(file, "qcp:add-lane", { ...lane, chain: "31337" }))).to.contain("this is that chain");
     });
   });
 
@@ -208,10 +208,10 @@ describe("tasks", () => {
 
     it("refuse what is incomplete, not pending or not earned, in words", async () => {
       const { file } = await afresh(running);
-      expect(await refusal(run(file, "qcp:fees", { chain: "56" }))).to.contain("--per-byte");
-      expect(await refusal(run(file, "qcp:top-up", { id: "0x12", amount: "1" }))).to.contain("32 bytes");
+      expect(await errorMessageOf(run(file, "qcp:fees", { chain: "56" }))).to.contain("--per-byte");
+      expect(await errorMessageOf(run(file, "qcp:top-up", { id: "0x12", amount: "1" }))).to.contain("32 bytes");
       const unknown = `0x${"11".repeat(32)}`;
-      expect(await refusal(run(file, "qcp:top-up", { id: unknown, amount: "1" }))).to.contain("Not pending");
+      expect(await errorMessageOf(run(file, "qcp:top-up", { id: unknown, amount: "1" }))).to.contain("Not pending");
       expect(await run(file, "payouts", { withdraw: true })).to.deep.equal([]);
     });
   });
@@ -267,7 +267,7 @@ describe("tasks", () => {
     it("refuse bad input in words", async () => {
       const { file } = await afresh(running);
       const send = (change: Readonly<Record<string, unknown>>): Promise<string> =>
-        refusal(run(file, "qcp:send", { ...message, ...change }));
+        errorMessageOf(run(file, "qcp:send", { ...message, ...change }));
       expect(await send({ chain: "999" }))
         .to.contain("Unknown lane (chainId 999)")
         .and.contain("qcp:status lists");
@@ -283,7 +283,7 @@ describe("tasks", () => {
 
     it("refuse an id of other chains or of no message", async () => {
       const { file } = await afresh(running);
-      const status = (id: string): Promise<string> => refusal(run(file, "qcp:status", { id }));
+      const status = (id: string): Promise<string> => errorMessageOf(run(file, "qcp:status", { id }));
       expect(await status("0x12")).to.contain("32 bytes");
       expect(await status(`0x${"00".repeat(7)}01${"00".repeat(7)}02${"00".repeat(16)}`)).to.contain(
         "this is chain 31337",
@@ -303,12 +303,12 @@ describe("tasks", () => {
       expect(before.status).to.contain("qcp:retry");
 
       const args = { message: encodeMessage(message), chain: "56" };
-      expect(await refusal(run(file, "qcp:retry", args))).to.contain("Retry failed (seq 1)");
+      expect(await errorMessageOf(run(file, "qcp:retry", args))).to.contain("Retry failed (seq 1)");
       await receiver.getFunction("setHealed")(true);
       await run(file, "qcp:retry", args);
       const after = await run<{ status: string }>(file, "qcp:status", { id });
       expect(after.status).to.contain("delivered");
-      expect(await refusal(run(file, "qcp:retry", args))).to.contain("Not retriable (sourceChainId 56, seq 1)");
+      expect(await errorMessageOf(run(file, "qcp:retry", args))).to.contain("Not retriable (sourceChainId 56, seq 1)");
     });
 
     it("finds a message by its id on the chain that sent it", async () => {
@@ -349,8 +349,8 @@ describe("tasks", () => {
 
         const id = remote.receiveId(1n);
         const other = { id, source: node.url, transaction: `0x${"11".repeat(32)}` };
-        expect(await refusal(run(file, "qcp:retry", other))).to.contain("did not send message");
-        expect(await refusal(run(file, "qcp:retry", { id: remote.receiveId(2n), source: node.url }))).to.contain(
+        expect(await errorMessageOf(run(file, "qcp:retry", other))).to.contain("did not send message");
+        expect(await errorMessageOf(run(file, "qcp:retry", { id: remote.receiveId(2n), source: node.url }))).to.contain(
           "the source chain shows no message",
         );
         await run(file, "qcp:retry", { id, source: node.url });
@@ -363,7 +363,7 @@ describe("tasks", () => {
 
     it("refuses bad input in words", async () => {
       const { file } = await afresh(running);
-      const retry = (args: Readonly<Record<string, unknown>>): Promise<string> => refusal(run(file, "qcp:retry", args));
+      const retry = (args: Readonly<Record<string, unknown>>): Promise<string> => errorMessageOf(run(file, "qcp:retry", args));
       expect(await retry({})).to.contain("--id and --source, or --message and --chain");
       expect(await retry({ message: "0x12", chain: "56" })).to.contain("at least 58 bytes");
       expect(await retry({ message: "0x12", chain: "57" })).to.contain("no lane leads from chain 57");
@@ -413,7 +413,7 @@ describe("tasks", () => {
       await time.increase(301);
       expect((await run<{ epoch: bigint }>(file, "qcp:rotate", {})).epoch).to.equal(2n);
       expect(await deployment.gateway.currentEpoch()).to.equal(2n);
-      expect(await refusal(run(file, "qcp:rotate", {}))).to.contain("not yet");
+      expect(await errorMessageOf(run(file, "qcp:rotate", {}))).to.contain("not yet");
     });
 
     it("collects a quorum of signatures and rotates a business chain", async () => {
@@ -428,10 +428,10 @@ describe("tasks", () => {
     it("refuses too few signatures, silent endpoints and no endpoints", async () => {
       const { file, deployment } = await loadFixture(business);
       const endpoints = await serve(deployment, await nextRotation(), 2);
-      const few = await refusal(run(file, "qcp:rotate", { endpoints: `${endpoints},http://127.0.0.1:1` }));
+      const few = await errorMessageOf(run(file, "qcp:rotate", { endpoints: `${endpoints},http://127.0.0.1:1` }));
       expect(few).to.contain("2 of 3 signatures").and.contain("no answer from http://127.0.0.1:1");
-      expect(await refusal(run(file, "qcp:rotate", {}))).to.contain("--endpoints is missing");
-      expect(await refusal(run(file, "qcp:rotate", { endpoints: "localhost" }))).to.contain("not an http URL");
+      expect(await errorMessageOf(run(file, "qcp:rotate", {}))).to.contain("--endpoints is missing");
+      expect(await errorMessageOf(run(file, "qcp:rotate", { endpoints: "localhost" }))).to.contain("not an http URL");
     });
   });
 
@@ -447,7 +447,7 @@ describe("tasks", () => {
     it("are not created without a certificate or with bad input", async () => {
       const { file } = await loadFixture(withToken);
       const create = (change: Readonly<Record<string, unknown>>): Promise<string> =>
-        refusal(run(file, "qsc:create", { name: "Game", symbol: "NEXT", ...change }));
+        errorMessageOf(run(file, "qsc:create", { name: "Game", symbol: "NEXT", ...change }));
       expect(await create({ from: "7" }))
         .to.contain("has no certificate")
         .and.contain("qsc:certify");
@@ -463,15 +463,15 @@ describe("tasks", () => {
       const { file, holder } = await loadFixture(withToken);
       const result = await run<RoleOutcome>(file, "qsc:certify", { issuer: holder });
       expect(result.outcome).to.equal("printed");
-      expect(await refusal(run(file, "qsc:certify", { issuer: "0x12" }))).to.contain("--issuer 0x12");
+      expect(await errorMessageOf(run(file, "qsc:certify", { issuer: "0x12" }))).to.contain("--issuer 0x12");
     });
 
     it("are linked once, by the linker", async () => {
       const { file } = await loadFixture(withToken);
       const link = { token: "GAME", chain: "97", counterpart: REMOTE_GATEWAY, limit: "10" };
       expect(await run(file, "qsc:link", { ...link, from: "7" })).to.deep.equal({ transaction: undefined });
-      expect(await refusal(run(file, "qsc:link", { ...link, chain: "31337" }))).to.contain("this is that chain");
-      expect(await refusal(run(file, "qsc:link", { ...link, counterpart: "x" }))).to.contain("--counterpart x");
+      expect(await errorMessageOf(run(file, "qsc:link", { ...link, chain: "31337" }))).to.contain("this is that chain");
+      expect(await errorMessageOf(run(file, "qsc:link", { ...link, counterpart: "x" }))).to.contain("--counterpart x");
     });
 
     it("are limited to 1,000 a day where the link names no limit", async () => {
@@ -499,7 +499,7 @@ describe("tasks", () => {
       expect((await limit({ limit: "500" })).capacity).to.equal(ethers.parseEther("500"));
       const raised = await limit({ limit: "2000", window: "3600" });
       expect([raised.capacity, raised.nextFrom > 0n]).to.deep.equal([ethers.parseEther("500"), true]);
-      expect(await refusal(limit({ chain: "97" }))).to.contain("no counterpart on chain 97");
+      expect(await errorMessageOf(limit({ chain: "97" }))).to.contain("no counterpart on chain 97");
     });
 
     it("are issued within the cap, by the banker", async () => {
@@ -509,14 +509,14 @@ describe("tasks", () => {
         balance: ethers.parseEther("110"),
         issued: ethers.parseEther("110"),
       });
-      expect(await refusal(run(file, "qsc:issue", { ...issue, amount: "891" }))).to.contain("Cap exceeded");
-      expect(await refusal(run(file, "qsc:issue", { ...issue, amount: "-1" }))).to.contain("--amount -1");
+      expect(await errorMessageOf(run(file, "qsc:issue", { ...issue, amount: "891" }))).to.contain("Cap exceeded");
+      expect(await errorMessageOf(run(file, "qsc:issue", { ...issue, amount: "-1" }))).to.contain("--amount -1");
       const issued = ethers.parseEther("110");
       expect(await run(file, "qsc:issue", { ...issue, from: "7" })).to.deep.equal({ balance: issued, issued });
-      expect(await refusal(run(file, "qsc:issue", { ...issue, token: "NONE" }))).to.contain(
+      expect(await errorMessageOf(run(file, "qsc:issue", { ...issue, token: "NONE" }))).to.contain(
         "no token with this symbol",
       );
-      const nowhere = await refusal(run(file, "qsc:issue", { ...issue, token: REMOTE_GATEWAY }));
+      const nowhere = await errorMessageOf(run(file, "qsc:issue", { ...issue, token: REMOTE_GATEWAY }));
       expect(nowhere).to.contain("no contract at this address");
     });
 
@@ -528,8 +528,8 @@ describe("tasks", () => {
         spendable: ethers.parseEther("0.5"),
       });
       const exchange = { token: "GAME", chain: "56", to: holder, amount: "1" };
-      expect(await refusal(run(file, "qsc:exchange", exchange))).to.contain("can spend 0.5 GAME, not 1.0 GAME");
-      expect(await refusal(run(file, "qsc:unfreeze", { ...part, amount: "101" }))).to.contain(
+      expect(await errorMessageOf(run(file, "qsc:exchange", exchange))).to.contain("can spend 0.5 GAME, not 1.0 GAME");
+      expect(await errorMessageOf(run(file, "qsc:unfreeze", { ...part, amount: "101" }))).to.contain(
         "Unfreeze exceeds frozen",
       );
       expect(await run(file, "qsc:unfreeze", { ...part, amount: "60" })).to.deep.equal({
@@ -539,7 +539,7 @@ describe("tasks", () => {
       for (const name of ["qsc:freeze", "qsc:unfreeze"]) {
         const { frozen } = await run<{ frozen: bigint }>(file, name, { ...part, from: "7" });
         expect(frozen).to.equal(ethers.parseEther("40"));
-        expect(await refusal(run(file, name, { ...part, account: "0x1" }))).to.contain("--account 0x1");
+        expect(await errorMessageOf(run(file, name, { ...part, account: "0x1" }))).to.contain("--account 0x1");
       }
     });
 
@@ -547,12 +547,12 @@ describe("tasks", () => {
       const { file, holder } = await loadFixture(withToken);
       expect(await run(file, "qsc:pause", { token: "GAME" })).to.deep.equal({ paused: true });
       const exchange = { token: "GAME", chain: "56", to: holder, amount: "1", unchecked: true };
-      expect(await refusal(run(file, "qsc:exchange", exchange))).to.contain("Enforced pause: the token is paused");
-      expect(await refusal(run(file, "qsc:pause", { token: "GAME" }))).to.contain("paused");
+      expect(await errorMessageOf(run(file, "qsc:exchange", exchange))).to.contain("Enforced pause: the token is paused");
+      expect(await errorMessageOf(run(file, "qsc:pause", { token: "GAME" }))).to.contain("paused");
       expect(await run(file, "qsc:pause", { token: "GAME", unpause: true })).to.deep.equal({ paused: false });
-      expect(await refusal(run(file, "qsc:pause", { token: "GAME", unpause: true }))).to.contain("not paused");
-      expect(await refusal(run(file, "qsc:pause", { token: "COS" }))).to.contain("COS is no QSC");
-      expect(await refusal(run(file, "qsc:pause", { token: "NONE" }))).to.contain("no token with this symbol");
+      expect(await errorMessageOf(run(file, "qsc:pause", { token: "GAME", unpause: true }))).to.contain("not paused");
+      expect(await errorMessageOf(run(file, "qsc:pause", { token: "COS" }))).to.contain("COS is no QSC");
+      expect(await errorMessageOf(run(file, "qsc:pause", { token: "NONE" }))).to.contain("no token with this symbol");
     });
 
     it("are paused by a Safe from the file that is written for it", async () => {
@@ -578,7 +578,7 @@ describe("tasks", () => {
       const qsc = await ethers.getContractAt("QSC", token);
       expect(await qsc.balanceOf(holder)).to.equal(ethers.parseEther("90.5"));
       const reclaim = { token: "GAME", id: sent.id };
-      expect(await refusal(run(file, "qcp:reclaim", reclaim))).to.contain("Not reclaimable");
+      expect(await errorMessageOf(run(file, "qcp:reclaim", reclaim))).to.contain("Not reclaimable");
 
       const remote = await remoteOf(deployment);
       remote.deliverBatch(1n, 1n);
@@ -588,8 +588,8 @@ describe("tasks", () => {
       expect(status.status).to.contain("failed for good");
       expect(await run(file, "qcp:reclaim", reclaim)).to.deep.equal({ holder, amount: ethers.parseEther("10") });
       expect(await qsc.balanceOf(holder)).to.equal(ethers.parseEther("100.5"));
-      expect(await refusal(run(file, "qcp:reclaim", reclaim))).to.contain("Nothing to reclaim");
-      expect(await refusal(run(file, "qcp:reclaim", { token: "GAME", id: "0x1" }))).to.contain("32 bytes");
+      expect(await errorMessageOf(run(file, "qcp:reclaim", reclaim))).to.contain("Nothing to reclaim");
+      expect(await errorMessageOf(run(file, "qcp:reclaim", { token: "GAME", id: "0x1" }))).to.contain("32 bytes");
     });
 
     describe("that the other chain does not release yet", () => {
@@ -614,8 +614,8 @@ describe("tasks", () => {
           const sent = await ethers.provider.getTransactionCount(holder);
           const exchange = { token: "GAME", chain: "56", to: holder, amount: "1", target: other.url };
           try {
-            expect(await refusal(run(file, "qsc:exchange", exchange))).to.contain(words[index]);
-            expect(await refusal(run(file, "qsc:exchange", { ...exchange, target: undefined }))).to.contain("--target");
+            expect(await errorMessageOf(run(file, "qsc:exchange", exchange))).to.contain(words[index]);
+            expect(await errorMessageOf(run(file, "qsc:exchange", { ...exchange, target: undefined }))).to.contain("--target");
           } finally {
             await other.stop();
           }
@@ -627,11 +627,11 @@ describe("tasks", () => {
     it("are not exchanged to a chain that is not linked", async () => {
       const { file, holder } = await loadFixture(withToken);
       const exchange = { token: "GAME", chain: "97", to: holder, amount: "1" };
-      const words = await refusal(run(file, "qsc:exchange", exchange));
+      const words = await errorMessageOf(run(file, "qsc:exchange", exchange));
       expect(words).to.contain(
         "Chain not linked (chainId 97): the token has no counterpart on that chain; link it first",
       );
-      expect(await refusal(run(file, "qsc:exchange", { ...exchange, to: "me" }))).to.contain("--to me");
+      expect(await errorMessageOf(run(file, "qsc:exchange", { ...exchange, to: "me" }))).to.contain("--to me");
     });
   });
 });

@@ -10,7 +10,7 @@ import { writeKeystore } from "../../runtime/config/keystore";
 import { heldBy } from "../../tasks/node/coreNode";
 import type { ValidatorStatus } from "../../tasks/validator/status";
 import { parts, startValidators, announceBytes } from "../support/scenes/deployment";
-import { recordingSay, refusal, run, deployed } from "./support";
+import { recordingSay, errorMessageOf, run, deployed } from "./support";
 
 /** The first of the four operators, by index of its account; the candidate is nobody yet. */
 const [FIRST, CANDIDATE] = [3, 12];
@@ -86,9 +86,9 @@ describe("tasks of validators", () => {
       const nodes = fixture.deployment.nodeStaking!;
       const { address, args } = await newcomer(fixture, 13);
       const [last, before] = [await nodes.lastPosition(), await nodes.totalPrincipal()];
-      await refusal(run(fixture.file, "validator:register", { ...args, endpoint: "relayer" }));
+      await errorMessageOf(run(fixture.file, "validator:register", { ...args, endpoint: "relayer" }));
       expect(await nodes.totalPrincipal()).to.equal(before);
-      await refusal(run(fixture.file, "validator:register", { ...args, commission: "21" }));
+      await errorMessageOf(run(fixture.file, "validator:register", { ...args, commission: "21" }));
       expect(await run(fixture.file, "validator:register", args)).to.deep.equal({ status: "candidate" });
       expect(await nodes.boundPosition(address)).to.equal(last + 1n);
       expect(await nodes.totalPrincipal()).to.equal(before + parseEther("100"));
@@ -99,11 +99,11 @@ describe("tasks of validators", () => {
       const nodes = fixture.deployment.nodeStaking!;
       const { address, args } = await newcomer(fixture, 13);
       expect(await heldBy(nodes, address, await nodes.lastPosition())).to.equal(undefined);
-      expect(await refusal(heldBy(nodes, address, 2n))).to.contain("--position");
+      expect(await errorMessageOf(heldBy(nodes, address, 2n))).to.contain("--position");
       await ethers.provider.send("evm_setAutomine", [false]);
       try {
         await nodes.connect(await ethers.getSigner(address)).pledge(CORE_NODE, 0, { value: parseEther("100") });
-        expect(await refusal(run(fixture.file, "validator:register", args))).to.contain("waits");
+        expect(await errorMessageOf(run(fixture.file, "validator:register", args))).to.contain("waits");
       } finally {
         await ethers.provider.send("evm_mine", []);
         await ethers.provider.send("evm_setAutomine", [true]);
@@ -123,7 +123,7 @@ describe("tasks of validators", () => {
       const fixture = await loadFixture(running);
       const { address, args } = await newcomer(fixture, 13);
       await setBalance(address, parseEther("1"));
-      expect(await refusal(run(fixture.file, "validator:register", args)))
+      expect(await errorMessageOf(run(fixture.file, "validator:register", args)))
         .to.contain(address)
         .and.contain("100.0");
     });
@@ -138,14 +138,14 @@ describe("tasks of validators", () => {
       await run(fixture.file, "validator:register", { ...rest, keystore, passwordFile });
       expect((await fixture.deployment.validatorRegistry!.operatorOf(fixture.candidate)).signer).to.equal(key.address);
       const wrong = { ...rest, from: "13", keystore, passwordFile: keystore };
-      expect(await refusal(run(fixture.file, "validator:register", wrong))).to.contain("does not open the keystore");
+      expect(await errorMessageOf(run(fixture.file, "validator:register", wrong))).to.contain("does not open the keystore");
     });
 
     it("refuses bad input in words", async () => {
       const fixture = await loadFixture(running);
       const valid = await registration(fixture);
       const words = (args: Readonly<Record<string, unknown>>): Promise<string> =>
-        refusal(run(fixture.file, "validator:register", { ...valid, ...args }));
+        errorMessageOf(run(fixture.file, "validator:register", { ...valid, ...args }));
       expect(await words({ position: "one" })).to.contain("--position one: not a whole number");
       expect(await words({ commission: "21" })).to.contain("the commission is above the pool's maximum");
       expect(await words({ maxCommission: "all" })).to.contain("--max-commission all: not a percentage");
@@ -163,10 +163,10 @@ describe("tasks of validators", () => {
       const vote = (from: number) => run(fixture.file, "validator:vote", { candidate, from: String(from) });
       expect(await vote(FIRST)).to.deep.equal({ votes: 1n, status: "candidate" });
       expect(await vote(FIRST + 1)).to.deep.equal({ votes: 2n, status: "candidate" });
-      expect(await refusal(vote(FIRST))).to.contain("has said yes");
-      expect(await refusal(vote(0))).to.contain("is no member");
+      expect(await errorMessageOf(vote(FIRST))).to.contain("has said yes");
+      expect(await errorMessageOf(vote(0))).to.contain("is no member");
       expect(((await vote(FIRST + 2)) as { status: string }).status).to.equal("active");
-      expect(await refusal(vote(FIRST + 3))).to.contain("is active");
+      expect(await errorMessageOf(vote(FIRST + 3))).to.contain("is active");
     });
 
     it("asks again for a candidate whose proposal has expired", async () => {
@@ -174,11 +174,11 @@ describe("tasks of validators", () => {
       const { candidate, deployment } = fixture;
       const registry = deployment.validatorRegistry!;
       const { expiresAt } = await registry.proposalOf(candidate);
-      expect(await refusal(run(fixture.file, "validator:vote", { candidate, from: String(CANDIDATE) }))).to.contain(
+      expect(await errorMessageOf(run(fixture.file, "validator:vote", { candidate, from: String(CANDIDATE) }))).to.contain(
         "Proposal open",
       );
       await time.increaseTo(expiresAt);
-      expect(await refusal(run(fixture.file, "validator:vote", { candidate, from: String(FIRST) }))).to.contain(
+      expect(await errorMessageOf(run(fixture.file, "validator:vote", { candidate, from: String(FIRST) }))).to.contain(
         "Proposal expired",
       );
       await run(fixture.file, "validator:vote", { candidate, from: String(CANDIDATE) });
@@ -193,16 +193,16 @@ describe("tasks of validators", () => {
       const { status } = await run<{ status: string }>(fixture.file, "validator:revoke", { from });
       expect(status).to.equal("inactive");
       expect(await run(fixture.file, "validator:unjail", { from })).to.deep.equal({ status: "active" });
-      expect(await refusal(run(fixture.file, "validator:unjail", { from }))).to.contain("Wrong operator status");
+      expect(await errorMessageOf(run(fixture.file, "validator:unjail", { from }))).to.contain("Wrong operator status");
     });
 
     it("close it for good once it cannot return", async () => {
       const fixture = await loadFixture(running);
       const from = String(FIRST);
       const validator = await operator(0);
-      expect(await refusal(run(fixture.file, "validator:close", { validator }))).to.contain("is active, not inactive");
+      expect(await errorMessageOf(run(fixture.file, "validator:close", { validator }))).to.contain("is active, not inactive");
       const { closableAt } = await run<{ closableAt: bigint }>(fixture.file, "validator:revoke", { from });
-      expect(await refusal(run(fixture.file, "validator:close", { validator }))).to.contain("can be closed from");
+      expect(await errorMessageOf(run(fixture.file, "validator:close", { validator }))).to.contain("can be closed from");
       await time.increaseTo(closableAt);
       expect(await run(fixture.file, "validator:close", { validator })).to.deep.equal({ status: "closed" });
       expect((await fixture.deployment.delegation!.poolOf(validator)).closed).to.equal(true);
@@ -228,7 +228,7 @@ describe("tasks of validators", () => {
       const args = { from: String(FIRST), signer: key.address, consent };
       expect(await run(fixture.file, "validator:rotate-key", args)).to.deep.equal({ signer: key.address });
       expect(await registry.activeSigners()).to.include(key.address);
-      expect(await refusal(run(fixture.file, "validator:rotate-key", args))).to.contain("Signer taken");
+      expect(await errorMessageOf(run(fixture.file, "validator:rotate-key", args))).to.contain("Signer taken");
     });
   });
 
@@ -246,14 +246,14 @@ describe("tasks of validators", () => {
       expect([signer, known]).to.deep.equal([before.signer, both.endpoint]);
 
       const half = { endpoint: "https://third.example", payout: ZeroAddress };
-      expect(await refusal(change(half))).to.contain("nothing was sent");
+      expect(await errorMessageOf(change(half))).to.contain("nothing was sent");
       expect((await fixture.deployment.validatorRegistry!.operatorOf(await operator(0))).endpoint).to.equal(known);
     });
 
     it("refuses bad input in words", async () => {
       const fixture = await loadFixture(running);
       const words = (args: Readonly<Record<string, unknown>>): Promise<string> =>
-        refusal(run(fixture.file, "validator:change", { from: String(FIRST), ...args }));
+        errorMessageOf(run(fixture.file, "validator:change", { from: String(FIRST), ...args }));
       expect(await words({})).to.contain("name what changes: --endpoint, --payout, or both");
       expect(await words({ endpoint: "relayer.example" })).to.contain("--endpoint relayer.example: not a URL");
       expect(await words({ payout: "0x1" })).to.contain("--payout 0x1: not an address");
@@ -289,7 +289,7 @@ describe("tasks of validators", () => {
       expect(await of(fixture.candidate)).to.include({ status: "candidate", commissionBps: 750n });
       await run(fixture.file, "validator:revoke", { from: String(FIRST) });
       expect(await of(await operator(0))).to.include({ status: "inactive", operator: await operator(0) });
-      expect(await refusal(of("0x00000000000000000000000000000000c0ffee97"))).to.contain("never registered");
+      expect(await errorMessageOf(of("0x00000000000000000000000000000000c0ffee97"))).to.contain("never registered");
     });
   });
 });

@@ -6,7 +6,7 @@ import { parseEther, sha256, toBeHex } from "ethers";
 import { ethers } from "hardhat";
 import { fileAt, type FileId } from "../../protocol/files/cid";
 import { temporaryFolder } from "../support/temporaryFolder";
-import { afresh, differences, refusal, run, running, type TasksFixture } from "./support";
+import { afresh, differences, errorMessageOf, run, running, type TasksFixture } from "./support";
 
 const DAY = 86_400;
 const SCENE = Buffer.from(JSON.stringify({ name: "Home", models: [], tables: [] }));
@@ -40,10 +40,10 @@ describe("The tasks of the world", () => {
 
   it("claim a parcel, build on it, and pass its price on", async () => {
     const { world, parameters } = fixture.deployment;
-    expect(await refusal(ask("world:claim", { at: "151,0" }))).to.contain("--at 151,0");
-    expect(await refusal(ask("world:claim", { at: "1,1" }))).to.contain("No neighbour");
+    expect(await errorMessageOf(ask("world:claim", { at: "151,0" }))).to.contain("--at 151,0");
+    expect(await errorMessageOf(ask("world:claim", { at: "1,1" }))).to.contain("No neighbour");
     expect(await ask("world:claim", { at: "0,-1" })).to.equal((await world!.LAND()) + 1n);
-    expect(await refusal(ask("world:build", { at: "0,-1", scene: written("{}") }))).to.contain("not a scene");
+    expect(await errorMessageOf(ask("world:build", { at: "0,-1", scene: written("{}") }))).to.contain("not a scene");
     await ask("world:build", { at: "0,-1", scene: written(SCENE) });
     expect([...(await world!.parcelAt(0, -1))]).to.deep.equal([sha256(SCENE), SCENE.length, 1n]);
 
@@ -56,9 +56,9 @@ describe("The tasks of the world", () => {
 
   it("list a file against a pledge, and drop it", async () => {
     const [file, size] = [written(SCENE), () => fixture.deployment.files!.sizeOf(account, sha256(SCENE))];
-    expect(await refusal(ask("files:keep", { file }))).to.contain("Nothing pledged");
+    expect(await errorMessageOf(ask("files:keep", { file }))).to.contain("Nothing pledged");
     await ask("cos:pledge", { amount: "100", term: "open" });
-    expect(await refusal(ask("files:keep", { file: written("") }))).to.contain("has 0 bytes");
+    expect(await errorMessageOf(ask("files:keep", { file: written("") }))).to.contain("has 0 bytes");
     const { cid } = await ask<FileId>("files:keep", { file });
     expect(await size()).to.equal(SCENE.length);
     await ask("files:keep", { drop: cid });
@@ -68,7 +68,7 @@ describe("The tasks of the world", () => {
   it("complain, answer, rule by the role, and let a complaint lapse", async () => {
     const { files, world } = fixture.deployment;
     const parcel = (await world!.LAND()) + 1n;
-    expect(await refusal(ask("files:complain", { subject: "7", reason: "" }))).to.contain("--subject 7");
+    expect(await errorMessageOf(ask("files:complain", { subject: "7", reason: "" }))).to.contain("--subject 7");
     for (const subject of [fileAt(sha256(SCENE), 1).cid, `${parcel}`]) {
       await ask("files:complain", { subject, reason: "stolen" });
     }
@@ -79,7 +79,7 @@ describe("The tasks of the world", () => {
     await run(fixture.file, "role:call", { ...ruling, from: fixture.deployment.parameters.multisig });
     expect(await files!.blockedUntil(sha256(SCENE))).to.equal(4_000_000_000n);
     expect(await differences(fixture)).to.deep.equal([]);
-    expect(await refusal(ask("files:lapse", { complaint: "2" }))).to.contain("Complaint too young");
+    expect(await errorMessageOf(ask("files:lapse", { complaint: "2" }))).to.contain("Complaint too young");
     await time.increase(38 * DAY);
     await ask("files:lapse", { complaint: "2" });
     expect(await cosOf(account)).to.equal(parseEther("1000"));

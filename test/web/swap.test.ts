@@ -15,7 +15,7 @@ import { balanceOf } from "../../web/src/chain/spend";
 import { offerFor, swap } from "../../web/src/swap/swap";
 import { optionsFor, parts } from "../support/scenes/deployment";
 import { deployForHolder, holderScene, signerAs } from "../support/scenes/holderScene";
-import { differences, recordFile, refusal, run } from "../tasks/support";
+import { differences, recordFile, errorMessageOf, run } from "../tasks/support";
 
 const [ONE, PLENTY] = [parseEther("1"), parseEther("100000")];
 
@@ -82,7 +82,7 @@ describe("A swap", () => {
     const { trade, BNB, COS, reviews, file } = await setup();
     expect(await trade(BNB, COS, 3n * ONE)).to.equal(outOf(3n * ONE, 100n, 1_000n));
     expect(reviews[0]?.warning).to.contain("3.2 %");
-    expect(await refusal(run(file, "swap", { sell: "COS", buy: "BNB", amount: "50" }))).to.contain("--high-impact");
+    expect(await errorMessageOf(run(file, "swap", { sell: "COS", buy: "BNB", amount: "50" }))).to.contain("--high-impact");
   });
 
   it("is refused if the price moves in front of it, or if it comes late", async () => {
@@ -91,7 +91,7 @@ describe("A swap", () => {
     expect(await trade(COS, GOLD)).to.equal("PRICE_MOVED");
     script.review = () => time.increase(SWAP_SECONDS + 1n);
     expect(await trade(GOLD, COS)).to.equal("SWAP_EXPIRED");
-    expect(await refusal(run(file, "swap:pool", { token: "GOLD", amount: "1", cos: "10" }))).to.contain(
+    expect(await errorMessageOf(run(file, "swap:pool", { token: "GOLD", amount: "1", cos: "10" }))).to.contain(
       "another price",
     );
   });
@@ -100,7 +100,7 @@ describe("A swap", () => {
     const { trade, COS, HOST, hostile, file } = await setup();
     await hostile.setFee(200);
     expect([await trade(COS, HOST), await trade(HOST, COS)]).to.deep.equal(["LESS_THAN_QUOTED", "LESS_THAN_QUOTED"]);
-    expect(await refusal(run(file, "swap", { sell: "COS", buy: HOST.address, amount: "1" }))).to.contain("--slippage");
+    expect(await errorMessageOf(run(file, "swap", { sell: "COS", buy: HOST.address, amount: "1" }))).to.contain("--slippage");
     expect(await trade(HOST, COS, ONE, 300n)).to.equal(outOf((98n * ONE) / 100n, 1_000n, 10_000n));
   });
 

@@ -11,22 +11,22 @@ const RANGES = [1_000, 5_000] as const;
 /** Latency of `eth_getLogs` over the internet. */
 const RESPONSE_TIMEOUT_MS = 100;
 /** Simulated rate limit: all endpoints refuse for 0.3 s every 10 s. */
-const REFUSAL = { milliseconds: 300, everyMs: 10_000 } as const;
+const REJECTION = { milliseconds: 300, everyMs: 10_000 } as const;
 
 async function main(): Promise<void> {
   const days = BigInt(readArguments({ days: 90 }).options.days);
   const shape = { blocks: days * BLOCKS_PER_DAY, every: 20_000n, messages: 1, payloadBytes: 100 };
   for (const range of RANGES) {
     const store = await Store.open({ sqlite: ":memory:" });
-    const { questions, refused, seconds } = await catchUp(store, {
+    const { questions, rejected, seconds } = await catchUp(store, {
       shape,
       range,
       queryTimeoutMs: RESPONSE_TIMEOUT_MS,
-      refusal: REFUSAL,
+      rejection: REJECTION,
     });
     await store.close();
     console.log(
-      `${days} days are ${shape.blocks} blocks; by ${range}: ${questions} questions, ${refused} of them refused, ` +
+      `${days} days are ${shape.blocks} blocks; by ${range}: ${questions} questions, ${rejected} of them refused, ` +
         `${Math.round(seconds / 60)} min at ${RESPONSE_TIMEOUT_MS} ms an answer`,
     );
   }

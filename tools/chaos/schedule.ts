@@ -26,11 +26,11 @@ export type Disturbance =
   /**
    * Endpoints of a process misbehave; `faults` lists the faults of each.
    * - `lie`, `wrongNonce`, `lowPrice`: one of three, and the others are a quorum.
-   * - `slow`, `refuse`, `lateReceipts`: all of them, without false answers.
+   * - `slow`, `reject`, `lateReceipts`: all of them, without false answers.
    * - `conspiracy`: two or all of the home chain's; relayers check its validators' votes and need not trust endpoints.
    */
   | {
-      readonly kind: "lie" | "wrongNonce" | "lowPrice" | "slow" | "refuse" | "lateReceipts" | "conspiracy";
+      readonly kind: "lie" | "wrongNonce" | "lowPrice" | "slow" | "reject" | "lateReceipts" | "conspiracy";
       readonly victim: string;
       readonly chains: readonly ChainName[];
       readonly faults: readonly (readonly PlannedFault[])[];
@@ -109,14 +109,14 @@ const LOW_PRICE: readonly Fault[] = ["eth_gasPrice", "eth_maxPriorityFeePerGas"]
 }));
 
 /** Refusals as providers give them, by a status alone or with a message. */
-const REFUSALS: readonly Fault[] = [
+const REJECTIONS: readonly Fault[] = [
   { kind: "status", status: 429, body: "Too Many Requests" },
   { kind: "status", status: 500 },
   { kind: "error", code: -32_005, message: "limit exceeded" },
 ];
 
 /** Refused methods; undefined for all. */
-const REFUSED_METHODS = [undefined, "eth_getLogs", "eth_sendRawTransaction"] as const;
+const REJECTED_METHODS = [undefined, "eth_getLogs", "eth_sendRawTransaction"] as const;
 
 /** Faults of conspiring endpoints. */
 const CONSPIRACIES: readonly (readonly PlannedFault[])[] = [
@@ -295,12 +295,12 @@ function endpointTracks({ all, ofBothChains, checkingVotes }: Readers): readonly
     {
       everyMs: [8_000, 20_000],
       draw: (random) => {
-        const method = random.pick(REFUSED_METHODS);
-        const refusal = { ...random.pick(REFUSALS), ...(method !== undefined && { method }) };
+        const method = random.pick(REJECTED_METHODS);
+        const rejection = { ...random.pick(REJECTIONS), ...(method !== undefined && { method }) };
         return {
-          kind: "refuse",
+          kind: "reject",
           ...placed(random, [...chains, ["home", "away"]]),
-          faults: each(() => [refusal]),
+          faults: each(() => [rejection]),
           forMs: between(random, 300, 12_000),
         };
       },

@@ -41,7 +41,7 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
     ["REGISTRY.rulesForNew(session.gameId);", ""],
     ["if (received != stake) revert StakeNotReceived(received, stake);", ""],
     ["if (token == BNB || stake == 0) return;", "return;"],
-    ["if (!ok || over) revert StartRefused(gameId);", "if (!ok) revert StartRefused(gameId);"],
+    ["if (!ok || over) revert StartRejected(gameId);", "if (!ok) revert StartRejected(gameId);"],
     ["if (!_SPLITTER.isTokenAllowed(terms.token)) revert StakeTokenNotAllowed(terms.token);", ""],
     ["_sit(sessionId, session.players);", "_sit(sessionId, 2);"],
     ["uint256 end = block.timestamp + session.lifeSeconds;", "uint256 end = block.timestamp + MAX_LIFE_SECONDS;"],
@@ -318,7 +318,7 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
     ],
     ["(status.version, status.stateHash) = (state.version, stateHash);", "status.stateHash = stateHash;"],
     ["if (state.version <= status.version) revert", "if (state.version < status.version) revert"],
-    ["if (!ok) revert ChannelMoveRefused(participant);", "if (!ok) next = state.gameState;"],
+    ["if (!ok) revert ChannelMoveRejected(participant);", "if (!ok) next = state.gameState;"],
     ["if (!ok || keccak256(next) == keccak256(state.gameState)) {", "if (!ok) {"],
     [
       "if (status.phase == ChannelPhase.Disputed) {\n            (bool isOver, uint256[] memory",

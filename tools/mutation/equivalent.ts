@@ -447,8 +447,8 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "adds zero",
     ],
     [
-      "if (!ok) revert StartRefused(gameId);",
-      "if (false) revert StartRefused(gameId);",
+      "if (!ok) revert StartRejected(gameId);",
+      "if (false) revert StartRejected(gameId);",
       "the state is empty then and has no outcome, which gives the same error",
     ],
   ],

@@ -112,7 +112,7 @@ library LedgerAuthority {
     }
 
     /// @notice `APPLIED` if the key in a slot of an account may use a right at `clock`; otherwise the reason.
-    function refusalOf(
+    function checkKey(
         bytes memory account,
         uint256 slot,
         KeyRight memory right,
@@ -129,7 +129,7 @@ library LedgerAuthority {
         return right.amount > budget ? LedgerResult.OVER_BUDGET : LedgerResult.APPLIED;
     }
 
-    /// @notice Lowers the budget of the key in a slot, which `refusalOf` has admitted.
+    /// @notice Lowers the budget of the key in a slot, which `checkKey` has admitted.
     function charge(bytes memory account, uint256 slot, uint256 amount) internal pure {
         uint256 field = LedgerLeaves.ofKey(slot, LedgerLeaves.KEY_BUDGET);
         account.set(field, account.get(field) - amount);
@@ -151,7 +151,7 @@ library LedgerAuthority {
         uint256 nonce = slot > account.slots() ? 0 : nonceAfter(step, holder, account.get(nonceField(slot)));
         if (nonce == 0) return LedgerResult.NOT_AUTHORIZED;
         if (slot != 0) {
-            result = refusalOf(account, slot, right, step.clock);
+            result = checkKey(account, slot, right, step.clock);
             if (result != LedgerResult.APPLIED) return result;
             charge(account, slot, right.amount);
         }

@@ -35,7 +35,7 @@ library LedgerItems {
         (bool isItem, bytes memory item) = step.leaves.ofKind(v[0], LedgerLeaves.ITEM);
         (bool isTo, ) = step.leaves.ofKind(v[1], LedgerLeaves.ACCOUNT);
         if (!isItem || !isTo) return LedgerResult.WRONG_LEAF;
-        result = _refuseMove(step.leaves, item, v[0], v[1], v[2], v[3]);
+        result = _checkMove(step.leaves, item, v[0], v[1], v[2], v[3]);
         if (result == LedgerResult.APPLIED)
             result = step.authorize(item.get(LedgerLeaves.HOLDER), LedgerAuthority.ITEMS);
         if (result == LedgerResult.APPLIED) _move(step.leaves, item, v[0], v[1], v[2], v[3]);
@@ -76,7 +76,7 @@ library LedgerItems {
         if (!isItem || !isPay) return LedgerResult.WRONG_LEAF;
         uint256 buyer = pay.get(LedgerLeaves.HOLDER);
         if (item.get(LedgerLeaves.HOLDER) == buyer) return LedgerResult.WRONG_LEAF;
-        result = _refuseMove(step.leaves, item, v[0], buyer, v[1], v[2]);
+        result = _checkMove(step.leaves, item, v[0], buyer, v[1], v[2]);
         if (result == LedgerResult.APPLIED) result = _pay(step, item, pay);
         if (result != LedgerResult.APPLIED) return result;
 
@@ -122,7 +122,7 @@ library LedgerItems {
         KeyRight memory right = KeyRight(LedgerAuthority.ITEMS, 0, 0, 0);
         for (uint256 slot = 0; slot <= account.slots(); ++slot) {
             if (LedgerAuthority.signerIn(account, slot) != item.get(LedgerLeaves.OFFER_SIGNER)) continue;
-            if (slot == 0 || LedgerAuthority.refusalOf(account, slot, right, time) == LedgerResult.APPLIED) return true;
+            if (slot == 0 || LedgerAuthority.checkKey(account, slot, right, time) == LedgerResult.APPLIED) return true;
         }
         return false;
     }
@@ -165,7 +165,7 @@ library LedgerItems {
     }
 
     /// @param into The receiver's item leaf that gets the amount, or 0.
-    function _refuseMove(
+    function _checkMove(
         Leaves memory leaves,
         bytes memory item,
         uint256 from,

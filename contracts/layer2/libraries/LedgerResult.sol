@@ -14,7 +14,7 @@ library LedgerResult {
     uint256 internal constant WRONG_TERMS = 6;
     uint256 internal constant WRONG_PHASE = 7;
     uint256 internal constant WRONG_TIME = 8;
-    uint256 internal constant RULES_REFUSED = 9;
+    uint256 internal constant RULES_REJECTED = 9;
     uint256 internal constant MALFORMED = 10;
     uint256 internal constant OVER_BUDGET = 11;
     uint256 internal constant GAME_RETIRED = 12;

@@ -54,7 +54,7 @@ library LedgerSeats {
         if (!isSession || !isBalance) return LedgerResult.WRONG_LEAF;
         bytes memory game = step.leaves.at(session.get(LedgerLeaves.SESSION_GAME));
         uint256 guest;
-        (result, guest) = _refuseJoin(step, session, balance, game);
+        (result, guest) = _checkJoin(step, session, balance, game);
         if (result == LedgerResult.APPLIED) result = _seat(step, session, v[1], game);
         if (result != LedgerResult.APPLIED) return result;
 
@@ -97,7 +97,7 @@ library LedgerSeats {
         uint256 holder = step.leaves.at(session.seat(v[1])).get(LedgerLeaves.HOLDER);
         (bytes memory account, uint256 slot) = (step.leaves.at(holder), v[2]);
         if (slot > account.slots()) return LedgerResult.WRONG_TERMS;
-        if (slot != 0) result = LedgerAuthority.refusalOf(account, slot, _rightTo(step, session), step.clock);
+        if (slot != 0) result = LedgerAuthority.checkKey(account, slot, _rightTo(step, session), step.clock);
         if (result == LedgerResult.NOT_AUTHORIZED) return LedgerResult.WRONG_TERMS;
         if (result == LedgerResult.APPLIED) result = step.authorize(holder, LedgerAuthority.OWNER_ONLY);
         if (result != LedgerResult.APPLIED) return result;
@@ -135,7 +135,7 @@ library LedgerSeats {
 
     /// @return result `APPLIED` if only the authorization is left to check.
     /// @return guest Position from 1 of the guest that the player is admitted as; 0 if anyone may sit.
-    function _refuseJoin(
+    function _checkJoin(
         Step memory step,
         bytes memory session,
         bytes memory balance,

@@ -40,7 +40,7 @@ library LedgerTurns {
             player,
             step.transaction.data
         );
-        if (!ok) return LedgerResult.RULES_REFUSED;
+        if (!ok) return LedgerResult.RULES_REJECTED;
 
         session.set(LedgerLeaves.ofSeat(player, LedgerLeaves.SEAT_NONCE), nonce);
         _nextTurn(step, index, session, next);
@@ -78,7 +78,7 @@ library LedgerTurns {
         if (!_isRunning(session)) return LedgerResult.WRONG_PHASE;
         if (isHalted(step)) return LedgerResult.WRONG_TIME;
         (bool ok, bool over, uint256[] memory shares) = _outcome(step, session);
-        if (ok && !over) return LedgerResult.RULES_REFUSED;
+        if (ok && !over) return LedgerResult.RULES_REJECTED;
         if (ok) _payOutcome(step, session, shares);
         else giveBack(step, index, session);
         return LedgerResult.APPLIED;

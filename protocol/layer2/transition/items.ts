@@ -33,8 +33,8 @@ export function transferItem(step: Step, transaction: TransactionOf<"ItemTransfe
   const to = leafOf(view, transaction.to, "Account");
   if (item === undefined || to === undefined) return RESULT.WrongLeaf;
   const move = { ...transaction, account: transaction.to };
-  const refusal = checkMove(view, item, move);
-  const result = refusal === RESULT.Applied ? authorize(step, item.account, ITEMS) : refusal;
+  const rejection = checkMove(view, item, move);
+  const result = rejection === RESULT.Applied ? authorize(step, item.account, ITEMS) : rejection;
   if (result === RESULT.Applied) moveItem(view, item, move);
   return result;
 }
@@ -96,8 +96,8 @@ export function buyItem(step: Step, transaction: TransactionOf<"ItemBuy">): Resu
   const pay = leafOf(view, transaction.pay, "Balance");
   if (item === undefined || pay === undefined || item.account === pay.account) return RESULT.WrongLeaf;
   const move = { ...transaction, account: pay.account };
-  const refusal = checkMove(view, item, move);
-  if (refusal !== RESULT.Applied) return refusal;
+  const rejection = checkMove(view, item, move);
+  if (rejection !== RESULT.Applied) return rejection;
   const { offer } = item;
   if (offer?.price !== price || amount > offer.amount) return RESULT.WrongTerms;
   const market = view.leaf(offer.market) as LeafOf<"Market">;

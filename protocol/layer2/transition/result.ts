@@ -20,7 +20,7 @@ export const RESULT = {
   /** Too early or too late. */
   WrongTime: 8,
   /** The rules rejected the move, or the game is not over. */
-  RulesRefused: 9,
+  RulesRejected: 9,
   /** The bytes are not a transaction. */
   Malformed: 10,
   /** The session key's budget is too small, or in another asset. */

@@ -33,7 +33,7 @@ export function* playMove(step: Step, transaction: TransactionOf<"SessionMove">)
   if (nonce === undefined) return RESULT.NotAuthorized;
   const game = view.leaf(session.game) as Game;
   const response = yield { call: "play", ...grantCall(view, game), state: session.state, player, move };
-  if (response === undefined || !("state" in response)) return RESULT.RulesRefused;
+  if (response === undefined || !("state" in response)) return RESULT.RulesRejected;
 
   const seats = session.seats.with(player, { ...seat, nonce });
   view.put(transaction.session, { ...nextTurn(step, session, response.state), seats });
@@ -98,7 +98,7 @@ export function* settle(step: Step, { session: index }: TransactionOf<"SessionSe
   if (isHalted(context.movesHalt, step.clock)) return RESULT.WrongTime;
   const game = view.leaf(session.game) as Game;
   const outcome = yield* outcomeOf(view, session, game);
-  if (outcome?.over === false) return RESULT.RulesRefused;
+  if (outcome?.over === false) return RESULT.RulesRejected;
   if (outcome === undefined) giveBack(view, index, session);
   else payOutcome(step, index, session, game, outcome.shareBps);
   return RESULT.Applied;

@@ -1,6 +1,6 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { Scalar, isSeq, parseDocument } from "yaml";
-import { refuse } from "../../../runtime/config/settings";
+import { configError } from "../../../runtime/config/settings";
 
 /**
  * Enters an address into the values of a network that is not deployed yet: it joins a list, or fills an empty value.
@@ -18,6 +18,6 @@ export async function enrol(file: string, key: string, address: string): Promise
     present.add(entry);
   } else if (isOwn(present)) return;
   else if ((present ?? "") === "") values.set(key, address);
-  else throw refuse([`${file}: ${key} is ${String(present)} already: empty it, or use the keystore of that account`]);
+  else throw configError([`${file}: ${key} is ${String(present)} already: empty it, or use the keystore of that account`]);
   await writeFile(file, values.toString({ lineWidth: 0 }));
 }

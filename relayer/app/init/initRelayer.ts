@@ -1,6 +1,6 @@
 import { formatEther } from "ethers";
 import { NODE_STAKING } from "../../../protocol/abi/nodeStaking";
-import { refuse } from "../../../runtime/config/settings";
+import { configError } from "../../../runtime/config/settings";
 import { httpUrl } from "../../config/configSchema";
 import type { InitOptions } from "./initOptions";
 import { gasMoney, initialize, shown, taskOptions, type Initializer } from "./initialize";
@@ -15,7 +15,7 @@ export async function initRelayer(
 ): Promise<readonly string[]> {
   const { endpoint, port, config } = options;
   if (!httpUrl.safeParse(endpoint).success) {
-    throw refuse(["--endpoint: give the public URL of this relayer, at which the others collect its signatures"]);
+    throw configError(["--endpoint: give the public URL of this relayer, at which the others collect its signatures"]);
   }
   const prepare: Initializer["prepare"] = async ({ access, contracts, keyOf }) => {
     const staking = contracts.NodeStaking?.address as string;

@@ -4,7 +4,7 @@ import { dirname, join, relative, resolve } from "node:path";
 import { formatEther } from "ethers";
 import { stringify } from "yaml";
 import { isBsc } from "../../../protocol/chains";
-import { refuse } from "../../../runtime/config/settings";
+import { configError } from "../../../runtime/config/settings";
 import type { ChainConfig } from "../../config/config";
 import { readRecord, type Deployed } from "../../config/deploymentRecord";
 import { ChainAccess } from "../chainAccess";
@@ -58,7 +58,7 @@ export async function initialize(
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const { network, rpc, config, deployment = `deploy/deployments/${network}.json` } = options;
-  if (existsSync(config)) throw refuse([`--config: ${config} exists: ${name} doctor checks it; or name another file`]);
+  if (existsSync(config)) throw configError([`--config: ${config} exists: ${name} doctor checks it; or name another file`]);
   const folder = dirname(resolve(config));
   const keyOf = (key: string): Promise<InitKey> => initKey(folder, key);
   const [keys, values] = [join(folder, "keys"), `deploy/networks/${network}.yaml`];
@@ -72,7 +72,7 @@ export async function initialize(
   }
   const { chainId, contracts } = readRecord(deployment, "--deployment");
   if (contracts.Rollup === undefined || !isBsc(BigInt(chainId))) {
-    throw refuse([`--deployment: ${deployment} is of no home chain on BSC: name one, or copy ${example}`]);
+    throw configError([`--deployment: ${deployment} is of no home chain on BSC: name one, or copy ${example}`]);
   }
   const chainWith = (trustedBlock: string) => ({
     ...{ name: "bsc", deployment: relative(folder, deployment) },
@@ -112,12 +112,12 @@ async function checkedBlock(chain: ChainConfig, signal: AbortSignal): Promise<Ca
   const demand = (findings: readonly Finding[], key: string, remedy: string): void => {
     const failed = findings.filter(({ ok }) => !ok);
     if (failed.length > 0)
-      throw refuse(failed.map(({ subject, detail }) => `${key}: ${subject}: ${detail}: ${remedy}`));
+      throw configError(failed.map(({ subject, detail }) => `${key}: ${subject}: ${detail}: ${remedy}`));
   };
   const chainIds = await Promise.all(chain.endpoints.map(({ url }) => chainIdFinding(chain, url, signal)));
   demand(chainIds, "--rpc", `name an endpoint of chain ${chain.chainId}, or another record`);
   demand([await codeFinding(chain, "gateway", signal)], "--deployment", "name the record of this chain's deployment");
   return candidateBlock(chain, signal).catch((error: Error) => {
-    throw refuse([`--rpc: ${error.message}`], error);
+    throw configError([`--rpc: ${error.message}`], error);
   });
 }

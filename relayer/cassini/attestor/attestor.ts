@@ -67,7 +67,7 @@ export class Attestor {
           emit({ kind: "signed", lane: this.lane, header });
         } catch (error) {
           if (!(error instanceof RelayerError) || error.code !== "SIGNING_CONFLICT") throw error;
-          emit({ kind: "signing_refused", lane: this.lane, header, error });
+          emit({ kind: "signing_rejected", lane: this.lane, header, error });
         }
       }
       this.signedTo = header.sourceBlock;
@@ -179,7 +179,7 @@ export class Attestor {
       if (await store.attestations.adopt(this.lane, signed)) this.adopted += 1;
     } catch (error) {
       if (!(error instanceof RelayerError) || error.code !== "SIGNING_CONFLICT") throw error;
-      emit({ kind: "signing_refused", lane: this.lane, header: attestation.header, error });
+      emit({ kind: "signing_rejected", lane: this.lane, header: attestation.header, error });
     }
   }
 }

@@ -39,7 +39,7 @@ export interface DelivererOptions {
 /** Headers considered per step. The newest covers all messages in flight; older ones matter if it lacks signatures. */
 const HEADERS_PER_STEP = 128;
 /** Pause before an epoch that the target rejected is tried again. */
-const REFUSED_EPOCH_MS = 10_000;
+const REJECTED_EPOCH_MS = 10_000;
 
 interface Plan extends ProvenHeader {
   readonly key: string;
@@ -56,13 +56,13 @@ interface Plan extends ProvenHeader {
  */
 export class Deliverer {
   private since: { readonly at: string; readonly time: number } | undefined;
-  private readonly refusedEpochs = new Map<bigint, number>();
+  private readonly rejectedEpochs = new Map<bigint, number>();
   private sweptAt: string | undefined;
   private settledBlock = 0n;
   /** True if the last step found no header to deliver. */
   private isIdle = false;
   /** Plans that a call rejected before sending, for the target's state `at`. */
-  private rehearsed = { at: "", refusals: 0 };
+  private rehearsed = { at: "", rejections: 0 };
 
   constructor(
     private readonly lane: LaneEnds,
@@ -119,9 +119,9 @@ export class Deliverer {
     const before = await store.deliveries.plannedOn(this.lane, view);
     const patience = await this.followUp(before, signal);
     if (patience !== undefined) return patience;
-    if (this.rehearsed.at !== at) this.rehearsed = { at, refusals: 0 };
-    const refusals = before.filter(({ status }) => status !== "delivered").length + this.rehearsed.refusals;
-    const plan = await this.plan(view, proven, { attempt: before.length, refusals });
+    if (this.rehearsed.at !== at) this.rehearsed = { at, rejections: 0 };
+    const rejections = before.filter(({ status }) => status !== "delivered").length + this.rehearsed.rejections;
+    const plan = await this.plan(view, proven, { attempt: before.length, rejections });
     if (plan === undefined) return undefined;
     await this.send(view, plan, signal);
     return 0;
@@ -165,7 +165,7 @@ export class Deliverer {
   ): Promise<readonly ProvenHeader[]> {
     const sets = new Map<bigint, readonly string[]>();
     for (const epoch of new Set(candidates.map(({ header }) => header.epoch))) {
-      if ((this.refusedEpochs.get(epoch) ?? 0) > this.deps.clock.monotonic()) continue;
+      if ((this.rejectedEpochs.get(epoch) ?? 0) > this.deps.clock.monotonic()) continue;
       const call = GATEWAY.encodeFunctionData("epochValidUntil", [epoch]);
       const data = await this.deps.target.call(this.lane.targetGateway, call, signal);
       if (decodeCallResult(GATEWAY, "epochValidUntil", data) === 0n) continue;
@@ -202,17 +202,17 @@ export class Deliverer {
   private async plan(
     view: TargetView,
     proven: readonly ProvenHeader[],
-    { attempt, refusals }: { readonly attempt: number; readonly refusals: number },
+    { attempt, rejections }: { readonly attempt: number; readonly rejections: number },
   ): Promise<Plan | undefined> {
     const plans: { readonly backlog: Backlog; readonly batch: Batch }[] = [];
     for (const header of proven.filter((_, index) => index === 0 || index === proven.length - 1)) {
-      if (refusals < plans.length) continue;
+      if (rejections < plans.length) continue;
       const backlog = await this.backlog(view, header);
       plans.push(...batchesOf(backlog, this.deps.options.limits).map((batch) => ({ backlog, batch })));
     }
-    const chosen = plans[refusals % plans.length];
-    if (chosen === undefined || (refusals > 0 && refusals % plans.length === 0)) {
-      this.deps.emit({ kind: "delivery_stuck", lane: this.lane, inSeq: view.inSeq, ackSeq: view.ackSeq, refusals });
+    const chosen = plans[rejections % plans.length];
+    if (chosen === undefined || (rejections > 0 && rejections % plans.length === 0)) {
+      this.deps.emit({ kind: "delivery_stuck", lane: this.lane, inSeq: view.inSeq, ackSeq: view.ackSeq, rejections });
     }
     if (chosen === undefined) return undefined;
     const { backlog, batch } = chosen;
@@ -276,10 +276,10 @@ export class Deliverer {
       emit({ kind: "delivery_failed", lane: this.lane, reason });
       sets.forget(targetOf(this.lane), epoch);
       if (reason !== "EpochNotAccepted") {
-        this.rehearsed = { ...this.rehearsed, refusals: this.rehearsed.refusals + 1 };
+        this.rehearsed = { ...this.rehearsed, rejections: this.rehearsed.rejections + 1 };
         throw error;
       }
-      this.refusedEpochs.set(epoch, clock.monotonic() + REFUSED_EPOCH_MS);
+      this.rejectedEpochs.set(epoch, clock.monotonic() + REJECTED_EPOCH_MS);
       return false;
     }
   }

@@ -25,7 +25,7 @@ export class EpochPublisher {
   /** Operators that were given a seat since that epoch, or could not be; each is tried once. */
   private tried: { readonly after: bigint; readonly operators: Set<string> } | undefined;
   private published: { readonly after: bigint; readonly time: number } | undefined;
-  private refused = "";
+  private rejected = "";
 
   constructor(
     private readonly authority: Authority & { readonly registry: string },
@@ -120,7 +120,7 @@ export class EpochPublisher {
       const reason = revertName(VALIDATOR_REGISTRY, gas);
       // Another operator was faster, the set changed back, or the chain's clock is behind: wait for the next turn.
       this.since = undefined;
-      if (reason !== "PublishedTooEarly") this.refuse(latest, reason);
+      if (reason !== "PublishedTooEarly") this.reject(latest, reason);
       return;
     }
     const key = `publish:${registry.toLowerCase()}:${latest}`;
@@ -133,9 +133,9 @@ export class EpochPublisher {
   }
 
   /** Reports each combination of epoch and reason once. */
-  private refuse(latest: bigint, reason: string): void {
-    if (this.refused === `${latest}:${reason}`) return;
-    this.refused = `${latest}:${reason}`;
-    this.deps.emit({ kind: "publication_refused", target: this.authority, after: latest, reason });
+  private reject(latest: bigint, reason: string): void {
+    if (this.rejected === `${latest}:${reason}`) return;
+    this.rejected = `${latest}:${reason}`;
+    this.deps.emit({ kind: "publication_rejected", target: this.authority, after: latest, reason });
   }
 }

@@ -182,19 +182,19 @@ export class RotationRelay {
     const data = GATEWAY.encodeFunctionData("rotate", [rotation, proof.signers, proof.signatures]);
     const gas = await reader.estimateGas({ from: sender.address, to, data }, signal).catch(revertOf);
     if (gas instanceof ContractRevert) {
-      const refusal = contractError(GATEWAY, gas);
+      const rejection = contractError(GATEWAY, gas);
       // Another operator was faster.
-      if (refusal?.name === "EpochNotNewer") return;
-      if (refusal?.name === "RotationTooEarly" || refusal?.name === "ValidityOutOfRange") {
-        const [first, second] = refusal.args;
-        const seconds = refusal.name === "RotationTooEarly" ? second - first : first - second;
+      if (rejection?.name === "EpochNotNewer") return;
+      if (rejection?.name === "RotationTooEarly" || rejection?.name === "ValidityOutOfRange") {
+        const [first, second] = rejection.args;
+        const seconds = rejection.name === "RotationTooEarly" ? second - first : first - second;
         const closed = seconds < LONGEST_CLOSED_SECONDS ? seconds : LONGEST_CLOSED_SECONDS;
         if (closed > 0n) await this.close(at, closed, signal);
         else this.stuck(current, "ROTATION_EXPIRED");
         return;
       }
       sets.forget(this.target, current);
-      if (refusal?.name !== "EpochNotAccepted") throw gas;
+      if (rejection?.name !== "EpochNotAccepted") throw gas;
       this.stuck(current, "SET_EXPIRED");
       return;
     }

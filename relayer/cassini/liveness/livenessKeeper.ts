@@ -59,7 +59,7 @@ export class LivenessKeeper {
   private spent: { readonly slot: bigint; readonly keys: Set<string> } = { slot: -1n, keys: new Set() };
   /** Slots per period, read once per slot. */
   private slots = 0n;
-  private refused = "";
+  private rejected = "";
 
   constructor(
     private readonly target: Target & { readonly liveness: string },
@@ -225,7 +225,7 @@ export class LivenessKeeper {
     const gas = await reader.estimateGas({ from: sender.address, to, data }, signal).catch(revertOf);
     if (gas instanceof ContractRevert) {
       const reason = revertName(LIVENESS, gas);
-      if (!OVERTAKEN.has(reason)) this.refuse(call, subject, reason);
+      if (!OVERTAKEN.has(reason)) this.reject(call, subject, reason);
       return;
     }
     keys.add(key);
@@ -235,10 +235,10 @@ export class LivenessKeeper {
   }
 
   /** Reports each combination of subject and reason once. */
-  private refuse(call: LivenessCall, subject: bigint, reason: string): void {
-    if (this.refused === `${call}:${subject}:${reason}`) return;
-    this.refused = `${call}:${subject}:${reason}`;
-    this.deps.emit({ kind: "liveness_refused", target: this.target, call, subject, reason });
+  private reject(call: LivenessCall, subject: bigint, reason: string): void {
+    if (this.rejected === `${call}:${subject}:${reason}`) return;
+    this.rejected = `${call}:${subject}:${reason}`;
+    this.deps.emit({ kind: "liveness_rejected", target: this.target, call, subject, reason });
   }
 }
 

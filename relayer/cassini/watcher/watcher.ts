@@ -157,7 +157,7 @@ export class Watcher {
         return;
       }
       const from = (this.position as Position).cursor.block + 1n;
-      emit({ kind: "logs_refused", lane: this.lane, from, to: block, attempt: this.turn, disagreement });
+      emit({ kind: "logs_rejected", lane: this.lane, from, to: block, attempt: this.turn, disagreement });
       await this.doubt();
     }
     const { cursor } = this.position as Position;

@@ -106,7 +106,7 @@ export class Certifier {
         emit({ kind: "certificate_signed", ...certificate });
       } catch (error) {
         if (!(error instanceof RelayerError) || error.code !== "SIGNING_CONFLICT") throw error;
-        emit({ kind: "certifying_refused", number: batch.number, batchHash: hash, error });
+        emit({ kind: "certifying_rejected", number: batch.number, batchHash: hash, error });
       }
       this.signed.add(key);
     }

@@ -24,7 +24,7 @@ const TOO_EARLY: ReadonlySet<string> = new Set<ErrorName<RollupAbi>>(["Commitmen
 /** Proves false batches for the reward, and freezes a rollup that is not served any more. */
 export class Challenger {
   private rewardSeenAt: string | undefined;
-  private lastRefusal: string | undefined;
+  private lastRejection: string | undefined;
   private made: { readonly commitment: string; readonly call: Promise<string> } | undefined;
 
   constructor(
@@ -72,7 +72,7 @@ export class Challenger {
     const commitment = commitmentOf(hash, segment, claim);
     const commit = ROLLUP.encodeFunctionData("commitProof", [commitment]);
     const committed = await this.send(`rollup:commit:${commitment}`, commit, signal);
-    if (typeof committed === "string") return this.refused(found, committed);
+    if (typeof committed === "string") return this.rejected(found, committed);
     if (!committed.known) {
       emit({ kind: "proof_committed", number, segment, transactionHash: committed.outcome.hash });
     }
@@ -87,7 +87,7 @@ export class Challenger {
     const proven = await this.send(`rollup:prove:${commitment}`, proof, signal);
     if (typeof proven === "string") {
       // Retried at the next block.
-      if (!TOO_EARLY.has(proven)) this.refused(found, proven);
+      if (!TOO_EARLY.has(proven)) this.rejected(found, proven);
       return;
     }
     if (proven.outcome.succeeded && !proven.known) {
@@ -95,11 +95,11 @@ export class Challenger {
     }
   }
 
-  private refused({ batch, segment }: FalseSegment, reason: string): void {
-    const refusal = `${batch.hash}:${reason}`;
-    if (OVERTAKEN.has(reason) || this.lastRefusal === refusal) return;
-    this.lastRefusal = refusal;
-    this.deps.emit({ kind: "proof_refused", number: batch.batch.number, segment, reason });
+  private rejected({ batch, segment }: FalseSegment, reason: string): void {
+    const rejection = `${batch.hash}:${reason}`;
+    if (OVERTAKEN.has(reason) || this.lastRejection === rejection) return;
+    this.lastRejection = rejection;
+    this.deps.emit({ kind: "proof_rejected", number: batch.batch.number, segment, reason });
   }
 
   /** Freezes a launched rollup if no batch was posted for a whole window open to everyone, or if the queue was not served. */

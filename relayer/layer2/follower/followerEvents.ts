@@ -44,12 +44,12 @@ export type FollowerEvent =
       readonly transactionHash: string;
     }
   /** The contract rejected the proof, and not because another prover was faster. */
-  | { readonly kind: "proof_refused"; readonly number: bigint; readonly segment: number; readonly reason: string }
+  | { readonly kind: "proof_rejected"; readonly number: bigint; readonly segment: number; readonly reason: string }
   | { readonly kind: "reward_withdrawn"; readonly amount: bigint; readonly transactionHash: string }
   | { readonly kind: "freeze_sent"; readonly number: bigint; readonly transactionHash: string }
   | { readonly kind: "certificate_signed"; readonly number: bigint; readonly batchHash: string; readonly epoch: bigint }
   | {
-      readonly kind: "certifying_refused";
+      readonly kind: "certifying_rejected";
       readonly number: bigint;
       readonly batchHash: string;
       readonly error: unknown;
@@ -63,7 +63,7 @@ export type FollowerEvent =
       readonly transactionHash: string;
     }
   | { readonly kind: "snapshot_written"; readonly number: bigint; readonly leaves: number }
-  | { readonly kind: "snapshot_refused"; readonly source: string; readonly reason: string }
+  | { readonly kind: "snapshot_rejected"; readonly source: string; readonly reason: string }
   | { readonly kind: "failed"; readonly part: RollupPart; readonly error: unknown; readonly retryInMs?: number };
 
 export type EmitRollup = (event: FollowerEvent) => void;

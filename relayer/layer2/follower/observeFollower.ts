@@ -18,16 +18,16 @@ const LINES: LogLines<Logged["kind"]> = {
   frozen: ["error", "rollup frozen"],
   proof_committed: ["warn", "fraud proof committed"],
   fraud_proven: ["warn", "fraud proven"],
-  proof_refused: ["error", "fraud proof rejected"],
+  proof_rejected: ["error", "fraud proof rejected"],
   reward_withdrawn: ["info", "reward withdrawn"],
   freeze_sent: ["warn", "abandoned rollup frozen"],
   certificate_signed: ["info", "batch certified"],
-  certifying_refused: ["error", "batch not certified: this key certified another one"],
+  certifying_rejected: ["error", "batch not certified: this key certified another one"],
   certificates_collected: ["debug", "certificates collected"],
   peer_misbehaved: ["warn", "peer misbehaved"],
   certified: ["info", "certificate sent"],
   snapshot_written: ["info", "snapshot written"],
-  snapshot_refused: ["warn", "snapshot rejected"],
+  snapshot_rejected: ["warn", "snapshot rejected"],
 };
 
 /** Writes rollup events to the log and metrics. */
@@ -92,14 +92,14 @@ function count(metrics: Metrics, chain: string, event: Logged): void {
       return metrics.rollbacks.inc({ chain });
     case "fraud_proven":
       return metrics.fraudsProven.inc({ chain });
-    case "proof_refused":
-      return metrics.refusals.inc({ part: "challenger", code: event.reason });
+    case "proof_rejected":
+      return metrics.rejections.inc({ part: "challenger", code: event.reason });
     case "certificate_signed":
       return metrics.certificatesSigned.inc({ chain });
-    case "certifying_refused":
-      return metrics.refusals.inc({ part: "certifier", code: failureCode(event.error) });
+    case "certifying_rejected":
+      return metrics.rejections.inc({ part: "certifier", code: failureCode(event.error) });
     case "peer_misbehaved":
-      return metrics.refusals.inc({
+      return metrics.rejections.inc({
         part: "certificate collector",
         code: event.reason.toUpperCase().replaceAll(" ", "_"),
       });

@@ -29,7 +29,7 @@ export function sequencerObserver(deps: {
         metrics.l2Transactions.inc(event.count);
         metrics.l2Waiting.set(event.waiting);
         return progress("transactions");
-      case "transaction_refused":
+      case "transaction_rejected":
         metrics.l2Refusals.inc({ code: event.code });
         return;
       case "sealed":
@@ -53,8 +53,8 @@ export function sequencerObserver(deps: {
         metrics.l2BlobProving.set(event.milliseconds / 1_000);
         log.debug(event, "blobs proven");
         return;
-      case "posting_refused":
-        metrics.refusals.inc({ part: PART, code: event.error });
+      case "posting_rejected":
+        metrics.rejections.inc({ part: PART, code: event.error });
         log.warn(event, "batch rejected by layer 1");
         return;
       case "rolled_back":

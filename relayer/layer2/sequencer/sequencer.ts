@@ -25,7 +25,7 @@ import type { StakeSource } from "./sequencerPorts";
 import { Quotas, type QuotaTerms } from "./quotas/quotas";
 import { Progress, Receipts, type Receipt } from "./execution/receipts";
 import { Recovery, type RecoveredState, type RecoveryDeps } from "./recovery/recovery";
-import { refused, type RefusedTransaction } from "./intake/refusals";
+import { rejected, type RejectedTransaction } from "./intake/rejections";
 import { NO_HALT, isHalted, type Halt } from "../../../protocol/layer2/transition/gameClock";
 import { ROUND_MS } from "./execution/timeouts";
 import { hasCapacity } from "../../../protocol/layer2/ledger/ledgerView";
@@ -182,7 +182,7 @@ export class Sequencer {
       await this.repeat("sequencer", (until) => this.runRecovered(until), isFatal, signal);
     } finally {
       lock.release();
-      this.refuseWaiting();
+      this.rejectWaiting();
     }
   }
 
@@ -301,7 +301,7 @@ export class Sequencer {
         if ("receipt" in result) {
           candidate.executed(true);
           accepted.push({ candidate, receipt: result.receipt });
-        } else this.refuse(candidate, result.refused);
+        } else this.reject(candidate, result.rejected);
       }
     } finally {
       if (accepted.length > 0) this.acknowledge(recovered, accepted);
@@ -314,34 +314,34 @@ export class Sequencer {
     signal: AbortSignal,
   ): Promise<SubmissionResult> {
     const { hash } = candidate;
-    const busy: SubmissionResult = { hash, refused: refused("BUSY") };
+    const busy: SubmissionResult = { hash, rejected: rejected("BUSY") };
     if (recovered.engine.open === undefined) return busy;
     const priority = candidate.confirm();
-    if (priority === undefined) return { hash, refused: refused("RATE_LIMITED") };
+    if (priority === undefined) return { hash, rejected: rejected("RATE_LIMITED") };
     try {
       return (await this.attempt("execution", () => this.executeOne(recovered, candidate, priority, signal))) ?? busy;
     } catch (error) {
       // The run ends here, but clients need an answer. What waits may follow on this transaction.
-      this.refuse(candidate, busy.refused);
-      this.refuseWaiting();
+      this.reject(candidate, busy.rejected);
+      this.rejectWaiting();
       throw error;
     }
   }
 
-  private refuseWaiting(): void {
+  private rejectWaiting(): void {
     for (let next = this.mempool.next(); next !== undefined; next = this.mempool.next()) {
-      this.refuse(next, refused("BUSY"));
+      this.reject(next, rejected("BUSY"));
     }
   }
 
-  private refuse(candidate: Candidate, why: RefusedTransaction): void {
-    this.deps.emit({ kind: "transaction_refused", code: why.code });
+  private reject(candidate: Candidate, why: RejectedTransaction): void {
+    this.deps.emit({ kind: "transaction_rejected", code: why.code });
     const { transaction } = candidate.signed;
     if (why.code === "BUSY" && candidate.isReserved && transaction.kind === "SessionMove") {
-      this.recovered?.timeouts.refused(transaction.session);
+      this.recovered?.timeouts.rejected(transaction.session);
     }
     candidate.executed(false);
-    candidate.settle({ hash: candidate.hash, refused: why });
+    candidate.settle({ hash: candidate.hash, rejected: why });
   }
 
   /** Acknowledges executed transactions once they are on disk. */
@@ -380,13 +380,13 @@ export class Sequencer {
     for (;;) {
       const { header } = engine.open as NonNullable<Engine["open"]>;
       const leavesLeft = recovered.batcher.budget.allowance(engine, priority);
-      if (leavesLeft === undefined) return { hash, refused: refused("BUSY") };
+      if (leavesLeft === undefined) return { hash, rejected: rejected("BUSY") };
       const isHeld = transaction.kind === "SessionTimeout" && !timeouts.allows(transaction.session, header);
       const state = { leaf, clock: header.time, reservations };
-      const seat = isHeld ? refused("WRONG_TIME") : admitSeat(state, transaction, applicant, this.options.fastStakes);
+      const seat = isHeld ? rejected("WRONG_TIME") : admitSeat(state, transaction, applicant, this.options.fastStakes);
       if (seat !== undefined && "code" in seat) {
         candidate.charge(0n, false);
-        return { hash, refused: seat };
+        return { hash, rejected: seat };
       }
       const nonce = nonceOf(engine, candidate);
       const execution = await assembler.add(recovered.freeLeaves.place(candidate), leavesLeft);
@@ -403,10 +403,10 @@ export class Sequencer {
         return { hash, receipt: receiptOf(candidate, execution, nonce) };
       }
       if (execution.result === RESULT.TreeFull && hasCapacity(engine.ledger, leavesLeft + 1)) {
-        return { hash, refused: refused("BUSY") };
+        return { hash, rejected: rejected("BUSY") };
       }
       const why = diagnose(state, signed, execution.result, header.time, { ...this.deps, searches: this.searches });
-      return { hash, refused: why };
+      return { hash, rejected: why };
     }
   }
 
@@ -426,7 +426,7 @@ export class Sequencer {
     const { engine } = recovered;
     // Entries wait too: the clock of a batch that is opened now would be too old when layer 1 has time for it.
     if (recovered.batcher.budget.allowance(engine, "seat") === undefined) {
-      this.refuseWaiting();
+      this.rejectWaiting();
       return false;
     }
     const isWanted = this.mempool.length > 0 || (this.sealer.isSilent(recovered) && recovered.batcher.unposted === 0);

@@ -1,4 +1,4 @@
-import type { RefusalCode } from "./intake/refusals";
+import type { RejectionCode } from "./intake/rejections";
 
 /** Events of a sequencer, for log and metrics. */
 export type SequencerEvent =
@@ -10,7 +10,7 @@ export type SequencerEvent =
     }
   | { readonly kind: "rebased"; readonly from: bigint; readonly again: number; readonly dropped: number }
   | { readonly kind: "accepted"; readonly count: number; readonly waiting: number }
-  | { readonly kind: "transaction_refused"; readonly code: RefusalCode }
+  | { readonly kind: "transaction_rejected"; readonly code: RejectionCode }
   | {
       readonly kind: "sealed";
       readonly batch: bigint;
@@ -33,7 +33,7 @@ export type SequencerEvent =
   /** Latest own batches that are certified and final on layer 1. */
   | { readonly kind: "confirmed"; readonly certified: bigint; readonly final: bigint }
   | { readonly kind: "blobs_proven"; readonly batch: bigint; readonly blobs: number; readonly milliseconds: number }
-  | { readonly kind: "posting_refused"; readonly batch: bigint; readonly error: string; readonly message: string }
+  | { readonly kind: "posting_rejected"; readonly batch: bigint; readonly error: string; readonly message: string }
   | { readonly kind: "rolled_back"; readonly to: bigint; readonly from: bigint }
   | { readonly kind: "checkpointed"; readonly batch: bigint; readonly milliseconds: number }
   | { readonly kind: "failed"; readonly part: string; readonly error: unknown; readonly retryInMs: number };

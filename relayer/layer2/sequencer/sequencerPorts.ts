@@ -44,7 +44,7 @@ export interface SettledWork {
   readonly now: bigint;
 }
 
-/** Result of posting a batch. `refused`: rejected before sending, or reverted. */
+/** Result of posting a batch. `rejected`: rejected before sending, or reverted. */
 export type PostingOutcome =
   | {
       readonly kind: "posted";
@@ -54,7 +54,7 @@ export type PostingOutcome =
       readonly blobs: number;
     }
   | {
-      readonly kind: "refused";
+      readonly kind: "rejected";
       /** Name of the contract's error; undefined if unknown. */
       readonly error: ErrorName<RollupAbi> | undefined;
       readonly message: string;

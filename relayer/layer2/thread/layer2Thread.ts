@@ -73,7 +73,7 @@ export class Layer2Thread {
   run(signal: AbortSignal): Promise<void> {
     const { clock, log, metrics } = this.context;
     const onError = (error: unknown): void => {
-      metrics.refusals.inc({ part: "layer 2 thread", code: "THREAD_ENDED" });
+      metrics.rejections.inc({ part: "layer 2 thread", code: "THREAD_ENDED" });
       log.error({ error }, "layer 2 thread ended, replacing it");
     };
     const isFatal = (error: unknown): boolean => !(error instanceof ThreadEnded);

@@ -222,7 +222,7 @@ async function claim(
   if (signed === batchHash) return;
   throw new RelayerError("SIGNING_CONFLICT", "this key has certified another batch of this number", {
     alert: true,
-    context: { signer, rollup: address, number, signed, refused: batchHash },
+    context: { signer, rollup: address, number, signed, rejected: batchHash },
   });
 }
 

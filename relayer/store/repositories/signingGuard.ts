@@ -33,7 +33,7 @@ export async function claim(
   if (stored.content !== content) {
     throw new RelayerError("SIGNING_CONFLICT", ANOTHER_CONTENT, {
       alert: true,
-      context: { signer, scope, kind, key: position, signed: stored.content, refused: content },
+      context: { signer, scope, kind, key: position, signed: stored.content, rejected: content },
     });
   }
 }

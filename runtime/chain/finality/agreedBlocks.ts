@@ -48,7 +48,7 @@ export class AgreedBlocks implements FinalBlocks {
     if (last !== undefined && number < last.number) return last;
 
     const header = this.agreedHead(number) ?? (await this.agree(number, signal));
-    if (last !== undefined) await this.refuseRewrite(last, header, signal);
+    if (last !== undefined) await this.rejectRewrite(last, header, signal);
     // A concurrent call may have advanced further.
     if (this.last === undefined || header.number > this.last.number) this.last = header;
     this.blocks.set(header.number, header);
@@ -96,7 +96,7 @@ export class AgreedBlocks implements FinalBlocks {
   }
 
   /** Throws if a final block has changed: nothing is certain then until an operator has investigated. */
-  private async refuseRewrite(last: VerifiedHeader, next: VerifiedHeader, signal: AbortSignal): Promise<void> {
+  private async rejectRewrite(last: VerifiedHeader, next: VerifiedHeader, signal: AbortSignal): Promise<void> {
     if (next.hash === last.hash || (next.number === last.number + 1n && next.parentHash === last.hash)) return;
     const now = next.number === last.number ? next : await this.agree(last.number, signal);
     if (now.hash !== last.hash) throw changedBlock(last, now);

@@ -186,7 +186,7 @@ export class VotedBlocks implements FinalBlocks {
     const finality = (this.followed ??= begun);
     for (;;) {
       // Check before each use: members of an old set may have left meanwhile.
-      this.refuseExpired();
+      this.requireNotExpired();
       if (BigInt(finality.nextEpoch) > to) return finality;
       const { epochLength = BSC_RULES.epochLength } = this.options;
       const ahead = Array.from({ length: EPOCHS_AT_ONCE }, (_, index) =>
@@ -241,7 +241,7 @@ export class VotedBlocks implements FinalBlocks {
     }
   }
 
-  private refuseExpired(): void {
+  private requireNotExpired(): void {
     const { number, hash, timestamp } = this.epoch as VerifiedHeader;
     const seconds = this.options.clock.now() / 1_000 - Number(timestamp);
     if (seconds <= TRUST_SECONDS) return;

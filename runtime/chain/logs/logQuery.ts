@@ -74,7 +74,7 @@ const BUSY_OR_TOO_MUCH: ReadonlySet<unknown> = new Set([500, 502, 503, 504, "tim
  * - `load`: it answers for the same range later.
  * - `other`: a smaller range is no remedy.
  */
-export function refusalOf(error: unknown): "size" | "size or load" | "load" | "other" {
+export function rejectionOf(error: unknown): "size" | "size or load" | "load" | "other" {
   if (error instanceof ResponseTooLargeError) return "size";
   if (error instanceof RpcError) {
     if (error.code === 429 || TOO_OFTEN.test(error.message)) return "load";

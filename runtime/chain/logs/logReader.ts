@@ -4,7 +4,7 @@ import type { ChainLog, LogFilter, LogPage } from "../../ports";
 import type { VerifiedHeader } from "../finality/verifyHeader";
 import { endpointHeader } from "../finality/endpointHeader";
 import { NoResponseError, type Endpoint, type EndpointPool } from "../endpoints/endpointPool";
-import { parseLogs, refusalOf, sortLogs, valuesOf } from "./logQuery";
+import { parseLogs, rejectionOf, sortLogs, valuesOf } from "./logQuery";
 import { bloomAdmits } from "./logsBloom";
 import { receiptLogs } from "./receiptLogs";
 import { toQuantity } from "../endpoints/quantity";
@@ -24,13 +24,13 @@ const BLOCKS_BY_HASH = 8n;
  */
 const SUCCESSES_TO_WIDEN = 8;
 /** Refused requests for single blocks that are remembered. */
-const MAX_REFUSED = 256;
+const MAX_REJECTED = 256;
 
 /** Reads logs of final blocks page by page. Endpoints have different limits and may omit logs. */
 export class LogReader {
   /** Reduced range per endpoint, with the number of answers since. */
   private readonly narrowed = new Map<Endpoint, { readonly range: bigint; readonly responses: number }>();
-  private readonly refused = new LRUCache<string, true>({ max: MAX_REFUSED });
+  private readonly rejected = new LRUCache<string, true>({ max: MAX_REJECTED });
 
   constructor(
     private readonly pool: EndpointPool,
@@ -76,25 +76,25 @@ export class LogReader {
         this.widen(endpoint);
         return { logs, to };
       } catch (error) {
-        const refusal = refusalOf(error);
-        if (refusal === "load" && error instanceof RpcError) throw overloaded(endpoint, error);
-        if (refusal === "load" || refusal === "other") throw error;
+        const rejection = rejectionOf(error);
+        if (rejection === "load" && error instanceof RpcError) throw overloaded(endpoint, error);
+        if (rejection === "load" || rejection === "other") throw error;
         if (blocks === 1n) {
-          if (!this.isRefusedAgain(endpoint, query)) throw error;
+          if (!this.isRejectedAgain(endpoint, query)) throw error;
           const response = await receiptLogs(endpoint, query, from, signal);
           return { logs: sortLogs(checkedLogs(endpoint, response, query, from, to)), to };
         }
         this.narrowed.set(endpoint, { range: blocks / 2n, responses: 0 });
-        if (refusal === "size or load") throw error;
+        if (rejection === "size or load") throw error;
       }
     }
   }
 
   /** Records the refusal of one block. A first one may be an overload, or mean that the endpoint serves logs by hash only. */
-  private isRefusedAgain(endpoint: Endpoint, { address, topics, from }: LogQuery): boolean {
+  private isRejectedAgain(endpoint: Endpoint, { address, topics, from }: LogQuery): boolean {
     const request = JSON.stringify([endpoint.name, `${from}`, address, topics]);
-    const isKnown = this.refused.has(request);
-    this.refused.set(request, true);
+    const isKnown = this.rejected.has(request);
+    this.rejected.set(request, true);
     return isKnown;
   }
 

@@ -5,7 +5,7 @@ import type { LogFilter } from "../../ports";
 import type { Endpoint } from "../endpoints/endpointPool";
 import { bytes, fields, list, toQuantity } from "../endpoints/quantity";
 import { BLOCK_BYTES } from "../endpoints/rpc";
-import { filteredFields, matches, refusalOf } from "./logQuery";
+import { filteredFields, matches, rejectionOf } from "./logQuery";
 
 /** Time limit for one block: the endpoint says how many transactions there are. */
 const BLOCK_MS = 60_000;
@@ -47,7 +47,7 @@ async function* receiptsOf(endpoint: Endpoint, block: string, signal: AbortSigna
       try {
         return await endpoint.ask(method, params, signal);
       } catch (error) {
-        if (refusalOf(error) !== "load") throw error;
+        if (rejectionOf(error) !== "load") throw error;
         await delay(PAUSE_MS, undefined, { signal });
       }
     }

@@ -26,27 +26,27 @@ export class Watchtower {
   /**
    * Uploads a state that all participants have signed. `WatchtowerFeed` keeps the watchtower up to date for you.
    *
-   * @throws `WATCHTOWER_REFUSED` if the watchtower rejects the state, or `WATCHTOWER_SILENT` if it is unavailable.
+   * @throws `WATCHTOWER_REJECTED` if the watchtower rejects the state, or `WATCHTOWER_SILENT` if it is unavailable.
    */
   async keep(channel: Channel, venue: ChannelVenue, { state, signatures }: SignedState): Promise<void> {
     const { version, stake, balances, gameState } = state;
     const submission = { chainId: venue.chainId, channel, state: { version, stake, balances, gameState }, signatures };
     const response = await this.ask("POST", "/channels", JSON.stringify(toWire(submission)));
-    if (response.status !== OK) throw refused(response);
+    if (response.status !== OK) throw rejected(response);
   }
 
   /**
    * Returns the latest version that the watchtower has received from any participant, or `undefined` if it has none. If
    * your stored channel state has a lower version, it may have been restored from an old backup.
    *
-   * @throws `WATCHTOWER_REFUSED` if the watchtower returns an error, or `WATCHTOWER_SILENT` if it is unavailable.
+   * @throws `WATCHTOWER_REJECTED` if the watchtower returns an error, or `WATCHTOWER_SILENT` if it is unavailable.
    */
   async newest(channel: Channel, venue: ChannelVenue): Promise<bigint | undefined> {
     const response = await this.ask("GET", `/channels/${venue.chainId}/${channelId(channel, venue)}`);
     const { version } = fieldsOf(response);
     if (response.status === OK && typeof version === "string" && /^[0-9]{1,20}$/.test(version)) return BigInt(version);
     if (fieldsOf(response).error === NOT_KEPT) return undefined;
-    throw refused(response);
+    throw rejected(response);
   }
 
   private async ask(method: "GET" | "POST", path: string, body?: string): Promise<FetchResponse> {
@@ -59,9 +59,9 @@ export class Watchtower {
 }
 
 /** Takes `code` and `message` from the watchtower's answer, if a watchtower answered. */
-function refused(response: FetchResponse): SdkError {
+function rejected(response: FetchResponse): SdkError {
   const { error: code, message = firstWords(response.text) } = fieldsOf(response);
-  return new SdkError("WATCHTOWER_REFUSED", { context: { status: response.status, code, message } });
+  return new SdkError("WATCHTOWER_REJECTED", { context: { status: response.status, code, message } });
 }
 
 function fieldsOf({ text }: FetchResponse): Readonly<Record<string, unknown>> {

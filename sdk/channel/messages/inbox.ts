@@ -48,13 +48,13 @@ export class Inbox {
 
   private async read(peer: number, body: unknown): Promise<void> {
     const message = parseMessage(body);
-    if (message === undefined) return this.messenger.refuse(peer, "", 0n, "GARBAGE");
+    if (message === undefined) return this.messenger.reject(peer, "", 0n, "GARBAGE");
     await this.respond(peer, message);
   }
 
   private async respond(peer: number, message: Message): Promise<void> {
     const code = await this.handle(peer, message);
-    if (code !== undefined) await this.messenger.refuse(peer, message.type, this.versionOf(message), code);
+    if (code !== undefined) await this.messenger.reject(peer, message.type, this.versionOf(message), code);
     this.participant.changed.notify();
   }
 
@@ -75,7 +75,7 @@ export class Inbox {
       case "close":
         return closings.onClose(peer, message);
       case "refuse":
-        return this.onRefuse(peer, message);
+        return this.onReject(peer, message);
       default:
         if (!this.participant.checks.isSender(peer, message)) return "BAD_SIGNATURE";
         return this.handleSigned(peer, message);
@@ -97,14 +97,14 @@ export class Inbox {
     }
   }
 
-  private async onRefuse(peer: number, refused: MessageOf<"refuse">): Promise<undefined> {
-    const { of, version, code } = refused;
+  private async onReject(peer: number, rejected: MessageOf<"refuse">): Promise<undefined> {
+    const { of, version, code } = rejected;
     const { proposals, requests, invitations } = this.handlers;
-    this.participant.emit({ kind: "refused", by: peer, code, of });
+    this.participant.emit({ kind: "rejected", by: peer, code, of });
     // Only a refusal signed by the peer has a consequence.
-    if (refused.signature === null || !this.participant.checks.isSender(peer, refused)) return;
-    if (of === "propose") proposals.onRefusal(version, code);
-    if (of === "invite") await invitations.onRefusal(version, code);
-    if (of === "request") await requests.onRefusal(peer, version, code);
+    if (rejected.signature === null || !this.participant.checks.isSender(peer, rejected)) return;
+    if (of === "propose") proposals.onRejection(version, code);
+    if (of === "invite") await invitations.onRejection(version, code);
+    if (of === "request") await requests.onRejection(peer, version, code);
   }
 }

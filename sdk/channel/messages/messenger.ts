@@ -26,7 +26,7 @@ export class Messenger {
     for (const peer of this.participant.options.peers.keys()) await this.sendSigned(peer, unsigned);
   }
 
-  async refuse(peer: number, of: MessageType | "", version: bigint, code: SdkErrorCode): Promise<void> {
+  async reject(peer: number, of: MessageType | "", version: bigint, code: SdkErrorCode): Promise<void> {
     this.participant.emit({ kind: "fault", by: peer, code, of });
     await this.sendSigned(peer, { type: "refuse", of, version, code });
   }

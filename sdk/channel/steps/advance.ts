@@ -10,7 +10,7 @@ export type Advance =
   | { readonly ok: true; readonly state: ChannelState }
   | { readonly ok: false; readonly code: SdkErrorCode };
 
-function refused(code: SdkErrorCode): Advance {
+function rejected(code: SdkErrorCode): Advance {
   return { ok: false, code };
 }
 
@@ -25,25 +25,25 @@ export async function advance(rules: Rules, state: ChannelState, step: Step): Pr
   const players = BigInt(state.balances.length);
   if (step.kind === "void") return { ok: true, state: { ...state, version } };
   if (step.kind === "begin") {
-    if (state.gameState !== NO_ROUND) return refused("ROUND_RUNS");
-    if (state.balances.some((balance) => balance < step.stake)) return refused("STAKE_TOO_HIGH");
+    if (state.gameState !== NO_ROUND) return rejected("ROUND_RUNS");
+    if (state.balances.some((balance) => balance < step.stake)) return rejected("STAKE_TOO_HIGH");
     const first = await rules.start(hexToBytes(step.setup), players);
-    if (first === undefined) return refused("BAD_SETUP");
+    if (first === undefined) return rejected("BAD_SETUP");
     return { ok: true, state: { ...state, version, stake: step.stake, gameState: bytesToHex(first) } };
   }
-  if (state.gameState === NO_ROUND) return refused("NO_ROUND");
+  if (state.gameState === NO_ROUND) return rejected("NO_ROUND");
   const current = hexToBytes(state.gameState);
   if (step.kind === "move") {
     const next = await rules.play(current, BigInt(step.player), hexToBytes(step.move));
-    if (next === undefined) return refused("ILLEGAL_MOVE");
+    if (next === undefined) return rejected("ILLEGAL_MOVE");
     // As on chain, a state without a lawful outcome has ended the round.
     const before = await rules.outcome(current, players);
-    if (before === undefined || before.over) return refused("ROUND_OVER");
+    if (before === undefined || before.over) return rejected("ROUND_OVER");
     return { ok: true, state: { ...state, version, gameState: bytesToHex(next) } };
   }
   const outcome = await rules.outcome(current, players);
   // Without a valid outcome each player keeps its stake, as on chain.
-  if (outcome !== undefined && !outcome.over) return refused("NOT_OVER");
+  if (outcome !== undefined && !outcome.over) return rejected("NOT_OVER");
   const balances = outcome === undefined ? state.balances : roundResult(state.balances, state.stake, outcome.shareBps);
   return { ok: true, state: { ...state, version, stake: 0n, balances, gameState: NO_ROUND } };
 }

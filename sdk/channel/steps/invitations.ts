@@ -23,7 +23,7 @@ export class Invitations {
 
   /** Invites all to a round. */
   async invite(step: Extract<Step, { kind: "begin" }>): Promise<PendingStep> {
-    const { consent, refusals, state } = this.participant;
+    const { consent, rejections, state } = this.participant;
     const { version } = state;
     const { stake, setup } = step;
     // Refuses here a round that the rules or the balances do not allow.
@@ -32,14 +32,14 @@ export class Invitations {
     const { terms } = consent;
     // A round on terms that were accepted may begin at any moment.
     if (terms !== null && !isSameTerms(terms, step)) throw new SdkError("SUPERSEDED", { context: { accepted: terms } });
-    refusals.delete("invite");
+    rejections.delete("invite");
     await consent.accept(step, true);
     await this.messenger.sendSignedToAll({ type: "invite", version, stake, setup });
     await this.confirm();
     return {
       version,
       isSigned: () => this.participant.state.version > version,
-      refusal: () => refusals.get("invite"),
+      rejection: () => rejections.get("invite"),
       callOff: () => this.callOff(step),
     };
   }
@@ -89,7 +89,7 @@ export class Invitations {
   }
 
   /** Handles a peer's refusal of an invitation at this version. */
-  async onRefusal(version: bigint, code: SdkErrorCode): Promise<void> {
+  async onRejection(version: bigint, code: SdkErrorCode): Promise<void> {
     const { terms } = this.participant.consent;
     if (version === this.participant.state.version && terms !== null) await this.drop(terms, code);
   }
@@ -171,9 +171,9 @@ export class Invitations {
 
   /** Drops accepted terms after another participant has declined them. */
   private async drop(terms: RoundTerms, code: SdkErrorCode): Promise<void> {
-    const { consent, record, refusals } = this.participant;
+    const { consent, record, rejections } = this.participant;
     if (consent.terms === null || !isSameTerms(consent.terms, terms) || record.pending !== null) return;
-    refusals.set("invite", code);
+    rejections.set("invite", code);
     await this.withdraw(terms);
   }
 }

@@ -47,7 +47,7 @@ export class LocalSteps {
     this.participant.requireSigning();
     if (!this.isIdle) return undefined;
     if (step.kind === "begin") return this.invitations.invite(step);
-    const { refusals, state } = this.participant;
+    const { rejections, state } = this.participant;
     const { version, gameState } = state;
     if (gameState === NO_ROUND) throw new SdkError("NO_ROUND");
     if (!(await this.isMine(step, gameState))) return this.requests.ask(step);
@@ -56,7 +56,7 @@ export class LocalSteps {
     return {
       version,
       isSigned: () => this.participant.state.version > version,
-      refusal: () => refusals.get("propose"),
+      rejection: () => rejections.get("propose"),
       callOff: async () => false,
     };
   }
@@ -78,9 +78,9 @@ export class LocalSteps {
     throw new SdkError(outcome as SdkErrorCode, { context: { version: this.participant.state.version } });
   }
 
-  private outcomeOf({ version, isSigned, refusal }: PendingStep): Outcome | undefined {
+  private outcomeOf({ version, isSigned, rejection }: PendingStep): Outcome | undefined {
     if (this.participant.voidBefore > version) return "void";
-    return refusal() ?? (isSigned() ? "signed" : this.participant.endingVerdict);
+    return rejection() ?? (isSigned() ? "signed" : this.participant.endingVerdict);
   }
 
   /** True if this participant may propose the step itself. Throws NOT_YOUR_TURN. */

@@ -6,7 +6,7 @@ export interface PendingStep {
   readonly version: bigint;
   readonly isSigned: () => boolean;
   /** The code with which a peer refused it. */
-  readonly refusal: () => Verdict;
+  readonly rejection: () => Verdict;
   /** Calls it off. Resolves to false if this participant has signed it: then it may still come to be. */
   readonly callOff: () => Promise<boolean>;
 }

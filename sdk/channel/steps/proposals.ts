@@ -92,8 +92,8 @@ export class Proposals {
   }
 
   /** Handles a peer's refusal to sign the state proposed at this version. */
-  onRefusal(version: bigint, code: SdkErrorCode): void {
-    if (version === this.participant.record.pending?.state.version) this.participant.refusals.set("propose", code);
+  onRejection(version: bigint, code: SdkErrorCode): void {
+    if (version === this.participant.record.pending?.state.version) this.participant.rejections.set("propose", code);
   }
 
   /** Checks that `proposer` may propose this step. */

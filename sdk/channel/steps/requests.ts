@@ -31,16 +31,16 @@ export class Requests {
 
   /** Sends a request to the first participant. */
   async ask(step: Step): Promise<PendingStep> {
-    const { refusals, state } = this.participant;
+    const { rejections, state } = this.participant;
     const { version } = state;
-    refusals.delete("request");
+    rejections.delete("request");
     await this.participant.update({ request: { version, step } });
     await this.messenger.sendSigned(FIRST, { type: "request", version, step });
     return {
       version,
       // The first participant may order other moves before this one, so wait for the request and not for the version.
       isSigned: () => this.participant.record.request === null,
-      refusal: () => refusals.get("request"),
+      rejection: () => rejections.get("request"),
       callOff: () => this.callOff(step),
     };
   }
@@ -57,11 +57,11 @@ export class Requests {
   }
 
   /** Handles the first participant's refusal to propose the step requested at this version. */
-  async onRefusal(peer: number, version: bigint, code: SdkErrorCode): Promise<void> {
+  async onRejection(peer: number, version: bigint, code: SdkErrorCode): Promise<void> {
     const { request } = this.participant.record;
     // The refusal of an earlier request may arrive after this one was signed.
     if (peer !== FIRST || request === null || version < request.version || this.hasSigned(request.step)) return;
-    this.participant.refusals.set("request", code);
+    this.participant.rejections.set("request", code);
     await this.participant.update({ request: null });
   }
 
@@ -83,7 +83,7 @@ export class Requests {
       const { version } = this.participant.state;
       const verdict = await this.signing.propose(request.step);
       if (verdict === undefined) this.proposed.set(peer, version);
-      else await this.messenger.refuse(peer, "request", request.version, verdict);
+      else await this.messenger.reject(peer, "request", request.version, verdict);
     }
   }
 

@@ -80,7 +80,7 @@ export class Signing {
       accepted: null,
     };
     if (isFresh) this.participant.voidBefore = version;
-    this.participant.refusals.clear();
+    this.participant.rejections.clear();
     // The own signature is already stored, so this write need not be awaited: if a crash loses the peers' signatures,
     // the same move can be played again. The next signature is stored after this write.
     const saved = this.participant.update(changes);

@@ -92,11 +92,11 @@ export class Peers {
   }
 
   private async copy(want: Want, silent: Set<string>, signal: AbortSignal): Promise<boolean> {
-    const refused = (error: unknown): false => {
+    const rejected = (error: unknown): false => {
       if (error instanceof HttpError) return false;
       throw error;
     };
-    if ((await this.space.requireRoom(want, want.size).catch(refused)) === false) return false;
+    if ((await this.space.requireRoom(want, want.size).catch(rejected)) === false) return false;
     for (const peer of this.order) {
       const hosts = { origins: [peer], signal, blockMs: this.settings.blockMs };
       const bytes = await this.ask(peer, silent, () =>
@@ -104,7 +104,7 @@ export class Peers {
       );
       if (bytes === undefined) continue;
       this.order = [peer, ...this.order.filter((other) => other !== peer)];
-      return (await this.space.keep(want, bytes).catch(refused)) !== false;
+      return (await this.space.keep(want, bytes).catch(rejected)) !== false;
     }
     return false;
   }

@@ -21,7 +21,7 @@ const KEY_BYTES = 256;
 const AHEAD_SECONDS = 86_400;
 const LIMITED = "rate-limited: too many stored events: wait";
 const FAILED = "error: the relay's database or sequencer does not answer: try again";
-const REFUSALS = {
+const REJECTIONS = {
   old: "invalid: the relay has a newer event in this place: read it first",
   full: "blocked: the recipient keeps no more messages of strangers: ask it to add you",
 } as const;
@@ -94,10 +94,10 @@ export class Mail {
     if (!written.allows(writer.source, Math.max(bytes, MIN_BYTES))) return LIMITED;
     if (!verifyEvent(event)) return "invalid: the signature is wrong";
     try {
-      const refusal = await (event.kind === profile ? this.checkProfile(event) : this.checkKeys(writer, event));
-      if (refusal !== undefined) return refusal;
+      const rejection = await (event.kind === profile ? this.checkProfile(event) : this.checkKeys(writer, event));
+      if (rejection !== undefined) return rejection;
       const outcome = await store.write(writer, event);
-      if (outcome === "old" || outcome === "full") return REFUSALS[outcome];
+      if (outcome === "old" || outcome === "full") return REJECTIONS[outcome];
     } catch (error) {
       this.deps.onError(error);
       return FAILED;

@@ -67,8 +67,8 @@ export class Lobby {
   add(client: number, wisher: Wisher): void {
     const { wish, owner } = wisher;
     const earlier = this.owners.get(owner);
-    if (earlier?.match !== undefined) return this.ports.send(client, { type: "refused", error: "BUSY" });
-    if (earlier !== undefined) this.refuse(earlier, "REPLACED");
+    if (earlier?.match !== undefined) return this.ports.send(client, { type: "rejected", error: "BUSY" });
+    if (earlier !== undefined) this.reject(earlier, "REPLACED");
     const pool = JSON.stringify([termsOf(wish), wish.room, wish.players]);
     const entry = { ...wisher, client, pool, since: this.ports.clock.monotonic(), match: undefined };
     this.entries.set(client, entry);
@@ -171,12 +171,12 @@ export class Lobby {
       if (hasBegun) this.remove(entry.client);
       if (hasBegun || (entry === opener ? wasOpen : sits(entry) || !wasOpen))
         this.ports.send(entry.client, { type: hasBegun ? "begun" : "waiting" });
-      else this.refuse(entry, "TOO_SLOW");
+      else this.reject(entry, "TOO_SLOW");
     }
   }
 
-  private refuse({ client }: Entry, error: "REPLACED" | "TOO_SLOW"): void {
+  private reject({ client }: Entry, error: "REPLACED" | "TOO_SLOW"): void {
     this.remove(client);
-    this.ports.send(client, { type: "refused", error });
+    this.ports.send(client, { type: "rejected", error });
   }
 }

@@ -50,7 +50,7 @@ const message = z.discriminatedUnion("type", [
 const query = z.strictObject({ game: z.coerce.number().optional(), room: z.string().optional() });
 
 type Upstreams = Pick<WebConfig, "sequencer" | "index">;
-type WishError = Extract<FromLobby, { type: "refused" }>["error"];
+type WishError = Extract<FromLobby, { type: "rejected" }>["error"];
 
 /** Serves `LOBBY_PATH`. */
 export function addLobby(
@@ -77,7 +77,7 @@ export function addLobby(
     if (given.type === "hello" || challenge === undefined) throw new RangeError("out of order");
     challenges.set(client, undefined);
     const wisher = await check(config, source, challenge, given, clock.now() / 1_000);
-    if (typeof wisher === "string") send(client, { type: "refused", error: wisher });
+    if (typeof wisher === "string") send(client, { type: "rejected", error: wisher });
     else lobby.add(client, wisher);
   };
   const neededAt = new Map<number, number>();

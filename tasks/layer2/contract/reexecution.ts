@@ -92,9 +92,9 @@ export class Reexecution {
         if (this.found === undefined) this.finish("checked");
         else if (!this.isProven && this.runner.node?.fraud === undefined) this.finish("overtaken");
         return;
-      case "proof_refused":
+      case "proof_rejected":
         return this.fail(new TaskError(`layer 1 refuses the proof of batch ${event.number}: ${event.reason}`));
-      case "snapshot_refused":
+      case "snapshot_rejected":
         return plan.say(`  ${event.source} gave no state to begin with (${event.reason})`);
       case "failed":
         return this.failed(event.error, event.retryInMs !== undefined);

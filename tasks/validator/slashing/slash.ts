@@ -51,8 +51,8 @@ async function slashAll(session: Session, args: EvidenceArgs): Promise<void> {
     else if (status === STATUS.slashed) session.say(`${operator} is slashed already`);
     else {
       const own = statements.filter((each) => each.signer === signer);
-      const refusal = await slash(session, deployment, operator, proofsOf(own, session.chainId, historyOf));
-      if (refusal !== undefined) spared.push(`${operator}: ${refusal}`);
+      const rejection = await slash(session, deployment, operator, proofsOf(own, session.chainId, historyOf));
+      if (rejection !== undefined) spared.push(`${operator}: ${rejection}`);
     }
     // A slash succeeds without the gas for its pause, so an estimate may leave that out.
     const canPause = await registry.pauseLanes.staticCall().then(

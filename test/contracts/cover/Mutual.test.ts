@@ -9,7 +9,7 @@ const NEVER = 2 ** 40 - 1;
 const fiveFriends = () => coveredClub(5);
 let f: Awaited<ReturnType<typeof fiveFriends>>;
 
-const refused = (sent: Promise<unknown>, error: string, ...args: readonly unknown[]) =>
+const rejected = (sent: Promise<unknown>, error: string, ...args: readonly unknown[]) =>
   expect(sent)
     .to.be.revertedWithCustomError(f.mutual, error)
     .withArgs(...args);
@@ -71,7 +71,7 @@ describe("Mutual", () => {
       expect(await balances()).to.deep.equal([295, 295, 320, 295, 295]);
       const votes = [8, 0, 0, 10, 5, ...Array<number>(59).fill(0)];
       expect(await f.mutual.claimOf(1)).to.deep.equal([accountAt(2), 10, 1, 27, 27, openedAt, true, DOCUMENT, votes]);
-      await refused(f.mutual.settle(1), "ClaimNotOpen", 1);
+      await rejected(f.mutual.settle(1), "ClaimNotOpen", 1);
     });
 
     it("counts silence as 0, and only a member's last vote", async () => {
@@ -87,28 +87,28 @@ describe("Mutual", () => {
 
     it("gives no vote to the claimant or to a stranger", async () => {
       await claim(1);
-      for (const voter of [1, 5]) await refused(f.by(voter).vote(1, 1), "NotClaimPayer", accountAt(voter));
+      for (const voter of [1, 5]) await rejected(f.by(voter).vote(1, 1), "NotClaimPayer", accountAt(voter));
     });
 
     it("asks for at most the cap, and gets at most what it asks for", async () => {
-      await refused(f.by(0).openClaim(1, CAP + 1n, DOCUMENT), "PerHeadTooHigh", CAP + 1n, CAP);
+      await rejected(f.by(0).openClaim(1, CAP + 1n, DOCUMENT), "PerHeadTooHigh", CAP + 1n, CAP);
       await f.by(0).openClaim(1, 10, DOCUMENT);
-      await refused(f.by(1).vote(1, 11), "PerHeadTooHigh", 11, 10);
+      await rejected(f.by(1).vote(1, 11), "PerHeadTooHigh", 11, 10);
     });
 
     it("is voted on for 7 days, lapses after 14, and is its member's only one until then", async () => {
       const { endsAt, lapsesAt } = await claim(0);
       await time.increaseTo(endsAt - 1);
       await f.by(1).vote.staticCall(1, 1);
-      await refused(f.mutual.settle.staticCall(1), "ClaimVotingRuns", endsAt);
+      await rejected(f.mutual.settle.staticCall(1), "ClaimVotingRuns", endsAt);
       await at(endsAt);
-      await refused(f.by(1).vote(1, 1), "ClaimVotingEnded", endsAt);
+      await rejected(f.by(1).vote(1, 1), "ClaimVotingEnded", endsAt);
       await time.increaseTo(lapsesAt - 1);
       await f.mutual.settle.staticCall(1);
-      await refused(f.by(0).openClaim.staticCall(1, 1, DOCUMENT), "ClaimStillOpen", 1);
+      await rejected(f.by(0).openClaim.staticCall(1, 1, DOCUMENT), "ClaimStillOpen", 1);
       await at(lapsesAt);
-      await refused(f.mutual.settle(1), "ClaimNotOpen", 1);
-      await refused(f.by(1).vote(2, 0), "ClaimNotOpen", 2);
+      await rejected(f.mutual.settle(1), "ClaimNotOpen", 1);
+      await rejected(f.by(1).vote(2, 0), "ClaimNotOpen", 2);
       await claim(0);
     });
 
@@ -123,7 +123,7 @@ describe("Mutual", () => {
       await f.by(3).withdraw(1, 200, accountAt(3));
       await back("expel", 2, 0, 1, 5);
       await time.increase(2 * DAY);
-      for (const voter of [4, 5]) await refused(f.by(voter).vote(1, 1), "NotClaimPayer", accountAt(voter));
+      for (const voter of [4, 5]) await rejected(f.by(voter).vote(1, 1), "NotClaimPayer", accountAt(voter));
       for (const voter of [2, 3]) await f.by(voter).vote(1, CAP);
       await at(endsAt);
       await f.mutual.settle(1);
@@ -136,14 +136,14 @@ describe("Mutual", () => {
       await at(endsAt);
       await f.mutual.settle(1);
       expect(await balances()).to.deep.equal([304, 299, 299, 299, 299]);
-      await refused(f.by(0).openClaim(1, 1, DOCUMENT), "NotCovered", accountAt(0));
+      await rejected(f.by(0).openClaim(1, 1, DOCUMENT), "NotCovered", accountAt(0));
     });
 
     it("needs three covered members; a smaller club can still admit", async () => {
       for (const index of [3, 4]) await f.by(index).giveNotice(1);
       await claim(0);
       await f.by(2).giveNotice(1);
-      await refused(f.by(1).openClaim(1, 1, DOCUMENT), "TooFewPayers", 1, 2);
+      await rejected(f.by(1).openClaim(1, 1, DOCUMENT), "TooFewPayers", 1, 2);
       await expect(back("expel", 1, 0)).not.to.emit(f.mutual, "MemberExpelled");
       await expect(back("admit", 5, 0, 1)).to.emit(f.mutual, "MemberInvited");
     });
@@ -173,15 +173,15 @@ describe("Mutual", () => {
         await f.by(claimant).settle(claimant + 1);
       }
       await at(leavesAt - 1);
-      await refused(f.by(4).withdraw(1, 200, accountAt(4)), "AboveFreeBalance", 200, 100);
+      await rejected(f.by(4).withdraw(1, 200, accountAt(4)), "AboveFreeBalance", 200, 100);
       await at(leavesAt);
       await expect(f.by(4).withdraw(1, 200, accountAt(4))).to.changeTokenBalance(f.token, accountAt(4), 200);
-      await refused(f.by(3).settle(4), "ClaimNotOpen", 4);
+      await rejected(f.by(3).settle(4), "ClaimNotOpen", 4);
     });
 
     it("cannot settle another's claim while the room is too small", async () => {
       await pay(60);
-      await refused(pay(41), "AwardAboveRoom", 41, 40);
+      await rejected(pay(41), "AwardAboveRoom", 41, 40);
       await emits(f.by(0).settle(2), "ClaimSettled", 1, accountAt(0), 2, f.token, 160);
     });
   });
@@ -192,11 +192,11 @@ describe("Mutual", () => {
       await f.by(5).join(1);
       await f.by(5).deposit(1, CAP - 1n);
       await time.increase(40 * DAY);
-      await refused(f.by(5).openClaim(1, 1, DOCUMENT), "NotCovered", accountAt(5));
+      await rejected(f.by(5).openClaim(1, 1, DOCUMENT), "NotCovered", accountAt(5));
       const filledAt = await timeOf(f.by(5).deposit(1, 1));
       await f.by(5).deposit(1, 0);
       await at(filledAt + 30 * DAY - 1);
-      await refused(f.by(5).openClaim(1, 1, DOCUMENT), "NotCovered", accountAt(5));
+      await rejected(f.by(5).openClaim(1, 1, DOCUMENT), "NotCovered", accountAt(5));
       await at(filledAt + 30 * DAY);
       await claim(5);
     });
@@ -220,23 +220,23 @@ describe("Mutual", () => {
       await emits(founding, "ClubFounded", 2, accountAt(5), f.token, 1, "x");
       await emits(founding, "MemberInvited", 2, accountAt(1), until);
       expect((await f.mutual.clubOf(2)).club).to.deep.equal([f.token.target, 1, "x", [accountAt(5)]]);
-      await refused(f.by(5).admit(2, accountAt(1)), "AlreadyInClub", accountAt(1));
+      await rejected(f.by(5).admit(2, accountAt(1)), "AlreadyInClub", accountAt(1));
       await at(until - 1);
       await emits(f.by(0).join(2), "MemberJoined", 2, accountAt(0), 1);
-      await refused(f.by(0).join.staticCall(2), "NoClubInvitation", accountAt(0));
+      await rejected(f.by(0).join.staticCall(2), "NoClubInvitation", accountAt(0));
       await time.increaseTo(until);
-      await refused(f.by(1).join.staticCall(2), "NoClubInvitation", accountAt(1));
+      await rejected(f.by(1).join.staticCall(2), "NoClubInvitation", accountAt(1));
       await f.by(5).admit.staticCall(2, accountAt(1));
     });
 
     it("needs a token, a cap, a name, and 2 to 63 different friends", async () => {
       const [found, two] = [f.by(0).found.staticCall, accountsAt(1, 2)];
-      await refused(found(accountAt(9), 1, "x", two), "InvalidClubTerms");
-      await refused(found(f.token, 0, "x", two), "InvalidClubTerms");
-      for (const bytes of [0, 65]) await refused(found(f.token, 1, "x".repeat(bytes), two), "InvalidClubTerms");
-      for (const count of [1, 64]) await refused(found(f.token, 1, "x", accountsAt(1, count)), "InvalidClubTerms");
+      await rejected(found(accountAt(9), 1, "x", two), "InvalidClubTerms");
+      await rejected(found(f.token, 0, "x", two), "InvalidClubTerms");
+      for (const bytes of [0, 65]) await rejected(found(f.token, 1, "x".repeat(bytes), two), "InvalidClubTerms");
+      for (const count of [1, 64]) await rejected(found(f.token, 1, "x", accountsAt(1, count)), "InvalidClubTerms");
       for (const again of accountsAt(0, 2))
-        await refused(found(f.token, 1, "x", [...two, again]), "AlreadyInClub", again);
+        await rejected(found(f.token, 1, "x", [...two, again]), "AlreadyInClub", again);
       expect(await found(f.token, 1, "x".repeat(64), accountsAt(1, 63))).to.equal(2);
     });
 
@@ -244,20 +244,20 @@ describe("Mutual", () => {
       const notice = await f.by(4).giveNotice(1);
       const leavesAt = (await time.latest()) + 14 * DAY;
       await emits(notice, "NoticeGiven", 1, accountAt(4), leavesAt);
-      await refused(back("admit", 4, 0), "AlreadyInClub", accountAt(4));
+      await rejected(back("admit", 4, 0), "AlreadyInClub", accountAt(4));
       for (const index of [4, 5]) {
         const error = ["NotClubMember", accountAt(index)] as const;
-        await refused(back("admit", 6, index), ...error);
-        await refused(back("expel", 0, index), ...error);
-        await refused(back("expel", index, 0), ...error);
-        await refused(f.by(index).giveNotice(1), ...error);
-        await refused(f.by(index).deposit(1, 1), ...error);
+        await rejected(back("admit", 6, index), ...error);
+        await rejected(back("expel", 0, index), ...error);
+        await rejected(back("expel", index, 0), ...error);
+        await rejected(f.by(index).giveNotice(1), ...error);
+        await rejected(f.by(index).deposit(1, 1), ...error);
       }
     });
 
     it("is given and taken by more than half, and no vote counts twice", async () => {
       await emits(back("admit", 5, 0, 1, 1), "AdmissionBacked", 1, accountAt(1), accountAt(5));
-      await refused(f.by(5).join(1), "NoClubInvitation", accountAt(5));
+      await rejected(f.by(5).join(1), "NoClubInvitation", accountAt(5));
       await back("admit", 5, 2);
       await f.by(5).join(1);
       await emits(back("expel", 5, 4, 3, 2), "ExpulsionBacked", 1, accountAt(2), accountAt(5));
@@ -313,7 +313,7 @@ describe("Mutual", () => {
     it("comes in, and goes out at once as far as it is above the cap", async () => {
       await emits(f.by(0).deposit(1, 7), "CoverDeposited", 1, accountAt(0), f.token, 7);
       for (const amount of [208, 9_999])
-        await refused(f.by(0).withdraw(1, amount, accountAt(9)), "AboveFreeBalance", amount, 207);
+        await rejected(f.by(0).withdraw(1, amount, accountAt(9)), "AboveFreeBalance", amount, 207);
       await emits(
         f.by(0).withdraw(1, 207, accountAt(9)),
         "CoverWithdrawn",
@@ -325,14 +325,14 @@ describe("Mutual", () => {
       );
       expect(await f.token.balanceOf(accountAt(9))).to.equal(207);
       expect([await f.mutual.owed(f.token), (await memberAt(0)).balance]).to.deep.equal([1_300, 100]);
-      await refused(f.by(0).deposit(1, 2n ** 128n), "SafeCastOverflowedUintDowncast", 128, 2n ** 128n);
+      await rejected(f.by(0).deposit(1, 2n ** 128n), "SafeCastOverflowedUintDowncast", 128, 2n ** 128n);
     });
 
     it("does not come in with a fee, or while the token has taken from the contract; it still goes out", async () => {
       await f.token.setFee(100);
-      await refused(f.by(0).deposit(1, 100), "DepositNotExact", 99, 100);
+      await rejected(f.by(0).deposit(1, 100), "DepositNotExact", 99, 100);
       await f.token.burn(f.mutual, 1);
-      await refused(f.by(0).deposit(1, 1), "TokenShortfall", 1_499, 1_500);
+      await rejected(f.by(0).deposit(1, 1), "TokenShortfall", 1_499, 1_500);
       await expect(f.by(0).withdraw(1, 100, accountAt(0))).to.changeTokenBalance(f.token, accountAt(0), 99);
     });
 
@@ -340,7 +340,7 @@ describe("Mutual", () => {
       const token = await ethers.deployContract("TaxingERC20Mock", [await ethers.provider.getSigner(), 10_000]);
       const [own] = [await clubIn(token, 0), await clubIn(token, 1)];
       await token.setSurcharge(f.mutual, 5);
-      await refused(f.by(0).withdraw(own, 200, accountAt(0)), "AboveFreeBalance", 205, 200);
+      await rejected(f.by(0).withdraw(own, 200, accountAt(0)), "AboveFreeBalance", 205, 200);
       await f.by(0).withdraw(own, 195, accountAt(0));
       const state = [(await memberAt(0, 2)).balance, await f.mutual.owed(token), await token.balanceOf(f.mutual)];
       expect(state).to.deep.equal([100, 400, 400]);
@@ -348,11 +348,11 @@ describe("Mutual", () => {
 
     it("waits while the token is frozen or paused, and claims and notices go on", async () => {
       await f.token.setReturnsFalse(true);
-      await refused(f.by(0).deposit(1, 1), "SafeERC20FailedOperation", f.token);
+      await rejected(f.by(0).deposit(1, 1), "SafeERC20FailedOperation", f.token);
       await pay(5);
       await f.by(0).giveNotice(1);
       await time.increase(14 * DAY);
-      await refused(f.by(0).withdraw(1, 320, accountAt(0)), "SafeERC20FailedOperation", f.token);
+      await rejected(f.by(0).withdraw(1, 320, accountAt(0)), "SafeERC20FailedOperation", f.token);
       await f.token.setReturnsFalse(false);
       await f.by(0).withdraw(1, 320, accountAt(0));
     });
@@ -362,9 +362,9 @@ describe("Mutual", () => {
       await token.mint(await ethers.provider.getSigner(), 10_000);
       const [clubId, abi] = [await clubIn(token, 0), f.mutual.interface];
       await token.setAfter(f.mutual, abi.encodeFunctionData("deposit", [clubId, 0]));
-      await refused(f.by(0).withdraw(clubId, 1, accountAt(0)), "ReentrancyGuardReentrantCall");
+      await rejected(f.by(0).withdraw(clubId, 1, accountAt(0)), "ReentrancyGuardReentrantCall");
       await token.setAfter(f.mutual, abi.encodeFunctionData("withdraw", [clubId, 0, accountAt(0)]));
-      await refused(f.by(0).deposit(clubId, 1), "ReentrancyGuardReentrantCall");
+      await rejected(f.by(0).deposit(clubId, 1), "ReentrancyGuardReentrantCall");
     });
   });
 
@@ -374,7 +374,7 @@ describe("Mutual", () => {
       await by(0).found(token, cap, "Full", accountsAt(1, 63));
       await by(0).admit(1, accountAt(64));
       for (let index = 1; index < 64; index++) await by(index).join(1);
-      await refused(by(64).join(1), "ClubFull");
+      await rejected(by(64).join(1), "ClubFull");
       for (const index of [0, 1, 63]) await fund(index, cap).then(() => by(index).deposit(1, cap));
       await time.increase(30 * DAY);
       await by(0).openClaim(1, cap, DOCUMENT);

@@ -299,8 +299,8 @@ describe("Fees", () => {
 
     it("reverts where the receiver refuses, and keeps the credit", async () => {
       const { gateway, operator, withdraw } = await load(earn);
-      await operator.setRefuses(true);
-      await expect(withdraw(await operator.getAddress())).to.be.revertedWithCustomError(operator, "CoinRefused");
+      await operator.setRejects(true);
+      await expect(withdraw(await operator.getAddress())).to.be.revertedWithCustomError(operator, "CoinRejected");
       expect(await gateway.owed(operator, ZeroAddress)).to.equal(feeOf(0n));
     });
 

@@ -104,13 +104,13 @@ describe("Limits of a lane [gas]", () => {
     const receiver = await deploy<ReceiverMock>("ReceiverMock", [], owner);
     remote.send({ recipient: receiver.target as string });
     const packed = encodeDelivery(remote.delivery(wallets));
-    let refused = false;
+    let rejected = false;
     try {
       await gateway.deliver(packed, { gasLimit: TX_GAS + 1 });
     } catch {
-      refused = true;
+      rejected = true;
     }
-    expect(refused).to.equal(true);
+    expect(rejected).to.equal(true);
     await (await gateway.deliver(packed, { gasLimit: TX_GAS })).wait();
   });
 

@@ -223,25 +223,25 @@ describe("Applications over two gateways", function () {
     it("sends nothing of a token that returns false, and retries what such a token did not release", async function () {
       const { here, there, outward, back } = chains;
       const { token, bridge, wrapped } = await bridgeOdd();
-      await token.setRefuses(true);
+      await token.setRejects(true);
       await expect(bridge.crosschainTransfer(await on(there, there.user), 300n))
         .to.be.revertedWithCustomError(bridge, "SafeERC20FailedOperation")
         .withArgs(await token.getAddress());
       expect((await here.gateway.laneState(there.chainId)).outSeq).to.equal(0n);
 
-      await token.setRefuses(false);
+      await token.setRejects(false);
       await bridge.crosschainTransfer(await on(there, there.user), 300n);
       await outward.relay();
       await wrapped.crosschainTransfer(await on(here, here.admin), 300n);
       const sendId = await lastSendId(there);
-      await token.setRefuses(true);
+      await token.setRejects(true);
       await back.relay();
       await outward.relay();
       expect(await there.gateway.statusOf(sendId)).to.equal(STATUS.failed);
       await expect(here.gateway.retry(there.chainId, back.message(1n)))
         .to.be.revertedWithCustomError(here.gateway, "RetryFailed")
         .withArgs(1);
-      await token.setRefuses(false);
+      await token.setRejects(false);
       await here.gateway.retry(there.chainId, back.message(1n));
       expect(await token.balanceOf(here.admin)).to.equal(300n);
     });
@@ -327,17 +327,17 @@ describe("Applications over two gateways", function () {
 
       await remote.connect(there.admin).pause();
       await home.qcpExchange(await on(there, there.user), 300n);
-      const refused = await lastSendId(here);
+      const rejected = await lastSendId(here);
       await outward.relay();
-      await expect(home.qcpReclaim(refused))
+      await expect(home.qcpReclaim(rejected))
         .to.be.revertedWithCustomError(home, "NotReclaimable")
-        .withArgs(refused, STATUS.pending);
+        .withArgs(rejected, STATUS.pending);
 
       await back.relay();
-      expect(await here.gateway.statusOf(refused)).to.equal(STATUS.failedFinal);
+      expect(await here.gateway.statusOf(rejected)).to.equal(STATUS.failedFinal);
       await home.connect(here.admin).pause();
-      await expect(home.connect(here.admin).qcpReclaim(refused)).to.changeTokenBalance(home, here.user, 300n);
-      await expect(home.qcpReclaim(refused)).to.be.revertedWithCustomError(home, "NothingToReclaim").withArgs(refused);
+      await expect(home.connect(here.admin).qcpReclaim(rejected)).to.changeTokenBalance(home, here.user, 300n);
+      await expect(home.qcpReclaim(rejected)).to.be.revertedWithCustomError(home, "NothingToReclaim").withArgs(rejected);
       await expect(home.qcpReclaim(arrived))
         .to.be.revertedWithCustomError(home, "NotReclaimable")
         .withArgs(arrived, STATUS.succeeded);

@@ -404,8 +404,8 @@ describe("Quorum", () => {
       const farthest = 1n + (1n << 32n);
       await time.increase(ROTATION_DELAY);
       const far = await nextRotation(farthest + 1n, wallets);
-      const refused = signRotation(wallets, far, target);
-      await expect(gateway.rotate(far, refused.signers, refused.signatures))
+      const rejected = signRotation(wallets, far, target);
+      await expect(gateway.rotate(far, rejected.signers, rejected.signatures))
         .to.be.revertedWithCustomError(gateway, "EpochTooFar")
         .withArgs(farthest + 1n, farthest);
       const last = await nextRotation(farthest, wallets);

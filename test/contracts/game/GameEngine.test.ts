@@ -82,7 +82,7 @@ describe("GameEngine", () => {
         `0x${"00".repeat(257)}`,
       ]) {
         await expect(engine.createGame(1, terms({ setup }), { value: STAKE }), setup.slice(0, 10))
-          .to.be.revertedWithCustomError(engine, "StartRefused")
+          .to.be.revertedWithCustomError(engine, "StartRejected")
           .withArgs(1);
       }
     });
@@ -378,7 +378,7 @@ describe("GameEngine", () => {
       const before = await engine.sessionOf(1);
       for (const move of [deed("revert"), `0x${"00".repeat(257)}`]) {
         await expect(engine.connect(bob).playGame(1, move))
-          .to.be.revertedWithCustomError(engine, "MoveRefused")
+          .to.be.revertedWithCustomError(engine, "MoveRejected")
           .withArgs(1, 1);
       }
       expect(await engine.stateOf(1)).to.equal(FRESH);
@@ -391,7 +391,7 @@ describe("GameEngine", () => {
       await play(fixture);
       for (const name of ["burnGas", "returnBomb", "revertBomb", "malformed", "truncated"] as const) {
         await expect(engine.connect(alice).playGame(1, deed(name)), name)
-          .to.be.revertedWithCustomError(engine, "MoveRefused")
+          .to.be.revertedWithCustomError(engine, "MoveRejected")
           .withArgs(1, 0);
       }
       expect(await engine.stateOf(1)).to.equal(FRESH);
@@ -766,11 +766,11 @@ describe("GameEngine", () => {
       const fixture = await loaded();
       const { engine, alice } = fixture;
       const wallet = await walletPlayer(fixture, alice);
-      await wallet.setRefuses(true);
+      await wallet.setRejects(true);
       await engine.connect(alice).playGame(1, scripted("finish", "nothing", [5_000, 5_000]));
       const pay = (to: string) => wallet.execute(engine, engine.interface.encodeFunctionData("withdraw", [BNB, to]));
       await expect(pay(await wallet.getAddress()))
-        .to.be.revertedWithCustomError(wallet, "CoinRefused")
+        .to.be.revertedWithCustomError(wallet, "CoinRejected")
         .withArgs(PRIZE / 2n);
       await expect(engine.connect(alice).withdraw(BNB, alice)).to.changeEtherBalance(alice, PRIZE / 2n);
       await setBalance(RECEIVER, 0n);

@@ -357,16 +357,16 @@ describe("GameQuests", () => {
       const fixture = await loaded();
       const { quests, engine, alice, bob, players } = fixture;
       const running = await play(fixture, { stake: 0n });
-      const refuses = async (sessionId: bigint, account: AddressLike): Promise<void> => {
+      const rejects = async (sessionId: bigint, account: AddressLike): Promise<void> => {
         await expect(quests.recordAchievements(sessionId, account))
           .to.be.revertedWithCustomError(quests, "SessionNotCounted")
           .withArgs(sessionId, account);
       };
-      await refuses(running, alice);
-      await refuses(999n, alice);
+      await rejects(running, alice);
+      await rejects(999n, alice);
       await engine.connect(bob).playGame(running, scripted("finish", "nothing", [1, 1]));
-      await refuses(running, alice);
-      await refuses(await settle(fixture), players[2]!);
+      await rejects(running, alice);
+      await rejects(await settle(fixture), players[2]!);
     });
 
     it("keeps what the rules say of each player, with the session's time, whoever calls and however often", async () => {

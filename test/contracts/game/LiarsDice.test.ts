@@ -491,7 +491,7 @@ describe("LiarsDice", () => {
   it("agrees with the model in 800 random moves, lawful and not", async () => {
     const rules = await loadFixture(deployed);
     const random = new Random(20_261_121);
-    const seen = { commit: 0, mix: 0, bid: 0, doubt: 0, show: 0, refused: 0, late: 0, ended: 0 };
+    const seen = { commit: 0, mix: 0, bid: 0, doubt: 0, show: 0, rejected: 0, late: 0, ended: 0 };
     let model = new Model(6, 2);
     for (let step = 0; step < 800; ++step) {
       if (model.phase === "over") {
@@ -514,7 +514,7 @@ describe("LiarsDice", () => {
             .to.be.revertedWithCustomError(ERRORS, "NotYourTurn")
             .withArgs(other, model.turnOf);
         }
-        ++seen.refused;
+        ++seen.rejected;
         continue;
       } else {
         const total = model.dice.reduce((sum, count) => sum + count, 0);

@@ -314,7 +314,7 @@ describe("RockPaperScissors", () => {
   it("agrees with the model in 500 random moves, lawful and not", async () => {
     const rules = await loadFixture(deployed);
     const random = new Random(20_261_121);
-    const seen = { accepted: 0, refused: 0, ended: 0, late: 0 };
+    const seen = { accepted: 0, rejected: 0, ended: 0, late: 0 };
     let model = fresh(3);
     let secrets: { choice: number; salt: string }[] = [];
     for (let step = 0; step < 500; ++step) {
@@ -335,14 +335,14 @@ describe("RockPaperScissors", () => {
         await expect(rules.play(before, player, SALT[0]), before)
           .to.be.revertedWithCustomError(ERRORS, "NotYourTurn")
           .withArgs(player, turnOf(model));
-        ++seen.refused;
+        ++seen.rejected;
         continue;
       } else if (random.below(10) === 0) {
         const bad = random.pick([hexlify(random.bytes(33)), hexlify(random.bytes(31)), "0x00"]);
         await expect(rules.play(before, player, bad))
           .to.be.revertedWithCustomError(ERRORS, "IllegalMove")
           .withArgs(bad);
-        ++seen.refused;
+        ++seen.rejected;
         continue;
       } else if (!committedBoth(model)) {
         const secret = { choice: 1 + random.below(3), salt: hexlify(random.bytes(32)) };

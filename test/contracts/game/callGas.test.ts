@@ -34,7 +34,7 @@ describe("The gas that a game names for its calls", () => {
     await expect(registry.callGameFunction(3, call))
       .to.be.revertedWithCustomError(registry, "GameCallFailed")
       .withArgs(3, call.slice(0, 10));
-    await expect(create(fixture, {}, alice, 3n)).to.be.revertedWithCustomError(engine, "StartRefused");
+    await expect(create(fixture, {}, alice, 3n)).to.be.revertedWithCustomError(engine, "StartRejected");
     const session = await create(fixture, { stake: 0n }, alice, 2n);
     await engine.connect(bob).joinGame(session);
     expect((await engine.sessionOf(session)).callGas).to.equal(gas);
@@ -71,7 +71,7 @@ describe("The gas that a game names for its calls", () => {
       const layer2 = await furnaceScene(address, gas - missing);
       const { rollup, prover } = layer2.fixture;
       const posted = await layer2.run([settling(1)], missing === 0 ? { callRules } : {});
-      expect(posted.segments[0]?.results).to.deep.equal([missing === 0 ? RESULT.RulesRefused : RESULT.Applied]);
+      expect(posted.segments[0]?.results).to.deep.equal([missing === 0 ? RESULT.RulesRejected : RESULT.Applied]);
       expect(posted.state.gas).to.equal(2 * (gas - missing));
       await commit(layer2.fixture, posted, 0);
       await expect(rollup.proveFraud(layer2.proofOf(posted, 0, await prover.getAddress())))

@@ -134,11 +134,11 @@ describe("ItemBridge", () => {
 
   describe("reclaims", () => {
     it("returns what a receiver has refused, once, in both directions", async () => {
-      const { lockbox, bridged, alice, potion, manager: refuser } = f;
+      const { lockbox, bridged, alice, potion, manager: rejecter } = f;
       await leave(potion, 5n);
       for (const [end, chainId, sendId] of [
-        [lockbox, REMOTE, await leave(potion, 2n, refuser)],
-        [bridged, HOME, await comeBack(potion, 2n, refuser)],
+        [lockbox, REMOTE, await leave(potion, 2n, rejecter)],
+        [bridged, HOME, await comeBack(potion, 2n, rejecter)],
       ] as const) {
         const reclaim = () => end.connect(f.carol).reclaim(sendId, alice, chainId, potion, 2n, alice);
         await expect(reclaim()).to.emit(end, "ItemReclaimed").withArgs(sendId, alice, potion, 2n);

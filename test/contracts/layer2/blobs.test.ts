@@ -201,19 +201,19 @@ describe("Rollup by blobs", () => {
       values: shown.values.slice(0, count),
       proofs: shown.proofs.slice(0, 48 * count),
     });
-    const refused = (of: BlobOpening["shown"], given: number, expected: number) =>
+    const rejected = (of: BlobOpening["shown"], given: number, expected: number) =>
       expect(open({ ...opening, shown: of }))
         .to.be.revertedWithCustomError(blobSegments, "WrongElementCount")
         .withArgs(given, expected);
-    await refused(part(1), 1, 2);
-    await refused(part(3), 3, 4);
-    await refused(
+    await rejected(part(1), 1, 2);
+    await rejected(part(3), 3, 4);
+    await rejected(
       { ...shown, values: Array<Uint8Array>(65).fill(shown.values[0]!), proofs: new Uint8Array(48 * 65) },
       65,
       64,
     );
-    await refused({ ...shown, proofs: shown.proofs.slice(48) }, 3, 4);
-    await refused({ ...shown, commitment: shown.commitment.slice(1) }, 0, 1);
+    await rejected({ ...shown, proofs: shown.proofs.slice(48) }, 3, 4);
+    await rejected({ ...shown, commitment: shown.commitment.slice(1) }, 0, 1);
   });
 
   it("rolls back a false batch, shown from its blobs", async () => {

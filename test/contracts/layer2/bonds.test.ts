@@ -93,11 +93,11 @@ describe("bonds of posters", () => {
     await poster.execute(rollup, rollup.interface.encodeFunctionData("announceLeaving"));
     await time.increase(PARAMS.challengeSeconds);
     const withdrawal = rollup.interface.encodeFunctionData("withdrawBond", [account]);
-    await poster.setRefuses(true);
+    await poster.setRejects(true);
     await expect(poster.execute(rollup, withdrawal))
-      .to.be.revertedWithCustomError(poster, "CoinRefused")
+      .to.be.revertedWithCustomError(poster, "CoinRejected")
       .withArgs(PARAMS.bond);
-    await poster.setRefuses(false);
+    await poster.setRejects(false);
     await poster.setReaction(rollup, withdrawal);
     await expect(poster.execute(rollup, withdrawal)).to.changeEtherBalances(
       [rollup, poster],

@@ -153,29 +153,29 @@ describe("proving fraud", () => {
     for (const at of [0, 1, 2]) await commit(played, posted, at);
     const proof = layer2.proofOf(posted, 0, proverAddress);
     const second = layer2.proofOf(posted, 1, proverAddress);
-    const refused = (changed: typeof proof, error: string, contract: { interface: object } = rollup) =>
+    const rejected = (changed: typeof proof, error: string, contract: { interface: object } = rollup) =>
       expect(rollup.proveFraud(changed)).to.be.revertedWithCustomError(contract as never, error);
 
     const wrong = { ...proof.before, nextLeaf: 77 };
-    await refused({ ...proof, before: wrong }, "WrongStateBefore").withArgs(
+    await rejected({ ...proof, before: wrong }, "WrongStateBefore").withArgs(
       stateHashOf(wrong),
       stateHashOf(proof.before),
     );
     // The commitment includes the previous segment's claim together with its bytes.
-    await refused({ ...second, before: wrong }, "WrongSegment", calldataSegments);
-    await refused({ ...proof, parent: beginning }, "WrongParent").withArgs(hashOf(beginning), posted.batch.parent);
-    await refused({ ...proof, segment: 2n }, "SegmentOutOfRange").withArgs(2, 2);
-    await refused({ ...second, opening: proof.opening }, "WrongSegment", calldataSegments);
+    await rejected({ ...second, before: wrong }, "WrongSegment", calldataSegments);
+    await rejected({ ...proof, parent: beginning }, "WrongParent").withArgs(hashOf(beginning), posted.batch.parent);
+    await rejected({ ...proof, segment: 2n }, "SegmentOutOfRange").withArgs(2, 2);
+    await rejected({ ...second, opening: proof.opening }, "WrongSegment", calldataSegments);
     const other = { ...posted, segments: posted.segments.slice(0, 1) };
-    await refused({ ...proof, opening: Layer2.openingOf(other, 0) }, "WrongSegments", calldataSegments);
+    await rejected({ ...proof, opening: Layer2.openingOf(other, 0) }, "WrongSegments", calldataSegments);
     const entry = "0x1234";
-    await refused({ ...proof, witness: { ...proof.witness, entries: [entry] } }, "WrongEntry").withArgs(
+    await rejected({ ...proof, witness: { ...proof.witness, entries: [entry] } }, "WrongEntry").withArgs(
       2,
       nextQueueHash((await rollup.entryOf(1)).queueHash, ethers.getBytes(entry)),
       (await rollup.entryOf(2)).queueHash,
     );
     const witness = { ...proof.witness, entries: [...proof.witness.entries, entry] };
-    await refused({ ...proof, witness }, "WrongEntry").withArgs(3, anyValue, anyValue);
+    await rejected({ ...proof, witness }, "WrongEntry").withArgs(3, anyValue, anyValue);
   });
 
   it("refuses the beginning, and a batch of another rollup", async () => {
@@ -343,7 +343,7 @@ describe("proving fraud", () => {
     await expect(receiver.execute(rollup, withdrawal))
       .to.be.revertedWithCustomError(rollup, "NothingOwed")
       .withArgs(ZeroAddress);
-    await receiver.setRefuses(true);
+    await receiver.setRejects(true);
   });
 
   it("does not let who is rolled back every day delay what is final, nor keep the rollup from its end", async () => {

@@ -103,11 +103,11 @@ describe("a tree that is full", () => {
     it(`${title} ${part}, in Solidity and in TypeScript`, async () => {
       const { resultsOf } = await loadFixture(deployHeavyRules);
       if (takes > 0) {
-        const refused = heavySegment([part], 1, undefined, takes - 1);
-        expect([...refused.result.entries, ...refused.result.transactions]).to.deep.equal([RESULT.TreeFull]);
-        expect(refused.after.nextLeaf).to.equal(refused.before.nextLeaf);
-        expect(hexlify(refused.after.root)).to.equal(hexlify(refused.before.root));
-        expect(await resultsOf(refused)).to.deep.equal([RESULT.TreeFull]);
+        const rejected = heavySegment([part], 1, undefined, takes - 1);
+        expect([...rejected.result.entries, ...rejected.result.transactions]).to.deep.equal([RESULT.TreeFull]);
+        expect(rejected.after.nextLeaf).to.equal(rejected.before.nextLeaf);
+        expect(hexlify(rejected.after.root)).to.equal(hexlify(rejected.before.root));
+        expect(await resultsOf(rejected)).to.deep.equal([RESULT.TreeFull]);
       }
       const fits = heavySegment([part], 1, undefined, takes);
       expect([...fits.result.entries, ...fits.result.transactions]).to.deep.equal([RESULT.Applied]);

@@ -15,23 +15,23 @@ describe("halts of moves", () => {
     );
     const now = (await layer2.now()) + 10n;
     const min = now + PARAMS.challengeSeconds + DAY;
-    const refused = async (from: bigint, to: bigint, bound = min) => {
+    const rejected = async (from: bigint, to: bigint, bound = min) => {
       await expect(rollup.setMovesHalt(from, to))
         .to.be.revertedWithCustomError(rollup, "MovesHaltOutOfRange")
         .withArgs(from, to, bound);
     };
     await time.setNextBlockTimestamp(now);
-    await refused(min - 1n, min + DAY);
+    await rejected(min - 1n, min + DAY);
     await time.setNextBlockTimestamp(now + 1n);
-    await refused(min + 1n, min + 1n, min + 1n);
+    await rejected(min + 1n, min + 1n, min + 1n);
     await time.setNextBlockTimestamp(now + 2n);
-    await refused(min + 2n, min + 2n + 30n * DAY + 1n, min + 2n);
+    await rejected(min + 2n, min + 2n + 30n * DAY + 1n, min + 2n);
     await time.setNextBlockTimestamp(now + 3n);
     const [from, to] = [min + 3n, min + 3n + 30n * DAY];
     await expect(rollup.setMovesHalt(from, to)).to.emit(rollup, "MovesHaltSet").withArgs(from, to);
     // A day between two halts, in which games go on.
     const next = to + DAY;
-    await refused(next - 1n, next + DAY, next);
+    await rejected(next - 1n, next + DAY, next);
     await expect(rollup.setMovesHalt(next, next + DAY))
       .to.emit(rollup, "MovesHaltSet")
       .withArgs(next, next + DAY);

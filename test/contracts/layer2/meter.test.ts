@@ -116,9 +116,9 @@ describe("the meter of the ledger [gas]", () => {
         filled(fill("SessionTimeout").slice(0, ends), "SessionJoin", "SessionLeave", "CollectFees"),
       ),
     ];
-    const refused = (["ForcedTransfer", "ForcedItemOffer"] as const).map((part) => fill(part));
-    for (const parts of [...segments, ...refused]) {
-      const long = refused.includes(parts) ? ["from", "to", "item", "receive", "market"] : [];
+    const rejected = (["ForcedTransfer", "ForcedItemOffer"] as const).map((part) => fill(part));
+    for (const parts of [...segments, ...rejected]) {
+      const long = rejected.includes(parts) ? ["from", "to", "item", "receive", "market"] : [];
       const segment = heavySegment(parts, 1, undefined, undefined, long);
       expect(segment.meter, parts.join()).to.be.at.most(SEGMENT_METER);
       const { gas, bytes } = await costOf(segment);

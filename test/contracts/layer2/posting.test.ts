@@ -156,15 +156,15 @@ describe("posting", () => {
     const { batch } = layer2.latest;
     const soon = batch.time + 5n * MINUTE;
     const late = batch.time + 60n * MINUTE;
-    const refused = async (at: bigint, clock: bigint, min: bigint) => {
+    const rejected = async (at: bigint, clock: bigint, min: bigint) => {
       await time.setNextBlockTimestamp(at);
       await expect(post(played, { time: clock }))
         .to.be.revertedWithCustomError(rollup, "BatchTimeOutOfRange")
         .withArgs(clock, min, at);
     };
-    await refused(soon, batch.time - 1n, batch.time);
-    await refused(soon + 1n, soon + 2n, batch.time);
-    await refused(late, late - 15n * MINUTE - 1n, late - 15n * MINUTE);
+    await rejected(soon, batch.time - 1n, batch.time);
+    await rejected(soon + 1n, soon + 2n, batch.time);
+    await rejected(late, late - 15n * MINUTE - 1n, late - 15n * MINUTE);
     await time.setNextBlockTimestamp(late + 1n);
     await expect(post(played, { time: late + 1n - 15n * MINUTE })).to.emit(rollup, "BatchPosted");
   });

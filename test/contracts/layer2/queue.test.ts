@@ -70,11 +70,11 @@ describe("the forced queue", () => {
     const price = await rollup.forcePrice("0x01");
     const forcing = rollup.connect(stranger).force("0x01", { value: price + 7n });
     await expect(forcing).to.changeEtherBalances([stranger, rollup], [-price, price]);
-    await vault.setRefuses(true);
+    await vault.setRejects(true);
     const call = rollup.interface.encodeFunctionData("force", ["0x01"]);
     await expect(vault.execute(rollup, call, { value: price + 1n })).to.be.revertedWithCustomError(
       vault,
-      "CoinRefused",
+      "CoinRejected",
     );
     await expect(vault.execute(rollup, call, { value: price })).to.emit(rollup, "EntryQueued");
   });

@@ -87,13 +87,13 @@ async function rollBack(layer2: Layer2, posted: PostedBatch): Promise<void> {
 describe("The work clock", () => {
   it("saves up an hour, and then admits a second of work each second", async () => {
     const { rollup, layer2, now } = await idle();
-    const refuses = (at: bigint, gas: bigint) =>
+    const rejects = (at: bigint, gas: bigint) =>
       expect(claim(layer2, at, { gas }))
         .to.be.revertedWithCustomError(rollup, "TooMuchWork")
         .withArgs(at * MICROS + 1n, at * MICROS);
-    await refuses(now, HOUR_OF_GAS + 20n);
+    await rejects(now, HOUR_OF_GAS + 20n);
     await claim(layer2, now, { gas: HOUR_OF_GAS });
-    await refuses(now + 1n, 17_965_020n);
+    await rejects(now + 1n, 17_965_020n);
     await claim(layer2, now + 2n, { gas: 37_965_000n });
     expect((await rollup.work()).busyUntil).to.equal((now + 2n) * MICROS);
   });
@@ -247,20 +247,20 @@ describe("The cost of posting", () => {
 describe("The growth clock", () => {
   it("saves up a week, and then admits two leaves a second, and two more for each entry", async () => {
     const { rollup, wallet, layer2, now } = await idle();
-    const refuses = (at: bigint, more: { leaves: number; entries?: number }, beyond: bigint) =>
+    const rejects = (at: bigint, more: { leaves: number; entries?: number }, beyond: bigint) =>
       expect(claim(layer2, at, more))
         .to.be.revertedWithCustomError(rollup, "TooManyLeaves")
         .withArgs(at * MILLIS + beyond, at * MILLIS);
     await layer2.launch();
     await time.setNextBlockTimestamp(now - 1n);
     await layer2.deposit(0, 1n);
-    await refuses(now, { leaves: WEEK_OF_LEAVES + 1 }, 140n);
+    await rejects(now, { leaves: WEEK_OF_LEAVES + 1 }, 140n);
     await claim(layer2, now, { leaves: WEEK_OF_LEAVES });
-    await refuses(now + 1n, { leaves: 3 }, 120n);
-    await refuses(now + 1n, { leaves: 5, entries: 1 }, 120n);
+    await rejects(now + 1n, { leaves: 3 }, 120n);
+    await rejects(now + 1n, { leaves: 5, entries: 1 }, 120n);
     await claim(layer2, now + 1n, { leaves: 4, entries: 1 });
     // The entry counts once, by calldata and by blobs. 13 leaves fill the clock to the millisecond.
-    await refuses(now + 7n, { leaves: 14 }, 490n);
+    await rejects(now + 7n, { leaves: 14 }, 490n);
     const { state } = (await claim(layer2, now + 7n, { leaves: 13 })).batch;
     const next = await claimOn(layer2, { state: { ...state, nextLeaf: state.nextLeaf + 3 } });
     await time.setNextBlockTimestamp(now + 8n);
@@ -294,7 +294,7 @@ describe("The gas in a state", () => {
 
   it("grows by all gas of each call, also of a refused transaction, and not without a call", async () => {
     const layer2 = await running();
-    expect(await cost(layer2, settling(1))).to.deep.equal([[RESULT.RulesRefused], 50_000n, 104_250n]);
+    expect(await cost(layer2, settling(1))).to.deep.equal([[RESULT.RulesRejected], 50_000n, 104_250n]);
     const move = { kind: "SessionMove", session: SESSION, player: 0, move: new Uint8Array() } as const;
     const forged = bodyOf(layer2, 0, [player(7).key, move, 0n]);
     expect(await cost(layer2, forged)).to.deep.equal([[RESULT.NotAuthorized], 0n, 101_750n]);

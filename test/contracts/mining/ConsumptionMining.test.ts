@@ -22,7 +22,7 @@ async function funded() {
     /** Sets the time of the next transaction, from the start of the first day. */
     at: (days: bigint, seconds = 0n) => time.setNextBlockTimestamp((day + days) * DAY + seconds),
     stateOf: (holder: AddressLike) => mining.settle.staticCall(token, holder),
-    refuses: (sent: Promise<unknown>, error: string, ...args: unknown[]) =>
+    rejects: (sent: Promise<unknown>, error: string, ...args: unknown[]) =>
       expect(sent)
         .to.be.revertedWithCustomError(mining, error)
         .withArgs(...args),
@@ -36,16 +36,16 @@ async function funded() {
 describe("ConsumptionMining", () => {
   describe("mining", () => {
     it("gives the payer 10 tokens for a commission of 10, once, when the day is over", async () => {
-      const { mining, token, payer, shop, day, pay, at, claims, refuses } = await loadFixture(funded);
+      const { mining, token, payer, shop, day, pay, at, claims, rejects } = await loadFixture(funded);
       await pay(400);
       await pay(600);
       await at(1n, -1n);
-      await refuses(mining.connect(payer).claim(token, false), "NothingToTransfer");
+      await rejects(mining.connect(payer).claim(token, false), "NothingToTransfer");
       await at(1n);
       const claimed = await mining.connect(payer).claim(token, false);
       await expect(claimed).to.changeTokenBalance(token, payer, whole(10));
       await expect(claimed).to.emit(mining, "MiningDayClosed").withArgs(token, day, whole(10), whole(20), whole(2));
-      await refuses(mining.connect(payer).claim(token, false), "NothingToTransfer");
+      await rejects(mining.connect(payer).claim(token, false), "NothingToTransfer");
       await claims(shop, whole(10));
       await at(2n);
       await expect(mining.settle(token, payer)).not.to.emit(mining, "MiningDayClosed");
@@ -61,13 +61,13 @@ describe("ConsumptionMining", () => {
     });
 
     it("issues no more than is funded, releases the reserve in proportion, and then takes no commission", async () => {
-      const { mining, token, operator, payer, pay, at, claims, collects, stateOf, refuses } = await loadFixture(funded);
+      const { mining, token, operator, payer, pay, at, claims, collects, stateOf, rejects } = await loadFixture(funded);
       await pay(100_000);
       await at(1n);
       await pay(100_000);
       expect((await stateOf(operator)).account.mined).to.equal(whole(100));
       await at(400n);
-      await refuses(pay(1), "NothingToMine", token);
+      await rejects(pay(1), "NothingToMine", token);
       await mining.fund(token, 1, 0);
       await pay(1);
       await claims(payer, whole(750));
@@ -88,7 +88,7 @@ describe("ConsumptionMining", () => {
     const PAYMENT = 108_000;
 
     it("pays one second's stream for one second locked, and the operator while nothing is locked", async () => {
-      const { mining, token, operator, locker, pay, at, collects, refuses } = await loadFixture(funded);
+      const { mining, token, operator, locker, pay, at, collects, rejects } = await loadFixture(funded);
       await pay(PAYMENT);
       await at(1n, 100n);
       await expect(mining.connect(locker).lock(token, 1))
@@ -101,11 +101,11 @@ describe("ConsumptionMining", () => {
       await at(1n, 201n);
       await collects(operator, whole(216 + 2));
       await collects(locker, whole(0.01));
-      await refuses(mining.connect(locker).collect(token), "NothingToTransfer");
+      await rejects(mining.connect(locker).collect(token), "NothingToTransfer");
     });
 
     it("shares by amount and time, over days without a call", async () => {
-      const { mining, token, dealer, locker, pay, at, collects, refuses } = await loadFixture(funded);
+      const { mining, token, dealer, locker, pay, at, collects, rejects } = await loadFixture(funded);
       const unit = 2n ** 120n;
       await mining.connect(dealer).lock(token, unit);
       await mining.connect(locker).lock(token, unit);
@@ -117,7 +117,7 @@ describe("ConsumptionMining", () => {
       await at(3n);
       await collects(locker, whole(324 + 216 + 432));
       await collects(dealer, whole(108 + 216 + 432));
-      await refuses(mining.connect(locker).unlock(token, unit + 1n, false), "UnlockExceedsLocked", unit + 1n, unit);
+      await rejects(mining.connect(locker).unlock(token, unit + 1n, false), "UnlockExceedsLocked", unit + 1n, unit);
     });
 
     it("keeps only dust after all withdrawals", async () => {
@@ -161,34 +161,34 @@ describe("ConsumptionMining", () => {
     });
 
     it("is refused without an amount, to the contract, and for a token without a programme", async () => {
-      const { mining, other, payer, shop, pay, refuses } = await loadFixture(funded);
-      await refuses(pay(0), "NothingToTransfer");
-      await refuses(pay(1, payer, mining), "InvalidPayee", mining);
-      await refuses(mining.pay(other, shop, 200, BILL), "NothingToMine", other);
+      const { mining, other, payer, shop, pay, rejects } = await loadFixture(funded);
+      await rejects(pay(0), "NothingToTransfer");
+      await rejects(pay(1, payer, mining), "InvalidPayee", mining);
+      await rejects(mining.pay(other, shop, 200, BILL), "NothingToMine", other);
     });
   });
 
   describe("a programme", () => {
     it("is created once, and only by the token's owner", async () => {
-      const { mining, cos, other, operator, dealer, refuses } = await loadFixture(funded);
+      const { mining, cos, other, operator, dealer, rejects } = await loadFixture(funded);
       const revertsWithCaller = toBeHex(0xbad, 20);
       await setCode(revertsWithCaller, "0x325f5260205ffd");
       for (const token of [other, cos, dealer, ZeroAddress, revertsWithCaller])
-        await refuses(mining.connect(dealer).create(token, dealer, 1, 1), "NotTokenOwner", dealer);
-      await refuses(mining.create(other, ZeroAddress, 1, 1), "IncompleteProgramme");
-      await refuses(mining.create(other, dealer, 0, 2), "IncompleteProgramme");
-      await refuses(mining.create(other, dealer, 2, 0), "IncompleteProgramme");
-      await refuses(mining.lock(other, 1), "UnknownProgramme", other);
+        await rejects(mining.connect(dealer).create(token, dealer, 1, 1), "NotTokenOwner", dealer);
+      await rejects(mining.create(other, ZeroAddress, 1, 1), "IncompleteProgramme");
+      await rejects(mining.create(other, dealer, 0, 2), "IncompleteProgramme");
+      await rejects(mining.create(other, dealer, 2, 0), "IncompleteProgramme");
+      await rejects(mining.lock(other, 1), "UnknownProgramme", other);
       await expect(mining.create(other, dealer, 1, 2))
         .to.emit(mining, "ProgrammeCreated")
         .withArgs(other, dealer, 1, 2);
-      await refuses(mining.create(other, operator, 1, 1), "ProgrammeExists", other);
+      await rejects(mining.create(other, operator, 1, 1), "ProgrammeExists", other);
     });
 
     it("is funded by its operator alone, below 2^128 in all", async () => {
-      const { mining, token, operator, dealer, stateOf, refuses } = await loadFixture(funded);
-      await refuses(mining.connect(dealer).fund(token, 1, 0), "NotProgrammeOperator", dealer, operator);
-      await refuses(mining.fund(token, 0, 0), "NothingToTransfer");
+      const { mining, token, operator, dealer, stateOf, rejects } = await loadFixture(funded);
+      await rejects(mining.connect(dealer).fund(token, 1, 0), "NotProgrammeOperator", dealer, operator);
+      await rejects(mining.fund(token, 0, 0), "NothingToTransfer");
       await expect(mining.fund(token, whole(5), whole(2)))
         .to.emit(mining, "ProgrammeFunded")
         .withArgs(token, whole(5), whole(2));
@@ -198,32 +198,32 @@ describe("ConsumptionMining", () => {
     });
 
     it("has a commission above 0, and of at most 10 %", async () => {
-      const { cos, token, refuses } = await loadFixture(funded);
+      const { cos, token, rejects } = await loadFixture(funded);
       const deploy = (bps: number) => ethers.deployContract("ConsumptionMining", [cos, bps]);
-      for (const bps of [0, 1_001]) await refuses(deploy(bps), "MiningCommissionOutOfRange", bps, 1_000);
+      for (const bps of [0, 1_001]) await rejects(deploy(bps), "MiningCommissionOutOfRange", bps, 1_000);
       expect(await (await deploy(1_000)).commissionOf(token, 100)).to.equal(10);
     });
   });
 
   describe("an odd token", () => {
     it("cannot enter with a fee, and leaves with one only by consent", async () => {
-      const { mining, token, operator, refuses } = await loadFixture(funded);
+      const { mining, token, operator, rejects } = await loadFixture(funded);
       await mining.lock(token, 100);
       await token.setFee(100);
       const [held, own] = [await token.balanceOf(mining), await token.balanceOf(operator)];
-      await refuses(mining.lock(token, 100), "TokenTookFee", held + 99n, held + 100n);
-      await refuses(mining.fund(token, 100, 0), "TokenTookFee", held + 99n, held + 100n);
-      await refuses(mining.unlock(token, 100, false), "TokenTookFee", own + 99n, own + 100n);
+      await rejects(mining.lock(token, 100), "TokenTookFee", held + 99n, held + 100n);
+      await rejects(mining.fund(token, 100, 0), "TokenTookFee", held + 99n, held + 100n);
+      await rejects(mining.unlock(token, 100, false), "TokenTookFee", own + 99n, own + 100n);
       await expect(mining.unlock(token, 100, true)).to.changeTokenBalances(token, [mining, operator], [-100, 99]);
     });
 
     it("never takes a fee on top", async () => {
-      const { mining, token, operator, refuses } = await loadFixture(funded);
+      const { mining, token, operator, rejects } = await loadFixture(funded);
       await mining.lock(token, 100);
       await token.setSurcharge(1);
       const [held, own] = [await token.balanceOf(mining), await token.balanceOf(operator)];
-      await refuses(mining.lock(token, 100), "TokenTookFee", own - 101n, own - 100n);
-      await refuses(mining.unlock(token, 100, true), "TokenTookFee", held - 101n, held - 100n);
+      await rejects(mining.lock(token, 100), "TokenTookFee", own - 101n, own - 100n);
+      await rejects(mining.unlock(token, 100, true), "TokenTookFee", held - 101n, held - 100n);
     });
 
     it("cannot start a transfer within a transfer", async () => {

@@ -13,7 +13,7 @@ const { PAYEE, REGISTRATION_SECONDS, VOTING_SECONDS, createPoll, deployPolls, me
 const [REGISTRATION, VOTING, ENDED] = [0, 1, 2];
 const { Fp, Fn } = bn254.G1.Point;
 /** Code that refuses every call, and burns its gas. */
-const REFUSING = "0xfe";
+const REVERTING = "0xfe";
 
 async function senderAt(address: string) {
   await setBalance(address, parseEther("1"));
@@ -205,7 +205,7 @@ describe("Polls", () => {
 
     it("counts although its payee refuses, and keeps that pay for the creator", async () => {
       const { polls, pollId, ballot } = await voting();
-      await setCode(PAYEE, REFUSING);
+      await setCode(PAYEE, REVERTING);
       expect(await polls.vote.staticCall(pollId, ballot)).to.equal(0);
       await expect(polls.vote(pollId, ballot)).to.emit(polls, "BallotCast");
       expect((await polls.pollOf(pollId)).funds).to.equal(618 - 5 * 3);

@@ -71,7 +71,7 @@ describe("COSStaking", () => {
   });
 
   describe("constructor", () => {
-    async function refused(change: Partial<typeof USUAL>, error: string, args: unknown[]): Promise<void> {
+    async function rejected(change: Partial<typeof USUAL>, error: string, args: unknown[]): Promise<void> {
       const { cos, vault, pool } = await loadFixture(deployCOSPool);
       const factory = await ethers.getContractFactory("COSStaking");
       await expect(factory.deploy(cos, vault, { ...USUAL, ...change }))
@@ -80,7 +80,7 @@ describe("COSStaking", () => {
     }
 
     it("reverts for a minimum that the accumulators cannot take", () =>
-      refused({ minimum: parseEther("1") - 1n }, "MinimumTooLow", [parseEther("1") - 1n, parseEther("1")]));
+      rejected({ minimum: parseEther("1") - 1n }, "MinimumTooLow", [parseEther("1") - 1n, parseEther("1")]));
 
     it("takes a minimum of one COS", async () => {
       const { cos, vault } = await loadFixture(deployCOSPool);
@@ -88,19 +88,19 @@ describe("COSStaking", () => {
     });
 
     it("reverts without terms, and for more than eight", async () => {
-      await refused({ termSeconds: [] }, "TermCountOutOfRange", [0, 1, 8]);
+      await rejected({ termSeconds: [] }, "TermCountOutOfRange", [0, 1, 8]);
       const nine = Array.from({ length: 9 }, (_, index) => BigInt(index) * DAY);
-      await refused({ termSeconds: nine }, "TermCountOutOfRange", [9, 1, 8]);
+      await rejected({ termSeconds: nine }, "TermCountOutOfRange", [9, 1, 8]);
       expect(await (await deployCOSPool(nine.slice(0, 8))).pool.termCount()).to.equal(8);
     });
 
     it("reverts for terms that do not ascend", async () => {
-      await refused({ termSeconds: [DAY, DAY] }, "TermsNotAscending", [1, DAY]);
-      await refused({ termSeconds: [0n, 0n] }, "TermsNotAscending", [1, 0]);
+      await rejected({ termSeconds: [DAY, DAY] }, "TermsNotAscending", [1, DAY]);
+      await rejected({ termSeconds: [0n, 0n] }, "TermsNotAscending", [1, 0]);
     });
 
     it("reverts for a term of more than six years", () =>
-      refused({ termSeconds: [2_190n * DAY + 1n] }, "TermTooLong", [2_190n * DAY + 1n, 2_190n * DAY]));
+      rejected({ termSeconds: [2_190n * DAY + 1n] }, "TermTooLong", [2_190n * DAY + 1n, 2_190n * DAY]));
 
 
     it("gives the longest possible term a multiplier of ten", async () => {

@@ -53,7 +53,7 @@ describe("NodeStaking", () => {
   });
 
   describe("constructor", () => {
-    async function refused(change: Partial<typeof USUAL>, error: string, args: unknown[]): Promise<void> {
+    async function rejected(change: Partial<typeof USUAL>, error: string, args: unknown[]): Promise<void> {
       const { manager, cos, vault, pool } = await loadFixture(deployNodes);
       const factory = await ethers.getContractFactory("NodeStaking");
       await expect(factory.deploy(manager, cos, vault, { ...USUAL, ...change }))
@@ -69,23 +69,23 @@ describe("NodeStaking", () => {
         .withArgs(alice);
     });
 
-    it("reverts without a cellular place", () => refused({ cellularCap: 0, coreOpensAt: 0 }, "CapOutOfRange", [0, 1]));
+    it("reverts without a cellular place", () => rejected({ cellularCap: 0, coreOpensAt: 0 }, "CapOutOfRange", [0, 1]));
 
     it("reverts with fewer cellular places than open the core nodes", () =>
-      refused({ coreOpensAt: 4 }, "CapOutOfRange", [3, 4]));
+      rejected({ coreOpensAt: 4 }, "CapOutOfRange", [3, 4]));
 
-    it("reverts with fewer core places than genesis operators", () => refused({ coreCap: 0 }, "CapOutOfRange", [0, 1]));
+    it("reverts with fewer core places than genesis operators", () => rejected({ coreCap: 0 }, "CapOutOfRange", [0, 1]));
 
     it("takes as many core places as genesis operators", () => deployNodes({ coreCap: 4 }));
 
     it("reverts for a genesis operator that is zero or named twice", async () => {
-      await refused({ genesisOperators: [ZeroAddress] }, "InvalidGenesisOperator", [0, ZeroAddress]);
-      await refused({ genesisOperators: [NOBODY, NOBODY] }, "InvalidGenesisOperator", [1, NOBODY]);
+      await rejected({ genesisOperators: [ZeroAddress] }, "InvalidGenesisOperator", [0, ZeroAddress]);
+      await rejected({ genesisOperators: [NOBODY, NOBODY] }, "InvalidGenesisOperator", [1, NOBODY]);
     });
 
-    it("reverts without a treasury", () => refused({ treasury: ZeroAddress }, "ZeroTreasury", []));
+    it("reverts without a treasury", () => rejected({ treasury: ZeroAddress }, "ZeroTreasury", []));
 
-    it("reverts for nodes without a price", () => refused({ cellularPrice: 0n }, "InvalidPrice", [0]));
+    it("reverts for nodes without a price", () => rejected({ cellularPrice: 0n }, "InvalidPrice", [0]));
 
     it("takes only 1 and 100 BNB on chain 56", async () => {
       const node = await startHardhatNode({ chainId: 56, network: { allowUnlimitedContractSize: true } });
@@ -388,11 +388,11 @@ describe("NodeStaking", () => {
     it("leaves everything as it was for a receiver that refuses BNB, and another one is paid", async () => {
       const { pool, alice, position, end } = await loadFixture(pledged);
       const receiver = await deploy<OperatorMock>("OperatorMock");
-      await receiver.setRefuses(true);
+      await receiver.setRejects(true);
       await at(end);
       await expect(pool.connect(alice).withdraw(position, receiver)).to.be.revertedWithCustomError(
         receiver,
-        "CoinRefused",
+        "CoinRejected",
       );
       expect(await pool.stateOf(position)).to.equal(STATE.held);
       await expect(pool.connect(alice).withdraw(position, NOBODY)).to.changeEtherBalance(NOBODY, PRICE[0]);

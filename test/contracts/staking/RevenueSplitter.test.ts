@@ -285,9 +285,9 @@ describe("RevenueSplitter", () => {
 
     it("reverts when the pool does, and leaves the other pool alone", async () => {
       const { splitter, nodes, gold, first } = await loadFixture(deploySplitter);
-      await nodes.setRefuses(true);
+      await nodes.setRejects(true);
       await time.increase(EPOCH);
-      await expect(splitter.closeEpoch(POOL.node, gold, 1n)).to.be.revertedWithCustomError(nodes, "SyncRefused");
+      await expect(splitter.closeEpoch(POOL.node, gold, 1n)).to.be.revertedWithCustomError(nodes, "SyncRejected");
       await splitter.closeEpoch(POOL.cos, gold, 1n);
       expect(await splitter.openEpoch(POOL.cos, gold)).to.equal(first + 1n);
     });
@@ -410,10 +410,10 @@ describe("RevenueSplitter", () => {
   describe("claim", () => {
     it("reverts when the pool does", async () => {
       const { splitter, nodes, alice, gold, position } = await loadFixture(withStream);
-      await nodes.setRefuses(true);
+      await nodes.setRejects(true);
       await expect(splitter.connect(alice).claim(POOL.node, position, gold, RECEIVER)).to.be.revertedWithCustomError(
         nodes,
-        "SyncRefused",
+        "SyncRejected",
       );
     });
 
@@ -731,11 +731,11 @@ describe("RevenueSplitter", () => {
 
     it("reverts when the receiver refuses BNB, and pays another", async () => {
       const { splitter, account, address } = await loadFixture(withContractDeveloper);
-      await account.setRefuses(true);
+      await account.setRejects(true);
       const call = (to: string): string => splitter.interface.encodeFunctionData("withdraw", [BNB, to]);
       await expect(account.execute(address, call(await account.getAddress()))).to.be.revertedWithCustomError(
         account,
-        "CoinRefused",
+        "CoinRejected",
       );
       expect(await splitter.owed(account, BNB)).to.equal(7_000n);
       await expect(account.execute(address, call(RECEIVER))).to.changeEtherBalance(RECEIVER, 7_000n);

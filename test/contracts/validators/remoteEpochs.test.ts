@@ -63,7 +63,7 @@ describe("A gateway elsewhere that is two epochs behind", () => {
     const remote = new RemoteChain(home);
     remote.send({ recipient: changing.payout });
     const start = await now();
-    const refused: bigint[] = [];
+    const rejected: bigint[] = [];
     while ((await now()) < start + 12n * ROTATION_DELAY) {
       await time.increase(STEP);
       if ((await now()) >= (await registry.publishableFrom())) {
@@ -77,11 +77,11 @@ describe("A gateway elsewhere that is two epochs behind", () => {
         () => true,
         () => false,
       );
-      if (!taken) refused.push((await now()) - start);
+      if (!taken) rejected.push((await now()) - start);
     }
     // The gateway was behind, and catches up within three rotations.
-    expect(refused).to.not.deep.equal([]);
-    expect(refused.filter((after) => after > 3n * ROTATION_DELAY + STEP)).to.deep.equal([]);
+    expect(rejected).to.not.deep.equal([]);
+    expect(rejected.filter((after) => after > 3n * ROTATION_DELAY + STEP)).to.deep.equal([]);
     expect(await gateway.currentEpoch()).to.be.greaterThan(6);
   });
 });

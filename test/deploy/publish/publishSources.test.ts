@@ -24,7 +24,7 @@ import {
   type ExplorerBehaviour,
   type ExplorerStub,
 } from "../../support/endpoints/explorerStub";
-import { rejection } from "../../support/refusal";
+import { rejection } from "../../support/expectError";
 
 const CHAIN = 97n;
 const KEY = "a key";

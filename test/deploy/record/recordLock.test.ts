@@ -3,15 +3,15 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { DeploymentError } from "../../../deploy/deploymentError";
 import { holdingRecord } from "../../../deploy/record/recordLock";
-import { rejection } from "../../support/refusal";
+import { rejection } from "../../support/expectError";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
-const refusal = async (promise: Promise<unknown>): Promise<string> => (await rejection(promise)).message;
+const errorMessageOf = async (promise: Promise<unknown>): Promise<string> => (await rejection(promise)).message;
 
 describe("the lock of a deployment's record", () => {
   it("lets one run at a time, and is gone after it, also where that failed", async () => {
     const record = join(temporaryFolder("lock-"), "deployments", "record.json");
-    const inner = await holdingRecord(record, () => refusal(holdingRecord(record, () => Promise.resolve())));
+    const inner = await holdingRecord(record, () => errorMessageOf(holdingRecord(record, () => Promise.resolve())));
     expect(inner).to.contain(record);
     const failed = holdingRecord(record, () => Promise.reject(new Error("stopped")));
     expect(await failed.catch((error: unknown) => (error as Error).message)).to.equal("stopped");
@@ -35,9 +35,9 @@ describe("the lock of a deployment's record", () => {
         return holdingRecord(record, hold);
       };
       const runs = await Promise.allSettled(Array.from({ length: 16 }, start));
-      const refused = runs.flatMap((run) => (run.status === "rejected" ? [run.reason as unknown] : []));
-      expect(refused.length).to.be.below(16);
-      for (const reason of refused) expect(reason).to.be.instanceOf(DeploymentError);
+      const rejected = runs.flatMap((run) => (run.status === "rejected" ? [run.reason as unknown] : []));
+      expect(rejected.length).to.be.below(16);
+      for (const reason of rejected) expect(reason).to.be.instanceOf(DeploymentError);
     }
   });
 

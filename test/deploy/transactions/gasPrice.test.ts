@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { FeeData, parseUnits, type Provider } from "ethers";
 import { feesOf, noMoreThan, priceOf, type Fees } from "../../../deploy/transactions/gasPrice";
-import { rejection } from "../../support/refusal";
+import { rejection } from "../../support/expectError";
 
 const gwei = (value: string): bigint => parseUnits(value, "gwei");
 

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { ethers, network } from "hardhat";
 import { Wallet, id, makeError, parseEther, type Provider, type Signer } from "ethers";
 import { awaitPending, sendAndWait, type Sending } from "../../../deploy/transactions/transactions";
-import { rejection } from "../../support/refusal";
+import { rejection } from "../../support/expectError";
 
 const payee = new Wallet(id("a payee of a step")).address;
 const call = { to: payee, data: "0x" };
@@ -12,7 +12,7 @@ async function sendingAs(signer: Signer): Promise<Sending> {
 }
 
 /** A signer whose node answers a transaction with this error. */
-function refusing(error: unknown): Signer {
+function rejecting(error: unknown): Signer {
   return { provider: ethers.provider, sendTransaction: () => Promise.reject(error as Error) } as unknown as Signer;
 }
 
@@ -32,15 +32,15 @@ describe("a transaction of a deployment", () => {
       message: "transaction gas price below minimum: gas tip cap 1, minimum needed 2",
     };
     const wrapped = makeError("could not coalesce error", "UNKNOWN_ERROR", { error: underpriced });
-    const low = await rejection(sendAndWait(await sendingAs(refusing(wrapped)), "a step", call));
+    const low = await rejection(sendAndWait(await sendingAs(rejecting(wrapped)), "a step", call));
     expect(low.key).to.equal("GAS_PRICE");
     expect(low.message).to.contain(underpriced.message);
     for (const message of ["nonce too low", "already known", "replacement transaction underpriced"]) {
-      const late = await rejection(sendAndWait(await sendingAs(refusing(new Error(message))), "a step", call));
+      const late = await rejection(sendAndWait(await sendingAs(rejecting(new Error(message))), "a step", call));
       expect(late.key).to.equal(undefined);
       expect(late.message).to.contain("no other deployment");
     }
-    const poor = refusing(new Error("insufficient funds for gas * price + value"));
+    const poor = rejecting(new Error("insufficient funds for gas * price + value"));
     expect((await rejection(sendAndWait(await sendingAs(poor), "a step", call))).message).to.contain(
       "send the deployer",
     );
@@ -48,7 +48,7 @@ describe("a transaction of a deployment", () => {
 
   it("leaves any other error as it is", async () => {
     const error = new Error("the line is dead");
-    const caught = await sendAndWait(await sendingAs(refusing(error)), "a step", call).catch((e: unknown) => e);
+    const caught = await sendAndWait(await sendingAs(rejecting(error)), "a step", call).catch((e: unknown) => e);
     expect(caught).to.equal(error);
   });
 

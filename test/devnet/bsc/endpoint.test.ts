@@ -36,7 +36,7 @@ describe("the local BSC endpoint", () => {
   }
   const ask = (method: string, ...params: unknown[]): Promise<RpcResponse> =>
     post<RpcResponse>({ jsonrpc: "2.0", id: 1, method, params });
-  const refusal = (message: string, code = -32_000): object => ({ jsonrpc: "2.0", id: 1, error: { code, message } });
+  const rejection = (message: string, code = -32_000): object => ({ jsonrpc: "2.0", id: 1, error: { code, message } });
   const mine = (count = 1): Promise<void> => mineBlocks(node, count);
   const sign = (change: TransactionLike = {}): Promise<string> => {
     const usual = { to: payee, value: 1n, gasLimit: 21_000n, nonce: 0, chainId: 97n, gasPrice: minPrice };
@@ -58,17 +58,17 @@ describe("the local BSC endpoint", () => {
   });
 
   it("refuses a price and a tip below the least", async () => {
-    const low = refusal("transaction gas price below minimum: gas tip cap 50000000, minimum needed 100000000");
+    const low = rejection("transaction gas price below minimum: gas tip cap 50000000, minimum needed 100000000");
     expect(await send({ gasPrice: 50_000_000n })).to.deep.equal(low);
     const tip = { gasPrice: null, type: 2, maxFeePerGas: fee, maxPriorityFeePerGas: 50_000_000n };
     expect(await send(tip)).to.deep.equal(low);
-    expect(endpoint.refused).to.have.lengthOf(2);
+    expect(endpoint.rejected).to.have.lengthOf(2);
   });
 
   it("replaces a transaction by one that offers a tenth more, and by no other", async () => {
     await send();
-    expect(await send()).to.deep.equal(refusal("already known"));
-    const underpriced = refusal("replacement transaction underpriced");
+    expect(await send()).to.deep.equal(rejection("already known"));
+    const underpriced = rejection("replacement transaction underpriced");
     expect(await send({ value: 2n, gasPrice: (109n * minPrice) / 100n })).to.deep.equal(underpriced);
     expect(await send({ value: 2n, gasPrice: (110n * minPrice) / 100n })).to.have.property("result");
     await mine();
@@ -91,14 +91,14 @@ describe("the local BSC endpoint", () => {
       await send({ nonce: 1, chainId: 56n }),
       await send({ nonce: 1, chainId: 0n }),
     ]).to.deep.equal([
-      refusal("nonce too low: next nonce 1, tx nonce 0"),
-      refusal("transaction gas limit too high (cap: 16777216, tx: 16777217)"),
-      refusal(`oversized data: transaction size ${size}, limit 131072`),
-      refusal(
+      rejection("nonce too low: next nonce 1, tx nonce 0"),
+      rejection("transaction gas limit too high (cap: 16777216, tx: 16777217)"),
+      rejection(`oversized data: transaction size ${size}, limit 131072`),
+      rejection(
         `insufficient funds for gas * price + value: balance ${funds}, tx cost ${cost}, overshot ${cost - funds}`,
       ),
-      refusal("invalid chain id for signer: have 56 want 97"),
-      refusal("only replay-protected (EIP-155) transactions allowed over RPC"),
+      rejection("invalid chain id for signer: have 56 want 97"),
+      rejection("only replay-protected (EIP-155) transactions allowed over RPC"),
     ]);
   });
 
@@ -114,7 +114,7 @@ describe("the local BSC endpoint", () => {
     expect(await ask("parlia_getFinalizedNumber")).to.have.property("result", 128);
     const { result } = await ask("eth_getBlockByNumber", "0x1", false);
     const { stateRoot, hash } = result as { readonly stateRoot: string; readonly hash: string };
-    const old = refusal(`historical state ${stateRoot.slice(2)} is not available`);
+    const old = rejection(`historical state ${stateRoot.slice(2)} is not available`);
     expect([
       await ask("eth_getBalance", payee, "0x1"),
       await ask("eth_call", { to: payee }, { blockHash: hash }),
@@ -124,19 +124,19 @@ describe("the local BSC endpoint", () => {
     const logs = (fromBlock: number, toBlock: number): Promise<RpcResponse> =>
       ask("eth_getLogs", { fromBlock: toQuantity(fromBlock), toBlock: toQuantity(toBlock) });
     expect(await logs(1, 130)).to.have.property("result");
-    expect(await logs(1, 131)).to.deep.equal(refusal("invalid block range params"));
-    expect(await logs(2, 1)).to.deep.equal(refusal("invalid block range params"));
+    expect(await logs(1, 131)).to.deep.equal(rejection("invalid block range params"));
+    expect(await logs(2, 1)).to.deep.equal(rejection("invalid block range params"));
   });
 
   it("knows no methods of development nodes, and signs for nobody", async () => {
     const unknown = (method: string): object =>
-      refusal(`the method ${method} does not exist/is not available`, -32_601);
+      rejection(`the method ${method} does not exist/is not available`, -32_601);
     expect(await ask("eth_unknown")).to.deep.equal(unknown("eth_unknown"));
     for (const method of ["anvil_mine", "hardhat_mine", "evm_mine"]) {
       expect(await ask(method, "0x1")).to.deep.equal(unknown(method));
     }
     const [from] = await node.rpc<readonly string[]>("eth_accounts");
-    expect(await ask("eth_sendTransaction", { from, to: payee })).to.deep.equal(refusal("unknown account"));
+    expect(await ask("eth_sendTransaction", { from, to: payee })).to.deep.equal(rejection("unknown account"));
   });
 
   it("obeys, signs and serves no logs where it is told to", async () => {
@@ -150,7 +150,7 @@ describe("the local BSC endpoint", () => {
       expect(await asked("eth_sendTransaction", [{ from, to: payee, value: "0x7" }])).to.have.property("result");
       await asked("evm_mine", []);
       expect(await balance()).to.equal("0x7");
-      expect(await asked("eth_getLogs", [{}])).to.deep.equal(refusal("limit exceeded"));
+      expect(await asked("eth_getLogs", [{}])).to.deep.equal(rejection("limit exceeded"));
     } finally {
       await other.stop();
     }

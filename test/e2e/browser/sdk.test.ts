@@ -38,7 +38,7 @@ describe("The SDK in a page of a studio's own", () => {
       secrets: [secrets[0].privateKey, secrets[1].privateKey],
     };
     expect(await page.evaluate(`studio(${JSON.stringify(options)})`)).to.deep.equal({
-      ...{ phase: "waiting", players: 1, stake: "1000", kept: "WATCHTOWER_REFUSED" },
+      ...{ phase: "waiting", players: 1, stake: "1000", kept: "WATCHTOWER_REJECTED" },
     });
     await page.close();
   });

@@ -24,7 +24,7 @@ import { newPerson, startBrowser } from "./person";
 import { playground } from "./playground";
 
 /** Creates a contract whose code is STOP, which answers no hook. */
-const REFUSER = "0x6001600c60003960016000f300";
+const REJECTING_RECEIVER = "0x6001600c60003960016000f300";
 
 async function newAccountOn({ provider, account }: LocalChain): Promise<NonceManager> {
   const [wallet, bank] = [Wallet.createRandom(provider), account(ACCOUNTS.bob)];
@@ -87,7 +87,7 @@ describe("An item", () => {
       const receiver = getCreateAddress({ from: await stranger.getAddress(), nonce: 0 });
       await (await fill(page, "Home", "Away", "1", receiver)).click();
       await page.getByRole("dialog").waitFor();
-      await (await stranger.sendTransaction({ data: REFUSER })).wait();
+      await (await stranger.sendTransaction({ data: REJECTING_RECEIVER })).wait();
       await confirm(page);
       await page.waitForURL(/\/wallet$/);
       await (await fill(page, "Home", "Away", "1", receiver)).click();

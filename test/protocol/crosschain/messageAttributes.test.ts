@@ -6,10 +6,10 @@ import { deployHome } from "../../support/scenes/deployment";
 describe("The attributes of a message", () => {
   it("are those that a gateway takes", async () => {
     const { gateway } = await deployHome();
-    const refused: string[] = [];
+    const rejected: string[] = [];
     for (const { name, selector } of ATTRIBUTES.dynamic.fragments.filter((each) => each instanceof FunctionFragment)) {
-      if (!(await gateway.supportsAttribute(selector))) refused.push(name);
+      if (!(await gateway.supportsAttribute(selector))) rejected.push(name);
     }
-    expect(refused).to.deep.equal([]);
+    expect(rejected).to.deep.equal([]);
   });
 });

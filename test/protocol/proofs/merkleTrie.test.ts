@@ -51,7 +51,7 @@ function sharedPrefix(keys: readonly string[]): string {
   return first.slice(0, length);
 }
 
-function refused(action: () => unknown): boolean {
+function rejected(action: () => unknown): boolean {
   try {
     action();
     return false;
@@ -101,9 +101,9 @@ describe("proveTrieValue", () => {
     for (const node of trie.nodes) {
       const others = trie.nodes.filter((other) => other !== node);
       const changed = node.slice(0, -1) + (node.endsWith("0") ? "1" : "0");
-      const refusedWithout = refused(() => proveTrieValue(trie.root, key, others));
-      expect(refused(() => proveTrieValue(trie.root, key, [...others, changed]))).to.equal(refusedWithout);
-      if (refusedWithout) needed += 1;
+      const rejectedWithout = rejected(() => proveTrieValue(trie.root, key, others));
+      expect(rejected(() => proveTrieValue(trie.root, key, [...others, changed]))).to.equal(rejectedWithout);
+      if (rejectedWithout) needed += 1;
     }
     expect(needed).to.be.greaterThan(1);
   });
@@ -119,7 +119,7 @@ describe("proveTrieValue", () => {
     nodes.push(encodeRlp(["0x00", long(1)]), encodeRlp(["0x0f", "0x01"]));
     for (const node of nodes)
       expect(
-        refused(() => proveTrieValue(keccak256(node), long(1), [node])),
+        rejected(() => proveTrieValue(keccak256(node), long(1), [node])),
         node,
       ).to.equal(true);
   });

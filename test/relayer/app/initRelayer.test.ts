@@ -50,7 +50,7 @@ describe("relayer init", () => {
   }
 
   /** Returns the option that a refusal names. */
-  async function refused(change: Partial<InitOptions>): Promise<string | undefined> {
+  async function rejected(change: Partial<InitOptions>): Promise<string | undefined> {
     const error: unknown = await init(change).catch((thrown: unknown) => thrown);
     expect(error).to.be.instanceOf(RelayerError).with.property("code", "CONFIG_INVALID");
     return ((error as RelayerError).context.problems as readonly string[])[0]?.split(":")[0];
@@ -69,7 +69,7 @@ describe("relayer init", () => {
     expect(said).to.contain("block 4000 ").and.contain(HASH).and.not.contain("owner.password");
     expect(said).to.contain(`0.1075 to the owner ${owner}`);
     expect(said).to.contain(`0.05 to the sender ${await addressOf(sender!)}`);
-    expect(await refused({})).to.equal("--config");
+    expect(await rejected({})).to.equal("--config");
   });
 
   it("enters each key once into a network's values, keeps their comments, and replaces no other key", async () => {
@@ -86,14 +86,14 @@ describe("relayer init", () => {
   });
 
   it("names a wrong record or endpoint, and writes nothing", async () => {
-    expect(await refused({ deployment: join(folder, "missing.json") })).to.equal("--deployment");
-    expect(await refused({ deployment: recordFile(97) })).to.equal("--deployment");
-    expect(await refused({ deployment: recordFile(5_611, HOME) })).to.equal("--deployment");
-    expect(await refused({ rpc: [await rpc({ eth_getCode: "0x" })] })).to.equal("--deployment");
-    expect(await refused({ deployment: recordFile(56, HOME) })).to.equal("--rpc");
+    expect(await rejected({ deployment: join(folder, "missing.json") })).to.equal("--deployment");
+    expect(await rejected({ deployment: recordFile(97) })).to.equal("--deployment");
+    expect(await rejected({ deployment: recordFile(5_611, HOME) })).to.equal("--deployment");
+    expect(await rejected({ rpc: [await rpc({ eth_getCode: "0x" })] })).to.equal("--deployment");
+    expect(await rejected({ deployment: recordFile(56, HOME) })).to.equal("--rpc");
     const liar = await rpc({ eth_getBlockByNumber: { hash: id("another block") } });
-    expect(await refused({ rpc: [liar, await rpc()] })).to.equal("--rpc");
-    expect(await refused({ endpoint: "relayer.one.net" })).to.equal("--endpoint");
+    expect(await rejected({ rpc: [liar, await rpc()] })).to.equal("--rpc");
+    expect(await rejected({ endpoint: "relayer.one.net" })).to.equal("--endpoint");
     expect(readdirSync(folder)).to.deep.equal([]);
   });
 });

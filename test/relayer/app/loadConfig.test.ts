@@ -74,7 +74,7 @@ const sequence = (document: Document, sequencer: Record<string, unknown>): void 
 const parsed = (document: Document, environment = {}): RelayerConfig =>
   parseConfig(stringify(document), "/etc/relayer", environment);
 
-function refusal(parse: () => unknown): readonly string[] {
+function rejection(parse: () => unknown): readonly string[] {
   try {
     parse();
   } catch (error) {
@@ -88,7 +88,7 @@ function refusal(parse: () => unknown): readonly string[] {
 
 describe("relayer configuration", () => {
   /** Name of the rejected key, and the change to the minimal document that makes it invalid. */
-  const refused: readonly (readonly [string, (document: Document) => void])[] = [
+  const rejected: readonly (readonly [string, (document: Document) => void])[] = [
     ["operator", (document) => delete document.operator],
     ["operatr", (document) => (document.operatr = "x")],
     ["roles.atestor", (document) => (document.roles = { atestor: true })],
@@ -181,11 +181,11 @@ describe("relayer configuration", () => {
     ["peers.fromRegistry", (document) => (document.peers = { fromRegistry: true })],
     ["logLevel", (document) => (document.logLevel = "loud")],
   ];
-  for (const [key, spoil] of refused) {
+  for (const [key, spoil] of rejected) {
     it(`refuses a wrong ${key} and names it (${spoil.toString().replace(/\s+/g, " ").slice(14, 70)}…)`, () => {
       const document = minimal();
       spoil(document);
-      const problems = refusal(() => parsed(document));
+      const problems = rejection(() => parsed(document));
       expect(problems).to.have.length(1);
       expect(problems[0]?.split(": ")[0]).to.equal(key);
       expect(problems[0]?.length).to.be.greaterThan(key.length + 10);
@@ -194,7 +194,7 @@ describe("relayer configuration", () => {
 
   it("names every wrong key at once", () => {
     const document = { ...minimal(), logLevel: "loud", operator: "", color: "blue" };
-    const keys = refusal(() => parsed(document)).map((problem) => problem.split(": ")[0]);
+    const keys = rejection(() => parsed(document)).map((problem) => problem.split(": ")[0]);
     expect(keys).to.have.members(["logLevel", "operator", "color"]);
   });
 
@@ -202,7 +202,7 @@ describe("relayer configuration", () => {
     it(`refuses a raw key where a chain has id ${chainId}`, () => {
       const document: Document = { ...minimal(), signer: { privateKey: KEY }, sender: { privateKey: KEY } };
       Object.assign(document.chains[1]!, { deployment: recordFile(chainId), endpoints: NAMED });
-      const keys = refusal(() => parsed(document)).map((problem) => problem.split(": ")[0]);
+      const keys = rejection(() => parsed(document)).map((problem) => problem.split(": ")[0]);
       expect(keys).to.deep.equal(["signer.privateKey", "sender.privateKey"]);
     });
   }
@@ -212,17 +212,17 @@ describe("relayer configuration", () => {
     document.chains[0]!.finality = "latest";
     expect(parsed(document).chains[0]?.finality).to.equal("latest");
     live(document);
-    expect(refusal(() => parsed(document))[0]).to.match(/^chains\.0\.finality: /);
+    expect(rejection(() => parsed(document))[0]).to.match(/^chains\.0\.finality: /);
   });
 
   it("refuses what is not YAML, and a file that is not there", () => {
-    expect(refusal(() => parseConfig("a: [", "/"))[0]).to.match(/^\(file\): not YAML/);
-    expect(refusal(() => loadConfig("/nowhere/relayer.yaml", {}))[0]).to.match(/cannot be read/);
-    expect(refusal(() => parseConfig("", "/"))).not.to.be.empty;
+    expect(rejection(() => parseConfig("a: [", "/"))[0]).to.match(/^\(file\): not YAML/);
+    expect(rejection(() => loadConfig("/nowhere/relayer.yaml", {}))[0]).to.match(/cannot be read/);
+    expect(rejection(() => parseConfig("", "/"))).not.to.be.empty;
   });
 
   it("refuses a DATABASE_URL of another kind", () => {
-    expect(refusal(() => parsed(minimal(), { DATABASE_URL: "mysql://a" }))[0]).to.match(/^DATABASE_URL: /);
+    expect(rejection(() => parsed(minimal(), { DATABASE_URL: "mysql://a" }))[0]).to.match(/^DATABASE_URL: /);
   });
 
   it("takes defaults for what is absent: no role, no sending", () => {
@@ -389,8 +389,8 @@ describe("relayer configuration", () => {
     const text = readFileSync(join(__dirname, "../../../relayer/config.example.yaml"), "utf8")
       .replace("deploy/deployments/bsc.json", recordFile(56, HOME_CONTRACTS))
       .replace("deploy/deployments/custom.json", recordFile(9_700));
-    const refused = refusal(() => parseConfig(text, "/etc/relayer")).map((problem) => problem.split(": ")[0]);
-    expect(refused).to.deep.equal([0, 1].flatMap((chain) => [0, 1].map((at) => `chains.${chain}.endpoints.${at}`)));
+    const rejected = rejection(() => parseConfig(text, "/etc/relayer")).map((problem) => problem.split(": ")[0]);
+    expect(rejected).to.deep.equal([0, 1].flatMap((chain) => [0, 1].map((at) => `chains.${chain}.endpoints.${at}`)));
     const filled = text.replaceAll("<key>", "0123abcd").replaceAll(".example,", ".net,");
     const config = parseConfig(filled, "/etc/relayer");
     expect(config.send).to.equal(false);

@@ -25,7 +25,7 @@ describe("a deliverer with a backlog", () => {
   let operator: Operator;
   /** Deliveries offered to the target's pool, and the pool's condition to reject one. */
   let offered: Delivery[];
-  let refuses: (data: string) => boolean;
+  let rejects: (data: string) => boolean;
   /** Runs between a delivery's plan and its transaction. */
   let meanwhile: (offer: Delivery) => Promise<void>;
 
@@ -34,7 +34,7 @@ describe("a deliverer with a backlog", () => {
     there = new FakeChain(BACK, genesis);
     operator = new Operator("alice");
     offered = [];
-    refuses = (data) => dataLength(data) > POOL_BYTES;
+    rejects = (data) => dataLength(data) > POOL_BYTES;
     meanwhile = () => Promise.resolve();
   });
 
@@ -48,7 +48,7 @@ describe("a deliverer with a backlog", () => {
         const offer = deliveryIn(call.data);
         offered.push(offer);
         await meanwhile(offer);
-        if (!refuses(call.data)) return sender.submit(call, signal);
+        if (!rejects(call.data)) return sender.submit(call, signal);
         throw new RelayerError("TRANSACTION_ABANDONED", "the node refuses it", { retriable: true });
       },
     };
@@ -114,16 +114,16 @@ describe("a deliverer with a backlog", () => {
     there.settle();
     await deliverOneByOne();
     here.settle();
-    refuses = () => true;
+    rejects = () => true;
     await start();
     await until(
       () => operator.count("delivery_stuck") > 0,
       () => `${offered.length} refused`,
     );
     const sizes = offered.map(({ messages, results }) => `${messages.length}:${results.length}`);
-    const { refusals } = operator.events.find((event) => event.kind === "delivery_stuck") ?? { refusals: 0 };
-    expect(sizes.slice(0, refusals)).to.deep.equal(["17:1", "17:0", "0:1", "16:0", "1:0"]);
-    refuses = (data) => deliveryIn(data).messages.length > 16;
+    const { rejections } = operator.events.find((event) => event.kind === "delivery_stuck") ?? { rejections: 0 };
+    expect(sizes.slice(0, rejections)).to.deep.equal(["17:1", "17:0", "0:1", "16:0", "1:0"]);
+    rejects = (data) => deliveryIn(data).messages.length > 16;
     await until(
       () => there.state.inSeq === 17n && there.state.knownAck === 1n,
       () => `${there.state.inSeq} delivered, ${offered.length} offered`,

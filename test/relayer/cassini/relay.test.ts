@@ -178,13 +178,13 @@ describe("runCassini over two model chains", () => {
     here.send();
     here.settle();
     await startAll();
-    const refusedBy = (): readonly string[] =>
+    const rejectedBy = (): readonly string[] =>
       alice.events.flatMap((event) =>
         event.kind === "failed" && event.error instanceof RelayerError ? [event.error.code] : [],
       );
-    await untilTrue(() => refusedBy().includes("LOGS_INCOMPLETE"));
-    const refusal = alice.events.find((event) => event.kind === "logs_refused");
-    expect(refusal).to.deep.include({ attempt: 0, lane: THERE });
+    await untilTrue(() => rejectedBy().includes("LOGS_INCOMPLETE"));
+    const rejection = alice.events.find((event) => event.kind === "logs_rejected");
+    expect(rejection).to.deep.include({ attempt: 0, lane: THERE });
     expect(alice.count("signed")).to.equal(0);
     expect(await alice.store.lanes.position(THERE)).to.equal(undefined);
     here.tamper = (logs) => logs;
@@ -250,7 +250,7 @@ describe("runCassini over two model chains", () => {
     expect(other.state.toSeq).to.equal(here.state.toSeq);
     here = other;
     await start(restored);
-    await untilTrue(() => restored.count("signing_refused") > 0);
+    await untilTrue(() => restored.count("signing_rejected") > 0);
     expect(restored.events.filter(({ kind }) => kind === "recovered").length).to.be.greaterThan(0);
     expect(await restored.store.attestations.bySigner(THERE, undefined, -1n, 10)).to.deep.equal(lost);
   });

@@ -119,6 +119,6 @@ describe("an attestor that is restored from an online backup", () => {
     expect(await signedBy(restored)).to.deep.equal(all);
     const recovered = restored.events.find((event) => event.kind === "recovered" && event.lane === THERE);
     expect(recovered).to.deep.include({ adopted: 0 });
-    expect(restored.events.filter(({ kind }) => kind === "signing_refused")).to.deep.equal([]);
+    expect(restored.events.filter(({ kind }) => kind === "signing_rejected")).to.deep.equal([]);
   });
 });

@@ -77,8 +77,8 @@ export function shouldKeepARollup(store: () => Store, another: () => Promise<Sto
       await rollup.sign(ROLLUP, certificate(5n), signer);
       await rollup.sign(ROLLUP, certificate(5n, "batch 5", 2n), signer);
       for (const epoch of [1n, 2n, 3n]) {
-        const refused = await rollup.sign(ROLLUP, certificate(5n, "another", epoch), signer).catch((e: unknown) => e);
-        expect(refused).to.be.instanceOf(RelayerError).with.property("code", "SIGNING_CONFLICT");
+        const rejected = await rollup.sign(ROLLUP, certificate(5n, "another", epoch), signer).catch((e: unknown) => e);
+        expect(rejected).to.be.instanceOf(RelayerError).with.property("code", "SIGNING_CONFLICT");
       }
       await rollup.sign(OTHER, certificate(5n, "another"), signer);
       await rollup.sign(ROLLUP, certificate(6n, "another"), signer);

@@ -5,7 +5,7 @@ import type { SenderLease } from "../../../runtime/sender/senderLease";
 import type { TransactionAttempt } from "../../../runtime/sender/transactionStore";
 import type { Store } from "../../../relayer/store/store";
 import { testSigner } from "../../support/store/storeSamples";
-import { codeOf } from "../../support/refusal";
+import { codeOf } from "../../support/expectError";
 
 const ACCOUNT = { chainId: 31338n, sender: testSigner("sender").address };
 const LONG = { milliseconds: 60_000, overrule: false };

@@ -111,7 +111,7 @@ describe("what a store refuses to sign, beside what the contract Slashing punish
       return { lane, target, header: signed };
     };
 
-    const seen = { allowed: 0, refused: 0 };
+    const seen = { allowed: 0, rejected: 0 };
     for (let count = 0; count < PAIRS; count++) {
       const pair = [statement(), statement()] as const;
       const isAllowed = await allows(pair, (store, { lane, header }) => store.attestations.sign(lane, header, signer));
@@ -125,9 +125,9 @@ describe("what a store refuses to sign, beside what the contract Slashing punish
         ),
       );
       expect(isAllowed, textOf(pair)).to.equal(!isSlashed);
-      seen[isAllowed ? "allowed" : "refused"] += 1;
+      seen[isAllowed ? "allowed" : "rejected"] += 1;
     }
-    expect(Math.min(seen.allowed, seen.refused)).to.be.greaterThan(PAIRS / 10);
+    expect(Math.min(seen.allowed, seen.rejected)).to.be.greaterThan(PAIRS / 10);
   });
 
   it("are the same pairs of rotations", async () => {
@@ -147,7 +147,7 @@ describe("what a store refuses to sign, beside what the contract Slashing punish
       },
     });
 
-    const seen = { allowed: 0, refused: 0 };
+    const seen = { allowed: 0, rejected: 0 };
     for (let count = 0; count < PAIRS; count++) {
       const pair = [statement(), statement()] as const;
       const isAllowed = await allows(pair, (store, { target, rotation }) =>
@@ -159,9 +159,9 @@ describe("what a store refuses to sign, beside what the contract Slashing punish
         targets.map((target) => () => slashing.proveRotations.staticCall(target, first!, second!)),
       );
       expect(isAllowed, textOf(pair)).to.equal(!isSlashed);
-      seen[isAllowed ? "allowed" : "refused"] += 1;
+      seen[isAllowed ? "allowed" : "rejected"] += 1;
     }
-    expect(Math.min(seen.allowed, seen.refused)).to.be.greaterThan(PAIRS / 10);
+    expect(Math.min(seen.allowed, seen.rejected)).to.be.greaterThan(PAIRS / 10);
   });
 
   it("leave an operator his deposit who names a source chain's gateway that was deployed anew", async () => {

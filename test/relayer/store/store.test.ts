@@ -29,7 +29,7 @@ import { until } from "../../support/scenes/operators";
 import { shouldLeaseAccounts } from "./leaseStore";
 import { shouldKeepARollup } from "./layer2Store";
 import { LANE, headerAt, messagesUpTo, resultAt, testSigner } from "../../support/store/storeSamples";
-import { failure } from "../../support/refusal";
+import { failure } from "../../support/expectError";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 /** A time limit that a test waits for, and that an ordinary statement keeps on a busy machine. */

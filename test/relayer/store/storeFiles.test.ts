@@ -11,7 +11,7 @@ import { Store } from "../../../relayer/store/store";
 import { lockStore } from "../../../relayer/store/storeLock";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { LANE } from "../../support/store/storeSamples";
-import { failure } from "../../support/refusal";
+import { failure } from "../../support/expectError";
 
 describe("the files of a SQLite store", () => {
   it("are locked by another process only where another process has the lock", async () => {

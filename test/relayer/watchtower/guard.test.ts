@@ -67,7 +67,7 @@ describe("watchtower guard", () => {
   it("answers where no endpoint serves logs, and says once that they are missing", async () => {
     await keep(channel, 7n);
     await step();
-    chain.refusesLogs = true;
+    chain.rejectsLogs = true;
     chain.challenge(channel, 3n);
     for (let poll = 0; poll < 4; poll++) {
       now += HOUR_MS / 4;
@@ -213,7 +213,7 @@ describe("watchtower guard", () => {
     }
     expect(chain.sent).to.have.length(3);
     expect(chain.get(channel)?.version).to.equal(4n);
-    expect(kinds(events)).to.include("response_refused");
+    expect(kinds(events)).to.include("response_rejected");
   });
 
   it("leaves a challenge with the kept state or a newer one alone", async () => {
@@ -234,7 +234,7 @@ describe("watchtower guard", () => {
     }
     chain.revert = "0xdeadbeef";
     await step();
-    expect(kinds(events).filter((kind) => kind === "response_refused")).to.have.length(2);
+    expect(kinds(events).filter((kind) => kind === "response_rejected")).to.have.length(2);
     chain.revert = undefined;
     await step();
     expect(chain.sent).to.have.length(0);

@@ -70,7 +70,7 @@ describe("watchtower submissions", () => {
     expect((await post(submission(channel, 1n))).status).to.equal(200);
   });
 
-  const refused: readonly (readonly [title: string, change: (body: Body) => void, status: number, code: string])[] = [
+  const rejected: readonly (readonly [title: string, change: (body: Body) => void, status: number, code: string])[] = [
     ["a body without a state", (body) => delete body.state, 400, "BAD_REQUEST"],
     ["a key that it does not know", (body) => (body.hurry = true), 400, "BAD_REQUEST"],
     ["a number that is none", (body) => (stateOf(body).version = "0x1"), 400, "BAD_REQUEST"],
@@ -78,14 +78,14 @@ describe("watchtower submissions", () => {
     ["a signature of 65 bytes", (body) => (body.signatures = [`0x${"11".repeat(65)}`]), 400, "BAD_REQUEST"],
     ["another chain", (body) => (body.chainId = "56"), 404, "UNKNOWN_CHAIN"],
     ["version 0", (body) => (stateOf(body).version = "0"), 422, "NOTHING_TO_KEEP"],
-    ["a channel that cannot be", (body) => (channelOf(body).challengeSeconds = "1"), 422, "STATE_REFUSED"],
-    ["balances that are not the deposits", (body) => (stateOf(body).balances = ["1", "2"]), 422, "STATE_REFUSED"],
-    ["too few signatures", (body) => (body.signatures as string[]).pop(), 422, "STATE_REFUSED"],
-    ["swapped signatures", (body) => (body.signatures as string[]).reverse(), 422, "STATE_REFUSED"],
-    ["signatures of another version", (body) => (stateOf(body).version = "8"), 422, "STATE_REFUSED"],
-    ["signatures of another channel", (body) => (channelOf(body).nonce = "2"), 422, "STATE_REFUSED"],
+    ["a channel that cannot be", (body) => (channelOf(body).challengeSeconds = "1"), 422, "STATE_REJECTED"],
+    ["balances that are not the deposits", (body) => (stateOf(body).balances = ["1", "2"]), 422, "STATE_REJECTED"],
+    ["too few signatures", (body) => (body.signatures as string[]).pop(), 422, "STATE_REJECTED"],
+    ["swapped signatures", (body) => (body.signatures as string[]).reverse(), 422, "STATE_REJECTED"],
+    ["signatures of another version", (body) => (stateOf(body).version = "8"), 422, "STATE_REJECTED"],
+    ["signatures of another channel", (body) => (channelOf(body).nonce = "2"), 422, "STATE_REJECTED"],
   ];
-  for (const [title, change, status, code] of refused) {
+  for (const [title, change, status, code] of rejected) {
     it(`refuses ${title} with ${code}, and keeps nothing`, async () => {
       const body = submission(channel, 7n);
       change(body);
@@ -93,7 +93,7 @@ describe("watchtower submissions", () => {
       expect([reply.status, reply.body.error]).to.deep.equal([status, code]);
       expect(await store.channels.count(VENUE)).to.equal(0);
       expect(chain.calls).to.equal(0);
-      expect(kinds(events)).to.deep.equal(["state_refused"]);
+      expect(kinds(events)).to.deep.equal(["state_rejected"]);
     });
   }
 
@@ -140,7 +140,7 @@ describe("watchtower submissions", () => {
     expect((await post(submission(channel, 7n))).status).to.equal(200);
     expect((await post(submission(channel, 8n))).status).to.equal(200);
     expect((await store.channels.find(VENUE, channelId(channel, VENUE)))?.version).to.equal(8n);
-    expect(kinds(events)).to.deep.equal(["state_kept", "state_refused", "state_kept"]);
+    expect(kinds(events)).to.deep.equal(["state_kept", "state_rejected", "state_kept"]);
   });
 
   it("does not take the word of one who knows a kept version for a signature", async () => {
@@ -148,7 +148,7 @@ describe("watchtower submissions", () => {
     const forged = submission(channel, 7n);
     const [one] = signaturesOf(sampleState(channel, 9n));
     forged.signatures = [one, one];
-    expect((await post(forged)).body.error).to.equal("STATE_REFUSED");
+    expect((await post(forged)).body.error).to.equal("STATE_REJECTED");
   });
 
   it("refuses a state of a channel that was answered for three times", async () => {

@@ -69,7 +69,7 @@ export class FakeChannels implements Pick<ChainReader, "chainId" | "finalized" |
   /** True: an endpoint omits logs. */
   withholdsLogs = false;
   /** True: endpoints serve no logs at all, as BSC's own do. */
-  refusesLogs = false;
+  rejectsLogs = false;
   /** Blocks of one page of logs. */
   logRange = 1_000n;
   /** Error with which the next answers fail, if set. */
@@ -103,7 +103,7 @@ export class FakeChannels implements Pick<ChainReader, "chainId" | "finalized" |
   }
 
   async logs(query: Parameters<ChainReader["logs"]>[0]): Promise<LogPage> {
-    if (this.refusesLogs) throw new RelayerError("LOGS_INCOMPLETE", "limit exceeded", { retriable: true });
+    if (this.rejectsLogs) throw new RelayerError("LOGS_INCOMPLETE", "limit exceeded", { retriable: true });
     const end = query.from + this.logRange - 1n;
     const to = end < query.to ? end : query.to;
     if (this.withholdsLogs) return { logs: [], to };

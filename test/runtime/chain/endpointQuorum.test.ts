@@ -8,7 +8,7 @@ import { EndpointQuorum, type EndpointQuorumOptions } from "../../../runtime/cha
 import type { BlockBody, ChainLog, VerifiedBlock } from "../../../runtime/ports";
 import { FaultyEndpoint, type Fault } from "../../support/endpoints/faultyEndpoint";
 import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
-import { failure } from "../../support/refusal";
+import { failure } from "../../support/expectError";
 import { mineBlocks, withTrailingFinality } from "../../support/endpoints/hardhatNode";
 
 const CHAIN_ID = 31_502;
@@ -66,7 +66,7 @@ describe("EndpointQuorum", () => {
 
   const setAll = (...faults: Fault[]): void => proxies.forEach((proxy) => proxy.set(...faults));
 
-  async function refusal(promise: Promise<unknown>, code: RelayerErrorCode): Promise<RelayerError> {
+  async function rejection(promise: Promise<unknown>, code: RelayerErrorCode): Promise<RelayerError> {
     const error = await failure(promise);
     expect(error).to.have.property("code", code);
     return error;
@@ -146,7 +146,7 @@ describe("EndpointQuorum", () => {
     });
   }
 
-  const refused: readonly (readonly [Fault, RelayerErrorCode])[] = [
+  const rejected: readonly (readonly [Fault, RelayerErrorCode])[] = [
     [{ kind: "wrongBlockHash" }, "HEADER_HASH_MISMATCH"],
     [{ kind: "wrongStateRoot" }, "HEADER_HASH_MISMATCH"],
     [{ kind: "forgedHeader" }, "ENDPOINT_DISAGREEMENT"],
@@ -156,11 +156,11 @@ describe("EndpointQuorum", () => {
     [{ kind: "garbage" }, "ENDPOINT_UNAVAILABLE"],
     [{ kind: "wrongChainId", chainId: 1 }, "CHAIN_ID_MISMATCH"],
   ];
-  for (const [fault, code] of refused) {
+  for (const [fault, code] of rejected) {
     it(`refuses without a quorum, names each endpoint, and recovers: ${JSON.stringify(fault)}`, async () => {
       proxies[0]?.set(fault);
       const chain = reader({ quorum: 3, timeoutMs: fault.kind === "hang" ? 1_500 : PATIENCE_MS });
-      const error = await refusal(chain.finalized(signal), code);
+      const error = await rejection(chain.finalized(signal), code);
       expect(error.message).to.include(new URL(proxies[0]?.url ?? "").host);
       expect(error.alert).to.equal(code !== "ENDPOINT_UNAVAILABLE");
       proxies[0]?.set();
@@ -175,7 +175,7 @@ describe("EndpointQuorum", () => {
       const expected = await reader().finalized(signal);
       const lying = [proxies[0], proxies[1]] as readonly FaultyEndpoint[];
       for (const proxy of lying) proxy.set({ kind: "forgedHeader" });
-      await refusal(reader({ endpoints: endpoints() }).finalized(signal), "ENDPOINT_DISAGREEMENT");
+      await rejection(reader({ endpoints: endpoints() }).finalized(signal), "ENDPOINT_DISAGREEMENT");
       lying[1]?.set();
       expect(await reader({ endpoints: endpoints() }).finalized(signal)).to.deep.equal(expected);
     });
@@ -184,7 +184,7 @@ describe("EndpointQuorum", () => {
       const chain = reader({ endpoints: endpoints() });
       const block = await chain.finalized(signal);
       proxies[2]?.set({ kind: "status", status: 500 });
-      await refusal(chain.codeAt(EMITTER, block, signal), "ENDPOINT_UNAVAILABLE");
+      await rejection(chain.codeAt(EMITTER, block, signal), "ENDPOINT_UNAVAILABLE");
       proxies[2]?.set();
       expect(await recovers(() => chain.codeAt(EMITTER, block, signal))).to.equal(EMITTER_CODE);
     });
@@ -215,7 +215,7 @@ describe("EndpointQuorum", () => {
     setAll({ kind: "forgedHeader" });
     // An answer from before the change may still be on its way, and count in the first call.
     const alarm = reaches(6n, () => chain.finalized(signal));
-    expect((await refusal(alarm, "ENDPOINT_DISAGREEMENT")).alert).to.equal(true);
+    expect((await rejection(alarm, "ENDPOINT_DISAGREEMENT")).alert).to.equal(true);
   });
 
   it("reads the same final blocks before and after a reorganization above them", async () => {
@@ -278,16 +278,16 @@ describe("EndpointQuorum", () => {
       setAll({ kind: "proofsByTagOnly" });
       const chain = reader();
       expect(await chain.laneState(GATEWAY, REMOTE, await chain.finalized(signal), signal)).to.deep.equal(state);
-      await refusal(chain.laneState(GATEWAY, REMOTE, await chain.block(1n, signal), signal), "PROOF_UNAVAILABLE");
+      await rejection(chain.laneState(GATEWAY, REMOTE, await chain.block(1n, signal), signal), "PROOF_UNAVAILABLE");
     });
 
     it("is refused where every proof is wrong, or none is served", async () => {
       const chain = reader();
       const block = await chain.finalized(signal);
       setAll({ kind: "wrongProof" });
-      await refusal(chain.laneState(GATEWAY, REMOTE, block, signal), "PROOF_INVALID");
+      await rejection(chain.laneState(GATEWAY, REMOTE, block, signal), "PROOF_INVALID");
       setAll({ kind: "noProofs" });
-      const error = await refusal(chain.laneState(GATEWAY, REMOTE, block, signal), "PROOF_UNAVAILABLE");
+      const error = await rejection(chain.laneState(GATEWAY, REMOTE, block, signal), "PROOF_UNAVAILABLE");
       for (const { url } of proxies) expect(error.message).to.include(new URL(url).host);
       setAll();
       expect(await chain.laneState(GATEWAY, REMOTE, block, signal)).to.deep.equal(state);
@@ -297,7 +297,7 @@ describe("EndpointQuorum", () => {
       const chain = reader();
       const block = await chain.finalized(signal);
       setAll({ kind: "reset" });
-      const error = await refusal(chain.laneState(GATEWAY, REMOTE, block, signal), "ENDPOINT_UNAVAILABLE");
+      const error = await rejection(chain.laneState(GATEWAY, REMOTE, block, signal), "ENDPOINT_UNAVAILABLE");
       expect([error.alert, error.retriable]).to.deep.equal([false, true]);
     });
   });
@@ -342,7 +342,7 @@ describe("EndpointQuorum", () => {
         const [endpoint] = proxies as [FaultyEndpoint];
         const chain = reader({ endpoints: [endpoint.url], quorum: 1, logRange: 64 });
         endpoint.set({ kind: "error", method: "eth_getLogs", code: -32005, message });
-        await refusal(allLogs(chain, 0, last), code);
+        await rejection(allLogs(chain, 0, last), code);
         endpoint.set();
         for (let round = 0; round < 2; round++) await allLogs(chain, 0, last);
         const before = endpoint.count("eth_getLogs");
@@ -366,12 +366,12 @@ describe("EndpointQuorum", () => {
         proxies[0]?.set(fault);
         expect(await allLogs(reader(), 0, head)).to.have.length(12);
         setAll(fault);
-        await refusal(allLogs(reader(), 0, head), "LOGS_INCOMPLETE");
+        await rejection(allLogs(reader(), 0, head), "LOGS_INCOMPLETE");
       });
     }
 
     it("of blocks that are not final are refused", async () => {
-      await refusal(allLogs(reader(), 0, head + 100n), "ENDPOINT_UNAVAILABLE");
+      await rejection(allLogs(reader(), 0, head + 100n), "ENDPOINT_UNAVAILABLE");
     });
   });
 
@@ -379,9 +379,9 @@ describe("EndpointQuorum", () => {
     const reverting = "0x000000000000000000000000000000000000bad0";
     await node.rpc("hardhat_setCode", [reverting, "0x60006000fd"]);
     const chain = reader({ hedgeMs: PATIENCE_MS });
-    const refused: Fault = { kind: "error", method: "eth_estimateGas", code: 3, message: "execution reverted" };
+    const rejected: Fault = { kind: "error", method: "eth_estimateGas", code: 3, message: "execution reverted" };
     const says = (result: string): Fault => ({ kind: "says", method: "eth_estimateGas", result });
-    for (const fault of [refused, says("0x1"), says("0x1000000")]) {
+    for (const fault of [rejected, says("0x1"), says("0x1000000")]) {
       proxies[0]?.set(fault);
       expect(await chain.estimateGas({ from: account, to: account, data: "0x" }, signal)).to.equal(TRANSFER_ESTIMATE);
       const estimate = chain.estimateGas({ from: account, to: reverting, data: "0x" }, signal);

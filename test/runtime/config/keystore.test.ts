@@ -6,7 +6,7 @@ import { headerDigest, recoverSigner, rotationDigest } from "../../../protocol/c
 import { RelayerError } from "../../../runtime/errors";
 import { KeySigner, keystoreAddress, loadPrivateKey, writeKeystore } from "../../../runtime/config/keystore";
 import { LANE, headerAt } from "../../support/store/storeSamples";
-import { failure } from "../../support/refusal";
+import { failure } from "../../support/expectError";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { privateFileMode } from "../../support/privateFileMode";
 
@@ -23,7 +23,7 @@ describe("relayer keystore", () => {
     warn: (_message: string, context: Readonly<Record<string, unknown>>) => warned.push(String(context.path)),
   };
 
-  const refused = async (promise: Promise<unknown>): Promise<RelayerError> => {
+  const rejected = async (promise: Promise<unknown>): Promise<RelayerError> => {
     const error = await failure(promise);
     expect(error.code).to.equal("KEYSTORE_INVALID");
     return error;
@@ -54,34 +54,34 @@ describe("relayer keystore", () => {
 
   it("never writes over another file", async () => {
     await writeFile(path, "precious");
-    await refused(writeKeystore(path, KEY, "correct horse", { light: true }));
+    await rejected(writeKeystore(path, KEY, "correct horse", { light: true }));
     expect(await readFile(path, "utf8")).to.equal("precious");
   });
 
   it("refuses an empty password", async () => {
-    await refused(writeKeystore(path, KEY, "", { light: true }));
+    await rejected(writeKeystore(path, KEY, "", { light: true }));
   });
 
   it("refuses a wrong password, naming the keystore and no secret", async () => {
     await writeKeystore(path, KEY, "another", { light: true });
-    const error = await refused(loadPrivateKey({ keystore: path, passwordFile }, options));
+    const error = await rejected(loadPrivateKey({ keystore: path, passwordFile }, options));
     expect(error.context.path).to.equal(path);
     expect(error.message).not.to.include("correct horse");
   });
 
   it("refuses a file that is no keystore, and one that is not there", async () => {
-    await refused(loadPrivateKey({ keystore: path, passwordFile }, options));
+    await rejected(loadPrivateKey({ keystore: path, passwordFile }, options));
     await writeFile(path, "{}", { mode: 0o600 });
-    await refused(loadPrivateKey({ keystore: path, passwordFile }, options));
-    await refused(keystoreAddress(path));
-    await refused(loadPrivateKey({ keystore: path, passwordFile: join(directory, "none") }, options));
+    await rejected(loadPrivateKey({ keystore: path, passwordFile }, options));
+    await rejected(keystoreAddress(path));
+    await rejected(loadPrivateKey({ keystore: path, passwordFile: join(directory, "none") }, options));
   });
 
   it("asks at the terminal where there is no password file, and refuses where there is no terminal", async () => {
     await writeKeystore(path, KEY, "typed", { light: true });
     const source = { keystore: path, passwordFile: undefined };
     expect(await loadPrivateKey(source, { ...options, prompt: async () => "typed" })).to.equal(KEY);
-    await refused(loadPrivateKey(source, options));
+    await rejected(loadPrivateKey(source, options));
   });
 
   it("signs headers and rotations in 64 bytes that recover to its address", () => {

@@ -338,7 +338,7 @@ describe("NonceSender", () => {
     const alert = events.find((event) => event.kind === "underpriced");
     const offered = (await store.find(idOf("a")))?.attempts.at(-1)?.maxFeePerGas;
     expect(alert).to.include({ alert: true, asked: 500n * GWEI, offered });
-    await until(() => events.filter(({ kind }) => kind === "refused").length > 6);
+    await until(() => events.filter(({ kind }) => kind === "rejected").length > 6);
     endpoint.set();
     expect((await waiting).succeeded).to.equal(true);
     expect((await executed()).map(({ input }) => input)).to.deep.equal([id("a")]);
@@ -364,11 +364,11 @@ describe("NonceSender", () => {
   ];
   for (const [code, message, status] of busy) {
     it(`keeps a call while nodes answer "${message}"`, async () => {
-      const refusal = { kind: "error", method: "eth_sendRawTransaction", code, message } as const;
-      endpoint.set(status === undefined ? refusal : { ...refusal, status });
+      const rejection = { kind: "error", method: "eth_sendRawTransaction", code, message } as const;
+      endpoint.set(status === undefined ? rejection : { ...rejection, status });
       const outcome = sender().submit(request("a"), signal);
       // For several times as long as a finally rejected transaction is kept.
-      await until(() => events.filter(({ kind }) => kind === "refused").length > 8);
+      await until(() => events.filter(({ kind }) => kind === "rejected").length > 8);
       endpoint.set();
       expect((await outcome).succeeded).to.equal(true);
       expect((await store.find(idOf("a")))?.attempts).to.have.length(1);
@@ -380,11 +380,11 @@ describe("NonceSender", () => {
     const to = getAddress(TARGET);
     endpoint.set({ kind: "error", method: "eth_sendRawTransaction", to, code: -32_005, message: "limit exceeded" });
     const one = sender();
-    const refused = one.submit(request("a"), signal).catch((thrown: unknown) => thrown);
-    await until(() => kinds().includes("refused"));
+    const rejected = one.submit(request("a"), signal).catch((thrown: unknown) => thrown);
+    await until(() => kinds().includes("rejected"));
     const other = "0x00000000000000000000000000000000000000aa";
     expect((await one.submit({ ...request("urgent"), to: other }, signal)).succeeded).to.equal(true);
-    expect(await refused)
+    expect(await rejected)
       .to.be.instanceOf(RelayerError)
       .with.property("code", "TRANSACTION_ABANDONED");
     // Behind a missing nonce no price helps.

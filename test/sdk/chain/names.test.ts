@@ -20,13 +20,13 @@ describe("Names in the SDK", () => {
       ada.address,
       "grace.cos",
     ]);
-    const refused = [
+    const rejected = [
       addressOf("grace.eth", named),
       addressOf("nobody", named),
       addressOf("grace", new BrowserProvider(network.provider)),
       addressOf("grace", undefined),
     ];
-    const codes = await Promise.all(refused.map((each) => each.catch(({ code }: SdkError) => code)));
+    const codes = await Promise.all(rejected.map((each) => each.catch(({ code }: SdkError) => code)));
     expect(codes).to.deep.equal(["INVALID_NAME", "UNKNOWN_NAME", "NO_NAMES", "NO_NAMES"]);
   });
 });

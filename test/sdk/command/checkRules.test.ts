@@ -21,7 +21,7 @@ describe("cos-gamenet check", () => {
     writeFileSync(file, typeof content === "string" ? content : JSON.stringify(content));
     return checkRules(file);
   };
-  const refusalOf = (work: Promise<string>): Promise<string> =>
+  const rejectionOf = (work: Promise<string>): Promise<string> =>
     work.then(
       () => expect.fail("the rules were admitted"),
       (error: unknown) => {
@@ -29,7 +29,7 @@ describe("cos-gamenet check", () => {
         throw error;
       },
     );
-  const refusal = (content: unknown): Promise<string> => refusalOf(check(content));
+  const rejection = (content: unknown): Promise<string> => rejectionOf(check(content));
 
   it("admits rules as Hardhat, Foundry and a plain file have them", async () => {
     const size = `${code.length / 2 - 1} bytes`;
@@ -41,29 +41,29 @@ describe("cos-gamenet check", () => {
   it("prints the gas of a call, and refuses one that the registry refuses", async () => {
     expect(await check({ deployedBytecode: code, callGas: 25_000 })).to.contain("25000 gas");
     for (const callGas of [9_999, 1_000_001]) {
-      await refusal({ deployedBytecode: code, callGas });
+      await rejection({ deployedBytecode: code, callGas });
     }
   });
 
   it("fails rules that accept a move after the end", async () => {
-    expect(await refusal(await artifacts.readArtifact("ForgetfulGameMock"))).to.contain("0x0103");
+    expect(await rejection(await artifacts.readArtifact("ForgetfulGameMock"))).to.contain("0x0103");
   });
 
   it("names the instruction that is refused, and its likely cause", async () => {
-    expect(await refusal({ deployedBytecode: "0x5b33" }))
+    expect(await rejection({ deployedBytecode: "0x5b33" }))
       .to.contain("CALLER (0x33) at offset 1")
       .and.contain("msg.sender");
   });
 
   it("refuses contracts that are no game, that link a library, and that have no code", async () => {
-    expect(await refusal({ abi: [], deployedBytecode: code })).to.contain("start(bytes,uint256)");
-    expect(await refusal({ abi, deployedBytecode: "0x73__$abc$__" })).to.contain("library");
-    expect(await refusal({ abi, deployedBytecode: "0x" })).to.contain("no code");
+    expect(await rejection({ abi: [], deployedBytecode: code })).to.contain("start(bytes,uint256)");
+    expect(await rejection({ abi, deployedBytecode: "0x73__$abc$__" })).to.contain("library");
+    expect(await rejection({ abi, deployedBytecode: "0x" })).to.contain("no code");
   });
 
   it("refuses files that are missing or no artifact", async () => {
-    expect(await refusal("{")).to.contain("no JSON");
-    await refusalOf(checkRules(join(file, "none")));
+    expect(await rejection("{")).to.contain("no JSON");
+    await rejectionOf(checkRules(join(file, "none")));
   });
 });
 

@@ -88,7 +88,7 @@ describe("LedgerAccount, with a sequencer that denies what it has taken", () => 
       for (const [name, [denied, next = replacement]] of Object.entries(flows)) {
         const alice = client();
         const codes = [await codeOf(denied(alice)), await codeOf(next(alice))];
-        expect([...codes, liar.kept.splice(0).length], name).to.deep.equal(["LEDGER_REFUSED", "NONCE_MOVED", 1]);
+        expect([...codes, liar.kept.splice(0).length], name).to.deep.equal(["LEDGER_REJECTED", "NONCE_MOVED", 1]);
       }
       expect(await api.session(other)).to.include({ phase: "waiting" });
     }));
@@ -101,7 +101,7 @@ describe("LedgerAccount, with a sequencer that denies what it has taken", () => 
         liar.executes = executes;
         if (executes) liar.nonce = async () => 0n;
         for (let tables = 0; tables < 5; tables++) {
-          expect(await codeOf(alice.joinSession(await open(1), MINE, NEVER))).to.equal("LEDGER_REFUSED");
+          expect(await codeOf(alice.joinSession(await open(1), MINE, NEVER))).to.equal("LEDGER_REJECTED");
           liar.executes = false;
         }
         for (const signed of liar.kept) await scene.api.submit([signed]);

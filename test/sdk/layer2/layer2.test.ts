@@ -191,8 +191,8 @@ describe("Layer2, with the contracts and a sequencer", () => {
       account.index,
       key,
     );
-    const refused = await offline.signMove(seen, 1, Uint8Array.of(4)).catch((cause: unknown) => cause);
-    expect(refused).to.have.property("code", "NOT_A_SIGNER");
+    const rejected = await offline.signMove(seen, 1, Uint8Array.of(4)).catch((cause: unknown) => cause);
+    expect(rejected).to.have.property("code", "NOT_A_SIGNER");
     const { queue } = (await layer2.sequencer.info()).pending;
     await layer2.contracts.forceSigned(payer, await offline.signMove(seen, 0, Uint8Array.of(4)));
     await until(async () => (await layer2.sequencer.info()).pending.queue > queue);

@@ -97,15 +97,15 @@ describe("LedgerAccount", () => {
       const { session } = await keyed.openSession(balanceOf(0), table(game, 1_000n));
       await bob.joinSession(session, balanceOf(1), NEVER);
       expect(await api.session(session)).to.include({ phase: "running", seats: 2, state: "0x01" });
-      const refused = await failure(keyed.play(session, 0, Uint8Array.of(7)));
-      expect(refused.context).to.include({ error: "RULES_REFUSED" });
+      const rejected = await failure(keyed.play(session, 0, Uint8Array.of(7)));
+      expect(rejected.context).to.include({ error: "RULES_REJECTED" });
       await keyed.play(session, 0, Uint8Array.of(1));
       await keyed.settle(session);
       expect(await api.session(session)).to.equal(undefined);
       expect(await alice.balance(0)).to.include({ amount: FUNDS + 1_000n });
 
       const beyond = await failure(keyed.transfer(balanceOf(0), balanceOf(1), 1n, TO_BOB));
-      expect(beyond.code).to.equal("LEDGER_REFUSED");
+      expect(beyond.code).to.equal("LEDGER_REJECTED");
       expect(beyond.context).to.include({ error: "WRONG_SCOPE" });
       await keyed.revokeKey(secret.address);
       expect(await LedgerAccount.of(api, key)).to.deep.equal([]);
@@ -148,7 +148,7 @@ describe("LedgerAccount", () => {
       await alice.grantKey({ key: key.address, ...RIGHTS });
       const { session } = await alice.openSession(balanceOf(0), table(game, 400n));
       await bob.joinSession(session, balanceOf(1), NEVER);
-      expect((await failure(keyed.play(session, 0, Uint8Array.of(1)))).code).to.equal("LEDGER_REFUSED");
+      expect((await failure(keyed.play(session, 0, Uint8Array.of(1)))).code).to.equal("LEDGER_REJECTED");
       await alice.giveSeat(session, 0, key.address);
       await keyed.play(session, 0, Uint8Array.of(1));
       expect(await api.session(session)).to.include({ state: "0x02" });

@@ -120,11 +120,11 @@ describe("play on layer 2, through the SDK and a sequencer", () => {
       async ({ endpoint }) => {
         const layer2 = await Layer2.connect(VENUE.rollup, endpoint, provider, fetch);
         const loan = { borrower: ZeroAddress, gameId: 1n, shareBps: 6_000, until: now() + 3_600n };
-        const refusal = (sent: Promise<void>) => sent.catch(({ context }: SdkError) => context.error);
-        expect(await refusal(layer2.lend(walletOf(1), loan))).to.equal("LOAN_REFUSED");
+        const rejection = (sent: Promise<void>) => sent.catch(({ context }: SdkError) => context.error);
+        expect(await rejection(layer2.lend(walletOf(1), loan))).to.equal("LOAN_REJECTED");
         await layer2.lend(walletOf(0), loan);
         // Only 4,000 are left.
-        expect(await refusal(layer2.lend(walletOf(0), { ...loan, gameId: 2n }))).to.equal("LOAN_REFUSED");
+        expect(await rejection(layer2.lend(walletOf(0), { ...loan, gameId: 2n }))).to.equal("LOAN_REJECTED");
       },
       { stakes },
     );

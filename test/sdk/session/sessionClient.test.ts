@@ -159,7 +159,7 @@ describe("SessionClient", () => {
     expect(await failureOf(sessions.join(players[2], sessionId, TERMS))).to.equal("WrongPhase");
     expect(await failureOf(sessions.play(players[2], sessionId, "0x00"))).to.equal("NotSeated");
     expect(await failureOf(sessions.create(players[0], gameId + 1n, TERMS))).to.equal("UnknownGame");
-    expect(await failureOf(sessions.create(players[0], gameId, { ...TERMS, setup: "0x00" }))).to.equal("StartRefused");
+    expect(await failureOf(sessions.create(players[0], gameId, { ...TERMS, setup: "0x00" }))).to.equal("StartRejected");
     expect(await failureOf(sessions.withdraw(players[2], ZeroAddress, players[2].address))).to.equal("NothingOwed");
   });
 

@@ -107,7 +107,7 @@ class Game {
 /** Returns the mark in a cell of the session that a table goes by, without a move on its way. */
 const markAt = ({ view }: Table, cell: number) => ticTacToe.read(getBytes(view.session?.state ?? "0x")).cells[cell];
 
-const refusing =
+const rejecting =
   (error: string): Fetch =>
   async (url, init) => {
     if (init.method !== "POST") return fetch(url, init);
@@ -252,10 +252,10 @@ describe("A seat at a table", () => {
     "says why a refused move waits, and sends it again",
     withGame(async (game) => {
       const table = await game.open();
-      game.fetcher = refusing("RATE_LIMITED");
+      game.fetcher = rejecting("RATE_LIMITED");
       await table.play({ move: "0x04" });
       await until(() => table.view.delay !== undefined);
-      expect(table.view).to.include({ delay: "RATE_LIMITED", isSending: true, refusal: undefined });
+      expect(table.view).to.include({ delay: "RATE_LIMITED", isSending: true, rejection: undefined });
       game.fetcher = fetch;
       await until(() => markAt(table, 4) === 0 && table.view.delay === undefined);
     }),
@@ -344,7 +344,7 @@ describe("A seat at a table", () => {
         posted: async () => first,
         witness: () => Promise.reject(new Error("silent")),
       });
-      game.fetcher = refusing("RULES_REFUSED");
+      game.fetcher = rejecting("RULES_REJECTED");
       await table.play({ move: "0x04" });
       await until(() => game.handed.length > 0);
       await game.scene.api.submit(
@@ -353,7 +353,7 @@ describe("A seat at a table", () => {
           .slice(0, 1)
           .map((signed) => getBytes(signed)),
       );
-      await until(() => markAt(table, 4) === 0 && table.view.refusal === undefined);
+      await until(() => markAt(table, 4) === 0 && table.view.rejection === undefined);
       game.handed.length = 0;
       game.late = 700;
       await until(() => table.view.differs && markAt(table, 4) === undefined && game.handed.length > 0);

@@ -6,7 +6,7 @@ import { MAX_MESSAGE_CHARACTERS } from "../../../sdk/transport/messageText";
 import { PeerLink, type ChannelEnd } from "../../../sdk/transport/peerLink";
 import type { Transport } from "../../../sdk/transport/transport";
 
-const REFUSAL = { type: "refuse", of: "", version: 0n, code: "GARBAGE", signature: null } as const;
+const REJECTION = { type: "refuse", of: "", version: 0n, code: "GARBAGE", signature: null } as const;
 
 /** Records all calls to one channel's receiver. */
 class End implements ChannelEnd {
@@ -100,10 +100,10 @@ describe("PeerLink", () => {
       one.send(text);
     });
     new PeerLink(two);
-    new PeerLink(counting).send("0x01", { ...REFUSAL, type: "signed", signature: `0x${"00".repeat(64)}` });
+    new PeerLink(counting).send("0x01", { ...REJECTION, type: "signed", signature: `0x${"00".repeat(64)}` });
     await arrived();
     expect(texts).to.equal(1);
-    say("0x01", { ...REFUSAL, version: "0" });
+    say("0x01", { ...REJECTION, version: "0" });
     await arrived();
     expect(responses).to.deep.equal([]);
   });

@@ -202,11 +202,11 @@ describe("The service identity, judged by openid-client", () => {
       [4, {}],
       [1, { response_mode: "form_post" }],
     ] as const;
-    for (const [game, more] of foreign) expect(await failureOf(logIn(ada, game, more))).to.equal("REQUEST_REFUSED");
+    for (const [game, more] of foreign) expect(await failureOf(logIn(ada, game, more))).to.equal("REQUEST_REJECTED");
     const { back, redeem } = await logIn(ada, 1, { code_challenge: "", code_challenge_method: "" });
     expect(await failureOf(redeem(back))).to.equal("invalid_request");
     const { query } = await requestOf(1, { prompt: "none" });
-    expect((await post<Greeting>("challenge", { query })).refusal).to.contain(`${pageOf(1)}?error=login_required`);
+    expect((await post<Greeting>("challenge", { query })).rejection).to.contain(`${pageOf(1)}?error=login_required`);
     expect(await accountOf(await proofOf(ada))).to.deep.equal({ logins: [], bindings: [], log: [] });
   });
 
@@ -278,7 +278,7 @@ describe("The service identity, judged by openid-client", () => {
   it("binds only with both logins from one browser, and never takes a binding from its account", async () => {
     const [ada, thief] = [await proofOf(Wallet.createRandom()), await proofOf(Wallet.createRandom())];
     const [own, foreign] = [await visit("apple", "eve"), await visit("apple", "thief")];
-    expect(await failureOf(accountOf(ada, { bind: { ...foreign, flow: own.flow } }))).to.equal("PROVIDER_REFUSED");
+    expect(await failureOf(accountOf(ada, { bind: { ...foreign, flow: own.flow } }))).to.equal("PROVIDER_REJECTED");
     expect(await failureOf(accountOf({ ...thief, address: ada.address }, { bind: foreign }))).to.equal("BAD_PROOF");
     await accountOf(ada, { bind: own });
     expect(await failureOf(accountOf(thief, { bind: await visit("apple", "eve") }))).to.equal("ALREADY_BOUND");

@@ -411,10 +411,10 @@ describe("The index", () => {
       await expectSame(rebuilt);
       await rebuilt.stop();
     }
-    const refused = await runIndex([scene.chains[1]], { store: { sqlite: join(directory, "first") } }).catch(
+    const rejected = await runIndex([scene.chains[1]], { store: { sqlite: join(directory, "first") } }).catch(
       (error: unknown) => error,
     );
-    expect(refused).to.have.property("code", "STORE_INCOMPATIBLE");
+    expect(rejected).to.have.property("code", "STORE_INCOMPATIBLE");
   });
 
   it("stores each event once with several processes on PostgreSQL", async () => {

@@ -17,7 +17,7 @@ const shapeOf = ({ steps, forks }: Branch): unknown[] => [...steps.map(({ uid })
 
 describe("Records, in the index and for a reader who does not trust it", () => {
   let [scene, endpoint, index] = [] as unknown as [RecordScene, InProcessEndpoint, RunningIndex];
-  let [servedLogs, refusedText] = ["", ""];
+  let [servedLogs, rejectedText] = ["", ""];
   async function list(query: string): Promise<RecordPage> {
     await index.reached(await ethers.provider.getBlockNumber());
     return index.until<RecordPage>(`/records?${query}`, ({ isReading }) => !isReading);
@@ -33,7 +33,7 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     scene = await recordScene(await loadFixture(deployHome));
     endpoint = await startInProcessEndpoint((method, result) => {
       if (method === "eth_getLogs") servedLogs += JSON.stringify(result);
-      if (method === "eth_call" && refusedText && `${result}`.includes(Buffer.from(refusedText).toString("hex")))
+      if (method === "eth_call" && rejectedText && `${result}`.includes(Buffer.from(rejectedText).toString("hex")))
         throw new Error("out of gas");
       return result;
     });
@@ -159,14 +159,14 @@ describe("Records, in the index and for a reader who does not trust it", () => {
 
   it("are read past more unreadable ones than are asked at once, which are tried again", async () => {
     const { farm, mill, write, step } = scene;
-    refusedText = "Unreadable";
+    rejectedText = "Unreadable";
     const late: string[] = [];
     while (late.length < 17)
-      late.push(await write(farm, { kind: "trace", lot: "late", text: refusedText, subject: mill }));
+      late.push(await write(farm, { kind: "trace", lot: "late", text: rejectedText, subject: mill }));
     late.push(await step(mill, "late", undefined, late[0]));
     await index.until(`/records/${await step(farm, "prompt")}`, Boolean);
     expect((await index.get<RecordPage>("/records?lot=late")).rows).to.deep.equal([]);
-    refusedText = "";
+    rejectedText = "";
     await index.until<RecordPage>("/records?lot=late", ({ rows }) => rows.length === late.length);
   });
 });

@@ -135,7 +135,7 @@ describe("The keeper of polls", () => {
     const cheap = await support.createPoll(polls, 5, 0);
     const voting = (ballot: Args<PollsAbi, "vote">[1]): string => POLLS.encodeFunctionData("vote", [pollId, ballot]);
     const [ballot, underpaid] = [ballotOf(0, 0, { payee }), await cheap.registrationOf(0, { payee })];
-    const refused = [
+    const rejected = [
       ["0x12", "BAD_REQUEST"],
       [POLLS.encodeFunctionData("reclaim", [pollId, payee]), "BAD_REQUEST"],
       [voting(ballotOf(0, 0)), "BAD_REQUEST"],
@@ -145,7 +145,7 @@ describe("The keeper of polls", () => {
       [POLLS.encodeFunctionData("register", [cheap.pollId, { ...underpaid, consent: "0x" }]), "BAD_REQUEST"],
       [POLLS.encodeFunctionData("register", [cheap.pollId, underpaid]), "PAY_TOO_LOW"],
     ] as const;
-    for (const [data, code] of refused) expect(await post(data)).to.equal(code);
+    for (const [data, code] of rejected) expect(await post(data)).to.equal(code);
     const twins = [ballot, ballotOf(0, 1, { payee })].map((each, at) => post(voting(each), `10.0.1.${at}`));
     expect(await Promise.all(twins)).to.have.members(["sent", "TagUsed"]);
 

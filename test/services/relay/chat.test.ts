@@ -52,10 +52,10 @@ describe("Friends and chat", function () {
     const [ann, bob, thief] = [await player(), await player(), keep(await openChat(relay.origin))];
     await befriend(ann, bob);
     await ann.chat.saveTeam("Owls", [bob.key]);
-    expect(await codeOf(thief.chat.send(ann.key, "hello"))).to.equal("REFUSED");
-    expect(await codeOf(thief.chat.bind(ann.sign))).to.equal("REFUSED");
+    expect(await codeOf(thief.chat.send(ann.key, "hello"))).to.equal("REJECTED");
+    expect(await codeOf(thief.chat.bind(ann.sign))).to.equal("REJECTED");
     relay.withoutAccount.add(thief.account);
-    expect(await codeOf(thief.chat.bind(thief.sign))).to.equal("REFUSED");
+    expect(await codeOf(thief.chat.bind(thief.sign))).to.equal("REJECTED");
     expect(await codeOf(ann.chat.befriend(thief.account))).to.equal("NO_CHAT");
     const link = keep(await rawLink(relay.origin, thief.secret));
     const kinds = [CHAT_KINDS.wrap, CHAT_KINDS.blocked, CHAT_KINDS.set];

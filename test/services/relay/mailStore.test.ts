@@ -164,15 +164,15 @@ for (const database of ["sqlite", "postgres"] as const) {
     for (const field of ["ids", "authors", "#i", "#d", "#p"] as const) {
       it(`counts the values of a filter's ${field} against the read limit, even if they match nothing`, async () => {
         const mail = newMail();
-        const lastRefusal = async (keys: number) => {
+        const lastRejection = async (keys: number) => {
           const reader = { key: READER, source: `${keys}`, subscriptions: new Map(), send: () => undefined };
           const filter: MailFilter = { kinds: [CHAT_KINDS.set] };
           filter[field] = names(keys);
           for (let request = 0; request < 20; request++) await mail.read(reader, "a", [filter]);
           return mail.read(reader, "a", [filter]);
         };
-        expect(await lastRefusal(1)).to.equal(undefined);
-        expect(await lastRefusal(240)).to.match(/^rate-limited/);
+        expect(await lastRejection(1)).to.equal(undefined);
+        expect(await lastRejection(240)).to.match(/^rate-limited/);
       });
     }
 

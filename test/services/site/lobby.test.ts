@@ -91,7 +91,7 @@ describe("The lobby", () => {
     lobby.remove(2);
     await pass(0);
     expect([told.get(0), tables(), lobby.waiting().length]).to.deep.equal([
-      { type: "refused", error: "REPLACED" },
+      { type: "rejected", error: "REPLACED" },
       [],
       1,
     ]);
@@ -106,13 +106,13 @@ describe("The lobby", () => {
     Object.assign(sessions.get(0)!, { players: [{ owner: "p0" }, { owner: "p2" }] });
     for (const client of [1, 2]) await lobby.seated(client, 0);
     await pass(SIT_MS);
-    expect([0, 1, 2].map((client) => told.get(client)?.type)).to.deep.equal(["waiting", "refused", "waiting"]);
+    expect([0, 1, 2].map((client) => told.get(client)?.type)).to.deep.equal(["waiting", "rejected", "waiting"]);
     wish(4, {}, { seats: 3 });
     await pass(0);
     expect(tables()).to.deep.equal(["p0 p2,p3"]);
   });
 
-  const DROPPED_OPENER = [{ type: "refused", error: "TOO_SLOW" }, { type: "waiting" }];
+  const DROPPED_OPENER = [{ type: "rejected", error: "TOO_SLOW" }, { type: "waiting" }];
 
   const WRONG_TABLES = {
     "another stake": { stake: 1n },

@@ -324,14 +324,14 @@ describe("The sponsor", () => {
       "HAS_NAME",
     ]);
     await until(async () => (await names.primaryOf(ada.address)) === "ada.dice.cos");
-    const refused = [
+    const rejected = [
       await wish("eve", ada),
       await wish("ada", bob),
       await wish("supp0rt", bob),
       await wish("bob", bob, ada),
       { ...(await wish("bob", bob)), consent: "0x" },
     ];
-    const codes = await Promise.all(refused.map((each) => post("names", each)));
+    const codes = await Promise.all(rejected.map((each) => post("names", each)));
     expect(codes).to.deep.equal(["HAS_NAME", "NAME_TAKEN", "NAME_TAKEN", "BAD_CONSENT", "BAD_REQUEST"]);
     await restart({ domain: "dice", dailyGas: 1n });
     expect(await post("names", await wish("bob", bob))).to.equal("BUDGET_SPENT");

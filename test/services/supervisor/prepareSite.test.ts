@@ -59,7 +59,7 @@ describe("The start of a site", () => {
   }
 
   /** Returns the refusal of a start that has sent nothing. */
-  async function refusal(config: SiteConfig, yes = true): Promise<string> {
+  async function rejection(config: SiteConfig, yes = true): Promise<string> {
     const block = await ethers.provider.getBlockNumber();
     const error = await prepareSite(config, yes, () => undefined).catch((thrown: unknown) => thrown);
     expect(error).to.have.property("code", "CONFIG_INVALID");
@@ -75,7 +75,7 @@ describe("The start of a site", () => {
   it("pays the bond and registers its own games once, and only after a yes", async () => {
     const config = await site();
     const { rollup } = fixture.deployment.rollup!;
-    expect(await refusal(config, false)).to.contain("--yes");
+    expect(await rejection(config, false)).to.contain("--yes");
     await prepareSite(config, true, () => undefined);
     expect((await rollup.posterOf(SEQUENCER)).bond).to.equal(await rollup.BOND());
     // The first three are the deployer's, and the fourth is the world's.
@@ -104,33 +104,33 @@ describe("The start of a site", () => {
       method === "eth_call" ? `${result}`.replace(deployer!, own!) : result,
     );
     const deceived = await site(fixture.file, { endpoints: [liar.url, endpoint.url] });
-    const refused = await siteFacts(deceived, signal).catch((error: unknown) => error);
+    const rejected = await siteFacts(deceived, signal).catch((error: unknown) => error);
     await liar.stop();
-    expect(refused).to.have.property("message").that.contains('do not agree ({"TicTacToe":1');
+    expect(rejected).to.have.property("message").that.contains('do not agree ({"TicTacToe":1');
 
     const cutOff = await site(fixture.file, { endpoints: [liar.url] });
     await prepareSite({ ...cutOff, directory: config.directory }, false, () => undefined);
     const other = { ...config, rollup: { ...config.rollup, address: sponsor.address } };
-    expect(await refusal(other)).to.contain("give this deployment a new one");
+    expect(await rejection(other)).to.contain("give this deployment a new one");
   });
 
   it("names a port that is taken, a wrong record and an unfunded key, and sends nothing", async () => {
     const config = await site();
     const other = createServer().listen(config.index.port, "127.0.0.1");
     await once(other, "listening");
-    expect(await refusal(config).finally(() => other.close())).to.contain("change index.port");
+    expect(await rejection(config).finally(() => other.close())).to.contain("change index.port");
 
     const wrong = join(temporaryFolder("record-"), "wrong.json");
     const rollup = `${fixture.deployment.rollup?.rollup.target}`;
     writeFileSync(wrong, readFileSync(fixture.file, "utf8").replaceAll(rollup, Wallet.createRandom().address));
-    expect(await refusal(await site(wrong))).to.contain("chains[home].deployment");
+    expect(await rejection(await site(wrong))).to.contain("chains[home].deployment");
 
     const balance = await ethers.provider.getBalance(SEQUENCER);
     await setBalance(SEQUENCER.address, parseEther("1"));
-    const poor = await refusal(config).finally(() => setBalance(SEQUENCER.address, balance));
+    const poor = await rejection(config).finally(() => setBalance(SEQUENCER.address, balance));
     expect(poor).to.contain(`send ${SEQUENCER.address}`);
     await setBalance(sponsor.address, 0);
-    expect(await refusal(config)).to.contain(`send ${sponsor.address}`);
+    expect(await rejection(config)).to.contain(`send ${sponsor.address}`);
   });
 
   it("has a status that fails without a supervisor, a reserve of the quorum, and on an overdue rollup", async () => {

@@ -18,7 +18,7 @@ describe("A site's file", () => {
   });
   const load = (change: object = {}) =>
     siteOf({ chains: [chainOf(recordFile(97, HOME))], sequencer: { sender }, sponsor: { sender }, ...change });
-  function refused(change: object): readonly string[] {
+  function rejected(change: object): readonly string[] {
     try {
       load(change);
     } catch (error) {
@@ -63,11 +63,11 @@ describe("A site's file", () => {
 
   it("names each value that cannot work", () => {
     const home = chainOf(recordFile(97, HOME));
-    expect(refused({ chains: [chainOf(recordFile(97))] })).to.deep.equal(["chains.0.deployment"]);
-    expect(refused({ chains: [home, home] })).to.deep.equal(["chains"]);
-    expect(refused({ stake: 0.01 })).to.deep.equal(["sponsor.gift"]);
-    expect(refused({ sponsor: { sender, dailyGifts: 0.01 } })).to.deep.equal(["sponsor.dailyGifts"]);
-    expect(refused({ stake: 1e-10, signer: sender })).to.deep.equal(["stake", "signer"]);
-    expect(refused({ sponsor: { sender: { privateKey: id("key") } } })).to.deep.equal(["sender.privateKey"]);
+    expect(rejected({ chains: [chainOf(recordFile(97))] })).to.deep.equal(["chains.0.deployment"]);
+    expect(rejected({ chains: [home, home] })).to.deep.equal(["chains"]);
+    expect(rejected({ stake: 0.01 })).to.deep.equal(["sponsor.gift"]);
+    expect(rejected({ sponsor: { sender, dailyGifts: 0.01 } })).to.deep.equal(["sponsor.dailyGifts"]);
+    expect(rejected({ stake: 1e-10, signer: sender })).to.deep.equal(["stake", "signer"]);
+    expect(rejected({ sponsor: { sender: { privateKey: id("key") } } })).to.deep.equal(["sender.privateKey"]);
   });
 });

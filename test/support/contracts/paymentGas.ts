@@ -8,8 +8,8 @@ export async function expectPaymentGas(
   call: (options: { gasLimit: bigint }) => Promise<void>,
 ): Promise<void> {
   const required = (gas * 64n) / 63n + 50_000n;
-  const refusal = await call({ gasLimit: required }).catch((error: { data: string }) => error.data);
-  const spent = required - (contract.interface.decodeErrorResult("NotEnoughGasToPay", refusal ?? "0x")[0] as bigint);
+  const rejection = await call({ gasLimit: required }).catch((error: { data: string }) => error.data);
+  const spent = required - (contract.interface.decodeErrorResult("NotEnoughGasToPay", rejection ?? "0x")[0] as bigint);
   await expect(call({ gasLimit: spent + required - 1n }))
     .to.be.revertedWithCustomError(contract, "NotEnoughGasToPay")
     .withArgs(required - 1n, required);

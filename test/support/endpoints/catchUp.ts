@@ -46,13 +46,13 @@ export interface CatchUpOptions {
   /** Milliseconds from a request to its answer. */
   readonly queryTimeoutMs: number;
   /** All endpoints answer HTTP 429 for so long, once in `everyMs`. */
-  readonly refusal?: { readonly milliseconds: number; readonly everyMs: number };
+  readonly rejection?: { readonly milliseconds: number; readonly everyMs: number };
 }
 
 export interface CaughtUp {
   /** Requests for logs, including rejected ones. */
   readonly questions: number;
-  readonly refused: number;
+  readonly rejected: number;
   /** Seconds by the counted clock. */
   readonly seconds: number;
   readonly messages: bigint;
@@ -60,17 +60,17 @@ export interface CaughtUp {
 
 /** Lets a watcher with an empty store read a chain of any length, and counts its requests. */
 export async function catchUp(store: Store, options: CatchUpOptions): Promise<CaughtUp> {
-  const { shape, range, queryTimeoutMs, refusal } = options;
+  const { shape, range, queryTimeoutMs, rejection } = options;
   const lane = new LongLane(LANE, shape);
   const clock = new CountedClock();
-  let refused = 0;
+  let rejected = 0;
   const endpoint = await LogEndpoint.start({
     chainId: LANE.sourceChainId,
     logs: (from, to) => lane.logs(from, to),
-    refusal: () => {
+    rejection: () => {
       clock.pass(queryTimeoutMs);
-      if (refusal === undefined || clock.now() % refusal.everyMs >= refusal.milliseconds) return undefined;
-      refused += 1;
+      if (rejection === undefined || clock.now() % rejection.everyMs >= rejection.milliseconds) return undefined;
+      rejected += 1;
       return { status: 429 };
     },
   });
@@ -79,7 +79,7 @@ export async function catchUp(store: Store, options: CatchUpOptions): Promise<Ca
   const reader = new LogReader(pool, range, noHeaders);
   const logs = new SharedLogs(LANE.sourceGateway, { logs: (query, signal) => reader.page(query, signal) });
   const emit = (event: CassiniEvent): void => {
-    if (event.kind === "logs_refused") throw new Error(`true logs were refused: ${event.disagreement.reason}`);
+    if (event.kind === "logs_rejected") throw new Error(`true logs were refused: ${event.disagreement.reason}`);
   };
   const watcher = new Watcher(LANE, { reader: lane, logs, store, emit, startBlock: 1n, logAttempts: 4 });
   const done = new AbortController();
@@ -92,5 +92,5 @@ export async function catchUp(store: Store, options: CatchUpOptions): Promise<Ca
     await endpoint.stop();
   }
   const last = await store.blocks.lastMessage(LANE);
-  return { questions: endpoint.questions.length, refused, seconds: clock.now() / 1_000, messages: last?.seq ?? 0n };
+  return { questions: endpoint.questions.length, rejected, seconds: clock.now() / 1_000, messages: last?.seq ?? 0n };
 }

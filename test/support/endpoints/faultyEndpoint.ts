@@ -201,7 +201,7 @@ export class FaultyEndpoint {
   }
 
   private async respond(method: string, params: Params): Promise<unknown> {
-    this.refuse(method, params);
+    this.reject(method, params);
     const said = this.faults.find((fault) => fault.kind === "says" && fault.method === method);
     if (said?.kind === "says") return said.result;
     const scripted = this.fault("scripted");
@@ -229,7 +229,7 @@ export class FaultyEndpoint {
       case "eth_getTransactionReceipt":
         return this.byTransaction(method, params);
       case "eth_sendRawTransaction":
-        this.refuseCheap(params[0] as string);
+        this.rejectUnderpriced(params[0] as string);
         if (this.fault("swallowTransactions")) return keccak256(params[0] as string);
         if (this.fault("dropAfterBroadcast")) {
           await this.forward(method, params);
@@ -241,7 +241,7 @@ export class FaultyEndpoint {
     }
   }
 
-  private refuse(method: string, [raw]: Params): void {
+  private reject(method: string, [raw]: Params): void {
     for (const fault of this.faults) {
       if (fault.kind !== "error" || !isAbout(fault, method)) continue;
       const { to, code, message, status } = fault;
@@ -251,7 +251,7 @@ export class FaultyEndpoint {
     }
   }
 
-  private refuseCheap(raw: string): void {
+  private rejectUnderpriced(raw: string): void {
     const min = this.fault("minTip")?.tip ?? 0n;
     const { gasPrice, maxPriorityFeePerGas } = Transaction.from(raw);
     const tip = maxPriorityFeePerGas ?? gasPrice ?? 0n;

@@ -7,7 +7,7 @@ import type { ChainLog } from "../../../runtime/ports";
 import { listen } from "./loopback";
 
 /** A refusal by HTTP status, by a JSON-RPC error, or by silence. */
-export type LogRefusal = { readonly status: number } | { readonly code: number; readonly message: string } | "silence";
+export type LogRejection = { readonly status: number } | { readonly code: number; readonly message: string } | "silence";
 
 /** A request for logs. */
 export interface LogQuestion {
@@ -21,7 +21,7 @@ export interface LogEndpointOptions {
   readonly chainId: bigint;
   readonly logs: (from: bigint, to: bigint) => Iterable<ChainLog>;
   /** Decides on a refusal; undefined to answer. */
-  readonly refusal?: (question: LogQuestion) => LogRefusal | undefined;
+  readonly rejection?: (question: LogQuestion) => LogRejection | undefined;
 }
 
 /** A JSON-RPC endpoint with the logs of a simulated chain of any length. */
@@ -55,14 +55,14 @@ export class LogEndpoint {
     const [from, to] = [BigInt(params[0].fromBlock), BigInt(params[0].toBlock)];
     const question = { count: this.questions.length + 1, from, to };
     this.questions.push(question);
-    const refusal = this.options.refusal?.(question);
-    if (refusal === "silence") return;
-    if (refusal !== undefined && "status" in refusal) {
-      response.writeHead(refusal.status, { "content-type": "text/html" }).end("<html>no</html>");
+    const rejection = this.options.rejection?.(question);
+    if (rejection === "silence") return;
+    if (rejection !== undefined && "status" in rejection) {
+      response.writeHead(rejection.status, { "content-type": "text/html" }).end("<html>no</html>");
       return;
     }
-    if (refusal !== undefined) {
-      response.end(JSON.stringify({ jsonrpc: "2.0", id, error: refusal }));
+    if (rejection !== undefined) {
+      response.end(JSON.stringify({ jsonrpc: "2.0", id, error: rejection }));
       return;
     }
     // If the client stops reading, the rest is not written.

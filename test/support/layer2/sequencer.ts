@@ -61,7 +61,7 @@ export class MemoryChain implements PostingChain, QueueSource {
   /** Number of latest batches that are not final. */
   unsettled = 2;
   /** Error with which the next post is rejected. */
-  refusal: ErrorName<RollupAbi> | undefined;
+  rejection: ErrorName<RollupAbi> | undefined;
   /** Posting waits for this promise. */
   held: Promise<void> = Promise.resolve();
   /** Seconds that the chain's clock is ahead of this machine's. */
@@ -150,14 +150,14 @@ export class MemoryChain implements PostingChain, QueueSource {
 
   async post(sealed: SealedBatch, parent: ChainHead): Promise<PostingOutcome> {
     await this.held;
-    const { refusal } = this;
-    this.refusal = undefined;
-    if (refusal !== undefined) return { kind: "refused", error: refusal, message: "as told" };
+    const { rejection } = this;
+    this.rejection = undefined;
+    if (rejection !== undefined) return { kind: "rejected", error: rejection, message: "as told" };
     if (Buffer.compare(parent.hash, this.latest.hash) !== 0) {
-      return { kind: "refused", error: "NotOnTheLatest", message: "another one was first" };
+      return { kind: "rejected", error: "NotOnTheLatest", message: "another one was first" };
     }
     if (!isWithinClocks(this.clocksAfter(sealed), this.time)) {
-      return { kind: "refused", error: "TooMuchWork", message: "too early" };
+      return { kind: "rejected", error: "TooMuchWork", message: "too early" };
     }
     this.take(sealed, this.poster);
     return { kind: "posted", transactionHash: "0x", gasUsed: this.gasUsed, blobs: 0 };

@@ -64,7 +64,7 @@ export function counting(call: RulesCall): RulesResult {
   return call.move.length === 0 ? undefined : { state: Uint8Array.of(((call.state[0] ?? 0) + 1) % EXPIRED) };
 }
 
-const codeOf = (result: SubmissionResult): string => ("refused" in result ? result.refused.code : "taken");
+const codeOf = (result: SubmissionResult): string => ("rejected" in result ? result.rejected.code : "taken");
 
 /** Counts equal words. */
 export function tally(words: readonly string[]): Record<string, number> {
@@ -207,7 +207,7 @@ export class SequencerScene {
   /** Sends a transaction that must apply; returns the last leaf that it created. */
   async created(who: number, transaction: Transaction, source = `client ${who}`): Promise<number> {
     const [result] = await this.running.sequencer.intake.submit(source, [this.sign(who, transaction)]);
-    if (result === undefined || "refused" in result) throw new Error(result?.refused.code);
+    if (result === undefined || "rejected" in result) throw new Error(result?.rejected.code);
     return result.receipt.leaves.at(-1) ?? 0;
   }
 

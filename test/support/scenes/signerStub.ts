@@ -18,20 +18,20 @@ export interface SignerBehaviour {
   /** Fields that it changes before it signs. */
   readonly change?: TransactionLike;
   /** Error that it answers with instead of signing anything. */
-  readonly refusal?: string;
+  readonly rejection?: string;
 }
 
 /** A signer without a chain, which sends nothing. */
 export async function startSignerStub(
   wallet: Wallet,
   dialect: keyof typeof METHODS,
-  { change = {}, refusal }: SignerBehaviour = {},
+  { change = {}, rejection }: SignerBehaviour = {},
 ): Promise<Listening> {
   const { list, sign, signTyped } = METHODS[dialect];
   const response = async ({ method, params }: RpcCall): Promise<unknown> => {
     if (method === list) return [wallet.address.toLowerCase()];
     if (method !== sign && method !== signTyped) throw methodNotFound(method);
-    if (refusal !== undefined) throw new Error(refusal);
+    if (rejection !== undefined) throw new Error(rejection);
     if (method === signTyped) {
       const payload = dialect === "clef" ? params[1] : (JSON.parse(params[1] as string) as unknown);
       return signTypedData(wallet, payload as TypedData);

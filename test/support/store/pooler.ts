@@ -22,8 +22,8 @@ export async function startPooler(database: string, mode: "session" | "transacti
     sockets.add(client);
     client.on("error", () => undefined);
     client.once("data", (startup: Buffer) => {
-      const refused = parametersOf(startup).find((name) => !TAKEN.test(name));
-      if (refused !== undefined) return void client.end(refusal(`unsupported startup parameter: ${refused}`));
+      const rejected = parametersOf(startup).find((name) => !TAKEN.test(name));
+      if (rejected !== undefined) return void client.end(rejection(`unsupported startup parameter: ${rejected}`));
       const upstream = connect(Number(port), hostname);
       sockets.add(upstream);
       upstream.on("error", () => client.destroy());
@@ -69,7 +69,7 @@ function messageReader(hear: (message: Buffer) => void): (data: Buffer) => void 
   };
 }
 
-function refusal(message: string): Buffer {
+function rejection(message: string): Buffer {
   const fields = Buffer.from(`SFATAL\0C08P01\0M${message}\0\0`);
   const head = Buffer.alloc(5);
   head.write("E");

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { Wallet } from "ethers";
 import { ethers } from "hardhat";
 import { idOf, params } from "../../support/contracts/assets";
-import { refusal, run, running } from "../support";
+import { errorMessageOf, run, running } from "../support";
 
 describe("game:claim-quest", () => {
   it("mints the reward to another account, once", async () => {
@@ -19,9 +19,9 @@ describe("game:claim-quest", () => {
       .defineQuest({ gameId: 1, until, played: 0, won: 0, claims: 9, achievements: 1, item, amount: 2 });
     await quests.connect(developer).grantAchievements(1, account, 1);
 
-    expect(await refusal(run(file, "game:claim-quest", { quest: "1", sessions: "4,x" }))).to.contain("--sessions x");
+    expect(await errorMessageOf(run(file, "game:claim-quest", { quest: "1", sessions: "4,x" }))).to.contain("--sessions x");
     await run(file, "game:claim-quest", { quest: "1", account });
     expect(await assets.balanceOf(account, item)).to.equal(2n);
-    expect(await refusal(run(file, "game:claim-quest", { quest: "1", account }))).to.contain("claimed already");
+    expect(await errorMessageOf(run(file, "game:claim-quest", { quest: "1", account }))).to.contain("claimed already");
   });
 });

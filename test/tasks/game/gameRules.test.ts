@@ -5,7 +5,7 @@ import hre, { ethers } from "hardhat";
 import { opcodeName } from "../../../protocol/game/opcodes";
 import { isAdmitted } from "../../../protocol/game/purity";
 import { likelyCause, metadataOffset } from "../../../protocol/game/purityCause";
-import { refusal } from "../support";
+import { errorMessageOf } from "../support";
 import { deployFurnace } from "../../support/games/furnace";
 
 const CODE_AT = "0x0000000000000000000000000000000000001003";
@@ -26,50 +26,50 @@ describe("game:check [gas]", () => {
     const { address: rules, gas } = await deployFurnace(5);
     const withGas = (callGas: number) => hre.run("game:check", { rules, callGas: `${callGas}`, quiet: true });
     await withGas(gas);
-    expect(await refusal(withGas(gas - 1))).to.contain(`${gas}`);
+    expect(await errorMessageOf(withGas(gas - 1))).to.contain(`${gas}`);
   });
 
   it("fails rules that accept a move after the end, and none of the samples", async () => {
-    expect(await refusal(check("ForgetfulGameMock"))).to.contain("move 0x01 of player 1 in the state 0x0103");
+    expect(await errorMessageOf(check("ForgetfulGameMock"))).to.contain("move 0x01 of player 1 in the state 0x0103");
     for (const sample of ["RockPaperScissors", "LiarsDice"]) await check(sample);
   });
 
   it("names the instruction that is refused, its offset and what may be the cause", async () => {
     await setCode(CODE_AT, "0x5b33");
-    expect(await refusal(check(CODE_AT)))
+    expect(await errorMessageOf(check(CODE_AT)))
       .to.contain("CALLER (0x33) at offset 1")
       .and.contain("msg.sender");
     await setCode(CODE_AT, "0x6033425b");
-    expect(await refusal(check(CODE_AT)))
+    expect(await errorMessageOf(check(CODE_AT)))
       .to.contain("TIMESTAMP (0x42) at offset 2")
       .and.contain("expire");
     await setCode(CODE_AT, "0x5b0c");
-    expect(await refusal(check(CODE_AT))).to.contain("no instruction (0x0c) at offset 1");
+    expect(await errorMessageOf(check(CODE_AT))).to.contain("no instruction (0x0c) at offset 1");
   });
 
   it("tells metadata from code", async () => {
     const rules = await ethers.deployContract("TicTacToe");
     const code = await ethers.provider.getCode(rules);
     await setCode(CODE_AT, concat([code, METADATA]));
-    expect(await refusal(check(CODE_AT)))
+    expect(await errorMessageOf(check(CODE_AT)))
       .to.contain(`LOG1 (0xa1) at offset ${dataLength(code)}`)
       .and.contain("appendCBOR");
     await setCode(CODE_AT, concat(["0x33", code, METADATA]));
-    expect(await refusal(check(CODE_AT)))
+    expect(await errorMessageOf(check(CODE_AT)))
       .to.contain("CALLER")
       .and.not.contain("appendCBOR");
   });
 
   it("refuses an address without code, and one that is none", async () => {
     await setCode(CODE_AT, "0x");
-    expect(await refusal(check(CODE_AT))).to.contain("no code");
-    expect(await refusal(check("0x1234"))).to.contain("not an address");
+    expect(await errorMessageOf(check(CODE_AT))).to.contain("no code");
+    expect(await errorMessageOf(check("0x1234"))).to.contain("not an address");
   });
 
   it("refuses a contract that is unknown, that is no game, or an interface", async () => {
-    expect(await refusal(check("NoSuchGame"))).to.contain("NoSuchGame");
-    expect(await refusal(check("COSToken"))).to.contain("start(bytes,uint256)");
-    expect(await refusal(check("IGame"))).to.contain("no code");
+    expect(await errorMessageOf(check("NoSuchGame"))).to.contain("NoSuchGame");
+    expect(await errorMessageOf(check("COSToken"))).to.contain("start(bytes,uint256)");
+    expect(await errorMessageOf(check("IGame"))).to.contain("no code");
   });
 });
 
@@ -99,8 +99,8 @@ describe("game:new", () => {
 
   it("refuses what is no contract's name, and a name that is taken", async () => {
     for (const name of ["", "chess", "A", "Connect-Four", "../Chess", "1Chess", "A".repeat(65)]) {
-      expect(await refusal(scaffold(name)), name).to.contain("--name");
+      expect(await errorMessageOf(scaffold(name)), name).to.contain("--name");
     }
-    expect(await refusal(scaffold("TicTacToe"))).to.contain("TicTacToe");
+    expect(await errorMessageOf(scaffold("TicTacToe"))).to.contain("TicTacToe");
   });
 });

@@ -12,7 +12,7 @@ import { terminalTicTacToe } from "../../../tasks/game/ticTacToe";
 import { openSession } from "../../../tasks/session";
 import { rulesSubject } from "../../../tasks/verify/verifyGame";
 import { startExplorerStub } from "../../support/endpoints/explorerStub";
-import { refusal, run, deployed, type TasksFixture } from "../support";
+import { errorMessageOf, run, deployed, type TasksFixture } from "../support";
 
 const STAKE = parseEther("0.5");
 /** Accounts of the local network that play. */
@@ -45,7 +45,7 @@ describe("tasks of games", () => {
     const contract = { contract: "TicTacToe", from: ALICE, noCompile: true };
     const again = { ...contract, callGas: "200000" };
     const taken = run(file, "game:register", { ...again, expect: String(first.gameId) });
-    expect(await refusal(taken)).to.contain(`the next game gets the number ${before + 2n}`);
+    expect(await errorMessageOf(taken)).to.contain(`the next game gets the number ${before + 2n}`);
     const second = await run<RegisteredGame>(file, "game:register", { ...again, expect: String(before + 2n) });
     expect(second.gameId).to.equal(before + 2n);
     const game = await deployment.games?.registry.gameOf(first.gameId);
@@ -81,7 +81,7 @@ describe("tasks of games", () => {
     const sent = stub.sources.get(rules);
     expect(sent?.contractname).to.equal("contracts/mocks/PuppetGameMock.sol:PuppetGameMock");
     expect(sent?.constructorArguments).to.equal("");
-    expect(await refusal(rulesSubject(session, { game: "99", contract }))).to.contain("Unknown game");
+    expect(await errorMessageOf(rulesSubject(session, { game: "99", contract }))).to.contain("Unknown game");
   });
 
   it("deploy rules once, however often they are registered, and none that the registry refuses", async () => {
@@ -101,7 +101,7 @@ describe("tasks of games", () => {
     const { file, deployment } = await loadFixture(deployed);
     const token = deployment.record.contracts.COSToken?.address ?? "";
     const register = (args: Readonly<Record<string, unknown>>): Promise<string> =>
-      refusal(run(file, "game:register", { callGas: "200000", noCompile: true, ...args }));
+      errorMessageOf(run(file, "game:register", { callGas: "200000", noCompile: true, ...args }));
     expect(await register({})).to.contain("--rules or --contract");
     expect(await register({ rules: token, contract: "TicTacToe" })).to.contain("--rules or --contract");
     expect(await register({ rules: token })).to.contain("Impure code");
@@ -133,7 +133,7 @@ describe("tasks of games", () => {
     const paid = await play(file, ALICE, { withdraw: true });
     expect(paid.owed).to.equal(0);
     expect(await ethers.provider.getBalance(engine ?? ZeroAddress)).to.equal(0);
-    expect(await refusal(play(file, BOB, { withdraw: true }))).to.contain("Nothing owed");
+    expect(await errorMessageOf(play(file, BOB, { withdraw: true }))).to.contain("Nothing owed");
   });
 
   it("play for COS, whose stake they approve", async () => {
@@ -155,8 +155,8 @@ describe("tasks of games", () => {
     const opened = await run<Table>(file, "game:play", { from: ALICE, game: "2", stake: "0.5", setup: "0x01" });
     const both = { session: `${opened.sessionId}` };
     await play(file, BOB, both);
-    expect(await refusal(play(file, ALICE, { ...both, move: "open" }))).to.contain("you have not chosen yet");
-    expect(await refusal(play(file, ALICE, { ...both, move: "stone" }))).to.contain("--move stone");
+    expect(await errorMessageOf(play(file, ALICE, { ...both, move: "open" }))).to.contain("you have not chosen yet");
+    expect(await errorMessageOf(play(file, ALICE, { ...both, move: "stone" }))).to.contain("--move stone");
     await play(file, ALICE, { ...both, move: "paper" });
     const chosen = await play(file, BOB, { ...both, move: "rock" });
     expect(chosen.turn).to.equal("anyone");
@@ -181,13 +181,13 @@ describe("tasks of games", () => {
     const over = await play(file, ALICE, { ...both, move: "show" });
     const loser = await play(file, BOB, { ...both, show: true });
     expect([over.phase, over.owed + loser.owed]).to.deep.equal(["settled", 2n * STAKE]);
-    expect(await refusal(play(file, ALICE, { ...both, move: "2" }))).to.contain("--move 2");
+    expect(await errorMessageOf(play(file, ALICE, { ...both, move: "2" }))).to.contain("--move 2");
   });
 
   it("show a session without joining it, and give a seat back", async () => {
     const { file } = await loadFixture(deployed);
     await run(file, "game:play", { from: ALICE, game: "1", stake: "0.5" });
-    for (const without of ["leave", "expire", "withdraw"]) await refusal(play(file, BOB, { [without]: true }));
+    for (const without of ["leave", "expire", "withdraw"]) await errorMessageOf(play(file, BOB, { [without]: true }));
     const seen = await play(file, BOB, { show: true });
     expect([seen.phase, seen.seat, seen.accounts.length]).to.deep.equal(["open", undefined, 1]);
     const left = await play(file, ALICE, { leave: true });
@@ -196,33 +196,33 @@ describe("tasks of games", () => {
 
   it("have a missed deadline decided", async () => {
     const { file } = await loadFixture(begun);
-    expect(await refusal(play(file, BOB, { expire: true }))).to.contain("Move still due");
+    expect(await errorMessageOf(play(file, BOB, { expire: true }))).to.contain("Move still due");
     await time.increase(301);
     const decided = await play(file, CAROL, { expire: true });
     expect(decided.phase).to.equal("settled");
     expect((await play(file, BOB, { show: true })).owed).to.equal(2n * STAKE);
-    expect(await refusal(play(file, ALICE, { move: "1" }))).to.contain("Wrong phase");
+    expect(await errorMessageOf(play(file, ALICE, { move: "1" }))).to.contain("Wrong phase");
   });
 
   it("refuse bad input in words", async () => {
     const { file } = await loadFixture(begun);
-    const refused = (args: Readonly<Record<string, unknown>>): Promise<string> =>
-      refusal(run(file, "game:play", { from: CAROL, ...args }));
-    expect(await refused({})).to.contain("name --game to open");
-    expect(await refused({ game: "1", session: "1" })).to.contain("name --game to open");
-    expect(await refused({ session: "0" })).to.contain("--session 0");
-    expect(await refused({ session: "99" })).to.contain("there is no such session");
-    expect(await refused({ game: "99" })).to.contain("Unknown game (gameId 99)");
-    expect(await refused({ game: "1", players: "17" })).to.contain("--players 17");
-    expect(await refused({ game: "1", players: "3" })).to.contain("Start refused");
-    expect(await refused({ game: "1", stake: "x" })).to.contain("--stake x");
-    expect(await refused({ game: "1", life: "299" })).to.contain("Session life out of range");
-    expect(await refused({ game: "1", life: "999999999999" })).to.contain("--life 999999999999");
-    expect(await refused({ game: "1", setup: "0x1" })).to.contain("--setup 0x1");
-    expect(await refused({ game: "1", invite: "0x12" })).to.contain("--invite 0x12");
-    expect(await refused({ session: "1", move: "1" })).to.contain("Not seated");
-    expect(await refusal(play(file, ALICE, { move: "10" }))).to.contain("--move 10");
-    expect(await refusal(play(file, BOB, { move: "1" }))).to.contain("Move refused");
+    const rejected = (args: Readonly<Record<string, unknown>>): Promise<string> =>
+      errorMessageOf(run(file, "game:play", { from: CAROL, ...args }));
+    expect(await rejected({})).to.contain("name --game to open");
+    expect(await rejected({ game: "1", session: "1" })).to.contain("name --game to open");
+    expect(await rejected({ session: "0" })).to.contain("--session 0");
+    expect(await rejected({ session: "99" })).to.contain("there is no such session");
+    expect(await rejected({ game: "99" })).to.contain("Unknown game (gameId 99)");
+    expect(await rejected({ game: "1", players: "17" })).to.contain("--players 17");
+    expect(await rejected({ game: "1", players: "3" })).to.contain("Start rejected");
+    expect(await rejected({ game: "1", stake: "x" })).to.contain("--stake x");
+    expect(await rejected({ game: "1", life: "299" })).to.contain("Session life out of range");
+    expect(await rejected({ game: "1", life: "999999999999" })).to.contain("--life 999999999999");
+    expect(await rejected({ game: "1", setup: "0x1" })).to.contain("--setup 0x1");
+    expect(await rejected({ game: "1", invite: "0x12" })).to.contain("--invite 0x12");
+    expect(await rejected({ session: "1", move: "1" })).to.contain("Not seated");
+    expect(await errorMessageOf(play(file, ALICE, { move: "10" }))).to.contain("--move 10");
+    expect(await errorMessageOf(play(file, BOB, { move: "1" }))).to.contain("Move rejected");
   });
 
   it("say who won, or how the pot is shared", () => {

@@ -13,7 +13,7 @@ import type { Trade } from "../../../tasks/market/buy";
 import type { Payout } from "../../../tasks/payouts/findPayouts";
 import { deployPureCode, idOf, params } from "../../support/contracts/assets";
 import { KIND, readAssetId } from "../../../protocol/game/assetId";
-import { refusal, run, running, type TasksFixture } from "../support";
+import { errorMessageOf, run, running, type TasksFixture } from "../support";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 const RECEIVER = "0x2000000000000000000000000000000000000002";
@@ -92,9 +92,9 @@ describe("tasks of assets and the market", () => {
       itemId + 1n,
     );
 
-    expect(await refusal(run(file, "asset:define", { ...args, kind: "sword" }))).to.contain("--kind sword");
-    expect(await refusal(run(file, "asset:define", { ...args, royalty: "10.01" }))).to.contain("at most 10");
-    expect(await refusal(run(file, "asset:define", { ...args, from: BUYER }))).to.contain("Not authorized for game");
+    expect(await errorMessageOf(run(file, "asset:define", { ...args, kind: "sword" }))).to.contain("--kind sword");
+    expect(await errorMessageOf(run(file, "asset:define", { ...args, royalty: "10.01" }))).to.contain("at most 10");
+    expect(await errorMessageOf(run(file, "asset:define", { ...args, from: BUYER }))).to.contain("Not authorized for game");
   });
 
   it("mint pieces, and say their ids", async () => {
@@ -110,13 +110,13 @@ describe("tasks of assets and the market", () => {
   it("refuse to mint what is no item, or for whom does not speak for the game", async () => {
     const { file, potion, hero } = await loadFixture(withGame);
     for (const item of ["5", String(hero + 1n)]) {
-      expect(await refusal(run(file, "asset:mint", { from: SELLER, item }))).to.contain(`--item ${item}`);
+      expect(await errorMessageOf(run(file, "asset:mint", { from: SELLER, item }))).to.contain(`--item ${item}`);
     }
-    expect(await refusal(run(file, "asset:mint", { from: BUYER, item: String(potion) }))).to.contain(
+    expect(await errorMessageOf(run(file, "asset:mint", { from: BUYER, item: String(potion) }))).to.contain(
       "Not authorized for game",
     );
     const none = { from: SELLER, item: String(potion), amount: "0" };
-    expect(await refusal(run(file, "asset:mint", none))).to.contain("Mints nothing");
+    expect(await errorMessageOf(run(file, "asset:mint", none))).to.contain("Mints nothing");
   });
 
   it("sell for BNB: list, approve, buy in parts, withdraw", async () => {
@@ -131,7 +131,7 @@ describe("tasks of assets and the market", () => {
     const rest = await run<Trade>(file, "market:buy", { from: BUYER, order: out });
     expect(rest).to.deep.equal({ amount: 2n, total: 2n * PRICE, left: 0n });
     expect(await games.assets.balanceOf(buyer, potion)).to.equal(3n);
-    expect(await refusal(run(file, "market:buy", { from: BUYER, order: out }))).to.contain("filled or cancelled");
+    expect(await errorMessageOf(run(file, "market:buy", { from: BUYER, order: out }))).to.contain("filled or cancelled");
 
     const due = await market.owed(seller, ZeroAddress);
     const before = await ethers.provider.getBalance(RECEIVER);
@@ -174,16 +174,16 @@ describe("tasks of assets and the market", () => {
 
   it("cancel one order, or all", async () => {
     const { file, games, potion, out } = await listed();
-    expect(await refusal(run(file, "market:cancel", { from: OTHER, order: out }))).to.contain("made it, not");
+    expect(await errorMessageOf(run(file, "market:cancel", { from: OTHER, order: out }))).to.contain("made it, not");
     await run(file, "market:cancel", { from: SELLER, order: out });
-    expect(await refusal(run(file, "market:buy", { from: BUYER, order: out }))).to.contain("filled or cancelled");
-    expect(await refusal(run(file, "market:cancel", { from: SELLER, order: out }))).to.contain("nothing of it");
+    expect(await errorMessageOf(run(file, "market:buy", { from: BUYER, order: out }))).to.contain("filled or cancelled");
+    expect(await errorMessageOf(run(file, "market:cancel", { from: SELLER, order: out }))).to.contain("nothing of it");
     await run(file, "market:list", { from: SELLER, id: String(potion), price: "0.25", out });
     await run(file, "market:cancel", { from: SELLER, all: true });
     expect(await games.marketplace.counterOf(await account(SELLER))).to.equal(1n);
-    expect(await refusal(run(file, "market:buy", { from: BUYER, order: out }))).to.contain("Counter mismatch");
+    expect(await errorMessageOf(run(file, "market:buy", { from: BUYER, order: out }))).to.contain("Counter mismatch");
     for (const args of [{}, { order: out, all: true }]) {
-      expect(await refusal(run(file, "market:cancel", { from: SELLER, ...args }))).to.contain("either --order");
+      expect(await errorMessageOf(run(file, "market:cancel", { from: SELLER, ...args }))).to.contain("either --order");
     }
   });
 
@@ -192,15 +192,15 @@ describe("tasks of assets and the market", () => {
     const expiry = (await time.latest()) + 1_000;
     const args = { from: SELLER, id: String(potion), price: "0.25", out, taker: await account(BUYER) };
     await run(file, "market:list", { ...args, expiry: String(expiry) });
-    expect(await refusal(run(file, "market:buy", { from: OTHER, order: out }))).to.contain("Not the taker");
+    expect(await errorMessageOf(run(file, "market:buy", { from: OTHER, order: out }))).to.contain("Not the taker");
     await time.increaseTo(expiry);
-    expect(await refusal(run(file, "market:buy", { from: BUYER, order: out }))).to.contain("Order expired");
+    expect(await errorMessageOf(run(file, "market:buy", { from: BUYER, order: out }))).to.contain("Order expired");
   });
 
   it("refuse bad input in words", async () => {
     const { file, potion, hero, out } = await listed();
     const list = (args: Readonly<Record<string, unknown>>): Promise<string> =>
-      refusal(run(file, "market:list", { from: SELLER, id: String(potion), price: "1", ...args }));
+      errorMessageOf(run(file, "market:list", { from: SELLER, id: String(potion), price: "1", ...args }));
     expect(await list({ amount: "6" })).to.contain("can move 5");
     expect(await list({ amount: "0" })).to.contain("--amount 0");
     expect(await list({ price: "0" })).to.contain("--price 0");
@@ -211,7 +211,7 @@ describe("tasks of assets and the market", () => {
     expect(await list({ expiry: "1" })).to.contain("--expiry 1");
     expect(await list({ taker: await account(SELLER) })).to.contain("--taker");
     const buy = (args: Readonly<Record<string, unknown>>): Promise<string> =>
-      refusal(run(file, "market:buy", { from: BUYER, order: out, ...args }));
+      errorMessageOf(run(file, "market:buy", { from: BUYER, order: out, ...args }));
     expect(await buy({ amount: "4" })).to.contain("1 to 3 are left");
     expect(await buy({ amount: "0" })).to.contain("1 to 3 are left");
     expect(await buy({ order: `${out}.none` })).to.contain("cannot be read");
@@ -231,7 +231,7 @@ describe("tasks of assets and the market", () => {
     const { itemId } = await run<DefinedItem>(file, "asset:define", medal);
     const foreign = await (await ethers.deployContract("HostileERC20Mock")).getAddress();
     const list = (args: Readonly<Record<string, unknown>>): Promise<string> =>
-      refusal(run(file, "market:list", { from: OTHER, price: "1", bid: true, ...args }));
+      errorMessageOf(run(file, "market:list", { from: OTHER, price: "1", bid: true, ...args }));
     expect(await list({ id: String(itemId) })).to.contain("never changes hands");
     expect(await list({ id: String(potion), token: foreign })).to.contain(`--token ${foreign}`);
 
@@ -240,7 +240,7 @@ describe("tasks of assets and the market", () => {
     await run(file, "market:cancel", { from: BUYER, all: true });
     const holder = await account(OTHER);
     const sent = await ethers.provider.getTransactionCount(holder);
-    expect(await refusal(run(file, "market:buy", { from: OTHER, order: out }))).to.contain("Counter mismatch");
+    expect(await errorMessageOf(run(file, "market:buy", { from: OTHER, order: out }))).to.contain("Counter mismatch");
     expect(await ethers.provider.getTransactionCount(holder)).to.equal(sent);
   });
 

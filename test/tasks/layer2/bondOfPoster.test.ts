@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { ethers } from "hardhat";
-import { afresh, refusal, run, running } from "../support";
+import { afresh, errorMessageOf, run, running } from "../support";
 
 describe("layer2:bond", () => {
   it("pays the bond of the account that sends, once", async () => {
@@ -14,6 +14,6 @@ describe("layer2:bond", () => {
     expect(paid).to.equal(required);
     expect((await ethers.provider.getBalance(contracts.rollup)) - held).to.equal(required);
     expect((await contracts.rollup.posterOf(poster ?? "")).bond).to.equal(required);
-    expect(await refusal(run(file, "layer2:bond", { from: "10" }))).to.contain("already");
+    expect(await errorMessageOf(run(file, "layer2:bond", { from: "10" }))).to.contain("already");
   });
 });

@@ -7,7 +7,7 @@ import { Layer2, bodyOf, commitmentOf } from "../../support/layer2/rollup";
 import { parts } from "../../support/scenes/deployment";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 import { postedLayer2 } from "./postedLayer2";
-import { recordingSay, refusal, run } from "../support";
+import { recordingSay, errorMessageOf, run } from "../support";
 
 const PROVER = "7";
 const PAYOUT = getAddress("0x00000000000000000000000000000000000ca5e7");
@@ -98,24 +98,24 @@ describe("layer2:challenge", () => {
     const window = await rollup.CHALLENGE_SECONDS();
     await time.increase(window);
     await layer2.post(await layer2.draft([bodyOf(layer2, 0)]));
-    expect(await refusal(challenge(file))).to.contain("batch 3 is false, and final");
+    expect(await errorMessageOf(challenge(file))).to.contain("batch 3 is false, and final");
     await time.increase(window);
     const nothing = { trueUpTo: undefined, found: undefined, isProven: false, reward: 0n };
     expect(await challenge(file)).to.deep.equal(nothing);
-    expect(await refusal(challenge(file, { batch: "4" }))).to.contain("--batch 4 is final since");
+    expect(await errorMessageOf(challenge(file, { batch: "4" }))).to.contain("--batch 4 is final since");
   });
 
   it("refuses a batch that is none, an account that is none, and endpoints that do not answer", async () => {
     const { file } = await loadPosted();
-    expect(await refusal(challenge(file, { batch: "3" }))).to.contain("--batch 3: the latest is batch 2");
-    expect(await refusal(challenge(file, { batch: "0" }))).to.contain("--batch 0");
-    expect(await refusal(challenge(file, { batch: "one" }))).to.contain("--batch one: not a whole number");
-    expect(await refusal(challenge(file, { from: "99" }))).to.contain("--from 99");
-    expect(await refusal(challenge(file, { to: "0x1" }))).to.contain("--to 0x1: not an address");
-    expect(await refusal(challenge(file, { endpoints: "here" }))).to.contain("--endpoints here: not a URL");
-    expect(await refusal(challenge(file, { endpoints: undefined }))).to.contain("has no endpoint");
-    expect(await refusal(challenge(file, { node: "ftp://node" }))).to.contain("--node ftp://node: not a URL");
-    expect(await refusal(run(file, "layer2:challenge", { deployment: "nowhere.json" }))).to.contain("nowhere.json");
+    expect(await errorMessageOf(challenge(file, { batch: "3" }))).to.contain("--batch 3: the latest is batch 2");
+    expect(await errorMessageOf(challenge(file, { batch: "0" }))).to.contain("--batch 0");
+    expect(await errorMessageOf(challenge(file, { batch: "one" }))).to.contain("--batch one: not a whole number");
+    expect(await errorMessageOf(challenge(file, { from: "99" }))).to.contain("--from 99");
+    expect(await errorMessageOf(challenge(file, { to: "0x1" }))).to.contain("--to 0x1: not an address");
+    expect(await errorMessageOf(challenge(file, { endpoints: "here" }))).to.contain("--endpoints here: not a URL");
+    expect(await errorMessageOf(challenge(file, { endpoints: undefined }))).to.contain("has no endpoint");
+    expect(await errorMessageOf(challenge(file, { node: "ftp://node" }))).to.contain("--node ftp://node: not a URL");
+    expect(await errorMessageOf(run(file, "layer2:challenge", { deployment: "nowhere.json" }))).to.contain("nowhere.json");
   });
 
   it("believes no endpoint that is alone with what it says", async () => {
@@ -123,7 +123,7 @@ describe("layer2:challenge", () => {
     const silent = "http://127.0.0.1:1";
     const three = [endpoint.url, silent, `${endpoint.url}/another`].join(", ");
     expect(await challenge(file, { endpoints: three })).to.include({ trueUpTo: 2n, isProven: false });
-    const words = await refusal(challenge(file, { endpoints: `${endpoint.url},${silent},${endpoint.url}` }));
+    const words = await errorMessageOf(challenge(file, { endpoints: `${endpoint.url},${silent},${endpoint.url}` }));
     expect(words).to.contain("ENDPOINT_UNAVAILABLE");
   });
 });

@@ -10,7 +10,7 @@ import { bodyOf } from "../../support/layer2/rollup";
 import { parts } from "../../support/scenes/deployment";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 import { postedLayer2, type PostedLayer2 } from "./postedLayer2";
-import { recordingSay, refusal, run } from "../support";
+import { recordingSay, errorMessageOf, run } from "../support";
 import { NEVER, OPEN_TABLE, forcedIn } from "../../support/layer2/ledger";
 
 const STRANGER = "15";
@@ -140,9 +140,9 @@ describe("layer2:escape", () => {
 
   it("refuses while layer 2 is served, and says from when on it helps", async () => {
     const { file, rollup, user } = await loadFixture(silent);
-    expect(await refusal(escape(file))).to.contain("layer 2 goes on: leave it by layer2:withdraw");
-    expect(await refusal(escape(file, { account: user, all: true }))).to.contain("--account or --all, not both");
-    expect(await refusal(escape(file, { account: "0x1" }))).to.contain("--account 0x1: not an address");
+    expect(await errorMessageOf(escape(file))).to.contain("layer 2 goes on: leave it by layer2:withdraw");
+    expect(await errorMessageOf(escape(file, { account: user, all: true }))).to.contain("--account or --all, not both");
+    expect(await errorMessageOf(escape(file, { account: "0x1" }))).to.contain("--account 0x1: not an address");
     expect((await rollup.head()).frozen).to.equal(false);
   });
 

@@ -12,7 +12,7 @@ import type { LedgerTable } from "../../../tasks/layer2/play";
 import type { Withdrawn } from "../../../tasks/layer2/withdraw";
 import type { RollupStatus } from "../../../tasks/layer2/contract/status";
 import { startLayer2, type RunningLayer2 } from "../../support/scenes/layer2";
-import { refusal, run, running, type TasksFixture } from "../support";
+import { errorMessageOf, run, running, type TasksFixture } from "../support";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { questEvidence } from "../../../sdk/layer2/questEvidence";
 import { RollupClient } from "../../../sdk/layer2/rollupClient";
@@ -49,7 +49,7 @@ describe("tasks of layer 2", () => {
   const address = (account: string): Promise<string> => (accounts[Number(account)] as Signer).getAddress();
   const ask = <Result>(name: string, from: string, args: Args = {}): Promise<Result> =>
     run<Result>(fixture.file, name, { from, sequencer: layer2.url, ...args });
-  const refused = (name: string, from: string, args: Args = {}): Promise<string> => refusal(ask(name, from, args));
+  const rejected = (name: string, from: string, args: Args = {}): Promise<string> => errorMessageOf(ask(name, from, args));
   const holderOf = async (account: string): Promise<LedgerHolder> =>
     (await api.accountsOf((await address(account)).toLowerCase()))[0]!;
   const finalize = async (leaf: number): Promise<void> => {
@@ -99,24 +99,24 @@ describe("tasks of layer 2", () => {
 
     it("refuses amounts, assets and accounts that are none, before anything is sent", async () => {
       const nonce = await (accounts[Number(ALICE)] as Signer).getNonce();
-      expect(await refused("layer2:deposit", ALICE, { amount: "0" })).to.contain("--amount 0");
-      expect(await refused("layer2:deposit", ALICE, { amount: "a lot" })).to.contain("--amount a lot");
-      expect(await refused("layer2:deposit", ALICE, { amount: "1", asset: "NONE" })).to.contain("NONE");
-      expect(await refused("layer2:deposit", ALICE, { amount: "1", to: "bob" })).to.contain("--to bob");
-      expect(await refused("layer2:deposit", ALICE, { amount: "1", wait: "long" })).to.contain("--wait");
-      expect(await refused("layer2:deposit", ALICE, { amount: "1000000" })).to.contain("not enough native coin");
-      expect(await refused("layer2:deposit", "99", { amount: "1" })).to.contain("--from 99");
+      expect(await rejected("layer2:deposit", ALICE, { amount: "0" })).to.contain("--amount 0");
+      expect(await rejected("layer2:deposit", ALICE, { amount: "a lot" })).to.contain("--amount a lot");
+      expect(await rejected("layer2:deposit", ALICE, { amount: "1", asset: "NONE" })).to.contain("NONE");
+      expect(await rejected("layer2:deposit", ALICE, { amount: "1", to: "bob" })).to.contain("--to bob");
+      expect(await rejected("layer2:deposit", ALICE, { amount: "1", wait: "long" })).to.contain("--wait");
+      expect(await rejected("layer2:deposit", ALICE, { amount: "1000000" })).to.contain("not enough native coin");
+      expect(await rejected("layer2:deposit", "99", { amount: "1" })).to.contain("--from 99");
       expect(await (accounts[Number(ALICE)] as Signer).getNonce()).to.equal(nonce);
     });
 
     it("refuses a sequencer that is none, does not answer, or serves another rollup", async () => {
-      const none = await refusal(run(fixture.file, "layer2:deposit", { from: ALICE, amount: "1" }));
+      const none = await errorMessageOf(run(fixture.file, "layer2:deposit", { from: ALICE, amount: "1" }));
       expect(none).to.contain("SEQUENCER_URL");
-      const silent = await refused("layer2:deposit", ALICE, { amount: "1", sequencer: "http://127.0.0.1:1" });
+      const silent = await rejected("layer2:deposit", ALICE, { amount: "1", sequencer: "http://127.0.0.1:1" });
       expect(silent).to.contain("http://127.0.0.1:1");
-      expect(await refused("layer2:deposit", ALICE, { amount: "1", sequencer: "here" })).to.contain("--sequencer here");
+      expect(await rejected("layer2:deposit", ALICE, { amount: "1", sequencer: "here" })).to.contain("--sequencer here");
       const { file } = await running();
-      const foreign = refusal(run(file, "layer2:deposit", { from: ALICE, sequencer: layer2.url, amount: "1" }));
+      const foreign = errorMessageOf(run(file, "layer2:deposit", { from: ALICE, sequencer: layer2.url, amount: "1" }));
       expect(await foreign).to.contain("is of the rollup");
     });
   });
@@ -136,15 +136,15 @@ describe("tasks of layer 2", () => {
 
     it("refuses what cannot be paid, in words", async () => {
       const to = await address(BOB);
-      expect(await refused("layer2:transfer", ALICE, { amount: "1000", to })).to.contain("2.125");
-      expect(await refused("layer2:transfer", ALICE, { amount: "0.123456789012345678", to })).to.contain(
+      expect(await rejected("layer2:transfer", ALICE, { amount: "1000", to })).to.contain("2.125");
+      expect(await rejected("layer2:transfer", ALICE, { amount: "0.123456789012345678", to })).to.contain(
         "too many digits",
       );
-      expect(await refused("layer2:transfer", ALICE, { amount: "1", to: "bob" })).to.contain("--to bob");
-      expect(await refused("layer2:transfer", ALICE, { amount: "1", to: "0x12" })).to.contain("--to 0x12");
-      expect(await refused("layer2:transfer", DAVE, { amount: "1", to })).to.contain("layer2:deposit");
-      expect(await refused("layer2:transfer", BOB, { amount: "1", to, asset: "COS" })).to.contain("layer2:deposit");
-      expect(await refused("layer2:transfer", ALICE, { amount: "1", to, account: "99" })).to.contain("--account 99");
+      expect(await rejected("layer2:transfer", ALICE, { amount: "1", to: "bob" })).to.contain("--to bob");
+      expect(await rejected("layer2:transfer", ALICE, { amount: "1", to: "0x12" })).to.contain("--to 0x12");
+      expect(await rejected("layer2:transfer", DAVE, { amount: "1", to })).to.contain("layer2:deposit");
+      expect(await rejected("layer2:transfer", BOB, { amount: "1", to, asset: "COS" })).to.contain("layer2:deposit");
+      expect(await rejected("layer2:transfer", ALICE, { amount: "1", to, account: "99" })).to.contain("--account 99");
     });
   });
 
@@ -159,11 +159,11 @@ describe("tasks of layer 2", () => {
       const opened = await ask<LedgerTable>("layer2:play", ALICE, { game: TIC_TAC_TOE, stake: "0.5" });
       expect([opened.phase, opened.seat, opened.accounts.length]).to.deep.equal(["waiting", 0, 1]);
       const { session } = opened;
-      expect(await refusal(play(BOB, session, { stake: "0.25" }))).to.contain("0.5 BNB each");
+      expect(await errorMessageOf(play(BOB, session, { stake: "0.25" }))).to.contain("0.5 BNB each");
       const joined = await play(BOB, session, { stake: "0.5" });
       expect([joined.phase, joined.seat, joined.turn]).to.deep.equal(["playing", 1, 0]);
-      expect(await refusal(play(BOB, session, { move: "5" }))).to.contain("turn");
-      expect(await refusal(play(ALICE, session, { move: "ten" }))).to.contain("--move ten");
+      expect(await errorMessageOf(play(BOB, session, { move: "5" }))).to.contain("turn");
+      expect(await errorMessageOf(play(ALICE, session, { move: "ten" }))).to.contain("--move ten");
       for (const [from, move] of [
         [ALICE, "1"],
         [BOB, "4"],
@@ -172,7 +172,7 @@ describe("tasks of layer 2", () => {
       ] as const) {
         await play(from, session, { move });
       }
-      expect(await refusal(play(BOB, session, { expire: true }))).to.contain("deadline");
+      expect(await errorMessageOf(play(BOB, session, { expire: true }))).to.contain("deadline");
       const over = await play(ALICE, session, { move: "3" });
       expect([over.phase, over.isOver]).to.deep.equal(["over", true]);
       const pot = parseEther("1");
@@ -180,7 +180,7 @@ describe("tasks of layer 2", () => {
       expect((await balanceOf(BOB)) - bob).to.equal(-parseEther("0.5"));
       // All but the game's share of the pot.
       expect(-paid).to.equal((await feesOf(TIC_TAC_TOE)) % pot);
-      expect(await refusal(play(ALICE, session, { show: true }))).to.contain(`--session ${session}`);
+      expect(await errorMessageOf(play(ALICE, session, { show: true }))).to.contain(`--session ${session}`);
     });
 
     it("gives a seat back before the start", async () => {
@@ -194,14 +194,14 @@ describe("tasks of layer 2", () => {
 
     it("opens a fast table for a guest, with items allowed, and asks both to accept its risk", async () => {
       const terms = { game: TIC_TAC_TOE, moveTime: "60", guests: await address(BOB), allowItems: true, startIn: "500" };
-      expect(await refused("layer2:play", ALICE, terms)).to.contain("--fast");
-      expect(await refused("layer2:play", ALICE, { ...terms, fast: true, stake: "0.5" })).to.contain("0.01 BNB");
+      expect(await rejected("layer2:play", ALICE, terms)).to.contain("--fast");
+      expect(await rejected("layer2:play", ALICE, { ...terms, fast: true, stake: "0.5" })).to.contain("0.01 BNB");
       const { session } = await ask<LedgerTable>("layer2:play", ALICE, { ...terms, fast: true });
       const table = (await api.session(session))!;
       expect(table).to.deep.include({ moveSeconds: 60, guests: opened(terms.guests), items: [0n] });
       expect(table.startBy - (await client.time())).to.be.within(400n, 600n);
-      expect(await refusal(play(CAROL, session, { fast: true }))).to.contain("its seats are kept");
-      expect(await refusal(play(BOB, session, {}))).to.contain("--fast");
+      expect(await errorMessageOf(play(CAROL, session, { fast: true }))).to.contain("its seats are kept");
+      expect(await errorMessageOf(play(BOB, session, {}))).to.contain("--fast");
     });
 
     it("signs a move that somebody else forces", async () => {
@@ -209,7 +209,7 @@ describe("tasks of layer 2", () => {
       await play(BOB, session, {});
       const { signed, turn } = await play(ALICE, session, { move: "5", sign: true });
       expect(turn).to.equal(0);
-      expect(await refusal(run(fixture.file, "layer2:force", { signed: `${signed}00` }))).to.contain("--signed");
+      expect(await errorMessageOf(run(fixture.file, "layer2:force", { signed: `${signed}00` }))).to.contain("--signed");
       await run(fixture.file, "layer2:force", { from: DAVE, signed });
       await until(async () => (await play(BOB, session, { show: true })).turn === 1 || undefined);
     });
@@ -231,22 +231,22 @@ describe("tasks of layer 2", () => {
     };
 
     it("refuses what cannot be played, in words", async () => {
-      expect(await refused("layer2:play", ALICE))
+      expect(await rejected("layer2:play", ALICE))
         .to.contain("--game")
         .and.contain("--session");
-      expect(await refused("layer2:play", ALICE, { game: "1", session: "1" })).to.contain("--game");
-      expect(await refused("layer2:play", ALICE, { game: "2" })).to.contain("layer2:list-game");
-      expect(await refused("layer2:play", ALICE, { game: "1", asset: "COS" })).to.contain("layer2:list-game");
-      expect(await refused("layer2:play", ALICE, { session: "4000000" })).to.contain("--session 4000000");
-      expect(await refused("layer2:play", ALICE, { session: "0" })).to.contain("--session 0");
-      expect(await refused("layer2:play", ALICE, { game: "1", stake: "0.123456789012345678" })).to.contain("--stake");
-      expect(await refused("layer2:play", ALICE, { game: "1", setup: "stone" })).to.contain("--setup stone");
-      expect(await refused("layer2:play", ALICE, { game: "1", moveTime: "59" })).to.contain("--move-time 59");
-      expect(await refused("layer2:play", ALICE, { game: "1", life: "7200" })).to.contain("--life 7200");
-      expect(await refused("layer2:play", ALICE, { game: "1", players: "9" })).to.contain("--players 9");
-      expect(await refused("layer2:play", DAVE, { game: "1" })).to.contain("layer2:deposit");
-      expect(await refused("layer2:list-game", ALICE, { game: "0" })).to.contain("--game 0");
-      expect(await refused("layer2:list-game", ALICE, { game: "77" })).to.contain("77");
+      expect(await rejected("layer2:play", ALICE, { game: "1", session: "1" })).to.contain("--game");
+      expect(await rejected("layer2:play", ALICE, { game: "2" })).to.contain("layer2:list-game");
+      expect(await rejected("layer2:play", ALICE, { game: "1", asset: "COS" })).to.contain("layer2:list-game");
+      expect(await rejected("layer2:play", ALICE, { session: "4000000" })).to.contain("--session 4000000");
+      expect(await rejected("layer2:play", ALICE, { session: "0" })).to.contain("--session 0");
+      expect(await rejected("layer2:play", ALICE, { game: "1", stake: "0.123456789012345678" })).to.contain("--stake");
+      expect(await rejected("layer2:play", ALICE, { game: "1", setup: "stone" })).to.contain("--setup stone");
+      expect(await rejected("layer2:play", ALICE, { game: "1", moveTime: "59" })).to.contain("--move-time 59");
+      expect(await rejected("layer2:play", ALICE, { game: "1", life: "7200" })).to.contain("--life 7200");
+      expect(await rejected("layer2:play", ALICE, { game: "1", players: "9" })).to.contain("--players 9");
+      expect(await rejected("layer2:play", DAVE, { game: "1" })).to.contain("layer2:deposit");
+      expect(await rejected("layer2:list-game", ALICE, { game: "0" })).to.contain("--game 0");
+      expect(await rejected("layer2:list-game", ALICE, { game: "77" })).to.contain("77");
     });
   });
 
@@ -254,12 +254,12 @@ describe("tasks of layer 2", () => {
     it("grants a key a budget in a slot, gives it a seat, and revokes it", async () => {
       const [key, account] = [await address(DAVE), `${(await holderOf(ALICE)).index}`];
       const keyOf = async () => (await ask<readonly LedgerHolder[]>("layer2:accounts", ALICE))[0]?.keys[0];
-      expect(await refused("layer2:grant-key", ALICE, { key, scope: "all" })).to.contain("--scope all");
-      expect(await refused("layer2:grant-key", ALICE, { key, scope: "items", game: "1" })).to.contain("--scope items");
-      expect(await refused("layer2:grant-key", ALICE, { key, slot: "5" })).to.contain("--slot 5");
+      expect(await rejected("layer2:grant-key", ALICE, { key, scope: "all" })).to.contain("--scope all");
+      expect(await rejected("layer2:grant-key", ALICE, { key, scope: "items", game: "1" })).to.contain("--scope items");
+      expect(await rejected("layer2:grant-key", ALICE, { key, slot: "5" })).to.contain("--slot 5");
       await ask("layer2:grant-key", ALICE, { key, budget: "0.003", game: TIC_TAC_TOE, slot: "1" });
       await ask("layer2:play", DAVE, { account, game: TIC_TAC_TOE, stake: "0.002" });
-      expect(await refused("layer2:play", DAVE, { account, game: TIC_TAC_TOE, stake: "0.002" })).to.contain("BUDGET");
+      expect(await rejected("layer2:play", DAVE, { account, game: TIC_TAC_TOE, stake: "0.002" })).to.contain("BUDGET");
       expect(await keyOf()).to.include({ address: key.toLowerCase(), gameId: 1n, budget: parseEther("0.001") });
 
       const { session } = await ask<LedgerTable>("layer2:play", ALICE, { game: TIC_TAC_TOE, stake: "0.001" });
@@ -267,7 +267,7 @@ describe("tasks of layer 2", () => {
       expect((await api.session(session))?.players[0]).to.include({ key: key.toLowerCase(), slot: 1 });
       await ask("layer2:revoke-key", ALICE, { key });
       expect(await keyOf()).to.include({ address: ZeroAddress });
-      expect(await refused("layer2:revoke-key", ALICE, { key })).to.contain("no such key");
+      expect(await rejected("layer2:revoke-key", ALICE, { key })).to.contain("no such key");
     });
 
     it("lists and uses an account that the accounts of strangers hide, and gives it to another owner", async () => {
@@ -278,7 +278,7 @@ describe("tasks of layer 2", () => {
         return found.length === 40 ? found : undefined;
       });
       const { index } = all.at(-2)!;
-      expect(await refused("layer2:change-owner", ERIN, { to: heir })).to.contain("--account");
+      expect(await rejected("layer2:change-owner", ERIN, { to: heir })).to.contain("--account");
       await ask("layer2:change-owner", ERIN, { to: heir, account: `${index}` });
       expect(await api.account(index)).to.include({ owner: heir.toLowerCase() });
     });
@@ -293,7 +293,7 @@ describe("tasks of layer 2", () => {
       await token!.cos.connect(rich).transfer(staker, stake);
       await token!.cos.connect(staker).approve(cosStaking!, stake);
       await cosStaking!.connect(staker).pledge(0, stake, 0);
-      expect(await refused("layer2:lend", STAKER, { percent: "10" })).to.contain("--to or --game");
+      expect(await rejected("layer2:lend", STAKER, { percent: "10" })).to.contain("--to or --game");
       const loan = await ask("layer2:lend", STAKER, { percent: "2.5", game: TIC_TAC_TOE });
       expect(loan).to.include({ borrower: ZeroAddress, gameId: 1n, shareBps: 250 });
     });
@@ -320,15 +320,15 @@ describe("tasks of layer 2", () => {
 
     it("sells an item to a buyer who names at least its price, once", async () => {
       const before = await balanceOf(CAROL);
-      expect(await refused("layer2:offer", CAROL, { item, price: "0.125", amount: "5" })).to.contain("--item");
+      expect(await rejected("layer2:offer", CAROL, { item, price: "0.125", amount: "5" })).to.contain("--item");
       await ask("layer2:offer", CAROL, { item, price: "0.125", amount: "3" });
-      expect(await refused("layer2:buy", ALICE, { item, price: "0.1" })).to.contain("nobody offers");
+      expect(await rejected("layer2:buy", ALICE, { item, price: "0.1" })).to.contain("nobody offers");
       await ask("layer2:buy", ALICE, { item, price: "0.2" });
       await ask("layer2:buy", BOB, { item, price: "0.2", amount: "2" });
       const { royalties, fees } = (await api.marketsOf(BigInt(item)))[0]!;
       expect(royalties).to.equal(parseEther("0.0375"));
       expect((await balanceOf(CAROL)) - before).to.equal(parseEther("0.375") - royalties - fees);
-      expect(await refused("layer2:buy", ALICE, { item, price: "0.2" })).to.contain("nobody offers");
+      expect(await rejected("layer2:buy", ALICE, { item, price: "0.2" })).to.contain("nobody offers");
       const { session } = await ask<LedgerTable>("layer2:play", ALICE, { game: TIC_TAC_TOE, item });
       expect((await api.session(session))?.items).to.deep.equal([BigInt(item)]);
     });
@@ -337,14 +337,14 @@ describe("tasks of layer 2", () => {
       const [market] = await api.marketsOf(BigInt(item));
       expect(await ask("layer2:list-item", DAVE, { item })).to.deep.equal(market);
       await ask("layer2:offer", CAROL, { item, price: "0.125", buyer: await address(BOB) });
-      expect(await refused("layer2:buy", ALICE, { item, price: "0.2" })).to.contain("nobody offers");
+      expect(await rejected("layer2:buy", ALICE, { item, price: "0.2" })).to.contain("nobody offers");
       await ask("layer2:buy", BOB, { item, price: "0.2" });
     });
 
     it("collects a market's earnings, and pays them once they are final", async () => {
       const exit = await ask<number>("layer2:collect", DAVE, { item });
-      expect(await refused("layer2:collect", DAVE, { item })).to.contain("nothing to collect");
-      expect(await refused("layer2:collect", DAVE, { claim: `${exit}` })).to.contain("not final");
+      expect(await rejected("layer2:collect", DAVE, { item })).to.contain("nothing to collect");
+      expect(await rejected("layer2:collect", DAVE, { claim: `${exit}` })).to.contain("not final");
       await finalize(exit);
       await ask("layer2:collect", DAVE, { claim: `${exit}` });
       expect(await ethers.provider.getBalance(royaltyReceiver)).to.equal(parseEther("0.05"));
@@ -356,9 +356,9 @@ describe("tasks of layer 2", () => {
       const { exits } = await ask<Withdrawn>("layer2:withdraw", ALICE, { amount: "0.5" });
       const [exit] = exits;
       expect(await api.leaf(exit as number)).to.include({ kind: "Exit", amount: parseEther("0.5") });
-      const early = await refused("layer2:withdraw", ALICE, { claim: `${exit}` });
+      const early = await rejected("layer2:withdraw", ALICE, { claim: `${exit}` });
       expect(early).to.contain("final").and.contain(`exit ${exit}`);
-      expect(await refused("layer2:exit-proof", ALICE, { leaf: `${exit}` })).to.contain("final");
+      expect(await rejected("layer2:exit-proof", ALICE, { leaf: `${exit}` })).to.contain("final");
       expect(await ask<Withdrawn>("layer2:withdraw", ALICE, { claim: "all" })).to.deep.equal({ exits: [] });
 
       await finalize(exit as number);
@@ -370,13 +370,13 @@ describe("tasks of layer 2", () => {
       const vaultHad = await ethers.provider.getBalance(vault);
       expect(await ask<Withdrawn>("layer2:withdraw", ALICE, { claim: "all" })).to.deep.equal({ exits });
       expect(vaultHad - (await ethers.provider.getBalance(vault))).to.equal(parseEther("0.5"));
-      expect(await refused("layer2:withdraw", ALICE, { claim: `${exit}` })).to.contain("is paid");
+      expect(await rejected("layer2:withdraw", ALICE, { claim: `${exit}` })).to.contain("is paid");
       expect(await ask<Withdrawn>("layer2:withdraw", ALICE, { claim: "all" })).to.deep.equal({ exits: [] });
     });
 
     it("withdraws to a receiver, whom somebody else pays at once for the fee", async () => {
       const to = Wallet.createRandom().address;
-      expect(await refused("layer2:withdraw", ALICE, { amount: "0.1", fee: "0.1" })).to.contain("--fee 0.1");
+      expect(await rejected("layer2:withdraw", ALICE, { amount: "0.1", fee: "0.1" })).to.contain("--fee 0.1");
       const [exit = 0] = (await ask<Withdrawn>("layer2:withdraw", ALICE, { amount: "0.1", fee: "0.01", to })).exits;
       await until(() => api.proof(exit, "posted"));
       await ask("layer2:advance", DAVE, { exit: `${exit}` });
@@ -410,18 +410,18 @@ describe("tasks of layer 2", () => {
     });
 
     it("refuses what cannot leave, in words", async () => {
-      expect(await refused("layer2:withdraw", ALICE))
+      expect(await rejected("layer2:withdraw", ALICE))
         .to.contain("--amount")
         .and.contain("--claim");
-      expect(await refused("layer2:withdraw", ALICE, { amount: "1", claim: "all" })).to.contain("--amount");
-      expect(await refused("layer2:withdraw", ALICE, { amount: "0" })).to.contain("--amount 0");
-      expect(await refused("layer2:withdraw", ALICE, { amount: "1000" })).to.contain("BNB");
-      expect(await refused("layer2:withdraw", DAVE, { amount: "1" })).to.contain("layer2:deposit");
-      expect(await refused("layer2:withdraw", ALICE, { claim: "0" })).to.contain("--claim 0");
-      expect(await refused("layer2:withdraw", ALICE, { claim: "1" })).to.contain("is no exit");
-      expect(await refused("layer2:exit-proof", ALICE, { leaf: "4000000" })).to.contain("4000000");
-      expect(await refused("layer2:exit-proof", ALICE, { leaf: "no" })).to.contain("--leaf no");
-      expect(await refused("layer2:exit-proof", ALICE, { leaf: "1", at: "once" })).to.contain("--at once");
+      expect(await rejected("layer2:withdraw", ALICE, { amount: "1", claim: "all" })).to.contain("--amount");
+      expect(await rejected("layer2:withdraw", ALICE, { amount: "0" })).to.contain("--amount 0");
+      expect(await rejected("layer2:withdraw", ALICE, { amount: "1000" })).to.contain("BNB");
+      expect(await rejected("layer2:withdraw", DAVE, { amount: "1" })).to.contain("layer2:deposit");
+      expect(await rejected("layer2:withdraw", ALICE, { claim: "0" })).to.contain("--claim 0");
+      expect(await rejected("layer2:withdraw", ALICE, { claim: "1" })).to.contain("is no exit");
+      expect(await rejected("layer2:exit-proof", ALICE, { leaf: "4000000" })).to.contain("4000000");
+      expect(await rejected("layer2:exit-proof", ALICE, { leaf: "no" })).to.contain("--leaf no");
+      expect(await rejected("layer2:exit-proof", ALICE, { leaf: "1", at: "once" })).to.contain("--at once");
     });
 
     it("shows where layer 2 stands, with its sequencer and without", async () => {
@@ -439,8 +439,8 @@ describe("tasks of layer 2", () => {
       const alone = await run<RollupStatus>(fixture.file, "layer2:status", { poster: ZeroAddress });
       expect(alone.number).to.be.at.least(number);
       expect(await run(fixture.file, "layer2:status", { from: `0x${"11".repeat(20)}` })).to.include({ frozen: false });
-      expect(await refused("layer2:status", ALICE, { poster: "me" })).to.contain("--poster me");
-      expect(await refused("layer2:status", ALICE, { sequencer: "here" })).to.contain("--sequencer here");
+      expect(await rejected("layer2:status", ALICE, { poster: "me" })).to.contain("--poster me");
+      expect(await rejected("layer2:status", ALICE, { sequencer: "here" })).to.contain("--sequencer here");
     });
   });
 
@@ -453,8 +453,8 @@ describe("tasks of layer 2", () => {
       expect(await ask("layer2:close-game", DAVE, { game: "2" })).to.have.length(1);
       expect(await ask("game:retire", developer, { game: TIC_TAC_TOE })).to.have.length(1);
       await until(async () => (await api.games()).every(({ retired }) => retired === 1) || undefined);
-      expect(await refused("layer2:play", ALICE, { game: TIC_TAC_TOE })).to.contain("retired");
-      expect(await refused("layer2:close-game", DAVE, { game: "2" })).to.contain("--game 2");
+      expect(await rejected("layer2:play", ALICE, { game: TIC_TAC_TOE })).to.contain("retired");
+      expect(await rejected("layer2:close-game", DAVE, { game: "2" })).to.contain("--game 2");
     });
   });
 });

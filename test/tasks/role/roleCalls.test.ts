@@ -10,7 +10,7 @@ import type { RoleOutcome } from "../../../tasks/role/act";
 import { restrictedFunctions, type RestrictedFunction } from "../../../tasks/role/functions";
 import { checksumOf, type SafeBatch } from "../../../tasks/role/safeBatch";
 import { REMOTE_GATEWAY, parts, testArtifacts } from "../../support/scenes/deployment";
-import { afresh, differences, refusal, run, running, type TasksFixture } from "../support";
+import { afresh, differences, errorMessageOf, run, running, type TasksFixture } from "../support";
 
 const SETTER = { contract: "Marketplace", function: "setFee", args: "300" };
 const [MULTISIG, GUARDIAN] = [{ from: "1" }, { from: "2" }];
@@ -172,9 +172,9 @@ describe("role:call", () => {
     expect([meta.createdFromSafeAddress, transactions.length]).to.deep.equal([deployment.parameters.multisig, 2]);
     expect(meta.checksum).to.equal(checksumOf(batch));
 
-    expect(await refusal(run(file, "role:call", { ...SETTER, safe }))).to.contain("has this call already");
+    expect(await errorMessageOf(run(file, "role:call", { ...SETTER, safe }))).to.contain("has this call already");
     const guarded = { contract: "Gateway", function: "pauseLane", args: "56", safe };
-    expect(await refusal(run(file, "role:call", guarded))).to.contain("name another file");
+    expect(await errorMessageOf(run(file, "role:call", guarded))).to.contain("name another file");
   });
 
   it("computes the checksum that the builder itself computes, whatever the name of the batch is", () => {
@@ -200,14 +200,14 @@ describe("role:call", () => {
     const { file } = await afresh(running);
     const all = await run<readonly RestrictedFunction[]>(file, "role:call", { contract: "Gateway" });
     expect(all.map(nameOf)).to.include.members(["Gateway.addLane", "Gateway.pauseAll"]);
-    const refused = (change: Readonly<Record<string, string>>): Promise<string> =>
-      refusal(run(file, "role:call", { ...SETTER, ...change }));
-    expect(await refused({ contract: "Market" })).to.contain("there are AccessManager, Rollup");
-    expect(await refused({ function: "buy" })).to.contain("there are Marketplace.setFee");
-    expect(await refused({ args: "" })).to.contain("setFee(uint16 bps)");
-    expect(await refused({ args: "70000" })).to.contain("setFee(uint16 bps)");
-    expect(await refused({ cancel: true as unknown as string })).to.contain("nothing is scheduled");
-    expect(await refusal(run(file, "role:call", { function: "approve", args: "" }))).to.contain("AirdropVault");
+    const rejected = (change: Readonly<Record<string, string>>): Promise<string> =>
+      errorMessageOf(run(file, "role:call", { ...SETTER, ...change }));
+    expect(await rejected({ contract: "Market" })).to.contain("there are AccessManager, Rollup");
+    expect(await rejected({ function: "buy" })).to.contain("there are Marketplace.setFee");
+    expect(await rejected({ args: "" })).to.contain("setFee(uint16 bps)");
+    expect(await rejected({ args: "70000" })).to.contain("setFee(uint16 bps)");
+    expect(await rejected({ cancel: true as unknown as string })).to.contain("nothing is scheduled");
+    expect(await errorMessageOf(run(file, "role:call", { function: "approve", args: "" }))).to.contain("AirdropVault");
   });
 });
 
@@ -225,9 +225,9 @@ describe("role:enter", () => {
     await run(file, "role:enter", { transaction: sent.hash });
     expect((await fileRecorder(file).load())?.decisions).to.have.lengthOf(1);
 
-    expect(await refusal(run(file, "role:enter", { transaction: "0x12" }))).to.contain("32 bytes");
-    expect(await refusal(run(file, "role:enter", { transaction: ZeroHash }))).to.contain("does not know");
+    expect(await errorMessageOf(run(file, "role:enter", { transaction: "0x12" }))).to.contain("32 bytes");
+    expect(await errorMessageOf(run(file, "role:enter", { transaction: ZeroHash }))).to.contain("does not know");
     const creation = deployment.record.contracts.COSToken?.transaction;
-    expect(await refusal(run(file, "role:enter", { transaction: creation }))).to.contain("decided nothing");
+    expect(await errorMessageOf(run(file, "role:enter", { transaction: creation }))).to.contain("decided nothing");
   });
 });

@@ -14,7 +14,7 @@ import {
   afresh,
   differences,
   recordFile,
-  refusal,
+  errorMessageOf,
   run,
   running,
   recordingSay,
@@ -92,7 +92,7 @@ describe("a deployment under a Safe", () => {
 
     // As the builder leaves it: whoever executes a file there still has it.
     await writeFile(batch, executed);
-    expect(await refusal(run(file, "role:call", { ...fee, safe: batch }))).to.contain("name another file");
+    expect(await errorMessageOf(run(file, "role:call", { ...fee, safe: batch }))).to.contain("name another file");
     expect(await readFile(batch, "utf8")).to.equal(executed);
     const next = join(dirname(batch), "next.json");
     await run(file, "role:call", { ...fee, safe: next });
@@ -111,7 +111,7 @@ describe("a deployment under a Safe", () => {
         data: "0x",
       },
     );
-    expect(await refusal(added)).to.contain("is no Safe");
+    expect(await errorMessageOf(added)).to.contain("is no Safe");
   });
 
   it("lists scheduled calls whose arguments are cut short or padded, each with a call that cancels it", async () => {
@@ -131,7 +131,7 @@ describe("a deployment under a Safe", () => {
     const { contracts } = deployment.record;
     const AccessManager = { ...contracts.AccessManager!, block: await time.latestBlock() };
     await fileRecorder(file).save({ ...deployment.record, contracts: { ...contracts, AccessManager } });
-    await refusal(run(file, "role:pending", {}));
+    await errorMessageOf(run(file, "role:pending", {}));
   });
 
   it("lets the guardian see and cancel what the Safe has scheduled", async () => {

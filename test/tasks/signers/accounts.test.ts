@@ -9,7 +9,7 @@ import { accountsOf, type TaskSigner } from "../../../tasks/signers/accounts";
 import type { Listening } from "../../support/endpoints/loopback";
 import { startSignerStub } from "../../support/scenes/signerStub";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
-import { refusal } from "../support";
+import { errorMessageOf } from "../support";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 const CHAIN = 31_337n;
@@ -47,7 +47,7 @@ describe("accounts of tasks", () => {
         { KEYSTORE: keystore, KEYSTORE_PASSWORD_FILE: join(folder, "nothing") },
         { KEYSTORE: password, KEYSTORE_PASSWORD_FILE: password },
       ]) {
-        expect(await refusal(live(environment))).to.match(/^KEYSTORE: /);
+        expect(await errorMessageOf(live(environment))).to.match(/^KEYSTORE: /);
       }
     });
   });
@@ -75,15 +75,15 @@ describe("accounts of tasks", () => {
 
     it("are asked for where the wallet shows none", async () => {
       const shy = await startInProcessEndpoint((method, result) => (method === "eth_accounts" ? [] : result));
-      expect(await refusal(live({ SIGNER_RPC: shy.url }))).to.contain("shows no account");
+      expect(await errorMessageOf(live({ SIGNER_RPC: shy.url }))).to.contain("shows no account");
       await shy.stop();
     });
 
     it("are refused on another chain, and where nothing answers", async () => {
-      expect(await refusal(live({ SIGNER_RPC: endpoint.url }, 97n))).to.contain("is on chain 31337");
+      expect(await errorMessageOf(live({ SIGNER_RPC: endpoint.url }, 97n))).to.contain("is on chain 31337");
       const gone = await startInProcessEndpoint();
       await gone.stop();
-      expect(await refusal(live({ SIGNER_RPC: gone.url }))).to.contain("does not answer");
+      expect(await errorMessageOf(live({ SIGNER_RPC: gone.url }))).to.contain("does not answer");
     });
   });
 
@@ -104,10 +104,10 @@ describe("accounts of tasks", () => {
       });
 
       it(`refuse in the wallet's own words, in one line: ${dialect}`, async () => {
-        signer = await startSignerStub(wallet, dialect, { refusal: "request denied" });
+        signer = await startSignerStub(wallet, dialect, { rejection: "request denied" });
         const [account] = await live({ SIGNER_RPC: signer.url });
         const request = { to, value: 1n, gasLimit: 100_000n, data: `0x${"12".repeat(10_000)}` };
-        expect(await refusal(account?.sendTransaction(request) ?? Promise.resolve())).to.equal(
+        expect(await errorMessageOf(account?.sendTransaction(request) ?? Promise.resolve())).to.equal(
           "the wallet refuses: request denied",
         );
       });
@@ -132,7 +132,7 @@ describe("accounts of tasks", () => {
       signer = await startSignerStub(wallet, "web3signer", { change: { to: wallet.address } });
       const [account] = await live({ SIGNER_RPC: signer.url });
       const before = await ethers.provider.getTransactionCount(wallet.address);
-      expect(await refusal(account?.sendTransaction({ to, value: 1n }) ?? Promise.resolve())).to.contain(
+      expect(await errorMessageOf(account?.sendTransaction({ to, value: 1n }) ?? Promise.resolve())).to.contain(
         "another transaction",
       );
       expect(await ethers.provider.getTransactionCount(wallet.address)).to.equal(before);
@@ -140,8 +140,8 @@ describe("accounts of tasks", () => {
   });
 
   it("come from one place: none and two are refused, empty ones are absent", async () => {
-    expect(await refusal(live({ KEYSTORE: "", SIGNER_RPC: " " }))).to.contain("has no account");
-    expect(await refusal(live({ DEPLOYER_KEY: id("a key"), KEYSTORE: "k" }))).to.contain("KEYSTORE and DEPLOYER_KEY");
+    expect(await errorMessageOf(live({ KEYSTORE: "", SIGNER_RPC: " " }))).to.contain("has no account");
+    expect(await errorMessageOf(live({ DEPLOYER_KEY: id("a key"), KEYSTORE: "k" }))).to.contain("KEYSTORE and DEPLOYER_KEY");
   });
 
   it("are the node's on a local chain, whatever the environment names", async () => {

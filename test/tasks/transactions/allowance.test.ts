@@ -4,7 +4,7 @@ import { setCode } from "@nomicfoundation/hardhat-network-helpers";
 import { Interface, concat, dataLength, getAddress, toBeHex } from "ethers";
 import { allowPayment, permitPayment } from "../../../tasks/transactions/allowance";
 import { openSession } from "../../../tasks/session";
-import { recordFile, refusal } from "../support";
+import { recordFile, errorMessageOf } from "../support";
 
 const AMOUNT = 5n;
 const PAYEE = getAddress(`0x${"fa".repeat(20)}`);
@@ -52,7 +52,7 @@ describe("an approval before a payment", () => {
   });
 
   it("is not paid for where the payment fails for another reason", async () => {
-    const words = await refusal(allowanceAfter(REASONS.encodeErrorResult("OrderExhausted", [1n, 0n])));
+    const words = await errorMessageOf(allowanceAfter(REASONS.encodeErrorResult("OrderExhausted", [1n, 0n])));
     expect(words).to.contain("Order exhausted").and.to.contain("somebody else was faster");
   });
 });

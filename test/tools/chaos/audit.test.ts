@@ -319,7 +319,7 @@ describe("the audit of processes", () => {
 
   it("explains a sequencer that may not post by a false batch alone", () => {
     expect(auditProcesses(QUIET)).to.deep.equal([]);
-    const errors = new Map([["sequencer: part failed, retrying POSTING_REFUSED", 1]]);
+    const errors = new Map([["sequencer: part failed, retrying POSTING_REJECTED", 1]]);
     expect(processes({ errors, falseBatches: 1 })).to.deep.equal([]);
     expect(processes({ errors })).to.have.lengthOf(1);
   });

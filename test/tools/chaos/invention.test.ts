@@ -65,8 +65,8 @@ describe("A chain that endpoints invent together", () => {
 
     const memory = { load: () => Promise.resolve(undefined), save: () => Promise.resolve() };
     const checking = new EndpointQuorum({ ...options, votes: { ...votes, memory, clock: systemClock } });
-    const refused = await checking.finalized(signal).catch((error: unknown) => error);
-    expect(refused).to.be.instanceOf(RelayerError).with.property("retriable", true);
+    const rejected = await checking.finalized(signal).catch((error: unknown) => error);
+    expect(rejected).to.be.instanceOf(RelayerError).with.property("retriable", true);
 
     const [honest] = proxies;
     honest?.set();

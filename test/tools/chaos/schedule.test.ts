@@ -50,10 +50,10 @@ describe("the schedule of a chaos run", () => {
     const kinds = new Set(schedule.map(({ disturbance }) => disturbance.kind));
     const ofProcesses = ["kill", "halt", "threadCrash", "clockStep", "outage", "cutUpload"];
     const ofChains = ["reorg", "noBlocks", "nodeHalts", "feeSpike", "dearPools", "falseBatch", "fullLanes", "flood"];
-    const ofEndpoints = ["lie", "slow", "wrongNonce", "lowPrice", "refuse", "lateReceipts", "conspiracy"];
+    const ofEndpoints = ["lie", "slow", "wrongNonce", "lowPrice", "reject", "lateReceipts", "conspiracy"];
     expect([...kinds]).to.have.members([...ofProcesses, ...ofChains, ...ofEndpoints]);
     const readers = SERVICES.slice(0, 4);
-    const hit = { kill: SERVICES, lie: readers, wrongNonce: readers, refuse: readers, conspiracy: ["sponsor"] };
+    const hit = { kill: SERVICES, lie: readers, wrongNonce: readers, reject: readers, conspiracy: ["sponsor"] };
     for (const kind of Object.keys(hit) as (keyof typeof hit)[]) {
       const victims = new Set(ofKind(kind).map(({ victim }) => victim));
       expect(victims, kind).to.deep.equal(new Set([...CAST.relayers, "sequencer", ...hit[kind]]));
@@ -86,12 +86,12 @@ describe("the schedule of a chaos run", () => {
   });
 
   it("has all endpoints refuse at once: everything, or one thing alone", () => {
-    expect(liarsOf("refuse")).to.deep.equal(new Set([ENDPOINTS]));
-    const refused = ofKind("refuse").flatMap(({ faults }) =>
+    expect(liarsOf("reject")).to.deep.equal(new Set([ENDPOINTS]));
+    const rejected = ofKind("reject").flatMap(({ faults }) =>
       faults.flat().map((fault) => ("method" in fault ? fault.method : undefined)),
     );
-    expect(new Set(refused)).to.deep.equal(new Set([undefined, "eth_getLogs", "eth_sendRawTransaction"]));
-    expect(ofKind("refuse").some(({ chains }) => chains.length === 2)).to.equal(true);
+    expect(new Set(rejected)).to.deep.equal(new Set([undefined, "eth_getLogs", "eth_sendRawTransaction"]));
+    expect(ofKind("reject").some(({ chains }) => chains.length === 2)).to.equal(true);
   });
 
   it("disturbs no chain for the sequencer that it does not read", () => {

@@ -3,7 +3,7 @@ import { Matrix4 } from "three";
 import { packGlb } from "../../../web/src/world/models/drawGlb";
 import { KIT } from "../../../web/src/world/models/kit";
 import { PARCEL, WEARABLE, boundsOf, readModels, type Placed } from "../../../web/src/world/models/readModels";
-import { ContentError } from "../../../web/src/world/models/refusal";
+import { ContentError } from "../../../web/src/world/models/contentError";
 import { Random } from "../../support/random";
 import { png, stack } from "../../support/world/models";
 

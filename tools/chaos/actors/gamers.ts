@@ -51,7 +51,7 @@ const START_MS = 120_000;
 /** Players on layer 2 that keep paying, playing, depositing and withdrawing. */
 export class Gamers {
   /** Number of refusals by code. */
-  readonly refusals = new Map<string, number>();
+  readonly rejections = new Map<string, number>();
   /** Transactions without an answer, which may have been taken or not. */
   readonly pending = new Set<string>();
   /** Leaves of acknowledged exits. */
@@ -135,7 +135,7 @@ export class Gamers {
         await this.act(index, random, signal);
       } catch (error) {
         if (error instanceof SdkError && error.code === "NONCE_WENT_BACK") this.goOn();
-        await this.refused(error, signal);
+        await this.rejected(error, signal);
       }
       await delay(random.below(2 * PACE_MS), undefined, { signal }).catch(() => undefined);
     }
@@ -205,10 +205,10 @@ export class Gamers {
   }
 
   /** Counts an error, and remembers a transaction without an answer for `clearUp`. */
-  private async refused(error: unknown, signal: AbortSignal): Promise<void> {
+  private async rejected(error: unknown, signal: AbortSignal): Promise<void> {
     const code = error instanceof SdkError ? String(error.context?.error ?? error.code) : "LAYER_1";
-    this.refusals.set(code, (this.refusals.get(code) ?? 0) + 1);
-    if (error instanceof SdkError && typeof error.context?.hash === "string" && error.code !== "LEDGER_REFUSED") {
+    this.rejections.set(code, (this.rejections.get(code) ?? 0) + 1);
+    if (error instanceof SdkError && typeof error.context?.hash === "string" && error.code !== "LEDGER_REJECTED") {
       this.pending.add(error.context.hash);
     }
     await delay(SILENCE_MS, undefined, { signal }).catch(() => undefined);

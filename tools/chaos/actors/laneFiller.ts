@@ -85,14 +85,14 @@ export class LaneFiller {
 
   private async hold({ name, deployment }: LocalChain): Promise<() => void> {
     const to = await deployment.gateway.getAddress();
-    const refusal: Fault = {
+    const rejection: Fault = {
       kind: "error",
       method: "eth_sendRawTransaction",
       to,
       code: -32_005,
       message: "limit exceeded",
     };
-    return this.endpoints.disturbAll(name as ChainName, refusal);
+    return this.endpoints.disturbAll(name as ChainName, rejection);
   }
 
   /** Sends messages and delivers them one by one at home, so that hundreds of results wait there. */

@@ -35,7 +35,7 @@ export async function deployReceivers({ home, away }: LocalNetwork): Promise<Rec
 
 /** Sends messages in both directions, and counts failures to send. */
 export class Messenger {
-  refused = 0;
+  rejected = 0;
   reclaimed = 0;
 
   constructor(
@@ -64,7 +64,7 @@ export class Messenger {
           calls.push(await this.message(from, to, random));
         await actor.sendAll(calls, signal);
       } catch {
-        this.refused += 1;
+        this.rejected += 1;
       }
       await delay(random.below(2 * PACE_MS), undefined, { signal }).catch(() => undefined);
     }

@@ -46,13 +46,13 @@ const EXPLAINED: readonly Explanation[] = [
     ),
     by: ["lie", "conspiracy"],
   },
-  { error: new RegExp(`^${MESSAGES.failed} (LOGS_INCOMPLETE|PROOF_UNAVAILABLE)$`), by: ["refuse"] },
+  { error: new RegExp(`^${MESSAGES.failed} (LOGS_INCOMPLETE|PROOF_UNAVAILABLE)$`), by: ["reject"] },
   { error: new RegExp(`^${MESSAGES.threadEnded} ThreadEnded$`), by: ["threadCrash"] },
-  { error: new RegExp(`^${MESSAGES.requestFailed} ENDPOINT_UNAVAILABLE$`), by: ["refuse"] },
+  { error: new RegExp(`^${MESSAGES.requestFailed} ENDPOINT_UNAVAILABLE$`), by: ["reject"] },
   // Identity asks the host of files for a game's redirects.
   {
     error: new RegExp(`^${MESSAGES.requestFailed} (SERVER|CHAIN)_SILENT$`),
-    by: ["kill", "halt", "cutUpload", "refuse"],
+    by: ["kill", "halt", "cutUpload", "reject"],
     of: "files",
   },
   // The pools reject every delivery while the lanes are filled. A lane that stays stuck fails the audit of lanes.
@@ -64,7 +64,7 @@ const EXPLAINED: readonly Explanation[] = [
 /** Errors that a false batch explains, whoever says them. */
 const BY_FALSE_BATCH = [
   new RegExp(`: ${MESSAGES.falseBatch}$`),
-  new RegExp(`^sequencer: ${MESSAGES.failed} POSTING_REFUSED$`),
+  new RegExp(`^sequencer: ${MESSAGES.failed} POSTING_REJECTED$`),
 ];
 
 /** A library says this at each start on Node 20. */

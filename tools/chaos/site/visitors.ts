@@ -12,7 +12,7 @@ export const SERVED = ["gift", "upload", "login", "message", "plan"] as const;
 /** Users of the site's services. All their requests go through the web process. */
 export class Visitors {
   /** Number of failed steps, by user and code. */
-  readonly refusals = new Map<string, number>();
+  readonly rejections = new Map<string, number>();
 
   private constructor(private readonly users: Readonly<Record<string, readonly [step: Step, everyMs: number]>>) {}
 
@@ -34,7 +34,7 @@ export class Visitors {
       for (; !signal.aborted; await pause(everyMs, signal)) {
         await step().catch((error: Error & { readonly code?: string }) => {
           const key = `${name} ${error.code ?? error.name}`;
-          this.refusals.set(key, (this.refusals.get(key) ?? 0) + 1);
+          this.rejections.set(key, (this.rejections.get(key) ?? 0) + 1);
         });
       }
     });

@@ -16,7 +16,7 @@ import { ledgerSigner } from "../wallet/layer2";
 import { HolderFrame, type HolderProps } from "./HolderFrame";
 
 const DAY_SECONDS = 86_400;
-const REFUSALS: Readonly<Record<string, string>> = {
+const REJECTIONS: Readonly<Record<string, string>> = {
   FOREIGN_KEY: t("This game asks for a key that is not its own. Nothing was granted."),
   NO_FREE_SLOT: t("Your account has four keys already. Revoke one on its page."),
 };
@@ -44,7 +44,7 @@ function Grant({ holder }: HolderProps) {
     });
     const owner = { address, signer: () => ledgerSigner(holder) };
     await grantGameKey(site.server, site.network, owner, { key, expiry, budget, gameId: game.id }).catch((cause) => {
-      const sentence = REFUSALS[cause.code];
+      const sentence = REJECTIONS[cause.code];
       throw sentence === undefined ? cause : new HolderError(dynamicCode(cause.code), sentence, { cause });
     });
     return t("The program may play now");

@@ -25,7 +25,7 @@ const BY_CODE: ReadonlyMap<string, readonly [HolderErrorCode, string]> = new Map
  * Words of a refusal. They must name the person, or be Ledger's status 0x6985: a node also "rejects", and may have sent
  * the transaction all the same.
  */
-const REFUSAL =
+const REJECTION =
   /user (has )?(reject|den[iy]|declin|cancel|disapprov)|(rejected|denied|declined|cancell?ed) by (the )?user|\b0x6985\b|用户(取消|拒绝)/i;
 const DEPTH = 4;
 const WORDS_LENGTH = 160;
@@ -51,7 +51,7 @@ export function walletFailure(cause: unknown): HolderError {
   const texts = layers.flatMap(({ message }) => (typeof message === "string" && message !== "" ? [message] : []));
   const known =
     layers.map(({ code }) => BY_CODE.get(String(code))).find(Boolean) ??
-    (texts.some((text) => REFUSAL.test(text)) ? DECLINED : undefined) ??
+    (texts.some((text) => REJECTION.test(text)) ? DECLINED : undefined) ??
     (texts.some((text) => /already (pending|processing)/i.test(text)) ? BUSY : undefined) ??
     (texts.some((text) => /unrecognized chain/i.test(text)) ? NOT_ADDED : undefined);
   if (known !== undefined) return new HolderError(...known, { cause });

@@ -12,7 +12,7 @@ import { lesser, mutualOf, type Club, type OpenClaim } from "./clubs";
 
 /* Each act shows a review, returns the words of its button, and throws HolderError. */
 
-const REFUSALS: Sentences = {
+const REJECTIONS: Sentences = {
   InvalidClubTerms: t("Give a name of up to 64 letters or 21 Chinese characters, and 2 to 63 friends."),
   AlreadyInClub: t("This account is invited already, or is still a member."),
   ClubFull: t("The club has 64 members. Wait until one has left."),
@@ -31,7 +31,7 @@ async function send<Name extends FunctionName<MutualAbi>>(
   args: Args<MutualAbi, Name>,
   terms: Action["terms"] = {},
 ) {
-  await transact(holder, { label, call: mutualOf(holder.site).call(method, args), terms }).catch(reworded(REFUSALS));
+  await transact(holder, { label, call: mutualOf(holder.site).call(method, args), terms }).catch(reworded(REJECTIONS));
   return label;
 }
 
@@ -70,7 +70,7 @@ export async function found(
   const call = mutualOf(site).call("found", [token.address, cap, typed.name.trim(), friends]);
   const effect = `${t("Invites {count} friends for 14 days.", { count: friends.length })} ${riskOf({ cap, token })}`;
   const entry = await transact(holder, { label: t("Found the club"), call, terms: { effect } }).catch(
-    reworded(REFUSALS),
+    reworded(REJECTIONS),
   );
   return emittedIn(entry, [call.to], MUTUAL, "ClubFounded")[0]?.args.clubId;
 }
@@ -109,7 +109,7 @@ export async function deposit(holder: Holder, club: Club, text: string): Promise
     amount,
     terms,
     call: mutualOf(holder.site).call("deposit", [club.id, amount]),
-  }).catch(reworded(REFUSALS));
+  }).catch(reworded(REJECTIONS));
   return label;
 }
 

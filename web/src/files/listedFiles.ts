@@ -49,11 +49,11 @@ export async function keepFile(holder: Holder, file: File, { space, used }: Stor
   const bytes = new Uint8Array(await file.arrayBuffer());
   const [{ cid }, contract] = [fileIdOf(bytes), site.contract("Files", FILES)];
   if (Number(await contract.read("sizeOf", [address, digestOf(cid)])) !== size) {
-    if (used + spaceOf(size) > space) throw new HolderError("OVER_PLEDGE", refusalOf("OVER_PLEDGE"));
+    if (used + spaceOf(size) > space) throw new HolderError("OVER_PLEDGE", rejectionOf("OVER_PLEDGE"));
     await transact(holder, { label: t("List a file"), call: contract.call("keep", [digestOf(cid), size]) });
   }
   await uploadFiles(site.server.origin, [bytes], { account: address }).catch((cause: ServerError): never => {
-    throw new HolderError(dynamicCode(cause.code), refusalOf(cause.code), { cause });
+    throw new HolderError(dynamicCode(cause.code), rejectionOf(cause.code), { cause });
   });
 }
 
@@ -62,7 +62,7 @@ export async function dropFile(holder: Holder, cid: string): Promise<void> {
   await transact(holder, { label: t("Drop the file"), call });
 }
 
-function refusalOf(code: string): string {
+function rejectionOf(code: string): string {
   if (code === "OVER_PLEDGE") return t("Your pledge has no space for this file. Pledge more COS, or drop a file.");
   if (code === "BLOCKED") return t("This file is blocked here.");
   if (code === "FULL") return t("The file is listed, but this host is full. A larger pledge gives it a better rank.");

@@ -13,7 +13,7 @@ const SENTENCES: Readonly<Record<ChatError["code"], string>> = {
   BAD_TEAM: t("Give a name of at most 40 characters, and choose one to nine friends."),
   TOO_MANY_TEAMS: t("You have founded ten teams. End one first."),
   NOT_A_MEMBER: t("You are not in this team."),
-  REFUSED: t("The chat server refuses this. Check this device’s clock, and load the page again."),
+  REJECTED: t("The chat server refuses this. Check this device’s clock, and load the page again."),
 };
 
 /** Returns an action that explains the errors of chat. */

@@ -75,13 +75,13 @@ function Question({ request }: { readonly request: Request }) {
   const { value: greeting, failure } = useReading(`login ${query}`, () =>
     askIdentity<Greeting>("challenge", { query }),
   );
-  const refusal = greeting?.refusal && wayBack(query, greeting.refusal);
+  const rejection = greeting?.rejection && wayBack(query, greeting.rejection);
   // Anyone can register a game, so only a listed one gets its visitors back unasked.
-  useEffect(() => void (refusal && game.isListed && location.replace(refusal)), [refusal]);
+  useEffect(() => void (rejection && game.isListed && location.replace(rejection)), [rejection]);
   const state = new URLSearchParams(query).get("state");
   const declined = { error: "access_denied", iss: location.origin + IDENTITY_PATH, ...(state !== null && { state }) };
   const account = currentHolder.value && { [t("Account")]: accountText(currentHolder.value.address) };
-  const isFaulty = Boolean(refusal) || failure === "REQUEST_REFUSED";
+  const isFaulty = Boolean(rejection) || failure === "REQUEST_REJECTED";
   const providers = key !== null || demandsKey(query) || isFaulty ? [] : (greeting?.providers ?? []);
   return (
     <div class="column stack">
@@ -101,7 +101,7 @@ function Question({ request }: { readonly request: Request }) {
           action={() => visitProvider({ provider, query })}
         />
       ))}
-      <a href={refusal || wayBack(query, `?${new URLSearchParams(declined)}`)}>
+      <a href={rejection || wayBack(query, `?${new URLSearchParams(declined)}`)}>
         {t("Back to the game without a login")}
       </a>
     </div>

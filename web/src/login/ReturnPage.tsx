@@ -16,7 +16,7 @@ export function ReturnPage() {
   const finish = async (): Promise<void> => {
     const [visit, response] = [takeVisit(), (location.hash || location.search).slice(1)];
     history.replaceState(null, "", RETURN_PATH);
-    if (visit === null) return rethrow({ code: "PROVIDER_REFUSED" });
+    if (visit === null) return rethrow({ code: "PROVIDER_REJECTED" });
     const given = { provider: visit.provider, flow: visit.flow, response };
     if ("query" in visit) {
       again.value = `${PORTAL_PATH}?${visit.query}`;

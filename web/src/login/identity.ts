@@ -23,8 +23,8 @@ export const PROVIDER_NAMES: Readonly<Record<ProviderName, string>> = { google: 
 const SENTENCES: Readonly<Record<string, string>> = {
   IDENTITY_SILENT: t("The server of logins does not answer. Try again in a moment."),
   BAD_PROOF: t("The signature has expired, or is not your account’s. Try again."),
-  REQUEST_REFUSED: t("This game’s request is faulty. Tell its studio."),
-  PROVIDER_REFUSED: t("The provider has not confirmed your login. Begin again."),
+  REQUEST_REJECTED: t("This game’s request is faulty. Tell its studio."),
+  PROVIDER_REJECTED: t("The provider has not confirmed your login. Begin again."),
   NOT_BOUND: t("That account is bound to no player. Bind it on your account’s page first."),
   ALREADY_BOUND: t("That account is bound already, or you have bound another one. Unbind it first."),
   FOREIGN_KEY: t("This game asks for a key that is not its own. Nothing was granted."),
@@ -61,7 +61,7 @@ const VISIT = "provider-visit";
 /** Leaves for a provider. Only this tab can finish the visit. */
 export async function visitProvider(visit: Visit): Promise<void> {
   const { url, flow } = await askIdentity<Record<"url" | "flow", string>>("provider", { provider: visit.provider });
-  if (!/^https?:\/\//.test(url)) rethrow({ code: "PROVIDER_REFUSED" });
+  if (!/^https?:\/\//.test(url)) rethrow({ code: "PROVIDER_REJECTED" });
   sessionStorage.setItem(VISIT, JSON.stringify({ ...visit, flow }));
   location.assign(url);
 }

@@ -22,7 +22,7 @@ const MAX_POLLS = 120;
 const MARGIN_SECONDS = 3_600n;
 
 const TAKEN = t("Somebody has this name. Choose another.");
-const REFUSALS: Sentences = {
+const REJECTIONS: Sentences = {
   NAME_TAKEN: TAKEN,
   HAS_NAME: t("You have a name already."),
   NO_DOMAIN: t("This site gives no free names now."),
@@ -106,7 +106,7 @@ export async function takeFreeName(holder: Holder, name: string): Promise<void> 
   const typed = nameConsent(site.home.chainId, site.contracts.Names, nodeOf(name), deadline);
   const consent = await signTyped(holder, site.home, typed);
   const wish: NameWish = { label: labelsOf(name)[0] as string, address, deadline, consent };
-  await ask(site.server, "/sponsor/names", wish).catch(reworded(REFUSALS));
+  await ask(site.server, "/sponsor/names", wish).catch(reworded(REJECTIONS));
   await until(async () => {
     const found = await holderOfName(site, name);
     if (found !== undefined && found !== address) throw new HolderError("NAME_TAKEN", TAKEN);

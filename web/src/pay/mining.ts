@@ -47,7 +47,7 @@ export function maxMined({ points, ceiling, dailyIssue, unmined }: Programme, ow
   return all === 0n ? 0n : (own * issue) / all;
 }
 
-const isRefusal = (error: unknown, code: KnownErrorName): error is Reverted =>
+const isRejection = (error: unknown, code: KnownErrorName): error is Reverted =>
   error instanceof Reverted && error.code === code;
 
 export async function lock(holder: Holder, token: Token, amount: bigint): Promise<string> {
@@ -69,12 +69,12 @@ async function takeOut(
 ): Promise<string> {
   try {
     await transact(holder, { label, call: callOf(false), terms: { arrives } }).catch((error: unknown) => {
-      if (!isRefusal(error, "TokenTookFee")) throw error;
+      if (!isRejection(error, "TokenTookFee")) throw error;
       const warning = t("This token now takes a fee on transfers, of a size that its issuer sets. Less will arrive.");
       return transact(holder, { label, call: callOf(true), terms: { warning } });
     });
   } catch (error) {
-    if (!isRefusal(error, "TokenTookFee") && !isRefusal(error, "ERC7943InsufficientUnfrozenBalance")) throw error;
+    if (!isRejection(error, "TokenTookFee") && !isRejection(error, "ERC7943InsufficientUnfrozenBalance")) throw error;
     throw new HolderError(
       error.code,
       t("The token’s issuer holds these tokens back, by a freeze or a fee. They stay yours: ask the issuer."),

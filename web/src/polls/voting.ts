@@ -25,7 +25,7 @@ const KEEPER_MS = 120_000;
 /** Pauses before each reading of the counts: the pages' endpoint may be behind the keeper's. */
 const RECOUNTS_MS = [0, 500, 1_500];
 
-const REFUSALS: Sentences = {
+const REJECTIONS: Sentences = {
   TagUsed: t("You have voted already. A vote cannot be changed."),
   SeatNotOpen: t("You take part already."),
   WrongPollStage: t("It is too late for that in this poll."),
@@ -44,8 +44,8 @@ async function askKeeper<Value>({ server }: Site, path: string, body?: object): 
   const fetcher: Fetch = (url, init) => server.fetcher(url, { ...init, ...own });
   return ask<Value>({ ...server, fetcher }, KEEPER_PATH + path, body).catch((cause: ServerError): never => {
     const code = dynamicCode(cause.code);
-    const [refusal, failure] = [REFUSALS[code], KEEPER_FAILURES[code]];
-    if (refusal !== undefined) throw new HolderError(code, refusal, { cause });
+    const [rejection, failure] = [REJECTIONS[code], KEEPER_FAILURES[code]];
+    if (rejection !== undefined) throw new HolderError(code, rejection, { cause });
     throw new HolderError(NO_KEEPER, failure ?? t("This site’s keeper does not answer. Try again later."), { cause });
   });
 }

@@ -36,7 +36,7 @@ const SENTENCES: Readonly<Record<string, string>> = {
   UNKNOWN_LEDGER_LEAF: t("This table is not there any more."),
   UNDERFUNDED: t("Too few of your coins are ready to play. Press Add in your wallet."),
   OTHER_TERMS: t("This table is played for something else than was shown. Nothing was paid."),
-  RULES_REFUSED: t("The rules do not allow this move."),
+  RULES_REJECTED: t("The rules do not allow this move."),
   WRONG_TIME: t("It is too late for this table, or games are halted. Choose a game again."),
   GAME_RETIRED: t("This game takes no new stakes."),
   OVER_BUDGET: t("This browser has used up its budget. Press the button again to renew it."),

@@ -111,12 +111,12 @@ export async function forceOut(holder: Holder, token: Token, to: string): Promis
   } as const;
   const account = new LedgerAccount(posted, balance.account, await ledgerSigner(holder));
   const signed = hexlify(await account.signOnly(withdrawal, { asset }));
-  const refusal = await askToForce(site.server, signed).catch(({ code }: { readonly code: string }) => code);
-  if (refusal === undefined) return;
+  const rejection = await askToForce(site.server, signed).catch(({ code }: { readonly code: string }) => code);
+  if (rejection === undefined) return;
   // A second entry for the same nonce would cost its price, and do nothing.
-  if (refusal === "FORCING_ANOTHER" || refusal === "NOT_APPLICABLE")
+  if (rejection === "FORCING_ANOTHER" || rejection === "NOT_APPLICABLE")
     throw new HolderError(
-      refusal,
+      rejection,
       t("An earlier transaction of yours is still on its way. Try again after the next batch."),
     );
   const price = PRICE_MARGIN * (await rollupOf(site).read("forcePrice", [signed]));

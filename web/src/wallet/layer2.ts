@@ -142,7 +142,7 @@ export async function takeFrom({ site, address }: Holder, token: Token, amount: 
 
 /** Turns a failure into `MAYBE_SENT` if its transaction was signed: that may have arrived although the answer did not. */
 export function asMaybeSent(cause: unknown): unknown {
-  if (!(cause instanceof SdkError) || cause.code === "LEDGER_REFUSED" || cause.context.hash === undefined) return cause;
+  if (!(cause instanceof SdkError) || cause.code === "LEDGER_REJECTED" || cause.context.hash === undefined) return cause;
   const sentence = t("This may have been sent. Look at your balance before you send it again.");
   return new HolderError("MAYBE_SENT", sentence, { cause });
 }

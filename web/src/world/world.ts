@@ -5,7 +5,7 @@ import { PITCH_METRES, whole, type Scene } from "../../../protocol/world/scene";
 import { i18n, t } from "../ui/language";
 import { askHosts, cellAt, isPlaza, keyOf, type Cell } from "./land/grid";
 import { Land, type Content } from "./land/land";
-import { ContentError } from "./models/refusal";
+import { ContentError } from "./models/contentError";
 import type { Talk } from "./talk/talk";
 import type { Town } from "./view/town";
 

@@ -61,8 +61,8 @@ export interface Snapshot extends SnapshotHeader {
   readonly queued: ReadonlyMap<bigint, Uint8Array>;
 }
 
-const refuse = (reason: string, cause?: unknown): RelayerError =>
-  new RelayerError("SNAPSHOT_REFUSED", `the snapshot is refused: ${reason}`, { retriable: true, cause });
+const reject = (reason: string, cause?: unknown): RelayerError =>
+  new RelayerError("SNAPSHOT_REJECTED", `the snapshot is refused: ${reason}`, { retriable: true, cause });
 
 /** Encodes a snapshot in pieces. The ledger must not change until the last one. */
 function* snapshotBytes(
@@ -146,7 +146,7 @@ class Pieces {
     let found = this.buffer.length;
     while (found < length) {
       const next = await this.iterator.next();
-      if (next.done === true) throw refuse("it is cut short");
+      if (next.done === true) throw reject("it is cut short");
       parts.push(Buffer.from(next.value));
       found += next.value.length;
     }
@@ -159,7 +159,7 @@ class Pieces {
 
   /** Reads length-prefixed bytes; rejects a length above `max` before reading them. */
   async takeCounted(length: number, max: number): Promise<Uint8Array> {
-    if (length > max) throw refuse(`${length} bytes, at most ${max} are allowed`);
+    if (length > max) throw reject(`${length} bytes, at most ${max} are allowed`);
     return Uint8Array.from(await this.take(length));
   }
 
@@ -171,7 +171,7 @@ class Pieces {
 
 /**
  * Reads a snapshot into empty ledgers. `isTrusted` compares its batch with the chain first; it throws or returns false
- * if the batch is not final, and may add the ledgers. Throws SNAPSHOT_REFUSED; the ledgers are unusable then.
+ * if the batch is not final, and may add the ledgers. Throws SNAPSHOT_REJECTED; the ledgers are unusable then.
  */
 export async function readSnapshot(
   pieces: AsyncIterable<Uint8Array>,
@@ -192,7 +192,7 @@ async function readAll(
   isTrusted: (header: SnapshotHeader) => Promise<boolean>,
 ): Promise<Snapshot> {
   const header = await readHeader(input);
-  if (!(await isTrusted(header))) throw refuse(`batch ${header.batch.number} is not final on chain, or differs`);
+  if (!(await isTrusted(header))) throw reject(`batch ${header.batch.number} is not final on chain, or differs`);
   await readLeaves(input, header, ledgers);
   const queued = new Map<bigint, Uint8Array>();
   for (let i = 0; i < header.entries; i++) {
@@ -200,19 +200,19 @@ async function readAll(
     queued.set(header.batch.state.queue + BigInt(i), await input.takeCounted(length, MAX_ENTRY_BYTES));
   }
   const expected = input.hash.digest();
-  if (!expected.equals(await input.take(CHECKSUM_BYTES, false))) throw refuse("its checksum does not match");
+  if (!expected.equals(await input.take(CHECKSUM_BYTES, false))) throw reject("its checksum does not match");
   return { ...header, queued };
 }
 
 async function readHeader(input: Pieces): Promise<SnapshotHeader> {
   const head = await input.take(MAGIC.length + 4);
-  if (!head.subarray(0, MAGIC.length).equals(MAGIC)) throw refuse("it has another format");
+  if (!head.subarray(0, MAGIC.length).equals(MAGIC)) throw reject("it has another format");
   const length = head.readUInt32BE(MAGIC.length);
-  if (length > MAX_HEADER_BYTES) throw refuse(`its header has ${length} bytes`);
+  if (length > MAX_HEADER_BYTES) throw reject(`its header has ${length} bytes`);
   try {
     return headerCodec.parse(JSON.parse((await input.take(length)).toString("utf8")));
   } catch (error) {
-    throw error instanceof RelayerError ? error : refuse("its header is malformed", error);
+    throw error instanceof RelayerError ? error : reject("its header is malformed", error);
   }
 }
 
@@ -231,13 +231,13 @@ async function readLeaves(input: Pieces, header: SnapshotHeader, ledgers: readon
   for (let i = 0; i < header.leaves; i++) {
     const head = await input.take(6);
     const index = head.readUInt32BE();
-    if (index <= last || index >= nextLeaf) throw refuse(`leaf ${index} is out of order`);
+    if (index <= last || index >= nextLeaf) throw reject(`leaf ${index} is out of order`);
     last = index;
     leaves.set(index, await input.takeCounted(head.readUInt16BE(4), MAX_LEAF_BYTES));
     if (leaves.size === LEAVES_AT_ONCE) put();
   }
   put();
   for (const ledger of ledgers) {
-    if (!Buffer.from(root).equals(ledger.state().root)) throw refuse("its leaves do not match the batch's root");
+    if (!Buffer.from(root).equals(ledger.state().root)) throw reject("its leaves do not match the batch's root");
   }
 }

@@ -6,7 +6,7 @@ import type { Change } from "../execution/draft";
 import type { SubmissionResult } from "../intake/intake";
 import { addressKey, type OwnerIndex } from "../execution/ownerIndex";
 import type { BatchStatus, Receipt } from "../execution/receipts";
-import { refused } from "../intake/refusals";
+import { rejected } from "../intake/rejections";
 import { jsonOf, leafJson, type JsonValue } from "./leafJson";
 import { unixTime, type Halt } from "../../../../protocol/layer2/transition/gameClock";
 
@@ -41,7 +41,7 @@ export function receiptJson(receipt: Receipt, statusOf: (batch: bigint) => Batch
 /** JSON answer to a submitted transaction. */
 export function resultJson(result: SubmissionResult, statusOf: (batch: bigint) => BatchStatus): JsonValue {
   if ("receipt" in result) return receiptJson(result.receipt, statusOf);
-  const { code, message, nonce } = result.refused;
+  const { code, message, nonce } = result.rejected;
   return {
     ...(result.hash !== undefined && { hash: hexlify(result.hash) }),
     error: code,
@@ -50,7 +50,7 @@ export function resultJson(result: SubmissionResult, statusOf: (batch: bigint) =
   };
 }
 
-export const busyMessage = refused("BUSY").message;
+export const busyMessage = rejected("BUSY").message;
 
 /** Most accounts of each sort in a list (`OwnerIndex.mainAccountsOf`), and most balances of each. */
 const [MAX_ACCOUNTS, MAX_BALANCES] = [8, 16];

@@ -50,8 +50,8 @@ export function batchRoutes(
     const found = number > progress.posted ? undefined : archive?.batch(number);
     const unknown = notFound("UNKNOWN_BATCH", `batch ${number} is not known here`);
     if (sealed === undefined && found === undefined) throw unknown;
-    const { time, queueTime } = sealed?.header ?? found?.batch ?? refuse(unknown);
-    const { root, nextLeaf, queue, gas } = sealed?.state ?? found?.batch.state ?? refuse(unknown);
+    const { time, queueTime } = sealed?.header ?? found?.batch ?? reject(unknown);
+    const { root, nextLeaf, queue, gas } = sealed?.state ?? found?.batch.state ?? reject(unknown);
     return jsonOf({
       number,
       status: progress.statusOf(number),
@@ -74,6 +74,6 @@ export function batchRoutes(
   });
 }
 
-function refuse(refusal: HttpError): never {
-  throw refusal;
+function reject(rejection: HttpError): never {
+  throw rejection;
 }

@@ -90,7 +90,7 @@ export class Batcher {
     if (head.frozen) {
       if (!(await this.chain.settled(signal)).frozen)
         throw retriableError("an endpoint reports the rollup as frozen, which is not final yet");
-      throw new RelayerError("POSTING_REFUSED", "the rollup is frozen: nothing can be posted any more", {
+      throw new RelayerError("POSTING_REJECTED", "the rollup is frozen: nothing can be posted any more", {
         alert: true,
       });
     }
@@ -111,13 +111,13 @@ export class Batcher {
       return true;
     }
     const { error = "unknown", message } = outcome;
-    this.emit({ kind: "posting_refused", batch: next.header.number, error, message });
+    this.emit({ kind: "posting_rejected", batch: next.header.number, error, message });
     // Retried at the next poll.
     if (RETRIABLE.has(error)) return false;
     // Neither too old nor before its parent: layer 1's clock is behind this machine's and catches up.
     if (error === "BatchTimeOutOfRange" && next.header.time >= head.time) return false;
     if (REBASING.has(error)) throw new RebaseNeeded(error);
-    throw new RelayerError("POSTING_REFUSED", `layer 1 rejects the batch: ${error}: ${message}`, {
+    throw new RelayerError("POSTING_REJECTED", `layer 1 rejects the batch: ${error}: ${message}`, {
       alert: true,
       retriable: true,
       context: { batch: next.header.number, error },
@@ -190,7 +190,7 @@ export function notFinal(number: bigint): RelayerError {
 
 function provenFalse(number: bigint, hash: Uint8Array): RelayerError {
   return new RelayerError(
-    "POSTING_REFUSED",
+    "POSTING_REJECTED",
     `batch ${number} of this sequencer was proven false, and its bond is lost: this program and layer 1 execute differently`,
     { alert: true, context: { number, hash: hexlify(hash) } },
   );

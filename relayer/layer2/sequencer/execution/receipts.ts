@@ -1,7 +1,7 @@
 import { LRUCache } from "lru-cache";
 import type { TransactionKind } from "../../../../protocol/layer2/transactions/transactions";
 import type { Place } from "./engine";
-import type { RefusedTransaction } from "../intake/refusals";
+import type { RejectedTransaction } from "../intake/rejections";
 
 /** Status of a batch. */
 export type BatchStatus = "pending" | "included" | "posted" | "certified" | "final";
@@ -15,7 +15,7 @@ export interface Receipt {
   /** Indices of the created leaves. */
   readonly leaves: readonly number[];
   /** Set if its batch was rolled back and it does not apply any more. */
-  readonly dropped?: RefusedTransaction;
+  readonly dropped?: RejectedTransaction;
 }
 
 export const hashKey = (hash: Uint8Array): string =>

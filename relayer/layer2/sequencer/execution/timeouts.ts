@@ -30,7 +30,7 @@ interface Running {
   /** Last second for a move, on the game clock. */
   deadline: bigint;
   /** Last Unix second in which one of its reserved moves was refused. */
-  refusedAt: bigint;
+  rejectedAt: bigint;
   /** Time-outs that it still gets: one for each player, since rules may go on after any number of them. */
   left: number;
   /** True from a time-out until the rules have said whether it ended the game. */
@@ -77,7 +77,7 @@ export class Timeouts {
       else {
         const { callGas } = this.leaf(after.game) as LeafOf<"Game">;
         const grace = BigInt(Math.min(moveSeconds, Number(MAX_GRACE_SECONDS)));
-        this.running.set(index, { opening, callGas, grace, deadline, refusedAt: 0n, left: players, isTimedOut: false });
+        this.running.set(index, { opening, callGas, grace, deadline, rejectedAt: 0n, left: players, isTimedOut: false });
       }
     }
   }
@@ -90,16 +90,16 @@ export class Timeouts {
   }
 
   /** Notes that a reserved move was refused: for its session that is an outage. */
-  refused(session: number): void {
+  rejected(session: number): void {
     const running = this.running.get(session);
-    if (running !== undefined) running.refusedAt = this.present();
+    if (running !== undefined) running.rejectedAt = this.present();
   }
 
   /** False while the players of a session have time to move after an outage: no time-out is taken from anyone. */
   allows(session: number, { queueTime }: Clocks): boolean {
     const running = this.running.get(session);
     if (running === undefined) return true;
-    const since = running.refusedAt > this.servingSince ? running.refusedAt : this.servingSince;
+    const since = running.rejectedAt > this.servingSince ? running.rejectedAt : this.servingSince;
     return !this.isInterrupted() && queueTime > since + running.grace;
   }
 
@@ -128,12 +128,12 @@ export class Timeouts {
     for (const [session, running] of due) {
       if (gas >= ROUND_GAS) return;
       gas += CALLS * running.callGas;
-      if (!running.isTimedOut && "refused" in (await submit({ kind: "SessionTimeout", session }))) continue;
+      if (!running.isTimedOut && "rejected" in (await submit({ kind: "SessionTimeout", session }))) continue;
       const after = this.leaf(session);
       if (after?.kind !== "Session" || (!running.isTimedOut && after.extensions !== 0)) continue;
       if (!running.isTimedOut) running.left -= 1;
       const result = await submit({ kind: "SessionSettle", session });
-      running.isTimedOut = "refused" in result && result.refused.code !== "RULES_REFUSED";
+      running.isTimedOut = "rejected" in result && result.rejected.code !== "RULES_REJECTED";
     }
   }
 

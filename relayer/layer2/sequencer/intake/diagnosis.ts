@@ -10,7 +10,7 @@ import type {
 import { same } from "../../../../protocol/layer2/transition/authority";
 import { RESULT, type Result } from "../../../../protocol/layer2/transition/result";
 import type { RateLimit } from "../../../../runtime/http/rateLimit";
-import { LEDGER_REFUSALS, refused, type RefusedTransaction } from "./refusals";
+import { LEDGER_REJECTIONS, rejected, type RejectedTransaction } from "./rejections";
 
 /** Nonces tried on either side, to tell a wrong nonce from a forgery. */
 const NONCES_TRIED = 8n;
@@ -57,13 +57,13 @@ export function isSigner(
  * Explains why a signature is not valid for the next `nonce`. Telling a wrong nonce from a forgery takes many recoveries,
  * so `deps.searches` limits it.
  */
-export function refuseSignature(content: SignedContent, nonce: bigint, deps: DiagnosisDeps): RefusedTransaction {
+export function rejectSignature(content: SignedContent, nonce: bigint, deps: DiagnosisDeps): RejectedTransaction {
   const tried = deps.searches.allows("everybody") ? NONCES_TRIED : 0n;
   for (let distance = 1n; distance <= tried; distance++) {
-    if (isSignedFor(content, nonce + distance, deps)) return refused("NONCE_AHEAD", nonce);
-    if (distance <= nonce && isSignedFor(content, nonce - distance, deps)) return refused("NONCE_USED", nonce);
+    if (isSignedFor(content, nonce + distance, deps)) return rejected("NONCE_AHEAD", nonce);
+    if (distance <= nonce && isSignedFor(content, nonce - distance, deps)) return rejected("NONCE_USED", nonce);
   }
-  return refused("FORGED", nonce);
+  return rejected("FORGED", nonce);
 }
 
 function isSignedFor(content: SignedContent, nonce: bigint, { digests, crypto }: DiagnosisDeps): boolean {
@@ -77,17 +77,17 @@ export function diagnose(
   result: Exclude<Result, 0>,
   clock: bigint,
   deps: DiagnosisDeps,
-): RefusedTransaction {
+): RejectedTransaction {
   const { transaction } = signed;
   if (result === RESULT.WrongAmount) {
     const amounts = Object.entries(transaction).filter(([name]) => name === "amount" || name === "price");
-    return refused(amounts.some(([, value]) => value === 0n) ? "WRONG_AMOUNT" : "UNDERFUNDED");
+    return rejected(amounts.some(([, value]) => value === 0n) ? "WRONG_AMOUNT" : "UNDERFUNDED");
   }
-  if (result !== RESULT.NotAuthorized) return refused(LEDGER_REFUSALS[result]);
+  if (result !== RESULT.NotAuthorized) return rejected(LEDGER_REJECTIONS[result]);
   const content = contentOf(leaves, signed);
-  if (content === undefined) return refused("UNKNOWN_LEAF");
+  if (content === undefined) return rejected("UNKNOWN_LEAF");
   const { account, nonce } = content.signing;
-  if (!isSignedFor(content, nonce, deps)) return refuseSignature(content, nonce, deps);
+  if (!isSignedFor(content, nonce, deps)) return rejectSignature(content, nonce, deps);
   const key = account.keys[(transaction.signerSlot ?? 0) - 1];
-  return refused(key !== undefined && clock >= key.expiry ? "KEY_EXPIRED" : "WRONG_SCOPE");
+  return rejected(key !== undefined && clock >= key.expiry ? "KEY_EXPIRED" : "WRONG_SCOPE");
 }

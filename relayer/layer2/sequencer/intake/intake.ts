@@ -15,9 +15,9 @@ import { gasMicros, segmentMicros, unitsOf, unitsOfGas } from "../quotas/costs";
 import { priorityOf, type Payer, type Payment, type Quotas } from "../quotas/quotas";
 import { reservedEveryMs, type Applicant, type Reservations } from "../quotas/reservations";
 import type { Shares } from "../quotas/shares";
-import { contentOf, digestOf, isSigner, refuseSignature, type DiagnosisDeps, type SignedContent } from "./diagnosis";
+import { contentOf, digestOf, isSigner, rejectSignature, type DiagnosisDeps, type SignedContent } from "./diagnosis";
 import type { Mempool, Waiting } from "./mempool";
-import { refused, type RefusedTransaction } from "./refusals";
+import { rejected, type RejectedTransaction } from "./rejections";
 import { tableOf } from "./tablePolicy";
 
 /** Longest signed transaction: an opening with a setup of 255 bytes and seven guests has 497. */
@@ -27,7 +27,7 @@ const MAX_VERIFYING = 16_384;
 
 export type SubmissionResult = { readonly hash: Uint8Array | undefined } & (
   | { readonly receipt: Receipt }
-  | { readonly refused: RefusedTransaction }
+  | { readonly rejected: RejectedTransaction }
 );
 
 /** An admitted transaction that waits for its execution. */
@@ -119,7 +119,7 @@ export class Intake {
     const { crypto, mempool, closed } = this.deps;
     const bytes = encodeTransaction(transaction);
     const hash = crypto.keccak256(bytes);
-    if (closed()) return Promise.resolve({ hash, refused: refused("BUSY") });
+    if (closed()) return Promise.resolve({ hash, rejected: rejected("BUSY") });
     return new Promise((settle) => {
       const candidate: Candidate = {
         ...{ signed: { transaction, signature: undefined }, bytes, hash, settle, isReserved: false },
@@ -144,7 +144,7 @@ export class Intake {
     const isAlone = transactions.length === 1 && !this.lines.has(source);
     if (state === undefined || closed() || (this.checking + transactions.length > MAX_VERIFYING && !isAlone)) {
       return read.map(async (each) =>
-        each instanceof Uint8Array ? malformed(each) : { hash: each.hash, refused: refused("BUSY") },
+        each instanceof Uint8Array ? malformed(each) : { hash: each.hash, rejected: rejected("BUSY") },
       );
     }
     this.checking += transactions.length;
@@ -197,18 +197,18 @@ export class Intake {
   private admit(checked: Checked): Promise<SubmissionResult> {
     const { hash, signed, source } = checked;
     const { pending, quotas, rates } = this.deps;
-    const refuse = (why: RefusedTransaction): Promise<SubmissionResult> => Promise.resolve({ hash, refused: why });
+    const reject = (why: RejectedTransaction): Promise<SubmissionResult> => Promise.resolve({ hash, rejected: why });
     const known = signed.signature && this.known(hash);
     if (known !== undefined) return known;
     const state = pending();
-    if (state === undefined) return refuse(refused("BUSY"));
+    if (state === undefined) return reject(rejected("BUSY"));
     const content = contentOf(state, signed);
-    if (content === undefined && signed.signature !== undefined) return refuse(refused("UNKNOWN_LEAF"));
-    const why = content && this.refuseSigner(content, checked);
-    if (why !== undefined) return refuse(why);
+    if (content === undefined && signed.signature !== undefined) return reject(rejected("UNKNOWN_LEAF"));
+    const why = content && this.rejectSigner(content, checked);
+    if (why !== undefined) return reject(why);
     const payer = content === undefined ? { source } : this.payerOf(source, content, state);
     const payment = quotas.take(payer, segmentMicros(rates, signed.transaction.kind));
-    return payment === undefined ? refuse(refused("RATE_LIMITED")) : this.accept(checked, content, payer, payment);
+    return payment === undefined ? reject(rejected("RATE_LIMITED")) : this.accept(checked, content, payer, payment);
   }
 
   /** Puts a transaction into the mempool; resolves with its result. */
@@ -267,7 +267,7 @@ export class Intake {
   private enqueue(candidate: Candidate): void {
     for (const dropped of this.deps.mempool.add(candidate)) {
       dropped.executed(false);
-      dropped.settle({ hash: dropped.hash, refused: refused("BUSY") });
+      dropped.settle({ hash: dropped.hash, rejected: rejected("BUSY") });
     }
     this.deps.onWaiting();
   }
@@ -295,20 +295,20 @@ export class Intake {
   }
 
   /** Checks the signature for the next nonce; caches the signer for the execution. */
-  private refuseSigner(content: SignedContent, { guess, source }: Checked): RefusedTransaction | undefined {
+  private rejectSigner(content: SignedContent, { guess, source }: Checked): RejectedTransaction | undefined {
     const { digests, crypto, signers, recoveries } = this.deps;
     const { transaction, signature, signing } = content;
     const nonce = this.nextNonce(signing.counter, signing.nonce);
     const digest = digestOf(content, nonce, digests);
     // The nonce or the leaves may have changed since: the predicted digest is useless then.
     const isGuessed = guess !== undefined && same(guess.digest, digest);
-    if (!isGuessed && !recoveries.allows(source)) return refused("BUSY");
+    if (!isGuessed && !recoveries.allows(source)) return rejected("BUSY");
     const address = isGuessed ? guess.address : crypto.recover(digest, signature);
-    if (!isSigner(content, address)) return refuseSignature(content, nonce, this.deps);
+    if (!isSigner(content, address)) return rejectSignature(content, nonce, this.deps);
     // Another key of the account must not use up the seat's nonce or its reserved move.
     const { seat } = signing;
     const isStranger = seat !== undefined && !same(address, seat.session.seats[seat.player]?.key ?? NO_ADDRESS);
-    if (isStranger && transaction.signerSlot !== undefined) return refused("WRONG_SCOPE");
+    if (isStranger && transaction.signerSlot !== undefined) return rejected("WRONG_SCOPE");
     signers.learn([{ digest, signature }], [address]);
     return undefined;
   }
@@ -321,7 +321,7 @@ function placeOf({ source, seat }: Payer, { by, shared }: Payment): Place {
 }
 
 function malformed(bytes: Uint8Array): SubmissionResult {
-  return { hash: undefined, refused: refused(bytes.length > MAX_TRANSACTION_BYTES ? "OVERSIZED" : "MALFORMED") };
+  return { hash: undefined, rejected: rejected(bytes.length > MAX_TRANSACTION_BYTES ? "OVERSIZED" : "MALFORMED") };
 }
 
 function decrease(counts: Map<string, bigint>, key: string): void {

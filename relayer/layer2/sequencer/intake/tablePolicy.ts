@@ -10,7 +10,7 @@ import {
   type Reservations,
   type TableTerms,
 } from "../quotas/reservations";
-import { refused, type RefusedTransaction } from "./refusals";
+import { rejected, type RejectedTransaction } from "./rejections";
 
 /** The table that a transaction opens or names. */
 export function tableOf(
@@ -32,14 +32,14 @@ export function admitSeat(
   transaction: Transaction,
   applicant: Applicant,
   fastStakes: ReadonlyMap<number, bigint>,
-): RefusedTransaction | Reservation | undefined {
+): RejectedTransaction | Reservation | undefined {
   if (transaction.kind !== "SessionOpen" && transaction.kind !== "SessionJoin") return undefined;
   const table = tableOf(state, transaction);
   const game = table && state.leaf(table.game);
   // The ledger refuses these.
   if (table === undefined || game?.kind !== "Game" || table.moveSeconds < MIN_MOVE_SECONDS) return undefined;
   if (table.moveSeconds < PROTECTED_MOVE_SECONDS && table.stake > (fastStakes.get(game.asset) ?? 0n))
-    return refused("STAKE_TOO_HIGH");
+    return rejected("STAKE_TOO_HIGH");
   if (table.startBy > state.clock + MAX_WAIT_SECONDS) {
     return {
       code: "WRONG_TERMS",
@@ -47,5 +47,5 @@ export function admitSeat(
     };
   }
   if (transaction.kind === "SessionJoin" && state.reservations.has(transaction.session)) return undefined;
-  return state.reservations.offer(table, applicant) ?? refused("TABLES_FULL");
+  return state.reservations.offer(table, applicant) ?? rejected("TABLES_FULL");
 }

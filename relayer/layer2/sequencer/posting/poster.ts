@@ -31,7 +31,7 @@ const BLOB_POST_GAS_LIMIT = 150_000n;
 const MAX_BEHIND = 2n;
 
 type Way = Exclude<DataRoute, "cheapest">;
-type Refused = PostingOutcome & { readonly kind: "refused" };
+type Rejected = PostingOutcome & { readonly kind: "rejected" };
 
 export interface PosterDeps {
   readonly chainId: bigint;
@@ -112,14 +112,14 @@ export class Poster {
 
   private async postBlobs(sealed: SealedBatch, parent: ChainHead, signal: AbortSignal): Promise<PostingOutcome> {
     const data = blobCall(sealed, parent);
-    const refused = await this.refusalOfBlobs(sealed, data, signal);
-    return refused ?? this.sendBlobs(sealed, data, signal);
+    const rejected = await this.rejectionOfBlobs(sealed, data, signal);
+    return rejected ?? this.sendBlobs(sealed, data, signal);
   }
 
   private async sendBlobs(sealed: SealedBatch, data: string, signal: AbortSignal): Promise<PostingOutcome> {
     const blobs = await this.deps.sidecars.of(sealed);
     const call = { data, gasLimit: BLOB_POST_GAS_LIMIT, blobs };
-    return this.send(sealed, call, () => this.refusalOfBlobs(sealed, data, signal), signal);
+    return this.send(sealed, call, () => this.rejectionOfBlobs(sealed, data, signal), signal);
   }
 
   /**
@@ -129,7 +129,7 @@ export class Poster {
   private async send(
     sealed: SealedBatch,
     call: { readonly data: string; readonly gasLimit: bigint; readonly blobs?: readonly SidecarBlob[] },
-    why: () => Promise<bigint | Refused | undefined>,
+    why: () => Promise<bigint | Rejected | undefined>,
     signal: AbortSignal,
   ): Promise<PostingOutcome> {
     const { sender, store, chainId, rollup: to } = this.deps;
@@ -139,29 +139,29 @@ export class Poster {
     const key = `batch ${sealed.header.number} ${content.slice(2, 18)}`;
     const { succeeded, hash, gasUsed } = await submitAttempt(store, sender, { chainId, key, to, ...call }, signal);
     if (succeeded) return { kind: "posted", transactionHash: hash, gasUsed, blobs: blobs.length };
-    const refused = await why();
-    if (typeof refused === "object") return refused;
-    return { kind: "refused", error: "NotOnTheLatest", message: `reverted: ${hash}` };
+    const rejected = await why();
+    if (typeof rejected === "object") return rejected;
+    return { kind: "rejected", error: "NotOnTheLatest", message: `reverted: ${hash}` };
   }
 
-  private async estimate(data: string, signal: AbortSignal): Promise<bigint | Refused> {
+  private async estimate(data: string, signal: AbortSignal): Promise<bigint | Rejected> {
     const { reader, sender, rollup: to } = this.deps;
     const gas = await reader.estimateGas({ from: sender.address, to, data }, signal).catch(revertOf);
     if (typeof gas === "bigint") return gas;
     const error = contractError(ROLLUP, gas);
     const message = error === undefined ? gas.data : `${error.name}(${error.args.map(String).join(", ")})`;
-    return { kind: "refused", error: error?.name, message };
+    return { kind: "rejected", error: error?.name, message };
   }
 
   /**
    * Reason for which the contract would reject a batch in blobs. The estimate has no blobs, and the contract checks
    * them last: if only they are missing, everything else is valid.
    */
-  private async refusalOfBlobs(
+  private async rejectionOfBlobs(
     { segments }: SealedBatch,
     data: string,
     signal: AbortSignal,
-  ): Promise<Refused | undefined> {
+  ): Promise<Rejected | undefined> {
     const response = await this.estimate(data, signal);
     if (typeof response === "bigint") return undefined;
     return response.message === `SegmentsOutOfRange(${segments.length}, 0)` ? undefined : response;

@@ -26,7 +26,7 @@ export class ChainStates implements StateSource {
 
   private async copy(node: Follower): Promise<ChainState> {
     if (node.fraud !== undefined) {
-      throw new RelayerError("POSTING_REFUSED", "the latest batch on layer 1 is false: no batch may follow it", {
+      throw new RelayerError("POSTING_REJECTED", "the latest batch on layer 1 is false: no batch may follow it", {
         retriable: true,
         alert: true,
         context: { number: node.fraud.batch.batch.number },

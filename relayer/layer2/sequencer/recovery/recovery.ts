@@ -21,7 +21,7 @@ import { leafOf, nonceOf, receiptOf } from "../execution/pendingState";
 import type { BatchLimits } from "../batches/batchLimits";
 import type { PostingChain, QueueSource, SettledHead, StateSource } from "../sequencerPorts";
 import type { Progress, Receipts } from "../execution/receipts";
-import { LEDGER_REFUSALS, refused } from "../intake/refusals";
+import { LEDGER_REJECTIONS, rejected } from "../intake/rejections";
 import { replay, transactionsBehind, type Replayed } from "./replay";
 import { writeState, type StoredState } from "./stateFile";
 import { WriteAheadLog } from "./writeAheadLog";
@@ -123,7 +123,7 @@ export class Recovery {
           transactions += 1;
           this.found.receipts.put(receiptOf(prepared, execution, nonce));
         },
-        dropped: (prepared, result) => this.drop(prepared, LEDGER_REFUSALS[result]),
+        dropped: (prepared, result) => this.drop(prepared, LEDGER_REJECTIONS[result]),
       });
       latest = replayed.engine.sealed;
       const isForeign = async (found: SettledHead): Promise<boolean> => {
@@ -250,7 +250,7 @@ export class Recovery {
         if (execution.result === RESULT.Applied) this.found.receipts.put(receiptOf(prepared, execution, nonce));
         else {
           dropped += 1;
-          this.drop(prepared, LEDGER_REFUSALS[execution.result]);
+          this.drop(prepared, LEDGER_REJECTIONS[execution.result]);
           assembler.note({ kind: "dropped", result: execution.result, bytes: prepared.bytes });
         }
         break;
@@ -285,7 +285,7 @@ export class Recovery {
     return WriteAheadLog.create(directory, scope, state.number, (path) => writeState(path, state));
   }
 
-  private drop(prepared: Prepared, code: Parameters<typeof refused>[0]): void {
+  private drop(prepared: Prepared, code: Parameters<typeof rejected>[0]): void {
     const before = this.found.receipts.get(prepared.hash);
     const { kind } = prepared.signed.transaction;
     const place = before?.place ?? { batch: 0n, segment: 0, position: 0 };
@@ -295,7 +295,7 @@ export class Recovery {
       place,
       nonce: before?.nonce,
       leaves: [],
-      dropped: refused(code),
+      dropped: rejected(code),
     });
   }
 

@@ -133,14 +133,14 @@ export async function deliveryCall(
   const leg = message.status === "seen" ? undefined : openLeg(message);
   const { reason = "nothing waits", signed } = (leg && (await obstacleOf(index, leg, signal))) ?? {};
   const proof = signed && proofOf(signed);
-  const refusal = (why: string): HttpError =>
+  const rejection = (why: string): HttpError =>
     new HttpError(409, "NOT_DELIVERABLE", `nothing can be delivered now: ${why}`);
-  if (reason !== "NOT_CARRIED" || !leg || !signed || !proof) throw refusal(reason);
+  if (reason !== "NOT_CARRIED" || !leg || !signed || !proof) throw rejection(reason);
   const header = headerOf(signed.header);
   const waiting = await backlogOf(index, leg, Number(leg.leg === "message" ? header.toSeq : header.ackSeq));
   const backlog = waiting && { ...waiting, proven: { header, proof, digest: "", quorum: "" } };
   const batch = backlog && batchesOf(backlog, DEFAULT_LIMITS)[0];
-  if (!backlog || !batch) throw refusal("the signed block is not indexed yet");
+  if (!backlog || !batch) throw rejection("the signed block is not indexed yet");
   const data = GATEWAY.encodeFunctionData("deliver", [deliveryOf(backlog, batch, payout)]);
   return { chainId: leg.to, to: chainOf(index, leg.to).gateway, data, ...batch, gas: `${batch.gas}` };
 }

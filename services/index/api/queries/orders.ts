@@ -42,8 +42,8 @@ export async function addOrder(index: Index, file: unknown, signal: AbortSignal)
   const signed = { hash: orderHash(given.order, venueOf(index)), order, signature: given.signature.toLowerCase() };
   if (!isSignedByKey(signed)) throw bad("its maker's key has not signed it");
   const checkedAt = await lastChange(index, order.maker);
-  const refusal = await refusalOf(index, signed, signal);
-  if (refusal !== undefined) throw bad(`the market would refuse it: ${refusal}`);
+  const rejection = await rejectionOf(index, signed, signal);
+  if (rejection !== undefined) throw bad(`the market would refuse it: ${rejection}`);
   await ordersBy(index, order.maker, signal);
   await index.store.write(async (store) => {
     const made = await store.factsUnder("made", `${order.maker}:`);
@@ -87,9 +87,9 @@ async function current(index: Index, orders: readonly Stored[], signal: AbortSig
       kept.push(stored);
       continue;
     }
-    const refusal = isExpired ? undefined : await refusalOf(index, stored, signal);
+    const rejection = isExpired ? undefined : await rejectionOf(index, stored, signal);
     const next =
-      isExpired || ENDS.has(refusal ?? "") ? undefined : { ...stored, checkedAt, isSuspended: refusal !== undefined };
+      isExpired || ENDS.has(rejection ?? "") ? undefined : { ...stored, checkedAt, isSuspended: rejection !== undefined };
     if (next !== undefined) kept.push(next);
     isChanged = true;
     change(changes, stored, next);
@@ -125,7 +125,7 @@ function change(changes: Changes, signed: IndexedOrder, stored: Stored | undefin
 }
 
 /** Simulates a purchase without its payment, which the market checks last. Returns any other error's name. */
-async function refusalOf(index: Index, { order, signature }: IndexedOrder, signal: AbortSignal) {
+async function rejectionOf(index: Index, { order, signature }: IndexedOrder, signal: AbortSignal) {
   const call = {
     from: TAKER,
     to: venueOf(index).market,

@@ -153,17 +153,17 @@ describe("StateChannels: challenge", () => {
     const fixture = await loadFixture(deployChannels);
     const bout = new Bout(fixture, await newChannel(fixture));
     await deposit(fixture, bout.channel, 0);
-    const refused = async (phase: number): Promise<void> => {
+    const rejected = async (phase: number): Promise<void> => {
       await expect(bout.challenge(bout.state()))
         .to.be.revertedWithCustomError(fixture.channels, "WrongChannelPhase")
         .withArgs(bout.id, phase);
     };
-    await refused(PHASE.funding);
+    await rejected(PHASE.funding);
     await deposit(fixture, bout.channel, 1);
     await bout.challenge(bout.initial);
-    await refused(PHASE.disputed);
+    await rejected(PHASE.disputed);
     await bout.close([DEPOSIT, DEPOSIT]);
-    await refused(PHASE.closed);
+    await rejected(PHASE.closed);
   });
 
   it("reverts from anybody who takes no part, whatever all signed", async () => {

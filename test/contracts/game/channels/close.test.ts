@@ -21,16 +21,16 @@ describe("StateChannels: close", () => {
     const fixture = await loadFixture(deployChannels);
     const bout = new Bout(fixture, await newChannel(fixture));
     const balances = [DEPOSIT, DEPOSIT];
-    const refused = async (phase: number): Promise<void> => {
+    const rejected = async (phase: number): Promise<void> => {
       await expect(bout.close(balances))
         .to.be.revertedWithCustomError(fixture.channels, "WrongChannelPhase")
         .withArgs(bout.id, phase);
     };
-    await refused(PHASE.none);
+    await rejected(PHASE.none);
     await deposit(fixture, bout.channel, 0);
-    await refused(PHASE.funding);
+    await rejected(PHASE.funding);
     await bout.as(0).withdrawDeposit(bout.struct, 0);
-    await refused(PHASE.cancelled);
+    await rejected(PHASE.cancelled);
 
     const closed = await Bout.funded(fixture);
     await closed.close(balances);
@@ -150,17 +150,17 @@ describe("StateChannels: close", () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await Bout.funded(fixture);
     const begun = bout.state({ version: 5n });
-    const refused = (version: bigint) =>
+    const rejected = (version: bigint) =>
       expect(bout.close([DEPOSIT, DEPOSIT], version))
         .to.be.revertedWithCustomError(fixture.channels, "CloseOutdated")
         .withArgs(version, 5n);
     await bout.challenge(bout.initial);
     await bout.respond(begun);
-    await refused(4n);
+    await rejected(4n);
     await time.setNextBlockTimestamp((await bout.status()).deadline + 1n);
     await bout.play(begun, 0, puppet(1, MODE.runs, [0, 0]));
-    await refused(0n);
-    await refused(4n);
+    await rejected(0n);
+    await rejected(4n);
     await bout.close([DEPOSIT, DEPOSIT], 5n);
     expect(await bout.phase()).to.equal(PHASE.closed);
   });

@@ -26,7 +26,7 @@ import {
 } from "../../../support/contracts/stateChannels";
 
 /** Behaviours of `ChannelPartyMock`. */
-const TAKES = { accept: 0, refuse: 1, burnGas: 2, returnBomb: 3 } as const;
+const TAKES = { accept: 0, reject: 1, burnGas: 2, returnBomb: 3 } as const;
 
 /** A channel whose first participant is a contract. */
 async function withContract(fixture: ChannelFixture, changes: Partial<Channel> = {}): Promise<Bout> {
@@ -43,7 +43,7 @@ async function withContract(fixture: ChannelFixture, changes: Partial<Channel> =
 
 describe("StateChannels: payouts", () => {
   for (const [title, behaviour] of [
-    ["refuses BNB", TAKES.refuse],
+    ["refuses BNB", TAKES.reject],
     ["burns all gas", TAKES.burnGas],
     ["returns very much", TAKES.returnBomb],
   ] as const) {
@@ -88,7 +88,7 @@ describe("StateChannels: payouts", () => {
       participants: [{ ...usual.participants[0]!, account: await party.getAddress() }, usual.participants[1]!],
     };
     await party.execute(channels, DEPOSIT, channels.interface.encodeFunctionData("deposit", [given(channel), 0]));
-    await party.setBehaviour(TAKES.refuse);
+    await party.setBehaviour(TAKES.reject);
     const call = channels.interface.encodeFunctionData("withdrawDeposit", [given(channel), 0]);
     await expect(party.execute(channels, 0, call))
       .to.emit(channels, "PayoutKept")
@@ -208,7 +208,7 @@ describe("StateChannels: payouts", () => {
   it("of nothing are neither sent nor kept", async () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await withContract(fixture);
-    await fixture.party.setBehaviour(TAKES.refuse);
+    await fixture.party.setBehaviour(TAKES.reject);
     await expect(bout.close([0n, 2n * DEPOSIT])).to.not.emit(fixture.channels, "PayoutKept");
   });
 
@@ -216,7 +216,7 @@ describe("StateChannels: payouts", () => {
     const fixture = await loadFixture(deployChannels);
     const { channels, party } = fixture;
     const [one, two] = [await withContract(fixture), await withContract(fixture)];
-    await party.setBehaviour(TAKES.refuse);
+    await party.setBehaviour(TAKES.reject);
     await one.close([DEPOSIT, DEPOSIT]);
     await two.close([1n, 2n * DEPOSIT - 1n]);
     expect(await channels.owed(party, CHANNEL_BNB)).to.equal(DEPOSIT + 1n);

@@ -102,7 +102,7 @@ describe("StateChannels: play", () => {
   it("reverts out of turn", async () => {
     const { fixture, bout, state } = await playable();
     await expect(bout.play(state, 1, NEXT))
-      .to.be.revertedWithCustomError(fixture.channels, "ChannelMoveRefused")
+      .to.be.revertedWithCustomError(fixture.channels, "ChannelMoveRejected")
       .withArgs(1);
   });
 
@@ -116,7 +116,7 @@ describe("StateChannels: play", () => {
     it(`reverts when the move ${title}, and leaves everything as it was`, async () => {
       const { fixture, bout, state } = await playable();
       await expect(bout.play(state, 0, move))
-        .to.be.revertedWithCustomError(fixture.channels, "ChannelMoveRefused")
+        .to.be.revertedWithCustomError(fixture.channels, "ChannelMoveRejected")
         .withArgs(0);
       expect((await bout.status()).stateHash).to.equal(hashOf(state));
     });
@@ -438,11 +438,11 @@ describe("StateChannels: conclude", () => {
   ] as const) {
     it(`gives each its stake back for a signed round that ${title}, and nobody plays on from it`, async () => {
       const { fixture, bout, state } = await playable({ gameState });
-      const refused = (call: Promise<unknown>) =>
+      const rejected = (call: Promise<unknown>) =>
         expect(call).to.be.revertedWithCustomError(fixture.channels, "NothingToPlay").withArgs(bout.id);
-      await refused(bout.play(state, 0, WON));
+      await rejected(bout.play(state, 0, WON));
       await time.setNextBlockTimestamp((await bout.status()).deadline + HOUR + 1n);
-      await refused(bout.expire(state));
+      await rejected(bout.expire(state));
       await expect(bout.conclude(state))
         .to.emit(fixture.channels, "ChannelClosed")
         .withArgs(bout.id, [DEPOSIT, DEPOSIT]);

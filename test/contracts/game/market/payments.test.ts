@@ -287,11 +287,11 @@ describe("Marketplace: payments", () => {
 
     it("reverts when the receiver refuses BNB, and pays another", async () => {
       const { market, alice } = await loadFixture(deployMarket);
-      const refuser = await ethers.deployContract("OperatorMock");
-      await refuser.setRefuses(true);
+      const rejecter = await ethers.deployContract("OperatorMock");
+      await rejecter.setRejects(true);
       await market.connect(alice).deposit({ value: 5n });
-      await expect(market.connect(alice).withdraw(BNB, refuser))
-        .to.be.revertedWithCustomError(refuser, "CoinRefused")
+      await expect(market.connect(alice).withdraw(BNB, rejecter))
+        .to.be.revertedWithCustomError(rejecter, "CoinRejected")
         .withArgs(5n);
       await expect(market.connect(alice).withdraw(BNB, RECEIVER)).to.changeEtherBalances([market, RECEIVER], [-5n, 5n]);
     });

@@ -151,10 +151,10 @@ describe("certifiers of a rollup", () => {
     expect(await store.rollup.sign(target, { batchHash: one, number: 5n, epoch: 1n }, signer)).to.deep.equal(first);
     await store.rollup.sign(target, { batchHash: one, number: 5n, epoch: 2n }, signer);
     for (const epoch of [1n, 2n, 3n]) {
-      const refused = await store.rollup
+      const rejected = await store.rollup
         .sign(target, { batchHash: other, number: 5n, epoch }, signer)
         .catch((e: unknown) => e);
-      expect(refused).to.be.instanceOf(RelayerError).with.property("code", "SIGNING_CONFLICT");
+      expect(rejected).to.be.instanceOf(RelayerError).with.property("code", "SIGNING_CONFLICT");
     }
     expect(await store.rollup.certificates(target, 4n, { own: true, limit: 9 })).to.have.length(2);
     await store.close();

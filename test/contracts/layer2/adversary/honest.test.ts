@@ -237,8 +237,8 @@ describe("an honest sequencer", () => {
       const proof = spoil(layer2.proofOf(posted, 0, await prover.getAddress()), layer2);
       const parts = [rollup, fixture.verifier, fixture.calldataSegments];
       const errors = new Set(parts.flatMap((part) => part.interface.fragments.map((each) => each.format("full"))));
-      const refusing = { interface: new ethers.Interface([...errors].filter((each) => each.startsWith("error "))) };
-      await expect(rollup.connect(prover).proveFraud(proof)).to.be.revertedWithCustomError(refusing, error);
+      const rejecting = { interface: new ethers.Interface([...errors].filter((each) => each.startsWith("error "))) };
+      await expect(rollup.connect(prover).proveFraud(proof)).to.be.revertedWithCustomError(rejecting, error);
       expect(await rollup.batchHashOf(posted.batch.number)).to.equal(posted.hash);
       expect((await rollup.posterOf(sequencer)).bond).to.equal(PARAMS.bond);
       expect(await rollup.owed(prover, ZeroAddress)).to.equal(0n);

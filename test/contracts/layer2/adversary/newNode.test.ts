@@ -94,7 +94,7 @@ describe("a new node of a rollup", function () {
     const { fixture, layer2, draft, body } = scene;
     const rollup = { chainId: 31_337n, rollup: (await fixture.rollup.getAddress()).toLowerCase() };
     const options = { rollup, provesFinal: true, cacheBytes: 1_000_000, crypto, clock: systemClock };
-    const restarted = async (): Promise<{ readonly executed: readonly bigint[]; readonly refused: number }> => {
+    const restarted = async (): Promise<{ readonly executed: readonly bigint[]; readonly rejected: number }> => {
       const storage = new ReplicaFile({ ...options, directory: join(directory, "state") });
       try {
         const files = new SnapshotFiles(join(directory, "none"), 3_600n);
@@ -102,16 +102,16 @@ describe("a new node of a rollup", function () {
         expect(hexlify(runner.node!.replica.ledger.state().root)).to.equal(layer2.latest.batch.state.root);
         return {
           executed: events.flatMap((event) => (event.kind === "batch_applied" ? [event.number] : [])),
-          refused: events.filter(({ kind }) => kind === "snapshot_refused").length,
+          rejected: events.filter(({ kind }) => kind === "snapshot_rejected").length,
         };
       } finally {
         await storage.close();
       }
     };
-    expect(await restarted()).to.deep.equal({ executed: [1n, 2n, 3n], refused: 0 });
+    expect(await restarted()).to.deep.equal({ executed: [1n, 2n, 3n], rejected: 0 });
     const transfer = { kind: "Transfer", from: ALICE.balance, to: BOB.balance, amount: 9n } as const;
     await layer2.post(await draft([body([ALICE.number, transfer, 1n])]));
-    expect(await restarted()).to.deep.equal({ executed: [4n], refused: 0 });
+    expect(await restarted()).to.deep.equal({ executed: [4n], rejected: 0 });
 
     // The same contract on a chain that began again: batch 0 is in another block.
     const file = new ReplicaFile({ ...options, directory: join(directory, "state") });
@@ -119,7 +119,7 @@ describe("a new node of a rollup", function () {
     const journal = (file.clear(), file.begin({ batch: first, hash: `0x${"ab".repeat(32)}` }));
     await journal.save();
     await file.close();
-    expect(await restarted()).to.deep.equal({ executed: [1n, 2n, 3n, 4n], refused: 1 });
+    expect(await restarted()).to.deep.equal({ executed: [1n, 2n, 3n, 4n], rejected: 1 });
   });
 
   it("refuses a snapshot that is none, and begins with the rollup", async () => {
@@ -128,7 +128,7 @@ describe("a new node of a rollup", function () {
     writeFileSync(join(directory, `9-0x${"ab".repeat(32)}.snapshot`), "COSL2/1\nnothing");
     const { events } = await followed(scene, files);
     const kinds = events.map(({ kind }) => kind);
-    expect(kinds.filter((kind) => kind === "snapshot_refused")).to.have.length(1);
+    expect(kinds.filter((kind) => kind === "snapshot_rejected")).to.have.length(1);
     expect(kinds.filter((kind) => kind === "batch_applied")).to.have.length(3);
   });
 
@@ -140,7 +140,7 @@ describe("a new node of a rollup", function () {
     };
     const peer = { endpoint: "slow", snapshot: async (signal: AbortSignal) => snapshot(signal) } as unknown as NodePeer;
     const { events } = await followed(scene, new SnapshotFiles(directory, 3_600n), [peer], { snapshotMs: 50 });
-    expect(events.flatMap((event) => (event.kind === "snapshot_refused" ? [event.source] : []))).to.deep.equal([
+    expect(events.flatMap((event) => (event.kind === "snapshot_rejected" ? [event.source] : []))).to.deep.equal([
       "slow",
     ]);
     expect(events.filter(({ kind }) => kind === "batch_applied")).to.have.length(3);

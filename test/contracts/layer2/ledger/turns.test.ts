@@ -20,7 +20,7 @@ import {
   timeOutOf,
 } from "../../../support/layer2/scene";
 
-const { Applied, WrongLeaf, WrongAmount, NotAuthorized, WrongPhase, WrongTime, RulesRefused } = RESULT;
+const { Applied, WrongLeaf, WrongAmount, NotAuthorized, WrongPhase, WrongTime, RulesRejected } = RESULT;
 const WON = [FUNDS + 90n, FUNDS - 100n];
 const BACK = [FUNDS, FUNDS];
 
@@ -34,7 +34,7 @@ describe("turns and payment, in Solidity and in TypeScript", () => {
       [moveOf(), NotAuthorized, BOB],
       [moveOf(), NotAuthorized, DORA],
       // A move of one byte selects the behaviour of `play`: 2 reverts.
-      [moveOf({ move: Uint8Array.of(2) }), RulesRefused],
+      [moveOf({ move: Uint8Array.of(2) }), RulesRejected],
       [moveOf(), Applied],
     ]);
   });
@@ -53,7 +53,7 @@ describe("turns and payment, in Solidity and in TypeScript", () => {
   it("settles what is over, gives stakes back where the rules fail, and collects a game's fees once", async () => {
     const scene = await Scene.open();
     const running = await scene.start();
-    expect(await scene.do(settleOf(running))).to.equal(RulesRefused);
+    expect(await scene.do(settleOf(running))).to.equal(RulesRejected);
     await scene.apply(settleOf(await scene.start(scripted("finish", "nothing", [10_000, 0]))));
     await scene.apply(settleOf(await scene.start(scripted("malformed", "nothing", [10_000, 0]))));
     expect(scene.amounts()).to.deep.equal([FUNDS - 10n, FUNDS - 200n]);

@@ -140,7 +140,7 @@ describe("RollupVault: advances", () => {
   it("wait for a receiver that refuses", async () => {
     const { bank, paying } = await load(funded);
     const contract = await deploy<OperatorMock>("OperatorMock");
-    await contract.setRefuses(true);
+    await contract.setRejects(true);
     const sent = paying.advanceExit(exitOf({ receiver: bytesOf(await contract.getAddress()) }), { value });
     await expect(sent).to.changeEtherBalance(bank, value);
     expect(await bank.owed(contract, ZeroAddress)).to.equal(value);

@@ -107,7 +107,7 @@ describe("RollupVault: deposits", () => {
 
     it("takes the exact value from a contract that refuses BNB", async () => {
       const { bank, vault: contract, price } = await load(deployed);
-      await contract.setRefuses(true);
+      await contract.setRejects(true);
       const call = bank.interface.encodeFunctionData("deposit", [BNB_ASSET, 7, alice.address, 0]);
       await expect(contract.execute(bank, call, { value: price + 7n })).to.emit(bank, "Deposited");
     });

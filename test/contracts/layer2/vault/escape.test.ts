@@ -284,7 +284,7 @@ describe("RollupVault: refunds", () => {
     const { bank, bankOf } = await load(waiting);
     const contract = await deploy<OperatorMock>("OperatorMock");
     const number = await bankOf.deposit(BNB_ASSET, 5n, await contract.getAddress());
-    await contract.setRefuses(true);
+    await contract.setRejects(true);
     await bankOf.freeze();
     await expect(bank.refund(number, bankOf.layer2.entries[Number(number)]!))
       .to.emit(bank, "PayoutKept")

@@ -263,7 +263,7 @@ describe("RollupVault: exits", () => {
       const contract = await deploy<OperatorMock>("OperatorMock");
       const { batch, exit } = await exitOf(bankOf, contract, BNB_ASSET, 500n);
       await bankOf.finalize();
-      await contract.setRefuses(true);
+      await contract.setRejects(true);
       const sent = bank.claimExit(batch, exit);
       await expect(sent).to.emit(bank, "PayoutKept").withArgs(contract, ZeroAddress, 500);
       await expect(sent).to.changeEtherBalances([bank, contract], [0, 0]);
@@ -275,7 +275,7 @@ describe("RollupVault: exits", () => {
       await expect(bank.withdraw(ZeroAddress, to)).to.be.revertedWithCustomError(bank, "NothingOwed");
       const withdrawal = (receiver: string) =>
         contract.execute(bank, bank.interface.encodeFunctionData("withdraw", [ZeroAddress, receiver]));
-      await expect(withdrawal(await contract.getAddress())).to.be.revertedWithCustomError(contract, "CoinRefused");
+      await expect(withdrawal(await contract.getAddress())).to.be.revertedWithCustomError(contract, "CoinRejected");
       await expect(withdrawal(to)).to.changeEtherBalances([bank, to], [-500, 500]);
       await expect(withdrawal(to)).to.be.revertedWithCustomError(bank, "NothingOwed").withArgs(ZeroAddress);
     });

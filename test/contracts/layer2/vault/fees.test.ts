@@ -142,7 +142,7 @@ describe("RollupVault: fees", () => {
 
   it("wait for a receiver of the repayment that refuses", async () => {
     const { bank, bankOf, batch, vault } = await load(collectedBnb);
-    await vault.setRefuses(true);
+    await vault.setRejects(true);
     await bank.setPostingRepayment(vault, 4);
     await expect(bank.claimFees(batch, bankOf.proof(7)))
       .to.emit(bank, "PayoutKept")

@@ -230,9 +230,9 @@ class Run {
     const player = this.pick(PLAYERS);
     const value = session.token === BNB ? session.stake : 0n;
     const sent = this.as(player).joinGame(session.id, { ...OVERRIDES, value });
-    if (session.phase !== "open") return this.refuses("WrongPhase", sent);
-    if (session.seats.includes(player)) return this.refuses("AlreadyJoined", sent);
-    if (session.invited?.has(player) === false) return this.refuses("NotInvited", sent);
+    if (session.phase !== "open") return this.rejects("WrongPhase", sent);
+    if (session.seats.includes(player)) return this.rejects("AlreadyJoined", sent);
+    if (session.invited?.has(player) === false) return this.rejects("NotInvited", sent);
     await this.does("join", sent);
     this.model.sit(session, player, this.time);
   }
@@ -242,8 +242,8 @@ class Run {
     if (session === undefined) return;
     const player = session.seats[this.pick(session.seats.length)] ?? this.pick(PLAYERS);
     const sent = this.as(player).leaveGame(session.id, OVERRIDES);
-    if (session.phase !== "open") return this.refuses("WrongPhase", sent);
-    if (!session.seats.includes(player)) return this.refuses("NotSeated", sent);
+    if (session.phase !== "open") return this.rejects("WrongPhase", sent);
+    if (!session.seats.includes(player)) return this.rejects("NotSeated", sent);
     await this.does("leave", sent);
     const last = session.seats.pop() ?? player;
     if (last !== player) session.seats[session.seats.indexOf(player)] = last;
@@ -256,14 +256,14 @@ class Run {
     if (session === undefined) return;
     const player = this.pick(8) === 0 ? this.pick(PLAYERS) : (session.seats[this.pick(session.seats.length)] ?? 0);
     const bad: readonly Deed[] = ["revert", "burnGas", "malformed", "truncated", "returnBomb"];
-    const refused = this.pick(8) === 0 ? bad[this.pick(bad.length)] : undefined;
+    const rejected = this.pick(8) === 0 ? bad[this.pick(bad.length)] : undefined;
     const state = this.next(session);
-    const move = refused === undefined ? encode(state) : deed(refused);
+    const move = rejected === undefined ? encode(state) : deed(rejected);
     const sent = this.as(player).playGame(session.id, move, OVERRIDES);
-    if (session.phase !== "playing") return this.refuses("WrongPhase", sent);
-    if (this.time > session.deadline) return this.refuses("MoveTooLate", sent);
-    if (!session.seats.includes(player)) return this.refuses("NotSeated", sent);
-    if (refused !== undefined) return this.refuses("MoveRefused", sent);
+    if (session.phase !== "playing") return this.rejects("WrongPhase", sent);
+    if (this.time > session.deadline) return this.rejects("MoveTooLate", sent);
+    if (!session.seats.includes(player)) return this.rejects("NotSeated", sent);
+    if (rejected !== undefined) return this.rejects("MoveRejected", sent);
     await this.does("play", sent);
     this.model.goOn(session, state, this.time);
     this.count(`play to ${session.phase}`);
@@ -273,8 +273,8 @@ class Run {
     const session = this.choose("playing");
     if (session === undefined) return;
     const sent = this.as(this.pick(PLAYERS)).expireGame(session.id, OVERRIDES);
-    if (session.phase !== "playing") return this.refuses("WrongPhase", sent);
-    if (this.time <= session.deadline) return this.refuses("MoveStillDue", sent);
+    if (session.phase !== "playing") return this.rejects("WrongPhase", sent);
+    if (this.time <= session.deadline) return this.rejects("MoveStillDue", sent);
     await this.does("expire", sent);
     this.model.expire(session, this.time);
     this.count(`expire to ${session.phase}`);
@@ -285,7 +285,7 @@ class Run {
     const token = this.tokens[this.pick(this.tokens.length)] ?? BNB;
     const key = `${player} ${token}`;
     const sent = this.as(player).withdraw(token, this.fixture.admin, OVERRIDES);
-    if ((this.model.owed.get(key) ?? 0n) === 0n) return this.refuses("NothingOwed", sent);
+    if ((this.model.owed.get(key) ?? 0n) === 0n) return this.rejects("NothingOwed", sent);
     await this.does("withdraw", sent);
     this.model.owed.delete(key);
   }
@@ -296,7 +296,7 @@ class Run {
     const due = this.model.rake.get(token) ?? 0n;
     const before = await splitter.outstanding(token);
     const sent = engine.creditRevenue(1, token, OVERRIDES);
-    if (due === 0n) return this.refuses("NothingOwed", sent);
+    if (due === 0n) return this.rejects("NothingOwed", sent);
     await this.does("credit", sent);
     this.model.rake.delete(token);
     expect((await splitter.outstanding(token)) - before).to.equal(due);
@@ -357,7 +357,7 @@ class Run {
     this.count(what);
   }
 
-  private async refuses(name: string, sent: Promise<ContractTransactionResponse>): Promise<void> {
+  private async rejects(name: string, sent: Promise<ContractTransactionResponse>): Promise<void> {
     const { interface: coder } = this.fixture.engine;
     const error = await sent.then(
       (): ErrorDescription | null => null,
@@ -387,7 +387,7 @@ describe("GameEngine as its model says", () => {
       ...["create", "join", "leave", "play", "expire", "withdraw", "credit", "force"],
       ...["play to playing", "play to settled", "play to voided"],
       ...["expire to playing", "expire to settled", "expire to voided"],
-      ...["WrongPhase", "AlreadyJoined", "NotInvited", "NotSeated", "MoveTooLate", "MoveRefused", "MoveStillDue"],
+      ...["WrongPhase", "AlreadyJoined", "NotInvited", "NotSeated", "MoveTooLate", "MoveRejected", "MoveStillDue"],
     ]) {
       expect(run.counts.get(what) ?? 0, what).to.be.greaterThan(3);
     }

@@ -152,10 +152,10 @@ class Run {
   }
 
   /** The operator; sometimes an account without rights on the game. */
-  private caller(): { readonly as: HardhatEthersSigner; readonly refused: string | undefined } {
+  private caller(): { readonly as: HardhatEthersSigner; readonly rejected: string | undefined } {
     const { operator, developer, rival } = this.fixture;
-    if (this.chance(15)) return { as: rival, refused: "NotAuthorizedForGame" };
-    return { as: this.one([operator, developer]), refused: undefined };
+    if (this.chance(15)) return { as: rival, rejected: "NotAuthorizedForGame" };
+    return { as: this.one([operator, developer]), rejected: undefined };
   }
 
   private mintError(item: ModelItem, amount: bigint): string | undefined {
@@ -179,12 +179,12 @@ class Run {
   }
 
   private async mint(): Promise<void> {
-    const { as, refused } = this.caller();
+    const { as, rejected } = this.caller();
     const to = this.one(this.players).address;
     if (this.chance(2)) {
       const item = this.one(this.items);
       const amount = this.mintAmount(item);
-      const expected = refused ?? this.mintError(item, amount);
+      const expected = rejected ?? this.mintError(item, amount);
       return this.operate("mint", as, "mint", [to, item.itemId, amount], expected, () => this.add(to, item, amount));
     }
     const items = [this.one(this.items), this.one(this.items)];
@@ -192,7 +192,7 @@ class Run {
     // The second mint follows the first.
     const again = { ...items[0]!, minted: items[0]!.minted + amounts[0]! };
     const second = items[1] === items[0] ? again : items[1]!;
-    const expected = refused ?? this.mintError(items[0]!, amounts[0]!) ?? this.mintError(second, amounts[1]!);
+    const expected = rejected ?? this.mintError(items[0]!, amounts[0]!) ?? this.mintError(second, amounts[1]!);
     const args = [GAME, to, items.map(({ itemId }) => itemId), amounts];
     await this.operate("mintBatch", as, "mintBatch", args, expected, () => {
       for (const [index, item] of items.entries()) this.add(to, item, amounts[index]!);
@@ -293,17 +293,17 @@ class Run {
   }
 
   private async consume(): Promise<void> {
-    const { as, refused } = this.caller();
+    const { as, rejected } = this.caller();
     const holder = this.one(this.players).address;
     const moves = this.moves(holder);
     const missing = this.consents.has(holder) ? undefined : "ConsentMissing";
-    const expected = refused ?? missing ?? this.moveError(holder, moves, true);
+    const expected = rejected ?? missing ?? this.moveError(holder, moves, true);
     const args = [GAME, holder, moves.map(({ id }) => id), moves.map(({ amount }) => amount)];
     await this.operate("consume", as, "consume", args, expected, () => this.remove(holder, moves));
   }
 
   private async equip(): Promise<void> {
-    const { as, refused } = this.caller();
+    const { as, rejected } = this.caller();
     const holder = this.one(this.players).address;
     const own = this.idsOf(holder);
     const pick = (kind: "character" | "equipment"): bigint => {
@@ -320,7 +320,7 @@ class Run {
       return this.slots.get(`${character} ${slot}`) === undefined ? undefined : "SlotTaken";
     };
     const args = [holder, character, slot, piece];
-    await this.operate("equip", as, "equip", args, refused ?? verdict(), () => {
+    await this.operate("equip", as, "equip", args, rejected ?? verdict(), () => {
       this.slots.set(`${character} ${slot}`, piece);
       this.wearers.set(character, holder);
       this.touched.add(`${holder} ${piece}`).add(`${holder} ${character}`);

@@ -320,8 +320,8 @@ class Run {
   private async credit(): Promise<void> {
     const token = this.one([BNB, ...this.tokens.map((each) => each.address)]);
     const amount = this.get(this.fees, token);
-    const refused = token !== BNB && this.allowed.get(token) !== true ? "TokenNotAllowed" : undefined;
-    const expected = amount === 0n ? "NoFees" : refused;
+    const rejected = token !== BNB && this.allowed.get(token) !== true ? "TokenNotAllowed" : undefined;
+    const expected = amount === 0n ? "NoFees" : rejected;
     const data = this.call("creditRevenue", [GAME, token]);
     await this.operate("credit", this.artist, this.fixture.venue.market, data, 0n, expected, () => {
       this.fees.set(token, 0n);

@@ -8,7 +8,7 @@ import { Random } from "../../../support/random";
 const OPERATIONS = operationCount(2_500);
 const DAY = 86_400n;
 /** Index of a receiver that refuses ERC-1155; the holders come before it. */
-const REFUSER = 2;
+const REJECTING_RECEIVER = 2;
 
 type Side = "home" | "remote";
 const OTHER = { home: "remote", remote: "home" } as const;
@@ -114,7 +114,7 @@ class Run {
 
   private async send(piece: Piece, side: Side): Promise<void> {
     const [{ end, chainId }, bucket] = [this.ends[side], piece.buckets[side]];
-    const [from, to] = [this.random.below(2), this.random.pick([0, 0, 1, 1, REFUSER])];
+    const [from, to] = [this.random.below(2), this.random.pick([0, 0, 1, 1, REJECTING_RECEIVER])];
     const held = piece.balances[side][from]!;
     const amount = min(held || 1n, BigInt(1 + this.random.below(1_200)));
     const receiver = this.holders[to] ?? this.fixture.manager;
@@ -136,7 +136,7 @@ class Run {
     const { sendId, side, piece, to, amount } = transfer;
     const [{ gateway }, bucket] = [this.ends[side], piece.buckets[OTHER[side]]];
     await gateway.deliver(sendId, this.ends[OTHER[side]].gateway);
-    const outcome = to === REFUSER ? "refused" : amount > this.available(bucket) ? "limited" : "arrived";
+    const outcome = to === REJECTING_RECEIVER ? "refused" : amount > this.available(bucket) ? "limited" : "arrived";
     this.seen.add(`${side} ${outcome}`);
     transfer.hasFailed = outcome !== "arrived";
     expect(await gateway.statusOf(sendId)).to.equal(transfer.hasFailed ? STATUS.failedFinal : STATUS.succeeded);

@@ -96,7 +96,7 @@ class Model {
     return stateHashOf(expected) === stateHashOf(batch.state);
   }
 
-  refusesPost(poster: Account, state: StateStruct, clock: bigint, queueTime: bigint, now: bigint): string | undefined {
+  rejectsPost(poster: Account, state: StateStruct, clock: bigint, queueTime: bigint, now: bigint): string | undefined {
     const { batch } = this.latest;
     if (this.frozen) return "RollupIsFrozen";
     if (poster.bond !== BOND) return "BondMissing";
@@ -117,7 +117,7 @@ class Model {
     return queueTime < min ? "QueueTimeTooEarly" : undefined;
   }
 
-  refusesProof(known: Known, commitment: string, now: bigint, block: number): string | undefined {
+  rejectsProof(known: Known, commitment: string, now: bigint, block: number): string | undefined {
     if (!this.isCanonical(known)) return "NotCanonical";
     if (this.isFinal(known, now)) return "BatchIsFinal";
     const made = this.commitments.get(commitment);
@@ -126,7 +126,7 @@ class Model {
     return this.isTrue(known) ? "BatchIsTrue" : undefined;
   }
 
-  refusesFreeze(last: Known, next: Known, now: bigint): string | undefined {
+  rejectsFreeze(last: Known, next: Known, now: bigint): string | undefined {
     if (this.frozen) return "RollupIsFrozen";
     if (!this.isLaunched) return "RollupNotLaunched";
     if (now < this.openAt() + CHALLENGE) return "FreezeTooEarly";
@@ -191,13 +191,13 @@ class Run {
   /** Sends a transaction that must succeed or be refused as the model says. */
   private async send(
     name: string,
-    refusal: string | undefined,
+    rejection: string | undefined,
     call: () => Promise<ContractTransactionResponse>,
   ): Promise<ContractTransactionResponse | undefined> {
-    const key = refusal ?? name;
+    const key = rejection ?? name;
     this.seen.set(key, (this.seen.get(key) ?? 0) + 1);
-    if (refusal === undefined) return call();
-    await expect(call(), name).to.be.revertedWithCustomError(this.fixture.rollup, refusal);
+    if (rejection === undefined) return call();
+    await expect(call(), name).to.be.revertedWithCustomError(this.fixture.rollup, rejection);
     return undefined;
   }
 
@@ -206,8 +206,8 @@ class Run {
     // Entries come too slowly for a backlog; the rest of the value returns.
     const [price, value] = [await rollup.forcePrice(GARBAGE), BOND];
     const early = this.model.isLaunched ? undefined : "RollupNotLaunched";
-    const refusal = this.model.frozen ? "RollupIsFrozen" : early;
-    const sent = await this.send("force", refusal, () => rollup.connect(stranger).force(GARBAGE, { value }));
+    const rejection = this.model.frozen ? "RollupIsFrozen" : early;
+    const sent = await this.send("force", rejection, () => rollup.connect(stranger).force(GARBAGE, { value }));
     if (sent === undefined) return;
     const bytes = concat([ethers.toBeHex(this.now, 8), "0x03", await stranger.getAddress(), GARBAGE]);
     this.model.entries.push({ queuedAt: this.now, bytes });
@@ -228,9 +228,9 @@ class Run {
     const next = model.entries[Number(queue)];
     const queueTime = random.pick([next === undefined ? clock : next.queuedAt - 1n, latest.batch.queueTime, clock]);
     const claim = { parent: latest.hash, parentBlock: latest.batch.blockNumber, state, time: clock, queueTime };
-    const refusal = model.refusesPost(poster, state, clock, queueTime, now);
+    const rejection = model.rejectsPost(poster, state, clock, queueTime, now);
     const segments = concat(["0x0001", Uint8Array.of(body)]);
-    const sent = await this.send("postBatch", refusal, () =>
+    const sent = await this.send("postBatch", rejection, () =>
       this.fixture.rollup.connect(poster.signer).postBatch(claim, segments),
     );
     if (sent === undefined) return;
@@ -280,7 +280,7 @@ class Run {
     const { batch, parent, body } = known;
     const proverAddress = await prover.getAddress();
     const block = (await ethers.provider.getBlockNumber()) + 1;
-    const refusal = model.refusesProof(known, commitmentOf(known.hash, 0, proverAddress), now, block);
+    const rejection = model.rejectsProof(known, commitmentOf(known.hash, 0, proverAddress), now, block);
     const coder = AbiCoder.defaultAbiCoder();
     const hash = ethers.keccak256(concat([stateHashOf(batch.state), ethers.keccak256(Uint8Array.of(body))]));
     const opening = coder.encode(
@@ -302,7 +302,7 @@ class Run {
       prover: proverAddress,
       salt: SALT,
     };
-    if ((await this.send("proveFraud", refusal, () => rollup.proveFraud(proof))) === undefined) return;
+    if ((await this.send("proveFraud", rejection, () => rollup.proveFraud(proof))) === undefined) return;
 
     model.rollBackTo(parent!);
     model.provenFalse.add(known.hash);
@@ -319,18 +319,18 @@ class Run {
     const as = rollup.connect(poster.signer);
     const kind = random.pick(["pay", "pay", "pay", "leave", "withdraw"] as const);
     if (kind === "pay") {
-      const refusal = poster.bond === 0n ? undefined : "WrongBond";
-      if ((await this.send("payBond", refusal, () => as.payBond({ value: BOND }))) === undefined) return;
+      const rejection = poster.bond === 0n ? undefined : "WrongBond";
+      if ((await this.send("payBond", rejection, () => as.payBond({ value: BOND }))) === undefined) return;
       [poster.bond, poster.leavingAt] = [BOND, 0n];
     } else if (kind === "leave") {
-      const refusal = poster.bond === 0n ? "BondMissing" : poster.leavingAt === 0n ? undefined : "PosterIsLeaving";
-      if ((await this.send("announceLeaving", refusal, () => as.announceLeaving())) === undefined) return;
+      const rejection = poster.bond === 0n ? "BondMissing" : poster.leavingAt === 0n ? undefined : "PosterIsLeaving";
+      if ((await this.send("announceLeaving", rejection, () => as.announceLeaving())) === undefined) return;
       poster.leavingAt = now;
     } else {
       const early = now < poster.leavingAt + CHALLENGE ? "BondInUse" : undefined;
       const staying = poster.leavingAt === 0n ? "PosterIsNotLeaving" : early;
-      const refusal = poster.bond === 0n ? "NothingToWithdraw" : staying;
-      if ((await this.send("withdrawBond", refusal, () => as.withdrawBond(poster.address))) === undefined) return;
+      const rejection = poster.bond === 0n ? "NothingToWithdraw" : staying;
+      if ((await this.send("withdrawBond", rejection, () => as.withdrawBond(poster.address))) === undefined) return;
       [poster.bond, poster.leavingAt] = [0n, 0n];
     }
   }
@@ -347,8 +347,8 @@ class Run {
     const final = model.canonical.filter((known) => model.isFinal(known, now));
     const last = random.below(2) === 0 ? (final.at(-1) ?? model.latest) : random.pick(model.all);
     const next = model.canonical[Number(last.batch.number) + 1] ?? last;
-    const refusal = model.refusesFreeze(last, next, now);
-    if ((await this.send("freeze", refusal, () => this.fixture.rollup.freeze(last.batch, next.batch))) === undefined)
+    const rejection = model.rejectsFreeze(last, next, now);
+    if ((await this.send("freeze", rejection, () => this.fixture.rollup.freeze(last.batch, next.batch))) === undefined)
       return;
     model.rollBackTo(last);
     model.frozen = true;
@@ -356,9 +356,9 @@ class Run {
 
   private async withdrawReward(): Promise<void> {
     const { rollup, prover } = this.fixture;
-    const refusal = this.model.reward === 0n ? "NothingOwed" : undefined;
+    const rejection = this.model.reward === 0n ? "NothingOwed" : undefined;
     const as = rollup.connect(prover);
-    const sent = await this.send("withdrawReward", refusal, async () =>
+    const sent = await this.send("withdrawReward", rejection, async () =>
       as.withdraw(ZeroAddress, await prover.getAddress()),
     );
     if (sent !== undefined) this.model.reward = 0n;
@@ -438,7 +438,7 @@ describe("Rollup against a model", () => {
 
   it("has reached what it is for", () => {
     const reached = ["postBatch", "proveFraud", "freeze", "withdrawBond", "withdrawReward", "payBond", "force"];
-    const refused = [
+    const rejected = [
       "BatchIsTrue",
       "BatchIsFinal",
       "NotCanonical",
@@ -448,6 +448,6 @@ describe("Rollup against a model", () => {
       "BondMissing",
       "RollupNotLaunched",
     ];
-    for (const name of [...reached, ...refused]) expect(seen.get(name) ?? 0, name).to.be.greaterThan(0);
+    for (const name of [...reached, ...rejected]) expect(seen.get(name) ?? 0, name).to.be.greaterThan(0);
   });
 });

@@ -18,7 +18,7 @@ import type { Asking, RulesResult, RulesCall } from "../../../../protocol/layer2
 import { applyEntry, applyTransaction } from "../../../../protocol/layer2/transition/transition";
 import { MAX_EXTENSIONS } from "../../../../protocol/layer2/transition/turns";
 import { Timeouts } from "../../../../relayer/layer2/sequencer/execution/timeouts";
-import { refused } from "../../../../relayer/layer2/sequencer/intake/refusals";
+import { rejected } from "../../../../relayer/layer2/sequencer/intake/rejections";
 import { OPEN_TABLE, NEVER, TIME, contextOf, crypto as realCrypto, digests } from "../../../support/layer2/ledger";
 import { Random } from "../../../support/random";
 
@@ -333,7 +333,7 @@ async function playThroughOutages(world: World): Promise<void> {
       const place = { batch: 0n, segment: 0, position: 0 };
       const receipt = { hash: new Uint8Array(), kind: transaction.kind, place, nonce: undefined, leaves: [] };
       const isApplied = submit({ transaction, signature: undefined });
-      return { hash: undefined, ...(isApplied ? { receipt } : { refused: refused("RULES_REFUSED") }) };
+      return { hash: undefined, ...(isApplied ? { receipt } : { rejected: rejected("RULES_REJECTED") }) };
     });
     // After an outage the player needs a minute to send its move again.
     if (world.now > downUntil) for (const move of plans.due()) expect(submit(move), "the move is taken").to.equal(true);

@@ -543,7 +543,7 @@ class Run {
     const { contracts, games } = this.fixture;
     if (this.random.below(2) === 0) {
       const contract = this.random.pick(contracts);
-      await contract.setRefuses(!(await contract.refuses()));
+      await contract.setRejects(!(await contract.rejects()));
     } else {
       this.silverMoves = !this.silverMoves;
       await games.silver.setReturnsFalse(!this.silverMoves);

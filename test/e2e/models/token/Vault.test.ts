@@ -128,11 +128,11 @@ class Run {
   }
 
   /** The treasurer, sometimes another account. */
-  private caller(): { readonly as: HardhatEthersSigner; readonly refused: string | undefined } {
+  private caller(): { readonly as: HardhatEthersSigner; readonly rejected: string | undefined } {
     const { treasurer, admin, alice } = this.parties.fixture;
     return this.below(10) === 0
-      ? { as: this.pick([admin, alice]), refused: "AccessManagedUnauthorized" }
-      : { as: treasurer, refused: undefined };
+      ? { as: this.pick([admin, alice]), rejected: "AccessManagedUnauthorized" }
+      : { as: treasurer, rejected: undefined };
   }
 
   private async approve(): Promise<void> {
@@ -140,10 +140,10 @@ class Run {
     const token = this.pick(this.tokens);
     const spender = this.pick([...token.allowances.keys()]);
     const amount = this.below(8) === 0 ? MaxUint256 : this.amount(SUPPLY / 50n);
-    const { as, refused } = this.caller();
+    const { as, rejected } = this.caller();
     await this.outcome(
       "approve",
-      refused,
+      rejected,
       () => vault.connect(as).approve(token.address, spender, amount, GAS),
       () => token.allowances.set(spender, amount),
     );
@@ -175,11 +175,11 @@ class Run {
     const held = token.balances.get(this.parties.vault)!;
     const amount = this.below(6) === 0 ? this.amount(held) : this.amount(SUPPLY / 100n);
     const receiver = this.below(20) === 0 ? ZeroAddress : this.pick([...token.balances.keys()]);
-    const { as, refused } = this.caller();
+    const { as, rejected } = this.caller();
     const invalid = receiver === ZeroAddress ? "ERC20InvalidReceiver" : undefined;
     await this.outcome(
       "transfer",
-      refused ?? invalid ?? (amount > held ? "ERC20InsufficientBalance" : undefined),
+      rejected ?? invalid ?? (amount > held ? "ERC20InsufficientBalance" : undefined),
       () => vault.connect(as).transfer(token.address, receiver, amount, GAS),
       () => this.move(token, this.parties.vault, receiver, amount),
     );
@@ -208,7 +208,7 @@ class Run {
     const amount = this.amount(SUPPLY / 50n) + shortfall;
     const taking = amount - shortfall;
     const end = taken.end + BigInt(this.below(1_000));
-    const { as, refused } = this.caller();
+    const { as, rejected } = this.caller();
     const allowed = taken === named ? amount : taken.allowances.get(targetAddress)!;
     const moved = (): string | undefined => {
       if (allowed < taking) return "ERC20InsufficientAllowance";
@@ -218,7 +218,7 @@ class Run {
     };
     await this.outcome(
       taken === named ? "fund" : "fund of another token",
-      refused ?? moved(),
+      rejected ?? moved(),
       () => vault.connect(as).fund(named.address, targetAddress, amount, end, GAS),
       () => {
         named.allowances.set(targetAddress, 0n);

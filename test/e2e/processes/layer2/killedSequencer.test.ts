@@ -181,7 +181,7 @@ describe("a sequencer process that is killed, or started twice", function () {
 
     await payments.arePosted(nodes, SENDERS);
     expect(sequencer.isRunning()).to.equal(true);
-    expect(await (await get("/metrics")).text()).to.match(/relayer_refusals_total\{part="layer 2 thread".*\} 2\n/);
+    expect(await (await get("/metrics")).text()).to.match(/relayer_rejections_total\{part="layer 2 thread".*\} 2\n/);
     await sequencer.stop();
     await until(() => sequencer.said().includes('"exitCode":0'), sequencer.said);
   });
@@ -208,8 +208,8 @@ describe("a sequencer process that is killed, or started twice", function () {
     const twin = await layer1
       .sequencer({ name: "twin", folder: "slow", key: keys.sequencer, ageMs: 50 })
       .catch((error: Error) => error);
-    const refused = (): string => (twin instanceof Error ? twin.message : twin.said());
-    await until(() => refused().includes("LOG_LOCKED"), refused);
+    const rejected = (): string => (twin instanceof Error ? twin.message : twin.said());
+    await until(() => rejected().includes("LOG_LOCKED"), rejected);
     const quick = await layer1.sequencer({ name: "quick", key: keys.sequencer, ageMs: 50 });
     await layer1.taking(quick);
     await pay(quick, 1);

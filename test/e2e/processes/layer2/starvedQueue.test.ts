@@ -6,7 +6,7 @@ import { player } from "../../../support/layer2/ledger";
 import { until } from "../../../support/scenes/operators";
 import { HOUR, PARAMS, bodyOf } from "../../../support/layer2/rollup";
 import { withdraw } from "../../../support/layer2/vault";
-import { Layer1Process, NEVER_MS, PATIENCE_MS, leafOf, onLayer1, refusalOf } from "./support";
+import { Layer1Process, NEVER_MS, PATIENCE_MS, leafOf, onLayer1, rejectionOf } from "./support";
 
 const [ALICE, BOB] = [0, 1];
 const FUNDS = 1_000n;
@@ -53,7 +53,7 @@ describe("a sequencer that starves the forced queue", function () {
     const without = rollup.connect(fixture.sequencer).postBatch;
     const segments = encodeSegments(next.segments);
     const stale = layer2.claimOf(next);
-    expect(await refusalOf(fixture, without.staticCall(stale, segments))).to.deep.equal([
+    expect(await rejectionOf(fixture, without.staticCall(stale, segments))).to.deep.equal([
       "QueueSkipped",
       entry,
       queuedAt,
@@ -79,7 +79,7 @@ describe("a sequencer that starves the forced queue", function () {
     // Transactions that the starving key still held have no value now.
     await anybody.stop();
     const latest = await rollup.batchHashOf((await rollup.head()).number);
-    expect(await refusalOf(fixture, without.staticCall(stale, segments))).to.deep.equal([
+    expect(await rejectionOf(fixture, without.staticCall(stale, segments))).to.deep.equal([
       "NotOnTheLatest",
       stale.parent,
       latest,

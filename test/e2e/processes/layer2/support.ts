@@ -252,7 +252,7 @@ const replacer = (_: string, value: unknown): unknown => {
 };
 
 /** Name and arguments of the error that a call of the rollup ends with. */
-export async function refusalOf(
+export async function rejectionOf(
   { rollup }: RollupFixture,
   call: Promise<unknown>,
 ): Promise<readonly [name: string, ...args: unknown[]] | undefined> {

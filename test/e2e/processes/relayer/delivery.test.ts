@@ -103,8 +103,8 @@ describe("runCassini over anvil and hardhat node", function () {
           const what =
             event.kind === "failed"
               ? `failed ${event.part}: ${String(event.error)}`
-              : event.kind === "logs_refused"
-                ? `logs_refused ${JSON.stringify(event.disagreement, (_, value: unknown) => (typeof value === "bigint" ? `${value}` : value))}`
+              : event.kind === "logs_rejected"
+                ? `logs_rejected ${JSON.stringify(event.disagreement, (_, value: unknown) => (typeof value === "bigint" ? `${value}` : value))}`
                 : event.kind;
           counts.set(what, (counts.get(what) ?? 0) + 1);
         }

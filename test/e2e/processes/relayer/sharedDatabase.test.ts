@@ -328,16 +328,16 @@ describe("two relayers of one operator and a process that only answers, over one
   it("refuse a second relayer on a SQLite file, and one on a port that is in use", async () => {
     const config = loadConfig(network.relayers[1]?.config ?? "", {});
     const log = createLog({ operator: config.operator, level: "silent" }, process.stdout);
-    const refusal = (changed: RelayerConfig): Promise<unknown> =>
+    const rejection = (changed: RelayerConfig): Promise<unknown> =>
       startRelayer(changed, log, undefined).then(
         () => undefined,
         (thrown: unknown) => thrown,
       );
-    expect(await refusal(config))
+    expect(await rejection(config))
       .to.be.instanceOf(RelayerError)
       .with.property("code", "STORE_LOCKED");
     const store = { sqlite: join(temporaryFolder("relayer-"), "relayer.sqlite") };
-    const inUse = await refusal({ ...config, store, rollup: undefined });
+    const inUse = await rejection({ ...config, store, rollup: undefined });
     expect(inUse).to.be.instanceOf(RelayerError).with.property("code", "CONFIG_INVALID");
     expect((inUse as Error).message).to.contain(`:${config.api.port} is in use`);
   });

@@ -92,7 +92,7 @@ describe("npx hardhat on a chain with BSC's rules", () => {
     expect(underpriced.output).to.contain(
       "GAS_PRICE: create AccessManager: the endpoint refuses (transaction gas price below minimum",
     );
-    expect(strict.refused).to.have.lengthOf(1);
+    expect(strict.rejected).to.have.lengthOf(1);
     expect(await provider.getTransactionCount(deployer.address)).to.equal(0);
 
     responses = 0;
@@ -125,7 +125,7 @@ describe("npx hardhat on a chain with BSC's rules", () => {
         seen++;
       }
     }
-    expect(endpoint.refused).to.deep.equal([]);
+    expect(endpoint.rejected).to.deep.equal([]);
     const [, announced] = /at most (\d+) gas/.exec(killed.output) ?? [];
     expect(BigInt(announced ?? 0)).to.be.at.least(spent);
     const contracts = Object.values(record.contracts);

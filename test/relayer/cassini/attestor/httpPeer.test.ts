@@ -23,7 +23,7 @@ describe("HttpPeer", () => {
   const { signal } = new AbortController();
   const signer = testSigner("one");
 
-  const refused = async (promise: Promise<unknown>): Promise<unknown> =>
+  const rejected = async (promise: Promise<unknown>): Promise<unknown> =>
     promise.then(
       () => expect.fail("it was not refused"),
       (error: unknown) => error,
@@ -62,7 +62,7 @@ describe("HttpPeer", () => {
 
   it("says which peer did not answer", async () => {
     await api.close();
-    const error = await refused(peer.attestations(QUERY, signal));
+    const error = await rejected(peer.attestations(QUERY, signal));
     expect(error).to.be.instanceOf(RelayerError);
     expect((error as RelayerError).code).to.equal("ENDPOINT_UNAVAILABLE");
     expect((error as RelayerError).context.peer).to.equal(peer.endpoint);
@@ -71,7 +71,7 @@ describe("HttpPeer", () => {
   it("ends with the signal's reason", async () => {
     const controller = new AbortController();
     const reason = new Error("enough");
-    const waiting = refused(peer.attestations(QUERY, controller.signal));
+    const waiting = rejected(peer.attestations(QUERY, controller.signal));
     controller.abort(reason);
     expect(await waiting).to.equal(reason);
   });
@@ -85,7 +85,7 @@ describe("HttpPeer", () => {
   for (const [what, body] of responses) {
     it(`refuses an answer that ${what}`, async () => {
       const liar = await listen((_request, response) => response.end(body));
-      await refused(new HttpPeer(liar.url).attestations(QUERY, signal)).finally(liar.stop);
+      await rejected(new HttpPeer(liar.url).attestations(QUERY, signal)).finally(liar.stop);
     });
   }
 });

@@ -106,13 +106,13 @@ describe("the relayer's part in liveness", () => {
   const names = (): readonly string[] => home.sent.map(({ name }) => name);
 
   describe("opening a sample", () => {
-    const refused: readonly (readonly [string, Header, readonly string[]])[] = [
+    const rejected: readonly (readonly [string, Header, readonly string[]])[] = [
       ["that less than a quorum signed", headerOf(990n), ["alice", "bob"]],
       ["that is too old to be sure of", headerOf(808n), NAMES],
       ["not newer than the last sample's", headerOf(900n), NAMES],
       ["of an epoch before the current one", headerOf(990n, 6n), NAMES],
     ];
-    for (const [what, header, signers] of refused) {
+    for (const [what, header, signers] of rejected) {
       it(`never takes a header ${what}`, async () => {
         home.lastSampledBlock = what.includes("last sample") ? 900n : 0n;
         await know("alice", header, signers);
@@ -301,7 +301,7 @@ describe("the relayer's part in liveness", () => {
         ["PeriodStillOpen", [2n, 1n, 2n]],
         ["PeriodAlreadyClosed", [2n, 3n]],
       ] as const) {
-        home.refusal = LIVENESS.dynamic.encodeErrorResult(error, args);
+        home.rejection = LIVENESS.dynamic.encodeErrorResult(error, args);
         await turns(await keepers());
       }
       expect([names(), events]).to.deep.equal([[], []]);
@@ -309,10 +309,10 @@ describe("the relayer's part in liveness", () => {
 
     it("says once why it is refused", async () => {
       home.closableAt = 0n;
-      home.refusal = "0x12345678";
+      home.rejection = "0x12345678";
       await turns(await keepers(["alice"]));
       expect(events).to.have.length(1);
-      expect(events[0]).to.include({ kind: "liveness_refused", call: "closePeriod", reason: "0x12345678" });
+      expect(events[0]).to.include({ kind: "liveness_rejected", call: "closePeriod", reason: "0x12345678" });
     });
 
     it("spends at most four transactions in a slot, none of them twice, whatever fails", async () => {

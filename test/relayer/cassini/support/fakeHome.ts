@@ -43,7 +43,7 @@ export class FakeHome implements ChainReader, EpochReader {
   publishableFrom = 2_000_000_000n;
   standby: string[] = [];
   /** Revert data of every gas estimate, if set. */
-  refusal: string | undefined;
+  rejection: string | undefined;
   /** Applies a sent call to the model; false if it fails on chain. */
   apply: (sent: Sent) => boolean = () => true;
 
@@ -99,9 +99,9 @@ export class FakeHome implements ChainReader, EpochReader {
   }
 
   estimateGas(): Promise<bigint> {
-    return this.refusal === undefined
+    return this.rejection === undefined
       ? Promise.resolve(100_000n)
-      : Promise.reject(new ContractRevert(this.refusal, "refused"));
+      : Promise.reject(new ContractRevert(this.rejection, "refused"));
   }
 
   sender(address: string): TransactionSender {

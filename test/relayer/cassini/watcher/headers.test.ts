@@ -42,7 +42,7 @@ describe("advance", () => {
     return result;
   }
 
-  function refusal(result: Advance): string {
+  function rejection(result: Advance): string {
     if (result.ok) throw new Error("it was accepted");
     return result.disagreement.reason;
   }
@@ -188,7 +188,7 @@ describe("advance", () => {
       it(title, async () => {
         const logs = tamper(await logsTo(chain.head));
         const result = advance(THERE, initialCursor(THERE, 0n), chain.head, logs);
-        expect(refusal(proven(chain.head, result))).to.equal(reason);
+        expect(rejection(proven(chain.head, result))).to.equal(reason);
       });
     }
   });

@@ -63,21 +63,21 @@ describe("Watcher of a lane that is far behind", () => {
     expect(await store.unprovenLogs.next(LANE, 0n)).to.equal(undefined);
   }
 
-  async function expectOnePageLostForEachRefusal(restarts: boolean): Promise<void> {
+  async function expectOnePageLostForEachRejection(restarts: boolean): Promise<void> {
     respond = (logs) => {
       if (asked.length % 7 === 0) throw new Error("HTTP status 429");
       return logs;
     };
     await untilRead(restarts);
     await expectComplete();
-    const refused = Math.floor(asked.length / 7);
-    expect(asked.length - refused).to.equal(100);
+    const rejected = Math.floor(asked.length / 7);
+    expect(asked.length - rejected).to.equal(100);
   }
 
   it("goes on behind the last page where every seventh question is refused", () =>
-    expectOnePageLostForEachRefusal(false));
+    expectOnePageLostForEachRejection(false));
 
-  it("goes on there in a new process after each refusal", () => expectOnePageLostForEachRefusal(true));
+  it("goes on there in a new process after each refusal", () => expectOnePageLostForEachRejection(true));
 
   it("records and signs nothing of what it has read before that is proven", async () => {
     respond = (logs, { from }) => {
@@ -168,7 +168,7 @@ describe("Watcher of a lane that is far behind", () => {
       };
       await untilRead();
       await expectComplete();
-      expect(events.filter(({ kind }) => kind === "logs_refused")).to.not.have.length(0);
+      expect(events.filter(({ kind }) => kind === "logs_rejected")).to.not.have.length(0);
       // Each round reads at most four times as much again as the previous one.
       expect(asked.length).to.be.lessThan(600);
     });
@@ -176,11 +176,11 @@ describe("Watcher of a lane that is far behind", () => {
 
   it("is there after a question for each range of blocks, and one for each refusal", async () => {
     const shape = { blocks: 2_000_000n, every: 10_000n, messages: 1, payloadBytes: 32 };
-    const refusal = { milliseconds: 300, everyMs: 10_000 };
-    const { questions, refused, messages } = await catchUp(store, { shape, range: 5_000, queryTimeoutMs: 100, refusal });
+    const rejection = { milliseconds: 300, everyMs: 10_000 };
+    const { questions, rejected, messages } = await catchUp(store, { shape, range: 5_000, queryTimeoutMs: 100, rejection });
     expect(messages).to.equal(200n);
-    expect(questions - refused).to.equal(400);
-    expect(refused).to.be.lessThan(20);
+    expect(questions - rejected).to.equal(400);
+    expect(rejected).to.be.lessThan(20);
   });
 });
 

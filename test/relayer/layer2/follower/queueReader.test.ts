@@ -93,10 +93,10 @@ describe("queue reader", () => {
     const [entry] = await withoutLogs(bodies, FORCED).entries(0n, 1n, BLOCK, signal);
     expect(hexlify(entry as Uint8Array)).to.equal(FORCED.toLowerCase());
     await store.rollup.dropEntry(TARGET, 0n);
-    const refused = await withoutLogs(bodies.slice(0, 1), FORCED)
+    const rejected = await withoutLogs(bodies.slice(0, 1), FORCED)
       .entries(0n, 1n, BLOCK, signal)
       .catch((error: unknown) => error);
-    expect(refused).to.have.property("code", "DATA_UNAVAILABLE");
+    expect(rejected).to.have.property("code", "DATA_UNAVAILABLE");
   });
 
   it("finds the deposits within the data of a wallet that is a contract", async () => {

@@ -5,7 +5,7 @@ import { sharedExecutors, type SharedExecutors } from "../../../../relayer/layer
 const GAME = { rules: new Uint8Array(20).fill(1), callGas: 1_000_000 };
 const MOVE = { ...GAME, call: "play", state: Uint8Array.of(1, 2), player: 0, move: Uint8Array.of(3) } as const;
 const START = { ...GAME, call: "start", setup: new Uint8Array(), players: 2, items: [1n, 23n] } as const;
-const REFUSED = Uint8Array.of(0);
+const REJECTED = Uint8Array.of(0);
 
 /** Rules that answer with the number of their run, and use 7 gas. */
 function countingRules(): SharedExecutors {
@@ -14,7 +14,7 @@ function countingRules(): SharedExecutors {
     execute: async (call, meter) => {
       runs += 1;
       if (meter !== undefined) meter.used += 7n;
-      return call.call === "play" && call.move === REFUSED ? undefined : { state: Uint8Array.of(runs) };
+      return call.call === "play" && call.move === REJECTED ? undefined : { state: Uint8Array.of(runs) };
     },
   });
 }
@@ -58,7 +58,7 @@ describe("the answers that a sequencer shares with its follower", () => {
         await ofSequencer.execute({ ...MOVE, player, ...changed } as RulesCall);
     };
     await ofSequencer.execute(MOVE);
-    await submit({ move: REFUSED });
+    await submit({ move: REJECTED });
     await submit({ callGas: 99_999 });
     expect(await ofFollower.execute(MOVE)).to.deep.equal(ofRun(1));
     await submit({});

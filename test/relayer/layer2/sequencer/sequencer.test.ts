@@ -187,7 +187,7 @@ describe("sequencer", () => {
       intake.submit(SOURCE, forged),
       intake.submit("127.0.0.2", good),
     ]);
-    const codes = results.map((result) => "refused" in result && result.refused.code);
+    const codes = results.map((result) => "rejected" in result && result.rejected.code);
     expect(new Set(codes)).to.deep.equal(new Set(["FORGED", "BUSY"]));
     expect(first).to.have.property("receipt");
     expect(second).to.have.property("receipt");
@@ -240,7 +240,7 @@ describe("sequencer", () => {
     chain.ahead = 1_000n;
     await until(async () => {
       const [late] = await intake.submit(SOURCE, [signed({ ...transfer, amount: 10n }, 7, 1n)]);
-      return late !== undefined && "refused" in late && late.refused.code === "KEY_EXPIRED";
+      return late !== undefined && "rejected" in late && late.rejected.code === "KEY_EXPIRED";
     });
   });
 });

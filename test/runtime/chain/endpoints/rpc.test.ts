@@ -75,8 +75,8 @@ describe("RpcClient", () => {
     const methods = ["eth_chainId", "eth_getTransactionReceipt"];
     proxy.set(...methods.map((method) => ({ kind: "says", method, result }) as const));
     const client = new RpcClient(proxy.url, 10_000);
-    const refused = await client.request("eth_chainId", [], signal).catch((error: unknown) => error);
-    expect(refused).to.be.instanceOf(ResponseTooLargeError);
+    const rejected = await client.request("eth_chainId", [], signal).catch((error: unknown) => error);
+    expect(rejected).to.be.instanceOf(ResponseTooLargeError);
     expect(await client.request("eth_getTransactionReceipt", [], signal)).to.have.length(result.length);
   });
 

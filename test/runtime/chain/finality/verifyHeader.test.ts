@@ -8,7 +8,7 @@ import { shouldRehashBlocks } from "./nodeHeaders";
 
 type Header = Record<string, unknown>;
 
-function refusal(header: Header): unknown {
+function rejection(header: Header): unknown {
   try {
     return verifyHeader(header);
   } catch (error) {
@@ -26,7 +26,7 @@ describe("verifyHeader", () => {
   it("refuses a header with any field changed", () => {
     for (const [name, value] of Object.entries(mainnet)) {
       const last = value.endsWith("1") ? "2" : "1";
-      const error = refusal({ ...mainnet, [name]: value.slice(0, -1) + last });
+      const error = rejection({ ...mainnet, [name]: value.slice(0, -1) + last });
       expect(error, name).to.be.instanceOf(RelayerError);
       expect(error, name).to.have.property("code", "HEADER_HASH_MISMATCH");
     }
@@ -34,9 +34,9 @@ describe("verifyHeader", () => {
 
   it("refuses a header with a field missing", () => {
     for (const name of ["parentBeaconBlockRoot", "requestsHash", "baseFeePerGas"]) {
-      expect(refusal({ ...mainnet, [name]: null }), name).to.have.property("code", "HEADER_HASH_MISMATCH");
+      expect(rejection({ ...mainnet, [name]: null }), name).to.have.property("code", "HEADER_HASH_MISMATCH");
     }
-    expect(refusal({ ...mainnet, stateRoot: undefined })).to.have.property("code", "ENDPOINT_UNAVAILABLE");
+    expect(rejection({ ...mainnet, stateRoot: undefined })).to.have.property("code", "ENDPOINT_UNAVAILABLE");
   });
 
   it("tolerates fields that the block's hardfork does not hash", () => {

@@ -9,7 +9,7 @@ import { BSC_TESTNET_RULES, BscEndpoint } from "../../../../devnet/bsc/endpoint"
 import { commandValidators } from "../../../../devnet/bsc/roster";
 import { nodeRpc, startHardhatNode, type LocalNode } from "../../../../devnet/nodes/nodes";
 import { FaultyEndpoint, type Fault } from "../../../support/endpoints/faultyEndpoint";
-import { codeOf } from "../../../support/refusal";
+import { codeOf } from "../../../support/expectError";
 import { mineBlocks } from "../../../support/endpoints/hardhatNode";
 
 const CHAIN_ID = 31_503;

@@ -3,7 +3,7 @@ import { id } from "ethers";
 import type { ChainLog } from "../../../../runtime/ports";
 import { EndpointPool, type NoResponseError } from "../../../../runtime/chain/endpoints/endpointPool";
 import { LogReader } from "../../../../runtime/chain/logs/logReader";
-import { LogEndpoint, type LogQuestion, type LogRefusal } from "../../../support/endpoints/logEndpoint";
+import { LogEndpoint, type LogQuestion, type LogRejection } from "../../../support/endpoints/logEndpoint";
 
 const CHAIN_ID = 56n;
 const ADDRESS = `0x${"11".repeat(20)}`;
@@ -26,12 +26,12 @@ describe("LogReader", () => {
 
   async function start(options: {
     readonly bytes?: number;
-    readonly refusal?: (question: LogQuestion) => LogRefusal | undefined;
+    readonly rejection?: (question: LogQuestion) => LogRejection | undefined;
   }): Promise<LogReader> {
     const logs = (from: bigint, to: bigint): Iterable<ChainLog> =>
       options.bytes === undefined ? [] : logsOf(from, to, options.bytes);
-    const { refusal } = options;
-    endpoint = await LogEndpoint.start({ chainId: CHAIN_ID, logs, ...(refusal !== undefined && { refusal }) });
+    const { rejection } = options;
+    endpoint = await LogEndpoint.start({ chainId: CHAIN_ID, logs, ...(rejection !== undefined && { rejection }) });
     const pool = new EndpointPool({ chainId: CHAIN_ID, endpoints: [endpoint.url], timeoutMs: 2_000, hedgeMs: 60_000 });
     const unused = (): Promise<never> => Promise.reject(new Error("no header is asked for"));
     return new LogReader(pool, RANGE, unused);
@@ -50,7 +50,7 @@ describe("LogReader", () => {
     return ends;
   }
 
-  const tooLarge: readonly LogRefusal[] = [
+  const tooLarge: readonly LogRejection[] = [
     { status: 413 },
     { status: 503 },
     { status: 504 },
@@ -58,10 +58,10 @@ describe("LogReader", () => {
     { code: -32000, message: "invalid block range params" },
     { code: -32602, message: "block range too large" },
   ];
-  for (const refusal of tooLarge) {
-    it(`asks for half the blocks where it is refused by ${JSON.stringify(refusal)}, and for more again later`, async () => {
+  for (const rejection of tooLarge) {
+    it(`asks for half the blocks where it is refused by ${JSON.stringify(rejection)}, and for more again later`, async () => {
       const reader = await start({
-        refusal: ({ from, to }) => (to - from >= 100n && to < 5_000n ? refusal : undefined),
+        rejection: ({ from, to }) => (to - from >= 100n && to < 5_000n ? rejection : undefined),
       });
       await readTo(reader, 30_000n);
       const sizes = endpoint.questions.map(({ from, to }) => Number(to - from) + 1);
@@ -73,7 +73,7 @@ describe("LogReader", () => {
   }
 
   it("asks for half the blocks where no answer comes in time", async () => {
-    const reader = await start({ refusal: ({ from, to }) => (to - from >= 500n ? "silence" : undefined) });
+    const reader = await start({ rejection: ({ from, to }) => (to - from >= 500n ? "silence" : undefined) });
     await readTo(reader, 900n);
     expect(endpoint.questions.map(({ from, to }) => [from, to])).to.deep.equal([
       [1n, 900n],
@@ -83,16 +83,16 @@ describe("LogReader", () => {
   });
 
   it("asks for the same blocks again where an endpoint is asked too often", async () => {
-    for (const refusal of [{ status: 429 }, { code: -32005, message: "too many requests" }]) {
-      const reader = await start({ refusal: ({ count }) => (count % 7 === 0 ? refusal : undefined) });
+    for (const rejection of [{ status: 429 }, { code: -32005, message: "too many requests" }]) {
+      const reader = await start({ rejection: ({ count }) => (count % 7 === 0 ? rejection : undefined) });
       expect(await readTo(reader, 20_000n)).to.have.length(20);
       expect(endpoint.questions).to.have.length(23);
-      if (refusal.status !== undefined) await endpoint.stop();
+      if (rejection.status !== undefined) await endpoint.stop();
     }
   });
 
   it("names the cause of a refusal", async () => {
-    const reader = await start({ refusal: () => ({ status: 429 }) });
+    const reader = await start({ rejection: () => ({ status: 429 }) });
     const query = { address: ADDRESS, topics: [TOPIC], from: 1n, to: 9n, attempt: 0 };
     const error = await reader.page(query, signal).catch((thrown: unknown) => thrown);
     expect((error as NoResponseError).errors[0]).to.have.nested.property("cause.context.status", 429);

@@ -7,7 +7,7 @@ import {
   priceCap,
   raisedFees,
 } from "../../../../runtime/sender/fees/gasPrice";
-import { classifyRefusal, minPriceOf } from "../../../../runtime/sender/broadcastError";
+import { classifyRejection, minPriceOf } from "../../../../runtime/sender/broadcastError";
 
 const policy = { maxGasPrice: 1_000n, minGasPrice: 50n };
 const free = { maxGasPrice: 1_000n };
@@ -187,7 +187,7 @@ describe("a pool's refusal", () => {
     ["request timed out", "busy"],
   ];
   for (const [message, kind] of words) {
-    it(`is understood: "${message}"`, () => expect(classifyRefusal(new Error(message))).to.equal(kind));
+    it(`is understood: "${message}"`, () => expect(classifyRejection(new Error(message))).to.equal(kind));
   }
 
   it("names the least price, or none", () => {

@@ -22,12 +22,12 @@ const ZERO = `0x${"00".repeat(32)}`;
 const MOVES = 6n;
 
 /** Returns the watchtower's refusal, or the error for its silence. */
-async function refusalOf(work: Promise<unknown>): Promise<unknown> {
+async function rejectionOf(work: Promise<unknown>): Promise<unknown> {
   try {
     await work;
   } catch (error) {
     if (!(error instanceof SdkError)) throw error;
-    return error.code === "WATCHTOWER_REFUSED" ? [error.context.status, error.context.code] : error.code;
+    return error.code === "WATCHTOWER_REJECTED" ? [error.context.status, error.context.code] : error.code;
   }
   return "kept";
 }
@@ -93,40 +93,40 @@ describe("Watchtower, over a relayer's own API", () => {
     await tower.keep(channel, VENUE, stateOf(5));
     await tower.keep(channel, VENUE, stateOf(5));
     expect(await tower.newest(channel, VENUE)).to.equal(5n);
-    expect(await refusalOf(tower.keep(channel, VENUE, stateOf(4)))).to.deep.equal([409, "STATE_NOT_NEWER"]);
+    expect(await rejectionOf(tower.keep(channel, VENUE, stateOf(4)))).to.deep.equal([409, "STATE_NOT_NEWER"]);
     expect(await tower.newest(channel, VENUE)).to.equal(5n);
   });
 
   it("says why a state is refused", async () => {
     const { state, signatures } = stateOf(3);
     const keep = (given: Partial<SignedState>, venue = VENUE, of = channel): Promise<unknown> =>
-      refusalOf(tower.keep(of, venue, { state, signatures, ...given }));
+      rejectionOf(tower.keep(of, venue, { state, signatures, ...given }));
     expect(await keep({}, { ...VENUE, chainId: 1n })).to.deep.equal([404, "UNKNOWN_CHAIN"]);
-    expect(await keep({ signatures: [...signatures].reverse() })).to.deep.equal([422, "STATE_REFUSED"]);
-    expect(await keep({ state: { ...state, version: 4n } })).to.deep.equal([422, "STATE_REFUSED"]);
-    expect(await keep({}, VENUE, channelOf(2, 2n))).to.deep.equal([422, "STATE_REFUSED"]);
+    expect(await keep({ signatures: [...signatures].reverse() })).to.deep.equal([422, "STATE_REJECTED"]);
+    expect(await keep({ state: { ...state, version: 4n } })).to.deep.equal([422, "STATE_REJECTED"]);
+    expect(await keep({}, VENUE, channelOf(2, 2n))).to.deep.equal([422, "STATE_REJECTED"]);
     expect(await keep({ state: { ...state, version: 0n }, signatures: [] })).to.deep.equal([422, "NOTHING_TO_KEEP"]);
     expect(await keep({ signatures: ["0x"] })).to.deep.equal([400, "BAD_REQUEST"]);
     const huge = { ...state, gameState: `0x${"00".repeat(20_000)}` };
     expect(((await keep({ state: huge })) as unknown[])[0]).to.equal(413);
     phase = "closed";
     expect(await keep({})).to.deep.equal([409, "CHANNEL_NOT_OPEN"]);
-    expect(await refusalOf(tower.newest(channel, { ...VENUE, chainId: 1n }))).to.deep.equal([404, "UNKNOWN_CHAIN"]);
+    expect(await rejectionOf(tower.newest(channel, { ...VENUE, chainId: 1n }))).to.deep.equal([404, "UNKNOWN_CHAIN"]);
     expect(await tower.newest(channel, VENUE)).to.equal(undefined);
   });
 
   it("says that a watchtower is silent, or is none", async () => {
     const other = new Watchtower(`${endpoint}/elsewhere`, fetch);
-    expect(((await refusalOf(other.keep(channel, VENUE, stateOf(3)))) as unknown[])[0]).to.equal(404);
-    expect(((await refusalOf(other.newest(channel, VENUE))) as unknown[])[0]).to.equal(404);
+    expect(((await rejectionOf(other.keep(channel, VENUE, stateOf(3)))) as unknown[])[0]).to.equal(404);
+    expect(((await rejectionOf(other.newest(channel, VENUE))) as unknown[])[0]).to.equal(404);
     const responding = (text: string): Watchtower =>
       new Watchtower(endpoint, async () => ({ ok: true, status: 200, text: async () => text }));
     for (const text of ["<html>", "null", "7", "{}", '{"version":"-1"}', '{"version":7}']) {
-      expect(await refusalOf(responding(text).newest(channel, VENUE)), text).to.deep.equal([200, undefined]);
+      expect(await rejectionOf(responding(text).newest(channel, VENUE)), text).to.deep.equal([200, undefined]);
     }
     await api.close();
-    expect(await refusalOf(tower.keep(channel, VENUE, stateOf(3)))).to.equal("WATCHTOWER_SILENT");
-    expect(await refusalOf(tower.newest(channel, VENUE))).to.equal("WATCHTOWER_SILENT");
+    expect(await rejectionOf(tower.keep(channel, VENUE, stateOf(3)))).to.equal("WATCHTOWER_SILENT");
+    expect(await rejectionOf(tower.newest(channel, VENUE))).to.equal("WATCHTOWER_SILENT");
   });
 
   describe("WatchtowerFeed", () => {

@@ -43,7 +43,7 @@ interface Scene {
   readonly client: ChannelClient;
   readonly peer: Stranger;
   /** Sends a message and returns the code of its refusal; checks that the client's record has not changed. */
-  refusedWith(body: unknown): Promise<unknown>;
+  rejectedWith(body: unknown): Promise<unknown>;
   /** Sends a proposal; checks that the client signs nothing but the agreed state again, two versions later. */
   voids(body: unknown): Promise<void>;
 }
@@ -59,7 +59,7 @@ async function scene(): Promise<Scene> {
   return {
     client,
     peer,
-    async refusedWith(body) {
+    async rejectedWith(body) {
       const before = JSON.stringify(toWire(client.agreed));
       const stored = await party.store.load(client.id);
       peer.say(body);
@@ -117,15 +117,15 @@ describe("ChannelClient: bad peers", () => {
     ["a code that is none", { type: "refuse", of: "", version: "0", code: "toString", signature: null }],
   ] as const) {
     it(`answers ${title} with GARBAGE`, async () => {
-      const { refusedWith } = await scene();
-      expect(await refusedWith(body)).to.equal("GARBAGE");
+      const { rejectedWith } = await scene();
+      expect(await rejectedWith(body)).to.equal("GARBAGE");
     });
   }
 
   it("refuses an illegal move", async () => {
-    const { refusedWith, client } = await running();
+    const { rejectedWith, client } = await running();
     const state = { ...client.state, version: 2n, gameState: "0x05010200" };
-    expect(await refusedWith(await proposal(0, { ...MOVE, move: take(4) }, state))).to.equal("ILLEGAL_MOVE");
+    expect(await rejectedWith(await proposal(0, { ...MOVE, move: take(4) }, state))).to.equal("ILLEGAL_MOVE");
   });
 
   it("voids a move that it did not make", async () => {
@@ -135,40 +135,40 @@ describe("ChannelClient: bad peers", () => {
   });
 
   it("refuses other balances than the round's", async () => {
-    const { refusedWith, client } = await running();
+    const { rejectedWith, client } = await running();
     const state = { ...client.state, ...NEXT, balances: [DEPOSIT + 1n, DEPOSIT - 1n] };
-    expect(await refusedWith(await proposal(0, MOVE, state))).to.equal("WRONG_BALANCES");
+    expect(await rejectedWith(await proposal(0, MOVE, state))).to.equal("WRONG_BALANCES");
     const many = { ...state, balances: [DEPOSIT, DEPOSIT, 0n] };
-    expect(await refusedWith(await proposal(0, MOVE, many))).to.equal("WRONG_BALANCES");
+    expect(await rejectedWith(await proposal(0, MOVE, many))).to.equal("WRONG_BALANCES");
   });
 
   it("refuses another stake than the round's", async () => {
-    const { refusedWith, client } = await running();
-    expect(await refusedWith(await proposal(0, MOVE, { ...client.state, ...NEXT, stake: 0n }))).to.equal("WRONG_STAKE");
+    const { rejectedWith, client } = await running();
+    expect(await rejectedWith(await proposal(0, MOVE, { ...client.state, ...NEXT, stake: 0n }))).to.equal("WRONG_STAKE");
   });
 
   it("refuses another game state than the rules give", async () => {
-    const { refusedWith, client } = await running();
+    const { rejectedWith, client } = await running();
     const state = { ...client.state, ...NEXT, gameState: "0x06000200" };
-    expect(await refusedWith(await proposal(0, MOVE, state))).to.equal("WRONG_GAME_STATE");
+    expect(await rejectedWith(await proposal(0, MOVE, state))).to.equal("WRONG_GAME_STATE");
   });
 
   it("refuses a state of another channel", async () => {
-    const { refusedWith, client } = await running();
+    const { rejectedWith, client } = await running();
     const state = { ...client.state, ...NEXT, channelId: channelId(channelOf(2, 2n), VENUE) };
-    expect(await refusedWith(await proposal(0, MOVE, state))).to.equal("UNKNOWN_CHANNEL");
+    expect(await rejectedWith(await proposal(0, MOVE, state))).to.equal("UNKNOWN_CHANNEL");
   });
 
   it("refuses an old version, and shows the newest state", async () => {
-    const { refusedWith, client, peer } = await running();
+    const { rejectedWith, client, peer } = await running();
     peer.heard.length = 0;
     const state = { ...client.state, balances: [DEPOSIT + 1n, DEPOSIT - 1n] };
-    expect(await refusedWith(await proposal(0, MOVE, state))).to.equal("OLD_VERSION");
+    expect(await rejectedWith(await proposal(0, MOVE, state))).to.equal("OLD_VERSION");
     expect((await peer.next("hello")).agreed).to.deep.equal(toWire(client.agreed));
   });
 
   it("refuses wrong signatures", async () => {
-    const { refusedWith, client } = await running();
+    const { rejectedWith, client } = await running();
     const state = { ...client.state, ...NEXT };
     const honest = (await proposal(0, MOVE, state)) as object;
     for (const signature of [
@@ -178,51 +178,51 @@ describe("ChannelClient: bad peers", () => {
       `0x${"00".repeat(64)}`,
       `0x${"ff".repeat(64)}`,
     ]) {
-      expect(await refusedWith({ ...honest, signature })).to.equal("BAD_SIGNATURE");
+      expect(await rejectedWith({ ...honest, signature })).to.equal("BAD_SIGNATURE");
     }
   });
 
   it("refuses a second state of a version that it has signed, even with everything right", async () => {
-    const { client, peer, refusedWith } = await running();
+    const { client, peer, rejectedWith } = await running();
     const state = { ...client.state, ...NEXT };
     peer.say(await proposal(0, MOVE, state));
     await peer.next("signed");
     const other = { ...state, gameState: "0x07010200" };
-    expect(await refusedWith(await proposal(0, { ...MOVE, move: take(2) }, other))).to.equal("OLD_VERSION");
+    expect(await rejectedWith(await proposal(0, { ...MOVE, move: take(2) }, other))).to.equal("OLD_VERSION");
   });
 
   it("signs no state once it is stopped for a dispute, even with everything right", async () => {
-    const { refusedWith, client } = await running();
+    const { rejectedWith, client } = await running();
     const next = await proposal(0, MOVE, { ...client.state, ...NEXT });
     await client.stop();
-    expect(await refusedWith(next)).to.equal("STOPPED");
+    expect(await rejectedWith(next)).to.equal("STOPPED");
   });
 
   it("begins no round that it has accepted once it has signed to close", async () => {
-    const { peer, refusedWith, client } = await scene();
+    const { peer, rejectedWith, client } = await scene();
     peer.say(await message(0, { type: "invite", version: 0n, stake: STAKE, setup: "0x09" }));
     await peer.next("accept");
     void client.close();
     await peer.next("close");
     const first = { ...client.state, version: 1n, stake: STAKE, gameState: "0x09000200" };
     const begin = await proposal(0, { kind: "begin", stake: STAKE, setup: "0x09" }, first);
-    expect(await refusedWith(begin)).to.equal("CLOSING");
+    expect(await rejectedWith(begin)).to.equal("CLOSING");
   });
 
   it("refuses proposals of whoever may not propose", async () => {
-    const { client, refusedWith } = await running();
+    const { client, rejectedWith } = await running();
     const state = { ...client.state, ...NEXT };
-    expect(await refusedWith(await proposal(1, MOVE, state))).to.equal("NOT_THE_PROPOSER");
-    expect(await refusedWith({ ...((await proposal(0, MOVE, state)) as object), proposer: 2 })).to.equal(
+    expect(await rejectedWith(await proposal(1, MOVE, state))).to.equal("NOT_THE_PROPOSER");
+    expect(await rejectedWith({ ...((await proposal(0, MOVE, state)) as object), proposer: 2 })).to.equal(
       "NOT_THE_PROPOSER",
     );
     expect(
-      await refusedWith({ ...((await proposal(0, { ...MOVE, player: 1 }, state)) as object), proposer: 1 }),
+      await rejectedWith({ ...((await proposal(0, { ...MOVE, player: 1 }, state)) as object), proposer: 1 }),
     ).to.equal("NOT_THE_PROPOSER");
   });
 
   it("refuses to settle what is not over", async () => {
-    const { client, refusedWith } = await running();
+    const { client, rejectedWith } = await running();
     const state = {
       ...client.state,
       version: 2n,
@@ -230,7 +230,7 @@ describe("ChannelClient: bad peers", () => {
       balances: [DEPOSIT + STAKE, DEPOSIT - STAKE],
       gameState: "0x",
     };
-    expect(await refusedWith(await proposal(0, { kind: "settle" }, state))).to.equal("NOT_OVER");
+    expect(await rejectedWith(await proposal(0, { kind: "settle" }, state))).to.equal("NOT_OVER");
   });
 
   it("begins no round on terms that it has not accepted", async () => {
@@ -244,24 +244,24 @@ describe("ChannelClient: bad peers", () => {
   });
 
   it("refuses invitations that nobody can accept, and those of strangers", async () => {
-    const { refusedWith, peer } = await scene();
+    const { rejectedWith, peer } = await scene();
     const invitation = { type: "invite", version: 0n, stake: STAKE, setup: "0x09" } as const;
-    expect(await refusedWith(await message(1, invitation))).to.equal("BAD_SIGNATURE");
-    expect(await refusedWith(await message(0, { ...invitation, stake: DEPOSIT + 1n }))).to.equal("STAKE_TOO_HIGH");
-    expect(await refusedWith(await message(0, { ...invitation, setup: "0x" }))).to.equal("BAD_SETUP");
+    expect(await rejectedWith(await message(1, invitation))).to.equal("BAD_SIGNATURE");
+    expect(await rejectedWith(await message(0, { ...invitation, stake: DEPOSIT + 1n }))).to.equal("STAKE_TOO_HIGH");
+    expect(await rejectedWith(await message(0, { ...invitation, setup: "0x" }))).to.equal("BAD_SETUP");
     peer.say(await message(0, invitation));
     await peer.next("accept");
-    expect(await refusedWith(await message(0, { ...invitation, stake: STAKE + 1n }))).to.equal("SUPERSEDED");
+    expect(await rejectedWith(await message(0, { ...invitation, stake: STAKE + 1n }))).to.equal("SUPERSEDED");
   });
 
   it("asks nobody but the first participant to propose", async () => {
-    const { refusedWith } = await running("0x0901");
+    const { rejectedWith } = await running("0x0901");
     const request = { type: "request", version: 1n, step: MOVE } as UnsignedMessage;
-    expect(await refusedWith(await message(0, request))).to.equal("NOT_THE_PROPOSER");
+    expect(await rejectedWith(await message(0, request))).to.equal("NOT_THE_PROPOSER");
   });
 
   it("adopts no state that it has not signed itself", async () => {
-    const { client, refusedWith } = await running();
+    const { client, rejectedWith } = await running();
     const state = { ...client.state, version: 9n, balances: [2n * DEPOSIT, 0n], stake: 0n };
     for (const signatures of [
       [await signed(0, state), await signed(0, state)],
@@ -270,7 +270,7 @@ describe("ChannelClient: bad peers", () => {
       [await signed(0, state), `0x${"00".repeat(64)}`],
     ]) {
       const hello = { type: "hello", agreed: { state, signatures }, pending: null, closing: null, reply: false };
-      expect(await refusedWith(toWire(hello))).to.equal("BAD_SIGNATURE");
+      expect(await rejectedWith(toWire(hello))).to.equal("BAD_SIGNATURE");
     }
   });
 
@@ -280,18 +280,18 @@ describe("ChannelClient: bad peers", () => {
       const signature = await keyOf(by).sign(closeDigest(channelId(channel, VENUE), version, balances, DOMAIN));
       return toWire({ type: "close", version, balances, signature });
     };
-    expect(await idle.refusedWith(await close([DEPOSIT + 1n, DEPOSIT - 1n]))).to.equal("WRONG_BALANCES");
-    expect(await idle.refusedWith(await close([DEPOSIT, DEPOSIT], 1))).to.equal("BAD_SIGNATURE");
+    expect(await idle.rejectedWith(await close([DEPOSIT + 1n, DEPOSIT - 1n]))).to.equal("WRONG_BALANCES");
+    expect(await idle.rejectedWith(await close([DEPOSIT, DEPOSIT], 1))).to.equal("BAD_SIGNATURE");
     expect(idle.client.isEnding).to.equal(false);
-    const { refusedWith } = await running();
-    expect(await refusedWith(await close([DEPOSIT, DEPOSIT], 0, 1n))).to.equal("NOT_CLOSABLE");
+    const { rejectedWith } = await running();
+    expect(await rejectedWith(await close([DEPOSIT, DEPOSIT], 0, 1n))).to.equal("NOT_CLOSABLE");
   });
 
   it("goes on with an honest move after all of it", async () => {
-    const { client, peer, refusedWith } = await running();
+    const { client, peer, rejectedWith } = await running();
     const state = { ...client.state, ...NEXT };
-    await refusedWith("garbage");
-    await refusedWith(await proposal(0, MOVE, { ...state, stake: 0n }));
+    await rejectedWith("garbage");
+    await rejectedWith(await proposal(0, MOVE, { ...state, stake: 0n }));
     peer.say(await proposal(0, MOVE, state));
     await peer.next("signed");
     expect(client.state).to.deep.equal(state);

@@ -157,8 +157,8 @@ describe("ChannelClient: rounds", () => {
     expect(await codeOf(one.close())).to.equal("STOPPED");
     const given = new AbortController();
     const closed = codeOf(two.close(given.signal));
-    const isRefused = (): boolean => parties[1]?.events.some((event) => "of" in event && event.of === "close") ?? false;
-    while (!isRefused()) await new Promise((resolve) => setImmediate(resolve));
+    const isRejected = (): boolean => parties[1]?.events.some((event) => "of" in event && event.of === "close") ?? false;
+    while (!isRejected()) await new Promise((resolve) => setImmediate(resolve));
     given.abort();
     expect(await closed).to.equal("PEER_SILENT");
     expect(two.signedClose).to.equal(undefined);

@@ -64,7 +64,7 @@ export async function proveChain(prover: Prover, given: Anchor): Promise<ProvenC
   const header =
     votes === undefined ? await headerAt(block) : await votedHeader(prover, { ...anchor, votes }, headerAt);
   if (votes === undefined) takeAtWord(prover, anchor, header);
-  refuseOld(prover, anchor, Number(header.timestamp));
+  requireRecent(prover, anchor, Number(header.timestamp));
   const account = async (address: string, slots: readonly string[]): Promise<ProvenAccount> => {
     const { accountProof, storageProof } = await rpc(proofSchema, "eth_getProof", address, slots, quantity(block));
     try {
@@ -133,7 +133,7 @@ function ownAnchor({ site }: Prover, { chainId, gateway, block, votes }: Anchor)
   return { chainId, name: chain.name, gateway, hasRegistry: chainId === site.chainId, block, votes };
 }
 
-function refuseOld({ now }: Prover, { name, block, votes }: Anchor, time: number): void {
+function requireRecent({ now }: Prover, { name, block, votes }: Anchor, time: number): void {
   if (now - time <= (votes === undefined ? OLD_SECONDS.without : OLD_SECONDS.withVotes)) return;
   throw new Unavailable(
     t(

@@ -135,7 +135,7 @@ function resign(table: Table): void {
 
 /** Says that the sequencer is silent or contradicts the blockchain, or that another device has the seat. */
 function Trouble({ view, table }: { readonly view: TableView; readonly table: Table | undefined }) {
-  const { silentSince, differs, isSending, forcing, delay, refusal, isElsewhere, phase, session } = view;
+  const { silentSince, differs, isSending, forcing, delay, rejection, isElsewhere, phase, session } = view;
   return (
     <>
       {silentSince !== undefined && !isSilent.value && (
@@ -153,7 +153,7 @@ function Trouble({ view, table }: { readonly view: TableView; readonly table: Ta
           )}
         />
       )}
-      {isSending && forcing === undefined && (silentSince ?? delay ?? refusal) !== undefined && (
+      {isSending && forcing === undefined && (silentSince ?? delay ?? rejection) !== undefined && (
         <button onClick={() => table?.forceNow()}>{t("Send my move through the blockchain")}</button>
       )}
       {isElsewhere && phase === "playing" && session && (

@@ -29,7 +29,7 @@ export function placeOf(shares: readonly number[], seat: number): "won" | "drawn
 export function turnOf({
   isSending,
   delay,
-  refusal,
+  rejection,
   forcing,
   awaitsCertificate,
   session,
@@ -38,9 +38,9 @@ export function turnOf({
 }: TableView): string {
   if (awaitsCertificate) return t("Your secret is shown once the validators have certified both choices.");
   if (forcing === "accepted") return t("The game server does not take your move, so it goes through the blockchain.");
-  if (forcing === "refused")
+  if (forcing === "rejected")
     return t("Your move waits: neither the game server nor the blockchain takes it yet. Keep this page open.");
-  if ((delay ?? refusal) !== undefined && isSending) {
+  if ((delay ?? rejection) !== undefined && isSending) {
     const reason = DELAYS[delay ?? ""] ?? t("the game server has refused it");
     return t("Your move waits: {reason}. Keep this page open: it tries again.", { reason });
   }

@@ -90,20 +90,20 @@ async function deliveryGas(sender: string, crossing: Crossing, max: bigint): Pro
   const { from, to, receiver, amount, gasLimit } = crossing;
   const source = { sourceChainId: BigInt(from.chain.chainId), source: exchangeOf(from).address };
   const call = exchangeOf(to).call("receiveMessage", receiveArguments({ ...source, sender, receiver, amount }));
-  let refusal = new Reverted(undefined);
+  let rejection = new Reverted(undefined);
   for (const gas of gasSteps(gasLimit, max)) {
     try {
       await simulate(to.chain, { ...call, gas }, to.chain.gateway);
       return gas;
     } catch (error) {
-      refusal = asReverted(error);
+      rejection = asReverted(error);
       // More gas does not lift a pause or a limit.
-      if (refusal.isExplained) break;
+      if (rejection.isExplained) break;
     }
   }
-  const waiting = refusal.code === "InboundLimitExceeded" ? await waitingLimit(crossing) : undefined;
-  const reason = waiting ?? refusal.message;
-  throw new HolderError(refusal.code, t("It would fail on {name}. {reason}", { name: to.chain.name, reason }));
+  const waiting = rejection.code === "InboundLimitExceeded" ? await waitingLimit(crossing) : undefined;
+  const reason = waiting ?? rejection.message;
+  throw new HolderError(rejection.code, t("It would fail on {name}. {reason}", { name: to.chain.name, reason }));
 }
 
 /** Says when the target's next limit begins, if the present one never admits the amount: a new link has none. */

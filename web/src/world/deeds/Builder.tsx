@@ -6,7 +6,7 @@ import { requireNetwork } from "../../shell/networkState";
 import { t } from "../../ui/language";
 import { Skeleton } from "../../ui/parts";
 import { ActionForm, Failure, useAction } from "../../ui/useAction";
-import { asContentError } from "../models/refusal";
+import { asContentError } from "../models/contentError";
 import { useOwnWorks, type ListedWork } from "../works/works";
 import type { World } from "../world";
 import { lockWith } from "./door";

@@ -11,7 +11,7 @@ import { signTyped } from "../../chain/wallet";
 import { server } from "../../shell/networkState";
 import { t } from "../../ui/language";
 import { fileKey } from "../land/readScene";
-import { asContentError } from "../models/refusal";
+import { asContentError } from "../models/contentError";
 import { readWork } from "../works/works";
 import type { World } from "../world";
 import { assetsOf, buyWork } from "./contracts";

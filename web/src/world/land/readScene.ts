@@ -1,7 +1,7 @@
 import { Matrix4, Vector3 } from "three";
 import type { Model, Scene } from "../../../../protocol/world/scene";
 import { PARCEL, readModels, type Part } from "../models/readModels";
-import { ContentError } from "../models/refusal";
+import { ContentError } from "../models/contentError";
 
 type Placing = Scene["models"][number];
 

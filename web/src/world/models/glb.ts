@@ -1,5 +1,5 @@
 import { MAGIC } from "./drawGlb";
-import { ContentError } from "./refusal";
+import { ContentError } from "./contentError";
 
 /* The container of glTF 2.0, as far as still models need it. Nothing here can follow a URI or run an extension. */
 

@@ -1,7 +1,7 @@
 import { Box3, Matrix3, Matrix4, Quaternion, Triangle, Vector3 } from "three";
 import { MAX_BYTES, PARCEL_METRES } from "../../../../protocol/world/scene";
 import { Glb, entry, natural, type Primitive } from "./glb";
-import { ContentError } from "./refusal";
+import { ContentError } from "./contentError";
 
 /** Limits for a group of models together, counted on their vertices after placing. */
 export interface Limits {

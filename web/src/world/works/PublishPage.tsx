@@ -42,7 +42,7 @@ function Publish({ holder }: HolderProps) {
   );
 }
 
-function refuse(words: string): never {
+function reject(words: string): never {
   throw new HolderError("BAD_WORK", words);
 }
 
@@ -69,11 +69,11 @@ function Form({ holder }: HolderProps) {
   const publish = async (): Promise<void> => {
     const [title, own] = [
       name.value.trim(),
-      kind === "ticket" ? undefined : (model.value ?? refuse(t("Choose a GLB file."))),
+      kind === "ticket" ? undefined : (model.value ?? reject(t("Choose a GLB file."))),
     ];
     if (title === "" || title.length > SCENE_LIMITS.name || description.value.length > SCENE_LIMITS.description)
-      refuse(t("Give a name of at most {name} characters, and a description of at most {description}.", SCENE_LIMITS));
-    if (!/^[1-9]\d{0,11}$/.test(cap.value.trim())) refuse(t("Give the number of pieces, such as 100."));
+      reject(t("Give a name of at most {name} characters, and a description of at most {description}.", SCENE_LIMITS));
+    if (!/^[1-9]\d{0,11}$/.test(cap.value.trim())) reject(t("Give the number of pieces, such as 100."));
     if (own) readModels([{ bytes: own.bytes }], limitsOf(kind));
     await publishWork(holder, {
       ...{ kind, name: title, description: description.value, model: own?.bytes, picture: own?.picture },

@@ -14,7 +14,7 @@ import { useReading } from "../../shell/readings";
 import { itemIdsOf } from "../../wallet/belongings";
 import { assetsOf, worldOf } from "../deeds/contracts";
 import type { Limits } from "../models/readModels";
-import { ContentError } from "../models/refusal";
+import { ContentError } from "../models/contentError";
 
 /** A work with its metadata. */
 export interface ListedWork extends IndexedWork {

@@ -14,7 +14,7 @@ import {
   type Position,
 } from "../../../../contracts/game/ticTacToeModel";
 
-const REFUSED = "0xffffff";
+const REJECTED = "0xffffff";
 
 /** All reachable positions, by state. */
 function reachable(): ReadonlyMap<string, Position> {
@@ -38,9 +38,9 @@ function reachable(): ReadonlyMap<string, Position> {
 
 /** Expected answers of the rules about a state, in the format of `TicTacToeSurveyMock`. */
 function record(position: Position): string {
-  const orRefused = (next: Position | undefined): string => (next === undefined ? REFUSED : encode(next));
+  const orRejected = (next: Position | undefined): string => (next === undefined ? REJECTED : encode(next));
   const moves = [0, 1].flatMap((player) =>
-    Array.from({ length: 10 }, (_, cell) => orRefused(move(position, player, cell))),
+    Array.from({ length: 10 }, (_, cell) => orRejected(move(position, player, cell))),
   );
   const [first, second] = shares(position);
   return concat([
@@ -48,7 +48,7 @@ function record(position: Position): string {
     isOver(position) ? "0x01" : "0x00",
     toBeHex(first, 2),
     toBeHex(second, 2),
-    orRefused(expire(position)),
+    orRejected(expire(position)),
     ...moves,
   ]);
 }

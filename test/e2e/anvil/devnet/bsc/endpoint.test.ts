@@ -37,7 +37,7 @@ describe("the local BSC endpoint", () => {
   }
   const ask = (method: string, ...params: unknown[]): Promise<RpcResponse> =>
     post<RpcResponse>({ jsonrpc: "2.0", id: 1, method, params });
-  const refusal = (message: string, code = -32_000): object => ({ jsonrpc: "2.0", id: 1, error: { code, message } });
+  const rejection = (message: string, code = -32_000): object => ({ jsonrpc: "2.0", id: 1, error: { code, message } });
   const mine = (count = 1): Promise<unknown> => node.rpc("anvil_mine", [toQuantity(count)]);
   const sign = (change: TransactionLike = {}): Promise<string> => {
     const usual = { to: payee, value: 1n, gasLimit: 21_000n, nonce: 0, chainId: 97n, gasPrice: minPrice };
@@ -55,7 +55,7 @@ describe("the local BSC endpoint", () => {
     const first = await ask("eth_sendRawTransaction", await withBlob({}));
     const second = await ask("eth_sendRawTransaction", await withBlob({ nonce: 1 }));
     const raised = await withBlob({ maxFeePerGas: 2n * fee - 1n, maxPriorityFeePerGas: 2n * fee - 1n });
-    expect(await ask("eth_sendRawTransaction", raised)).to.deep.equal(refusal("replacement transaction underpriced"));
+    expect(await ask("eth_sendRawTransaction", raised)).to.deep.equal(rejection("replacement transaction underpriced"));
     expect(await ask("eth_getTransactionCount", wallet.address, "pending")).to.have.property("result", "0x2");
     expect((await ask("eth_getTransactionByHash", first.result)).result).to.include({ blockHash: null, nonce: "0x0" });
     const blocks = async (): Promise<readonly unknown[]> =>

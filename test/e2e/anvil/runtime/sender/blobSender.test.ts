@@ -153,7 +153,7 @@ describe("a transaction with blobs", function () {
     const message = "address already reserved";
     endpoint.set({ kind: "error", method: "eth_sendRawTransaction", code: -32_000, message });
     const outcome = sender().submit(request("a"), signal);
-    await until(() => events.filter(({ kind }) => kind === "refused").length > 4);
+    await until(() => events.filter(({ kind }) => kind === "rejected").length > 4);
     endpoint.set();
     expect((await outcome).succeeded).to.equal(true);
     expect(events.map(({ kind }) => kind)).not.to.include("given_up");

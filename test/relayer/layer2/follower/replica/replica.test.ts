@@ -8,7 +8,7 @@ import type { SignatureRecovery } from "../../../../../relayer/layer2/signatures
 import { SignatureWorkers } from "../../../../../relayer/layer2/signatures/signatureWorkers";
 import { digests } from "../../../../support/layer2/ledger";
 import { ScriptedBatches } from "../../../../support/layer2/scriptedBatches";
-import { codeOf } from "../../../../support/refusal";
+import { codeOf } from "../../../../support/expectError";
 
 describe("a replica", () => {
   it("finds no true batch false because its own leaves are damaged", async () => {

@@ -13,7 +13,7 @@ import {
   type SnapshotHeader,
 } from "../../../../../relayer/layer2/follower/snapshots/snapshot";
 import { crypto, player } from "../../../../support/layer2/ledger";
-import { codeOf } from "../../../../support/refusal";
+import { codeOf } from "../../../../support/expectError";
 import { temporaryFolder } from "../../../../support/temporaryFolder";
 
 const ROLLUP = { chainId: 31_337n, rollup: `0x${"ab".repeat(20)}` };
@@ -81,7 +81,7 @@ describe("a snapshot of a rollup's state", () => {
   it("is refused before its leaves are read where its batch is not trusted", async () => {
     const read = new Ledger(crypto);
     const reading = readSnapshot(createReadStream(path), [read], () => Promise.resolve(false));
-    expect(await codeOf(reading)).to.equal("SNAPSHOT_REFUSED");
+    expect(await codeOf(reading)).to.equal("SNAPSHOT_REJECTED");
     expect(read.nextLeaf).to.equal(1);
   });
 
@@ -95,7 +95,7 @@ describe("a snapshot of a rollup's state", () => {
   })) {
     it(`is refused where it ${what}`, async () => {
       const bytes = spoil(Buffer.from(readFileSync(path)));
-      expect(await codeOf(readSnapshot(pieces(bytes), [new Ledger(crypto)], trusts))).to.equal("SNAPSHOT_REFUSED");
+      expect(await codeOf(readSnapshot(pieces(bytes), [new Ledger(crypto)], trusts))).to.equal("SNAPSHOT_REJECTED");
     });
   }
 
@@ -111,7 +111,7 @@ describe("a snapshot of a rollup's state", () => {
         yield spoilt.subarray(0, at + 2);
         for (; read < 70; read++) yield new Uint8Array(1_000);
       };
-      expect(await codeOf(readSnapshot(endless(), [new Ledger(crypto)], trusts))).to.equal("SNAPSHOT_REFUSED");
+      expect(await codeOf(readSnapshot(endless(), [new Ledger(crypto)], trusts))).to.equal("SNAPSHOT_REJECTED");
       expect(read).to.equal(0);
     }
   });

@@ -74,7 +74,7 @@ describe("batches of layer 1 that a node shows", () => {
     archive = new ReplicaArchive(runner, crypto, {} as never, { monotonic: () => nowMs });
   });
 
-  const refusal = (asked: Promise<unknown>): Promise<unknown> =>
+  const rejection = (asked: Promise<unknown>): Promise<unknown> =>
     asked.catch((error: unknown) => (error instanceof HttpError ? error.code : "failed"));
 
   it("are read once, however many ask, and only for their segments", async () => {
@@ -90,14 +90,14 @@ describe("batches of layer 1 that a node shows", () => {
 
   it("are read again where that failed", async () => {
     isReachable = false;
-    expect(await refusal(archive.segments(5n, signal))).to.equal("failed");
+    expect(await rejection(archive.segments(5n, signal))).to.equal("failed");
     isReachable = true;
     expect(await archive.segments(5n, signal)).to.equal(SEGMENTS);
   });
 
   it("are read so many in a time", async () => {
     for (let number = 1; number <= BURST; number++) await archive.segments(BigInt(number), signal);
-    expect(await refusal(archive.segments(8n, signal))).to.equal("RATE_LIMITED");
+    expect(await rejection(archive.segments(8n, signal))).to.equal("RATE_LIMITED");
     expect(await archive.segments(1n, signal)).to.equal(SEGMENTS);
     nowMs += 10_000;
     expect(await archive.segments(8n, signal)).to.equal(SEGMENTS);

@@ -215,8 +215,8 @@ describe("socket of layer 2", () => {
   it("serves 64 connections of an IPv6 /64, and others behind the same proxy", async () => {
     const behind = (client: string) => open(SOCKET.path, { "x-forwarded-for": `192.0.2.1, 2001:db8:0:${client}` });
     const served = await Promise.all(Array.from({ length: 64 }, (_, i) => behind(`1::${i}`)));
-    const refused = await behind("1::64");
-    const [code] = (await once(refused, "close")) as [number];
+    const rejected = await behind("1::64");
+    const [code] = (await once(rejected, "close")) as [number];
     expect(code).to.equal(1_013);
     const other = await behind("2::1");
     expect(await ask(other, { id: 1, subscribe: {} })).to.deep.equal({ id: 1, subscribed: 0 });
@@ -225,16 +225,16 @@ describe("socket of layer 2", () => {
 
   it("goes on when a connection that is one too many sends what is no frame", async () => {
     const served = await Promise.all(Array.from({ length: 64 }, () => open(SOCKET.path)));
-    const refused = connect(port, "127.0.0.1");
-    refused.write(
+    const rejected = connect(port, "127.0.0.1");
+    rejected.write(
       `GET ${SOCKET.path} HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n` +
         "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n",
     );
-    await once(refused, "data");
+    await once(rejected, "data");
     const unmasked = Uint8Array.of(0x81, 1, 0x41);
-    refused.end(unmasked);
-    refused.resume();
-    await once(refused, "close");
+    rejected.end(unmasked);
+    rejected.resume();
+    await once(rejected, "close");
     expect(await ask(served[0]!, { id: 1, unsubscribe: {} })).to.deep.equal({ id: 1, subscribed: 0 });
     for (const socket of served) socket.terminate();
   });
@@ -247,8 +247,8 @@ describe("socket of layer 2", () => {
       const response = await ask(socket, { id: i, subscribe: { owners: owners(1 + 1_000 * i, 1_000) } });
       expect(response).to.deep.equal({ id: i, subscribed: 1_000 * (i + 1) });
     }
-    const refused = (await ask(socket, { id: 5, subscribe: { owners: owners(5_000, 1_000) } })) as { error: string };
-    expect(refused.error).to.equal("TOO_MANY_TOPICS");
+    const rejected = (await ask(socket, { id: 5, subscribe: { owners: owners(5_000, 1_000) } })) as { error: string };
+    expect(rejected.error).to.equal("TOO_MANY_TOPICS");
     const unknown = [`0x${Buffer.from(randomBytes(32)).toString("hex")}`];
     expect(await ask(socket, { id: 6, unsubscribe: { transactions: unknown } })).to.deep.equal({
       id: 6,

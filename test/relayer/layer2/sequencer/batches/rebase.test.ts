@@ -22,7 +22,7 @@ import {
   type Running,
 } from "../../../../support/layer2/sequencer";
 import { WorkBudget } from "../../../../../relayer/layer2/sequencer/batches/workBudget";
-import { failure } from "../../../../support/refusal";
+import { failure } from "../../../../support/expectError";
 
 const SOURCE = "127.0.0.1";
 const transfer = (amount: bigint) => ({ kind: "Transfer", from: balanceOf(0), to: balanceOf(1), amount }) as const;
@@ -57,9 +57,9 @@ describe("sequencer and what layer 1 makes of its batches", () => {
     const chain = funded();
     const running = await begin(newDirectory(), chain);
     await until(() => running.sequencer.unposted === 0 && running.sequencer.state?.engine.open === undefined);
-    chain.refusal = "BatchTimeOutOfRange";
+    chain.rejection = "BatchTimeOutOfRange";
     await running.sequencer.intake.submit(SOURCE, [signed(transfer(7n), 0, 0n)]);
-    await until(() => running.events.some(({ kind }) => kind === "posting_refused"));
+    await until(() => running.events.some(({ kind }) => kind === "posting_rejected"));
     running.sequencer.requireTaking();
     await until(() => chain.batches.some(({ sealed }) => sealed?.transactions === 1));
     expect(running.events.filter(({ kind }) => kind === "recovered" || kind === "rebased")).to.have.length(1);
@@ -78,8 +78,8 @@ describe("sequencer and what layer 1 makes of its batches", () => {
     };
     const state = { ...chain.latest.batch.state, hash: chain.latest.hash };
     batcher.add({ header, state, segments: [], results: [], transactions: 0 } satisfies SealedBatch);
-    for (const refusal of ["NotOnTheLatest", "TooMuchWork", "TooManyLeaves"] as const) {
-      chain.refusal = refusal;
+    for (const rejection of ["NotOnTheLatest", "TooMuchWork", "TooManyLeaves"] as const) {
+      chain.rejection = rejection;
       expect(await batcher.step(new AbortController().signal)).to.equal(false);
     }
   });
@@ -88,9 +88,9 @@ describe("sequencer and what layer 1 makes of its batches", () => {
     const chain = funded();
     const running = await begin(newDirectory(), chain);
     await until(() => running.sequencer.unposted === 0 && running.sequencer.state?.engine.open === undefined);
-    chain.refusal = "QueueTimeTooEarly";
+    chain.rejection = "QueueTimeTooEarly";
     await running.sequencer.intake.submit(SOURCE, [signed(transfer(7n), 0, 0n)]);
-    await until(() => running.events.some(({ kind }) => kind === "posting_refused"));
+    await until(() => running.events.some(({ kind }) => kind === "posting_rejected"));
     await until(() => chain.batches.some(({ sealed }) => sealed?.transactions === 1));
     expect(balance(running, 1)).to.equal(1_000_007n);
     await running.stop();
@@ -114,11 +114,11 @@ describe("sequencer and what layer 1 makes of its batches", () => {
       }
       return queue(from, limit);
     };
-    chain.refusal = "QueueTimeTooEarly";
+    chain.rejection = "QueueTimeTooEarly";
     const bytes = [0n, 1n, 2n, 3n, 4n].map((nonce) => signed(transfer(nonce + 1n), 0, nonce));
     const results = await sequencer.intake.submit(SOURCE, bytes);
-    expect(events.some(({ kind }) => kind === "posting_refused")).to.equal(true);
-    const codes = results.map((result) => ("receipt" in result ? "taken" : result.refused.code));
+    expect(events.some(({ kind }) => kind === "posting_rejected")).to.equal(true);
+    const codes = results.map((result) => ("receipt" in result ? "taken" : result.rejected.code));
     expect(codes).to.deep.equal(["taken", "taken", "BUSY", "BUSY", "BUSY"]);
     await until(() => sequencer.state !== undefined);
     expect(sequencer.intake.nextNonce(`${accountOf(0)}/0`, 2n)).to.equal(2n);
@@ -185,9 +185,9 @@ describe("sequencer and what layer 1 makes of its batches", () => {
       const running = await begin(newDirectory(), chain, { verifying: () => (isVerifying ? checking : undefined) });
       const { sequencer, events } = running;
       await until(() => sequencer.unposted === 0 && sequencer.state?.engine.open === undefined);
-      let refuse = (): void => undefined;
-      chain.held = new Promise((resolve) => (refuse = resolve));
-      chain.refusal = "QueueTimeTooEarly";
+      let reject = (): void => undefined;
+      chain.held = new Promise((resolve) => (reject = resolve));
+      chain.rejection = "QueueTimeTooEarly";
       const toNew = { kind: "TransferToNew", from: balanceOf(0), to: player(5).address, amount: 10n } as const;
       await sequencer.intake.submit(SOURCE, [signedNow(running, toNew, 0, 0n)]);
       chain.enqueue({ kind: "Deposit", to: player(6).address, balance: 0, asset: 0, amount: 1n });
@@ -195,8 +195,8 @@ describe("sequencer and what layer 1 makes of its batches", () => {
       const payment = { kind: "Transfer", from: balanceOf(1), to: balanceOf(3), amount: 900_000n } as const;
       isVerifying = true;
       const paying = sequencer.intake.submit("127.0.0.2", [signedNow(running, payment, 1, 0n)]);
-      refuse();
-      await until(() => events.some(({ kind }) => kind === "posting_refused"));
+      reject();
+      await until(() => events.some(({ kind }) => kind === "posting_rejected"));
       await until(() => sequencer.state !== undefined && balance(running, 3) === 1n);
       callRules();
       const [paid] = await paying;
@@ -261,7 +261,7 @@ describe("sequencer and what layer 1 makes of its batches", () => {
     await until(() => elsewhere.latest.sealed !== undefined);
     await other.stop();
     const strange = elsewhere.latest;
-    const refused = ({ events }: Pick<Running, "events">, part: string): boolean =>
+    const rejected = ({ events }: Pick<Running, "events">, part: string): boolean =>
       events.some((event) => event.kind === "failed" && event.part === part);
 
     // While it runs, and when it starts: it waits both times.
@@ -273,13 +273,13 @@ describe("sequencer and what layer 1 makes of its batches", () => {
     chain.batches.push(strange);
     const events: SequencerEvent[] = [];
     const starting = start(chain, directory, { events });
-    await until(() => refused({ events }, "sequencer"));
+    await until(() => rejected({ events }, "sequencer"));
     chain.batches.pop();
     const second = await starting;
     await until(() => chain.batches.some(({ sealed }) => sealed?.transactions === 1));
     const own = chain.batches.splice(1);
     chain.batches.push(strange);
-    await Promise.race([until(() => refused(second, "batcher")), second.ended]);
+    await Promise.race([until(() => rejected(second, "batcher")), second.ended]);
     chain.batches.splice(1, 1, ...own);
     await second.sequencer.intake.submit(SOURCE, [signed(transfer(8n), 0, 1n)]);
     await until(() => chain.latest.sealed?.transactions === 1 && chain.latest !== own.at(-1));
@@ -293,6 +293,6 @@ describe("sequencer and what layer 1 makes of its batches", () => {
     await until(() => running.sequencer.progress.posted >= 1n);
     chain.falseOnes.add(Buffer.from(chain.latest.hash).toString("hex"));
     chain.batches.pop();
-    expect((await failure(running.ended)).code).to.equal("POSTING_REFUSED");
+    expect((await failure(running.ended)).code).to.equal("POSTING_REJECTED");
   });
 });

@@ -72,7 +72,7 @@ describe("The sequencer under layer 1's clocks", () => {
     const nonce = (state && signingOf(state, transaction)?.nonce) ?? 0n;
     const bytes = signed(transaction, who, nonce, { committedLeaf: (index) => state?.leaf(index) });
     const [result] = await intake.submit(`client ${who}`, [bytes]);
-    return "refused" in result! ? result.refused.code : "taken";
+    return "rejected" in result! ? result.rejected.code : "taken";
   }
 
   const pay = (who: number) =>
@@ -128,7 +128,7 @@ describe("The sequencer under layer 1's clocks", () => {
 
   afterEach(async () => {
     await running.stop();
-    expect(running.events.filter(({ kind }) => ["posting_refused", "rebased", "failed"].includes(kind))).to.deep.equal(
+    expect(running.events.filter(({ kind }) => ["posting_rejected", "rebased", "failed"].includes(kind))).to.deep.equal(
       [],
     );
   });

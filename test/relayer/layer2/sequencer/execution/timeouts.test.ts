@@ -3,7 +3,7 @@ import type { SessionLeaf } from "../../../../../protocol/layer2/ledger/leaves";
 import { encodeTransaction, type Transaction } from "../../../../../protocol/layer2/transactions/transactions";
 import { NO_HALT } from "../../../../../protocol/layer2/transition/gameClock";
 import { Timeouts } from "../../../../../relayer/layer2/sequencer/execution/timeouts";
-import { refused, type RefusalCode } from "../../../../../relayer/layer2/sequencer/intake/refusals";
+import { rejected, type RejectionCode } from "../../../../../relayer/layer2/sequencer/intake/rejections";
 import { OPTIONS, balanceOf, player } from "../../../../support/layer2/sequencer";
 import { SequencerScene, gameLeaf, runningSession } from "../../../../support/layer2/sequencerScene";
 
@@ -29,7 +29,7 @@ async function overdue(...gases: readonly number[]): Promise<Timeouts> {
 async function round(
   timeouts: Timeouts,
   now: bigint,
-  refusal: RefusalCode = "RULES_REFUSED",
+  rejection: RejectionCode = "RULES_REJECTED",
   meanwhile = (): unknown => undefined,
 ): Promise<readonly string[]> {
   const sent: string[] = [];
@@ -37,7 +37,7 @@ async function round(
     const [{ kind }, hash] = [transaction, NOTHING];
     sent.push(Object.values(transaction).join(" "));
     meanwhile();
-    if (kind === "SessionSettle") return { hash, refused: refused(refusal) };
+    if (kind === "SessionSettle") return { hash, rejected: rejected(rejection) };
     return {
       hash,
       receipt: { hash, kind, place: { batch: 1n, segment: 0, position: 0 }, nonce: undefined, leaves: [] },
@@ -76,7 +76,7 @@ describe("the sequencer's own time-outs", () => {
 
   it("wait for a turn after an outage that began within a round", async () => {
     const timeouts = await overdue(10_000);
-    await round(timeouts, DEADLINE + 1n, "RULES_REFUSED", () => (clock = { now: 2_000_000, monotonic: 11_000 }));
+    await round(timeouts, DEADLINE + 1n, "RULES_REJECTED", () => (clock = { now: 2_000_000, monotonic: 11_000 }));
     expect(isHeldFrom(timeouts, 2_000n)).to.equal(true);
   });
 
@@ -90,7 +90,7 @@ describe("the sequencer's own time-outs", () => {
   it("wait for a turn at a table whose reserved move was refused, and at no other", async () => {
     const timeouts = await overdue(10_000, 10_000);
     await round(timeouts, DEADLINE);
-    timeouts.refused(1);
+    timeouts.rejected(1);
     expect(await round(timeouts, DEADLINE + 1n)).to.deep.equal(ending(2));
     expect(isHeldFrom(timeouts, DEADLINE)).to.equal(true);
   });
@@ -108,7 +108,7 @@ describe("tables at a sequencer", () => {
     const session = await scene.table(0, 1);
     scene.chain.ahead = 10_000n;
     await scene.polled();
-    expect(scene.running.events.filter(({ kind }) => kind === "transaction_refused")).to.deep.equal([]);
+    expect(scene.running.events.filter(({ kind }) => kind === "transaction_rejected")).to.deep.equal([]);
     expect(scene.leaf(session)).to.include({ extensions: 0 });
     await scene.pass(2);
     expect(scene.leaf(session)).to.include({ extensions: 1 });

@@ -152,7 +152,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     const after = await Layer1Rig.start(fixture, fixture.sequencer, store);
     // On the head that it had read before it ended, and on the current one.
     expect(await after.layer1.post(sealed, parent, after.signal)).to.include({
-      kind: "refused",
+      kind: "rejected",
       error: "NotOnTheLatest",
     });
     expect(await after.layer1.isPosted(sealed, await after.layer1.head(after.signal), after.signal)).to.equal(true);
@@ -226,7 +226,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
       const selector = ROLLUP.getFunction(name)?.selector;
       rig.reader.lie = (asked) => (selector !== undefined && asked.startsWith(selector) ? data : undefined);
     };
-    const refusal = (asked: Promise<unknown>): Promise<unknown> =>
+    const rejection = (asked: Promise<unknown>): Promise<unknown> =>
       asked.then(
         () => undefined,
         ({ code, retriable }: RelayerError) => [code, retriable],
@@ -234,11 +234,11 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     const retriable = ["ENDPOINT_UNAVAILABLE", true];
     const { time: clock, queue, postedAt, queueLength } = await rollup.head();
     responses("head", [1n, clock, queue, postedAt, blockNumber, queueLength, false]);
-    expect(await refusal(layer1.head(signal)), "behind").to.deep.equal(retriable);
+    expect(await rejection(layer1.head(signal)), "behind").to.deep.equal(retriable);
     responses("batchHashOf", ZeroHash);
-    expect(await refusal(layer1.head(signal)), "another hash").to.deep.equal(retriable);
+    expect(await rejection(layer1.head(signal)), "another hash").to.deep.equal(retriable);
     responses("isProvenFalse", true);
-    expect(await refusal(layer1.isProvenFalse(hash, signal)), "a proof").to.deep.equal(retriable);
+    expect(await rejection(layer1.isProvenFalse(hash, signal)), "a proof").to.deep.equal(retriable);
     rig.reader.lie = () => undefined;
     expect((await layer1.head(signal)).number).to.equal(2n);
     expect(await layer1.isProvenFalse(hash, signal)).to.equal(false);
@@ -261,8 +261,8 @@ describe("the layer 1 of a sequencer, over the contract", () => {
   });
 
   describe("is refused, by the name of the contract's error,", () => {
-    type Refused = (scene: Awaited<ReturnType<typeof begin>>) => Promise<unknown>;
-    const cases: Readonly<Record<string, readonly [error: string, post: Refused]>> = {
+    type Rejected = (scene: Awaited<ReturnType<typeof begin>>) => Promise<unknown>;
+    const cases: Readonly<Record<string, readonly [error: string, post: Rejected]>> = {
       "a batch on another than the latest": [
         "NotOnTheLatest",
         async ({ rig, layer1, signal }) => {
@@ -334,7 +334,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     for (const [name, [error, post]] of Object.entries(cases)) {
       it(name, async () => {
         const scene = await begin();
-        expect(await post(scene)).to.include({ kind: "refused", error });
+        expect(await post(scene)).to.include({ kind: "rejected", error });
         expect((await scene.rollup.head()).number).to.equal(1n);
       });
     }

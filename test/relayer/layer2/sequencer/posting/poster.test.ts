@@ -44,7 +44,7 @@ class Bench {
   proven = 0;
   estimates = 0;
   /** Name of the error with which the contract rejects a batch; undefined: it accepts the batch. */
-  refusal: string | undefined;
+  rejection: string | undefined;
   private readonly poster: Poster;
 
   constructor(route: DataRoute, prices: GasPrices = { gas: 0n, blobGas: undefined, maxBlobGas: 0n }) {
@@ -65,7 +65,7 @@ class Bench {
         estimateGas: async ({ data }) => {
           this.estimates += 1;
           const call = ROLLUP.parseTransaction({ data })!;
-          if (this.refusal !== undefined) return revert(this.refusal, [1, 2]);
+          if (this.rejection !== undefined) return revert(this.rejection, [1, 2]);
           // An estimate has no blobs, so the contract misses them.
           return call.name === "postBlobs" ? revert("SegmentsOutOfRange", [call.args[1], 0]) : CALLDATA_GAS;
         },
@@ -125,10 +125,10 @@ describe("a batch on its way to layer 1", () => {
   it("is not sent where the contract would refuse it for anything but its blobs", async () => {
     for (const route of ["blobs", "calldata", "cheapest"] as const) {
       const bench = new Bench(route, { gas: 1n, blobGas: 1n, maxBlobGas: 1n });
-      bench.refusal = "QueueSkipped";
-      const refused = { kind: "refused", error: "QueueSkipped", message: "QueueSkipped(1, 2)" };
-      expect(await bench.post(sealed(segment(10)))).to.deep.equal(refused);
-      bench.refusal = "SegmentsOutOfRange";
+      bench.rejection = "QueueSkipped";
+      const rejected = { kind: "rejected", error: "QueueSkipped", message: "QueueSkipped(1, 2)" };
+      expect(await bench.post(sealed(segment(10)))).to.deep.equal(rejected);
+      bench.rejection = "SegmentsOutOfRange";
       expect(await bench.post(sealed(segment(10)))).to.have.property("message", "SegmentsOutOfRange(1, 2)");
       expect(bench.sent).to.be.empty;
     }

@@ -53,18 +53,18 @@ describe("shares of stakers", () => {
   });
 
   it("are not lent without a stake, into the past, beyond a year, or more than once", async () => {
-    const refusals = [await lend({}, BORROWER), await lend({ until: 0n }), await lend({ until: 366n * 86_400n + 1n })];
+    const rejections = [await lend({}, BORROWER), await lend({ until: 0n }), await lend({ until: 366n * 86_400n + 1n })];
     expect(await lend()).to.equal("taken");
-    expect([...refusals, await lend({ shareBps: 8_001 })]).to.deep.equal(Array(4).fill("LOAN_REFUSED"));
+    expect([...rejections, await lend({ shareBps: 8_001 })]).to.deep.equal(Array(4).fill("LOAN_REJECTED"));
     expect(await lend({ shareBps: 8_000 })).to.equal("taken");
     expect(all()[0]).to.deep.equal([]);
   });
 
   it("are lent in 16 loans at most, and a borrower keeps its 16 largest", async () => {
     for (let shareBps = 101; shareBps <= 116; shareBps++) await lend({ shareBps });
-    expect(await lend({ borrower: DEVELOPER, shareBps: 1 })).to.equal("LOAN_REFUSED");
+    expect(await lend({ borrower: DEVELOPER, shareBps: 1 })).to.equal("LOAN_REJECTED");
     expect([await lend({ shareBps: 1 }, DEVELOPER), await lend({}, DEVELOPER)]).to.deep.equal([
-      "LOAN_REFUSED",
+      "LOAN_REJECTED",
       "taken",
     ]);
     await load();

@@ -5,7 +5,7 @@ import { RelayerError } from "../../../../../runtime/errors";
 import { lockDirectory } from "../../../../../relayer/layer2/sequencer/recovery/directoryLock";
 import { WriteAheadLog, type Checkpoint } from "../../../../../relayer/layer2/sequencer/recovery/writeAheadLog";
 import { newDirectory } from "../../../../support/layer2/sequencer";
-import { codeOf } from "../../../../support/refusal";
+import { codeOf } from "../../../../support/expectError";
 
 const SCOPE = "1:0x";
 const writeState = async (path: string): Promise<void> => writeFileSync(path, "state");

@@ -18,12 +18,12 @@ const REASONS = untranslated({
   BLOCKED: "It is blocked after a complaint.",
   SLOW: "It was hidden, because this device could not draw it in time.",
 });
-export type RefusalCode = keyof typeof REASONS;
+export type RejectionCode = keyof typeof REASONS;
 
 /** Thrown for content that is not shown. Its message is the reason, in the visitor's language. */
 export class ContentError extends HolderError {
   constructor(
-    override readonly code: RefusalCode,
+    override readonly code: RejectionCode,
     max?: number | string,
   ) {
     super(code, t(REASONS[code], { most: max?.toLocaleString("en") }));
@@ -34,5 +34,5 @@ export class ContentError extends HolderError {
 export function asContentError(error: unknown): ContentError {
   if (error instanceof ContentError) return error;
   const code = `${(error as { readonly code?: unknown } | undefined)?.code}`;
-  return new ContentError(Object.hasOwn(REASONS, code) ? (code as RefusalCode) : "FILE_MISSING");
+  return new ContentError(Object.hasOwn(REASONS, code) ? (code as RejectionCode) : "FILE_MISSING");
 }

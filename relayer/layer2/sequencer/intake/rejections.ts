@@ -1,7 +1,7 @@
 import { RESULT, type Result } from "../../../../protocol/layer2/transition/result";
 
 /** Reasons for which a transaction is rejected, as clients see them. */
-export type RefusalCode =
+export type RejectionCode =
   | "MALFORMED"
   | "OVERSIZED"
   | "FORGED"
@@ -18,7 +18,7 @@ export type RefusalCode =
   | "WRONG_TERMS"
   | "WRONG_PHASE"
   | "WRONG_TIME"
-  | "RULES_REFUSED"
+  | "RULES_REJECTED"
   | "GAME_RETIRED"
   | "STAKE_TOO_HIGH"
   | "TABLES_FULL"
@@ -26,15 +26,15 @@ export type RefusalCode =
   | "BUSY";
 
 /** A rejected transaction, with a remedy for its signer. */
-export interface RefusedTransaction {
-  readonly code: RefusalCode;
+export interface RejectedTransaction {
+  readonly code: RejectionCode;
   readonly message: string;
   /** The next nonce, if the given one was wrong. */
   readonly nonce?: bigint;
 }
 
 /** Remedies by code. */
-export const REMEDIES: Readonly<Record<RefusalCode, string>> = {
+export const REMEDIES: Readonly<Record<RejectionCode, string>> = {
   MALFORMED: "these bytes are no signed transaction: encode it again",
   OVERSIZED: "it is longer than any transaction: submit transactions one by one, or several as a batch",
   FORGED:
@@ -53,7 +53,7 @@ export const REMEDIES: Readonly<Record<RefusalCode, string>> = {
   WRONG_TERMS: "the terms are out of range, or not those of the offer or the session: see contracts/layer2/DESIGN.md",
   WRONG_PHASE: "the session is not in the phase for this, or there is no such player: read it again",
   WRONG_TIME: "it is too late for this, or too early",
-  RULES_REFUSED: "the game's rules refuse it, or the game is not over",
+  RULES_REJECTED: "the game's rules refuse it, or the game is not over",
   GAME_RETIRED: "the game is retired, and takes no new stakes",
   STAKE_TOO_HIGH: "this sequencer takes no such stake at a fast table: stake less, or give each move an hour",
   TABLES_FULL: "no further table can be promised its moves now: wait, give each move more time, or stake COS",
@@ -61,12 +61,12 @@ export const REMEDIES: Readonly<Record<RefusalCode, string>> = {
   BUSY: "nothing can be accepted right now: try again in a second",
 };
 
-export function refused(code: RefusalCode, nonce?: bigint): RefusedTransaction {
+export function rejected(code: RejectionCode, nonce?: bigint): RejectedTransaction {
   return { code, message: REMEDIES[code], ...(nonce !== undefined && { nonce }) };
 }
 
 /** Codes for the ledger's results; wrong amounts and signatures are diagnosed further. */
-export const LEDGER_REFUSALS: Readonly<Record<Exclude<Result, 0>, RefusalCode>> = {
+export const LEDGER_REJECTIONS: Readonly<Record<Exclude<Result, 0>, RejectionCode>> = {
   [RESULT.WrongLeaf]: "UNKNOWN_LEAF",
   [RESULT.WrongAmount]: "UNDERFUNDED",
   [RESULT.Overflow]: "OVERFLOW",
@@ -75,7 +75,7 @@ export const LEDGER_REFUSALS: Readonly<Record<Exclude<Result, 0>, RefusalCode>> 
   [RESULT.WrongTerms]: "WRONG_TERMS",
   [RESULT.WrongPhase]: "WRONG_PHASE",
   [RESULT.WrongTime]: "WRONG_TIME",
-  [RESULT.RulesRefused]: "RULES_REFUSED",
+  [RESULT.RulesRejected]: "RULES_REJECTED",
   [RESULT.Malformed]: "MALFORMED",
   [RESULT.OverBudget]: "OVER_BUDGET",
   [RESULT.GameRetired]: "GAME_RETIRED",

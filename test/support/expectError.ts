@@ -3,7 +3,7 @@ import { DeploymentError } from "../../deploy/deploymentError";
 import { RelayerError } from "../../runtime/errors";
 
 /** Returns the error that `action` throws. */
-export function refusalOf(action: () => unknown): DeploymentError {
+export function thrownBy(action: () => unknown): DeploymentError {
   try {
     action();
   } catch (error) {
