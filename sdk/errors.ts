@@ -60,7 +60,7 @@ export const SDK_ERRORS = {
   ],
 
   // Waiting, keeping, asking
-  PEER_SILENT: [
+  PEER_TIMEOUT: [
     "a peer did not answer in time, and the call is called off, unless `isSigned` in the context",
     "call again later; what is signed may still come to be, so read the state first, or open a dispute",
   ],
@@ -86,7 +86,7 @@ export const SDK_ERRORS = {
     "the disputed state is neither stored nor in the endpoint's logs or receipts",
     "use an endpoint that still has them",
   ],
-  WATCHTOWER_SILENT: ["the watchtower does not answer", "try again, or use another watchtower"],
+  WATCHTOWER_UNAVAILABLE: ["the watchtower does not answer", "try again, or use another watchtower"],
   WATCHTOWER_REJECTED: [
     "the watchtower did not take the state",
     "see `code` and `message` in the context; or use another watchtower",
@@ -97,7 +97,7 @@ export const SDK_ERRORS = {
     "the sequencer serves another rollup or chain",
     "use the URL of this rollup's sequencer, and the record of this deployment",
   ],
-  SEQUENCER_SILENT: [
+  SEQUENCER_UNAVAILABLE: [
     "the sequencer does not answer",
     "repeat the call on the same LedgerAccount, or force the transaction on layer 1 with the nonce in the context",
   ],

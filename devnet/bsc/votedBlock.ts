@@ -25,7 +25,7 @@ export interface VotedBlock extends Checkpoint {
   readonly baseFee: bigint;
   /** The previous set of validators, and the newest one. */
   readonly sets: readonly VoterSet[];
-  readonly silent: number;
+  readonly offline: number;
   /** The last block with votes in a header up to this one. */
   readonly justified: Checkpoint;
   /** Number of the last block made final by these votes. */
@@ -96,7 +96,7 @@ export function voteOn(header: RpcHeader, parent: VotedBlock | undefined, rules:
     timestamp,
     baseFee: BigInt(String(header.baseFeePerGas ?? 0)),
     sets,
-    silent: rosterOf(String(header.miner)).silent,
+    offline: rosterOf(String(header.miner)).offline,
     justified: votes?.target ?? parent?.justified ?? { number, hash },
     proven: votes?.proven ?? parent?.proven ?? 0,
   };
@@ -113,12 +113,12 @@ export function finalBehind({ number, pending, proven }: VotedBlock): number {
 
 /** Returns the votes for a block; undefined if fewer than two thirds vote, since headers carry no such votes. */
 function votesFor(block: Omit<VotedBlock, "pending">, { lateEvery }: EpochRules): PendingVotes | undefined {
-  const { number, hash, sets, silent, justified: source } = block;
+  const { number, hash, sets, offline, justified: source } = block;
   const { validators } = sets.findLast(({ from }) => from <= number) as VoterSet;
-  const voters = validators.slice(silent);
+  const voters = validators.slice(offline);
   if (number === 0 || 3 * voters.length < 2 * validators.length) return undefined;
   const data = [toBeArray(source.number), source.hash, toBeArray(number), hash];
-  const bits = ((1n << BigInt(voters.length)) - 1n) << BigInt(silent);
+  const bits = ((1n << BigInt(voters.length)) - 1n) << BigInt(offline);
   return {
     rlp: encodeRlp([toBeArray(bits), aggregateSignature(voters, getBytes(keccak256(encodeRlp(data)))), data, "0x"]),
     target: { number, hash },

@@ -323,7 +323,7 @@ tests:
             exp_annotations:
               summary: Messages of lane 56>9700 take more than two minutes
               runbook: docs/OPERATING.md#laneslow
-  - name: AttestorSilent fires
+  - name: AttestorNotSigning fires
     interval: 1m
     input_series:
       - series: relayer_lane_sequence{job="relayer",instance="relayer:7400",lane="56>9700",state="sent"}
@@ -334,7 +334,7 @@ tests:
         values: 9x90
     alert_rule_test:
       - eval_time: 60m
-        alertname: AttestorSilent
+        alertname: AttestorNotSigning
         exp_alerts:
           - exp_labels:
               severity: critical
@@ -345,7 +345,7 @@ tests:
             exp_annotations:
               summary: Lane 56>9700 has new messages and this operator signs nothing
               runbook: docs/OPERATING.md#attestorsilent
-  - name: AttestorSilent fires
+  - name: AttestorNotSigning fires
     interval: 1m
     input_series:
       - series: relayer_lane_sequence{job="relayer",instance="relayer:7400",lane="56>9700",state="sent"}
@@ -354,7 +354,7 @@ tests:
         values: 1x90
     alert_rule_test:
       - eval_time: 60m
-        alertname: AttestorSilent
+        alertname: AttestorNotSigning
         exp_alerts:
           - exp_labels:
               severity: critical
@@ -365,7 +365,7 @@ tests:
             exp_annotations:
               summary: Lane 56>9700 has new messages and this operator signs nothing
               runbook: docs/OPERATING.md#attestorsilent
-  - name: PeerSilent fires
+  - name: PeerUnavailable fires
     interval: 1m
     input_series:
       - series: relayer_attestations_collected_total{job="relayer",instance="relayer:7400",lane="56>9700",peer="a.example"}
@@ -376,7 +376,7 @@ tests:
         values: 0+1x150
     alert_rule_test:
       - eval_time: 80m
-        alertname: PeerSilent
+        alertname: PeerUnavailable
         exp_alerts:
           - exp_labels:
               severity: warning
@@ -896,16 +896,16 @@ tests:
         alertname: LaneSlow
         exp_alerts: []
       - eval_time: 30m
-        alertname: AttestorSilent
+        alertname: AttestorNotSigning
         exp_alerts: []
       - eval_time: 3h
-        alertname: AttestorSilent
+        alertname: AttestorNotSigning
         exp_alerts: []
       - eval_time: 30m
-        alertname: PeerSilent
+        alertname: PeerUnavailable
         exp_alerts: []
       - eval_time: 3h
-        alertname: PeerSilent
+        alertname: PeerUnavailable
         exp_alerts: []
       - eval_time: 30m
         alertname: DeliveriesFail
@@ -1072,7 +1072,7 @@ tests:
         values: "0x90"
     alert_rule_test:
       - eval_time: 60m
-        alertname: AttestorSilent
+        alertname: AttestorNotSigning
         exp_alerts: []
   - name: ServiceNotReady fires
     interval: 1m

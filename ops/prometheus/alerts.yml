@@ -159,7 +159,7 @@ groups:
         annotations:
           summary: "Messages of lane {{ $labels.lane }} take more than two minutes"
           runbook: docs/OPERATING.md#laneslow
-      - alert: AttestorSilent
+      - alert: AttestorNotSigning
         expr: >-
           increase(relayer_lane_sequence{state="sent"}[30m]) > 0
           and on (instance) relayer_role{role="attestor"} == 1
@@ -171,7 +171,7 @@ groups:
         annotations:
           summary: "Lane {{ $labels.lane }} has new messages and this operator signs nothing"
           runbook: docs/OPERATING.md#attestorsilent
-      - alert: PeerSilent
+      - alert: PeerUnavailable
         expr: >-
           sum by (instance, peer) (increase(relayer_attestations_collected_total[1h])) == 0
           and on (instance) (sum by (instance) (increase(relayer_headers_signed_total[1h])) > 5)

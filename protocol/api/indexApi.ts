@@ -91,7 +91,7 @@ export const diagnosisSchema = z.object({
         "EPOCH_OVER",
         "EPOCH_BEHIND",
         "HEADER_NOT_DUE",
-        "SIGNERS_SILENT",
+        "SIGNERS_UNAVAILABLE",
         "SIGNATURES_MISSING",
         "NOT_CARRIED",
       ]),

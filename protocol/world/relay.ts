@@ -82,7 +82,7 @@ export type Question = z.output<typeof questionSchema>;
 
 export const keyResponseSchema = z.object({
   key: z.optional(hex32),
-  error: z.optional(z.enum(["NOT_VOUCHED", "BAD_LOCK", "NOT_HELD", "CHAIN_SILENT"])),
+  error: z.optional(z.enum(["NOT_VOUCHED", "BAD_LOCK", "NOT_HELD", "RPC_UNAVAILABLE"])),
 });
 export type KeyResponse = z.output<typeof keyResponseSchema>;
 

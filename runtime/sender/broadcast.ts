@@ -3,9 +3,9 @@ import { type EndpointPool } from "../chain/endpoints/endpointPool";
 import { RpcError } from "../chain/endpoints/rpc";
 import { describeError } from "../errors";
 
-/** Result of broadcasting a transaction; `silent` if no endpoint answered. */
+/** Result of broadcasting a transaction; `unavailable` if no endpoint answered. */
 export interface Broadcast {
-  readonly kind: "taken" | "silent" | Exclude<BroadcastRejection, "known">;
+  readonly kind: "taken" | "unavailable" | Exclude<BroadcastRejection, "known">;
   /** Answers of all endpoints. */
   readonly reason: string;
   /** Lowest price that a pool asked for, in wei per gas, if any did. */
@@ -13,7 +13,7 @@ export interface Broadcast {
 }
 
 interface BroadcastResponse extends Broadcast {
-  readonly kind: Exclude<Broadcast["kind"], "silent">;
+  readonly kind: Exclude<Broadcast["kind"], "unavailable">;
 }
 
 /** Sends a signed transaction to every endpoint. One acceptance is enough, unless most call the price too low. */
@@ -35,7 +35,7 @@ export async function broadcast(pool: EndpointPool, raw: string, signal: AbortSi
     );
   } catch (error) {
     signal.throwIfAborted();
-    return { kind: "silent", reason: describeError(error) };
+    return { kind: "unavailable", reason: describeError(error) };
   }
   const kind = kindOf(responses);
   const reason = responses.flatMap((response) => (response.reason === "" ? [] : [response.reason])).join("; ");

@@ -248,13 +248,13 @@ export class OpenTransaction {
   private async broadcast(attempt: TransactionAttempt, signal: AbortSignal): Promise<void> {
     const { pool, clock, limits } = this.deps;
     const response = await broadcast(pool, broadcastForm(this.current, attempt), signal);
-    const isLost = response.kind === "silent" || response.kind === "nonceAhead";
+    const isLost = response.kind === "unavailable" || response.kind === "nonceAhead";
     this.restsUntil = isLost ? Number.NEGATIVE_INFINITY : clock.monotonic() + limits.rebroadcastMs;
     const isKnown = response.kind === "other" && (await this.isKnown(attempt, signal));
     if (response.kind === "taken" || response.kind === "nonceUsed" || isKnown) return this.take();
     // A silent endpoint may have accepted it.
-    this.wasTaken ||= response.kind === "silent";
-    if (response.kind !== "silent" && response.kind !== "busy") this.isTaken = false;
+    this.wasTaken ||= response.kind === "unavailable";
+    if (response.kind !== "unavailable" && response.kind !== "busy") this.isTaken = false;
     const rejection = { since: clock.monotonic(), reason: response.reason };
     this.rejected = response.kind === "other" ? (this.rejected ?? rejection) : undefined;
     this.putOff = response.kind === "busy" ? (this.putOff ?? rejection) : undefined;

@@ -64,9 +64,9 @@ export class PostgresBell implements SqlBell {
     // `connect` never settles if `close` comes first.
     await Promise.race([client.connect(), ended]);
     await client.query(`listen ${CHANNEL}`);
-    const silence = setTimeout(() => this.onError(new Error(UNHEARD)), HEARD_MS);
-    void ended.then(() => clearTimeout(silence));
-    client.once("notification", () => clearTimeout(silence));
+    const idleTimer = setTimeout(() => this.onError(new Error(UNHEARD)), HEARD_MS);
+    void ended.then(() => clearTimeout(idleTimer));
+    client.once("notification", () => clearTimeout(idleTimer));
     // On another connection: a pooler that shares connections would deliver notifications of the same one.
     this.ring();
     // Notifications may have been missed while disconnected.

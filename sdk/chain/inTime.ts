@@ -4,11 +4,11 @@ import { pause } from "./pause";
 /** Returns the result of `work`, or rejects with CHAIN_FAILED after a time: an endpoint may never answer. */
 export async function inTime<Result>(work: Promise<Result>, milliseconds: number): Promise<Result> {
   const done = new AbortController();
-  const silence = pause(milliseconds, done.signal).then(() => {
+  const timeout = pause(milliseconds, done.signal).then(() => {
     throw new SdkError("CHAIN_FAILED", { context: { message: `no answer within ${milliseconds} ms` } });
   });
   try {
-    return await Promise.race([work, silence]);
+    return await Promise.race([work, timeout]);
   } finally {
     done.abort();
   }

@@ -138,7 +138,7 @@ export class ChannelClient implements DisputedClient {
    *
    * This also resolves if the channel will never be open again, so check `isEnding` afterwards.
    *
-   * @throws `PEER_SILENT` if `signal` is aborted first.
+   * @throws `PEER_TIMEOUT` if `signal` is aborted first.
    */
   async ready(signal?: AbortSignal): Promise<void> {
     const { participant } = this;
@@ -148,7 +148,7 @@ export class ChannelClient implements DisputedClient {
   /**
    * Makes a move, and resolves when all participants have signed the resulting state.
    *
-   * If you abort `signal`, the client cancels the move and throws `PEER_SILENT`. A state that you already signed can
+   * If you abort `signal`, the client cancels the move and throws `PEER_TIMEOUT`. A state that you already signed can
    * still take effect. In that case, the error's `context.isSigned` is true.
    *
    * @param move The move in the game's own encoding, as 0x-prefixed hex.
@@ -165,7 +165,7 @@ export class ChannelClient implements DisputedClient {
    *
    * @throws `TERMS_DECLINED` if a participant declines, `ROUND_RUNS` if a round is in progress, `STAKE_TOO_HIGH` if a
    *   balance is below the wager, or `BAD_SETUP` if the setup is invalid.
-   * @throws `PEER_SILENT` if `signal` is aborted. See `play` for what happens to a state that you already signed.
+   * @throws `PEER_TIMEOUT` if `signal` is aborted. See `play` for what happens to a state that you already signed.
    */
   async begin({ stake, setup }: RoundTerms, signal?: AbortSignal): Promise<void> {
     await this.steps.take({ kind: "begin", stake, setup: setup.toLowerCase() }, signal);
@@ -176,7 +176,7 @@ export class ChannelClient implements DisputedClient {
    * them. No funds move on chain until the channel is closed.
    *
    * @throws `NO_ROUND` between rounds, or `NOT_OVER` if the game has not ended.
-   * @throws `PEER_SILENT` if `signal` is aborted. See `play` for what happens to a state that you already signed.
+   * @throws `PEER_TIMEOUT` if `signal` is aborted. See `play` for what happens to a state that you already signed.
    */
   async settle(signal?: AbortSignal): Promise<void> {
     await this.steps.take({ kind: "settle" }, signal);
@@ -190,8 +190,8 @@ export class ChannelClient implements DisputedClient {
    * resolves as soon as all participants have signed, and you must submit `signedClose` yourself.
    *
    * @throws `NOT_CLOSABLE` if a round is in progress, or `STOPPED` if the channel is in dispute or has ended.
-   * @throws `PEER_SILENT` if `signal` is aborted before this participant has signed. After that, aborting throws
-   *   `NOT_CLOSED`, or `PEER_SILENT` with `context.isSigned` if there is no guard.
+   * @throws `PEER_TIMEOUT` if `signal` is aborted before this participant has signed. After that, aborting throws
+   *   `NOT_CLOSED`, or `PEER_TIMEOUT` with `context.isSigned` if there is no guard.
    */
   async close(signal?: AbortSignal): Promise<void> {
     const { participant } = this;

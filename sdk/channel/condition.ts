@@ -17,13 +17,13 @@ export class Condition {
     }
   }
 
-  /** Resolves when `isMet` returns true. Rejects with PEER_SILENT and `context` if the signal is aborted first. */
+  /** Resolves when `isMet` returns true. Rejects with PEER_TIMEOUT and `context` if the signal is aborted first. */
   until(isMet: () => boolean, signal?: AbortSignal, context: Readonly<Record<string, unknown>> = {}): Promise<void> {
     if (isMet()) return Promise.resolve();
     return new Promise((resolve, reject) => {
       const abort = (): void => {
         this.waiters.delete(waiter);
-        reject(new SdkError("PEER_SILENT", { cause: signal?.reason, context }));
+        reject(new SdkError("PEER_TIMEOUT", { cause: signal?.reason, context }));
       };
       const waiter: Waiter = {
         isMet,

@@ -335,7 +335,7 @@ export class Chat {
   }
 
   private connected(): ChatLink {
-    if (this.link === undefined) throw new ChatError("SILENT");
+    if (this.link === undefined) throw new ChatError("UNAVAILABLE");
     return this.link;
   }
 }

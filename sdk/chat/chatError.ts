@@ -1,5 +1,5 @@
 const MESSAGES = {
-  SILENT: "the relay does not answer: try again",
+  UNAVAILABLE: "the relay does not answer: try again",
   LIMITED: "that was a lot at once: wait a minute",
   FULL: "this player keeps no more messages of strangers: ask them to add you",
   NO_CHAT: "this account has not turned chat on: ask its holder to",

@@ -7,7 +7,7 @@ import { ChatError } from "./chatError";
 
 /** Most events that are taken as the answer to one query. */
 const MAX_FOUND = 200;
-const CODES = { "rate-limited": "LIMITED", blocked: "FULL", mute: "NO_CHAT", error: "SILENT" } as const;
+const CODES = { "rate-limited": "LIMITED", blocked: "FULL", mute: "NO_CHAT", error: "UNAVAILABLE" } as const;
 
 const frameSchema = z.union([
   z.tuple([z.literal("EVENT"), z.string(), eventSchema], z.int()),
@@ -84,7 +84,7 @@ export class ChatLink {
 
   private ask(name: string, ...frame: readonly unknown[]): Promise<readonly Found[]> {
     return new Promise((resolve, reject) => {
-      if (!this.link.isConnected) return reject(new ChatError("SILENT"));
+      if (!this.link.isConnected) return reject(new ChatError("UNAVAILABLE"));
       const found: Found[] = [];
       const timer = setTimeout(() => this.link.retry(), RESPONSE_TIMEOUT_MS);
       const end = (rejection?: string): void => {

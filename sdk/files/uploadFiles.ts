@@ -4,7 +4,7 @@ import { pause } from "../chain/pause";
 import { ServerError } from "../site/server";
 
 /** Failures that pass: the host's endpoint may lack the newest block, and its index the newest drop. */
-const PASSING = ["NOT_NAMED", "OVER_PLEDGE", "CHAIN_SILENT", "STORE_SILENT", "FILES_SILENT", "BUSY", "RATE_LIMITED"];
+const PASSING = ["NOT_NAMED", "OVER_PLEDGE", "RPC_UNAVAILABLE", "STORE_UNAVAILABLE", "FILES_UNAVAILABLE", "BUSY", "RATE_LIMITED"];
 const PAUSES_MS = [500, 1_000, 2_000, 4_000, 8_000];
 /** Characters of a refusal that are read. */
 const REJECTION_LENGTH = 1_024;
@@ -49,9 +49,9 @@ async function put(url: string, file: Uint8Array, signal: AbortSignal): Promise<
     const text = await startOf(response);
     if (response.status === 200) return undefined;
     const { error, message } = JSON.parse(text) as { readonly error?: unknown; readonly message?: unknown };
-    return new ServerError(typeof error === "string" ? error : "FILES_SILENT", { cause: message });
+    return new ServerError(typeof error === "string" ? error : "FILES_UNAVAILABLE", { cause: message });
   } catch (cause) {
-    return new ServerError("FILES_SILENT", { cause });
+    return new ServerError("FILES_UNAVAILABLE", { cause });
   } finally {
     clearTimeout(timer);
     signal.removeEventListener("abort", end);

@@ -500,7 +500,7 @@ export class LedgerAccount {
    * @param expected The expected contents of the leaves that the transaction refers to.
    * @returns The sequencer's receipt.
    * @throws `LEDGER_REJECTED` if the sequencer rejects the transaction, with the reason in `context.error` and
-   *   `context.message`, or `SEQUENCER_SILENT` if it does not respond. If the failure happens during submission,
+   *   `context.message`, or `SEQUENCER_UNAVAILABLE` if it does not respond. If the failure happens during submission,
    *   `context` also has the `hash`, the `nonce` and the `signed` bytes in hex, which anyone can force through layer 1.
    * @throws `OTHER_TERMS` if a leaf differs from `expected`, or `UNKNOWN_LEDGER_LEAF` if it does not exist.
    * @throws `UNKNOWN_LEDGER_ACCOUNT` if the account does not exist, or `NOT_A_SIGNER` if the signer cannot sign for it.

@@ -247,7 +247,7 @@ const FAILURE = z.object({ error: z.string(), message: z.string() });
  *
  * Responses are checked for their format, but they are not verified against layer 1. The safety of funds depends only
  * on signatures and on layer 1. Every method can throw an `SdkError` with one of these codes:
- * - `SEQUENCER_SILENT`: the request failed or timed out.
+ * - `SEQUENCER_UNAVAILABLE`: the request failed or timed out.
  * - `SEQUENCER_REJECTED`: the sequencer, or a proxy in front of it, returned an HTTP error.
  * - `SEQUENCER_FAILED`: the response is malformed, or is about a different leaf, owner or transaction than requested.
  */
@@ -493,7 +493,7 @@ export class SequencerApi {
     try {
       return await request(this.fetcher, `${this.endpoint}${path}`, method, body);
     } catch (cause) {
-      throw new SdkError("SEQUENCER_SILENT", { context: { endpoint: this.endpoint, path }, cause });
+      throw new SdkError("SEQUENCER_UNAVAILABLE", { context: { endpoint: this.endpoint, path }, cause });
     }
   }
 }

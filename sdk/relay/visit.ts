@@ -90,7 +90,7 @@ export class Visit {
 
   /**
    * Lets an account sign that this visit's key speaks for it for a day, unless it has. Nothing is published until
-   * `show`. Throws RELAY_SILENT, and the errors of `sign`.
+   * `show`. Throws RELAY_UNAVAILABLE, and the errors of `sign`.
    */
   async vouch(account: string, sign: (data: ReturnType<typeof visitData>) => Promise<string>): Promise<void> {
     if (this.account === account.toLowerCase()) return;
@@ -111,7 +111,7 @@ export class Visit {
     const { voucher } = this;
     if (voucher === undefined) throw new RelayError("NOT_VOUCHED");
     const response = await this.ask(keyHost, { header: headerOf(file), item, voucher });
-    if (response?.key === undefined) throw new RelayError(response?.error ?? "HOST_SILENT");
+    if (response?.key === undefined) throw new RelayError(response?.error ?? "HOST_UNAVAILABLE");
     return response.key;
   }
 

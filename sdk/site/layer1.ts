@@ -7,7 +7,7 @@ export async function askLayer1<Result = string>(
   params: readonly unknown[],
 ): Promise<Result> {
   const { result } = await ask<{ readonly result?: Result }>(server, "/rpc", { jsonrpc: "2.0", id: 1, method, params });
-  if (result == null) throw new ServerError("CHAIN_SILENT");
+  if (result == null) throw new ServerError("RPC_UNAVAILABLE");
   return result;
 }
 

@@ -34,7 +34,7 @@ export function socketAt({ origin, connect }: Server, path: string): SocketLike 
 /** Thrown when a site rejects a request or is unavailable, and when sign-in or matchmaking fails. */
 export class ServerError extends Error {
   constructor(
-    /** The server's error code, or one set by the SDK, such as `SERVER_SILENT`. It is also the error's message. */
+    /** The server's error code, or one set by the SDK, such as `SERVER_UNAVAILABLE`. It is also the error's message. */
     readonly code: string,
     options?: ErrorOptions,
   ) {
@@ -48,18 +48,18 @@ export class ServerError extends Error {
  * @param path The path with a leading slash, such as `/network`.
  * @param body If given, it is sent as JSON in a POST request. Otherwise, the request is a GET.
  * @returns The parsed response, or `undefined` if the response is not JSON. It is not validated against `Value`.
- * @throws `ServerError` with the response's `error` code if the status is not 200. The code is `SERVER_SILENT` if the
+ * @throws `ServerError` with the response's `error` code if the status is not 200. The code is `SERVER_UNAVAILABLE` if the
  *   request failed or the error response has no code.
  */
 export async function ask<Value>({ origin, fetcher }: Server, path: string, body?: object): Promise<Value> {
   const [method, text] = body === undefined ? (["GET"] as const) : (["POST", JSON.stringify(body)] as const);
   const response = await request(fetcher, `${origin}${path}`, method, text).catch((cause: unknown): never => {
-    throw new ServerError("SERVER_SILENT", { cause });
+    throw new ServerError("SERVER_UNAVAILABLE", { cause });
   });
   const value = parse(response.text);
   if (response.status === 200) return value as Value;
   const { error } = (value ?? {}) as { readonly error?: unknown };
-  throw new ServerError(typeof error === "string" ? error : "SERVER_SILENT");
+  throw new ServerError(typeof error === "string" ? error : "SERVER_UNAVAILABLE");
 }
 
 function parse(text: string): unknown {

@@ -1,9 +1,9 @@
 import { ServerError, ask, type Server } from "./server";
 
-/** Sends a request to the site's sponsor. Throws ServerError, `SPONSOR_SILENT` without an answer. */
+/** Sends a request to the site's sponsor. Throws ServerError, `SPONSOR_UNAVAILABLE` without an answer. */
 export function askSponsor<Value>(server: Server, name: string, body?: object): Promise<Value> {
   return ask<Value>(server, `/sponsor/${name}`, body).catch((error: ServerError): never => {
-    throw error.code === "UPSTREAM_SILENT" ? new ServerError("SPONSOR_SILENT") : error;
+    throw error.code === "UPSTREAM_UNAVAILABLE" ? new ServerError("SPONSOR_UNAVAILABLE") : error;
   });
 }
 

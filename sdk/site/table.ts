@@ -53,7 +53,7 @@ export interface TableView {
   /** True while the player's move is being sent. */
   readonly isSending: boolean;
   /** The time at which requests to the server began to fail, in Unix milliseconds, or `undefined` if it responds. */
-  readonly silentSince?: number | undefined;
+  readonly unavailableSince?: number | undefined;
   /** The error code with which the sequencer rejected the last action, unless the code is reported in `delay`. */
   readonly rejection?: string | undefined;
   /** The error code of a temporary rejection, such as `RATE_LIMITED`. The move is sent again automatically. */
@@ -168,8 +168,8 @@ export class Table {
       try {
         again = await this.step();
         [failures, this.isForceWanted] = [0, false];
-        if ((this.view.silentSince ?? this.view.delay ?? this.view.rejection) !== undefined)
-          this.show({ silentSince: undefined, delay: undefined, rejection: undefined });
+        if ((this.view.unavailableSince ?? this.view.delay ?? this.view.rejection) !== undefined)
+          this.show({ unavailableSince: undefined, delay: undefined, rejection: undefined });
       } catch (error) {
         if (failures++ === 0) failingSince = performance.now();
         this.explain(error);
@@ -264,9 +264,9 @@ export class Table {
   /** Polls and acts once. Resolves to true if another step should follow at once. */
   private async step(): Promise<boolean> {
     const { api, session, guest } = this.options;
-    const { differs, awaitsCertificate, silentSince, phase } = this.view;
+    const { differs, awaitsCertificate, unavailableSince, phase } = this.view;
     // First: an honest sequencer is never behind what was posted before it is asked.
-    const isUrgent = differs || awaitsCertificate || silentSince !== undefined;
+    const isUrgent = differs || awaitsCertificate || unavailableSince !== undefined;
     const isPostedNew = guest !== undefined && (await this.posted.read(isUrgent, phase !== "waiting"));
     const known = this.isOld || isPostedNew || isUrgent ? undefined : (this.pushed ?? this.view.session);
     [this.pushed, this.isOld] = [undefined, false];
@@ -428,8 +428,8 @@ export class Table {
       const code = String(error.context.error);
       // The move stays while the rules allow it: a refusal is not believed, and ends in forcing.
       const [delay, rejection] = DELAYS.includes(code) ? [code] : [undefined, code];
-      this.show({ delay, rejection, silentSince: undefined });
-    } else if (this.view.silentSince === undefined) this.show({ silentSince: Date.now() });
+      this.show({ delay, rejection, unavailableSince: undefined });
+    } else if (this.view.unavailableSince === undefined) this.show({ unavailableSince: Date.now() });
   }
 
   private show(change: Partial<TableView>): void {

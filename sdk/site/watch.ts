@@ -9,7 +9,7 @@ import type { Forcing, Table } from "./table";
 
 const RETRY_MS = 1_000;
 /** The server sends something every 25 seconds. */
-const SILENT_MS = 60_000;
+const IDLE_TIMEOUT_MS = 60_000;
 
 /**
  * Returns the `forcing` option for a `Table` that is played through a site.
@@ -52,9 +52,9 @@ export async function watch(server: Server, table: Watched, session: SessionId, 
 function listen(server: Server, table: Watched, { index, opening }: SessionId, signal: AbortSignal): Promise<void> {
   const [socket, posted] = [socketAt(server, CHANGES_PATH), wordToHex(opening)];
   return new Promise((resolve) => {
-    let silence = setTimeout(end, SILENT_MS);
+    let idleTimer = setTimeout(end, IDLE_TIMEOUT_MS);
     function end(): void {
-      clearTimeout(silence);
+      clearTimeout(idleTimer);
       signal.removeEventListener("abort", end);
       socket.close();
       resolve();
@@ -66,8 +66,8 @@ function listen(server: Server, table: Watched, { index, opening }: SessionId, s
       table.isTold = true;
     });
     socket.addEventListener("message", ({ data }) => {
-      clearTimeout(silence);
-      silence = setTimeout(end, SILENT_MS);
+      clearTimeout(idleTimer);
+      idleTimer = setTimeout(end, IDLE_TIMEOUT_MS);
       for (const change of changesIn(String(data))) {
         if (change === posted) table.compare();
         else table.poll(typeof change === "string" ? undefined : change[1]);

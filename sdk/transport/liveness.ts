@@ -21,7 +21,7 @@ export const QUESTION = "?";
 export const PONG = "!";
 
 /** Time without a message until a ping, and from the ping until the connection counts as dead. */
-const SILENT_MS = 10_000;
+const IDLE_TIMEOUT_MS = 10_000;
 
 /**
  * Calls `onDead` if a connection is dead but was not closed, as after sleep or a change of network. Returns a function
@@ -36,7 +36,7 @@ export function watchSocket(socket: CheckedSocket, onDead: () => void, after = l
       if (isAsked || socket.readyState !== OPEN) return onDead();
       socket.send(QUESTION);
       wait(true);
-    }, SILENT_MS);
+    }, IDLE_TIMEOUT_MS);
   };
   let isWatched = true;
   socket.addEventListener("message", () => {

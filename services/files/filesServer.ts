@@ -53,7 +53,7 @@ export const squareQuery = z.object({
 });
 
 /** Time after which a connection is closed that neither sends nor reads. */
-const SILENT_MS = 120_000;
+const IDLE_TIMEOUT_MS = 120_000;
 
 type Named = { readonly Params: { readonly cid: string }; readonly Querystring: { readonly format?: string } };
 
@@ -63,7 +63,7 @@ const originOf = ({ protocol, host }: FastifyRequest): string => `${protocol}://
 /** Builds a host's server; `README.md` lists its routes. */
 export function buildFiles(host: Host): FastifyInstance {
   const [app, { games, allowance }] = [createHttpApi(host.settings.proxies, host.ports.log), host];
-  [app.server.requestTimeout, app.server.timeout] = [uploadMs(MAX_FILE_BYTES), SILENT_MS];
+  [app.server.requestTimeout, app.server.timeout] = [uploadMs(MAX_FILE_BYTES), IDLE_TIMEOUT_MS];
   app.addHook("onRequest", async (request, reply) => {
     const { url, method } = request;
     reply.headers(HOST_HEADERS);

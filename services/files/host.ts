@@ -240,7 +240,7 @@ export class Host {
 
   private keptGrid({ x, y, radius }: Square): readonly GridParcel[] {
     if (!this.catalog.isKnown)
-      throw new HttpError(503, "INDEX_SILENT", "this host has not reached its index yet: try again");
+      throw new HttpError(503, "INDEX_UNAVAILABLE", "this host has not reached its index yet: try again");
     const steps = Array.from({ length: 2 * radius + 1 }, (_, at) => at - radius);
     const found = steps.flatMap((south) => steps.map((east) => this.catalog.parcels.get(`${x + east},${y + south}`)));
     return found.filter((parcel): parcel is GridParcel => parcel !== undefined && parcel.id !== "");

@@ -111,7 +111,7 @@ export class Logins {
   private async logIn(visitor: string, query: string, accountId: string, provider?: ProviderName): Promise<string> {
     const acr = provider === undefined ? ACR.key : ACR.bound;
     const redirect = await this.deps.provider.authorize(visitor, query, { accountId, acr });
-    if (redirect === undefined) throw new HttpError(503, "IDENTITY_SILENT", "the login failed: try again");
+    if (redirect === undefined) throw new HttpError(503, "IDENTITY_UNAVAILABLE", "the login failed: try again");
     const [{ origin, searchParams }, game] = [new URL(redirect), Number(new URLSearchParams(query).get("client_id"))];
     if (searchParams.has("code")) await this.note(visitor, accountId, { event: "login", game, origin, provider });
     return redirect;

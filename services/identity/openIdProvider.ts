@@ -73,7 +73,7 @@ const rejected = (reason: string): HttpError => new HttpError(400, "REQUEST_REJE
 
 function locationOf(response: LightMyRequestResponse): string {
   if (response.headers.location !== undefined) return response.headers.location;
-  if (response.statusCode >= 500) throw new HttpError(503, "IDENTITY_SILENT", "the login failed: try again");
+  if (response.statusCode >= 500) throw new HttpError(503, "IDENTITY_UNAVAILABLE", "the login failed: try again");
   throw rejected(response.json<{ readonly error_description: string }>().error_description);
 }
 

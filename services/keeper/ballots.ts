@@ -92,7 +92,7 @@ async function payOf({ request }: BallotDeps, { to, data, gasLimit }: Transactio
   const paid = await request("eth_call", [simulated, "latest"], signal).catch((error: unknown) => {
     const name = POLLS.errorName(revertData(error) ?? "0x");
     throw name === undefined
-      ? new HttpError(503, "CHAIN_SILENT", "the call could not be simulated: check it, and try again")
+      ? new HttpError(503, "RPC_UNAVAILABLE", "the call could not be simulated: check it, and try again")
       : new HttpError(422, name, "the contract refuses this call");
   });
   return BigInt(`${paid}`);

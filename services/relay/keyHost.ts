@@ -65,7 +65,7 @@ export class KeyHost {
     if (isHeld === true) return { key: lock.key };
     // The visitor may buy the ticket in the next second.
     this.holders.delete(claim);
-    return { error: isHeld === false ? "NOT_HELD" : "CHAIN_SILENT" };
+    return { error: isHeld === false ? "NOT_HELD" : "RPC_UNAVAILABLE" };
   }
 }
 

@@ -38,7 +38,7 @@ export function addWearables(app: FastifyInstance, holdings: Holdings, perAddres
     if (known === undefined) uris.set(claim, asked);
     const uri = await asked.catch(() => undefined);
     if (known === undefined && typeof uri !== "string") uris.set(claim, asked, { ttl: REJECTION_CACHE_MS });
-    if (uri === undefined) throw new HttpError(503, "CHAIN_SILENT", "the chain does not answer: try again");
+    if (uri === undefined) throw new HttpError(503, "RPC_UNAVAILABLE", "the chain does not answer: try again");
     return { uri };
   });
 }

@@ -62,7 +62,7 @@ export function addChainProxy(
   const cache = new ResponseCache(clock);
   const fail = (reason: string): never => {
     log.warn({ path, reason }, "the endpoint of a chain does not answer");
-    throw new HttpError(502, "CHAIN_SILENT", "the endpoint of this chain does not answer: try again");
+    throw new HttpError(502, "RPC_UNAVAILABLE", "the endpoint of this chain does not answer: try again");
   };
   const lost = (error: Error): never => fail(words.first(`${error.cause ?? error}`));
 

@@ -17,7 +17,7 @@ import { gridAt } from "../files/keeping/sources";
 import { acceptsGzip } from "./forward";
 import type { WebConfig } from "./webConfig";
 
-const SILENT_MS = 30_000;
+const IDLE_TIMEOUT_MS = 30_000;
 /** Statuses and headers of the files service that are passed on. */
 const STATUSES = [200, 206];
 const FAILURES = [400, 403, 404, 410, 413, 416, 422, 429, 431, 503, 507];
@@ -29,8 +29,8 @@ const JSON_RESPONSE = { ...CHANGING, "content-type": "application/json" } as con
 
 const named = z.object({ cid: z.string().regex(new RegExp(`${CID.source}|^bafkqaaa$`), "give a file's CID") });
 
-export const filesSilent = (): HttpError =>
-  new HttpError(502, "FILES_SILENT", "the service with the files does not answer: try again");
+export const filesUnavailable = (): HttpError =>
+  new HttpError(502, "FILES_UNAVAILABLE", "the service with the files does not answer: try again");
 
 /**
  * Serves the routes of the service `files`, and the samples' files from the built pages. While that service does not
@@ -61,7 +61,7 @@ export async function addFileRoutes(
   const blockOfPeers = async (request: FastifyRequest, reply: FastifyReply): Promise<FastifyReply> => {
     const { cid } = parseRequest(named, request.params);
     bans.require(cid);
-    const block = await fetchBlock({ origins }, cid, BLOCK_BYTES).catch(() => Promise.reject(filesSilent()));
+    const block = await fetchBlock({ origins }, cid, BLOCK_BYTES).catch(() => Promise.reject(filesUnavailable()));
     return reply.headers({ ...FILE_HEADERS, ...BLOCK }).send(Buffer.from(block));
   };
   const gridOfPeers = async (request: FastifyRequest) => {
@@ -70,7 +70,7 @@ export async function addFileRoutes(
       const parcels = await gridAt(`${origin}/grid`, square).catch(() => undefined);
       if (parcels !== undefined) return parcels.map((parcel) => bans.shown(parcel));
     }
-    throw filesSilent();
+    throw filesUnavailable();
   };
   await outer.register(async (app) => {
     app.addHook("onRequest", async (_request, reply) => void reply.headers(HOST_HEADERS));
@@ -101,8 +101,8 @@ async function pass(request: FastifyRequest, reply: FastifyReply, files: string,
   };
   const path = url.replace(/^\/boards\//, "/files/");
   const response = await new Promise<IncomingMessage>((resolve, reject) => {
-    const sent = sendRequest(files, { method, path, headers, timeout: SILENT_MS, agent: false }, resolve);
-    sent.on("error", () => reject(filesSilent())).on("timeout", () => sent.destroy());
+    const sent = sendRequest(files, { method, path, headers, timeout: IDLE_TIMEOUT_MS, agent: false }, resolve);
+    sent.on("error", () => reject(filesUnavailable())).on("timeout", () => sent.destroy());
     reply.raw.once("close", () => {
       // A browser reads a refusal only after it has sent the whole body.
       raw.unpipe(sent).resume();
@@ -113,7 +113,7 @@ async function pass(request: FastifyRequest, reply: FastifyReply, files: string,
     else sent.end();
   });
   const status = response.statusCode ?? 0;
-  if (!STATUSES.includes(status) && !FAILURES.includes(status)) throw filesSilent();
+  if (!STATUSES.includes(status) && !FAILURES.includes(status)) throw filesUnavailable();
   reply.status(status).headers({ ...FILE_HEADERS, ...own });
   if (FAILURES.includes(status)) return reply.headers(JSON_RESPONSE).send(response);
   if ((path !== url || url.startsWith("/grid")) && status === 200 && acceptsGzip(request))

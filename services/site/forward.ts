@@ -48,7 +48,7 @@ interface UpstreamResponse {
 
 /**
  * Forwards all requests below `prefix` to an untrusted server, with the client's address. The pages' origin holds keys,
- * so each answer is built anew; one with another status or type becomes a 502 `UPSTREAM_SILENT`.
+ * so each answer is built anew; one with another status or type becomes a 502 `UPSTREAM_UNAVAILABLE`.
  */
 export async function forward(
   app: FastifyInstance,
@@ -59,7 +59,7 @@ export async function forward(
   const warnings = new RateLimit(WARNINGS_PER_SECOND, 1, clock);
   const fail = (reply: FastifyReply, fault: string): void => {
     const message = `the server behind ${prefix} ${fault}: try again`;
-    void sendHttpError(reply, new HttpError(502, "UPSTREAM_SILENT", message));
+    void sendHttpError(reply, new HttpError(502, "UPSTREAM_UNAVAILABLE", message));
   };
   const response = (reply: FastifyReply, { statusCode: status, headers, stream }: UpstreamResponse): void => {
     const built = headersOf(status, headers, reply.request.url);

@@ -8,7 +8,7 @@ import { SAMPLE_RULES } from "../../protocol/game/sampleRules";
 import { fetchFor } from "../../runtime/http/clientAddress";
 import { HttpError } from "../../runtime/http/httpError";
 import { ServerError, ask } from "../../sdk/site/server";
-import { addFileRoutes, filesSilent } from "./fileRoutes";
+import { addFileRoutes, filesUnavailable } from "./fileRoutes";
 import type { WebConfig } from "./webConfig";
 
 /** Reads the sample games of built pages. */
@@ -45,7 +45,7 @@ export async function addGameRoutes(
     return (
       sample ??
       askFiles(request, `/games/${/^\d{1,10}$/.test(path) ? path : 0}`).catch(({ code }: ServerError) => {
-        throw code === "UNKNOWN" ? new HttpError(404, code, "this site has no board for that game") : filesSilent();
+        throw code === "UNKNOWN" ? new HttpError(404, code, "this site has no board for that game") : filesUnavailable();
       })
     );
   });

@@ -5,7 +5,7 @@ const NAMES = /"(0x[0-9a-f]{40}(?:[0-9a-f]{24})?)"/g;
 /** Characters of a chunk that are read again with the next one, since a name may lie across both. */
 const OVERLAP = 67;
 /** The index writes every five seconds. */
-const SILENT_MS = 30_000;
+const IDLE_TIMEOUT_MS = 30_000;
 
 /** Collects the wanted topics that the index's events name. */
 export class IndexFeed {
@@ -22,11 +22,11 @@ export class IndexFeed {
   connect(): void {
     if (this.connection !== undefined) return;
     this.connection = new AbortController();
-    const silence = setTimeout(() => this.close(), SILENT_MS).unref();
-    void this.read(this.connection.signal, silence)
+    const idleTimer = setTimeout(() => this.close(), IDLE_TIMEOUT_MS).unref();
+    void this.read(this.connection.signal, idleTimer)
       .catch(() => undefined)
       .then(() => {
-        clearTimeout(silence);
+        clearTimeout(idleTimer);
         [this.connection, this.wasLost] = [undefined, true];
       });
   }
@@ -41,14 +41,14 @@ export class IndexFeed {
     this.connection?.abort();
   }
 
-  private async read(signal: AbortSignal, silence: NodeJS.Timeout): Promise<void> {
+  private async read(signal: AbortSignal, idleTimer: NodeJS.Timeout): Promise<void> {
     const { status, body } = await httpRequest(new URL("/api/stream", this.index), signal);
     if (status !== 200) return void body.destroy();
     // Anything may have happened meanwhile.
     if (this.wasLost) for (const topic of this.wanted.keys()) this.changed.add(topic);
     let text = "";
     for await (const chunk of body as AsyncIterable<Buffer>) {
-      silence.refresh();
+      idleTimer.refresh();
       if (chunk.includes("data:")) this.changed.add("index");
       text = text.slice(-OVERLAP) + chunk.toString("latin1");
       for (const [, name = ""] of text.matchAll(NAMES)) if (this.wanted.has(name)) this.changed.add(name);

@@ -6,7 +6,7 @@ import { SOCKET } from "../../relayer/layer2/sequencer/api/requestMessages";
 const TOPIC_LIMITS = { subscribed: 4_000, atOnce: 1_000 } as const;
 const HANDSHAKE_MS = 5_000;
 /** The sequencer pings twice in this time. */
-const SILENT_MS = 70_000;
+const IDLE_TIMEOUT_MS = 70_000;
 
 const response = z.union([
   z.object({ event: z.literal("session"), index: z.int(), session: z.unknown().optional() }),
@@ -37,8 +37,8 @@ export class SequencerFeed {
     if (this.socket !== undefined) return;
     const url = new URL(SOCKET.path, this.sequencer.replace(/^http/, "ws"));
     const socket = new WebSocket(url, { maxPayload: SOCKET.maxBytes, handshakeTimeout: HANDSHAKE_MS });
-    const silence = setTimeout(() => socket.terminate(), SILENT_MS).unref();
-    socket.on("ping", () => silence.refresh());
+    const idleTimer = setTimeout(() => socket.terminate(), IDLE_TIMEOUT_MS).unref();
+    socket.on("ping", () => idleTimer.refresh());
     socket.on("error", () => socket.terminate());
     socket.on("message", (data) => {
       try {
@@ -48,7 +48,7 @@ export class SequencerFeed {
       }
     });
     socket.on("close", () => {
-      clearTimeout(silence);
+      clearTimeout(idleTimer);
       if (this.followed.size > 0) this.missed = new Set(this.followed);
       this.followed.clear();
       this.socket = this.asked = undefined;

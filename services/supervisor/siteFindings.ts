@@ -99,8 +99,8 @@ async function siteReport({ monitor }: SiteConfig): Promise<SiteReport | undefin
 /** Checks that each service works. */
 async function serviceFindings(site: SiteConfig, report: SiteReport | undefined): Promise<readonly Finding[]> {
   if (report === undefined) {
-    const silent = () => fail(`nothing answers at ${urlOf(site.monitor)}`);
-    return [await find("site", "runs", "start it: npm run site -- run", silent)];
+    const unavailable = () => fail(`nothing answers at ${urlOf(site.monitor)}`);
+    return [await find("site", "runs", "start it: npm run site -- run", unavailable)];
   }
   const findings = Object.entries(report.services).map(([name, { ready, reasons, pid, restarts }]) =>
     find(name, "works", "remove that cause; the site's log has more", async () =>

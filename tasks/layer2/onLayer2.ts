@@ -24,16 +24,16 @@ export async function onLayer2<Result>(action: () => Promise<Result>): Promise<R
 /** Offers the way around a sequencer that has not answered a signed transaction. */
 function howToForce({ code, context }: SdkError): string {
   const { signed, nonce } = context as Told;
-  if (code !== "SEQUENCER_SILENT" || signed === undefined || nonce === undefined) return "";
+  if (code !== "SEQUENCER_UNAVAILABLE" || signed === undefined || nonce === undefined) return "";
   return `. To have it executed once in any case: layer2:force --signed ${signed}`;
 }
 
 function inWords(rejection: SdkError): string {
   const { error, message, endpoint, hash } = rejection.context as Told;
-  if (rejection.code === "SEQUENCER_SILENT") {
-    const silent = `no sequencer answers at ${endpoint}: is it running, and is that its URL?`;
+  if (rejection.code === "SEQUENCER_UNAVAILABLE") {
+    const unavailable = `no sequencer answers at ${endpoint}: is it running, and is that its URL?`;
     // It may have been taken: who signs again pays twice.
-    return hash === undefined ? silent : `${silent} It may have taken ${hash} before: look before you run this again`;
+    return hash === undefined ? unavailable : `${unavailable} It may have taken ${hash} before: look before you run this again`;
   }
   if (message !== undefined) return `${message} (${error ?? rejection.code})`;
   return `${rejection.message.replace(`${rejection.code}: `, "")} (${rejection.code}): ${rejection.remedy}`;

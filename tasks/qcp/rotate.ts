@@ -69,13 +69,13 @@ async function rotate(session: Session, { gateway }: DeployedContracts, list?: s
   const set = [...(await gateway.signersOf(current))];
 
   const bySigner = new Map<string, { readonly rotation: Rotation; readonly signatures: Map<string, string> }>();
-  const silent: string[] = [];
+  const unavailable: string[] = [];
   for (const endpoint of endpoints) {
     let responses: readonly RotationAttestation[];
     try {
       responses = await ask(endpoint, target.chainId, current);
     } catch (error) {
-      silent.push(`${endpoint} (${error instanceof Error ? error.message : String(error)})`);
+      unavailable.push(`${endpoint} (${error instanceof Error ? error.message : String(error)})`);
       continue;
     }
     for (const { rotation, signature } of responses) {
@@ -105,7 +105,7 @@ async function rotate(session: Session, { gateway }: DeployedContracts, list?: s
   const best = Math.max(0, ...candidates.map(({ signatures }) => signatures.size));
   throw new TaskError(
     `no rotation after epoch ${current} has a quorum: ${best} of ${quorumOf(set.length)} signatures from ` +
-      `${endpoints.length} endpoints${silent.length === 0 ? "" : `; no answer from ${silent.join(", ")}`}`,
+      `${endpoints.length} endpoints${unavailable.length === 0 ? "" : `; no answer from ${unavailable.join(", ")}`}`,
   );
 }
 

@@ -27,7 +27,7 @@ const SETTLE_MS = 20_000;
 const IDLE_MS = 60_000;
 const MESSAGES = 6;
 /** Time from a delivery until its acknowledgement is final, and all processes are idle again. */
-const SILENCE_MS = 8_000;
+const QUIET_MS = 8_000;
 const BLOCK_MS = 450;
 const POLL_MS = 20;
 const TIMEOUT_MS = 60_000;
@@ -87,7 +87,7 @@ async function measureLatency({ network, tokens }: Playground, from: LocalChain,
   const samples: number[] = [];
   for (let count = 0; count < MESSAGES; count++) {
     // Spreads the messages over the phases of polls and blocks.
-    await delay(SILENCE_MS + count * BLOCK_MS);
+    await delay(QUIET_MS + count * BLOCK_MS);
     const { seq, sentAt } = await exchange(tokens.gold, from, to, network);
     while ((await to.deployment.gateway.laneState(from.node.chainId)).inSeq < seq) {
       if (performance.now() > sentAt + TIMEOUT_MS) throw new Error(`message ${seq} from ${from.name} did not arrive`);

@@ -211,8 +211,8 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
     ["mstore(0, 0)", "mstore(1, 0)", "the word counts only if the answer has overwritten all of it"],
     ["mstore(0, 0)", "mstore(0, 1)", "the word counts only if the answer has overwritten all of it"],
     [
-      "paid := and(paid, or(silent, and(gt(returndatasize(), 31), eq(mload(0), 1))))",
-      "paid := and(paid, or(silent, and(gt(returndatasize(), 1), eq(mload(0), 1))))",
+      "paid := and(paid, or(noReturnData, and(gt(returndatasize(), 31), eq(mload(0), 1))))",
+      "paid := and(paid, or(noReturnData, and(gt(returndatasize(), 1), eq(mload(0), 1))))",
       "a short answer leaves the word's last byte 0, so the word is not 1",
     ],
   ],

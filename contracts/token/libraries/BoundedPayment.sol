@@ -43,8 +43,8 @@ library BoundedPayment {
             mstore(0, 0)
             paid := call(limit, token, 0, add(input, 32), mload(input), 0, 32)
             // As in OpenZeppelin's SafeERC20: the call returned true, or nothing and the token has code.
-            let silent := and(iszero(returndatasize()), gt(extcodesize(token), 0))
-            paid := and(paid, or(silent, and(gt(returndatasize(), 31), eq(mload(0), 1))))
+            let noReturnData := and(iszero(returndatasize()), gt(extcodesize(token), 0))
+            paid := and(paid, or(noReturnData, and(gt(returndatasize(), 31), eq(mload(0), 1))))
         }
     }
 }

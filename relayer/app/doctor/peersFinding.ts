@@ -22,13 +22,13 @@ export function peersFinding(
     const responses = await Promise.all(
       wanted.map((endpoint) => respondsOk(peerRequest(config), endpoint, "health", signal)),
     );
-    const silent = wanted.filter((_, index) => responses[index] !== true).map(withoutCredentials);
+    const unavailable = wanted.filter((_, index) => responses[index] !== true).map(withoutCredentials);
     const sets = await Promise.all([...access.values()].map((chain) => chain.currentEpoch(signal)));
     const needed = Math.max(
       ...sets.map(({ signers }) => quorumOf(signers.length) - (signers.includes(signer) ? 1 : 0)),
     );
-    const summary = `${wanted.length - silent.length} of ${wanted.length} answer, ${needed} are needed`;
-    const named = silent.length === 0 ? summary : `${summary}; silent: ${silent.join(", ")}`;
-    return wanted.length - silent.length >= needed ? named : fail(named);
+    const summary = `${wanted.length - unavailable.length} of ${wanted.length} answer, ${needed} are needed`;
+    const named = unavailable.length === 0 ? summary : `${summary}; silent: ${unavailable.join(", ")}`;
+    return wanted.length - unavailable.length >= needed ? named : fail(named);
   });
 }

@@ -7,7 +7,7 @@ const TIMEOUT_MS = 5_000;
 
 /** State of the running relayer with this configuration. */
 export type OwnProcess =
-  | { readonly kind: "silent" }
+  | { readonly kind: "unavailable" }
   | {
       readonly kind: "responding";
       readonly ready: boolean;
@@ -38,6 +38,6 @@ export async function askOwnProcess(config: RelayerConfig, signal: AbortSignal):
     });
   } catch {
     signal.throwIfAborted();
-    return { kind: "silent" };
+    return { kind: "unavailable" };
   }
 }

@@ -46,7 +46,7 @@ export async function describeStatus(
   const status: Status = { config, store, accounts, access, signal, lines: [], needs: [] };
   const { lines, needs } = status;
   const process = await askOwnProcess(config, signal);
-  if (process.kind === "silent")
+  if (process.kind === "unavailable")
     needs.push("the relayer does not answer: start it if it does not run, otherwise it is overloaded (see its log)");
   else if (!process.ready) needs.push(`the relayer is not ready: ${process.reasons.join("; ")}`);
   for (const lane of config.lanes) {

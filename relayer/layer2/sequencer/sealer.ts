@@ -35,7 +35,7 @@ export class Sealer {
   ) {}
 
   /** True if even an empty batch is due: the first one launches the rollup, and later ones keep posting closed. */
-  isSilent({ engine, time }: RecoveredState): boolean {
+  isEmptyBatchDue({ engine, time }: RecoveredState): boolean {
     const now = BigInt(Math.floor(this.deps.clock.now() / 1_000));
     return engine.sealed === 0n || now >= time + BigInt(this.options.heartbeatSeconds);
   }
@@ -74,7 +74,7 @@ export class Sealer {
   async seal(recovered: RecoveredState): Promise<void> {
     const { engine, assembler, batcher, log } = recovered;
     const batch = engine.open;
-    if (batch?.transactions === 0 && batch.header.entries.length === 0 && !this.isSilent(recovered)) {
+    if (batch?.transactions === 0 && batch.header.entries.length === 0 && !this.isEmptyBatchDue(recovered)) {
       // An empty batch is reopened later with a newer clock.
       engine.abandon();
       return this.opened.ring();

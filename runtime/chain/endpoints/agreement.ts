@@ -85,8 +85,8 @@ export function endpointsFailed(
 ): unknown {
   if (!(error instanceof NoResponseError)) return error;
   const causes = error.errors.map(({ cause }) => cause);
-  const silent = causes.every((cause) => cause instanceof RelayerError && cause.code === "ENDPOINT_UNAVAILABLE");
-  const chosen = codeAmong(causes, [...worse, "CHAIN_ID_MISMATCH"]) ?? (silent ? "ENDPOINT_UNAVAILABLE" : code);
+  const unavailable = causes.every((cause) => cause instanceof RelayerError && cause.code === "ENDPOINT_UNAVAILABLE");
+  const chosen = codeAmong(causes, [...worse, "CHAIN_ID_MISMATCH"]) ?? (unavailable ? "ENDPOINT_UNAVAILABLE" : code);
   const said = error.errors.map(({ message }) => message);
   return new RelayerError(chosen, `${subject}: ${said.join("; ")}`, {
     retriable: true,

@@ -26,7 +26,7 @@ export class Watchtower {
   /**
    * Uploads a state that all participants have signed. `WatchtowerFeed` keeps the watchtower up to date for you.
    *
-   * @throws `WATCHTOWER_REJECTED` if the watchtower rejects the state, or `WATCHTOWER_SILENT` if it is unavailable.
+   * @throws `WATCHTOWER_REJECTED` if the watchtower rejects the state, or `WATCHTOWER_UNAVAILABLE` if it is unavailable.
    */
   async keep(channel: Channel, venue: ChannelVenue, { state, signatures }: SignedState): Promise<void> {
     const { version, stake, balances, gameState } = state;
@@ -39,7 +39,7 @@ export class Watchtower {
    * Returns the latest version that the watchtower has received from any participant, or `undefined` if it has none. If
    * your stored channel state has a lower version, it may have been restored from an old backup.
    *
-   * @throws `WATCHTOWER_REJECTED` if the watchtower returns an error, or `WATCHTOWER_SILENT` if it is unavailable.
+   * @throws `WATCHTOWER_REJECTED` if the watchtower returns an error, or `WATCHTOWER_UNAVAILABLE` if it is unavailable.
    */
   async newest(channel: Channel, venue: ChannelVenue): Promise<bigint | undefined> {
     const response = await this.ask("GET", `/channels/${venue.chainId}/${channelId(channel, venue)}`);
@@ -53,7 +53,7 @@ export class Watchtower {
     try {
       return await request(this.fetcher, `${this.endpoint}${path}`, method, body);
     } catch (cause) {
-      throw new SdkError("WATCHTOWER_SILENT", { context: { endpoint: this.endpoint }, cause });
+      throw new SdkError("WATCHTOWER_UNAVAILABLE", { context: { endpoint: this.endpoint }, cause });
     }
   }
 }

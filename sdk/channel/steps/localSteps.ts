@@ -24,7 +24,7 @@ export class LocalSteps {
     private readonly invitations: Invitations,
   ) {}
 
-  /** Resolves when all have signed the step. With PEER_SILENT it is called off, unless `isSigned` in the context. */
+  /** Resolves when all have signed the step. With PEER_TIMEOUT it is called off, unless `isSigned` in the context. */
   async take(step: Step, signal: AbortSignal | undefined): Promise<void> {
     // A step may be stored before anyone checks it, and a record with a malformed step could not be read again.
     if (step.kind === "move" && !isEncodableMove(step.move)) throw new SdkError("ILLEGAL_MOVE");
@@ -71,7 +71,7 @@ export class LocalSteps {
       await this.participant.enqueue(async () => {
         if (isDecided()) return;
         const isSigned = !(await begun.callOff());
-        throw new SdkError("PEER_SILENT", { cause, context: { isSigned } });
+        throw new SdkError("PEER_TIMEOUT", { cause, context: { isSigned } });
       });
     }
     if (outcome === "signed" || outcome === "void") return outcome === "signed";

@@ -72,18 +72,18 @@ export class Peers {
       return isDone;
     };
     // A peer that lets its time run out costs that once in an exchange.
-    const silent = new Set<string>();
+    const unavailable = new Set<string>();
     // A scene that has arrived names further files.
     for (let hasNew = true; hasNew;) {
       hasNew = false;
       for (const want of (await this.space.plan()).missing) {
-        const isCopied = await attempt(keyOf(want), () => this.copy(want, silent, signal));
+        const isCopied = await attempt(keyOf(want), () => this.copy(want, unavailable, signal));
         hasNew ||= isCopied;
       }
     }
     const { present, missing } = await this.space.plan();
     for (const want of present.filter(({ priority }) => priority === PRIORITY.own))
-      for (const peer of this.order) await attempt(`${want.cid} ${peer}`, () => this.offer(want, peer, silent, signal));
+      for (const peer of this.order) await attempt(`${want.cid} ${peer}`, () => this.offer(want, peer, unavailable, signal));
     // A copied file that goes missing is fetched at once.
     for (const want of present) attempts.delete(keyOf(want));
     this.attempts = attempts;
@@ -91,7 +91,7 @@ export class Peers {
     return { missing: missing.length, waitMs: Math.max(0, next - this.clock.monotonic()) };
   }
 
-  private async copy(want: Want, silent: Set<string>, signal: AbortSignal): Promise<boolean> {
+  private async copy(want: Want, unavailable: Set<string>, signal: AbortSignal): Promise<boolean> {
     const rejected = (error: unknown): false => {
       if (error instanceof HttpError) return false;
       throw error;
@@ -99,7 +99,7 @@ export class Peers {
     if ((await this.space.requireRoom(want, want.size).catch(rejected)) === false) return false;
     for (const peer of this.order) {
       const hosts = { origins: [peer], signal, blockMs: this.settings.blockMs };
-      const bytes = await this.ask(peer, silent, () =>
+      const bytes = await this.ask(peer, unavailable, () =>
         want.isLimit ? fetchBlock(hosts, want.cid, want.size) : fetchFile(hosts, want),
       );
       if (bytes === undefined) continue;
@@ -112,10 +112,10 @@ export class Peers {
   private async offer(
     { cid, namedBy }: Want,
     peer: string,
-    silent: Set<string>,
+    unavailable: Set<string>,
     signal: AbortSignal,
   ): Promise<boolean> {
-    const status = await this.ask(peer, silent, () => this.statusOf(peer, cid, signal));
+    const status = await this.ask(peer, unavailable, () => this.statusOf(peer, cid, signal));
     if (status !== 404) return status === 200;
     const upload = async (): Promise<true> => {
       const file = await buffer(this.store.read((await this.store.leavesOf(cid)) ?? []));
@@ -125,20 +125,20 @@ export class Peers {
       });
       return true;
     };
-    return (await this.ask(peer, silent, upload)) ?? false;
+    return (await this.ask(peer, unavailable, upload)) ?? false;
   }
 
   /** Resolves to undefined if the request fails, or the peer has been silent. */
   private async ask<Value>(
     peer: string,
-    silent: Set<string>,
+    unavailable: Set<string>,
     request: () => Promise<Value>,
   ): Promise<Value | undefined> {
-    if (silent.has(peer)) return undefined;
+    if (unavailable.has(peer)) return undefined;
     const began = performance.now();
     return request().catch(() => {
       // Timers may fire a little early.
-      if (performance.now() - began >= 0.9 * this.settings.blockMs) silent.add(peer);
+      if (performance.now() - began >= 0.9 * this.settings.blockMs) unavailable.add(peer);
       return undefined;
     });
   }

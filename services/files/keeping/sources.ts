@@ -52,7 +52,7 @@ export interface IndexPort {
   grid(square: Square): Promise<readonly GridParcel[]>;
 }
 
-/** The chain, as far as a host reads it. Each function throws CHAIN_SILENT if no endpoint answers. */
+/** The chain, as far as a host reads it. Each function throws RPC_UNAVAILABLE if no endpoint answers. */
 export interface ChainPort {
   /** Empty for an unknown game. */
   uriOf(gameId: number): Promise<string>;
@@ -148,9 +148,9 @@ export interface Endpoint {
 }
 
 export function chainAt(endpoint: Endpoint, log: Pick<Log, "warn">): ChainPort {
-  const silent = (error: unknown): never => {
+  const unavailable = (error: unknown): never => {
     log.warn({ error }, "chain not read");
-    throw new HttpError(503, "CHAIN_SILENT", "the chain does not answer: try again");
+    throw new HttpError(503, "RPC_UNAVAILABLE", "the chain does not answer: try again");
   };
   const request = (method: string, first: unknown) =>
     endpoint.request(method, [first, "latest"], AbortSignal.timeout(READ_MS)) as Promise<string>;
@@ -164,14 +164,14 @@ export function chainAt(endpoint: Endpoint, log: Pick<Log, "warn">): ChainPort {
       .addressOf(contract)
       .then((to) => request("eth_call", { to, data: abi.encodeFunctionData(name, args) }))
       .then((response) => abi.decodeReturned(name, response))
-      .catch(silent);
+      .catch(unavailable);
   const registry: Views<GameRegistryAbi> = (name, ...args) => view("GameRegistry", GAME_REGISTRY, name, ...args);
   const named = (digest: string, size: bigint) => (size === 0n ? undefined : fileAt(digest, Number(size)));
   return {
     uriOf: async (game) => (game === 0 || game > (await registry("gameCount")) ? "" : registry("metadataOf", game)),
     async rulesOf(game) {
       const { rules, callGas } = await registry("gameOf", game);
-      return { code: await request("eth_getCode", rules).catch(silent), callGas: Number(callGas) };
+      return { code: await request("eth_getCode", rules).catch(unavailable), callGas: Number(callGas) };
     },
     async sceneAt(x, y) {
       const [digest, size] = await view("World", WORLD, "parcelAt", x, y);

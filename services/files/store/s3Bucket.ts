@@ -20,7 +20,7 @@ export interface S3Settings {
 const element = (xml: string, name: string): string | undefined =>
   new RegExp(`<${name}>([^<]*)</${name}>`).exec(xml)?.[1]?.replaceAll("&amp;", "&");
 
-/** Opens a bucket of an S3-compatible store, which several processes may share. Its functions throw STORE_SILENT. */
+/** Opens a bucket of an S3-compatible store, which several processes may share. Its functions throw STORE_UNAVAILABLE. */
 export function s3Bucket({ url, ...credentials }: S3Settings, log: ErrorLog): Bucket {
   const [client, base] = [new AwsClient({ ...credentials, service: "s3", retries: RETRIES }), url.replace(/\/+$/, "")];
   /** Resolves to undefined for an object that does not exist. */
@@ -44,7 +44,7 @@ export function s3Bucket({ url, ...credentials }: S3Settings, log: ErrorLog): Bu
       throw new Error(`files.s3 answers ${response.status} ${code ?? ""}: check its url, region and keys`);
     } catch (error) {
       log.error({ error }, "object store failed");
-      throw new HttpError(503, "STORE_SILENT", "this host's object store does not answer: try again");
+      throw new HttpError(503, "STORE_UNAVAILABLE", "this host's object store does not answer: try again");
     }
   }
   return {

@@ -8,7 +8,7 @@ import type { FileStore } from "../store/fileStore";
 import { PIECE_BYTES, bencode, type Torrent, type Torrents } from "./torrents";
 
 const CONNECTIONS = { all: 200, ofAddress: 4 } as const;
-const SILENT_MS = 60_000;
+const IDLE_TIMEOUT_MS = 60_000;
 /** Longest request for data, and longest message that is read. */
 const [PART_BYTES, MESSAGE_BYTES] = [2 ** 14, 4_096];
 const PROTOCOL = Buffer.from("\x13BitTorrent protocol");
@@ -29,7 +29,7 @@ export function createSeeder(seeding: Seeding): { readonly server: Server; close
   const [id, clients] = [Buffer.from(`-CG0001-${randomBytes(6).toString("hex")}`), new Map<Socket, string>()];
   const server = createServer((socket) => {
     const client = clientAddress(socket.remoteAddress ?? "");
-    socket.on("error", () => undefined).setTimeout(SILENT_MS, () => socket.destroy());
+    socket.on("error", () => undefined).setTimeout(IDLE_TIMEOUT_MS, () => socket.destroy());
     if ([...clients.values()].filter((each) => each === client).length >= CONNECTIONS.ofAddress)
       return socket.destroy();
     clients.set(socket, client);

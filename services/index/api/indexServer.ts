@@ -138,7 +138,7 @@ class RouteDispatcher {
       if (!isRetriable(error) && !this.closing.aborted) throw error;
       // The error names the operator's endpoints.
       this.log.debug({ error }, "request to a chain failed");
-      throw new HttpError(503, "CHAIN_SILENT", "no endpoint of the chain answers this request: try again");
+      throw new HttpError(503, "RPC_UNAVAILABLE", "no endpoint of the chain answers this request: try again");
     } finally {
       waiting.splice(waiting.indexOf(client), 1);
     }

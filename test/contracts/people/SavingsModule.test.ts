@@ -106,7 +106,7 @@ describe("SavingsModule", () => {
 
     it("is not used up by a payment that fails, or whose token answers false", async () => {
       const { module, key, safe, asSafe } = await loadFixture(deploySavings);
-      const token = await ethers.deployContract("SilentTokenMock");
+      const token = await ethers.deployContract("NoReturnTokenMock");
       await expect(key.pay(safe, token, SHOP, 0)).to.be.revertedWithCustomError(module, "AllowanceExceeded");
       await module.connect(asSafe).setAllowance(token, 5);
       await key.pay(safe, token, SHOP, 1);

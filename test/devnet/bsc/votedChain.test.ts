@@ -91,16 +91,16 @@ describe("headers of the local BSC endpoint", () => {
 
   it("carry fewer votes while one validator is silent, and none while two of four are", async () => {
     await mine(5);
-    await commandValidators(node, { silent: 1 });
+    await commandValidators(node, { offline: 1 });
     await mine(5);
     await expectProven(0, 10);
-    await commandValidators(node, { silent: 2 });
+    await commandValidators(node, { offline: 2 });
     await mine(5);
     const finality = await judge(0);
-    const silent = await header(12);
-    expect(codeOf(() => finality.finalBy(silent))).to.equal("NO_VOTES");
+    const offline = await header(12);
+    expect(codeOf(() => finality.finalBy(offline))).to.equal("NO_VOTES");
     expect([await numberOf("finalized"), await ask("parlia_getFinalizedNumber")]).to.deep.equal([9, 9]);
-    await commandValidators(node, { silent: 0 });
+    await commandValidators(node, { offline: 0 });
     await mine(1);
     expect(await numberOf("finalized")).to.equal(9);
     await mine(1);
@@ -111,14 +111,14 @@ describe("headers of the local BSC endpoint", () => {
 
   it("stay consistent when the node undoes blocks, and are the same at a second endpoint", async () => {
     await mine(25);
-    await commandValidators(node, { first: 2, count: 5, silent: 1 });
+    await commandValidators(node, { first: 2, count: 5, offline: 1 });
     await mine(2);
     const snapshot = await node.rpc("evm_snapshot");
     await mine(3);
     const before = await header(29);
     await node.rpc("evm_revert", [snapshot]);
     // Without this change, the node would mine identical blocks again.
-    await commandValidators(node, { silent: 0 });
+    await commandValidators(node, { offline: 0 });
     await mine(37);
     expect((await header(29)).hash).to.not.equal(before.hash);
     expect(await ask("eth_getBlockByHash", before.hash, false)).to.equal(null);

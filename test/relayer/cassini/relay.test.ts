@@ -313,8 +313,8 @@ describe("runCassini over two model chains", () => {
       await delay(1);
       return [{ header, target: targetOf(THERE), signer: alice.signer.address, signature: `0x${"11".repeat(64)}` }];
     });
-    const silent = ofAlice("silent", (_, signal) => orAborted(new Promise<never>(() => undefined), signal));
-    await start(alice, {}, [...peers.slice(1, 3), endless, silent]);
+    const unavailable = ofAlice("silent", (_, signal) => orAborted(new Promise<never>(() => undefined), signal));
+    await start(alice, {}, [...peers.slice(1, 3), endless, unavailable]);
     await untilTrue(() => alice.count("signed") > 0);
     expect(alice.events.find(({ kind }) => kind === "recovered")).to.deep.include({ responded: 2 });
   });

@@ -4,7 +4,7 @@ import { RelayerError } from "../../../runtime/errors";
 import { systemClock } from "../../../runtime/systemClock";
 
 describe("insisting on an answer", () => {
-  const silent = new RelayerError("ENDPOINT_UNAVAILABLE", "nobody answers", { retriable: true });
+  const unavailable = new RelayerError("ENDPOINT_UNAVAILABLE", "nobody answers", { retriable: true });
   const wrong = new RelayerError("BLOBS_NOT_TAKEN", "another chain");
 
   /** Calls a function that fails with these errors in turn, and then answers. */
@@ -25,14 +25,14 @@ describe("insisting on an answer", () => {
   }
 
   it("outlasts errors that pass by themselves", async () => {
-    expect(await ask([silent, silent])).to.deep.equal({ result: "an answer", seen: [silent, silent] });
+    expect(await ask([unavailable, unavailable])).to.deep.equal({ result: "an answer", seen: [unavailable, unavailable] });
   });
 
   it("ends by an error that stays, and by its signal", async () => {
-    expect(await ask([silent, wrong])).to.deep.equal({ result: wrong, seen: [silent] });
-    expect(await ask([silent, silent, silent, silent, silent])).to.deep.equal({
-      result: silent,
-      seen: [silent, silent, silent],
+    expect(await ask([unavailable, wrong])).to.deep.equal({ result: wrong, seen: [unavailable] });
+    expect(await ask([unavailable, unavailable, unavailable, unavailable, unavailable])).to.deep.equal({
+      result: unavailable,
+      seen: [unavailable, unavailable, unavailable],
     });
   });
 });

@@ -30,9 +30,9 @@ describe("Condition", () => {
     const condition = new Condition();
     const aborted = new AbortController();
     const waited = codeOf(condition.until(() => false, aborted.signal));
-    expect(await codeOf(condition.until(() => false, AbortSignal.abort()))).to.equal("PEER_SILENT");
+    expect(await codeOf(condition.until(() => false, AbortSignal.abort()))).to.equal("PEER_TIMEOUT");
     aborted.abort();
-    expect(await waited).to.equal("PEER_SILENT");
+    expect(await waited).to.equal("PEER_TIMEOUT");
   });
 
   it("asks no more for those who gave up, nor for those who were woken", async () => {

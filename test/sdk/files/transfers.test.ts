@@ -58,6 +58,6 @@ describe("Transfers of files", () => {
       ["unasked"],
     ]);
     const endless = await scene.serve((_request, response) => flood(response.writeHead(500)));
-    expect(await codeOf(uploadFiles(endless, [SMALL], { game: 1 }, { pausesMs: [] }))).to.equal("FILES_SILENT");
+    expect(await codeOf(uploadFiles(endless, [SMALL], { game: 1 }, { pausesMs: [] }))).to.equal("FILES_UNAVAILABLE");
   });
 });

@@ -221,7 +221,7 @@ describe("LedgerAccount", () => {
       const signer: LedgerSigner = await walletSigner(walletOf(0), VENUE);
       const alice = new LedgerAccount(new SequencerApi(endpoint, deaf), accountOf(0), signer);
       const error = await failure(alice.transfer(balanceOf(0), balanceOf(1), 9n, TO_BOB));
-      expect(error.code).to.equal("SEQUENCER_SILENT");
+      expect(error.code).to.equal("SEQUENCER_UNAVAILABLE");
       const receipt = await api.receipt(error.context.hash as string);
       expect(receipt?.nonce).to.equal(0n);
       expect(error.context.nonce).to.equal(0n);

@@ -114,7 +114,7 @@ const rejecting =
     const { transactions } = JSON.parse(init.body ?? "") as { transactions: string[] };
     return Response.json({ results: transactions.map((each) => ({ hash: keccak256(each), error, message: "" })) });
   };
-const silent: Fetch = () => Promise.reject(new TypeError("no answer"));
+const unavailable: Fetch = () => Promise.reject(new TypeError("no answer"));
 
 const withGame = (test: (game: Game) => Promise<void>) => () =>
   withScene(rules, FUNDS, async (scene) => {
@@ -204,7 +204,7 @@ describe("A seat at a table", () => {
       let posts = 0;
       game.fetcher = async (url, init) => {
         const response = await fetch(url, init);
-        return init.method === "POST" && ++posts === 1 ? silent(url, init) : response;
+        return init.method === "POST" && ++posts === 1 ? unavailable(url, init) : response;
       };
       await table.play({ move: "0x04" });
       expect(table.view.position).to.include({ state: "0x000010", canPlay: false });
@@ -217,7 +217,7 @@ describe("A seat at a table", () => {
     "sends the same move after a reload, and gives its note back",
     withGame(async (game) => {
       const first = await game.open();
-      game.fetcher = silent;
+      game.fetcher = unavailable;
       await first.play({ move: "0x04", note: "0x5ec7" });
       await game.close();
       game.fetcher = fetch;
@@ -239,11 +239,11 @@ describe("A seat at a table", () => {
       const older = await game.json();
       await game.mark(1, 0);
       const newer = await game.json();
-      game.fetcher = silent;
+      game.fetcher = unavailable;
       table.poll(newer);
       await until(() => markAt(table, 0) === 1);
       table.poll(older);
-      await until(() => table.view.silentSince !== undefined);
+      await until(() => table.view.unavailableSince !== undefined);
       expect(markAt(table, 0)).to.equal(1);
     }),
   );
@@ -265,7 +265,7 @@ describe("A seat at a table", () => {
     "hands one signed move to the sponsor while the sequencer is silent, which is a valid one",
     withGame(async (game) => {
       const table = await game.open({ afterMs: 0 });
-      game.fetcher = silent;
+      game.fetcher = unavailable;
       await table.play({ move: "0x04" });
       await until(() => game.handed.length === 2);
       expect([new Set(game.handed).size, table.view.forcing]).to.deep.equal([1, "accepted"]);

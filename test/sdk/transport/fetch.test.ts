@@ -28,9 +28,9 @@ describe("A browser's fetch", () => {
   it("has met silence where only a proxy answers", async () => {
     for (const status of [502, 504]) {
       const proxy: Fetch = async () => ({ ok: false, status, text: async () => "<html>" });
-      expect(await codeOf(new SequencerApi("https://layer2.example", proxy).info())).to.equal("SEQUENCER_SILENT");
+      expect(await codeOf(new SequencerApi("https://layer2.example", proxy).info())).to.equal("SEQUENCER_UNAVAILABLE");
       const tower = new Watchtower("https://tower.example", proxy);
-      expect(await codeOf(tower.newest(CHANNEL, VENUE))).to.equal("WATCHTOWER_SILENT");
+      expect(await codeOf(tower.newest(CHANNEL, VENUE))).to.equal("WATCHTOWER_UNAVAILABLE");
     }
   });
 });

@@ -79,7 +79,7 @@ describe("A bucket", () => {
       const error = await s3(changed)
         .list("blocks")
         .catch((thrown: unknown) => thrown);
-      expect(error).to.include({ code: "STORE_SILENT" });
+      expect(error).to.include({ code: "STORE_UNAVAILABLE" });
     }
   });
 

@@ -72,9 +72,9 @@ describe("The index", () => {
       transfer,
     });
     await supply({ backing: `${ISSUED}`, onTheWay: "70", verdict: "balanced" });
-    scene.published.isSilent = true;
-    expect(await reason(id)).to.equal("SIGNERS_SILENT");
-    scene.published.isSilent = false;
+    scene.published.isUnavailable = true;
+    expect(await reason(id)).to.equal("SIGNERS_UNAVAILABLE");
+    scene.published.isUnavailable = false;
     await scene.sign(home, home.wallets.slice(0, 2));
     // A third relayer publishes another one's signature as its own.
     scene.published.attestations.push({ ...scene.published.attestations[0]!, signer: home.wallets[2]!.address });

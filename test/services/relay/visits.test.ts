@@ -148,11 +148,11 @@ describe("A visit of the world", () => {
     const { visit } = keep(recordedVisit(origin));
     await vouch(visit, stranger);
     const file = await lockFile(CONTENT, { item: "7", keyHost });
-    const isSilent = async (keyHost: string) =>
-      (await codeOf(visit.keyOf({ item: "7", keyHost }, file))) === "HOST_SILENT";
-    expect([await isSilent(first.keyHost), await isSilent("no key")]).to.deep.equal([true, true]);
+    const isUnavailable = async (keyHost: string) =>
+      (await codeOf(visit.keyOf({ item: "7", keyHost }, file))) === "HOST_UNAVAILABLE";
+    expect([await isUnavailable(first.keyHost), await isUnavailable("no key")]).to.deep.equal([true, true]);
     keep(await startTestRelay(folder, { joins: [origin] }));
-    while (await isSilent(first.keyHost));
+    while (await isUnavailable(first.keyHost));
     expect(readFileSync(`${folder}/host.key`, "utf8")).to.have.length(65);
     expect(() => loadHostKey(__filename))
       .to.throw()

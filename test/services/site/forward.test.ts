@@ -81,7 +81,7 @@ describe("A forwarded answer", () => {
       const { status, body } = await passed(given, headers);
       expect([status, JSON.parse(body).error], `${given} ${Object.values(headers)}`).to.deep.equal([
         502,
-        "UPSTREAM_SILENT",
+        "UPSTREAM_UNAVAILABLE",
       ]);
     }
     expect(warnings.map((line) => JSON.parse(line).type)).to.deep.equal(["text/html"]);

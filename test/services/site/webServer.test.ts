@@ -148,10 +148,10 @@ describe("The server of the pages", () => {
   it("says that the sequencer is silent where it is", async () => {
     const alone = await webWith({ sequencer: NOWHERE, endpoint: NOWHERE });
     const { statusCode, body } = await alone.inject({ url: "/rollup" });
-    expect([statusCode, (JSON.parse(body) as { error: string }).error]).to.deep.equal([502, "UPSTREAM_SILENT"]);
+    expect([statusCode, (JSON.parse(body) as { error: string }).error]).to.deep.equal([502, "UPSTREAM_UNAVAILABLE"]);
     const call = { jsonrpc: "2.0", id: 1, method: "eth_gasPrice" };
     const chain = await alone.inject({ method: "POST", url: "/rpc", payload: call });
-    expect([chain.statusCode, chain.json<{ error: string }>().error]).to.deep.equal([502, "CHAIN_SILENT"]);
+    expect([chain.statusCode, chain.json<{ error: string }>().error]).to.deep.equal([502, "RPC_UNAVAILABLE"]);
     await alone.close();
   });
 
@@ -171,7 +171,7 @@ describe("The server of the pages", () => {
     const behind = await webWith({ endpoint: endless.url });
     const payload = { jsonrpc: "2.0", id: 1, method: "eth_gasPrice" };
     const respond = await behind.inject({ method: "POST", url: "/rpc", payload });
-    expect([respond.statusCode, respond.json<{ error: string }>().error]).to.deep.equal([502, "CHAIN_SILENT"]);
+    expect([respond.statusCode, respond.json<{ error: string }>().error]).to.deep.equal([502, "RPC_UNAVAILABLE"]);
     await behind.close();
     await endless.stop();
   });

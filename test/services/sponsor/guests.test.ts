@@ -51,7 +51,7 @@ describe("The sponsor's guests", () => {
   it("are charged for a gift whose answer is lost, and not for one that is refused", () =>
     funded(async ({ api }) => {
       const submits: SequencerApi["submit"][] = [
-        (signed) => api.submit(signed).then(() => Promise.reject(new SdkError("SEQUENCER_SILENT"))),
+        (signed) => api.submit(signed).then(() => Promise.reject(new SdkError("SEQUENCER_UNAVAILABLE"))),
         ([signed]) => api.submit([signed!.fill(0, -8)]),
         () => api.submit([]),
       ];

@@ -91,12 +91,12 @@ export async function startIndexScene() {
     epochLength: EPOCH_LENGTH,
     turnLength: 2,
   });
-  const published = { attestations: [] as Attestation[], rotations: [] as RotationAttestation[], isSilent: false };
+  const published = { attestations: [] as Attestation[], rotations: [] as RotationAttestation[], isUnavailable: false };
   const relayers = fastify({ forceCloseConnections: true });
   relayers.get<{ Params: { signer: string }; Querystring: Record<string, string> }>(
     "/:signer/:kind",
     async ({ params, query }) => {
-      if (published.isSilent) throw new Error("silent");
+      if (published.isUnavailable) throw new Error("silent");
       const isAsked = ({ signer, target }: Attestation | RotationAttestation) =>
         signer === params.signer && `${target.chainId}` === query.target;
       const attestations = published.attestations.filter(

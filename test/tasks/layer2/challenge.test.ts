@@ -120,10 +120,10 @@ describe("layer2:challenge", () => {
 
   it("believes no endpoint that is alone with what it says", async () => {
     const { file } = await loadPosted();
-    const silent = "http://127.0.0.1:1";
-    const three = [endpoint.url, silent, `${endpoint.url}/another`].join(", ");
+    const unavailable = "http://127.0.0.1:1";
+    const three = [endpoint.url, unavailable, `${endpoint.url}/another`].join(", ");
     expect(await challenge(file, { endpoints: three })).to.include({ trueUpTo: 2n, isProven: false });
-    const words = await errorMessageOf(challenge(file, { endpoints: `${endpoint.url},${silent},${endpoint.url}` }));
+    const words = await errorMessageOf(challenge(file, { endpoints: `${endpoint.url},${unavailable},${endpoint.url}` }));
     expect(words).to.contain("ENDPOINT_UNAVAILABLE");
   });
 });

@@ -24,7 +24,7 @@ const NOTHING = { leaves: [], entries: [] };
  * The user has 1,000 at leaf 2, somebody else 300 at leaf 4. Of these 200 each are in the game that runs at leaf 6, and 100 of
  * the user's have left as leaf 7. Entry 6 waits.
  */
-async function silent() {
+async function unavailable() {
   const fixture = await postedLayer2();
   const { rollup, vault, layer2 } = fixture;
   const { user } = await parts();
@@ -67,7 +67,7 @@ async function die<Fixture extends PostedLayer2>(fixture: Fixture): Promise<Fixt
   return fixture;
 }
 
-const dead = async () => die(await silent());
+const dead = async () => die(await unavailable());
 
 /** The user has 500 wei of COS at leaf 4 and six potions at leaf 6; entries 3 and 4 bring 70 and two more. */
 async function deadWithBelongings() {
@@ -139,7 +139,7 @@ describe("layer2:escape", () => {
     run<Escaped>(file, "layer2:escape", { from: STRANGER, endpoints: endpoint.url, ...args });
 
   it("refuses while layer 2 is served, and says from when on it helps", async () => {
-    const { file, rollup, user } = await loadFixture(silent);
+    const { file, rollup, user } = await loadFixture(unavailable);
     expect(await errorMessageOf(escape(file))).to.contain("layer 2 goes on: leave it by layer2:withdraw");
     expect(await errorMessageOf(escape(file, { account: user, all: true }))).to.contain("--account or --all, not both");
     expect(await errorMessageOf(escape(file, { account: "0x1" }))).to.contain("--account 0x1: not an address");

@@ -112,8 +112,8 @@ describe("tasks of layer 2", () => {
     it("refuses a sequencer that is none, does not answer, or serves another rollup", async () => {
       const none = await errorMessageOf(run(fixture.file, "layer2:deposit", { from: ALICE, amount: "1" }));
       expect(none).to.contain("SEQUENCER_URL");
-      const silent = await rejected("layer2:deposit", ALICE, { amount: "1", sequencer: "http://127.0.0.1:1" });
-      expect(silent).to.contain("http://127.0.0.1:1");
+      const unavailable = await rejected("layer2:deposit", ALICE, { amount: "1", sequencer: "http://127.0.0.1:1" });
+      expect(unavailable).to.contain("http://127.0.0.1:1");
       expect(await rejected("layer2:deposit", ALICE, { amount: "1", sequencer: "here" })).to.contain("--sequencer here");
       const { file } = await running();
       const foreign = errorMessageOf(run(file, "layer2:deposit", { from: ALICE, sequencer: layer2.url, amount: "1" }));

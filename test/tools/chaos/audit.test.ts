@@ -305,7 +305,7 @@ describe("the audit of processes", () => {
   });
 
   it("explains a failed login only by a disturbed host of files", () => {
-    const errors = new Map([["identity: request failed SERVER_SILENT", 1]]);
+    const errors = new Map([["identity: request failed SERVER_UNAVAILABLE", 1]]);
     const found = (name: string) => processes({ errors, suffered: new Map([[name, new Set(["kill"] as const)]]) });
     expect([found("files").length, found("identity").length]).to.deep.equal([0, 1]);
   });

@@ -58,7 +58,7 @@ interface Script {
   lobby?: readonly FromLobby[];
   /** True if the sequencer executes each transaction, says that it was refused, and hides the seat. */
   denies?: boolean;
-  isSilent?: boolean;
+  isUnavailable?: boolean;
   /** Answers about a running table that are lost. */
   losses?: number;
   /** Wei that the vault keeps for the receiver. */
@@ -100,7 +100,7 @@ function serverOf({ endpoint, api }: Scene, script: Script): Server {
       );
       return Response.json(leaves.find(({ index }) => pathname === `/api/leaves/${index}`) ?? { rows: leaves });
     }
-    if (script.isSilent === true) throw new TypeError("no answer");
+    if (script.isUnavailable === true) throw new TypeError("no answer");
     const response = await fetch(url, init);
     if (script.losses && (await response.clone().text()).includes('"running"') && script.losses--)
       throw new TypeError("lost");
@@ -332,7 +332,7 @@ describe("A guest of the pages", () => {
 
   it("signs a valid withdrawal of the posted balance while the sequencer is silent", () =>
     withScene(rules, FUNDS, async (scene) => {
-      const script: Script = { forced: [], isSilent: true };
+      const script: Script = { forced: [], isUnavailable: true };
       const { holder, coin } = holderAt(scene, script);
       await forceOut(holder, coin, holder.address);
       await scene.api.submit(script.forced!.map(({ signed }) => getBytes(signed)));

@@ -28,7 +28,7 @@ const READY_MS = 2_000;
 const UPLOAD_MS = 45_000;
 const POLL_MS = 200;
 /** Number of silent validators, half of the home chain's: without them no block becomes final. */
-const SILENT = 2;
+const OFFLINE_VALIDATORS = 2;
 /**
  * Blocks with votes after a reorg, enough also for late ones. Without them, several reorgs could keep an epoch's header
  * unproven until the next set votes, and no relayer could follow the chain any more.
@@ -301,7 +301,7 @@ export class Disturber {
       // Silent blocks are mined one by one. By its timer the node would go on while this process is held up, and a
       // silence over a whole change of the validators needs a new trusted block from each operator.
       await betweenBlocks(node, BLOCK_SECONDS, async () => {
-        await commandValidators(node, { silent: SILENT });
+        await commandValidators(node, { offline: OFFLINE_VALIDATORS });
         for (let mined = 0; mined <= depth; mined++) {
           await delay(1_000 * BLOCK_SECONDS, undefined, { signal });
           await node.rpc("evm_mine");
@@ -320,7 +320,7 @@ export class Disturber {
   private async letVote(): Promise<void> {
     for (let attempt = 1; ; attempt++) {
       try {
-        return await commandValidators(this.network.home.node, { silent: 0 });
+        return await commandValidators(this.network.home.node, { offline: 0 });
       } catch (error) {
         if (attempt === ATTEMPTS) throw error;
         await delay(POLL_MS);
@@ -336,7 +336,7 @@ export class Disturber {
     const replaced = new Map<string, string[]>();
     for (let number = head - depth + 1; number <= head; number++) {
       const { miner, transactions } = await blockAt(number);
-      if (rosterOf(miner).silent !== SILENT) throw new Error(`block ${number} has votes, and may be final`);
+      if (rosterOf(miner).offline !== OFFLINE_VALIDATORS) throw new Error(`block ${number} has votes, and may be final`);
       for (const { from, hash } of transactions) {
         replaced.set(from, [
           ...(replaced.get(from) ?? []),

@@ -45,7 +45,7 @@ const EXIT = parseEther("0.002");
 const OFFERED = { amount: parseEther("0.05"), fee: parseEther("0.04") };
 const PACE_MS = 350;
 const POLL_MS = 250;
-const SILENCE_MS = 700;
+const QUIET_MS = 700;
 const START_MS = 120_000;
 
 /** Players on layer 2 that keep paying, playing, depositing and withdrawing. */
@@ -211,7 +211,7 @@ export class Gamers {
     if (error instanceof SdkError && typeof error.context?.hash === "string" && error.code !== "LEDGER_REJECTED") {
       this.pending.add(error.context.hash);
     }
-    await delay(SILENCE_MS, undefined, { signal }).catch(() => undefined);
+    await delay(QUIET_MS, undefined, { signal }).catch(() => undefined);
   }
 
   /** Looks up the transactions without an answer; those that were taken count as acknowledged. */

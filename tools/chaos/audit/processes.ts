@@ -51,7 +51,7 @@ const EXPLAINED: readonly Explanation[] = [
   { error: new RegExp(`^${MESSAGES.requestFailed} ENDPOINT_UNAVAILABLE$`), by: ["reject"] },
   // Identity asks the host of files for a game's redirects.
   {
-    error: new RegExp(`^${MESSAGES.requestFailed} (SERVER|CHAIN)_SILENT$`),
+    error: new RegExp(`^${MESSAGES.requestFailed} (SERVER|RPC)_UNAVAILABLE$`),
     by: ["kill", "halt", "cutUpload", "reject"],
     of: "files",
   },

@@ -48,7 +48,7 @@ export function batchingRpc(server: Server, path: string): Rpc {
     open.calls.push({ jsonrpc: "2.0", id, method, params });
     const response = (await open.responses).find((each) => each.id === id);
     if (response?.error !== undefined) throw new RpcError(response.error.message, response.error.data);
-    if (response?.result === undefined) throw new ServerError("CHAIN_SILENT");
+    if (response?.result === undefined) throw new ServerError("RPC_UNAVAILABLE");
     return response.result as Result;
   };
 }

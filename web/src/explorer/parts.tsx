@@ -96,7 +96,7 @@ export function NotKnown({ what }: { readonly what: string }) {
 const FAILURES: Readonly<Record<string, string>> = {
   RATE_LIMITED: t("The index is overrun."),
   BUSY: t("The index is overrun."),
-  CHAIN_SILENT: t("The chain’s endpoints do not answer."),
+  RPC_UNAVAILABLE: t("The chain’s endpoints do not answer."),
   NOT_FOUND: t("This site has no index."),
   UNKNOWN: t("The index does not have this."),
   BAD_REQUEST: t("This link is not valid."),

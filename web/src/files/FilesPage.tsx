@@ -104,7 +104,7 @@ interface FileProps extends HolderProps {
 function Private({ holder, file }: FileProps) {
   const { value } = useReading(`start ${file.cid}`, async () => {
     const response = await fetch(`/files/${file.cid}`, { headers: { range: `bytes=0-${PRIVATE_MARK.length - 1}` } });
-    if (!response.ok) throw new ServerError("FILES_SILENT");
+    if (!response.ok) throw new ServerError("FILES_UNAVAILABLE");
     return isPrivate(new Uint8Array(await response.arrayBuffer()));
   });
   const [open, share] = [t("Open the private file"), t("Share with a friend")];

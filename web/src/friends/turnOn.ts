@@ -59,7 +59,7 @@ async function signByWallet(data: TypedData): Promise<string> {
 function connected(): Promise<Chat> {
   let stop = (): void => undefined;
   return new Promise<Chat>((resolve, reject) => {
-    setTimeout(() => reject(new ChatError("SILENT")), CONNECT_MS);
+    setTimeout(() => reject(new ChatError("UNAVAILABLE")), CONNECT_MS);
     stop = effect(() => {
       const chat = currentChat();
       if (chat !== undefined && chat.state !== "connecting") resolve(chat);

@@ -3,7 +3,7 @@ import { HolderError } from "../chain/holderError";
 import { t } from "../ui/language";
 
 const SENTENCES: Readonly<Record<ChatError["code"], string>> = {
-  SILENT: t("The chat server does not answer. Try again in a moment."),
+  UNAVAILABLE: t("The chat server does not answer. Try again in a moment."),
   LIMITED: t("That was a lot at once. Wait a minute and try again."),
   FULL: t("This player has too many messages from strangers. Ask them to add you."),
   NO_CHAT: t("This player has not turned chat on. Ask them to open Friends."),

@@ -21,7 +21,7 @@ import { ledgerSigner } from "../wallet/layer2";
 export const PROVIDER_NAMES: Readonly<Record<ProviderName, string>> = { google: "Google", apple: "Apple" };
 
 const SENTENCES: Readonly<Record<string, string>> = {
-  IDENTITY_SILENT: t("The server of logins does not answer. Try again in a moment."),
+  IDENTITY_UNAVAILABLE: t("The server of logins does not answer. Try again in a moment."),
   BAD_PROOF: t("The signature has expired, or is not your account’s. Try again."),
   REQUEST_REJECTED: t("This game’s request is faulty. Tell its studio."),
   PROVIDER_REJECTED: t("The provider has not confirmed your login. Begin again."),

@@ -90,7 +90,7 @@ export async function vote(voter: Voter, { pollId }: Poll, choice: number, inPub
   const { site, address, store } = holder;
   // Read anew: the ring and the stage that the page shows may be of two blocks.
   const [poll, payee] = await Promise.all([readPoll(site, pollId), inPublic ? address : payeeOf(site)]);
-  if (poll === null) throw new ServerError("CHAIN_SILENT");
+  if (poll === null) throw new ServerError("RPC_UNAVAILABLE");
   const ballot = await work.ballot(await secret.material(pollSecretData(poll)), poll, { choice, payee });
   if (ballot === undefined)
     throw new HolderError(

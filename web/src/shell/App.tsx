@@ -11,7 +11,7 @@ import { Icon } from "../ui/Icon";
 import { Toast } from "../ui/Toast";
 import { Halts } from "./Halts";
 import { Lazy } from "./Lazy";
-import { isSilent, network } from "./networkState";
+import { isUnavailable, network } from "./networkState";
 import { NoSuchPage } from "./NoSuchPage";
 import { queries } from "./readings";
 import { ROUTES } from "./routes";
@@ -80,7 +80,7 @@ function Shell() {
         <AccountBar />
         <ChatNotice />
       </header>
-      {isSilent.value && (
+      {isUnavailable.value && (
         <p class="halt" role="alert">
           {t(
             "This site’s server does not answer. Your coins and moves are kept, and this page connects again by itself.",

@@ -1,13 +1,13 @@
 import { signal } from "@preact/signals";
 import { CHANGES_PATH, MAX_TOPICS, type Change } from "../../../protocol/api/siteNetwork";
-import { isSilent, readyNetwork, refreshNetwork } from "./networkState";
+import { isUnavailable, readyNetwork, refreshNetwork } from "./networkState";
 
 const STARTING_MS = 700;
 /** A silent server is asked every few seconds, so that the page is back soon after it. */
-const SILENT_DOUBLINGS = 3;
+const MAX_BACKOFF_DOUBLINGS = 3;
 const MAX_PAUSE_MS = 30_000;
 /** The server sends something every 25 seconds. */
-const SILENT_MS = 60_000;
+const IDLE_TIMEOUT_MS = 60_000;
 
 /** True while the server tells this page of changes. Otherwise its readers poll. */
 export const isLive = signal(false);
@@ -38,11 +38,11 @@ function subscribe(): void {
 /** Keeps the network's description and the stream of changes, while the page is open. */
 export async function followSite(): Promise<void> {
   for (let [failures, hasMissed] = [0, false]; ;) {
-    isSilent.value = await refreshNetwork().then(
+    isUnavailable.value = await refreshNetwork().then(
       () => false,
       () => true,
     );
-    if (isSilent.value) failures = Math.min(failures + 1, SILENT_DOUBLINGS);
+    if (isUnavailable.value) failures = Math.min(failures + 1, MAX_BACKOFF_DOUBLINGS);
     else if (readyNetwork() === undefined) failures = 0;
     else {
       failures = (await listen(hasMissed)) ? 0 : failures + 1;
@@ -60,10 +60,10 @@ function listen(hasMissed: boolean): Promise<boolean> {
     for (const { topic, listener } of [...listeners]) if (told?.has(topic) ?? true) listener(told?.get(topic));
   };
   return new Promise((resolve) => {
-    let silence = setTimeout(end, SILENT_MS);
+    let idleTimer = setTimeout(end, IDLE_TIMEOUT_MS);
     // A dead connection takes minutes to close, so its end is not awaited.
     function end(): void {
-      clearTimeout(silence);
+      clearTimeout(idleTimer);
       removeEventListener("offline", end);
       own.onclose = own.onmessage = null;
       own.close();
@@ -78,8 +78,8 @@ function listen(hasMissed: boolean): Promise<boolean> {
       if (hasMissed) tell();
     };
     own.onmessage = ({ data }: MessageEvent<string>) => {
-      clearTimeout(silence);
-      silence = setTimeout(end, SILENT_MS);
+      clearTimeout(idleTimer);
+      idleTimer = setTimeout(end, IDLE_TIMEOUT_MS);
       tell(JSON.parse(data) as readonly Change[]);
     };
   });

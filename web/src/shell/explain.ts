@@ -3,7 +3,7 @@ import { HolderError } from "../chain/holderError";
 import { RpcError } from "../chain/rpc";
 import { t } from "../ui/language";
 
-const SILENT = t("The server does not answer. Nothing is lost: try again in a moment.");
+const UNAVAILABLE = t("The server does not answer. Nothing is lost: try again in a moment.");
 
 /** Explains an error in a sentence for holders. The words of rare errors are loaded only now. */
 export async function explain(error: unknown): Promise<string> {
@@ -17,6 +17,6 @@ export async function explain(error: unknown): Promise<string> {
     return t("The blockchain’s server refuses: {message}", { message: error.message.slice(0, 200) });
   return import("./words").then(
     ({ inWords }) => inWords(error),
-    () => SILENT,
+    () => UNAVAILABLE,
   );
 }

@@ -16,7 +16,7 @@ export const server: Server = {
 /** Undefined until the server has answered once. */
 export const network = signal<Network | undefined>(undefined);
 /** True while the server does not answer. */
-export const isSilent = signal(false);
+export const isUnavailable = signal(false);
 
 export const readyNetwork = (): ReadyNetwork | undefined =>
   network.value?.state === "ready" ? network.value : undefined;

@@ -92,7 +92,7 @@ export function useReading<Value>(
       read().then(
         (value) => ({ value, at: Date.now() / 1_000 }),
         (error: { readonly code?: unknown }) => {
-          const failure = typeof error.code === "string" ? error.code : "SERVER_SILENT";
+          const failure = typeof error.code === "string" ? error.code : "SERVER_UNAVAILABLE";
           return { ...(failure !== "UNKNOWN" && queries.getQueryData<Reading<Value>>(queryKey)), failure };
         },
       ),

@@ -4,10 +4,10 @@ import { t } from "../ui/language";
 
 /** A sentence for players about each error code of layer 2, the SDK and this site's server: cause and remedy. */
 const SENTENCES: Readonly<Record<string, string>> = {
-  SERVER_SILENT: t("The server does not answer. Nothing is lost: try again in a moment."),
-  UPSTREAM_SILENT: t("The game server does not answer. Nothing is lost: try again in a moment."),
-  CHAIN_SILENT: t("The blockchain’s server does not answer. Nothing is lost: try again in a moment."),
-  SEQUENCER_SILENT: t("The game server does not answer. Nothing is lost: try again in a moment."),
+  SERVER_UNAVAILABLE: t("The server does not answer. Nothing is lost: try again in a moment."),
+  UPSTREAM_UNAVAILABLE: t("The game server does not answer. Nothing is lost: try again in a moment."),
+  RPC_UNAVAILABLE: t("The blockchain’s server does not answer. Nothing is lost: try again in a moment."),
+  SEQUENCER_UNAVAILABLE: t("The game server does not answer. Nothing is lost: try again in a moment."),
   BUSY: t("The game server is starting or busy. Try again in a moment."),
   RATE_LIMITED: t("That was a lot at once. Wait a few seconds and try again."),
   STILL_SEATED: t("You still sit at a table. Finish it first: what you chose in secret is kept in this browser alone."),
@@ -21,9 +21,9 @@ const SENTENCES: Readonly<Record<string, string>> = {
   BAD_ORDER: t("The market does not take this offer yet. Try again in a moment."),
   TOO_MANY_ORDERS: t("You have twenty offers already. End one first."),
   NO_ITEM: t("That item is not in the account that plays. Choose none, or another."),
-  FILES_SILENT: t("The server of the games’ boards does not answer. Try again in a moment."),
+  FILES_UNAVAILABLE: t("The server of the games’ boards does not answer. Try again in a moment."),
   NO_COINS: t("You have no coins here. Add some in your wallet."),
-  SPONSOR_SILENT: t("The service that opens accounts and gives coins does not answer. Try again in a moment."),
+  SPONSOR_UNAVAILABLE: t("The service that opens accounts and gives coins does not answer. Try again in a moment."),
   SPONSOR_EMPTY: t("This site has run out of coins for its guests. Tell its operator, or add your own in your wallet."),
   BUDGET_SPENT: t(
     "This site has spent today’s budget for guests. Come back tomorrow, or add your own coins in your wallet.",

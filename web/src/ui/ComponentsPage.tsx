@@ -28,7 +28,7 @@ export function ComponentsPage() {
             <Terms of={{ Terms: "0.0001 BNB" }} />
           </ActionForm>
           <Failure problem="Failure" />
-          <Age source="Age" of={{ failure: "SERVER_SILENT" }} />
+          <Age source="Age" of={{ failure: "SERVER_UNAVAILABLE" }} />
         </Section>
         <Section title="Lists">
           <ul class="rows">

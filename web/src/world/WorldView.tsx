@@ -56,7 +56,7 @@ export function WorldView({ world, menu, children }: WorldViewProps) {
       )}
       <div class="world-foot">
         {!isBuilding && talk && <talk.Log />}
-        {world.land.isSilent.value && <p role="alert">{t("No host answers. The town comes back by itself.")}</p>}
+        {world.land.isUnavailable.value && <p role="alert">{t("No host answers. The town comes back by itself.")}</p>}
         {problem && (
           <p role="status" key={problem.message}>
             {t("This parcel is empty. {why}", { why: problem.message })}{" "}
@@ -73,7 +73,7 @@ export function WorldView({ world, menu, children }: WorldViewProps) {
 }
 
 /** Interval at which a request that has failed is made again. */
-const SILENT_MS = 10_000;
+const RETRY_MS = 10_000;
 
 /** Connects a visit to its canvas and to the relay. Returns the function that ends it. */
 function open(world: World, canvas: HTMLCanvasElement): () => void {
@@ -103,7 +103,7 @@ function open(world: World, canvas: HTMLCanvasElement): () => void {
     ends.push(() => talk.close());
   };
   const attempt = (): void => {
-    if (land.isSilent.peek()) void land.refresh();
+    if (land.isUnavailable.peek()) void land.refresh();
     if (isBusy) return;
     isBusy = true;
     void complete()
@@ -111,7 +111,7 @@ function open(world: World, canvas: HTMLCanvasElement): () => void {
       .then(() => (isBusy = false));
   };
   attempt();
-  const timer = setInterval(attempt, SILENT_MS);
+  const timer = setInterval(attempt, RETRY_MS);
   return () => {
     isOpen = false;
     clearInterval(timer);

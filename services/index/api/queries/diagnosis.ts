@@ -57,7 +57,7 @@ async function obstacleOf(index: Index, leg: Leg, signal: AbortSignal): Promise<
   const block = Math.max(leg.block, shared?.block ?? 0);
   if (here.block < Math.ceil(block / near.cadence) * near.cadence) return { reason: "HEADER_NOT_DUE", chainId: from };
   const signed = await publishedHeader(index, { ...leg, block }, signal);
-  if (signed === "silent") return { reason: "SIGNERS_SILENT", chainId: from };
+  if (signed === "unavailable") return { reason: "SIGNERS_UNAVAILABLE", chainId: from };
   if (signed === undefined) return { reason: "SIGNATURES_MISSING", chainId: from };
   const epoch = Number(signed.header.epoch);
   if (epoch !== accepted.epoch) return { reason: "EPOCH_BEHIND", chainId: epoch > accepted.epoch ? to : from, signed };

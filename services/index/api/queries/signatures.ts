@@ -105,15 +105,15 @@ async function signedHeader(
 const covers = ({ leg, from, seq }: Leg, header: Header): boolean =>
   Number(header.source) === from && (leg === "message" ? header.toSeq : header.ackSeq) >= seq;
 
-/** Finds the header with the most published signatures that carries a leg; "silent" if no relayer answers. */
+/** Finds the header with the most published signatures that carries a leg; "unavailable" if no relayer answers. */
 export async function publishedHeader(
   index: Index,
   leg: Leg,
   signal: AbortSignal,
-): Promise<SignedHeader | "silent" | undefined> {
+): Promise<SignedHeader | "unavailable" | undefined> {
   const query = { source: BigInt(leg.from), target: BigInt(leg.to), after: BigInt(leg.block - 1), waitMs: 0 };
   const responses = await askPeers(index, (peer, limited) => peer.attestations(query, limited), signal);
-  if (responses.length === 0) return "silent";
+  if (responses.length === 0) return "unavailable";
   const groups = new Map<string, { readonly header: Header; readonly byPeer: Map<number, string> }>();
   for (const [peer, attestations] of responses.entries()) {
     for (const { header, signature } of attestations
@@ -162,7 +162,7 @@ export async function signaturesOf(
   const found =
     (message.delivered && (await carried(message.delivered.transaction).catch(() => undefined))) ??
     (await publishedHeader(index, leg, signal));
-  return found === "silent" ? undefined : found;
+  return found === "unavailable" ? undefined : found;
 }
 
 /** Recovers the signers of a batch's certificate from its transaction. */

@@ -6,7 +6,7 @@ import type {
   ChannelLibrariesMock,
   ChannelPartyMock,
   PuppetGameMock,
-  SilentTokenMock,
+  NoReturnTokenMock,
 } from "../../../../typechain-types";
 import { expectPaymentGas } from "../../../support/contracts/paymentGas";
 import {
@@ -237,7 +237,7 @@ describe("BoundedPayment", () => {
     ["nothing, but reverts", "0x", true, false],
   ] as const) {
     it(`takes a token that returns ${title} as OpenZeppelin does`, async () => {
-      const token = await deployContract<SilentTokenMock>("SilentTokenMock");
+      const token = await deployContract<NoReturnTokenMock>("NoReturnTokenMock");
       const mock = await deployContract<ChannelLibrariesMock>("ChannelLibrariesMock");
       await token.setReturnData(returnData, reverts);
       await mock.push(token, mock, 1);

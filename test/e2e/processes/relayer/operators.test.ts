@@ -118,7 +118,7 @@ describe("four relayer processes over anvil and hardhat node", () => {
   /** Reorganizes the home chain, without validators' votes, until messages of a dropped block are gone. */
   async function undoMessages(): Promise<void> {
     const { node } = network.home;
-    await commandValidators(node, { silent: 2 });
+    await commandValidators(node, { offline: 2 });
     await node.rpc("anvil_mine", [toQuantity(UNDONE_BLOCKS)]);
     const undone = async (): Promise<boolean> => {
       const { outSeq } = await lane(network.home);
@@ -130,7 +130,7 @@ describe("four relayer processes over anvil and hardhat node", () => {
       return after?.hash !== before?.hash && (await lane(network.home)).outSeq < outSeq + 2n;
     };
     await until(undone, () => "no message was ever undone");
-    await commandValidators(node, { silent: 0 });
+    await commandValidators(node, { offline: 0 });
   }
 
   it("lose, double and change nothing while one is killed and a reorg replaces unfinalized blocks", async () => {

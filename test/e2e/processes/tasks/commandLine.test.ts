@@ -19,9 +19,9 @@ describe("npx hardhat", () => {
     const environment = { LOCALHOST_RPC: node.url };
     const common = ["--network", "localhost", "--deployment", await recordFile()];
 
-    const silent = await hardhat(["qcp:status", ...common], { LOCALHOST_RPC: "http://127.0.0.1:1" });
-    expect(silent.code, silent.output).to.equal(1);
-    expect(silent.output).to.contain("npx hardhat node");
+    const unavailable = await hardhat(["qcp:status", ...common], { LOCALHOST_RPC: "http://127.0.0.1:1" });
+    expect(unavailable.code, unavailable.output).to.equal(1);
+    expect(unavailable.output).to.contain("npx hardhat node");
 
     const first = await hardhat(["deploy", "--no-compile", ...common], environment);
     expect(first.code, first.output).to.equal(0);

@@ -91,16 +91,16 @@ describe("relayer doctor", () => {
   });
 
   it("tells an empty sender and an endpoint that does not answer", async () => {
-    const silent = `http://127.0.0.1:${await freePort()}`;
-    const all = await findings(configured({}, { endpoints: [left.url, silent] }));
+    const unavailable = `http://127.0.0.1:${await freePort()}`;
+    const all = await findings(configured({}, { endpoints: [left.url, unavailable] }));
     expect(of(all, "right", /funds/).detail).to.match(/has 0\.0, less than/);
-    const dead = all.filter(({ subject }) => subject === `left ${silent}`);
+    const dead = all.filter(({ subject }) => subject === `left ${unavailable}`);
     expect(dead.map(({ ok }) => ok)).to.deep.equal([false]);
   });
 
   it("names the operators whose word is taken for a live chain, and none for a local one", async () => {
-    const silent = await Promise.all(["two", "one"].map(async (operator) => ({ operator, port: await freePort() })));
-    const endpoints = silent.map(({ operator, port }) => ({ url: `http://127.0.0.1:${port}`, operator }));
+    const unavailable = await Promise.all(["two", "one"].map(async (operator) => ({ operator, port: await freePort() })));
+    const endpoints = unavailable.map(({ operator, port }) => ({ url: `http://127.0.0.1:${port}`, operator }));
     const without = { roles: {}, signer: undefined, sender: undefined };
     const all = await findings(configured(without, { deployment: recordFile(9_700), endpoints }));
     const trusted = all.filter(({ check }) => check === "is trusted to");

@@ -15,8 +15,8 @@ describe("relayer status where nothing answers", () => {
   after(() => store.close());
 
   it("says what is unknown, what it has itself, and that the process does not answer", async () => {
-    const [port, silent] = [await freePort(), await freePort()];
-    const config = twoChains(() => ({ endpoints: [`http://127.0.0.1:${silent}`] }), { api: { port } });
+    const [port, unavailable] = [await freePort(), await freePort()];
+    const config = twoChains(() => ({ endpoints: [`http://127.0.0.1:${unavailable}`] }), { api: { port } });
     const since = Date.UTC(2026, 0, 2, 3, 4, 5);
     const request = { chainId: 31_338n, sender: SENDER, to: SENDER, data: "0x", gasLimit: 21_000n };
     await store.transactions.reserve({ ...request, key: "first", createdAt: since }, 1n);

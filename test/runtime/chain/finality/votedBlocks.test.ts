@@ -371,9 +371,9 @@ describe("Final blocks by the votes of BSC's validators", () => {
 
   it("asks for a new trusted block where the validators changed while too few of them voted", async () => {
     await mine(EPOCH_LENGTH - 4);
-    await commandValidators(node, { silent: 2 });
+    await commandValidators(node, { offline: 2 });
     await mine(14);
-    await commandValidators(node, { silent: 0 });
+    await commandValidators(node, { offline: 0 });
     await mine(6);
     expect(await codeOf((await reader()).finalized(signal))).to.equal("TRUST_EXPIRED");
     const anew = await reader(EPOCH_LENGTH);

@@ -195,7 +195,7 @@ class Scene {
     const begun = failureOf(this.alice.begin(TERMS, given.signal));
     await atVersion([this.mallory], 1n);
     given.abort();
-    expect(await begun).to.equal("PEER_SILENT");
+    expect(await begun).to.equal("PEER_TIMEOUT");
     expect(this.alice.state.version).to.equal(0n);
   }
 
@@ -256,7 +256,7 @@ describe("ChannelClient with its guard", () => {
     const early = failureOf(alice.begin(TERMS, given.signal));
     await scene.until(({ phase }) => phase === "funding");
     given.abort();
-    expect(await early).to.equal("PEER_SILENT");
+    expect(await early).to.equal("PEER_TIMEOUT");
     // Between these two the channel is open, and a guard that saw it by all endpoints would rightly let her sign.
     scene.isHostile = true;
     await contract.deposit(accounts[1], 1);

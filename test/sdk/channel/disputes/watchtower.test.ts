@@ -125,8 +125,8 @@ describe("Watchtower, over a relayer's own API", () => {
       expect(await rejectionOf(responding(text).newest(channel, VENUE)), text).to.deep.equal([200, undefined]);
     }
     await api.close();
-    expect(await rejectionOf(tower.keep(channel, VENUE, stateOf(3)))).to.equal("WATCHTOWER_SILENT");
-    expect(await rejectionOf(tower.newest(channel, VENUE))).to.equal("WATCHTOWER_SILENT");
+    expect(await rejectionOf(tower.keep(channel, VENUE, stateOf(3)))).to.equal("WATCHTOWER_UNAVAILABLE");
+    expect(await rejectionOf(tower.newest(channel, VENUE))).to.equal("WATCHTOWER_UNAVAILABLE");
   });
 
   describe("WatchtowerFeed", () => {
@@ -182,7 +182,7 @@ describe("Watchtower, over a relayer's own API", () => {
         isBroken ? Promise.reject(new Error("no connection")) : fetch(url, init),
       );
       await feed.flush();
-      expect(errors.map((error) => (error as SdkError).code)).to.deep.equal(["WATCHTOWER_SILENT"]);
+      expect(errors.map((error) => (error as SdkError).code)).to.deep.equal(["WATCHTOWER_UNAVAILABLE"]);
       expect(await tower.newest(channel, VENUE)).to.equal(undefined);
       isBroken = false;
       await feed.flush();

@@ -71,7 +71,7 @@ describe("ChannelClient: consent", () => {
       const begun = failureOf(own.begin(TERMS, given.signal));
       await until(() => parties[1 - host]?.events.some(({ kind }) => kind === "invited") === true);
       given.abort();
-      expect(await begun).to.deep.equal(["PEER_SILENT", false]);
+      expect(await begun).to.deep.equal(["PEER_TIMEOUT", false]);
       await until(() => parties[1 - host]?.events.some(({ kind }) => kind === "declined") === true);
       agree(true);
       // Another round begins in its place, so nothing of the first one is under way any more.
@@ -107,7 +107,7 @@ describe("ChannelClient: consent", () => {
     const begun = failureOf(one.begin(TERMS, given.signal));
     await until(() => two.state.version === 1n);
     given.abort();
-    expect(await begun).to.deep.equal(["PEER_SILENT", true]);
+    expect(await begun).to.deep.equal(["PEER_TIMEOUT", true]);
     release();
     await until(() => one.state.version === 1n);
   });
@@ -122,7 +122,7 @@ describe("ChannelClient: consent", () => {
     const moved = failureOf(two.play(take(3), given.signal));
     await new Promise((resolve) => setImmediate(resolve));
     given.abort();
-    expect(await moved).to.deep.equal(["PEER_SILENT", false]);
+    expect(await moved).to.deep.equal(["PEER_TIMEOUT", false]);
     release();
     await until(() => one.state.version === 3n && two.state.version === 3n);
     expect(heapOf(one.state.gameState)).to.equal(5);
@@ -147,7 +147,7 @@ describe("ChannelClient: consent", () => {
       const moved = failureOf(two.play(take(3), given.signal));
       await new Promise((resolve) => setImmediate(resolve));
       given.abort();
-      expect(await moved).to.deep.equal(["PEER_SILENT", false]);
+      expect(await moved).to.deep.equal(["PEER_TIMEOUT", false]);
       hold("signed|propose");
       held.shift()?.();
       await until(() => two.state.version === 2n);

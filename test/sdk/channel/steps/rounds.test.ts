@@ -160,7 +160,7 @@ describe("ChannelClient: rounds", () => {
     const isRejected = (): boolean => parties[1]?.events.some((event) => "of" in event && event.of === "close") ?? false;
     while (!isRejected()) await new Promise((resolve) => setImmediate(resolve));
     given.abort();
-    expect(await closed).to.equal("PEER_SILENT");
+    expect(await closed).to.equal("PEER_TIMEOUT");
     expect(two.signedClose).to.equal(undefined);
   });
 
@@ -171,7 +171,7 @@ describe("ChannelClient: rounds", () => {
     const aborted = new AbortController();
     const begun = codeOf(one.client.begin({ stake: 1n, setup: SETUP }, aborted.signal));
     aborted.abort();
-    expect(await begun).to.equal("PEER_SILENT");
+    expect(await begun).to.equal("PEER_TIMEOUT");
     const two = await join(channel, 1, links1);
     await one.client.ready();
     await two.client.begin({ stake: 1n, setup: SETUP });

@@ -30,7 +30,7 @@ const REASONS: Readonly<Record<NonNullable<Diagnosis["waiting"]>["reason"], (cha
   EPOCH_BEHIND: (chain) => t("The signers have changed, and {chain} has not been handed the new set yet.", { chain }),
   HEADER_NOT_DUE: (chain) =>
     t("Signers sign every few blocks of {chain}, and the next of those is not final yet.", { chain }),
-  SIGNERS_SILENT: () => t("No signer answers this index, so it cannot tell who has signed."),
+  SIGNERS_UNAVAILABLE: () => t("No signer answers this index, so it cannot tell who has signed."),
   SIGNATURES_MISSING: () => t("Fewer than two thirds of the signers have signed for it."),
   NOT_CARRIED: (chain) => t("It is signed, and nobody has carried it to {chain} yet. Anybody may.", { chain }),
 };

@@ -31,7 +31,7 @@ export function serverProver({ origin, fetcher }: Server, parts: Pick<Prover, "s
 
 function sentenceOf(code: string, body: object | undefined): string {
   if (code === "UNKNOWN") return t("The server does not have the data for it, or not any more.");
-  if (code !== "CHAIN_SILENT") return t("The server does not answer.");
+  if (code !== "RPC_UNAVAILABLE") return t("The server does not answer.");
   return t("The server’s endpoints of the chain do not answer{value}.", {
     value: body && "method" in body ? ` ${body.method}` : "",
   });

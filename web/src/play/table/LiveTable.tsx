@@ -9,7 +9,7 @@ import type { Guest } from "../../../../sdk/site/guest";
 import type { Table, TableView } from "../../../../sdk/site/table";
 import { playOnHere } from "../../account/player";
 import { ChatButton } from "../../friends/ChatButton";
-import { isSilent } from "../../shell/networkState";
+import { isUnavailable } from "../../shell/networkState";
 import { t } from "../../ui/language";
 import { showSheet } from "../../ui/Sheet";
 import { timeText } from "../../ui/text";
@@ -135,14 +135,14 @@ function resign(table: Table): void {
 
 /** Says that the sequencer is silent or contradicts the blockchain, or that another device has the seat. */
 function Trouble({ view, table }: { readonly view: TableView; readonly table: Table | undefined }) {
-  const { silentSince, differs, isSending, forcing, delay, rejection, isElsewhere, phase, session } = view;
+  const { unavailableSince, differs, isSending, forcing, delay, rejection, isElsewhere, phase, session } = view;
   return (
     <>
-      {silentSince !== undefined && !isSilent.value && (
+      {unavailableSince !== undefined && !isUnavailable.value && (
         <Failure
           problem={t(
             "The game server has not answered since {time}. Your coins and moves are kept; this page goes on by itself.",
-            { time: timeText(silentSince / 1_000) },
+            { time: timeText(unavailableSince / 1_000) },
           )}
         />
       )}
@@ -153,7 +153,7 @@ function Trouble({ view, table }: { readonly view: TableView; readonly table: Ta
           )}
         />
       )}
-      {isSending && forcing === undefined && (silentSince ?? delay ?? rejection) !== undefined && (
+      {isSending && forcing === undefined && (unavailableSince ?? delay ?? rejection) !== undefined && (
         <button onClick={() => table?.forceNow()}>{t("Send my move through the blockchain")}</button>
       )}
       {isElsewhere && phase === "playing" && session && (

@@ -19,7 +19,7 @@ import { assetsOf, buyWork } from "./contracts";
 /** Times that a key host is asked after a purchase, and the pause between two: its endpoint may be a block behind. */
 const [ASKINGS, PAUSE_MS] = [8, 2_000];
 
-const SILENT = t("Its key host does not answer now. Try again later: a ticket stays yours.");
+const UNAVAILABLE = t("Its key host does not answer now. Try again later: a ticket stays yours.");
 const WORDS: Readonly<Partial<Record<RelayError["code"], string>>> = {
   NOT_HELD: t("The key host does not see your ticket yet. Try again in a moment."),
   NOT_VOUCHED: t("The key host does not accept your signature. Check this device’s clock."),
@@ -27,7 +27,7 @@ const WORDS: Readonly<Partial<Record<RelayError["code"], string>>> = {
 };
 
 function inWords(error: unknown): never {
-  throw error instanceof RelayError ? new HolderError(error.code, WORDS[error.code] ?? SILENT) : error;
+  throw error instanceof RelayError ? new HolderError(error.code, WORDS[error.code] ?? UNAVAILABLE) : error;
 }
 
 /** Uses the page's visit, or one that nobody sees. */

@@ -33,7 +33,7 @@ export class Land {
   readonly here;
   /** Undefined until a host has answered for the parcels around `here`. */
   readonly grid = signal<Grid | undefined>(undefined);
-  readonly isSilent = signal(false);
+  readonly isUnavailable = signal(false);
   /** Contents by `keyOf`. */
   readonly contents = signal<ReadonlyMap<string, Content>>(new Map());
   /** GLB files by `fileKey` that no host gives as they are: opened ones, and a builder's own. */
@@ -71,7 +71,7 @@ export class Land {
     const grid = await readGrid(this.origins, here, SIGHT);
     if (reading < this.applied || here !== this.here.peek() || this.ended.signal.aborted) return;
     this.applied = reading;
-    this.isSilent.value = grid === undefined;
+    this.isUnavailable.value = grid === undefined;
     if (grid === undefined) return;
     const [before, contents] = [new Map(this.wanted), new Map<string, Content>()];
     this.wanted.clear();

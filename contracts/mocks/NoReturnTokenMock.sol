@@ -2,7 +2,7 @@
 pragma solidity 0.8.30;
 
 /// @notice A token whose transfers return the configured data: nothing, a word, a short word, or a lot.
-contract SilentTokenMock {
+contract NoReturnTokenMock {
     bytes public returnData;
     bool public reverts;
 
