@@ -49,7 +49,7 @@ export interface CassiniOptions {
   readonly logAttempts: number;
   readonly staggerMs: number;
   readonly ackDelayMs: number;
-  readonly patienceMs: number;
+  readonly resubmissionTimeoutMs: number;
   readonly maxBackoffMs: number;
   /** Delay between two operators' turns at an epoch; longer than a transaction takes. */
   readonly rotationStaggerMs: number;
@@ -61,7 +61,7 @@ const DEFAULT_OPTIONS: CassiniOptions = {
   logAttempts: 4,
   staggerMs: 1_000,
   ackDelayMs: 250,
-  patienceMs: 15_000,
+  resubmissionTimeoutMs: 15_000,
   maxBackoffMs: 5_000,
   rotationStaggerMs: 5_000,
   rotationMs: 2_000,

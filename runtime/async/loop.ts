@@ -3,7 +3,7 @@ import type { Clock } from "../ports";
 
 const BACKOFF_MS = 100;
 
-export interface Patience {
+export interface RetryOptions {
   readonly clock: Clock;
   /** First backoff after a failure; doubles with each further one. Default: 100 ms. */
   readonly backoffMs?: number;
@@ -17,7 +17,7 @@ export interface Patience {
  */
 export async function repeat(
   step: (signal: AbortSignal) => Promise<void>,
-  options: Patience & { readonly isFatal?: (error: unknown) => boolean },
+  options: RetryOptions & { readonly isFatal?: (error: unknown) => boolean },
   signal: AbortSignal,
 ): Promise<void> {
   let failures = 0;
@@ -39,7 +39,7 @@ export async function repeat(
 /** Calls `ask` until it succeeds. Retries retriable errors until `signal` aborts; rejects with any other one. */
 export async function insist<Result>(
   ask: () => Promise<Result>,
-  options: Patience,
+  options: RetryOptions,
   signal: AbortSignal,
 ): Promise<Result> {
   for (let failures = 0; ; failures++) {
@@ -54,6 +54,6 @@ export async function insist<Result>(
   }
 }
 
-function backoffMs(failures: number, { backoffMs: first = BACKOFF_MS, maxBackoffMs }: Patience): number {
+function backoffMs(failures: number, { backoffMs: first = BACKOFF_MS, maxBackoffMs }: RetryOptions): number {
   return Math.min(first * 2 ** Math.min(failures, 20), maxBackoffMs);
 }

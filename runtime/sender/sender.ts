@@ -35,7 +35,7 @@ export interface SenderOptions extends Omit<EndpointPoolOptions, "observe"> {
 }
 
 /** Multiple of `displacedMs` after which a used nonce without a known transaction counts as used by someone else. */
-const PATIENCE = 6;
+const TIMEOUT_MULTIPLIER = 6;
 
 /** Sends the transactions of one account on one chain. */
 export class NonceSender implements TransactionSender, GasMarket {
@@ -199,7 +199,7 @@ export class NonceSender implements TransactionSender, GasMarket {
     // Mined, but most endpoints have no receipt yet.
     if (receipt !== undefined && user !== "foreign") return conclude(receipt);
     if (user === "own") return;
-    if (user === "unknown" && now - missing.since < PATIENCE * limits.displacedMs) return;
+    if (user === "unknown" && now - missing.since < TIMEOUT_MULTIPLIER * limits.displacedMs) return;
     // The transaction that used the nonce before a reorg was mined again.
     if (row.key === gapKey(row.nonce)) return transaction.abandon("is not needed any more");
 

@@ -27,7 +27,7 @@ const KEY_FILE = "studio.key";
 const PUBLISHED_FILE = "published.json";
 export const MAX_COINS = "0.05";
 const POLL_MS = 500;
-const PATIENCE_MS = 300_000;
+const TIMEOUT_MS = 300_000;
 
 /** A studio's connection to a site and its home chain. */
 export interface Studio {
@@ -58,7 +58,7 @@ export async function networkOf(server: Server): Promise<ReadyNetwork> {
 
 /** Polls until `read` gives a value. Throws CommandError after five minutes. */
 export async function waitFor<Value>(what: string, read: () => Promise<Value | undefined | false>): Promise<Value> {
-  for (const limit = AbortSignal.timeout(PATIENCE_MS); !limit.aborted; await pause(POLL_MS, limit)) {
+  for (const limit = AbortSignal.timeout(TIMEOUT_MS); !limit.aborted; await pause(POLL_MS, limit)) {
     const value = await read();
     if (value !== undefined && value !== false) return value;
   }

@@ -8,7 +8,7 @@ import { isFast } from "./tableTerms";
  * Seconds that the posted table may stay behind with this player to move. Also the margin before a deadline from which a
  * secret is revealed without a certificate: a time-out loses for certain.
  */
-export const PATIENCE_SECONDS = 600;
+export const POSTING_TIMEOUT_SECONDS = 600;
 /** Interval at which a running table is compared although no batch was told. */
 const COMPARE_MS = 30_000;
 
@@ -95,7 +95,7 @@ export class PostedWatch {
       (found === undefined || progress > table.progress) && (turn === ANYONE || turn === BigInt(seat ?? -1));
     if (!isDue) this.behind = undefined;
     else if (this.behind?.progress !== table.progress) this.behind = { progress: table.progress, since: this.now() };
-    else if (this.now() > this.behind.since + PATIENCE_SECONDS) return true;
+    else if (this.now() > this.behind.since + POSTING_TIMEOUT_SECONDS) return true;
     if (found === undefined) return false;
     // A time-out changes the state without a move, and gives a new deadline.
     const isOther = history.get(table.progress)?.includes(table.state) === false;
@@ -108,6 +108,6 @@ export class PostedWatch {
   async shutsOut(found: LedgerSession | undefined, plays: (session: LedgerSession) => boolean): Promise<boolean> {
     const posted = found === undefined || plays(found) ? undefined : await this.table?.whole().catch(() => null);
     if (posted !== null) this.deniedSince = posted && plays(posted) ? (this.deniedSince ?? this.now()) : undefined;
-    return this.now() > (this.deniedSince ?? Infinity) + PATIENCE_SECONDS;
+    return this.now() > (this.deniedSince ?? Infinity) + POSTING_TIMEOUT_SECONDS;
   }
 }

@@ -12,7 +12,7 @@ import { Turns } from "../turns";
 import { ignoreRejection, playsAt, type Guest, type KeyStore } from "./guest";
 import { noteAfter, parseKept, withMove, type Kept } from "./keptMoves";
 import { isFast } from "./tableTerms";
-import { PATIENCE_SECONDS, PostedWatch, type PostedSources } from "./postedWatch";
+import { POSTING_TIMEOUT_SECONDS, PostedWatch, type PostedSources } from "./postedWatch";
 import { progressOf } from "./postedApi";
 
 const POLL_MS = 500;
@@ -366,11 +366,11 @@ export class Table {
     const { table } = this.posted;
     const stake = BigInt((this.options.agreed ?? table ?? session).stake);
     if (this.posted.isFast || stake <= (this.options.forcing?.certifiedAbove ?? stake)) return true;
-    const isNear = (deadline: bigint): boolean => this.now() > Number(deadline) - PATIENCE_SECONDS;
+    const isNear = (deadline: bigint): boolean => this.now() > Number(deadline) - POSTING_TIMEOUT_SECONDS;
     if (table !== undefined && isNear(table.deadline)) return true;
     // An index that tells too late a deadline would have the secret held until the turn is lost.
     if (isNear(session.deadline) && (await this.posted.callWitness())) return this.mayReveal(session, seat, move);
-    if (table === undefined) return this.now() > (this.heldSince ??= this.now()) + PATIENCE_SECONDS;
+    if (table === undefined) return this.now() > (this.heldSince ??= this.now()) + POSTING_TIMEOUT_SECONDS;
     const isDue = table.nonces[seat] === BigInt(this.pending?.nonce ?? -1);
     return (
       isDue && (await this.after(table, seat, move)) !== undefined && this.posted.isCertified(table).catch(() => false)

@@ -36,7 +36,7 @@ export async function startIndex(config: IndexConfig, log: Log, clock: Clock = s
   );
   const closables: Closable[] = [{ name: "store", close: () => store.close() }];
   const loop = (message: string, everyMs: number, step: (signal: AbortSignal) => Promise<boolean | void>): Work => {
-    const patience = {
+    const retryOptions = {
       clock,
       maxBackoffMs: MAX_BACKOFF_POLLS * pollMs,
       onError: (error: unknown) => log.warn({ error }, message),
@@ -44,7 +44,7 @@ export async function startIndex(config: IndexConfig, log: Log, clock: Clock = s
     return (signal) =>
       repeat(
         async () => void ((await step(signal)) || (await clock.sleep(untilNextPoll(clock, everyMs), signal))),
-        patience,
+        retryOptions,
         signal,
       );
   };

@@ -6,7 +6,7 @@ import type { Messenger } from "./actors/messenger";
 import type { Promises } from "./site/promises";
 
 /** Time limit for settling: a challenge window of layer 2, and the backlog after it. */
-const PATIENCE_MS = 900_000;
+const TIMEOUT_MS = 900_000;
 const POLL_MS = 3_000;
 /** Time until the last blocks are final. */
 const FINAL_MS = 10_000;
@@ -28,7 +28,7 @@ export async function settle(
   },
   signal: AbortSignal,
 ): Promise<readonly string[]> {
-  const deadline = performance.now() + PATIENCE_MS;
+  const deadline = performance.now() + TIMEOUT_MS;
   let asked = false;
   let told: string | undefined;
   for (;;) {
@@ -43,7 +43,7 @@ export async function settle(
     if (left.length === 0) left = await promises.broken();
     if (left.length === 0) return [];
     if (left[0] !== told) say(`waiting for ${left.length}, such as: ${(told = left[0])}`);
-    if (performance.now() > deadline) return left.map((what) => `not settled after ${PATIENCE_MS / 1_000} s: ${what}`);
+    if (performance.now() > deadline) return left.map((what) => `not settled after ${TIMEOUT_MS / 1_000} s: ${what}`);
     signal.throwIfAborted();
     await delay(POLL_MS, undefined, { signal });
   }

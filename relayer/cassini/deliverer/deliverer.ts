@@ -33,7 +33,7 @@ export interface DelivererOptions {
   /** Time that an acknowledgement without messages waits for messages to be delivered with it. */
   readonly ackDelayMs: number;
   /** Time for the target to show a mined delivery before it is sent again. */
-  readonly patienceMs: number;
+  readonly resubmissionTimeoutMs: number;
 }
 
 /** Headers considered per step. The newest covers all messages in flight; older ones matter if it lacks signatures. */
@@ -117,8 +117,8 @@ export class Deliverer {
     const wait = this.since.time + turn * options.staggerMs + (ackOnly ? options.ackDelayMs : 0) - clock.monotonic();
     if (wait > 0) return wait;
     const before = await store.deliveries.plannedOn(this.lane, view);
-    const patience = await this.followUp(before, signal);
-    if (patience !== undefined) return patience;
+    const waitMs = await this.followUp(before, signal);
+    if (waitMs !== undefined) return waitMs;
     if (this.rehearsed.at !== at) this.rehearsed = { at, rejections: 0 };
     const rejections = before.filter(({ status }) => status !== "delivered").length + this.rehearsed.rejections;
     const plan = await this.plan(view, proven, { attempt: before.length, rejections });
@@ -137,14 +137,14 @@ export class Deliverer {
       if (settledAt !== undefined) {
         const age = clock.now() - settledAt;
         // A larger difference means that the clock was set back since.
-        const isFresh = Math.abs(age) < options.patienceMs;
-        if (transactionHash !== undefined && isFresh) return options.patienceMs - age;
+        const isFresh = Math.abs(age) < options.resubmissionTimeoutMs;
+        if (transactionHash !== undefined && isFresh) return options.resubmissionTimeoutMs - age;
         continue;
       }
       const row = await store.transactions.find({ ...this.account, key });
       if (row?.outcome !== undefined) {
         await this.settleDelivery(key, row.outcome);
-        return options.patienceMs;
+        return options.resubmissionTimeoutMs;
       }
       if (row === undefined || row.status === "abandoned") continue;
       const { to, data, gasLimit } = row;

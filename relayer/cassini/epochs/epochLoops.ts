@@ -56,10 +56,10 @@ export class EpochLoops {
   private async publish(sender: TransactionSender): Promise<void> {
     const { registry } = this.authority;
     if (registry === undefined) return;
-    const { patienceMs } = this.run.options;
+    const { resubmissionTimeoutMs } = this.run.options;
     const publisher = new EpochPublisher(
       { ...this.authority, registry },
-      { ...this.turns, reader: this.home.reader, sender, operator: this.operator, patienceMs },
+      { ...this.turns, reader: this.home.reader, sender, operator: this.operator, resubmissionTimeoutMs },
     );
     await this.every("epoch publisher", async (until) => {
       await whileSending(sender, (term) => publisher.step(term), until);

@@ -38,12 +38,12 @@ export class EpochPublisher {
       readonly emit: Emit;
       readonly operator: string;
       readonly staggerMs: number;
-      readonly patienceMs: number;
+      readonly resubmissionTimeoutMs: number;
     },
   ) {}
 
   async step(signal: AbortSignal): Promise<void> {
-    const { clock, staggerMs, patienceMs } = this.deps;
+    const { clock, staggerMs, resubmissionTimeoutMs } = this.deps;
     const latest = await this.view("latestEpoch", signal);
     const open = latest !== 0n && (await this.isOpen(signal));
     if (!open) {
@@ -51,7 +51,7 @@ export class EpochPublisher {
       return;
     }
     // The endpoint does not show the mined transaction yet, or a reorg undid it; in that case retry after a while.
-    if (this.published?.after === latest && clock.monotonic() < this.published.time + patienceMs) return;
+    if (this.published?.after === latest && clock.monotonic() < this.published.time + resubmissionTimeoutMs) return;
     const standby = await this.nextToSeat(latest, signal);
     const at = `${latest}:${standby ?? ""}`;
     if (this.since?.at !== at) this.since = { at, time: clock.monotonic() };

@@ -240,7 +240,7 @@ export class EndpointPool {
     const asked = this.candidates(1);
     const responses: Reply[] = [];
     const errors: Error[] = [];
-    let patience: NodeJS.Timeout | undefined;
+    let timer: NodeJS.Timeout | undefined;
     try {
       return await new Promise<readonly Reply[]>((resolve, reject) => {
         const end = (): void => {
@@ -252,11 +252,11 @@ export class EndpointPool {
         const waitForMajority = (): void => {
           isLate = true;
           if (isMajority(responses)) end();
-          else patience = setTimeout(end, (LONGEST_SURVEY - 1) * this.hedgeMs);
+          else timer = setTimeout(end, (LONGEST_SURVEY - 1) * this.hedgeMs);
         };
         const accept = (response: Reply): void => {
           responses.push(response);
-          patience ??= setTimeout(waitForMajority, this.hedgeMs);
+          timer ??= setTimeout(waitForMajority, this.hedgeMs);
           const alike = responses.filter((each) => wording(each) === wording(response));
           if (isMajority(alike) || (isLate && isMajority(responses))) end();
         };
@@ -269,7 +269,7 @@ export class EndpointPool {
         }
       });
     } finally {
-      clearTimeout(patience);
+      clearTimeout(timer);
     }
   }
 }

@@ -8,7 +8,7 @@ import { isOpen, type TransactionAccount, type TransactionRow } from "../transac
 export const gapKey = (nonce: bigint): string => `gap:${nonce}`;
 
 /** Multiple of `stuckMs` after which a missing nonce is reported to the operator. */
-const PATIENCE = 4;
+const TIMEOUT_MULTIPLIER = 4;
 /** Most missing nonces that are filled. */
 const MAX_GAP = 16n;
 
@@ -54,7 +54,7 @@ export class NonceGaps {
     if (this.gap?.nonce !== nonce) this.gap = { nonce, since: now, isTold: false };
     const age = now - this.gap.since;
     if (age < limits.rebroadcastMs) return;
-    if (age >= PATIENCE * limits.stuckMs && !this.gap.isTold) {
+    if (age >= TIMEOUT_MULTIPLIER * limits.stuckMs && !this.gap.isTold) {
       this.gap.isTold = true;
       const reason = `no transaction with nonce ${nonce} is mined, and all later ones wait: check whether the endpoints are behind, and whether this database belongs to this chain`;
       observe({ kind: "gap_stays", alert: true, nonce, reason });

@@ -80,15 +80,15 @@ const listing = file(MAX_FILE_BYTES).extend({ account });
 const block = z.object({ subject: z.string().regex(/^0x[0-9a-f]{64}$/) });
 const grid = z.array(parcel).max((2 * GRID_RADIUS + 1) ** 2);
 
-async function jsonAt(url: string, milliseconds: number, signal: AbortSignal, patience = 0): Promise<unknown> {
+async function jsonAt(url: string, milliseconds: number, signal: AbortSignal, retries = 0): Promise<unknown> {
   const [status, text] = await within(milliseconds, signal, async (limited) => {
     const response = await httpRequest(new URL(url), limited);
     return [response.status, await readResponseText(response, MAX_RESPONSE_BYTES)] as const;
   });
   if (status === 200) return JSON.parse(text);
-  if (status !== 429 || patience === 0) throw new Error(`${url} answers ${status}`);
+  if (status !== 429 || retries === 0) throw new Error(`${url} answers ${status}`);
   await delay(1_000, undefined, { signal });
-  return jsonAt(url, milliseconds, signal, patience - 1);
+  return jsonAt(url, milliseconds, signal, retries - 1);
 }
 
 /** Reads a square of parcels from an index's or a host's route. */

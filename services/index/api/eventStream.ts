@@ -60,14 +60,14 @@ export function addEventStream(app: FastifyInstance, index: Index, allowance: Al
     listeners.add({ client, response, keys, wroteAt: clock.monotonic() });
   });
   const closing = closingSignal(app);
-  const patience = {
+  const retryOptions = {
     clock,
     maxBackoffMs: 10_000,
     onError: (error: unknown) => log.warn({ error }, "events not streamed"),
   };
   const sending = repeat(
     async () => clock.sleep((await send(index, chains, listeners, allowance)) ? BEHIND_MS : config.pollMs, closing),
-    patience,
+    retryOptions,
     closing,
   );
   app.addHook("onClose", () => sending);

@@ -33,7 +33,7 @@ export interface ReexecutionPlan {
 }
 
 /** Failures in a row that are tried again. */
-const PATIENCE = 6;
+const MAX_RETRIES = 6;
 const SAY_EVERY_MS = 5_000;
 
 /** A relayer's node and challenger, run once: until all is found true, or what is false is proven and paid. */
@@ -136,8 +136,8 @@ export class Reexecution {
     const { code } = error;
     const advice = code === "DATA_UNAVAILABLE" ? ": a node that has it, or a later state, is named by --node" : "";
     // What never answered is the wrong endpoint, rather than one with a bad moment.
-    const patience = this.runner.node === undefined ? 0 : PATIENCE;
-    if (!error.retriable || this.failures > patience) return this.fail(new TaskError(`${words}${advice}`, error));
+    const maxRetries = this.runner.node === undefined ? 0 : MAX_RETRIES;
+    if (!error.retriable || this.failures > maxRetries) return this.fail(new TaskError(`${words}${advice}`, error));
     if (isRetried) this.plan.say(`  ${words}; trying again`);
   }
 

@@ -537,13 +537,13 @@ describe("RevenueSplitter", () => {
       await credit(fixture, gold, STREAM);
       await at(startOf(first + 1n));
       await nodes.end(hasty);
-      const patient = await begin(nodes, alice);
+      const fetchWithLongTimeout = await begin(nodes, alice);
       await at(startOf(first + 2n));
       await expect(splitter.connect(bob).claim(POOL.node, hasty, gold, RECEIVER)).to.be.revertedWithCustomError(
         splitter,
         "NothingOwed",
       );
-      await splitter.connect(alice).claim(POOL.node, patient, gold, RECEIVER);
+      await splitter.connect(alice).claim(POOL.node, fetchWithLongTimeout, gold, RECEIVER);
       // One second passed between its beginning and the epoch's.
       expect(await gold.balanceOf(RECEIVER)).to.equal(NODES_PER_SECOND * (EPOCH - 1n));
     });

@@ -10,7 +10,7 @@ import { newPerson, pressAsPlayer, startBrowser } from "./person";
 import { playground } from "./playground";
 import { chooseTable, playOut } from "./table";
 
-const PATIENCE_MS = 180_000;
+const TIMEOUT_MS = 180_000;
 
 /** Starts the Heist scene without a window; resolves to the first line that matches, and ends it then. */
 async function playUntil(godot: string, url: string, pattern: RegExp): Promise<string> {
@@ -18,7 +18,7 @@ async function playUntil(godot: string, url: string, pattern: RegExp): Promise<s
   cpSync(join(__dirname, "../../../sdk/godot"), project, { recursive: true });
   const engine = spawn(godot, ["--headless", "--path", project, "--", url, "--auto"], {
     stdio: ["ignore", "pipe", "inherit"],
-    timeout: PATIENCE_MS,
+    timeout: TIMEOUT_MS,
   });
   await once(engine, "spawn");
   try {

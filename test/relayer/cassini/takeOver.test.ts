@@ -14,7 +14,7 @@ import { attestationSigner, epochOf, realClock, walletOf } from "../../support/s
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 const SENDER = walletOf("both send").address;
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 describe("a deliverer that takes over from another process of its operator", () => {
   const { signal } = new AbortController();
@@ -47,7 +47,7 @@ describe("a deliverer that takes over from another process of its operator", () 
   }
 
   /** `fate`: it dies after it reserved a nonce, it sends, or it sends and the target's endpoint does not show it. */
-  function process(fate: "dies" | "sends" | "is not shown", patienceMs = PATIENCE_MS): Deliverer {
+  function process(fate: "dies" | "sends" | "is not shown", resubmissionTimeoutMs = TIMEOUT_MS): Deliverer {
     const chain = there.sender(SENDER);
     const submit: TransactionSender["submit"] = async (call, until) => {
       submitted.push(call.key);
@@ -71,7 +71,7 @@ describe("a deliverer that takes over from another process of its operator", () 
       clock: realClock,
       emit: () => undefined,
       operator: walletOf("alice").address,
-      options: { limits: DEFAULT_LIMITS, payout: SENDER, staggerMs: 0, ackDelayMs: 0, patienceMs },
+      options: { limits: DEFAULT_LIMITS, payout: SENDER, staggerMs: 0, ackDelayMs: 0, resubmissionTimeoutMs },
     });
   }
 
@@ -94,8 +94,8 @@ describe("a deliverer that takes over from another process of its operator", () 
   it("waits for the target to show what that one had mined, and only then tries again", async () => {
     await process("is not shown").step(signal);
     await watch();
-    const patience = await process("sends").step(signal);
-    expect(patience).to.be.within(1, PATIENCE_MS);
+    const timeout = await process("sends").step(signal);
+    expect(timeout).to.be.within(1, TIMEOUT_MS);
     expect(submitted).to.have.length(1);
     await process("sends", 0).step(signal);
     expect(there.executed).to.deep.equal([1n, 2n]);

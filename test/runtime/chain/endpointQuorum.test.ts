@@ -22,7 +22,7 @@ const EMITTER_CODE = "0x60203560005260003560206000a100";
 const TRANSFER_ESTIMATE = 21_001n;
 
 /** Longer than any true answer takes on a busy machine. */
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 describe("EndpointQuorum", () => {
   let node: LocalNode;
@@ -44,7 +44,7 @@ describe("EndpointQuorum", () => {
     await node.rpc("hardhat_setCode", [EMITTER, EMITTER_CODE]);
     await mineBlocks(node, 5);
     events = [];
-    signal = AbortSignal.timeout(PATIENCE_MS);
+    signal = AbortSignal.timeout(TIMEOUT_MS);
   });
 
   afterEach(async () => {
@@ -56,7 +56,7 @@ describe("EndpointQuorum", () => {
       chainId: BigInt(CHAIN_ID),
       endpoints: proxies.map(({ url }) => url),
       quorum: 2,
-      timeoutMs: PATIENCE_MS,
+      timeoutMs: TIMEOUT_MS,
       hedgeMs: 50,
       penaltyMs: 20,
       observe: (event) => events.push(event),
@@ -159,7 +159,7 @@ describe("EndpointQuorum", () => {
   for (const [fault, code] of rejected) {
     it(`refuses without a quorum, names each endpoint, and recovers: ${JSON.stringify(fault)}`, async () => {
       proxies[0]?.set(fault);
-      const chain = reader({ quorum: 3, timeoutMs: fault.kind === "hang" ? 1_500 : PATIENCE_MS });
+      const chain = reader({ quorum: 3, timeoutMs: fault.kind === "hang" ? 1_500 : TIMEOUT_MS });
       const error = await rejection(chain.finalized(signal), code);
       expect(error.message).to.include(new URL(proxies[0]?.url ?? "").host);
       expect(error.alert).to.equal(code !== "ENDPOINT_UNAVAILABLE");
@@ -355,8 +355,8 @@ describe("EndpointQuorum", () => {
       it(`come from another endpoint on the next attempt: ${fault.kind}`, async () => {
         proxies[0]?.set(fault);
         // However long it takes to answer, no other endpoint is asked instead.
-        const patient = reader({ hedgeMs: PATIENCE_MS });
-        expect((await allLogs(patient, 0, head)).length).to.be.lessThan(12);
+        const fetchWithLongTimeout = reader({ hedgeMs: TIMEOUT_MS });
+        expect((await allLogs(fetchWithLongTimeout, 0, head)).length).to.be.lessThan(12);
         expect(await allLogs(reader(), 1, head)).to.have.length(12);
       });
     }
@@ -378,7 +378,7 @@ describe("EndpointQuorum", () => {
   it("estimates as most endpoints do, whatever the first one says for ever", async () => {
     const reverting = "0x000000000000000000000000000000000000bad0";
     await node.rpc("hardhat_setCode", [reverting, "0x60006000fd"]);
-    const chain = reader({ hedgeMs: PATIENCE_MS });
+    const chain = reader({ hedgeMs: TIMEOUT_MS });
     const rejected: Fault = { kind: "error", method: "eth_estimateGas", code: 3, message: "execution reverted" };
     const says = (result: string): Fault => ({ kind: "says", method: "eth_estimateGas", result });
     for (const fault of [rejected, says("0x1"), says("0x1000000")]) {

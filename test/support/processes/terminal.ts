@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { plainEnvironment } from "./commandLine";
 
 /** Only ends the wait for words that never come. */
-const PATIENCE_MS = 300_000;
+const TIMEOUT_MS = 300_000;
 
 /** A shell as a user has it, which runs a script. */
 export class Terminal {
@@ -21,7 +21,7 @@ export class Terminal {
   }
 
   async says(words: string): Promise<void> {
-    const signal = AbortSignal.timeout(PATIENCE_MS);
+    const signal = AbortSignal.timeout(TIMEOUT_MS);
     while (!this.output.includes(words)) {
       if ((this.shell.exitCode ?? this.shell.signalCode) !== null || signal.aborted)
         throw new Error(`it does not say ${words}, but:\n${this.output}`);

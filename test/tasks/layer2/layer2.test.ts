@@ -459,11 +459,11 @@ describe("tasks of layer 2", () => {
   });
 });
 
-const PATIENCE_MS = 240_000;
+const TIMEOUT_MS = 240_000;
 
 /** Looks until there is something; the sequencer sees a moment later what layer 1 has. */
 async function until<Result>(look: () => Promise<Result | undefined>): Promise<Result> {
-  for (const end = Date.now() + PATIENCE_MS; Date.now() < end; await delay(50)) {
+  for (const end = Date.now() + TIMEOUT_MS; Date.now() < end; await delay(50)) {
     const found = await look();
     if (found !== undefined) return found;
   }

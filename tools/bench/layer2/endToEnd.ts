@@ -27,7 +27,7 @@ const IN_REQUEST = 128;
 const CHAIN_ID = 31_337;
 const POLL_MS = 100;
 /** Longest wait for a batch. */
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 
 type Mode = "calldata" | "blobs";
 
@@ -98,7 +98,7 @@ interface Status {
 }
 
 async function untilStatus(url: string, holds: (status: Status) => boolean): Promise<void> {
-  for (const end = performance.now() + PATIENCE_MS; performance.now() < end; await delay(POLL_MS)) {
+  for (const end = performance.now() + TIMEOUT_MS; performance.now() < end; await delay(POLL_MS)) {
     const response = await fetch(`${url}/rollup`);
     const status = (await response.json()) as Status;
     if (response.ok && holds(status)) return;

@@ -14,7 +14,7 @@ export interface Call {
 export const AMPLE_PRICE = 10n ** 18n;
 
 const POLL_MS = 250;
-const PATIENCE_MS = 15_000;
+const TIMEOUT_MS = 15_000;
 const GAS_LIMIT = 900_000n;
 /** Tip above every price spike, so that the traffic is always mined. */
 const FEE = 1_000_000_000_000n;
@@ -68,7 +68,7 @@ export class Actor {
     }
     const sent = raws.map((raw) => this.provider.send("eth_sendRawTransaction", [raw]) as Promise<string>);
     const hashes = await Promise.all(sent);
-    const deadline = performance.now() + PATIENCE_MS;
+    const deadline = performance.now() + TIMEOUT_MS;
     const receipts: TransactionReceipt[] = [];
     for (const hash of hashes) receipts.push(await this.mined(hash, deadline, signal));
     return receipts;

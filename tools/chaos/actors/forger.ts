@@ -9,7 +9,7 @@ import { MICROS, MILLIS, charged } from "../../../protocol/layer2/batches/workCl
 import { crypto, segmentOf } from "../../../test/support/layer2/ledger";
 
 /** Time for attempts: the sequencer may be faster, and other disturbances keep transactions out of blocks. */
-const PATIENCE_MS = 90_000;
+const TIMEOUT_MS = 90_000;
 /** Segments of a false batch, each full of calls to rules. */
 const SEGMENTS = 16;
 const CALLS = Math.floor(SEGMENT_METER / METER.SessionSettle);
@@ -76,7 +76,7 @@ export class Forger {
   async post(signal: AbortSignal): Promise<void> {
     const { rollup } = this.contracts();
     const target = await rollup.getAddress();
-    const deadline = performance.now() + PATIENCE_MS;
+    const deadline = performance.now() + TIMEOUT_MS;
     for (;;) {
       try {
         if (!(await this.isAdmitted())) throw new Error("the second poster is not admitted yet");

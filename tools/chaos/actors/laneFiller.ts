@@ -13,7 +13,7 @@ import type { ChainName } from "../schedule";
 import type { Stranger } from "./stranger";
 
 /** Time limit; waiting messages are delivered afterwards in any case. */
-const PATIENCE_MS = 240_000;
+const TIMEOUT_MS = 240_000;
 const POLL_MS = 500;
 /** Messages per transaction, and its gas. */
 const BURST = 128;
@@ -70,9 +70,9 @@ export class LaneFiller {
     const { home, away } = this;
     const held = await Promise.all([home, away].map(({ chain }) => this.hold(chain)));
     try {
-      await within(PATIENCE_MS, signal, async (limited) => {
+      await within(TIMEOUT_MS, signal, async (limited) => {
         // Fewer results where deliveries one by one are slow: both lanes are to be full in any case.
-        const results = within(PATIENCE_MS / 2, limited, (half) => this.leaveResults(half)).catch(() => undefined);
+        const results = within(TIMEOUT_MS / 2, limited, (half) => this.leaveResults(half)).catch(() => undefined);
         await Promise.all([this.pack(home, away, limited), results]);
         while (!(await this.isFull())) {
           await Promise.all([this.pack(home, away, limited), this.pack(away, home, limited)]);

@@ -21,7 +21,7 @@ import { useBelongings } from "./useBelongings";
 import { t } from "../ui/language";
 
 /** Time for which the lists wait for each other, so that they appear at once. */
-const PATIENCE_MS = 4_000;
+const TIMEOUT_MS = 4_000;
 /** Longest delay of a timer. */
 const MAX_MS = 2 ** 31 - 1;
 
@@ -89,7 +89,7 @@ function Wallet({ holder }: HolderProps) {
   const readLocked = async () => (await (await import("../earn/pledgeView")).readPledges(site, address)).positions;
   const locked = { name: site.home.name, ...useReading(`locked ${address}`, readLocked, { topics: [address] }) };
   const readings: readonly NamedReading[] = [...places, ...waiting, locked, saved];
-  const isShown = useArmed(PATIENCE_MS) || readings.every(({ value, failure }) => (value ?? failure) !== undefined);
+  const isShown = useArmed(TIMEOUT_MS) || readings.every(({ value, failure }) => (value ?? failure) !== undefined);
   const isWhole = readings.every(({ value }) => value !== undefined);
   const moving = waiting.flatMap(({ value }) => value?.rows ?? []);
   const lockedAmounts = locked.value?.rows.map(({ holds }) => holds);

@@ -19,10 +19,10 @@ import { PARAMS, bodyOf } from "../../../support/layer2/rollup";
 import { ALICE, BOB, openScene, type Scene } from "../../../support/layer2/lies";
 import { InProcessReader } from "../../../support/layer2/adversary";
 
-const PATIENCE_MS = 240_000;
+const TIMEOUT_MS = 240_000;
 
 describe("a new node of a rollup", function () {
-  this.timeout(3 * PATIENCE_MS);
+  this.timeout(3 * TIMEOUT_MS);
   let directory: string;
 
   beforeEach(() => (directory = mkdtempSync(join(tmpdir(), "node-"))));
@@ -59,7 +59,7 @@ describe("a new node of a rollup", function () {
     const said = (): string =>
       events.map((event) => `${event.kind} ${"error" in event ? String(event.error) : ""}`).join();
     // The snapshot is written in the same poll, after the step.
-    await until(() => runner.node?.replica.at.hash === hash && runner.node.isCurrent, said, PATIENCE_MS);
+    await until(() => runner.node?.replica.at.hash === hash && runner.node.isCurrent, said, TIMEOUT_MS);
     ending.abort();
     await running;
     await store.close();

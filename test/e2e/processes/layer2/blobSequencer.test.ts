@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { hexlify } from "ethers";
 import { until } from "../../../support/scenes/operators";
 import { FaultyEndpoint } from "../../../support/endpoints/faultyEndpoint";
-import { Layer1Process, PATIENCE_MS, leafOf } from "./support";
+import { Layer1Process, TIMEOUT_MS, leafOf } from "./support";
 import { player } from "../../../support/layer2/ledger";
 
 const FUNDS = 1_000_000n;
@@ -11,7 +11,7 @@ const AGE_MS = 300;
 const EXPECTED = { receiver: hexlify(player(1).address), asset: 0 };
 
 describe("a sequencer that posts by blobs, over a chain as a process", function () {
-  this.timeout(4 * PATIENCE_MS);
+  this.timeout(4 * TIMEOUT_MS);
   let layer1: Layer1Process;
   let endpoint: FaultyEndpoint;
 

@@ -20,12 +20,12 @@ import {
 import { rollupRecord } from "../../../support/recordFile";
 
 /** Longer than any step takes on a busy machine. */
-const PATIENCE_MS = 240_000;
+const TIMEOUT_MS = 240_000;
 const CHALLENGER_ACCOUNT = 7;
 const PAYOUT = "0x00000000000000000000000000000000000ca5e6";
 
 describe("a challenger process over anvil", function () {
-  this.timeout(3 * PATIENCE_MS);
+  this.timeout(3 * TIMEOUT_MS);
   let directory: string;
   let node: LocalNode;
   let provider: JsonRpcProvider;

@@ -8,7 +8,7 @@ import { WebSocket } from "ws";
 import { SOCKET } from "../../../../relayer/layer2/sequencer/api/requestMessages";
 import { until } from "../../../support/scenes/operators";
 import { generator } from "../../../support/random";
-import { Layer1Process, NEVER_MS, PATIENCE_MS, leafOf, type Observer, type SequencerProcess } from "./support";
+import { Layer1Process, NEVER_MS, TIMEOUT_MS, leafOf, type Observer, type SequencerProcess } from "./support";
 import { FAULT } from "../../../support/layer2/threadFaults";
 import { player } from "../../../support/layer2/ledger";
 
@@ -68,7 +68,7 @@ class Payments {
 }
 
 describe("a sequencer process that is killed, or started twice", function () {
-  this.timeout(4 * PATIENCE_MS);
+  this.timeout(4 * TIMEOUT_MS);
   let layer1: Layer1Process;
 
   beforeEach(async () => (layer1 = await Layer1Process.start(4, FUNDS)));

@@ -1,10 +1,10 @@
 import { expect } from "chai";
 import { HOUR, PARAMS } from "../../../support/layer2/rollup";
 import { until } from "../../../support/scenes/operators";
-import { Layer1Process, PATIENCE_MS, leafOf } from "./support";
+import { Layer1Process, TIMEOUT_MS, leafOf } from "./support";
 
 describe("a sequencer that starts long after the deployment", function () {
-  this.timeout(2 * PATIENCE_MS);
+  this.timeout(2 * TIMEOUT_MS);
   let layer1: Layer1Process;
 
   before(async () => (layer1 = await Layer1Process.start(0, 0n)));

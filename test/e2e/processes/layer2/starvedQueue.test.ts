@@ -6,7 +6,7 @@ import { player } from "../../../support/layer2/ledger";
 import { until } from "../../../support/scenes/operators";
 import { HOUR, PARAMS, bodyOf } from "../../../support/layer2/rollup";
 import { withdraw } from "../../../support/layer2/vault";
-import { Layer1Process, NEVER_MS, PATIENCE_MS, leafOf, onLayer1, rejectionOf } from "./support";
+import { Layer1Process, NEVER_MS, TIMEOUT_MS, leafOf, onLayer1, rejectionOf } from "./support";
 
 const [ALICE, BOB] = [0, 1];
 const FUNDS = 1_000n;
@@ -17,7 +17,7 @@ const EXIT = 5;
 const MINUTE = 60n;
 
 describe("a sequencer that starves the forced queue", function () {
-  this.timeout(4 * PATIENCE_MS);
+  this.timeout(4 * TIMEOUT_MS);
   let layer1: Layer1Process;
 
   before(async () => (layer1 = await Layer1Process.start(2, FUNDS)));

@@ -24,7 +24,7 @@ import { Layer2, bodyOf, deployRollupFrom, type RollupFixture } from "../../../s
 import { rollupRecord } from "../../../support/recordFile";
 
 /** Longer than any step takes on a busy machine. */
-export const PATIENCE_MS = 240_000;
+export const TIMEOUT_MS = 240_000;
 const CHAIN_ID = 31_337;
 const POLL_MS = 250;
 /** So long that no batch ends by its age during a test. */

@@ -93,7 +93,7 @@ class Fuse {
 const account = accountOf(5);
 
 /** A clock without waiting: only the sender waits in this process, for receipts. */
-const impatient: Clock = { ...realClock, sleep: async () => undefined };
+const noSleepClock: Clock = { ...realClock, sleep: async () => undefined };
 
 /** Runs from the opening of the store until everything is acknowledged. */
 async function run(order: CrashOrder, crashAt: number): Promise<CrashReport> {
@@ -127,7 +127,7 @@ async function run(order: CrashOrder, crashAt: number): Promise<CrashReport> {
   );
   const chain = (id: bigint) => chains.get(id) as NonNullable<ReturnType<typeof chains.get>>;
   const readers = new Map([...chains].map(([id, { reader }]) => [id, reader]));
-  const sets = new SignerSets(readers, impatient);
+  const sets = new SignerSets(readers, noSleepClock);
 
   /** The second operator: signs every header that the first one recomputed. */
   const peerOf = (lane: LaneEnds): AttestationPeer =>
@@ -157,10 +157,10 @@ async function run(order: CrashOrder, crashAt: number): Promise<CrashReport> {
       sender: target.sender,
       store,
       sets,
-      clock: impatient,
+      clock: noSleepClock,
       emit,
       operator: signer.address,
-      options: { limits: DEFAULT_LIMITS, payout: account.address, staggerMs: 0, ackDelayMs: 0, patienceMs: 0 },
+      options: { limits: DEFAULT_LIMITS, payout: account.address, staggerMs: 0, ackDelayMs: 0, resubmissionTimeoutMs: 0 },
     });
     return {
       watcher: new Watcher(lane, {
@@ -178,14 +178,14 @@ async function run(order: CrashOrder, crashAt: number): Promise<CrashReport> {
         store,
         sets,
         peers: () => [peer],
-        clock: impatient,
+        clock: noSleepClock,
         emit,
       }),
       collector: new Collector(lane, peer, {
         store,
         sets,
         emit,
-        clock: impatient,
+        clock: noSleepClock,
         target: target.reader,
         onCollected: () => undefined,
       }),

@@ -12,7 +12,7 @@ import { RealChain, laneBetween } from "../../../relayer/cassini/support/realCha
 
 const NAMES = ["alice", "bob", "carol", "dave"];
 /** Time limit of a wait; generous, for a busy machine. */
-const PATIENCE_MS = 240_000;
+const TIMEOUT_MS = 240_000;
 const REVERT = 1;
 const FAILED_FINAL = 4n;
 const SUCCEEDED = 2n;
@@ -27,7 +27,7 @@ function seeded(seed: number): () => number {
 }
 
 describe("runCassini over anvil and hardhat node", function () {
-  this.timeout(4 * PATIENCE_MS);
+  this.timeout(4 * TIMEOUT_MS);
   let home: RealChain;
   let away: RealChain;
   let endpoints: FaultyEndpoint[];

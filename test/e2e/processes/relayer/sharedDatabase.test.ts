@@ -28,7 +28,7 @@ import { expectEachOnce } from "./eachOnce";
 
 const GAS_LIMIT = 500_000n;
 /** Time limit of a wait; generous, for a busy machine. */
-const PATIENCE_MS = 240_000;
+const TIMEOUT_MS = 240_000;
 /** Longest time that a request waits for its answer. */
 const WAIT_MS = 20_000;
 
@@ -39,7 +39,7 @@ interface Sent {
 }
 
 describe("two relayers of one operator and a process that only answers, over one PostgreSQL database", function () {
-  this.timeout(3 * PATIENCE_MS);
+  this.timeout(3 * TIMEOUT_MS);
   const { signal } = new AbortController();
   const random = new Random(1);
   let directory: string;

@@ -26,11 +26,11 @@ import { recordFile } from "../../../support/recordFile";
 const DEPOSIT = 1_000n;
 const CHALLENGE_SECONDS = 600n;
 /** Time limit of a wait; generous, for a busy machine. */
-const PATIENCE_MS = 240_000;
+const TIMEOUT_MS = 240_000;
 const RELAYER_ACCOUNT = 5;
 
 describe("a watchtower process over anvil", function () {
-  this.timeout(4 * PATIENCE_MS);
+  this.timeout(4 * TIMEOUT_MS);
   let directory: string;
   let node: LocalNode;
   let provider: JsonRpcProvider;

@@ -43,7 +43,7 @@ describe("seats before an epoch is published", () => {
       emit: (event) => events.push(event),
       operator: address,
       staggerMs: STAGGER,
-      patienceMs: 1_000_000,
+      resubmissionTimeoutMs: 1_000_000,
     });
   }
 

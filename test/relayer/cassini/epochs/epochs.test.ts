@@ -29,7 +29,7 @@ const DAY = 86_400;
 /** Seconds past the least time between two rotations, and between two different sets: twice as much. */
 const [ROTATION, CHANGE] = [21, 41];
 /** Time limit of a wait; generous, for a busy machine. */
-const PATIENCE_MS = 240_000;
+const TIMEOUT_MS = 240_000;
 const NOBODY = "0x00000000000000000000000000000000000B0B00";
 
 /** One chain of the test: a node, its deployed contracts, and the endpoint for relayers. */
@@ -42,7 +42,7 @@ interface Chain {
 }
 
 describe("epochs that nobody carries by hand", function () {
-  this.timeout(4 * PATIENCE_MS);
+  this.timeout(4 * TIMEOUT_MS);
   const stops: (() => Promise<void>)[] = [];
   const operators = new Map<string, Operator>();
   let home: Chain;
@@ -224,7 +224,7 @@ describe("epochs that nobody carries by hand", function () {
 
   it("publishes a set that changed, once, and brings it to the other chain, once", async () => {
     // Only the first in line has its turn in time.
-    for (const name of NAMES) await start(name, name, 10 * PATIENCE_MS);
+    for (const name of NAMES) await start(name, name, 10 * TIMEOUT_MS);
     await expectLanesWork();
     await setSigner("dave", "dave2");
     await Promise.all([pass(home, CHANGE), pass(away, CHANGE)]);

@@ -64,7 +64,7 @@ describe("seats that a relayer gives at the registry", () => {
       emit: (event) => events.push(event),
       operator: member.key.address,
       staggerMs: STAGGER,
-      patienceMs: 1_000_000,
+      resubmissionTimeoutMs: 1_000_000,
     });
   }
 

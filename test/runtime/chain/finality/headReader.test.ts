@@ -130,10 +130,10 @@ describe("The reader of heads", () => {
   });
 
   it("serves the other loops if one gives up", async () => {
-    const [heads, impatient] = [reader(), new AbortController()];
-    const given = heads.newest(impatient.signal);
-    impatient.abort();
-    expect(await given.catch(thrown)).to.equal(impatient.signal.reason);
+    const [heads, noSleepClock] = [reader(), new AbortController()];
+    const given = heads.newest(noSleepClock.signal);
+    noSleepClock.abort();
+    expect(await given.catch(thrown)).to.equal(noSleepClock.signal.reason);
     expect((await heads.newest(signal)).number).to.equal(98n);
   });
 

@@ -14,7 +14,7 @@ import { mineBlocks } from "../../../support/endpoints/hardhatNode";
 
 const CHAIN_ID = 31_503;
 const EPOCH_LENGTH = 20;
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 const DAY_MS = 86_400_000;
 const CONTRACT = "0x0000000000000000000000000000000000ca11ed";
 // Returns the slot that the first word names, plus the block's number: SLOAD(CALLDATALOAD(0)) + NUMBER.
@@ -54,7 +54,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     proxies = await Promise.all([1, 2, 3].map(() => FaultyEndpoint.before(endpoint.url)));
     remembered = undefined;
     clockAhead = 0;
-    signal = AbortSignal.timeout(PATIENCE_MS);
+    signal = AbortSignal.timeout(TIMEOUT_MS);
   });
 
   afterEach(async () => {
@@ -143,7 +143,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
       ...{ trustedBlock: await hashOf(0), epochLength: EPOCH_LENGTH, clock: { now: () => now } },
       memory: { load: async () => undefined, save: async () => undefined },
     };
-    const sparing = await reader(0, { votes, hedgeMs: PATIENCE_MS });
+    const sparing = await reader(0, { votes, hedgeMs: TIMEOUT_MS });
     await sparing.finalized(signal);
     while (asked().includes(0)) await delay(5);
     const [, ...others] = asked();

@@ -7,7 +7,7 @@ import { startAnvil, type LocalNode } from "../../../../../devnet/nodes/nodes";
 import { until } from "../../../../support/scenes/operators";
 
 const { minPrice } = BSC_TESTNET_RULES;
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 const wallet = new Wallet(id("a sender"));
 const payee = new Wallet(id("a payee of the pool")).address;
 const fee = parseUnits("3", "gwei");
@@ -70,7 +70,7 @@ describe("the local BSC endpoint", () => {
     await mine();
     const inNode = async (): Promise<boolean> =>
       (await node.rpc<string>("eth_getTransactionCount", [wallet.address, "pending"])) === "0x2";
-    await until(inNode, () => "the node was not given the transactions", PATIENCE_MS);
+    await until(inNode, () => "the node was not given the transactions", TIMEOUT_MS);
     await mine();
     expect(await blocks()).to.deep.equal([10, 10]);
     const sidecar = (await ask("eth_getBlobSidecarByTxHash", first.result, true)).result as { blobSidecar: object };
