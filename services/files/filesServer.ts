@@ -15,7 +15,7 @@ import { missing } from "./store/fileStore";
 import { announcement, magnetLink, torrentFile, type Torrent } from "./torrent/torrents";
 
 /** Requests that an upload counts as beside its bytes, since it reads the chain; so does a question to the peers. */
-const DEAR_REQUESTS = 10;
+const EXPENSIVE_REQUEST_COST = 10;
 /** About the bytes of a parcel in a grid. */
 const PARCEL_BYTES = 300;
 /** The empty block, by which clients probe a trustless gateway. */
@@ -67,7 +67,7 @@ export function buildFiles(host: Host): FastifyInstance {
   app.addHook("onRequest", async (request, reply) => {
     const { url, method } = request;
     reply.headers(HOST_HEADERS);
-    if (url !== "/health") allowance.require(clientOf(request), method === "PUT" ? DEAR_REQUESTS : 1);
+    if (url !== "/health") allowance.require(clientOf(request), method === "PUT" ? EXPENSIVE_REQUEST_COST : 1);
     if (method === "OPTIONS") return reply.status(204).send();
   });
   app.removeAllContentTypeParsers();
@@ -155,7 +155,7 @@ function addTorrents(app: FastifyInstance, { torrents, peers, bans, allowance, s
   );
   app.get("/files/:cid/hosts", async (request): Promise<FileHosts> => {
     const { cid } = parseRequest(named, request.params);
-    allowance.require(clientOf(request), DEAR_REQUESTS);
+    allowance.require(clientOf(request), EXPENSIVE_REQUEST_COST);
     const [torrent, serving] = [await torrentOf(request, cid), await peers.serving(cid)];
     const magnet = torrent && magnetLink(torrent, [originOf(request), ...serving]);
     return { isHere: torrent !== undefined, peers: serving, magnet };

@@ -346,7 +346,7 @@ describe("A holder, by the pages' code", () => {
 
   it("does not let an endpoint turn a guest's coins into fees", async () => {
     scene.script.chain = (method) => (method === "eth_gasPrice" ? toQuantity(10n ** 14n) : undefined);
-    expect(await codeOf(transact(holder, await node()))).to.equal("GAS_TOO_DEAR");
+    expect(await codeOf(transact(holder, await node()))).to.equal("GAS_PRICE_TOO_HIGH");
     expect(holder.journal.entries()).to.deep.equal([]);
   });
 

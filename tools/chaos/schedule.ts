@@ -37,7 +37,7 @@ export type Disturbance =
       readonly forMs: number;
     }
   /** All pools of a chain reject lower tips. */
-  | { readonly kind: "dearPools"; readonly chain: ChainName; readonly gwei: number; readonly forMs: number }
+  | { readonly kind: "highMinTip"; readonly chain: ChainName; readonly gwei: number; readonly forMs: number }
   /** Steps the wall clock of a process, and corrects it later. */
   | { readonly kind: "clockStep"; readonly victim: string; readonly byMs: number; readonly forMs: number }
   /** Fills both lanes with messages and hundreds of results. */
@@ -78,7 +78,7 @@ export const MAX_UNDONE = 4;
 const LATEST_RECEIPT = 25;
 const HOUR_MS = 3_600_000;
 /** Highest tip of a price spike, below a relayer's limit. */
-const DEAREST_GWEI = 60;
+const MAX_GWEI = 60;
 
 const FAULTS: readonly ((random: Random) => Fault)[] = [
   () => ({ kind: "wrongBlockHash" }),
@@ -224,9 +224,9 @@ function chainTracks(): readonly Track[] {
     {
       everyMs: [20_000, 45_000],
       draw: (random) => ({
-        kind: "dearPools",
+        kind: "highMinTip",
         chain: chain(random),
-        gwei: between(random, 1, DEAREST_GWEI),
+        gwei: between(random, 1, MAX_GWEI),
         forMs: between(random, 3_000, 15_000),
       }),
     },
@@ -358,7 +358,7 @@ export function nameOf(disturbance: Disturbance): string {
       return `reorg ${disturbance.depth}`;
     case "feeSpike":
       return `${disturbance.gwei} gwei ${disturbance.chain}`;
-    case "dearPools":
+    case "highMinTip":
       return `pools ask ${disturbance.gwei} gwei ${disturbance.chain}`;
     case "noBlocks":
     case "nodeHalts":

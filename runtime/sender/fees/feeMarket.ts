@@ -75,7 +75,7 @@ export class FeeMarket implements GasMarket {
     const cap = blobPriceCap(this.policy, "call");
     if (price <= cap) return;
     throw new RelayerError(
-      "BLOBS_TOO_DEAR",
+      "BLOB_FEE_TOO_HIGH",
       `blob gas costs ${price} wei, and at most ${cap} is offered: a quarter of maxBlobGasPriceGwei, since replacements double it`,
       { retriable: true, alert: true, context: { price, cap } },
     );

@@ -91,7 +91,7 @@ describe("a transaction with blobs", function () {
       .submit(request("a"), signal)
       .catch((thrown: unknown) => thrown);
     expect(error).to.be.instanceOf(RelayerError);
-    expect(error).to.deep.include({ code: "BLOBS_TOO_DEAR", retriable: true, context: { price: 1n, cap: 0n } });
+    expect(error).to.deep.include({ code: "BLOB_FEE_TOO_HIGH", retriable: true, context: { price: 1n, cap: 0n } });
     expect(await stored()).to.equal(undefined);
   });
 

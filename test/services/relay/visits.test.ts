@@ -133,10 +133,10 @@ describe("A visit of the world", () => {
     expect(await codeOf(bob.visit.keyOf({ item: "7", keyHost }, file))).to.equal("NOT_VOUCHED");
     await vouch(bob.visit, stranger);
     expect(await codeOf(bob.visit.keyOf({ item: "7", keyHost }, file))).to.equal("NOT_HELD");
-    const dearer = await lockFile(CONTENT, { item: "8", keyHost });
-    expect(await codeOf(ann.visit.keyOf({ item: "8", keyHost }, dearer))).to.equal("NOT_HELD");
+    const moreExpensive = await lockFile(CONTENT, { item: "8", keyHost });
+    expect(await codeOf(ann.visit.keyOf({ item: "8", keyHost }, moreExpensive))).to.equal("NOT_HELD");
     // A scene that names another ticket than the sealed one sells none.
-    expect(await codeOf(bob.visit.keyOf({ item: "7", keyHost }, dearer))).to.equal("BAD_LOCK");
+    expect(await codeOf(bob.visit.keyOf({ item: "7", keyHost }, moreExpensive))).to.equal("BAD_LOCK");
     const foreign = await lockFile(CONTENT, { item: "7", keyHost: bob.visit.key });
     expect(await codeOf(ann.visit.keyOf({ item: "7", keyHost }, foreign))).to.equal("BAD_LOCK");
   });

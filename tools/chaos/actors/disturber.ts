@@ -172,7 +172,7 @@ export class Disturber {
         await this.chain(disturbance.chain).node.rpc(`${method}_setNextBlockBaseFeePerGas`, [fee]);
         return count();
       }
-      case "dearPools": {
+      case "highMinTip": {
         const tip = parseUnits(`${disturbance.gwei}`, "gwei");
         count();
         const end = this.endpoints.disturbAll(disturbance.chain, { kind: "minTip", tip });

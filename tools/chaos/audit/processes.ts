@@ -58,7 +58,7 @@ const EXPLAINED: readonly Explanation[] = [
   // The pools reject every delivery while the lanes are filled. A lane that stays stuck fails the audit of lanes.
   { error: new RegExp(`^${MESSAGES.laneStuck}$`), by: ["fullLanes"] },
   // A base fee or a pool above what the configuration allows to offer.
-  { error: new RegExp(`^${MESSAGES.needsOperator} underpriced$`), by: ["feeSpike", "dearPools"] },
+  { error: new RegExp(`^${MESSAGES.needsOperator} underpriced$`), by: ["feeSpike", "highMinTip"] },
 ];
 
 /** Errors that a false batch explains, whoever says them. */

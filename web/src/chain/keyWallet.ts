@@ -70,7 +70,7 @@ async function send(
 ): Promise<string> {
   const count = await rpc("eth_getTransactionCount", owner.address, "pending");
   if (BigInt(gas) * BigInt(gasPrice) > MAX_FEE_WEI) {
-    throw new HolderError("GAS_TOO_DEAR", t("Gas is unusually expensive now. Nothing was sent: try again later."));
+    throw new HolderError("GAS_PRICE_TOO_HIGH", t("Gas is unusually expensive now. Nothing was sent: try again later."));
   }
   const transaction = Transaction.from({
     type: 0,

@@ -96,9 +96,9 @@ describe("npx hardhat on a chain with BSC's rules", () => {
     expect(await provider.getTransactionCount(deployer.address)).to.equal(0);
 
     responses = 0;
-    const dearer = await task("deploy", undefined, { BSC_TESTNET_RPC: strict.url });
-    expect(dearer.code, dearer.output).to.equal(1);
-    expect(dearer.output).to.contain("GAS_PRICE: the endpoint suggests 2.0 gwei by now, more than the 1.0 gwei");
+    const moreExpensive = await task("deploy", undefined, { BSC_TESTNET_RPC: strict.url });
+    expect(moreExpensive.code, moreExpensive.output).to.equal(1);
+    expect(moreExpensive.output).to.contain("GAS_PRICE: the endpoint suggests 2.0 gwei by now, more than the 1.0 gwei");
     expect(await provider.getTransactionCount(deployer.address)).to.equal(0);
 
     const killed = await task("deploy", "create AccessManager: ");

@@ -155,9 +155,9 @@ describe("batchesOf", () => {
       perRecord: fc.constantFrom(1n, 8n),
     });
     fc.assert(
-      fc.property(waiting, ({ maxGas: dear, allMaxGas, ...rest }) => {
+      fc.property(waiting, ({ maxGas: expensive, allMaxGas, ...rest }) => {
         fc.pre(rest.messages + rest.results > 0 && BigInt(rest.results) * rest.perRecord <= 2_048n);
-        const gasLimit = dear ? maxGas(rest.payloadBytes) : 0n;
+        const gasLimit = expensive ? maxGas(rest.payloadBytes) : 0n;
         const all = backlog({ ...rest, gasLimit, othersGas: allMaxGas ? maxGas(0) : 20_000n });
         const found = batchesOf(all, DEFAULT_LIMITS);
         expect(found).to.not.deep.equal([]);

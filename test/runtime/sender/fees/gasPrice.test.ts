@@ -119,8 +119,8 @@ describe("fees of a transaction with blobs", () => {
 
   it("are none where one of them would exceed its cap, and leave a no-op two bumps", () => {
     const market = marketBlobFees(prices(0n, 10n, 0n), 50n, blobs);
-    const dear = { maxFeePerGas: 10n, maxPriorityFeePerGas: 10n, maxFeePerBlobGas: 501n };
-    expect(bumpedFees(dear, market, blobs, "call")).to.equal(undefined);
+    const expensive = { maxFeePerGas: 10n, maxPriorityFeePerGas: 10n, maxFeePerBlobGas: 501n };
+    expect(bumpedFees(expensive, market, blobs, "call")).to.equal(undefined);
     const costly = { maxFeePerGas: 126n, maxPriorityFeePerGas: 126n, maxFeePerBlobGas: 5n };
     expect(bumpedFees(costly, market, blobs, "call")).to.equal(undefined);
     const highest = { maxFeePerGas: 250n, maxPriorityFeePerGas: 250n, maxFeePerBlobGas: 1_000n };

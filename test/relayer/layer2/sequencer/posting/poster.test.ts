@@ -148,15 +148,15 @@ describe("a batch on its way to layer 1", () => {
 
   it("goes the cheaper way, at the chain's prices and up to what is allowed", async () => {
     // One blob: 68,000 gas and 131,072 blob gas against 100,000 gas.
-    const dearest = (32_000n * 1_000n) / 131_072n;
+    const highestPrice = (32_000n * 1_000n) / 131_072n;
     const wayAt = async (blobGas: bigint | undefined, maxBlobGas = 1_000n): Promise<string> => {
       const bench = new Bench("cheapest", { gas: 1_000n, blobGas, maxBlobGas });
       await bench.post(sealed(segment(10)));
       return bench.way;
     };
-    expect(await wayAt(dearest)).to.equal("blobs");
-    expect(await wayAt(dearest + 1n)).to.equal("calldata");
-    expect(await wayAt(dearest, dearest - 1n)).to.equal("calldata");
+    expect(await wayAt(highestPrice)).to.equal("blobs");
+    expect(await wayAt(highestPrice + 1n)).to.equal("calldata");
+    expect(await wayAt(highestPrice, highestPrice - 1n)).to.equal("calldata");
     expect(await wayAt(undefined)).to.equal("calldata");
   });
 
