@@ -84,7 +84,7 @@ export interface RollupState {
   /** Time of the oldest queue entry that no batch has taken. */
   readonly queuedSince: number | undefined;
   /** Sequencers whose coins pay for few more batches. */
-  readonly poorSequencers: readonly string[];
+  readonly lowBalanceSequencers: readonly string[];
 }
 
 /** Values that the index keeps by kind and id. */

@@ -112,7 +112,7 @@ async function send(deps: BallotDeps, call: TransactionCall, signal: AbortSignal
   // A transaction that cannot be paid would block all later nonces.
   if (BigInt(`${balance}`) < 2n * cost) {
     log.warn({ remedy: `send ${sender.address} ${formatEther(10n * cost)} BNB` }, "keeper is empty");
-    throw new HttpError(503, "KEEPER_EMPTY", "the keeper has no coins for gas: tell the site's operator");
+    throw new HttpError(503, "KEEPER_BALANCE_LOW", "the keeper has no coins for gas: tell the site's operator");
   }
   return sender.submit(call, signal);
 }

@@ -43,7 +43,7 @@ export class Forces {
 
   /**
    * Accepts a transaction that applies to the latest posted state. It is forced unless a batch has it within
-   * `forceAfterSeconds`. Throws BAD_REQUEST, NOT_APPLICABLE, FORCING_ANOTHER, SPONSOR_EMPTY, and as `Budget`.
+   * `forceAfterSeconds`. Throws BAD_REQUEST, NOT_APPLICABLE, FORCING_ANOTHER, SPONSOR_BALANCE_LOW, and as `Budget`.
    */
   async request(signed: string, client: string, signal: AbortSignal): Promise<void> {
     const { db, sequencer } = this.deps;
@@ -71,7 +71,7 @@ export class Forces {
     const { cost } = await this.priceOf(signed, signal);
     await budget.demand("forces", client, cost);
     if ((await account.spare(signal)) < cost) {
-      throw new HttpError(503, "SPONSOR_EMPTY", "the sponsor has no coins: force it yourself (layer2:force)");
+      throw new HttpError(503, "SPONSOR_BALANCE_LOW", "the sponsor has no coins: force it yourself (layer2:force)");
     }
     const due = BigInt(clock.now() + 1_000 * config.forceAfterSeconds);
     const { numInsertedOrUpdatedRows } = await db

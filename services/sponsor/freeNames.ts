@@ -40,7 +40,7 @@ export class FreeNames {
 
   /**
    * Promises a name, and charges the client's limit for it. Throws NO_DOMAIN, HAS_NAME, NAME_TAKEN, BAD_CONSENT,
-   * SPONSOR_EMPTY, and as `Budget`.
+   * SPONSOR_BALANCE_LOW, and as `Budget`.
    */
   async request({ label, address, deadline, consent }: NameWish, client: string, signal: AbortSignal): Promise<void> {
     const { account, config, budget } = this.deps;
@@ -50,7 +50,7 @@ export class FreeNames {
     if (domain === undefined) throw notFound("NO_DOMAIN", "this site gives no names");
     if (RESERVED.includes(outlineOf(label))) throw taken();
     if ((await account.spare(signal)) < cost)
-      throw new HttpError(503, "SPONSOR_EMPTY", "the sponsor has no coins for gas: tell this site's operator");
+      throw new HttpError(503, "SPONSOR_BALANCE_LOW", "the sponsor has no coins for gas: tell this site's operator");
     const data = NAMES.encodeFunctionData("give", [nodeOf(`${domain}.cos`), label, owner, deadline, consent]);
     const gas = await account.estimate({ to: config.names, data }, signal).catch((error: unknown) => {
       if (!(error instanceof ContractRevert)) throw error;

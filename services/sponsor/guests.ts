@@ -64,7 +64,7 @@ export class Guests {
 
   /**
    * Opens an account, on a test network with a gift. There a player without a stake gets the gift again. Returns its wei.
-   * Throws ENOUGH_COINS, SPONSOR_EMPTY, BUSY, and as `Budget`.
+   * Throws ENOUGH_COINS, SPONSOR_BALANCE_LOW, BUSY, and as `Budget`.
    */
   async welcome(guest: string, client: string): Promise<bigint> {
     const { budget } = this.deps;
@@ -138,7 +138,7 @@ export class Guests {
     const held = await this.needy(guest);
     const purse = await this.readPurse();
     if (purse === undefined || purse.amount < amount) {
-      throw new HttpError(503, "SPONSOR_EMPTY", "the sponsor has no coins on layer 2: tell this site's operator");
+      throw new HttpError(503, "SPONSOR_BALANCE_LOW", "the sponsor has no coins on layer 2: tell this site's operator");
     }
     const own = new LedgerAccount(sequencer, purse.account, this.signer);
     const [from, to] = [purse.index, getBytes(guest)];

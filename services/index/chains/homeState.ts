@@ -68,7 +68,7 @@ export class HomeState {
     } else if (sources.includes("Liveness")) await readAttendance(reading, changes);
     const rollup = await rollupOf(reading);
     changes.set("rollup", ONLY, rollup);
-    const short = [...(rollup?.poorSequencers ?? []), ...(stakes.active < MIN_SIGNERS ? ["signers"] : [])];
+    const short = [...(rollup?.lowBalanceSequencers ?? []), ...(stakes.active < MIN_SIGNERS ? ["signers"] : [])];
     changes.update("shortSince", ONLY, (known = {}) =>
       Object.fromEntries(short.map((name) => [name, known[name] ?? Number(block.timestamp)])),
     );
@@ -141,17 +141,17 @@ async function rollupOf({ chain, store, block, signal }: Reading): Promise<Rollu
   const [head, window] = await Promise.all([rollup("head"), rollup("CHALLENGE_SECONDS")]);
   const oldest = head.queue < head.queueLength ? await rollup("entryOf", head.queue) : undefined;
   const reserve = SEQUENCER_RESERVE_GAS * quantity(await chain.ask("eth_gasPrice", [], signal), "gas price");
-  const poorSequencers: string[] = [];
+  const lowBalanceSequencers: string[] = [];
   for (const sequencer of (await store.factsUnder("sequencer")).keys()) {
     const balance = quantity(await chain.ask("eth_getBalance", [sequencer, "latest"], signal), "balance");
-    if (balance < reserve) poorSequencers.push(sequencer);
+    if (balance < reserve) lowBalanceSequencers.push(sequencer);
   }
   return {
     time: Number(block.timestamp),
     challengeSeconds: Number(window),
     latest: Number(head.number),
     queuedSince: oldest && Number(oldest.queuedAt),
-    poorSequencers,
+    lowBalanceSequencers,
   };
 }
 

@@ -40,8 +40,8 @@ describe("a transaction of a deployment", () => {
       expect(late.key).to.equal(undefined);
       expect(late.message).to.contain("no other deployment");
     }
-    const poor = rejecting(new Error("insufficient funds for gas * price + value"));
-    expect((await rejection(sendAndWait(await sendingAs(poor), "a step", call))).message).to.contain(
+    const underfunded = rejecting(new Error("insufficient funds for gas * price + value"));
+    expect((await rejection(sendAndWait(await sendingAs(underfunded), "a step", call))).message).to.contain(
       "send the deployer",
     );
   });

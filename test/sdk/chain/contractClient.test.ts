@@ -112,8 +112,8 @@ describe("ContractClient", () => {
 
   it("tells a sender without coins from an endpoint that failed", async () => {
     for (const words of ["insufficient funds for gas * price + value", "Sender doesn't have enough funds to send tx"]) {
-      const poor = { sendTransaction: () => Promise.reject(new Error(words)) } as unknown as Signer;
-      expect(await failureOf(clientOf({}).write(poor, "pay", [5n]))).to.deep.equal(["CHAIN_UNFUNDED", "pay"]);
+      const underfunded = { sendTransaction: () => Promise.reject(new Error(words)) } as unknown as Signer;
+      expect(await failureOf(clientOf({}).write(underfunded, "pay", [5n]))).to.deep.equal(["CHAIN_UNFUNDED", "pay"]);
     }
   });
 

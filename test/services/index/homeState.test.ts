@@ -67,7 +67,7 @@ describe("The index's reading of sequencers", () => {
       views: () => view,
     };
     await new HomeState(chain, store).read(new AbortController().signal);
-    expect((await store.fact("rollup", ONLY))?.poorSequencers).to.deep.equal(["0xb"]);
+    expect((await store.fact("rollup", ONLY))?.lowBalanceSequencers).to.deep.equal(["0xb"]);
     await store.close();
   });
 });

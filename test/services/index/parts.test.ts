@@ -93,7 +93,7 @@ describe("The conditions of operations", () => {
     lastMinute: 0,
     hours: [],
   };
-  const rollup = { time: now, challengeSeconds: 604_800, latest: 3, queuedSince: now - 5, poorSequencers: [] };
+  const rollup = { time: now, challengeSeconds: 604_800, latest: 3, queuedSince: now - 5, lowBalanceSequencers: [] };
   const batch: IndexedBatch = {
     number: 3,
     hash: ZeroHash,
@@ -121,8 +121,8 @@ describe("The conditions of operations", () => {
     "LANE_LATE,LANE_FILLING": { lanes: [{ ...lane, waitingSince: long, sent: 2_000 }] },
     LAYER2_FROZEN: { facts: { rollup: { ...rollup, queuedSince: long }, frozen: long } },
     MOVES_HALTED: { facts: { rollup, halt: { from: long, to: now + 1 } } },
-    "QUEUE_LATE,SEQUENCER_POOR": {
-      facts: { rollup: { ...rollup, queuedSince: long, poorSequencers: ["0x"] }, shortSince: { "0x": long } },
+    "QUEUE_LATE,SEQUENCER_BALANCE_LOW": {
+      facts: { rollup: { ...rollup, queuedSince: long, lowBalanceSequencers: ["0x"] }, shortSince: { "0x": long } },
     },
     BATCHES_BEHIND: { nextBatch: batch },
     CERTIFICATE_LATE: { latestBatch: batch },

@@ -127,8 +127,8 @@ describe("The start of a site", () => {
 
     const balance = await ethers.provider.getBalance(SEQUENCER);
     await setBalance(SEQUENCER.address, parseEther("1"));
-    const poor = await rejection(config).finally(() => setBalance(SEQUENCER.address, balance));
-    expect(poor).to.contain(`send ${SEQUENCER.address}`);
+    const underfunded = await rejection(config).finally(() => setBalance(SEQUENCER.address, balance));
+    expect(underfunded).to.contain(`send ${SEQUENCER.address}`);
     await setBalance(sponsor.address, 0);
     expect(await rejection(config)).to.contain(`send ${sponsor.address}`);
   });

@@ -35,7 +35,7 @@ const REJECTIONS: Sentences = {
 const KEEPER_FAILURES: Readonly<Record<string, string>> = {
   NOT_FOUND: t("This site has no keeper to send votes. Vote at another site, or ask its operator for one."),
   PAY_TOO_LOW: t("Gas costs more now than this poll has prepaid. Try again later."),
-  KEEPER_EMPTY: t("This site’s keeper has no coins for gas. Tell the site’s operator."),
+  KEEPER_BALANCE_LOW: t("This site’s keeper has no coins for gas. Tell the site’s operator."),
 };
 
 async function askKeeper<Value>({ server }: Site, path: string, body?: object): Promise<Value> {

@@ -51,7 +51,7 @@ export const CONDITIONS = {
   ],
   BATCHES_BEHIND: ["late", "Balances of layer 2 on these pages are older than the chain’s."],
   CERTIFICATE_LATE: ["late", "Validators have not vouched for it. Withdrawals do not depend on that."],
-  SEQUENCER_POOR: ["low", "If it cannot post, withdrawals start later. You can force yours on layer 1."],
+  SEQUENCER_BALANCE_LOW: ["low", "If it cannot post, withdrawals start later. You can force yours on layer 1."],
   SIGNERS_FEW: ["low", "The signer set cannot be renewed with so few. When it ends, tokens on their way wait."],
   REWARDS_ENDING: [
     "low",
@@ -131,7 +131,7 @@ function* ofLanes({ chains, lanes }: Overview): Found {
 
 function* ofLayer2({ facts: { rollup, frozen, halt, shortSince }, nextBatch, latestBatch }: Overview): Found {
   if (rollup === undefined) return;
-  const { time, queuedSince, poorSequencers } = rollup;
+  const { time, queuedSince, lowBalanceSequencers } = rollup;
   const isLate = ({ posted }: IndexedBatch): boolean => time - posted.time > LATE.batch;
   if (nextBatch?.status === "false")
     yield ["BATCH_FALSE", `Batch ${nextBatch.number} of layer 2 claims a false state`, nextBatch.posted.time];
@@ -146,8 +146,8 @@ function* ofLayer2({ facts: { rollup, frozen, halt, shortSince }, nextBatch, lat
   if (latestBatch?.status === "posted" && latestBatch.number > 0 && isLate(latestBatch)) {
     yield ["CERTIFICATE_LATE", `Batch ${latestBatch.number} is not certified`, latestBatch.posted.time];
   }
-  for (const sequencer of poorSequencers)
-    yield ["SEQUENCER_POOR", `The sequencer ${sequencer} has few coins for gas`, shortSince?.[sequencer]];
+  for (const sequencer of lowBalanceSequencers)
+    yield ["SEQUENCER_BALANCE_LOW", `The sequencer ${sequencer} has few coins for gas`, shortSince?.[sequencer]];
 }
 
 function* ofStakes({ facts: { validators, rewards = {}, shortSince } }: Overview): Found {

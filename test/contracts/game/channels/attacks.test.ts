@@ -166,12 +166,12 @@ describe("StateChannels: attacks", () => {
   it("the deposits of a channel pay no other: its holdings are its own", async () => {
     const fixture = await loadFixture(deployChannels);
     const rich = await Bout.funded(fixture);
-    const poor = new Bout(fixture, await newChannel(fixture));
-    await deposit(fixture, poor.channel, 0);
-    await expect(poor.close([2n * DEPOSIT, 0n]))
+    const underfunded = new Bout(fixture, await newChannel(fixture));
+    await deposit(fixture, underfunded.channel, 0);
+    await expect(underfunded.close([2n * DEPOSIT, 0n]))
       .to.be.revertedWithCustomError(fixture.channels, "WrongChannelPhase")
-      .withArgs(poor.id, PHASE.funding);
-    await poor.as(0).withdrawDeposit(poor.struct, 0);
+      .withArgs(underfunded.id, PHASE.funding);
+    await underfunded.as(0).withdrawDeposit(underfunded.struct, 0);
     await expect(rich.close([0n, 2n * DEPOSIT])).to.changeEtherBalance(fixture.channels, -2n * DEPOSIT);
   });
 });

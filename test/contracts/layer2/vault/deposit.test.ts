@@ -256,11 +256,11 @@ describe("RollupVault: deposits", () => {
 
     it("revert for items that the caller does not have", async () => {
       const { bank, assets, games, price, sword } = await load(deployed);
-      const poor = games.players[6]!;
-      await assets.connect(poor).setApprovalForAll(bank, true);
-      await expect(bank.connect(poor).depositItems(sword, 1, alice.address, 0, { value: price }))
+      const underfunded = games.players[6]!;
+      await assets.connect(underfunded).setApprovalForAll(bank, true);
+      await expect(bank.connect(underfunded).depositItems(sword, 1, alice.address, 0, { value: price }))
         .to.be.revertedWithCustomError(assets, "ERC1155InsufficientBalance")
-        .withArgs(await poor.getAddress(), 0, 1, sword);
+        .withArgs(await underfunded.getAddress(), 0, 1, sword);
     });
 
     it("take the items and queue them", async () => {

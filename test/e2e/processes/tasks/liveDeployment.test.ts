@@ -81,9 +81,9 @@ describe("npx hardhat on a chain with BSC's rules", () => {
       return hardhat([...args, ...(own[name] ?? []), ...more], { ...environment, ...change }, killAt);
     };
 
-    const poor = await task("deploy");
-    expect(poor.code, poor.output).to.equal(1);
-    expect(poor.output).to.contain(`${deployer.address} holds 0.0 coins`);
+    const underfunded = await task("deploy");
+    expect(underfunded.code, underfunded.output).to.equal(1);
+    expect(underfunded.output).to.contain(`${deployer.address} holds 0.0 coins`);
     expect(await provider.getTransactionCount(deployer.address)).to.equal(0);
 
     await node.rpc("anvil_setBalance", [deployer.address, toQuantity(parseEther("10"))]);

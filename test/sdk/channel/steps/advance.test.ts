@@ -36,11 +36,11 @@ describe("advance", () => {
     expect(await codeOf(RUNNING, BEGIN)).to.equal("ROUND_RUNS");
     expect(await codeOf(OVER, BEGIN)).to.equal("ROUND_RUNS");
     expect(await codeOf(IDLE, { ...BEGIN, stake: DEPOSIT + 1n })).to.equal("STAKE_TOO_HIGH");
-    const poor = { ...IDLE, balances: [DEPOSIT, DEPOSIT * 2n, 0n] };
-    expect(await codeOf(poor, { ...BEGIN, stake: 1n })).to.equal("STAKE_TOO_HIGH");
+    const underfunded = { ...IDLE, balances: [DEPOSIT, DEPOSIT * 2n, 0n] };
+    expect(await codeOf(underfunded, { ...BEGIN, stake: 1n })).to.equal("STAKE_TOO_HIGH");
     expect(await codeOf(IDLE, { ...BEGIN, setup: "0x" })).to.equal("BAD_SETUP");
-    expect(await after(poor, { ...BEGIN, stake: 0n })).to.deep.equal({
-      ...poor,
+    expect(await after(underfunded, { ...BEGIN, stake: 0n })).to.deep.equal({
+      ...underfunded,
       version: 8n,
       stake: 0n,
       gameState: "0x09000300",
