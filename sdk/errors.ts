@@ -29,7 +29,7 @@ export const SDK_ERRORS = {
   NOT_OVER: ["the rules say that the game is not over", "play on, or dispute once the other does not move"],
   STAKE_TOO_HIGH: ["a player's balance is below the stake", "agree on a lower stake, or close and open with more"],
   TERMS_DECLINED: ["a player does not want this round", "propose other terms, or close the channel"],
-  OTHER_TERMS: ["the terms differ from those shown to the player", "show the current terms, and ask again"],
+  TERMS_CHANGED: ["the terms differ from those shown to the player", "show the current terms, and ask again"],
 
   // Messages of peers
   GARBAGE: ["the message is not one of this protocol", "use the same version of the SDK on both sides"],
@@ -93,7 +93,7 @@ export const SDK_ERRORS = {
   ],
 
   // Layer 2
-  OTHER_ROLLUP: [
+  ROLLUP_MISMATCH: [
     "the sequencer serves another rollup or chain",
     "use the URL of this rollup's sequencer, and the record of this deployment",
   ],

@@ -437,7 +437,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
     }
 
     function _requireOfGame(uint256 id, uint256 gameId) private pure {
-        if (id.gameOf() != gameId) revert AssetOfOtherGame(id, gameId);
+        if (id.gameOf() != gameId) revert AssetGameMismatch(id, gameId);
     }
 
     function _requireItem(uint256 itemId) private view returns (Item storage item) {

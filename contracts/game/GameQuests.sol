@@ -128,7 +128,7 @@ contract GameQuests is IGameQuests {
         uint256 sessions = terms.played > terms.won ? terms.played : terms.won;
         if (sessions > MAX_SESSIONS) revert QuestTooLong(sessions, MAX_SESSIONS);
         // An operator of two games must not mint items of one for players of the other.
-        if (AssetId.gameOf(terms.item) != terms.gameId) revert RewardOfAnotherGame(terms.item, terms.gameId);
+        if (AssetId.gameOf(terms.item) != terms.gameId) revert RewardGameMismatch(terms.item, terms.gameId);
         questId = ++questCount;
         _quests[questId] = Quest({terms: terms, definer: msg.sender, since: uint40(block.timestamp), claimed: 0});
         emit QuestDefined(questId, terms.gameId, msg.sender, terms);

@@ -61,7 +61,7 @@ contract GameRegistry is IGameRegistry, AccessManaged {
         uint256 expectedId
     ) external returns (uint256 gameId) {
         // Check
-        if (expectedId != 0 && expectedId != gameCount + 1) revert OtherGameId(gameCount + 1, expectedId);
+        if (expectedId != 0 && expectedId != gameCount + 1) revert GameIdMismatch(gameCount + 1, expectedId);
         if (rakeBps > MAX_RAKE_BPS) revert RakeTooHigh(rakeBps, MAX_RAKE_BPS);
         if (callGas < GameCall.MIN_GAS || callGas > GameCall.MAX_GAS) {
             revert CallGasOutOfRange(callGas, GameCall.MIN_GAS, GameCall.MAX_GAS);

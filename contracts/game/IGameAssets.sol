@@ -118,7 +118,7 @@ interface IGameAssets is IERC1155MetadataURI, IERC2981 {
     /// @notice The item has not been defined, or the unique token has not been minted.
     error UnknownAsset(uint256 id);
     /// @notice The ID does not belong to the game `gameId`.
-    error AssetOfOtherGame(uint256 id, uint256 gameId);
+    error AssetGameMismatch(uint256 id, uint256 gameId);
 
     /// @notice A character was defined as stackable. Set `unique` to true.
     error CharacterNotUnique();
@@ -200,7 +200,7 @@ interface IGameAssets is IERC1155MetadataURI, IERC2981 {
     function mint(address to, uint256 itemId, uint256 amount) external returns (uint256 firstId);
 
     /// @notice Mints several items of one game in a single ERC-1155 batch transfer. The conditions of `mint` apply.
-    /// @dev Also reverts with `AssetOfOtherGame` if an item belongs to another game, and with
+    /// @dev Also reverts with `AssetGameMismatch` if an item belongs to another game, and with
     /// `ERC1155InvalidArrayLength` if the arrays differ in length.
     /// @return firstIds For each item, the ID that `mint` would return.
     function mintBatch(
@@ -246,7 +246,7 @@ interface IGameAssets is IERC1155MetadataURI, IERC2981 {
     /// transferred or burned until the equipment is removed. Only the game's developer and operators can call this.
     /// @dev Reverts with `ConsentMissing` without the holder's consent, with `NothingToEquip` if the holder lacks
     /// either token, and with `SlotTaken` if the slot is occupied. Unsuitable IDs revert with `NotACharacter`,
-    /// `NotEquipment` or `AssetOfOtherGame`.
+    /// `NotEquipment` or `AssetGameMismatch`.
     /// @param piece The token ID of the equipment.
     function equip(address holder, uint256 character, uint8 slot, uint256 piece) external;
 
@@ -257,7 +257,7 @@ interface IGameAssets is IERC1155MetadataURI, IERC2981 {
 
     /// @notice Burns a holder's tokens that were used up in a game. Only the game's developer and operators can call
     /// this.
-    /// @dev Reverts with `ConsentMissing` without the holder's consent, and with `AssetOfOtherGame` if a token
+    /// @dev Reverts with `ConsentMissing` without the holder's consent, and with `AssetGameMismatch` if a token
     /// belongs to another game.
     function consume(uint256 gameId, address holder, uint256[] calldata ids, uint256[] calldata amounts) external;
 

@@ -78,7 +78,7 @@ interface IGameQuests {
     /// @notice The quest requires, or the claim lists, more than `MAX_SESSIONS` sessions.
     error QuestTooLong(uint256 sessions, uint256 max);
     /// @notice The reward item does not belong to the quest's game.
-    error RewardOfAnotherGame(uint256 item, uint256 gameId);
+    error RewardGameMismatch(uint256 item, uint256 gameId);
     /// @notice The maximum number of players have already claimed the quest.
     error QuestExhausted(uint256 questId);
     /// @notice The account that defined the quest is no longer the game's developer or one of its operators.
@@ -123,7 +123,7 @@ interface IGameQuests {
     /// @notice Defines a quest. Only sessions that end and achievements that are earned from now on count toward it,
     /// and it cannot be changed later. Only the game's developer and operators can call this.
     /// @dev Reverts with `NotAuthorizedForGame` for any other caller, and with `GameIsRetired` for a retired game.
-    /// Invalid terms revert with `QuestEndPassed`, `QuestEmpty`, `QuestTooLong` or `RewardOfAnotherGame`.
+    /// Invalid terms revert with `QuestEndPassed`, `QuestEmpty`, `QuestTooLong` or `RewardGameMismatch`.
     /// @return questId The ID of the new quest. IDs start at 1.
     function defineQuest(QuestTerms calldata terms) external returns (uint256 questId);
 

@@ -60,7 +60,7 @@ interface IGameRegistry {
     error UnknownGame(uint256 gameId);
     /// @notice The game would receive the ID `gameId` instead of `expected`, usually because another game was
     /// registered first.
-    error OtherGameId(uint256 gameId, uint256 expected);
+    error GameIdMismatch(uint256 gameId, uint256 expected);
     /// @notice The game has been permanently retired.
     error GameIsRetired(uint256 gameId);
     /// @notice The caller is not the game's developer.
@@ -82,7 +82,7 @@ interface IGameRegistry {
     /// bytecode at `rules` is pure and deploys a copy of it. Only the copy is used, so later changes at `rules` have
     /// no effect.
     /// @dev Reverts with `NoCode` or `ImpureCode` if the bytecode fails the check, and with `RakeTooHigh`,
-    /// `CallGasOutOfRange` or `OtherGameId` if the corresponding argument is not accepted.
+    /// `CallGasOutOfRange` or `GameIdMismatch` if the corresponding argument is not accepted.
     /// @param rakeBps The share of each pot that is taken as revenue, in basis points. At most `MAX_RAKE_BPS`.
     /// @param callGas Gas for each call to the rules, from 10,000 to 1,000,000. A call that needs more fails. Layer 2
     /// charges the full amount, regardless of how much a call uses.

@@ -121,7 +121,7 @@ interface IMarketplace is IPayouts {
     /// @notice The bidder's BNB balance in the marketplace does not cover the fill. See `deposit`.
     error DepositTooSmall(address account, uint256 deposit, uint256 cost);
     /// @notice An ERC-20 transfer delivered a different amount than requested, for example because of a transfer fee.
-    error TokenMovedOther(address token, uint256 received, uint256 amount);
+    error TransferAmountMismatch(address token, uint256 received, uint256 amount);
     /// @notice The game has no accumulated fees in this token.
     error NoFees(uint256 gameId, address token);
 

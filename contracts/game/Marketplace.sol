@@ -254,7 +254,7 @@ contract Marketplace is IMarketplace, AccessManaged, EIP712, Payouts {
         uint256 before = IERC20(token).balanceOf(to);
         IERC20(token).safeTransferFrom(from, to, amount);
         uint256 received = IERC20(token).balanceOf(to) - before;
-        if (received != amount) revert TokenMovedOther(token, received, amount);
+        if (received != amount) revert TransferAmountMismatch(token, received, amount);
     }
 
     function _setFee(uint16 bps) private {

@@ -134,7 +134,7 @@ interface IRollupVault is IPayouts {
     /// @notice The leaf is not of a type that this function accepts.
     error WrongLeafKind(uint32 index, uint256 kind);
     /// @notice The proof is for leaf `index`, but another leaf in the call refers to leaf `named`.
-    error OtherLeafNamed(uint32 index, uint256 named);
+    error LeafReferenceMismatch(uint32 index, uint256 named);
     /// @notice The number of balance or account proofs differs from the number of players who joined the session.
     error WrongPlayers(uint256 given, uint256 joined);
     /// @notice The entry cannot be refunded because the frozen state already includes it.

@@ -5,7 +5,7 @@ export const GAME_ASSETS = new ContractAbi<GameAssetsAbi>([
   "constructor(address registry)",
   "error AddressEmptyCode(address target)",
   "error AssetBound(uint256 id)",
-  "error AssetOfOtherGame(uint256 id, uint256 gameId)",
+  "error AssetGameMismatch(uint256 id, uint256 gameId)",
   "error AssetWorn(uint256 id, uint256 held, uint256 worn)",
   "error AttributeKeyMalformed(bytes32 key)",
   "error AttributeValueMalformed(bytes32 key, bytes32 value)",
@@ -169,7 +169,7 @@ export interface GameAssetsAbi {
   errors: {
     AddressEmptyCode: readonly [target: string];
     AssetBound: readonly [id: Integer];
-    AssetOfOtherGame: readonly [id: Integer, gameId: Integer];
+    AssetGameMismatch: readonly [id: Integer, gameId: Integer];
     AssetWorn: readonly [id: Integer, held: Integer, worn: Integer];
     AttributeKeyMalformed: readonly [key: Bytes];
     AttributeValueMalformed: readonly [key: Bytes, value: Bytes];

@@ -6,7 +6,7 @@ export const GAME_QUESTS = new ContractAbi<GameQuestsAbi>([
   "error AchievementMissing(uint256 bit, uint256 earnedAt, uint256 since)",
   "error NotAuthorizedForGame(uint256 gameId, address account)",
   "error NotEnoughGas(uint256 left, uint256 required)",
-  "error OtherLeafNamed(uint32 index, uint256 named)",
+  "error LeafReferenceMismatch(uint32 index, uint256 named)",
   "error QuestClaimedAlready(uint256 questId, address account)",
   "error QuestDefinerGone(uint256 questId, address definer)",
   "error QuestEmpty()",
@@ -14,7 +14,7 @@ export const GAME_QUESTS = new ContractAbi<GameQuestsAbi>([
   "error QuestExhausted(uint256 questId)",
   "error QuestNotFulfilled(uint256 played, uint256 won)",
   "error QuestTooLong(uint256 sessions, uint256 max)",
-  "error RewardOfAnotherGame(uint256 item, uint256 gameId)",
+  "error RewardGameMismatch(uint256 item, uint256 gameId)",
   "error SessionNotCounted(uint256 sessionId, address account)",
   "error SessionsNotAscending(uint256 sessionId, uint256 previous)",
   "error SiblingsLeft(uint256 given, uint256 used)",
@@ -70,7 +70,7 @@ export interface GameQuestsAbi {
     AchievementMissing: readonly [bit: Integer, earnedAt: Integer, since: Integer];
     NotAuthorizedForGame: readonly [gameId: Integer, account: string];
     NotEnoughGas: readonly [left: Integer, required: Integer];
-    OtherLeafNamed: readonly [index: Integer, named: Integer];
+    LeafReferenceMismatch: readonly [index: Integer, named: Integer];
     QuestClaimedAlready: readonly [questId: Integer, account: string];
     QuestDefinerGone: readonly [questId: Integer, definer: string];
     QuestEmpty: readonly [];
@@ -78,7 +78,7 @@ export interface GameQuestsAbi {
     QuestExhausted: readonly [questId: Integer];
     QuestNotFulfilled: readonly [played: Integer, won: Integer];
     QuestTooLong: readonly [sessions: Integer, max: Integer];
-    RewardOfAnotherGame: readonly [item: Integer, gameId: Integer];
+    RewardGameMismatch: readonly [item: Integer, gameId: Integer];
     SessionNotCounted: readonly [sessionId: Integer, account: string];
     SessionsNotAscending: readonly [sessionId: Integer, previous: Integer];
     SiblingsLeft: readonly [given: Integer, used: Integer];

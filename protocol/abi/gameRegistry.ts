@@ -16,7 +16,7 @@ export const GAME_REGISTRY = new ContractAbi<GameRegistryAbi>([
   "error NotDeveloper(address caller, address developer)",
   "error NotEnoughGas(uint256 left, uint256 required)",
   "error NotOfferedDeveloper(address caller, address offered)",
-  "error OtherGameId(uint256 gameId, uint256 expected)",
+  "error GameIdMismatch(uint256 gameId, uint256 expected)",
   "error RakeTooHigh(uint256 rakeBps, uint256 max)",
   "error RevenueNotWhole(uint256 bps, uint256 whole)",
   "error UnknownGame(uint256 gameId)",
@@ -99,7 +99,7 @@ export interface GameRegistryAbi {
     NotDeveloper: readonly [caller: string, developer: string];
     NotEnoughGas: readonly [left: Integer, required: Integer];
     NotOfferedDeveloper: readonly [caller: string, offered: string];
-    OtherGameId: readonly [gameId: Integer, expected: Integer];
+    GameIdMismatch: readonly [gameId: Integer, expected: Integer];
     RakeTooHigh: readonly [rakeBps: Integer, max: Integer];
     RevenueNotWhole: readonly [bps: Integer, whole: Integer];
     UnknownGame: readonly [gameId: Integer];

@@ -30,7 +30,7 @@ export const MARKETPLACE = new ContractAbi<MarketplaceAbi>([
   "error SafeERC20FailedOperation(address token)",
   "error SelfTrade(address account)",
   "error StringTooLong(string str)",
-  "error TokenMovedOther(address token, uint256 received, uint256 amount)",
+  "error TransferAmountMismatch(address token, uint256 received, uint256 amount)",
   "error ZeroPrice(bytes32 orderHash)",
   "error ZeroReceiver()",
   "event AuthorityUpdated(address authority)",
@@ -132,7 +132,7 @@ export interface MarketplaceAbi {
     SafeERC20FailedOperation: readonly [token: string];
     SelfTrade: readonly [account: string];
     StringTooLong: readonly [str: string];
-    TokenMovedOther: readonly [token: string, received: Integer, amount: Integer];
+    TransferAmountMismatch: readonly [token: string, received: Integer, amount: Integer];
     ZeroPrice: readonly [orderHash: Bytes];
     ZeroReceiver: readonly [];
   };

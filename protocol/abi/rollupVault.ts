@@ -27,7 +27,7 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "error NotTheLastFinal(uint64 number)",
   "error NothingOwed(address token)",
   "error NothingToRefund(uint64 number)",
-  "error OtherLeafNamed(uint32 index, uint256 named)",
+  "error LeafReferenceMismatch(uint32 index, uint256 named)",
   "error ReentrancyGuardReentrantCall()",
   "error RepaymentTooHigh(uint256 shareBps, uint256 max)",
   "error RollupIsNotFrozen()",
@@ -191,7 +191,7 @@ export interface RollupVaultAbi {
     NotTheLastFinal: readonly [number: Integer];
     NothingOwed: readonly [token: string];
     NothingToRefund: readonly [number: Integer];
-    OtherLeafNamed: readonly [index: Integer, named: Integer];
+    LeafReferenceMismatch: readonly [index: Integer, named: Integer];
     ReentrancyGuardReentrantCall: readonly [];
     RepaymentTooHigh: readonly [shareBps: Integer, max: Integer];
     RollupIsNotFrozen: readonly [];

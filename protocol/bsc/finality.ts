@@ -43,7 +43,7 @@ export class BscFinality {
   /**
    * Starts from an epoch header whose hash the caller trusts. The size of the previous set is unknown, so this set's
    * size is used: if they differ, the first votes of the new set may be rejected for some turns.
-   * @throws FinalityError OTHER_BLOCK if the header does not hash to `trustedHash`, NOT_AN_EPOCH if it announces no set
+   * @throws FinalityError BLOCK_HASH_MISMATCH if the header does not hash to `trustedHash`, NOT_AN_EPOCH if it announces no set
    */
   constructor(
     trusted: RpcHeader,
@@ -54,7 +54,7 @@ export class BscFinality {
     const epoch = numberOf(trusted);
     if (!hashesTo(trusted, trustedHash)) {
       throw new FinalityError(
-        "OTHER_BLOCK",
+        "BLOCK_HASH_MISMATCH",
         `the header of block ${epoch} does not have the trusted hash ${trustedHash}`,
       );
     }
@@ -114,7 +114,7 @@ export class BscFinality {
     const first = final.number - chain.length + 1;
     if (chain.some((link, index) => numberOf(link) !== first + index || !hashesTo(link, hashes[index] as string))) {
       throw new FinalityError(
-        "OTHER_BLOCK",
+        "BLOCK_HASH_MISMATCH",
         `the votes make block ${final.hash} final, which does not lead to this one`,
       );
     }

@@ -6,7 +6,7 @@ export type FinalityErrorCode =
   | "SET_UNKNOWN"
   | "TOO_FEW_VOTES"
   | "SIGNATURE_INVALID"
-  | "OTHER_BLOCK"
+  | "BLOCK_HASH_MISMATCH"
   | "NOT_AN_EPOCH";
 
 /** A header or its votes do not prove finality; `code` says why. */

@@ -3,7 +3,7 @@ import type { ErrorCatalogue } from "./words";
 /** Errors of `GameRegistry` and `GameEngine`. */
 export const GAME_ERRORS: ErrorCatalogue = {
   UnknownGame: ["there is no game of this number", "check the number and the registry"],
-  OtherGameId: ["the game would get another number than expected", "build its rules for the next number"],
+  GameIdMismatch: ["the game would get another number than expected", "build its rules for the next number"],
   GameIsRetired: [
     "the game is retired and takes no new sessions",
     "play another game; running sessions can be finished",

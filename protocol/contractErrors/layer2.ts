@@ -21,7 +21,7 @@ export const LAYER2_ERRORS: ErrorCatalogue = {
   LeafClaimed: ["this leaf is paid already", "nothing to do"],
   WrongLeaf: ["the proof does not lead to the state of the batch", "fetch the proof again, for this batch"],
   WrongLeafKind: ["a leaf of this kind is not paid by this call", "use the call for its kind"],
-  OtherLeafNamed: [
+  LeafReferenceMismatch: [
     "the proof contains another leaf than the one named",
     "prove the account, balance or game that the leaf names",
   ],

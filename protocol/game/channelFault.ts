@@ -35,7 +35,7 @@ export type ChannelFault =
       | "NotSignedBy"
     >
   /** The state belongs to another channel; the contract would see invalid signatures. */
-  | "AnotherChannel";
+  | "ChannelIdMismatch";
 
 export const MIN_PARTICIPANTS = 2;
 export const MAX_PARTICIPANTS = 16;
@@ -79,7 +79,7 @@ export function balancesFault(channel: Channel, balances: readonly bigint[], sta
 
 /** Error for a state that the contract rejects regardless of signatures; undefined if valid. */
 export function stateFault(channel: Channel, venue: ChannelVenue, state: ChannelState): ChannelFault | undefined {
-  if (state.channelId !== channelId(channel, venue)) return "AnotherChannel";
+  if (state.channelId !== channelId(channel, venue)) return "ChannelIdMismatch";
   const length = dataLength(state.gameState);
   if (length > MAX_STATE_BYTES) return "GameStateTooLong";
   if (length === 0 && state.stake !== 0n) return "StakeWithoutRound";

@@ -50,7 +50,7 @@ export class Layer2 {
    * @param endpoint The URL of the sequencer, such as `https://layer2.example`.
    * @param provider An ethers provider for layer 1.
    * @param fetcher The function that sends HTTP requests, usually the global `fetch`.
-   * @throws `OTHER_ROLLUP` if the sequencer serves a different rollup or chain.
+   * @throws `ROLLUP_MISMATCH` if the sequencer serves a different rollup or chain.
    */
   static async connect(rollup: string, endpoint: string, provider: Provider, fetcher: Fetch): Promise<Layer2> {
     const vault = await new ContractClient(rollup, ROLLUP, provider).read("vault", []);
@@ -58,7 +58,7 @@ export class Layer2 {
     const sequencer = new SequencerApi(endpoint, fetcher, provider);
     const served = await sequencer.info();
     if (served.rollup !== rollup.toLowerCase() || served.chainId !== chainId) {
-      throw new SdkError("OTHER_ROLLUP", { context: { rollup, chainId, served } });
+      throw new SdkError("ROLLUP_MISMATCH", { context: { rollup, chainId, served } });
     }
     return new Layer2(new RollupClient({ rollup, vault }, provider), sequencer, { chainId, rollup });
   }

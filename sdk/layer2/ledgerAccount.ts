@@ -117,7 +117,7 @@ export function payable(amount: bigint): bigint {
  *
  * Balances, items and sessions are leaves of the layer 2 state tree, and transactions refer to them by index. Because
  * the sequencer is not trusted, methods also take what you expect a leaf to contain, such as its owner or asset. If the
- * leaf differs, the method throws `OTHER_TERMS` and signs nothing.
+ * leaf differs, the method throws `TERMS_CHANGED` and signs nothing.
  *
  * A method that sends a transaction resolves when the sequencer has accepted it, which is not finality. Use `reached`
  * to wait for a later status, and see `send` for the errors that all of these methods can throw. Amounts are in the
@@ -502,7 +502,7 @@ export class LedgerAccount {
    * @throws `LEDGER_REJECTED` if the sequencer rejects the transaction, with the reason in `context.error` and
    *   `context.message`, or `SEQUENCER_UNAVAILABLE` if it does not respond. If the failure happens during submission,
    *   `context` also has the `hash`, the `nonce` and the `signed` bytes in hex, which anyone can force through layer 1.
-   * @throws `OTHER_TERMS` if a leaf differs from `expected`, or `UNKNOWN_LEDGER_LEAF` if it does not exist.
+   * @throws `TERMS_CHANGED` if a leaf differs from `expected`, or `UNKNOWN_LEDGER_LEAF` if it does not exist.
    * @throws `UNKNOWN_LEDGER_ACCOUNT` if the account does not exist, or `NOT_A_SIGNER` if the signer cannot sign for it.
    * @throws `NONCE_MOVED`, once, if the nonce of an unacknowledged transaction has been used. That transaction may have
    *   been executed, so check before you repeat it.

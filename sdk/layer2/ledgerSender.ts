@@ -129,7 +129,7 @@ export class LedgerSender {
       if (name === undefined) return leafContext;
       this.known.clear();
       if (!isFresh) continue;
-      throw new SdkError("OTHER_TERMS", {
+      throw new SdkError("TERMS_CHANGED", {
         context: { ...transaction, [name]: expected[name], found: leafContext[name] },
       });
     }

@@ -134,12 +134,12 @@ export class SessionClient {
    *
    * @param shown The token and wager that the player agreed to. They are checked because a session ID may come from an
    *   untrusted source.
-   * @throws `OTHER_TERMS` if the session has a different token or wager. No transaction is sent in that case.
+   * @throws `TERMS_CHANGED` if the session has a different token or wager. No transaction is sent in that case.
    */
   async join(player: Signer, sessionId: bigint, shown: SessionPrice): Promise<void> {
     const { token, stake } = await this.view(sessionId);
     if (stake !== shown.stake || getAddress(token) !== getAddress(shown.token)) {
-      throw new SdkError("OTHER_TERMS", { context: { sessionId, token, stake } });
+      throw new SdkError("TERMS_CHANGED", { context: { sessionId, token, stake } });
     }
     await this.engine.write(player, "joinGame", [sessionId], token === ZeroAddress ? stake : 0n);
   }

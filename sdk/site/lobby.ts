@@ -165,7 +165,7 @@ class Seat {
       } catch (error) {
         // Another player's item changes the terms, and a table starts only while the queue is taken.
         const code = error instanceof SdkError ? (error.context.error ?? error.code) : undefined;
-        if (["OTHER_TERMS", "FORGED", "WRONG_TIME"].includes(String(code))) continue;
+        if (["TERMS_CHANGED", "FORGED", "WRONG_TIME"].includes(String(code))) continue;
         // The opener can leave or replace the table at any moment. The error that this causes is not the guest's fault.
         if ((await guest.api.session(index))?.opening === found.opening) throw error;
         return undefined;

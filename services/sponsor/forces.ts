@@ -43,7 +43,7 @@ export class Forces {
 
   /**
    * Accepts a transaction that applies to the latest posted state. It is forced unless a batch has it within
-   * `forceAfterSeconds`. Throws BAD_REQUEST, NOT_APPLICABLE, FORCING_ANOTHER, SPONSOR_BALANCE_LOW, and as `Budget`.
+   * `forceAfterSeconds`. Throws BAD_REQUEST, NOT_APPLICABLE, FORCE_ALREADY_PENDING, SPONSOR_BALANCE_LOW, and as `Budget`.
    */
   async request(signed: string, client: string, signal: AbortSignal): Promise<void> {
     const { db, sequencer } = this.deps;
@@ -57,7 +57,7 @@ export class Forces {
     }
     if (row?.signed === signed) return;
     if (row !== undefined && (await applies(row.signed))) {
-      throw new HttpError(409, "FORCING_ANOTHER", "another transaction with this nonce is being forced: wait for it");
+      throw new HttpError(409, "FORCE_ALREADY_PENDING", "another transaction with this nonce is being forced: wait for it");
     }
     if (row !== undefined) await this.forget(row);
     await this.turns.next(() => this.accept(subject, signed, client, signal));

@@ -210,7 +210,7 @@ describe("A holder, by the pages' code", () => {
     const action = await node();
     for (const [asked, respond, code] of [
       ["eth_accounts", [], "WALLET_LOCKED"],
-      ["eth_accounts", [FRIEND], "OTHER_ACCOUNT"],
+      ["eth_accounts", [FRIEND], "ACCOUNT_CHANGED"],
       ["eth_chainId", "0x1", "OTHER_CHAIN"],
     ] as const) {
       scene.script.wallet = (method) => (method === asked ? respond : undefined);

@@ -107,6 +107,6 @@ describe("The pages, with an index that lies or is silent", () => {
       { id: 1, subject: file },
       { id: 2, subject: file, parcel },
     ].map((shown) => requireSubject(site, shown).catch(({ code }: HolderError) => code));
-    expect(await Promise.all(outcomes)).to.deep.equal([undefined, undefined, "OTHER_SUBJECT", "OTHER_SUBJECT"]);
+    expect(await Promise.all(outcomes)).to.deep.equal([undefined, undefined, "SUBJECT_MISMATCH", "SUBJECT_MISMATCH"]);
   });
 });

@@ -23,7 +23,7 @@ library LedgerProof {
         uint256 named,
         uint256 expectedKind
     ) internal pure returns (bytes memory leaf) {
-        if (proof.index != named) revert IRollupVault.OtherLeafNamed(proof.index, named);
+        if (proof.index != named) revert IRollupVault.LeafReferenceMismatch(proof.index, named);
         uint256 kind;
         (leaf, kind) = open(proof, root);
         if (kind != expectedKind) revert IRollupVault.WrongLeafKind(proof.index, kind);

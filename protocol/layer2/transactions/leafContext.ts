@@ -11,7 +11,7 @@ export interface Leaves {
 type Read = <Kind extends LeafKind>(index: number, kind: Kind) => Extract<Leaf, { readonly kind: Kind }>;
 
 /** A named leaf is missing, or has another kind than the transaction needs. */
-class OtherLeaf extends Error {}
+class LeafKindMismatch extends Error {}
 
 const NOTHING: LeafContext = {};
 
@@ -24,11 +24,11 @@ export function leafContextOf(leaves: Leaves, transaction: Transaction): LeafCon
   try {
     return read(transaction, (index, kind) => {
       const leaf = leaves.leaf(index);
-      if (leaf?.kind !== kind) throw new OtherLeaf();
+      if (leaf?.kind !== kind) throw new LeafKindMismatch();
       return leaf as Extract<Leaf, { readonly kind: typeof kind }>;
     });
   } catch (error) {
-    if (error instanceof OtherLeaf) return undefined;
+    if (error instanceof LeafKindMismatch) return undefined;
     throw error;
   }
 }

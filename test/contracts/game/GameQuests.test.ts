@@ -121,7 +121,7 @@ describe("GameQuests", () => {
           .withArgs(101, 100);
       }
       await expect(quests.connect(developer).defineQuest(await quest(fixture, { played: 1, item: shield })))
-        .to.be.revertedWithCustomError(quests, "RewardOfAnotherGame")
+        .to.be.revertedWithCustomError(quests, "RewardGameMismatch")
         .withArgs(shield, 1);
     });
 

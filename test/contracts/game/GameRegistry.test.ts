@@ -80,9 +80,9 @@ describe("GameRegistry", () => {
       const { registry, rules } = await loadFixture(deployGames);
       const register = async (expected: number) =>
         registry.registerGame(await rules.getAddress(), 0, 1_000_000, "", expected);
-      await expect(register(3)).to.be.revertedWithCustomError(registry, "OtherGameId").withArgs(2, 3);
+      await expect(register(3)).to.be.revertedWithCustomError(registry, "GameIdMismatch").withArgs(2, 3);
       await register(2);
-      await expect(register(2)).to.be.revertedWithCustomError(registry, "OtherGameId").withArgs(3, 2);
+      await expect(register(2)).to.be.revertedWithCustomError(registry, "GameIdMismatch").withArgs(3, 2);
     });
 
     it("runs a copy of the rules, with the same code at an address of its own", async () => {

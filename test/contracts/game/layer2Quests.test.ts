@@ -94,9 +94,9 @@ describe("a finished session of layer 2", () => {
     await bankOf.finalize();
     for (const [proof, error, args] of [
       [running, "WrongLeafKind", [SESSION, 6]],
-      [{ ...lost, seat: 1 }, "OtherLeafNamed", [2, 4]],
-      [{ ...won, account: lost.account }, "OtherLeafNamed", [1, 3]],
-      [{ ...won, seat: 2 }, "OtherLeafNamed", [4, 0]],
+      [{ ...lost, seat: 1 }, "LeafReferenceMismatch", [2, 4]],
+      [{ ...won, account: lost.account }, "LeafReferenceMismatch", [1, 3]],
+      [{ ...won, seat: 2 }, "LeafReferenceMismatch", [4, 0]],
     ] as const) {
       await expect(quests.recordLayer2Session(proof))
         .to.be.revertedWithCustomError(quests, error)

@@ -149,7 +149,7 @@ for (const [library, parseKeys] of libraries) {
     });
 
     it("begins with an epoch header of the trusted hash, and with no other", () => {
-      expect(outcome(() => new BscFinality(at(4000), String(at(3000).hash), parseKeys))).to.equal("OTHER_BLOCK");
+      expect(outcome(() => new BscFinality(at(4000), String(at(3000).hash), parseKeys))).to.equal("BLOCK_HASH_MISMATCH");
       expect(outcome(() => trusting(at(4045)))).to.equal("NOT_AN_EPOCH");
     });
 
@@ -192,10 +192,10 @@ for (const [library, parseKeys] of libraries) {
         outcome(() => finality.prove(header, at(4049), descendants));
       expect(proven(at(4046), at(4047))).to.equal("accepted");
       expect(proven(at(4045), at(4046), at(4047), at(4048))).to.equal("accepted");
-      expect(proven(at(4046))).to.equal("OTHER_BLOCK");
-      expect(proven(at(4045), at(4047))).to.equal("OTHER_BLOCK");
+      expect(proven(at(4046))).to.equal("BLOCK_HASH_MISMATCH");
+      expect(proven(at(4045), at(4047))).to.equal("BLOCK_HASH_MISMATCH");
       expect(proven(at(4048))).to.equal("EARLIER_BLOCK");
-      expect(proven({ ...at(4046), stateRoot: at(4045).stateRoot }, at(4047))).to.equal("OTHER_BLOCK");
+      expect(proven({ ...at(4046), stateRoot: at(4045).stateRoot }, at(4047))).to.equal("BLOCK_HASH_MISMATCH");
     });
 
     it("needs 14 of 21 votes", () => {
@@ -210,7 +210,7 @@ for (const [library, parseKeys] of libraries) {
       const finality = followed();
       const invented = { ...at(4045), stateRoot: at(4046).stateRoot };
       expect(outcome(() => finality.prove(at(4045), at(4047)))).to.equal("accepted");
-      expect(outcome(() => finality.prove(invented, at(4047)))).to.equal("OTHER_BLOCK");
+      expect(outcome(() => finality.prove(invented, at(4047)))).to.equal("BLOCK_HASH_MISMATCH");
       const by = (change: (votes: RawVotes) => void): string =>
         outcome(() => finality.finalBy(tampered(at(4047), change)));
       expect(by((votes) => (votes.signature = votesOf(at(4046)).signature))).to.equal("SIGNATURE_INVALID");

@@ -45,7 +45,7 @@ describe("Layer2, with the contracts and a sequencer", () => {
       return { ok: response.ok, status: response.status, text: async () => text };
     };
     const error = await Layer2.connect(rollup, local.url, ethers.provider, other).catch((cause: unknown) => cause);
-    expect(error).to.be.instanceOf(SdkError).and.to.have.property("code", "OTHER_ROLLUP");
+    expect(error).to.be.instanceOf(SdkError).and.to.have.property("code", "ROLLUP_MISMATCH");
   });
 
   it("opens an account by the first deposit", async () => {

@@ -186,7 +186,7 @@ describe("LedgerAccount", () => {
       const [alice, bob] = [await account(0), await account(1)];
       const { session } = await alice.openSession(balanceOf(0), table(game, 500n));
       const error = await failure(bob.joinSession({ ...session, stake: 50n }, balanceOf(1), NEVER));
-      expect(error.code).to.equal("OTHER_TERMS");
+      expect(error.code).to.equal("TERMS_CHANGED");
       expect(error.context).to.include({ found: 500n });
       await alice.leaveSession(session, balanceOf(0));
       expect(await alice.balance(0)).to.include({ amount: FUNDS });

@@ -57,13 +57,13 @@ describe("play on layer 2, through the SDK and a sequencer", () => {
         alice.transferItem(item, { index: accountOf(1), owner: stranger }, 1n),
         alice.burnItem({ ...item, id: 8n }, 1n),
       ];
-      expect(await Promise.all(calls.map(codeOf))).to.deep.equal(calls.map(() => "OTHER_TERMS"));
+      expect(await Promise.all(calls.map(codeOf))).to.deep.equal(calls.map(() => "TERMS_CHANGED"));
       await bob.joinSession((await api.session(session))!, balanceOf(1), NEVER);
 
       const [market] = (await api.marketsOf(ID)) as [LeafNamed<"Market">];
       const offer = { amount: 5n, price: 30n, until: NEVER };
       expect(await codeOf(alice.offerItem(item, { ...market, feeBps: 0 }, balanceOf(0), offer))).to.equal(
-        "OTHER_TERMS",
+        "TERMS_CHANGED",
       );
       await alice.offerItem(item, market, balanceOf(0), offer);
       const [offered] = (await api.offersOf(ID)).leaves as [LeafNamed<"Item">];
@@ -101,7 +101,7 @@ describe("play on layer 2, through the SDK and a sequencer", () => {
         expect([second.index, hash]).to.deep.equal([first.index, keccak256(signed)]);
         expect([await api.session(first), await api.finished(first)]).to.deep.equal([undefined, undefined]);
         await bob.joinSession(second, balanceOf(1), NEVER);
-        expect(await codeOf(bob.play(first, 1, Uint8Array.of(1)))).to.equal("OTHER_TERMS");
+        expect(await codeOf(bob.play(first, 1, Uint8Array.of(1)))).to.equal("TERMS_CHANGED");
         await bob.play(second, 1, Uint8Array.of(1));
         await until(() => chain.latest.batch.number >= batch);
         const bodies = chain.batches[Number(batch)]?.sealed?.segments.map(({ body }) => hexlify(body));

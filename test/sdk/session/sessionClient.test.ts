@@ -119,7 +119,7 @@ describe("SessionClient", () => {
       [inGold, { stake: STAKE, token: players[0].address }],
     ] as const;
     for (const [sessionId, shown] of wrong) {
-      expect(await failureOf(sessions.join(players[1], sessionId, shown))).to.equal("OTHER_TERMS");
+      expect(await failureOf(sessions.join(players[1], sessionId, shown))).to.equal("TERMS_CHANGED");
     }
     expect(await provider.getTransactionCount(players[1].address)).to.equal(nonce);
   });

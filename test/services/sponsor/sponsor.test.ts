@@ -275,7 +275,7 @@ describe("The sponsor", () => {
       { signed: hexlify(leaving) },
     ];
     expect(await Promise.all(responses.map((body) => post("forces", body)))).to.deep.equal([
-      ...["FORCING_ANOTHER", "NOT_APPLICABLE", "NOT_APPLICABLE", "BAD_REQUEST", "OK"],
+      ...["FORCE_ALREADY_PENDING", "NOT_APPLICABLE", "NOT_APPLICABLE", "BAD_REQUEST", "OK"],
     ]);
     await until(async () => (await api.session(session))?.players[0]?.nonce === seen.players[0]!.nonce + 1n);
     await until(async () => (await api.account(bob.balance.account))?.balances[0]?.amount === GIFT - 6n);

@@ -44,7 +44,7 @@ export async function signOut(address: string): Promise<void> {
   await Promise.all([nameOfWords(address), chatName(address)].map((name) => store.remove(name)));
 }
 
-/** Returns the ways to an account's words and private key. Both may prompt for the passkey, and throw `OTHER_KEY`. */
+/** Returns the ways to an account's words and private key. Both may prompt for the passkey, and throw `KEY_MISMATCH`. */
 export function ownWords({ address, passkey }: Remembered) {
   const find = async (): Promise<string | undefined> => {
     if (passkey === undefined) return store.get(nameOfWords(address));
@@ -54,7 +54,7 @@ export function ownWords({ address, passkey }: Remembered) {
   const words = async (): Promise<string> => {
     const found = fresh.get(address) ?? (await find());
     fresh.delete(address);
-    if (found === undefined || (await addressOf(found)) !== address) throw new ServerError("OTHER_KEY");
+    if (found === undefined || (await addressOf(found)) !== address) throw new ServerError("KEY_MISMATCH");
     return found;
   };
   return { address, words, unlock: async () => keyOfWords(await words()) };

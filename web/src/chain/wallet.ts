@@ -51,7 +51,7 @@ export async function prepareWallet({ wallet, address }: WalletAccount, chain: C
   const [selected] = await askWallet<readonly string[]>(wallet, "eth_accounts");
   if (selected === undefined) throw new HolderError(...LOCKED);
   if (!isSameAddress(selected, address)) {
-    throw new HolderError("OTHER_ACCOUNT", t("Your wallet has changed to another account. Nothing was sent."));
+    throw new HolderError("ACCOUNT_CHANGED", t("Your wallet has changed to another account. Nothing was sent."));
   }
 }
 

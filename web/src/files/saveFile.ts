@@ -26,7 +26,7 @@ export async function opened(key: string, bytes: Uint8Array): Promise<NamedFile>
   const file = await decryptFile(key, bytes);
   if (file !== undefined) return file;
   throw new HolderError(
-    "OTHER_FILE_KEY",
+    "FILE_KEY_MISMATCH",
     t("This key does not open the file. Only the passkey or wallet that encrypted it has the right one."),
   );
 }

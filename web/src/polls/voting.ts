@@ -94,7 +94,7 @@ export async function vote(voter: Voter, { pollId }: Poll, choice: number, inPub
   const ballot = await work.ballot(await secret.material(pollSecretData(poll)), poll, { choice, payee });
   if (ballot === undefined)
     throw new HolderError(
-      "OTHER_RING_KEY",
+      "RING_KEY_MISMATCH",
       t("Your account gives another key now. Vote with the wallet or passkey that you took part with."),
     );
   const call = pollsOf(site).call("vote", [pollId, ballot]);

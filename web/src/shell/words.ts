@@ -35,7 +35,7 @@ const SENTENCES: Readonly<Record<string, string>> = {
   UNKNOWN_LEAF: t("This table is not there any more."),
   UNKNOWN_LEDGER_LEAF: t("This table is not there any more."),
   UNDERFUNDED: t("Too few of your coins are ready to play. Press Add in your wallet."),
-  OTHER_TERMS: t("This table is played for something else than was shown. Nothing was paid."),
+  TERMS_CHANGED: t("This table is played for something else than was shown. Nothing was paid."),
   RULES_REJECTED: t("The rules do not allow this move."),
   WRONG_TIME: t("It is too late for this table, or games are halted. Choose a game again."),
   GAME_RETIRED: t("This game takes no new stakes."),
@@ -46,7 +46,7 @@ const SENTENCES: Readonly<Record<string, string>> = {
   NONCE_MOVED: t(
     "The game server did not confirm your last attempt, but may have carried it out. Nothing more was signed. Look at your coins and tables before you try again.",
   ),
-  OTHER_KEY: t(
+  KEY_MISMATCH: t(
     "That is not the key of your coins. Use the passkey that you began with; or sign out, and sign in with your twelve words.",
   ),
   BAD_WORDS: t("These are not your twelve words in their order. Compare each one with your sheet."),

@@ -114,7 +114,7 @@ export async function forceOut(holder: Holder, token: Token, to: string): Promis
   const rejection = await askToForce(site.server, signed).catch(({ code }: { readonly code: string }) => code);
   if (rejection === undefined) return;
   // A second entry for the same nonce would cost its price, and do nothing.
-  if (rejection === "FORCING_ANOTHER" || rejection === "NOT_APPLICABLE")
+  if (rejection === "FORCE_ALREADY_PENDING" || rejection === "NOT_APPLICABLE")
     throw new HolderError(
       rejection,
       t("An earlier transaction of yours is still on its way. Try again after the next batch."),

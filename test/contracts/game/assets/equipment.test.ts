@@ -161,7 +161,7 @@ describe("GameAssets: what holders and games may do", () => {
       const foreign = idOf("equipment", 1n, { gameId: OTHER_GAME });
       await assets.connect(rival).mint(alice, foreign, 1n);
       await expect(assets.connect(operator).equip(alice, alicesHero, SLOT, foreign))
-        .to.be.revertedWithCustomError(assets, "AssetOfOtherGame")
+        .to.be.revertedWithCustomError(assets, "AssetGameMismatch")
         .withArgs(foreign, GAME);
     });
 
@@ -409,7 +409,7 @@ describe("GameAssets: what holders and games may do", () => {
         [potion, own],
       ]) {
         await expect(assets.connect(rival).consume(OTHER_GAME, alice, ids, [1n, 1n]))
-          .to.be.revertedWithCustomError(assets, "AssetOfOtherGame")
+          .to.be.revertedWithCustomError(assets, "AssetGameMismatch")
           .withArgs(potion, OTHER_GAME);
       }
     });

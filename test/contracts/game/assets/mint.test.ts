@@ -189,7 +189,7 @@ describe("GameAssets: mint", () => {
       await assets.connect(rival).defineItem(OTHER_GAME, params());
       const own = idOf("item", 1n, { gameId: OTHER_GAME });
       await expect(assets.connect(rival).mintBatch(OTHER_GAME, rival, [own, potion], [1n, 1n]))
-        .to.be.revertedWithCustomError(assets, "AssetOfOtherGame")
+        .to.be.revertedWithCustomError(assets, "AssetGameMismatch")
         .withArgs(potion, OTHER_GAME);
     });
 

@@ -54,7 +54,7 @@ describe("Marketplace: attacks", () => {
         const { proceeds } = divided(PRICE);
         await gold.setFee(100n);
         await expect(go())
-          .to.be.revertedWithCustomError(market, "TokenMovedOther")
+          .to.be.revertedWithCustomError(market, "TransferAmountMismatch")
           .withArgs(await gold.getAddress(), (proceeds * 99n) / 100n, proceeds);
         expect(await assets.balanceOf(alice, potion)).to.equal(10n);
       });
@@ -96,7 +96,7 @@ describe("Marketplace: attacks", () => {
     await gold.setReaction(gold, gold.interface.encodeFunctionData("burn", [venue.market, 1n]));
     await expect(fill(fixture, bob, order, await sign(venue, alice, order), 1n)).to.be.revertedWithCustomError(
       market,
-      "TokenMovedOther",
+      "TransferAmountMismatch",
     );
   });
 

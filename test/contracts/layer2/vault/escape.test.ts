@@ -101,7 +101,7 @@ describe("RollupVault: escape", () => {
   it("reverts for another account than the one that the leaf names, true or forged", async () => {
     const { bank, bankOf, batch } = await load(frozen);
     await expect(bank.escape(batch, bankOf.proof(2), bankOf.proof(3)))
-      .to.be.revertedWithCustomError(bank, "OtherLeafNamed")
+      .to.be.revertedWithCustomError(bank, "LeafReferenceMismatch")
       .withArgs(3, 1);
     const account = bankOf.proof(1);
     const forged: LeafProofStruct = { ...account, leaf: "0x01" + bob.address.slice(2) + account.leaf.slice(44) };

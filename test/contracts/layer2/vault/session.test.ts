@@ -97,7 +97,7 @@ describe("RollupVault: sessions after a freeze", () => {
       [bank.escapeSession(batch, session, game, balances, [...accounts].reverse()), 3, 1],
     ] as const;
     for (const [call, given, named] of cases) {
-      await expect(call).to.be.revertedWithCustomError(bank, "OtherLeafNamed").withArgs(given, named);
+      await expect(call).to.be.revertedWithCustomError(bank, "LeafReferenceMismatch").withArgs(given, named);
     }
   });
 

@@ -24,7 +24,7 @@ export async function votedHeader(prover: Prover, anchor: VotedAnchor, headerAt:
     if (!(error instanceof FinalityError)) throw error;
     const text = `On ${anchor.name}, ${error.message}.`;
     if (error.code === "SET_UNKNOWN" || provesNothing(error)) throw new Unavailable(text);
-    throw new Lie(error.code === "OTHER_BLOCK" ? "block" : "votes", text);
+    throw new Lie(error.code === "BLOCK_HASH_MISMATCH" ? "block" : "votes", text);
   }
 }
 
