@@ -12,7 +12,7 @@ import { readRoleTable } from "../deploy/roles/roleTable";
 import { cautionsOf } from "../deploy/validateParameters";
 import { networkParameters } from "./networkParameters";
 import { TaskError } from "./taskError";
-import { inWords, openBuildSession } from "./session";
+import { withExplainedErrors, openBuildSession } from "./session";
 import { withSessionParams, type BuildArgs } from "./taskParams";
 
 withSessionParams(
@@ -31,7 +31,7 @@ withSessionParams(
     for (const caution of cautionsOf(parameters)) say(`  caution: ${caution}`);
     // Also on a local chain: there Hardhat would raise the price with each transaction, far above the announced one.
     const fees = session.fees ?? (() => feesOf(provider, session.chainId));
-    const { missing, present, gas, gasPrice, cost, balance, ...likely } = await inWords(session, () =>
+    const { missing, present, gas, gasPrice, cost, balance, ...likely } = await withExplainedErrors(session, () =>
       preflight({ deployer: account.address, provider, parameters, artifacts, fees }),
     );
     say(`  ${missing.length} contracts to create, ${present.length} exist`);
@@ -60,10 +60,10 @@ withSessionParams(
     const origin = buildOrigin(buildCompilations(hre.config.paths.artifacts));
     const run = (): Promise<Deployment> =>
       deploy({ signer, parameters, recorder, artifacts, observe, origin, fees: noMoreThan(gasPrice, fees) });
-    const { record } = await inWords(session, () => (forgotten ? run() : holdingRecord(session.recordFile, run)));
+    const { record } = await withExplainedErrors(session, () => (forgotten ? run() : holdingRecord(session.recordFile, run)));
     const width = Math.max(...Object.keys(record.contracts).map((name) => name.length));
     for (const [name, { address }] of Object.entries(record.contracts)) say(`${name.padEnd(width)} ${address}`);
-    const left = await inWords(session, () =>
+    const left = await withExplainedErrors(session, () =>
       readRoleTable({ provider: signer.provider ?? provider, parameters, record, artifacts }),
     );
     const different = left.rows.filter(({ verdict }) => verdict !== "same");

@@ -1,12 +1,12 @@
 import { formatEther, type ErrorDescription } from "ethers";
-import { errorWords } from "../protocol/contractErrors/words";
+import { findExplanation } from "../protocol/contractErrors/explanation";
 import { CONTRACT_NAMES, interfaceOf, type ArtifactSource } from "../deploy/contracts";
 import { revertData } from "../protocol/revertData";
 import { CONTRACT_ERRORS } from "../protocol/contractErrors/all";
 
 /** Since when, or from when on, something can be done. */
 export function fromWhenOn(earliest: bigint, now: bigint): string {
-  return earliest <= now ? "now" : `from ${timeInWords(earliest)} on`;
+  return earliest <= now ? "now" : `from ${formatTime(earliest)} on`;
 }
 
 /** Decodes a contract's revert: an error that one of ours declares, or a text or a panic of any. */
@@ -33,7 +33,7 @@ export async function contractError(error: unknown, artifacts: ArtifactSource): 
 /** Explains in words why a call failed; undefined where the reason is unknown. */
 export async function explain(error: unknown, artifacts: ArtifactSource): Promise<string | undefined> {
   const reason = await revertOf(error, artifacts);
-  if (reason !== undefined) return inWords(reason);
+  if (reason !== undefined) return formatRevert(reason);
   const text = error instanceof Error ? error.message : String(error);
   if (/insufficient funds|doesn't have enough funds/i.test(text)) {
     return "the account has not enough native coin for the gas and the value: send it some";
@@ -42,25 +42,25 @@ export async function explain(error: unknown, artifacts: ArtifactSource): Promis
 }
 
 /** `LaneFull(chainId 97, inFlight 2048)` → "Lane full (chainId 97, inFlight 2048): <meaning>; <remedy>" */
-export function inWords(error: ErrorDescription): string {
+export function formatRevert(error: ErrorDescription): string {
   if (!isDeclared(error)) return `reverted: ${error.args.join(", ")}`;
   const words = error.name.replace(/([a-z0-9])([A-Z])/g, "$1 $2").toLowerCase();
-  const values = error.fragment.inputs.map(({ name }, index) => `${name} ${valueInWords(name, error.args[index])}`);
+  const values = error.fragment.inputs.map(({ name }, index) => `${name} ${formatValue(name, error.args[index])}`);
   const shown = values.length === 0 ? "" : ` (${values.join(", ")})`;
-  const explained = errorWords(CONTRACT_ERRORS, error.name);
+  const explained = findExplanation(CONTRACT_ERRORS, error.name);
   const text = `${words.charAt(0).toUpperCase()}${words.slice(1)}${shown}`;
   return explained === undefined ? text : `${text}: ${explained.join("; ")}`;
 }
 
 const TIMES = /^(timestamp|earliest|validUntil|deadline|latest|withdrawableAt|readyAt|from|until|dueAt|idleAt)$/;
 
-function valueInWords(name: string, value: unknown): string {
-  if (typeof value === "bigint" && TIMES.test(name) && value > 1_000_000_000n) return timeInWords(value);
+function formatValue(name: string, value: unknown): string {
+  if (typeof value === "bigint" && TIMES.test(name) && value > 1_000_000_000n) return formatTime(value);
   if (typeof value === "bigint" && name === "deposit") return `${formatEther(value)} coins`;
   return String(value);
 }
 
-export function timeInWords(seconds: bigint): string {
+export function formatTime(seconds: bigint): string {
   if (seconds === 0n) return "never";
   return seconds > 8_640_000_000_000n ? `${seconds}` : new Date(Number(seconds) * 1_000).toISOString();
 }

@@ -1,6 +1,6 @@
 import { networkSettings } from "../deploy/parameters/networkFile";
 import { parametersOf, type DeploymentParameters } from "../deploy/parameters";
-import { inWords, type Session } from "./session";
+import { withExplainedErrors, type Session } from "./session";
 
 /**
  * The deployment's parameters of the network that a task runs on; says where they come from. Accounts 1 to 7 of a local node
@@ -10,7 +10,7 @@ export async function networkParameters(session: Session): Promise<DeploymentPar
   const accounts = (await session.hre.ethers.getSigners()).map(({ address }) => address);
   const [, multisig = "", guardian = "", ...others] = accounts;
   const { network, chainId, say } = session;
-  return inWords(session, () =>
+  return withExplainedErrors(session, () =>
     Promise.resolve().then(() => {
       const { settings, file, overridden } = networkSettings(network, process.env);
       if (file !== undefined) say(`parameters of ${file}`);

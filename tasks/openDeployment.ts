@@ -2,7 +2,7 @@ import { connectContracts, type DeployedContracts, type TokenContracts } from ".
 import { connect, type ContractTypes } from "../deploy/contracts";
 import { fileRecorder, type DeploymentRecord } from "../deploy/record/record";
 import { TaskError } from "./taskError";
-import { type Session, inWords } from "./session";
+import { type Session, withExplainedErrors } from "./session";
 import { parseAccount } from "./parseValues";
 
 export async function loadRecord(session: Session): Promise<DeploymentRecord> {
@@ -32,7 +32,7 @@ export async function loadDeployed(session: Session): Promise<DeploymentRecord> 
 /** The deployment's contracts, read-only. */
 export async function openDeployment(session: Session): Promise<DeployedContracts> {
   const record = await loadDeployed(session);
-  return inWords(session, () => connectContracts(record, session.provider, session.artifacts));
+  return withExplainedErrors(session, () => connectContracts(record, session.provider, session.artifacts));
 }
 
 /** COS and what gives it out, on the home chain. */
@@ -72,7 +72,7 @@ export async function openToken(session: Session, token: string): Promise<Contra
   } else {
     const { qscFactory } = await openDeployment(session);
     address = await qscFactory.tokenOf(token);
-    if (BigInt(address) === 0n) throw new TaskError(`--token ${token}: ${noTokenWords(token)}`);
+    if (BigInt(address) === 0n) throw new TaskError(`--token ${token}: ${noTokenMessage(token)}`);
   }
   if ((await session.provider.getCode(address)) === "0x") {
     throw new TaskError(`--token ${address}: there is no contract at this address`);
@@ -80,7 +80,7 @@ export async function openToken(session: Session, token: string): Promise<Contra
   return connect("QSC", address, session.provider, session.artifacts);
 }
 
-function noTokenWords(symbol: string): string {
+function noTokenMessage(symbol: string): string {
   if (symbol === "BNB") return "BNB is no token, and stays on its chain";
   return symbol === "COS"
     ? "COS is no QSC, and has no lockbox to that chain yet: qsc:lockbox creates one"

@@ -2,7 +2,7 @@ import { task } from "hardhat/config";
 import { readRoleTable, type RoleRow, type RoleTable } from "../deploy/roles/roleTable";
 import { networkParameters } from "./networkParameters";
 import { TaskError } from "./taskError";
-import { acceptWithoutLogs, inWords, openSession } from "./session";
+import { acceptWithoutLogs, withExplainedErrors, openSession } from "./session";
 import { loadDeployed } from "./openDeployment";
 import { withCommonParams, withLogParam, type LogArgs } from "./taskParams";
 
@@ -22,7 +22,7 @@ withLogParam(
     const session = await openSession(hre, args);
     const [record, parameters] = [await loadDeployed(session), await networkParameters(session)];
     const { provider, artifacts, say } = session;
-    const table = await inWords(session, () => readRoleTable({ provider, artifacts, parameters, record }));
+    const table = await withExplainedErrors(session, () => readRoleTable({ provider, artifacts, parameters, record }));
     const { rows, complete } = table;
 
     const width = (key: keyof typeof HEAD): number => Math.max(...[HEAD, ...rows].map((row) => row[key].length));

@@ -195,7 +195,7 @@ async function reaching<Result>(hre: HardhatRuntimeEnvironment, action: () => Pr
 }
 
 /** Runs `action`; an error of our contracts, or of the deployment, ends the task in words. */
-export async function inWords<Result>(session: Session, action: () => Promise<Result>): Promise<Result> {
+export async function withExplainedErrors<Result>(session: Session, action: () => Promise<Result>): Promise<Result> {
   try {
     return await action();
   } catch (error) {
@@ -214,8 +214,8 @@ export async function inWords<Result>(session: Session, action: () => Promise<Re
         error,
       );
     }
-    const words = await explain(error, session.artifacts);
-    if (words === undefined) throw error;
-    throw new TaskError(words, error);
+    const explanation = await explain(error, session.artifacts);
+    if (explanation === undefined) throw error;
+    throw new TaskError(explanation, error);
   }
 }

@@ -17,7 +17,7 @@ export class EnvironmentReader {
 
   required(key: string, purpose: string): string {
     const value = this.optional(key);
-    if (value === undefined) throw new DeploymentError(missingWords(purpose), { key });
+    if (value === undefined) throw new DeploymentError(missingValueMessage(purpose), { key });
     return value;
   }
 
@@ -56,13 +56,13 @@ export class EnvironmentReader {
   requireAll(): void {
     const [first, ...others] = this.missing;
     if (first === undefined) return;
-    const [key, words] = first;
-    throw new DeploymentError([words, ...others.map((each) => each.join(": "))].join("\n"), { key });
+    const [key, message] = first;
+    throw new DeploymentError([message, ...others.map((each) => each.join(": "))].join("\n"), { key });
   }
 
   private expected(key: string, purpose: string): string | undefined {
     const value = this.optional(key);
-    if (value === undefined) this.missing.set(key, missingWords(purpose));
+    if (value === undefined) this.missing.set(key, missingValueMessage(purpose));
     return value;
   }
 
@@ -76,7 +76,7 @@ export class EnvironmentReader {
   }
 }
 
-function missingWords(purpose: string): string {
+function missingValueMessage(purpose: string): string {
   return `is missing: set it to ${purpose}`;
 }
 

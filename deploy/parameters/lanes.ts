@@ -42,11 +42,11 @@ export const LOCAL_LANE_LIMITS: LaneLimits = { cadence: 1n, maxGas: 5_000_000n, 
 
 type Values<Fields> = { readonly [Key in keyof Fields]: unknown };
 
-export function feesInWords({ base, perGas, perByte }: Values<LaneFees>): string {
+export function formatLaneFees({ base, perGas, perByte }: Values<LaneFees>): string {
   return `${base} + ${perGas}/gas + ${perByte}/byte mwei`;
 }
 
-export function limitsInWords({ cadence, maxGas, maxBytes }: Values<LaneLimits>): string {
+export function formatLaneLimits({ cadence, maxGas, maxBytes }: Values<LaneLimits>): string {
   return `cadence ${cadence}, ${maxGas} gas, ${maxBytes} bytes`;
 }
 

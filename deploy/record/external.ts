@@ -7,12 +7,12 @@ import { EXTERNAL_KEYS, EXTERNAL_NAMES, type CommerceParameters, type ExternalNa
 import type { DeploymentRecord } from "./record";
 
 /** Each external contract in words, with calls of its views that return the address of another contract. */
-const KINDS: Readonly<Record<ExternalName, { readonly words: string; readonly views: readonly string[] }>> = {
+const KINDS: Readonly<Record<ExternalName, { readonly description: string; readonly views: readonly string[] }>> = {
   SwapRouter: {
-    words: "router of PancakeSwap v2 or Uniswap v2",
+    description: "router of PancakeSwap v2 or Uniswap v2",
     views: [SWAP_ROUTER.encodeFunctionData("factory"), SWAP_ROUTER.encodeFunctionData("WETH")],
   },
-  EAS: { words: "attestation service (EAS or BAS)", views: [EAS.encodeFunctionData("getSchemaRegistry")] },
+  EAS: { description: "attestation service (EAS or BAS)", views: [EAS.encodeFunctionData("getSchemaRegistry")] },
 };
 
 /** Finds a mistaken address, such as one of another chain. An imitation passes. */
@@ -41,8 +41,8 @@ export async function checkExternal(
     const address = commerce[name];
     if (address === undefined) continue;
     if (!(await isOfKind(provider, name, address))) {
-      const words = `${address} is no ${KINDS[name].words} on this chain: correct it, or leave it empty`;
-      throw new DeploymentError(words, { key: EXTERNAL_KEYS[name] });
+      const description = `${address} is no ${KINDS[name].description} on this chain: correct it, or leave it empty`;
+      throw new DeploymentError(description, { key: EXTERNAL_KEYS[name] });
     }
     const known = recorded[name];
     entries.push([

@@ -5,7 +5,7 @@ import type { DeployedAbis } from "../../protocol/deployedAbis";
 import { interfaceOf, type ArtifactSource, type ContractName } from "../contracts";
 import { eventsSince } from "../eventLogs";
 import type { Finding } from "../finding";
-import { NO_FEES, feesInWords, limitsInWords } from "../parameters/lanes";
+import { NO_FEES, formatLaneFees, formatLaneLimits } from "../parameters/lanes";
 import {
   recordableArgs,
   type ContractRecord,
@@ -43,13 +43,13 @@ const DECIDES_BY_EVENT: {
     LaneAdded: ({ chainId, gateway }) => ({
       [`lane ${chainId}`]: gateway,
       [`lane ${chainId} paused`]: false,
-      [`lane ${chainId} fees`]: feesInWords(NO_FEES),
+      [`lane ${chainId} fees`]: formatLaneFees(NO_FEES),
     }),
     LimitsSet: ({ chainId, cadence, maxGas, maxBytes }) => ({
-      [`lane ${chainId} limits`]: limitsInWords({ cadence, maxGas, maxBytes }),
+      [`lane ${chainId} limits`]: formatLaneLimits({ cadence, maxGas, maxBytes }),
     }),
     FeesSet: ({ chainId, base, perGas, perByte }) => ({
-      [`lane ${chainId} fees`]: feesInWords({ base, perGas, perByte }),
+      [`lane ${chainId} fees`]: formatLaneFees({ base, perGas, perByte }),
     }),
     LanePauseSet: ({ chainId, paused }) => ({ [`lane ${chainId} paused`]: paused }),
   },

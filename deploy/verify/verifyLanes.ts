@@ -1,6 +1,6 @@
 import type { Deployment } from "../deployment";
 import { finding, type Finding } from "../finding";
-import { feesInWords, NO_FEES, limitsInWords } from "../parameters/lanes";
+import { formatLaneFees, NO_FEES, formatLaneLimits } from "../parameters/lanes";
 
 /** Compares the gateway's lanes with those of the parameters and the record. */
 export async function verifyLanes(
@@ -22,10 +22,10 @@ export async function verifyLanes(
     const lane = parameters.lanes.find((each) => each.chainId === chainId);
     const [fees, limits] = [`lane ${chainId} fees`, `lane ${chainId} limits`];
     if (lane !== undefined || decided.has(fees)) {
-      findings.push(finding(fees, feesInWords(lane?.fees ?? NO_FEES), feesInWords(await gateway.laneFees(chainId))));
+      findings.push(finding(fees, formatLaneFees(lane?.fees ?? NO_FEES), formatLaneFees(await gateway.laneFees(chainId))));
     }
     if (lane !== undefined || decided.has(limits)) {
-      findings.push(finding(limits, lane && limitsInWords(lane.limits), limitsInWords(state)));
+      findings.push(finding(limits, lane && formatLaneLimits(lane.limits), formatLaneLimits(state)));
     }
   }
   for (const chainId of open) {

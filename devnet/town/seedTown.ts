@@ -47,8 +47,8 @@ async function build({ server: { origin }, network, wallet, provider, contracts 
     });
 
   const works = [];
-  for (const { model, price, ...words } of WORKS) {
-    const metadata = jsonFile({ ...words, ...(model && { model: fileIdOf(model) }) });
+  for (const { model, price, ...texts } of WORKS) {
+    const metadata = jsonFile({ ...texts, ...(model && { model: fileIdOf(model) }) });
     const sent = await send(world, "publish", `ipfs://${fileIdOf(metadata).cid}`, 1_000, false, 500, parseEther(price));
     works.push({ sent, files: model ? [metadata, model] : [metadata] });
   }

@@ -14,7 +14,7 @@ import { STAKING_ERRORS } from "./staking";
 import { TOKEN_ERRORS } from "./tokens";
 import { VALIDATOR_ERRORS } from "./validators";
 import { WORLD_ERRORS } from "./world";
-import type { ErrorCatalogue } from "./words";
+import type { ErrorCatalogue } from "./explanation";
 
 /** Every error that has words. A browser imports the part that it needs instead. */
 export const CONTRACT_ERRORS: ErrorCatalogue = {

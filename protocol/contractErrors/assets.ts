@@ -1,4 +1,4 @@
-import type { ErrorCatalogue } from "./words";
+import type { ErrorCatalogue } from "./explanation";
 
 /** Errors of `GameAssets` and `Marketplace`. */
 export const ASSET_ERRORS: ErrorCatalogue = {

@@ -1,4 +1,4 @@
-import type { ErrorCatalogue } from "./words";
+import type { ErrorCatalogue } from "./explanation";
 
 /** Errors of `StateChannels`. */
 export const CHANNEL_ERRORS: ErrorCatalogue = {

@@ -1,4 +1,4 @@
-import type { ErrorCatalogue } from "./words";
+import type { ErrorCatalogue } from "./explanation";
 
 /** Errors of `Mutual`. */
 export const COVER_ERRORS: ErrorCatalogue = {

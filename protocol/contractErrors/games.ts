@@ -1,4 +1,4 @@
-import type { ErrorCatalogue } from "./words";
+import type { ErrorCatalogue } from "./explanation";
 
 /** Errors of `GameRegistry` and `GameEngine`. */
 export const GAME_ERRORS: ErrorCatalogue = {

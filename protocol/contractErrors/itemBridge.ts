@@ -1,4 +1,4 @@
-import type { ErrorCatalogue } from "./words";
+import type { ErrorCatalogue } from "./explanation";
 
 /** Errors of `ItemLockbox` and `BridgedItems`. */
 export const ITEM_BRIDGE_ERRORS: ErrorCatalogue = {

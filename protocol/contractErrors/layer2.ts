@@ -1,4 +1,4 @@
-import type { ErrorCatalogue } from "./words";
+import type { ErrorCatalogue } from "./explanation";
 
 /** Errors of `RollupVault` and `Rollup` that players and holders meet. */
 export const LAYER2_ERRORS: ErrorCatalogue = {

@@ -1,4 +1,4 @@
-import type { ErrorCatalogue } from "./words";
+import type { ErrorCatalogue } from "./explanation";
 
 /** Errors of a `Gateway`. */
 export const MESSAGE_ERRORS: ErrorCatalogue = {

@@ -1,4 +1,4 @@
-import type { ErrorCatalogue } from "./words";
+import type { ErrorCatalogue } from "./explanation";
 
 /** Errors of `Names` and `SavingsModule`. */
 export const PEOPLE_ERRORS: ErrorCatalogue = {

@@ -1,4 +1,4 @@
-import type { ErrorCatalogue } from "./words";
+import type { ErrorCatalogue } from "./explanation";
 
 /** Errors of OpenZeppelin's `AccessManager` and `AccessControl`. */
 export const ROLE_ERRORS: ErrorCatalogue = {

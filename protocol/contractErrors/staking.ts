@@ -1,4 +1,4 @@
-import type { ErrorCatalogue } from "./words";
+import type { ErrorCatalogue } from "./explanation";
 
 /** Errors of pledges, revenue, vesting and airdrops. */
 export const STAKING_ERRORS: ErrorCatalogue = {

@@ -1,4 +1,4 @@
-import type { ErrorCatalogue } from "./words";
+import type { ErrorCatalogue } from "./explanation";
 
 /** Errors of ERC-20, ERC-1155 and ERC-7943, of a `QSC` and its factory, and of a `Lockbox`. */
 export const TOKEN_ERRORS: ErrorCatalogue = {

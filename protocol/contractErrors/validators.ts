@@ -1,4 +1,4 @@
-import type { ErrorCatalogue } from "./words";
+import type { ErrorCatalogue } from "./explanation";
 
 /** Errors of `ValidatorRegistry` and `Delegation`. */
 export const VALIDATOR_ERRORS: ErrorCatalogue = {

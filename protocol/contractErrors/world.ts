@@ -1,4 +1,4 @@
-import type { ErrorCatalogue } from "./words";
+import type { ErrorCatalogue } from "./explanation";
 
 /** Errors of `World` and `Files`. */
 export const WORLD_ERRORS: ErrorCatalogue = {

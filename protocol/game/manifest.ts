@@ -19,14 +19,14 @@ export const secureUrl = z
     "give an https URL without a fragment",
   );
 
-const itemWords = z.object({ name: text(40), line: text(120) });
-const words = itemWords.extend({ rules: z.array(text(300)).max(6).default([]) });
+const itemTexts = z.object({ name: text(40), line: text(120) });
+const texts = itemTexts.extend({ rules: z.array(text(300)).max(6).default([]) });
 /** The same words in other languages, by their tags of BCP 47, such as `zh-Hans`. */
-const translated = <Words extends z.ZodType>(each: Words) => z.record(z.string().max(16), each).default({});
+const translated = <Texts extends z.ZodType>(each: Texts) => z.record(z.string().max(16), each).default({});
 
 /** Schema of a game's manifest: the JSON file that its `uri` in `GameRegistry` names, as `ipfs://<cid>`. */
-export const manifestSchema = words.extend({
-  translations: translated(words),
+export const manifestSchema = texts.extend({
+  translations: translated(texts),
   /** PNG or WebP, three wide and two high. */
   picture: file(MAX_BYTES.picture),
   /** One HTML file that speaks the table protocol. */
@@ -43,19 +43,19 @@ export const manifestSchema = words.extend({
   /** Equipment whose pieces are alike and transferable, by its number in `GameAssets`. A player may show one at a table, whose rules must implement `IGameItems`. */
   items: z
     .array(
-      itemWords.extend({
+      itemTexts.extend({
         number: z.int().min(1),
         picture: file(MAX_BYTES.picture),
         /** A GLB file that visitors of the world can wear. */
         model: file(MAX_BYTES.wearable).optional(),
-        translations: translated(itemWords),
+        translations: translated(itemTexts),
       }),
     )
     .max(32)
     .default([]),
   /** Names of the bits of `IGameAchievements`, from bit 0 on. */
   achievements: z
-    .array(itemWords.extend({ translations: translated(itemWords) }))
+    .array(itemTexts.extend({ translations: translated(itemTexts) }))
     .max(32)
     .default([]),
 });

@@ -10,7 +10,7 @@ export const RESTORE_RESERVE = "tell the operators that are not ready (validator
 export interface QuorumReserve {
   /** True if the quorum survives the failure of one more signer. */
   readonly hasReserve: boolean;
-  readonly words: string;
+  readonly summary: string;
 }
 
 /**
@@ -39,6 +39,6 @@ export async function quorumReserve(
   const counted = `${ready} of ${signers.length} signers are ready, ${needed} are needed`;
   return {
     hasReserve: ready > needed,
-    words: absent.length === 0 ? counted : `${counted}; not ready: ${absent.join(", ")}`,
+    summary: absent.length === 0 ? counted : `${counted}; not ready: ${absent.join(", ")}`,
   };
 }

@@ -2,18 +2,18 @@ import { CHANNEL_ERRORS } from "../../protocol/contractErrors/channels";
 import { GAME_ERRORS } from "../../protocol/contractErrors/games";
 import { LAYER2_ERRORS } from "../../protocol/contractErrors/layer2";
 import { TOKEN_ERRORS } from "../../protocol/contractErrors/tokens";
-import { type ErrorCatalogue, errorWords } from "../../protocol/contractErrors/words";
+import { type ErrorCatalogue, findExplanation } from "../../protocol/contractErrors/explanation";
 
 /** Errors of the contracts that this SDK calls. */
 const CONTRACT_ERRORS: ErrorCatalogue = { ...GAME_ERRORS, ...CHANNEL_ERRORS, ...LAYER2_ERRORS, ...TOKEN_ERRORS };
 
-export interface ContractErrorWords {
+export interface ContractErrorExplanation {
   readonly means: string;
   readonly remedy: string;
 }
 
 /** Explains a contract error by its name; undefined if the catalogue does not have it. */
-export function explainContractError(name: string): ContractErrorWords | undefined {
-  const words = errorWords(CONTRACT_ERRORS, name);
-  return words === undefined ? undefined : { means: words[0], remedy: words[1] };
+export function explainContractError(name: string): ContractErrorExplanation | undefined {
+  const explanation = findExplanation(CONTRACT_ERRORS, name);
+  return explanation === undefined ? undefined : { means: explanation[0], remedy: explanation[1] };
 }

@@ -6,7 +6,7 @@ import type { Loan } from "../../protocol/layer2/loan";
 import { itemOf } from "../../protocol/game/assetId";
 import { addressOf, type NameSource } from "../chain/addressOf";
 import { SdkError } from "../errors";
-import { firstWords, request, type FetchResponse, type Fetch } from "../transport/fetch";
+import { excerpt, request, type FetchResponse, type Fetch } from "../transport/fetch";
 import type { SessionId } from "./terms";
 
 const whole = z
@@ -524,7 +524,7 @@ function read<Value>(path: string, status: number, text: string, form: z.ZodType
   } catch (cause) {
     // The answer of a proxy in front of the sequencer, such as a rate limit.
     if (status !== 200)
-      throw new SdkError("SEQUENCER_REJECTED", { context: { path, status, message: firstWords(text) } });
+      throw new SdkError("SEQUENCER_REJECTED", { context: { path, status, message: excerpt(text) } });
     throw new SdkError("SEQUENCER_FAILED", { context: { path, status }, cause });
   }
   if (status !== 200) {

@@ -38,4 +38,4 @@ export async function request(
 }
 
 /** Returns the first 200 characters of an answer, for error messages. */
-export const firstWords = (text: string): string => text.slice(0, 200);
+export const excerpt = (text: string): string => text.slice(0, 200);

@@ -2,7 +2,7 @@ import type { FastifyInstance } from "fastify";
 import * as z from "zod";
 import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
 import { clientAddress } from "../../runtime/http/clientAddress";
-import { EndpointWords } from "../../runtime/chain/endpoints/endpointWords";
+import { EndpointRedactor } from "../../runtime/chain/endpoints/endpointRedactor";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
@@ -58,13 +58,13 @@ export function addChainProxy(
   endpoint: string,
   { limits, clock, log }: { readonly limits: CallLimits; readonly clock: Clock; readonly log: Log },
 ): void {
-  const words = new EndpointWords(endpoint);
+  const redactor = new EndpointRedactor(endpoint);
   const cache = new ResponseCache(clock);
   const fail = (reason: string): never => {
     log.warn({ path, reason }, "the endpoint of a chain does not answer");
     throw new HttpError(502, "RPC_UNAVAILABLE", "the endpoint of this chain does not answer: try again");
   };
-  const lost = (error: Error): never => fail(words.first(`${error.cause ?? error}`));
+  const lost = (error: Error): never => fail(redactor.first(`${error.cause ?? error}`));
 
   /** Returns the endpoint's answers in the order of the calls. */
   const ask = async (calls: readonly Call[]): Promise<readonly Outcome[]> => {
@@ -72,8 +72,8 @@ export function addChainProxy(
     const body = JSON.stringify(calls.length === 1 ? numbered[0] : numbered);
     const response = await httpRequest(new URL(endpoint), AbortSignal.timeout(TIMEOUT_MS), body).catch(lost);
     const text = await readResponseText(response, MAX_RESPONSE_BYTES).catch(lost);
-    if (response.status !== 200) return fail(`HTTP status ${response.status}: ${words.first(text)}`);
-    return outcomesIn(words.whole(text), calls.length) ?? fail(`the answer is not JSON-RPC: ${words.first(text)}`);
+    if (response.status !== 200) return fail(`HTTP status ${response.status}: ${redactor.first(text)}`);
+    return outcomesIn(redactor.whole(text), calls.length) ?? fail(`the answer is not JSON-RPC: ${redactor.first(text)}`);
   };
 
   app.post(path, async (request, reply) => {

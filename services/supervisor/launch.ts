@@ -63,7 +63,7 @@ export async function planLaunch(site: SiteConfig, signal: AbortSignal): Promise
 }
 
 /** Says what a launch pays for, and what the site may spend afterwards. */
-export function launchInWords({ sponsor }: SiteConfig, { bond, games }: Launch): string {
+export function formatLaunch({ sponsor }: SiteConfig, { bond, games }: Launch): string {
   const gasBudgets = BigInt(PURPOSES.filter((purpose) => purpose !== "gifts").length);
   const [gas, advance] = [gasBudgets * sponsor.dailyGas, sponsor.maxAdvance].map(formatEther);
   return [

@@ -3,7 +3,7 @@ import { renderFindings } from "../../relayer/app/doctor/doctor";
 import type { Finding } from "../../relayer/app/doctor/finding";
 import { HAS_BOND } from "../../relayer/app/doctor/layer2Findings";
 import { RelayerError } from "../../runtime/errors";
-import { launch, launchInWords, planLaunch } from "./launch";
+import { launch, formatLaunch, planLaunch } from "./launch";
 import type { SiteConfig } from "./siteConfig";
 import { keptFacts, siteFacts } from "./siteFacts";
 import { chainFindings, machineFindings } from "./siteFindings";
@@ -32,7 +32,7 @@ export async function prepareSite(site: SiteConfig, yes: boolean, say: (line: st
     return say(failed.length === 0 ? `${findings.length} checks passed` : renderFindings(failed));
   }
   demand(forLaunch);
-  say(launchInWords(site, plan));
+  say(formatLaunch(site, plan));
   if (!yes && !(await agrees())) {
     throw new RelayerError("CONFIG_INVALID", "nothing was sent: answer yes at a terminal, or give --yes");
   }

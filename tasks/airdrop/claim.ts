@@ -1,6 +1,6 @@
 import { formatEther, isHexString } from "ethers";
 import { task } from "hardhat/config";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openCOS } from "../openDeployment";
 import { openSession } from "../session";
@@ -49,8 +49,8 @@ withCommonParams(task("airdrop:claim", "Claims what a round holds for an account
     const amount = BigInt(entry.amount);
     if (await airdrop.isClaimed(round, index)) throw new TaskError(`${account} was paid in round ${round} already`);
     const now = await session.time();
-    if (now < open.start) throw new TaskError(`round ${round} opens at ${timeInWords(open.start)}`);
-    if (now >= open.end) throw new TaskError(`round ${round} ended at ${timeInWords(open.end)}`);
+    if (now < open.start) throw new TaskError(`round ${round} opens at ${formatTime(open.start)}`);
+    if (now >= open.end) throw new TaskError(`round ${round} ended at ${formatTime(open.end)}`);
 
     const to = await airdrop.getAddress();
     let data: string;

@@ -1,6 +1,6 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import {
   actForRole,
@@ -40,8 +40,8 @@ withRoleParams(task("airdrop:open", "Opens an airdrop round, funded with what it
     const { cos, airdrop, airdropVault } = await openCOS(session);
     const context = { session, args, record: await loadDeployed(session) };
     const what =
-      `Open a round for ${entries.length} accounts, ${formatEther(total)} COS, from ${timeInWords(start)} to ` +
-      `${timeInWords(end)}, root ${root}`;
+      `Open a round for ${entries.length} accounts, ${formatEther(total)} COS, from ${formatTime(start)} to ` +
+      `${formatTime(end)}, root ${root}`;
     const call = {
       to: await airdrop.getAddress(),
       data: airdrop.interface.encodeFunctionData("openRound", [root, total, start, end]),

@@ -4,14 +4,14 @@ import { COS_STAKING } from "../../protocol/abi/cosStaking";
 import { showCOS } from "../currency";
 import { permitPayment } from "../transactions/allowance";
 import { dailyReward } from "../transactions/dailyReward";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openPledges } from "../openDeployment";
 import { openSession } from "../session";
 import { parseTime, parseAmount } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit, eventIn } from "../transactions/submit";
-import { parseTerm, termInWords } from "./term";
+import { parseTerm, formatLockPeriod } from "./term";
 
 interface PledgeArgs extends CommonArgs {
   readonly amount: string;
@@ -52,11 +52,11 @@ withCommonParams(task("cos:pledge", "Locks COS for a term, in which it earns COS
     const call = await permitPayment(session, payment, plain, (permit) =>
       pool.interface.encodeFunctionData("pledgeWithPermit", [term, amount, rewardsUntil, permit]),
     );
-    const what = `Pledge ${formatEther(amount)} COS, term ${termInWords(length)}, at ${formatUnits(multiplier, 4)} of its weight`;
+    const what = `Pledge ${formatEther(amount)} COS, term ${formatLockPeriod(length)}, at ${formatUnits(multiplier, 4)} of its weight`;
     const receipt = await submit(session, what, call);
     const opened = eventIn(receipt, pool, COS_STAKING, "Pledged");
     const [position, end] = [opened.position as bigint, opened.end as bigint];
-    const until = length === 0n ? "until you leave it (cos:withdraw)" : `until ${timeInWords(end)}`;
+    const until = length === 0n ? "until you leave it (cos:withdraw)" : `until ${formatTime(end)}`;
     const daily = await dailyReward(pool, position);
     session.say(`  position ${position} earns ${until}, now ${showCOS(daily)} a day`);
     return { position, end, daily };

@@ -7,13 +7,13 @@ const HOUR = 3_600n;
 /** "90" days, "1h", or "open" for an open-ended pledge: the index of that term. */
 export async function parseTerm(pool: ContractTypes["COSStaking"], value: string): Promise<number> {
   const lengths = await termsOf(pool);
-  const index = lengths.findIndex((length) => termInWords(length) === value || `${length / DAY}` === daysOf(value));
-  if (index < 0) throw new TaskError(`--term ${value}: not one of ${lengths.map(termInWords).join(", ")}`);
+  const index = lengths.findIndex((length) => formatLockPeriod(length) === value || `${length / DAY}` === daysOf(value));
+  if (index < 0) throw new TaskError(`--term ${value}: not one of ${lengths.map(formatLockPeriod).join(", ")}`);
   return index;
 }
 
 /** `open`, `1h`, `90d` */
-export function termInWords(seconds: bigint): string {
+export function formatLockPeriod(seconds: bigint): string {
   if (seconds === 0n) return "open";
   if (seconds % DAY === 0n) return `${seconds / DAY}d`;
   return seconds % HOUR === 0n ? `${seconds / HOUR}h` : `${seconds}s`;

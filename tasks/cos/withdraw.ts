@@ -2,7 +2,7 @@ import { MaxUint256, formatEther } from "ethers";
 import { task } from "hardhat/config";
 import type { ContractTypes } from "../../deploy/contracts";
 import { ownPosition, type PositionArgs } from "../transactions/claimReward";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openPledges } from "../openDeployment";
 import { openSession, type Session } from "../session";
@@ -31,7 +31,7 @@ withCommonParams(
     const withdrawableAt = await pool.withdrawableAt(position);
     if (withdrawableAt === OPEN) return leave(session, pool, position, amount);
     if ((await session.time()) < withdrawableAt) {
-      throw new TaskError(`${formatEther(amount)} COS can be withdrawn from ${timeInWords(withdrawableAt)} on`);
+      throw new TaskError(`${formatEther(amount)} COS can be withdrawn from ${formatTime(withdrawableAt)} on`);
     }
     const receiver = await session.accountOrSender("to", args.to);
     const data = pool.interface.encodeFunctionData("withdraw", [position, receiver]);
@@ -51,6 +51,6 @@ async function leave(
   const what = `Leave position ${position} of ${formatEther(amount)} COS: it earns no more, and can be withdrawn after a cooldown`;
   await submit(session, what, { to: await pool.getAddress(), data });
   const withdrawableAt = await pool.withdrawableAt(position);
-  session.say(`  run this again from ${timeInWords(withdrawableAt)} on; its reward can be claimed now: cos:claim`);
+  session.say(`  run this again from ${formatTime(withdrawableAt)} on; its reward can be claimed now: cos:claim`);
   return { outcome: "leaving", withdrawableAt };
 }

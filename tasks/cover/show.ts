@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import { claimTimes, standingOf, type Standing } from "../../protocol/cover/club";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { openSession } from "../session";
 import { withSessionParams } from "../taskParams";
 import { openClub, type ClubArgs } from "./openClub";
@@ -15,7 +15,7 @@ withSessionParams(task("cover:show", "Prints a club's cap, members, balances and
     for (const [seat, { balance, coveredFrom, leavesAt, claimId }] of members.entries()) {
       const until = { waiting: coveredFrom, leaving: leavesAt }[standings[seat] as string];
       session.say(
-        `${club.seats[seat]}  ${unit.show(balance)}  ${standings[seat]}${until ? ` until ${timeInWords(until)}` : ""}`,
+        `${club.seats[seat]}  ${unit.show(balance)}  ${standings[seat]}${until ? ` until ${formatTime(until)}` : ""}`,
       );
       const claim = await mutual.claimOf(claimId);
       const { isOpen, endsAt, lapsesAt } = claimTimes(claim, now);
@@ -23,7 +23,7 @@ withSessionParams(task("cover:show", "Prints a club's cap, members, balances and
       session.say(
         `  claim ${claimId}: ${unit.show(await mutual.awardOf(claimId))} of ${unit.show(claim.asked)} per head are voted`,
       );
-      session.say(`  settle from ${timeInWords(endsAt)} to ${timeInWords(lapsesAt)}; document ${claim.document}`);
+      session.say(`  settle from ${formatTime(endsAt)} to ${formatTime(lapsesAt)}; document ${claim.document}`);
     }
     return standings;
   });

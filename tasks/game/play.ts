@@ -8,13 +8,13 @@ import { openCurrency, type Currency } from "../currency";
 import { parseNumber } from "../parseValues";
 import { allowPayment, type Payment } from "../transactions/allowance";
 import { TaskError } from "../taskError";
-import { inWords, openSession, type Session } from "../session";
+import { withExplainedErrors, openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit, eventIn } from "../transactions/submit";
 import type { Board, Position } from "./board";
 import { boardOf } from "./boards";
 import { openGames } from "./openGames";
-import { playInTerminal, turnOf, turnInWords, rulesAt, type Seat, type SeatView } from "./terminal";
+import { playInTerminal, turnOf, formatTurn, rulesAt, type Seat, type SeatView } from "./terminal";
 
 interface PlayArgs extends CommonArgs {
   readonly game?: string;
@@ -109,7 +109,7 @@ async function open(session: Session, games: GameContracts, gameId: bigint, args
     .filter((entry) => entry.trim() !== "")
     .map((entry) => session.account("invite", entry.trim()));
   const invited = await Promise.all(invitations);
-  await inWords(session, () => registry.rulesForNew(gameId));
+  await withExplainedErrors(session, () => registry.rulesForNew(gameId));
   const to = await engine.getAddress();
   const terms = { setup: args.setup, players, token: token.address, stake, moveSeconds, lifeSeconds, invited };
   const data = engine.interface.encodeFunctionData("createGame", [gameId, terms]);
@@ -182,7 +182,7 @@ class Player implements Seat<Table> {
     if (table.phase === "open") say(`  ${table.accounts.length} of ${table.players} seats are taken`);
     for (const line of await this.board.draw(await this.position(table))) say(line);
     if (table.phase === "playing") {
-      say(`  ${turnInWords(table)}`);
+      say(`  ${formatTurn(table)}`);
     }
     if (table.phase === "settled") say(`  ${resultOf(table)}`);
     if (table.phase === "voided") say("  it is void: all have got their stakes back");

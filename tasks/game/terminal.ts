@@ -1,7 +1,7 @@
 import { createInterface } from "node:readline/promises";
 import { setTimeout as delay } from "node:timers/promises";
 import { connect, type ContractTypes } from "../../deploy/contracts";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
 
@@ -101,7 +101,7 @@ export async function turnOf(session: Session, rules: string, state: string): Pr
   return turn >= 16n ? "anyone" : Number(turn);
 }
 
-export function turnInWords({ turn, seat, deadline }: SeatView): string {
+export function formatTurn({ turn, seat, deadline }: SeatView): string {
   const whose = turn === seat && seat !== undefined ? "your" : `player ${turn ?? "?"}'s`;
-  return `${turn === "anyone" ? "anyone may" : `${whose} turn to`} move until ${timeInWords(deadline)}`;
+  return `${turn === "anyone" ? "anyone may" : `${whose} turn to`} move until ${formatTime(deadline)}`;
 }

@@ -6,7 +6,7 @@ import { printStep, withSafeParam, type SafeArgs } from "../role/print";
 import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
 import { rehearse, submit } from "../transactions/submit";
-import { callsInWords, findProposal, openGovernor, stateOf, type Proposal } from "./proposals";
+import { formatCalls, findProposal, openGovernor, stateOf, type Proposal } from "./proposals";
 
 const STEPS = {
   queue: "Queues a proposal that has passed; anybody can",
@@ -27,7 +27,7 @@ for (const [step, description] of Object.entries(STEPS) as [keyof typeof STEPS, 
       if (step !== "cancel" && state !== (step === "queue" ? "succeeded" : "queued"))
         throw new TaskError(`this proposal is ${state}: one that has succeeded is queued, and then executed`);
       const data = governor.interface.encodeFunctionData(step as "queue", [...callArguments(calls), descriptionHash]);
-      const what = `${step} this proposal:\n${await callsInWords(session, governed.record, calls)}`;
+      const what = `${step} this proposal:\n${await formatCalls(session, governed.record, calls)}`;
       const call = { to: `${governor.target}`, data };
       if (args.safe !== undefined) {
         const account = session.from ?? governed.record.holders?.guardian ?? "";

@@ -9,7 +9,7 @@ import {
   type Handover,
 } from "../../deploy/roles/handovers";
 import { enteredExecution } from "../../deploy/roles/decisions";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { actForRole, type RoleOutcome } from "../role/act";
 import { enterTransaction, findExecution } from "../role/enterDecision";
 import { knownAccounts } from "../role/holder";
@@ -39,7 +39,7 @@ withSafeParam(task("govern:hand-over", "Hands a role of the multisig over to the
     const unscheduled = open.filter(({ readyAt }) => readyAt === 0n);
     const last = open.reduce((latest, { readyAt }) => (readyAt > latest ? readyAt : latest), 0n);
     if (unscheduled.length === 0 && last > (await session.time())) {
-      session.say(`${handover}: is scheduled; run this again from ${timeInWords(last)} on`);
+      session.say(`${handover}: is scheduled; run this again from ${formatTime(last)} on`);
       return open.map(() => "scheduled");
     }
     const outcomes: RoleOutcome["outcome"][] = [];

@@ -11,8 +11,8 @@ import {
   type ProposalState,
 } from "../../protocol/governance/proposal";
 import { openDeployment } from "../openDeployment";
-import { callInWords } from "../role/functions";
-import { inWords, type Session } from "../session";
+import { formatCall } from "../role/functions";
+import { withExplainedErrors, type Session } from "../session";
 import { TaskError } from "../taskError";
 
 export type Governor = ContractTypes["StakeGovernor"];
@@ -36,7 +36,7 @@ export async function openGovernor(session: Session): Promise<Governed> {
 
 /** Reads all proposals from the logs, oldest first. */
 export async function proposalsOf(session: Session, { governor, record }: Governed): Promise<readonly Proposal[]> {
-    const logs = await inWords(session, () =>
+    const logs = await withExplainedErrors(session, () =>
       eventsSince(session.provider, record.contracts.StakeGovernor?.block ?? 0, (from, to) =>
         governor.queryFilter(governor.filters.ProposalCreated(), from, to),
       ),
@@ -78,14 +78,14 @@ export async function functionOf(session: Session, record: DeploymentRecord, con
 }
 
 /** Tells what a proposal's calls do, a line for each. */
-export function callsInWords(session: Session, record: DeploymentRecord, calls: readonly ProposalCall[]) {
+export function formatCalls(session: Session, record: DeploymentRecord, calls: readonly ProposalCall[]) {
   const lines = calls.map(async (call) => {
     const [contract = ""] =
       Object.entries(record.contracts).find(([, { address }]) => address.toLowerCase() === call.to.toLowerCase()) ?? [];
     const known = await functionOf(session, record, contract, call.data.slice(0, 10));
     const paying = call.value === "0" ? "" : `, paying ${call.value} wei`;
     try {
-      if (known !== undefined) return `  ${callInWords(known, call).replace(/\p{C}/gu, " ")}${paying}`;
+      if (known !== undefined) return `  ${formatCall(known, call).replace(/\p{C}/gu, " ")}${paying}`;
     } catch {
       // Its arguments cannot be read: said below.
     }

@@ -6,7 +6,7 @@ import {
   signedDescription,
   type ProposalCall,
 } from "../../protocol/governance/proposal";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { parseWhole, parseAmount } from "../parseValues";
 import { callOf } from "../role/functions";
 import { openSession, type Session } from "../session";
@@ -14,7 +14,7 @@ import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { requireFuture } from "../transactions/future";
 import { rehearse, submit } from "../transactions/submit";
-import { callsInWords, functionOf, openGovernor, type Governed } from "./proposals";
+import { formatCalls, functionOf, openGovernor, type Governed } from "./proposals";
 
 const DAY_SECONDS = 86_400n;
 
@@ -67,7 +67,7 @@ withCommonParams(task("govern:grant", "Proposes a grant from the governor's budg
     const call = { to: `${target}`, data: abi.encodeFunctionData("grant", [receiver, amount, seconds, args.purpose]) };
     await rehearse(session, call.to, call);
     // Equal calls with an equal description would be one proposal, which is executed once.
-    const description = `Grant: ${args.purpose}\n${timeInWords(await session.time())}`;
+    const description = `Grant: ${args.purpose}\n${formatTime(await session.time())}`;
     return propose(session, governed, [{ ...call, value: "0" }], description);
   });
 
@@ -85,10 +85,10 @@ async function propose(session: Session, governed: Governed, calls: ProposalCall
   const { governor } = governed;
   const description = signedDescription(text, (await session.signer()).address);
   const data = governor.interface.encodeFunctionData("propose", [...callArguments(calls), description]);
-  const what = `Propose to the governor:\n${await callsInWords(session, governed.record, calls)}`;
+  const what = `Propose to the governor:\n${await formatCalls(session, governed.record, calls)}`;
   await submit(session, what, { to: `${governor.target}`, data });
   const id = BigInt(proposalIdOf(calls, hashOf(description)));
-  const [from, until] = [await governor.proposalSnapshot(id), await governor.proposalDeadline(id)].map(timeInWords);
+  const [from, until] = [await governor.proposalSnapshot(id), await governor.proposalDeadline(id)].map(formatTime);
   session.say(`  --proposal ${id}\n  is voted on from ${from} until ${until}`);
   return `${id}`;
 }

@@ -1,9 +1,9 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { openSession } from "../session";
 import { withSessionParams, type CommonArgs } from "../taskParams";
-import { callsInWords, findProposal, openGovernor, proposalsOf, stateOf } from "./proposals";
+import { formatCalls, findProposal, openGovernor, proposalsOf, stateOf } from "./proposals";
 
 /** Digits of an ID that the list shows. They are too many for an attacker to find another ID with the same prefix. */
 const SHOWN_DIGITS = 32;
@@ -24,11 +24,11 @@ withSessionParams(task("govern:show", "Lists the proposals, or shows one with it
     if (one === undefined) return states;
     const { governor, id, calls, text } = one;
     const [against, inFavour, abstain] = (await governor.proposalVotes(id)).map(formatEther);
-    const [from, until] = [await governor.proposalSnapshot(id), await governor.proposalDeadline(id)].map(timeInWords);
+    const [from, until] = [await governor.proposalSnapshot(id), await governor.proposalDeadline(id)].map(formatTime);
     const [eta, quorum] = [await governor.proposalEta(id), formatEther(await governor.quorum(0))];
     session.say(`its proposer says, unchecked:\n${text.replace(/^/gm, "  > ")}`);
-    session.say(`it does:\n${await callsInWords(session, governed.record, calls)}`);
-    session.say(`vote from ${from} until ${until}${eta === 0n ? "" : `; execution from ${timeInWords(eta)}`}`);
+    session.say(`it does:\n${await formatCalls(session, governed.record, calls)}`);
+    session.say(`vote from ${from} until ${until}${eta === 0n ? "" : `; execution from ${formatTime(eta)}`}`);
     session.say(`${inFavour} COS for, ${against} against, ${abstain} abstain; the quorum is ${quorum}`);
     return states;
   });

@@ -5,7 +5,7 @@ import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { callsInWords, findProposal, openGovernor, stateOf } from "./proposals";
+import { formatCalls, findProposal, openGovernor, stateOf } from "./proposals";
 
 interface VoteArgs extends CommonArgs {
   readonly proposal: string;
@@ -41,7 +41,7 @@ withCommonParams(task("govern:vote", "Votes with all of the sender's pledges, po
       args.reason,
       params,
     ]);
-    const calls = await callsInWords(session, governed.record, proposal.calls);
+    const calls = await formatCalls(session, governed.record, proposal.calls);
     const what = `Vote "${args.choice}" with ${formatEther(weight)} COS on:\n${calls}`;
     await submit(session, what, { to: `${governor.target}`, data });
     return weight;

@@ -5,7 +5,7 @@ import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
 import { SCOPE } from "../../protocol/layer2/transactions/transactions";
 import type { LedgerHolder, Receipt } from "../../sdk/layer2/sequencerApi";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import {
   assetOf,
   openAccount,
@@ -53,7 +53,7 @@ async function show(session: Session, { contracts }: Layer2, { index, balances, 
     const rights = `${scopes.join(", ")}${gameId === 0n ? "" : ` (game ${gameId} only)`}`;
     const left = await inAsset(asset, budget);
     session.say(
-      `  key in slot ${i + 1}: ${getAddress(address)}, ${rights}, ${left} left, until ${timeInWords(expiry)}`,
+      `  key in slot ${i + 1}: ${getAddress(address)}, ${rights}, ${left} left, until ${formatTime(expiry)}`,
     );
   }
 }

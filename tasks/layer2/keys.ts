@@ -4,7 +4,7 @@ import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
 import { MAX_KEYS, SCOPE } from "../../protocol/layer2/transactions/transactions";
 import type { Receipt } from "../../sdk/layer2/sequencerApi";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { parseAccount, parseNumber } from "../parseValues";
 import {
   openAccount,
@@ -52,7 +52,7 @@ withSpending(withCommonParams(task("layer2:grant-key", "Lets a session key act f
     const account = await openAccount(session, layer2, asset.number, args.account);
     await session.confirm(
       `Let ${key} act for account ${account.index} (${args.scope}${gameId === 0n ? "" : `; game ${gameId} only`}) ` +
-        `with up to ${asset.show(budget)}${hasItems ? " and all its items" : ""}, until ${timeInWords(expiry)}`,
+        `with up to ${asset.show(budget)}${hasItems ? " and all its items" : ""}, until ${formatTime(expiry)}`,
     );
     const grant = { key, expiry, scope, gameId, budget, asset: asset.number, ...(slot !== undefined && { slot }) };
     const receipt = await onLayer2(() => account.grantKey(grant));

@@ -49,9 +49,9 @@ export async function listItem(session: Session, layer2: Layer2, id: bigint, ass
     ? await marketOf(layer2, id, asset)
     : undefined;
   if (market === undefined) throw queued;
-  session.say(`  market ${market.index}: ${sharesInWords(market)}`);
+  session.say(`  market ${market.index}: ${formatShares(market)}`);
   return market;
 }
 
-export const sharesInWords = ({ royaltyBps, feeBps }: Market): string =>
+export const formatShares = ({ royaltyBps, feeBps }: Market): string =>
   `royalty ${royaltyBps / 100} %, fee ${feeBps / 100} %`;

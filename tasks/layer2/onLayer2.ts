@@ -17,7 +17,7 @@ export async function onLayer2<Result>(action: () => Promise<Result>): Promise<R
     return await action();
   } catch (error) {
     if (!(error instanceof SdkError)) throw error;
-    throw new TaskError(inWords(error) + howToForce(error), error);
+    throw new TaskError(formatSdkError(error) + howToForce(error), error);
   }
 }
 
@@ -28,7 +28,7 @@ function howToForce({ code, context }: SdkError): string {
   return `. To have it executed once in any case: layer2:force --signed ${signed}`;
 }
 
-function inWords(rejection: SdkError): string {
+function formatSdkError(rejection: SdkError): string {
   const { error, message, endpoint, hash } = rejection.context as Told;
   if (rejection.code === "SEQUENCER_UNAVAILABLE") {
     const unavailable = `no sequencer answers at ${endpoint}: is it running, and is that its URL?`;

@@ -9,7 +9,7 @@ import {
 import { PROTECTED_MOVE_SECONDS } from "../../protocol/layer2/transition/turns";
 import type { LedgerAccount } from "../../sdk/layer2/ledgerAccount";
 import { NO_ITEM, type GameTerms, type ItemId } from "../../sdk/layer2/terms";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { parseNumber } from "../parseValues";
 import type { Session } from "../session";
 import { TaskError } from "../taskError";
@@ -65,8 +65,8 @@ export async function openTable(
   const guests = await guestsOf(session, args, players);
   const seats = { players, startBy, guests, item, allowsItems: args.allowItems === true };
   await session.confirm(
-    `Open a session of ${gameInWords(game)} on layer 2, with a stake of ${asset.show(stake)} each. ` +
-      `It can start until ${timeInWords(startBy)}: be there, or --leave`,
+    `Open a session of ${formatGame(game)} on layer 2, with a stake of ${asset.show(stake)} each. ` +
+      `It can start until ${formatTime(startBy)}: be there, or --leave`,
   );
   const terms = { game, stake, moveSeconds, lifeSeconds, setup: getBytes(args.setup), ...seats };
   const { index } = (await onLayer2(() => account.openSession(balance, terms))).session;
@@ -76,7 +76,7 @@ export async function openTable(
   return index;
 }
 
-export const gameInWords = ({ gameId, rules, rakeBps }: GameTerms): string =>
+export const formatGame = ({ gameId, rules, rakeBps }: GameTerms): string =>
   `game ${gameId} (rules ${rules}, rake ${rakeBps / 100} %)`;
 
 export async function shownItem(account: LedgerAccount, { item }: TableArgs): Promise<ItemId> {

@@ -6,8 +6,8 @@ import type { LedgerAccount } from "../../sdk/layer2/ledgerAccount";
 import type { LedgerSession } from "../../sdk/layer2/sequencerApi";
 import type { Board, Position } from "../game/board";
 import { boardOf } from "../game/boards";
-import { playInTerminal, turnOf, turnInWords, rulesAt, type Seat, type SeatView } from "../game/terminal";
-import { timeInWords } from "../explain";
+import { playInTerminal, turnOf, formatTurn, rulesAt, type Seat, type SeatView } from "../game/terminal";
+import { formatTime } from "../explain";
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
@@ -26,7 +26,7 @@ import {
   type Layer2,
 } from "./layer2";
 import { onLayer2 } from "./onLayer2";
-import { acceptPace, gameInWords, openTable, shownItem, type TableArgs } from "./openTable";
+import { acceptPace, formatGame, openTable, shownItem, type TableArgs } from "./openTable";
 
 interface PlayArgs extends TableArgs {
   readonly session?: string;
@@ -135,7 +135,7 @@ class LedgerPlayer implements Seat<LedgerTable> {
     say(`Session ${this.index} on layer 2, ${table.phase}, stake ${this.asset.show(this.last.stake)} each`);
     if (table.phase === "waiting") {
       say(
-        `  ${table.accounts.length} of ${this.last.seats} seats are taken; it can start until ${timeInWords(this.last.startBy)}`,
+        `  ${table.accounts.length} of ${this.last.seats} seats are taken; it can start until ${formatTime(this.last.startBy)}`,
       );
       return table;
     }
@@ -148,7 +148,7 @@ class LedgerPlayer implements Seat<LedgerTable> {
       for (const line of await this.board.draw(await this.position(table))) say(line);
     }
     if (table.phase === "playing") {
-      say(`  ${turnInWords(table)}`);
+      say(`  ${formatTurn(table)}`);
       return table;
     }
     const balance = await onLayer2(() => this.account.balance(this.asset.number));
@@ -171,8 +171,8 @@ class LedgerPlayer implements Seat<LedgerTable> {
     const item = await shownItem(this.account, args);
     const { index: balance } = await openBalance(this.account, this.asset, stake);
     await this.session.confirm(
-      `Join session ${this.index} of ${gameInWords(game)} on layer 2 with ${this.asset.show(stake)}. ` +
-        `A move has ${moveSeconds} s, and it can start until ${timeInWords(startBy)}`,
+      `Join session ${this.index} of ${formatGame(game)} on layer 2 with ${this.asset.show(stake)}. ` +
+        `A move has ${moveSeconds} s, and it can start until ${formatTime(startBy)}`,
     );
     const validUntil = await timeAfter(this.session, "valid-for", args.validFor);
     await onLayer2(() => this.account.joinSession(this.last, balance, validUntil, item));
@@ -199,7 +199,7 @@ class LedgerPlayer implements Seat<LedgerTable> {
     const table = await this.table();
     const deadline = table.phase === "waiting" ? this.last.startBy : table.deadline;
     if (deadline >= (await this.session.time())) {
-      throw new TaskError(`--expire: the deadline is ${timeInWords(deadline)}, until then nothing is decided`);
+      throw new TaskError(`--expire: the deadline is ${formatTime(deadline)}, until then nothing is decided`);
     }
     await onLayer2(() => this.account.timeOut(this.last));
   }
@@ -224,7 +224,7 @@ class LedgerPlayer implements Seat<LedgerTable> {
   async sign(text: string, where: string): Promise<LedgerTable> {
     const move = await this.parseMove(text, where);
     const signed = hexlify(await onLayer2(async () => this.account.signMove(this.last, await this.seat(), move)));
-    this.session.say(`  signed, not sent. Anybody can force it; do that before ${timeInWords(this.last.deadline)}:`);
+    this.session.say(`  signed, not sent. Anybody can force it; do that before ${formatTime(this.last.deadline)}:`);
     this.session.say(`  npx hardhat layer2:force --network ${this.session.network} --signed ${signed}`);
     return { ...(await this.table()), signed };
   }

@@ -3,7 +3,7 @@ import { task } from "hardhat/config";
 import type { ConfigurableTaskDefinition, HardhatRuntimeEnvironment } from "hardhat/types";
 import { isOpen } from "../../protocol/layer2/transition/items";
 import type { Receipt } from "../../sdk/layer2/sequencerApi";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { parseWhole } from "../parseValues";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
@@ -19,7 +19,7 @@ import {
   withSpending,
   type SpendingArgs,
 } from "./layer2";
-import { listItem, marketOf, sharesInWords } from "./market";
+import { listItem, marketOf, formatShares } from "./market";
 import { onLayer2 } from "./onLayer2";
 
 interface SaleArgs extends SpendingArgs {
@@ -64,7 +64,7 @@ saleTask(
       amount === 0n
         ? `End the offer of item ${item.id}`
         : `Offer ${amount} of item ${item.id} to ${args.buyer ?? "anyone"} for ${asset.show(price)} each ` +
-            `(less ${sharesInWords(market)}), until ${timeInWords(until)}`,
+            `(less ${formatShares(market)}), until ${formatTime(until)}`,
     );
     const receipt = await onLayer2(() =>
       account.offerItem(item, market, receive.index, { amount, price, until, buyer }),

@@ -65,7 +65,7 @@ async function claim(session: Session, layer2: Layer2, which: string): Promise<W
   const calls: PlannedCall[] = [];
   for (const exit of exits) {
     if (await contracts.vault.isClaimed(exit)) throw new TaskError(`exit ${exit} is paid: nothing to do`);
-    const what = await inWordsOf(session, layer2, sequencer, exit);
+    const what = await describeExit(session, layer2, sequencer, exit);
     const evidence = await onLayer2(() => sequencer.proof(exit, "final"));
     if (evidence === undefined) {
       const message = `${what}: its batch is not final yet`;
@@ -92,7 +92,7 @@ async function unpaid(session: Session, { contracts, sequencer }: Layer2): Promi
   return exits.filter((_, i) => claimed[i] !== true);
 }
 
-async function inWordsOf(
+async function describeExit(
   session: Session,
   { contracts }: Layer2,
   sequencer: SequencerApi,

@@ -8,7 +8,7 @@ import { openSession } from "../session";
 import { parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { approveAssets, leftOf, loadOrder, marketPayment, openMarket, orderInWords } from "./market";
+import { approveAssets, leftOf, loadOrder, marketPayment, openMarket, formatOrder } from "./market";
 
 interface BuyArgs extends CommonArgs {
   readonly order: string;
@@ -40,7 +40,7 @@ withCommonParams(task("market:buy", "Fills an order: buys what it sells, or sell
 
     const data = here.market.interface.encodeFunctionData("fill", [order, signature, amount]);
     const value = asks && order.token === ZeroAddress ? total : 0n;
-    const what = `${asks ? "Buy from" : "Sell to"} an order: ${orderInWords(order, amount, currency)}`;
+    const what = `${asks ? "Buy from" : "Sell to"} an order: ${formatOrder(order, amount, currency)}`;
     const call = { to: here.venue.market, data, value };
     if (asks) await allowPayment(session, marketPayment(here, currency, total), call);
     else await approveAssets(session, here, call);

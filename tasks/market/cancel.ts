@@ -4,7 +4,7 @@ import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { leftOf, loadOrder, openMarket, orderInWords } from "./market";
+import { leftOf, loadOrder, openMarket, formatOrder } from "./market";
 
 interface CancelArgs extends CommonArgs {
   readonly order?: string;
@@ -32,7 +32,7 @@ withCommonParams(task("market:cancel", "Voids an order of yours, or all of them,
     if (left === 0n) throw new TaskError(`--order ${args.order}: nothing of it is left to void`);
     const data = here.market.interface.encodeFunctionData("cancel", [[order]]);
     const currency = await openCurrency(session, order.token);
-    await submit(session, `Void what is left of an order: ${orderInWords(order, left, currency)}`, {
+    await submit(session, `Void what is left of an order: ${formatOrder(order, left, currency)}`, {
       to: here.venue.market,
       data,
     });

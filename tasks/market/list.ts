@@ -12,14 +12,14 @@ import {
 } from "../../protocol/game/marketOrder";
 import { openCurrency } from "../currency";
 import { allowPayment } from "../transactions/allowance";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
-import { inWords, openSession, type Session } from "../session";
+import { withExplainedErrors, openSession, type Session } from "../session";
 import { parseTime, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { openRevenue } from "../revenue/splitter";
 import { submit } from "../transactions/submit";
-import { approveAssets, marketPayment, openMarket, orderInWords, type Market } from "./market";
+import { approveAssets, marketPayment, openMarket, formatOrder, type Market } from "./market";
 
 interface ListArgs extends CommonArgs {
   readonly id: string;
@@ -67,11 +67,11 @@ withCommonParams(task("market:list", "Signs an order that sells an asset, or wit
     if (order.unitPrice === 0n) throw new TaskError("--price 0: nothing is sold for nothing; transfer it instead");
     if (order.expiry <= now) throw new TaskError(`--expiry ${args.expiry ?? ""}: is over`);
     if (order.taker === order.maker) throw new TaskError("--taker: is the account that lists");
-    await inWords(session, () => here.assets.itemOf(order.id));
+    await withExplainedErrors(session, () => here.assets.itemOf(order.id));
     await requireFillable(session, order, args.token);
 
     const total = order.unitPrice * order.amount;
-    session.say(orderInWords(order, order.amount, currency));
+    session.say(formatOrder(order, order.amount, currency));
     if (order.side === SIDE.ask) {
       const movable = await here.assets.transferableOf(order.maker, order.id);
       if (movable < order.amount) {
@@ -92,7 +92,7 @@ withCommonParams(task("market:list", "Signs an order that sells an asset, or wit
     const text = writeOrderFile(signed);
     if (args.out === undefined) session.say(text);
     else await writeFile(args.out, text);
-    session.say(`  void from ${timeInWords(order.expiry)} on; market:cancel voids it before`);
+    session.say(`  void from ${formatTime(order.expiry)} on; market:cancel voids it before`);
     if (args.out !== undefined) session.say(`  ${args.out} is for whoever may fill it: market:buy`);
     return signed;
   });

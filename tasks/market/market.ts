@@ -45,7 +45,7 @@ export async function leftOf({ market }: Market, order: MarketOrder): Promise<bi
   return filled >= order.amount ? 0n : order.amount - filled;
 }
 
-export function orderInWords(order: MarketOrder, amount: bigint, currency: Currency): string {
+export function formatOrder(order: MarketOrder, amount: bigint, currency: Currency): string {
   const deed = order.side === SIDE.ask ? "sells" : "buys";
   const each = currency.show(order.unitPrice);
   return `${order.maker} ${deed} ${amount} of ${order.id}, ${each} each, ${currency.show(order.unitPrice * amount)} in all`;

@@ -3,7 +3,7 @@ import type { ConfigurableTaskDefinition, HardhatRuntimeEnvironment } from "hard
 import type { ContractTypes } from "../../deploy/contracts";
 import { unitOf } from "../currency";
 import { openDeployment, openToken } from "../openDeployment";
-import { inWords, openSession, type Session } from "../session";
+import { withExplainedErrors, openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { allowPayment } from "../transactions/allowance";
@@ -34,7 +34,7 @@ export async function openProgramme(hre: HardhatRuntimeEnvironment, args: Progra
     /** Reads the programme and an account; default: the sender's. */
     async read(holder?: string) {
       const [account, blockTag] = [holder ?? (await session.signer()).address, session.live ? "latest" : "pending"];
-      return inWords(session, () => mining.settle.staticCall(token, account, { blockTag }));
+      return withExplainedErrors(session, () => mining.settle.staticCall(token, account, { blockTag }));
     },
     /** Submits a call, after an approval of the tokens that it takes. */
     async send(what: string, data: string, amount = 0n): Promise<void> {

@@ -1,7 +1,7 @@
 import { formatEther } from "ethers";
 import type { ContractTypes } from "../../deploy/contracts";
 import { CORE_NODE } from "../../deploy/operators";
-import { inWords, type Session } from "../session";
+import { withExplainedErrors, type Session } from "../session";
 import { TaskError } from "../taskError";
 import { pledgeNode } from "./pledge";
 
@@ -19,7 +19,7 @@ const HELD = 0n;
 export async function coreNodeOf(session: Session, nodes: Nodes): Promise<bigint> {
   const { address } = await session.signer();
   const { provider } = session;
-  const found = await inWords(session, async () => {
+  const found = await withExplainedErrors(session, async () => {
     const sent = await provider.getTransactionCount(address, "latest");
     if ((await provider.getTransactionCount(address, "pending")) > sent) {
       throw new TaskError(`a transaction of ${address} waits, perhaps a pledge: run this again once it is mined`);

@@ -2,7 +2,7 @@ import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import type { ContractTypes } from "../../deploy/contracts";
 import { showCOS } from "../currency";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openNodes } from "../openDeployment";
 import { openSession, type Session } from "../session";
@@ -48,6 +48,6 @@ export async function pledgeNode(
   const receipt = await submit(session, what, { to: await pool.getAddress(), data, value });
   const node = openedNode(pool, receipt);
   const daily = showCOS(await dailyReward(pool, node.position));
-  session.say(`  position ${node.position} earns until ${timeInWords(node.end)}, now ${daily} a day`);
+  session.say(`  position ${node.position} earns until ${formatTime(node.end)}, now ${daily} a day`);
   return node;
 }

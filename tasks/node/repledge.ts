@@ -1,7 +1,7 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { ownPosition } from "../transactions/claimReward";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openNodes } from "../openDeployment";
 import { openSession } from "../session";
@@ -24,7 +24,7 @@ withCommonParams(task("node:repledge", "Renews a node that has ended, in its pla
     const position = await ownPosition(session, pool, args.position);
     const end = await pool.endOf(position);
     if ((await session.time()) < end)
-      throw new TaskError(`position ${position} can be renewed from ${timeInWords(end)} on`);
+      throw new TaskError(`position ${position} can be renewed from ${formatTime(end)} on`);
     const rewardsUntil = args.rewardsUntil === undefined ? 0n : parseTime("rewards-until", args.rewardsUntil);
     const amount = await pool.principalOf(position);
     const data = pool.interface.encodeFunctionData("repledge", [position, rewardsUntil]);
@@ -32,7 +32,7 @@ withCommonParams(task("node:repledge", "Renews a node that has ended, in its pla
     const receipt = await submit(session, what, { to: await pool.getAddress(), data });
     const node = openedNode(pool, receipt);
     session.say(
-      `  position ${node.position} earns until ${timeInWords(node.end)}; what ${position} earned is claimed apart`,
+      `  position ${node.position} earns until ${formatTime(node.end)}; what ${position} earned is claimed apart`,
     );
     return node;
   });

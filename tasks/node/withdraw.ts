@@ -1,7 +1,7 @@
 import { MaxUint256, formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { ownPosition, type PositionArgs } from "../transactions/claimReward";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openNodes } from "../openDeployment";
 import { openSession } from "../session";
@@ -23,7 +23,7 @@ withCommonParams(task("node:withdraw", "Pays the BNB of a node that has ended"))
     const free = await pool.withdrawableAt(position);
     if (free === BOUND) throw new TaskError(`position ${position} stands behind a validator: it has to leave first`);
     if ((await session.time()) < free) {
-      throw new TaskError(`${formatEther(amount)} BNB can be withdrawn from ${timeInWords(free)} on`);
+      throw new TaskError(`${formatEther(amount)} BNB can be withdrawn from ${formatTime(free)} on`);
     }
     const receiver = await session.accountOrSender("to", args.to);
     const data = pool.interface.encodeFunctionData("withdraw", [position, receiver]);

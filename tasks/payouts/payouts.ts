@@ -3,7 +3,7 @@ import { openCurrency } from "../currency";
 import { openDeployment } from "../openDeployment";
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
-import { inWords, openSession, type Session } from "../session";
+import { withExplainedErrors, openSession, type Session } from "../session";
 import { rehearse, submit } from "../transactions/submit";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { findHoldings, findPayouts, type Payout } from "./findPayouts";
@@ -23,7 +23,7 @@ withCommonParams(task("payouts", "Shows everything that the contracts owe to an 
     const deployment = await openDeployment(session);
     const account = session.from ?? (await session.signer()).address;
     const to = args.to === undefined ? account : await session.account("to", args.to);
-    const payouts = await inWords(session, async () => {
+    const payouts = await withExplainedErrors(session, async () => {
       const holdings =
         args.token === undefined
           ? await findHoldings(session, deployment, account)

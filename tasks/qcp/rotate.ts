@@ -4,7 +4,7 @@ import { recoverSigner, rotationDigest, type Rotation } from "../../protocol/cro
 import { quorumOf, quorumProof } from "../../protocol/crosschain/quorum";
 import { parseRotations } from "../../relayer/cassini/attestor/peerMessages";
 import type { RotationAttestation } from "../../runtime/ports";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { openSession, type Session } from "../session";
@@ -45,7 +45,7 @@ async function publish(
 ): Promise<RotationDone> {
   const from = await registry.publishableFrom();
   const now = await session.time();
-  if (now < from) throw new TaskError(`the next epoch can be published from ${timeInWords(from)} on, not yet`);
+  if (now < from) throw new TaskError(`the next epoch can be published from ${formatTime(from)} on, not yet`);
   const signers = await registry.activeSigners();
   const call = { to: await registry.getAddress(), data: registry.interface.encodeFunctionData("publishEpoch") };
   const receipt = await submit(session, `Publish an epoch of ${signers.length} signers`, call);

@@ -9,7 +9,7 @@ import {
   parseInteroperableAddress,
 } from "../../protocol/crosschain/message";
 import { TaskError } from "../taskError";
-import { inWords, openSession, type Session } from "../session";
+import { withExplainedErrors, openSession, type Session } from "../session";
 import { openDeployment } from "../openDeployment";
 import { parseChainId, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -64,7 +64,7 @@ withCommonParams(task("qcp:send", "Sends a message to a contract on another chai
       attributes,
     ]);
     const bytes = (args.payload.length - 2) / 2;
-    const value = await inWords(session, () => gateway.quote(chainId, bytes, gasLimit));
+    const value = await withExplainedErrors(session, () => gateway.quote(chainId, bytes, gasLimit));
     const what = `Send ${bytes} bytes to ${account} on chain ${chainId}, for a fee of ${formatEther(value)}`;
     const receipt = await submit(session, what, { to: await gateway.getAddress(), data, value });
     const id = eventIn(receipt, gateway, GATEWAY, "MessageSent").sendId;

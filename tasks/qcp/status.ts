@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import { messageId, messageIdSeq } from "../../protocol/crosschain/message";
-import { fromWhenOn, timeInWords } from "../explain";
+import { fromWhenOn, formatTime } from "../explain";
 import { parseMessageId } from "../parseValues";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
@@ -84,7 +84,7 @@ async function lanes(
   if (epoch === 0n) {
     session.say("no signer set yet: it is published once the operators have registered (qcp:rotate)");
   } else {
-    session.say(`epoch ${epoch}, valid until ${timeInWords(validUntil)} (${validUntil}), ${signers.length} signers`);
+    session.say(`epoch ${epoch}, valid until ${formatTime(validUntil)} (${validUntil}), ${signers.length} signers`);
     // A new gateway counts its first set as elected, so it must not start with one that RECOVERY restored.
     if ((await validatorRegistry?.latestEpoch()) !== epoch) session.say(`  ${signers.join(",")}`);
     else {

@@ -3,7 +3,7 @@ import { connect, type ContractTypes } from "../../deploy/contracts";
 import { gasSteps, receiveArguments } from "../../protocol/crosschain/exchange";
 import { interoperableAddress, parseInteroperableAddress } from "../../protocol/crosschain/message";
 import type { Unit } from "../currency";
-import { explain, timeInWords } from "../explain";
+import { explain, formatTime } from "../explain";
 import { networkOf, onOtherChain } from "../otherChain";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
@@ -35,7 +35,7 @@ export async function requireArrival(session: Session, token: ContractTypes["QSC
     const { from } = await token.inboundLimit(chainId);
     if (from === 0n) return gasLimit;
     throw new TaskError(
-      `the token was linked to chain ${chainId} lately: this chain releases it from ${timeInWords(from)} on, and the other one ` +
+      `the token was linked to chain ${chainId} lately: this chain releases it from ${formatTime(from)} on, and the other one ` +
         "may wait as long. What comes before fails for good. Name that chain by --target to see, or send all the same by --unchecked",
     );
   }
@@ -72,10 +72,10 @@ async function requireRoom(
   const takes = `chain ${chainId} releases ${unit.show(available)} now, not ${unit.show(amount)}`;
   if (amount <= inbound.capacity) {
     const seconds = ((amount - available) * inbound.window) / inbound.capacity + 1n;
-    throw new TaskError(`--amount: ${takes}: it will from ${timeInWords((await session.time()) + seconds)} on`);
+    throw new TaskError(`--amount: ${takes}: it will from ${formatTime((await session.time()) + seconds)} on`);
   }
   if (from !== 0n && amount <= next.capacity) {
-    throw new TaskError(`--amount: ${takes}: it will from ${timeInWords(from)} on`);
+    throw new TaskError(`--amount: ${takes}: it will from ${formatTime(from)} on`);
   }
   const max = inbound.capacity > next.capacity ? inbound.capacity : next.capacity;
   throw new TaskError(

@@ -1,6 +1,6 @@
 import { id as hashOf } from "ethers";
 import { task } from "hardhat/config";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { actForRole, withRoleParams, type RoleArgs, type RoleOutcome } from "../role/act";
 import { openDeployment } from "../openDeployment";
 import { openSession } from "../session";
@@ -26,6 +26,6 @@ withRoleParams(task("qsc:certify", "Permits an account to create tokens"))
     const now = await session.time();
     const until = now + days * DAY;
     const data = qscFactory.interface.encodeFunctionData("certify", [issuer, until, hashOf(args.subject)]);
-    const what = `Certify ${issuer} as an issuer until ${timeInWords(until)}`;
+    const what = `Certify ${issuer} as an issuer until ${formatTime(until)}`;
     return actForRole({ session, args, record }, what, { to: await qscFactory.getAddress(), data });
   });

@@ -1,7 +1,7 @@
 import { task } from "hardhat/config";
 import { ZeroAddress } from "ethers";
 import type { Holding } from "../../protocol/token/declaredHoldings";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { openSession, type Session } from "../session";
@@ -73,7 +73,7 @@ withCommonParams(task("qsc:create", "Creates a token, or the counterpart of one 
     const now = await session.time();
     if (validUntil <= now) {
       throw new TaskError(
-        `${sender} has no certificate${validUntil === 0n ? "" : ` since ${timeInWords(validUntil)}`}: the multisig can ` +
+        `${sender} has no certificate${validUntil === 0n ? "" : ` since ${formatTime(validUntil)}`}: the multisig can ` +
           `certify it: npx hardhat qsc:certify --network ${session.network} --issuer ${sender}`,
       );
     }

@@ -6,7 +6,7 @@ import { AccountRules } from "../../deploy/parameters/accounts";
 import type { Allocation } from "../../protocol/token/allocation";
 import { declaredHoldings, type Holding } from "../../protocol/token/declaredHoldings";
 import { parseDistribution, type Distribution } from "../../protocol/token/distributionFile";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { openDeployment } from "../openDeployment";
 import type { Session } from "../session";
 import { TaskError } from "../taskError";
@@ -48,15 +48,15 @@ export async function declareDistribution(
   const what = [
     `Declare the distribution of ${formatUnits(supply, decimals)} ${symbol}; nothing is issued yet`,
     ...allocations.map(
-      (row) => `${row.label}: ${formatUnits(row.amount, decimals)} to ${row.beneficiary}, ${termsInWords(row)}`,
+      (row) => `${row.label}: ${formatUnits(row.amount, decimals)} to ${row.beneficiary}, ${formatVesting(row)}`,
     ),
   ].join("\n  ");
   const data = distributions.interface.encodeFunctionData("declare", [symbol, [...allocations]]);
   return declaredHoldings((await submit(session, what, { to: await distributions.getAddress(), data })).logs);
 }
 
-function termsInWords({ start, duration, cliff }: Allocation): string {
-  const after = (seconds: number): string => timeInWords(BigInt(start + seconds));
+function formatVesting({ start, duration, cliff }: Allocation): string {
+  const after = (seconds: number): string => formatTime(BigInt(start + seconds));
   if (duration === 0) return start === 0 ? "at once" : `locked until ${after(0)}`;
   return `evenly from ${after(0)} to ${after(duration)}${cliff === 0 ? "" : `, nothing before ${after(cliff)}`}`;
 }

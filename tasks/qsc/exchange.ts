@@ -7,7 +7,7 @@ import { interoperableAddress, messageIdSeq } from "../../protocol/crosschain/me
 import { unitOf } from "../currency";
 import { permitPayment } from "../transactions/allowance";
 import { TaskError } from "../taskError";
-import { inWords, openSession } from "../session";
+import { withExplainedErrors, openSession } from "../session";
 import { parseChainId, parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { parseDeadline, requireArrived } from "../transactions/delivery";
@@ -65,7 +65,7 @@ withCommonParams(task("qsc:exchange", "Moves tokens to another chain: burned or 
     }
     const arrival = { chainId, sender, receiver: recipient, amount, gasLimit: gas, unit, target: args.target };
     const gasLimit = args.unchecked === true ? gas : await requireArrival(session, exchange, arrival);
-    const value = await inWords(session, () => exchange.qcpFeeWith(chainId, gasLimit));
+    const value = await withExplainedErrors(session, () => exchange.qcpFeeWith(chainId, gasLimit));
     const to = interoperableAddress(chainId, recipient);
     const deadline = await parseDeadline(session, args.deadline);
     const data = exchange.interface.encodeFunctionData("qcpExchangeWith", [to, amount, deadline, gasLimit]);

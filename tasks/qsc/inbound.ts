@@ -43,6 +43,6 @@ export function parseInbound(unit: Unit, { limit, window }: InboundArgs): Inboun
   return { capacity, window: parseWhole("window", window) };
 }
 
-export function inboundInWords(unit: Unit, { capacity, window }: InboundLimit): string {
+export function formatInboundLimit(unit: Unit, { capacity, window }: InboundLimit): string {
   return `${unit.show(capacity)} per ${window} s`;
 }

@@ -1,11 +1,11 @@
 import { task } from "hardhat/config";
 import { unitOf } from "../currency";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { withSafeParam, type SafeArgs } from "../role/print";
 import { openSession } from "../session";
 import { parseChainId } from "../parseValues";
-import { inboundInWords, parseInbound } from "./inbound";
+import { formatInboundLimit, parseInbound } from "./inbound";
 import { openExchange } from "./openExchange";
 import { actForTokenRole } from "./tokenRole";
 
@@ -38,16 +38,16 @@ withSafeParam(task("qsc:limit", "Shows what another chain may release of a token
     if (args.limit !== undefined) {
       const inbound = parseInbound(unit, { limit: args.limit, window: args.window });
       const data = exchange.interface.encodeFunctionData("setInboundLimit", [chainId, inbound]);
-      const what = `Let chain ${chainId} release ${inboundInWords(unit, inbound)}`;
+      const what = `Let chain ${chainId} release ${formatInboundLimit(unit, inbound)}`;
       // A pauser may lower it; the token refuses it a higher one.
       await actForTokenRole({ session, args }, exchange, ["LINKER_ROLE", "PAUSER_ROLE"], what, data);
     }
     const { inbound, available, next, from } = await exchange.inboundLimit(chainId);
     if (inbound.window === 0n && from === 0n) throw new TaskError(`the token has no counterpart on chain ${chainId}`);
-    session.say(`chain ${chainId} may release ${inboundInWords(unit, inbound)}`);
+    session.say(`chain ${chainId} may release ${formatInboundLimit(unit, inbound)}`);
     session.say(`  ${unit.show(available)} of it are left now`);
     if (from !== 0n) {
-      session.say(`  from ${timeInWords(from)} on ${inboundInWords(unit, next)}`);
+      session.say(`  from ${formatTime(from)} on ${formatInboundLimit(unit, next)}`);
     }
     return { capacity: inbound.capacity, window: inbound.window, available, nextFrom: from };
   });

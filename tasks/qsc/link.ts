@@ -1,13 +1,13 @@
 import { task } from "hardhat/config";
 import { symbolOf, unitOf } from "../currency";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { withSafeParam, type SafeArgs } from "../role/print";
 import { openSession } from "../session";
 import { openToken } from "../openDeployment";
 import { parseChainId } from "../parseValues";
 import { findCounterpart } from "./counterpart";
-import { inboundInWords, parseInbound, withInboundParams, type InboundArgs } from "./inbound";
+import { formatInboundLimit, parseInbound, withInboundParams, type InboundArgs } from "./inbound";
 import { actForTokenRole } from "./tokenRole";
 
 interface LinkArgs extends SafeArgs, InboundArgs {
@@ -41,10 +41,10 @@ withInboundParams(
     });
     const inbound = parseInbound(unit, args);
     const data = token.interface.encodeFunctionData("link", [chainId, counterpart, inbound]);
-    const limit = inboundInWords(unit, inbound);
+    const limit = formatInboundLimit(unit, inbound);
     const what = `Link ${symbol} to ${counterpart} on chain ${chainId}, for good; it may release ${limit}`;
     const receipt = await actForTokenRole({ session, args }, token, ["LINKER_ROLE"], what, data);
     const { from } = await token.inboundLimit(chainId);
-    if (from !== 0n) session.say(`  it releases from ${timeInWords(from)} on`);
+    if (from !== 0n) session.say(`  it releases from ${formatTime(from)} on`);
     return { transaction: receipt?.hash };
   });

@@ -12,12 +12,12 @@ import { loadRecord, openDeployment, openToken } from "../openDeployment";
 import { networkOf } from "../otherChain";
 import { parseAccount, parseChainId, parseWhole } from "../parseValues";
 import { TaskError } from "../taskError";
-import { inWords, openBuildSession, type Session } from "../session";
+import { withExplainedErrors, openBuildSession, type Session } from "../session";
 import { submit } from "../transactions/submit";
 import { withCommonParams, type BuildArgs } from "../taskParams";
 import { lostEndpoint } from "../signers/noResponse";
 import { findCounterpart, requireCounterpart } from "./counterpart";
-import { inboundInWords, parseInbound, withInboundParams, type InboundArgs } from "./inbound";
+import { formatInboundLimit, parseInbound, withInboundParams, type InboundArgs } from "./inbound";
 import { requireWayOut } from "./wayOut";
 
 interface LockboxArgs extends BuildArgs, InboundArgs {
@@ -83,7 +83,7 @@ withInboundParams(
     }
     const what =
       `Create the lockbox of ${symbol} (${address}) for its counterpart ${counterpart} on chain ${chainId}, for good; that chain ` +
-      `may release ${inboundInWords(unit, inbound)}; admin ${terms.roles.admin}`;
+      `may release ${formatInboundLimit(unit, inbound)}; admin ${terms.roles.admin}`;
     const lockbox = await holdingRecord(session.recordFile, () => createLockbox(session, plan, symbol, what));
     session.say(`  the lockbox of ${symbol} is ${plan.address}`);
     const there = networkOf(session, chainId) ?? "…";
@@ -159,7 +159,7 @@ async function createLockbox(
   let receipt: TransactionReceipt | undefined;
   if ((await provider.getCode(address)) === "0x") {
     // The proxy that creates it hides why a constructor reverts.
-    await inWords(session, () => provider.call({ data: initCode }));
+    await withExplainedErrors(session, () => provider.call({ data: initCode }));
     receipt = await submit(session, what, call);
   }
   const recorded = record.lockboxes?.find((lockbox) => lockbox.address === address);

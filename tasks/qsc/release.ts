@@ -2,7 +2,7 @@ import { task } from "hardhat/config";
 import { connect } from "../../deploy/contracts";
 import { VESTING } from "../../protocol/abi/vesting";
 import { unitOf } from "../currency";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { openToken } from "../openDeployment";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
@@ -34,7 +34,7 @@ withCommonParams(task("qsc:release", "Pays a beneficiary of a token's distributi
       if (due <= 0n) {
         const [cliff, end] = [await wallet.cliff(), await wallet.end()];
         obstacles.push(
-          `${unit.show(held)} ${now < cliff ? "are locked" : "vest"} until ${timeInWords(now < cliff ? cliff : end)}`,
+          `${unit.show(held)} ${now < cliff ? "are locked" : "vest"} until ${formatTime(now < cliff ? cliff : end)}`,
         );
       } else if (due > (await token.spendable(to))) {
         obstacles.push(`the issuer has frozen tokens of the wallet ${to}: ask it to unfreeze them`);

@@ -1,7 +1,7 @@
 import { ZeroAddress } from "ethers";
 import { task } from "hardhat/config";
 import { symbolOf } from "../currency";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { openSession } from "../session";
 import { withSafeParam, type SafeArgs } from "../role/print";
 import { openExchange } from "./openExchange";
@@ -45,7 +45,7 @@ withSafeParam(
     const { newAdmin, schedule } = await exchange.pendingDefaultAdmin();
     const isBegun = schedule !== 0n && newAdmin === ZeroAddress;
     if (isBegun && (await session.time()) <= schedule) {
-      session.say(`the admin's role of ${symbol} can be given up after ${timeInWords(schedule)}: run this again then`);
+      session.say(`the admin's role of ${symbol} can be given up after ${formatTime(schedule)}: run this again then`);
       return { step: "waiting" };
     }
     const role = await exchange.DEFAULT_ADMIN_ROLE();

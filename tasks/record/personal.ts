@@ -27,11 +27,11 @@ async function saltedCopy(path: string): Promise<string> {
   return copy;
 }
 
-for (const [kind, words] of [
+for (const [kind, description] of [
   ["credit", "a credit record"],
   ["identity", "an identity check"],
 ] as const) {
-  withCommonParams(task(`record:${kind}`, `Writes ${words}, which is shown once its subject consents`))
+  withCommonParams(task(`record:${kind}`, `Writes ${description}, which is shown once its subject consents`))
     .addParam("subject", "The account that it is about")
     .addParam("file", `The document; a copy with a salt is saved as <file>${SALTED_ENDING}, for the subject`)
     .addOptionalParam("until", UNTIL)
@@ -39,7 +39,7 @@ for (const [kind, words] of [
       const session = await openSession(hre, args);
       const [reader, subject] = [await openRecords(session), await session.account("subject", args.subject)];
       const [expires, copy] = [expiryOf(args), await saltedCopy(args.file)];
-      const what = `Write ${words} about ${subject}, who needs ${copy}. Both accounts and the kind are public`;
+      const what = `Write ${description} about ${subject}, who needs ${copy}. Both accounts and the kind are public`;
       return write(session, reader, what, { kind, subject, expires, document: sha256(await fileAt("file", copy)) });
     });
 }

@@ -2,7 +2,7 @@ import { sha256 } from "ethers";
 import { task } from "hardhat/config";
 import { appliesFrom, isInForce, stepsOf, type Branch, type WrittenRecord } from "../../protocol/records/records";
 import type { Examined, RecordReader } from "../../sdk/records/recordReader";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { fileAt } from "../parseValues";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
@@ -43,7 +43,7 @@ withSessionParams(task("record:show", "Prints a record or its trace from the cha
 
 async function linesOf(reader: RecordReader, { steps, forks }: Branch): Promise<readonly string[]> {
   const lines: string[] = [];
-  for (const step of steps) lines.push(...inWords(step, await reader.isCertified(step.writer)));
+  for (const step of steps) lines.push(...formatAttestation(step, await reader.isCertified(step.writer)));
   for (const [at, fork] of forks.entries())
     lines.push(
       `FORK, branch ${at + 1} of ${forks.length}:`,
@@ -52,12 +52,12 @@ async function linesOf(reader: RecordReader, { steps, forks }: Branch): Promise<
   return lines;
 }
 
-function inWords(record: WrittenRecord, isCertified: boolean): readonly string[] {
+function formatAttestation(record: WrittenRecord, isCertified: boolean): readonly string[] {
   const { uid, kind, writer, lot, text, subject, document, time, expires, revoked } = record;
   const times = { written: time, applies: kind === "notice" ? appliesFrom(record) : undefined, expires, revoked };
   const fields = [
     ...Object.entries({ lot, text, [kind === "trace" ? "next" : "about"]: subject, document }),
-    ...Object.entries(times).map(([name, value]) => [name, value && timeInWords(BigInt(value))]),
+    ...Object.entries(times).map(([name, value]) => [name, value && formatTime(BigInt(value))]),
   ];
   return [
     `${kind} ${uid} by ${writer} (${isCertified ? "certified" : "no certificate"})`,

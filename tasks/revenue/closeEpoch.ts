@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import { openCurrency } from "../currency";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { openSession } from "../session";
 import { parseWhole } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -42,7 +42,7 @@ withCommonParams(task("revenue:close-epoch", "Settles the weeks of a token's rev
     const result: Partial<Record<PoolName, bigint>> = {};
     for (const name of names) {
       const open = await splitter.openEpoch(POOLS[name], token.address);
-      session.say(`  pool ${name}: settled up to ${timeInWords(open * EPOCH_SECONDS)}`);
+      session.say(`  pool ${name}: settled up to ${formatTime(open * EPOCH_SECONDS)}`);
       session.say(`    ${token.show(await splitter.streamOf(POOLS[name], token.address, open))} in the week from then`);
       result[name] = open;
     }

@@ -5,11 +5,11 @@ import { enteredExecution } from "../../deploy/roles/decisions";
 import type { DeploymentRecord } from "../../deploy/record/record";
 import { holdingRecord } from "../../deploy/record/recordLock";
 import { ADMIN_ROLE, roleName } from "../../deploy/roles/roles";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { requireFuture } from "../transactions/future";
 import { TaskError } from "../taskError";
 import type { TaskSigner } from "../signers/accounts";
-import { inWords, type Session } from "../session";
+import { withExplainedErrors, type Session } from "../session";
 import { rehearse, submit, type Call } from "../transactions/submit";
 import { enterDecision, enterTransaction, findExecution } from "./enterDecision";
 import { argsOf, restrictedFunctions } from "./functions";
@@ -75,7 +75,7 @@ interface Wanted {
  * the account that sends may make it, and printed otherwise.
  */
 export function actForRole(context: RoleContext, what: string, call: Call): Promise<RoleOutcome> {
-  return inWords(context.session, async () => {
+  return withExplainedErrors(context.session, async () => {
     const wanted = await understand(context, what, call);
     if (context.args.cancel === true) return cancel(context, wanted);
     await rejectForGovernor(context, wanted);
@@ -101,7 +101,7 @@ async function rejectForGovernor(
 
 /** Refuses a call that could not be executed once its delay is over: for a task that schedules another one before it. */
 export function requireExecutable(context: RoleContext, what: string, call: Call): Promise<void> {
-  return inWords(context.session, async () => requireLater(context.session, await understand(context, what, call)));
+  return withExplainedErrors(context.session, async () => requireLater(context.session, await understand(context, what, call)));
 }
 
 async function requireLater(session: Session, { manager, call, holder, operation }: Wanted): Promise<void> {
@@ -112,7 +112,7 @@ async function requireLater(session: Session, { manager, call, holder, operation
 
 /** Finds an earlier execution of a call, by a schedule; undefined where there was none. */
 export function doneBefore(context: RoleContext, what: string, call: Call): Promise<RoleOutcome | undefined> {
-  return inWords(context.session, async () => findDone(context, await understand(context, what, call)));
+  return withExplainedErrors(context.session, async () => findDone(context, await understand(context, what, call)));
 }
 
 async function understand(context: RoleContext, what: string, call: Call): Promise<Wanted> {
@@ -237,7 +237,7 @@ async function print(
 }
 
 function between(from: bigint, until: bigint): string {
-  return `from ${timeInWords(from)} until ${timeInWords(until)}`;
+  return `from ${formatTime(from)} until ${formatTime(until)}`;
 }
 
 function inCapitals(word: string): string {

@@ -3,7 +3,7 @@ import { TaskError } from "../taskError";
 import { loadDeployed } from "../openDeployment";
 import { openSession } from "../session";
 import { actForRole, withRoleParams, type RoleArgs, type RoleOutcome } from "./act";
-import { callInWords, callOf, restrictedFunctions, signatureOf, type RestrictedFunction } from "./functions";
+import { formatCall, callOf, restrictedFunctions, signatureOf, type RestrictedFunction } from "./functions";
 
 interface RoleCallArgs extends RoleArgs {
   readonly contract?: string;
@@ -48,5 +48,5 @@ withRoleParams(
       );
     }
     const call = callOf(wanted, args.args);
-    return actForRole({ session, args, record }, callInWords(wanted, call), call);
+    return actForRole({ session, args, record }, formatCall(wanted, call), call);
   });

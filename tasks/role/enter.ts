@@ -1,7 +1,7 @@
 import { task } from "hardhat/config";
 import type { DecisionRecord } from "../../deploy/record/record";
 import { TaskError } from "../taskError";
-import { inWords, openSession } from "../session";
+import { withExplainedErrors, openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { enterTransaction } from "./enterDecision";
 
@@ -16,7 +16,7 @@ withCommonParams(task("role:enter", "Enters into the record what a transaction o
     const { transaction } = args;
     if (!/^0x[0-9a-fA-F]{64}$/.test(transaction))
       throw new TaskError(`--transaction ${transaction}: not a hash of 32 bytes`);
-    const decision = await inWords(session, () => enterTransaction(session, transaction));
+    const decision = await withExplainedErrors(session, () => enterTransaction(session, transaction));
     if (decision === undefined)
       throw new TaskError(`--transaction ${transaction}: decided nothing that verify:state reads`);
     session.say(`entered in ${session.recordFile}:`);

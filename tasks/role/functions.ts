@@ -38,11 +38,11 @@ export async function restrictedFunctions(
 
 /** `setLimits(uint64 chainId, (uint16 cadence, uint32 maxGas, uint24 maxBytes) limits)` */
 export function signatureOf({ name, inputs }: FunctionFragment): string {
-  return `${name}(${inputs.map(typeInWords).join(", ")})`;
+  return `${name}(${inputs.map(formatParamType).join(", ")})`;
 }
 
-function typeInWords({ name, type, components, arrayChildren }: ParamType): string {
-  const fields = (components ?? arrayChildren?.components)?.map(typeInWords).join(", ");
+function formatParamType({ name, type, components, arrayChildren }: ParamType): string {
+  const fields = (components ?? arrayChildren?.components)?.map(formatParamType).join(", ");
   const shown = fields === undefined ? type : `(${fields})${type.slice(type.lastIndexOf(")") + 1)}`;
   return name === "" ? shown : `${shown} ${name}`;
 }
@@ -63,22 +63,22 @@ export function callOf({ address, fragment }: Pick<RestrictedFunction, "address"
 }
 
 /** `Gateway.pauseLane(chainId 56)` */
-export function callInWords(
+export function formatCall(
   { contract, fragment }: Omit<RestrictedFunction, "role">,
   { data }: Pick<Call, "data">,
 ): string {
   const args = new Interface([fragment]).decodeFunctionData(fragment, data);
-  return `${contract}.${fragment.name}(${argsInWords(fragment.inputs, args)})`;
+  return `${contract}.${fragment.name}(${formatArgs(fragment.inputs, args)})`;
 }
 
-function argsInWords(inputs: readonly ParamType[], args: Result): string {
-  return inputs.map((input, index) => `${input.name} ${valueInWords(input, args[index])}`).join(", ");
+function formatArgs(inputs: readonly ParamType[], args: Result): string {
+  return inputs.map((input, index) => `${input.name} ${formatValue(input, args[index])}`).join(", ");
 }
 
-function valueInWords(input: ParamType, value: unknown): string {
-  if (input.isTuple()) return `[${argsInWords(input.components, value as Result)}]`;
+function formatValue(input: ParamType, value: unknown): string {
+  if (input.isTuple()) return `[${formatArgs(input.components, value as Result)}]`;
   if (input.isArray())
-    return `[${(value as Result).map((each) => valueInWords(input.arrayChildren, each)).join(", ")}]`;
+    return `[${(value as Result).map((each) => formatValue(input.arrayChildren, each)).join(", ")}]`;
   return String(value);
 }
 

@@ -2,12 +2,12 @@ import { task } from "hardhat/config";
 import { eventsSince } from "../../deploy/eventLogs";
 import { grantsOf } from "../../deploy/roles/grants";
 import { TaskError } from "../taskError";
-import { inWords, openSession, type Session } from "../session";
+import { withExplainedErrors, openSession, type Session } from "../session";
 import { openDeployment } from "../openDeployment";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import type { Call } from "../transactions/submit";
-import { argsOf, callInWords, restrictedFunctions, callOf, type RestrictedFunction } from "./functions";
+import { argsOf, formatCall, restrictedFunctions, callOf, type RestrictedFunction } from "./functions";
 
 /** A call that was scheduled, and can be executed or will be. */
 export interface PendingCall {
@@ -23,7 +23,7 @@ withCommonParams(
   const session = await openSession(hre, args);
   const { accessManager: manager, record } = await openDeployment(session);
   const functions = await restrictedFunctions(record, session.artifacts);
-  const events = await inWords(session, () =>
+  const events = await withExplainedErrors(session, () =>
     eventsSince(session.provider, record.contracts.AccessManager?.block ?? 0, (from, to) =>
       manager.queryFilter(manager.filters.OperationScheduled(), from, to),
     ),
@@ -41,13 +41,13 @@ withCommonParams(
     const called = functions.find(({ address, fragment }) => address === target && data.startsWith(fragment.selector));
     const known = called !== undefined && isCanonical(called, call) ? called : undefined;
     const odd = called === undefined ? "" : ` (${called.contract}.${called.fragment.name}, ODDLY ENCODED)`;
-    const what = known === undefined ? `a call to ${target}${odd} with ${data}` : callInWords(known, call);
+    const what = known === undefined ? `a call to ${target}${odd} with ${data}` : formatCall(known, call);
     const by = names.find(([, account]) => account === caller)?.[0] ?? "an account";
     const expiresAt = readyAt + expiration;
     pending.push({ what, by: caller, readyAt, expiresAt });
     session.say(what);
     session.say(`  scheduled by ${by} ${caller}`);
-    session.say(`  can be executed from ${timeInWords(readyAt)} until ${timeInWords(expiresAt)}`);
+    session.say(`  can be executed from ${formatTime(readyAt)} until ${formatTime(expiresAt)}`);
     const named =
       known === undefined
         ? `call ${await manager.getAddress()} with ${manager.interface.encodeFunctionData("cancel", [caller, target, data])}`

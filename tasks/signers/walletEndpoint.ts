@@ -23,7 +23,7 @@ const SIGNS_TYPED_DATA = ["eth_signTypedData_v4", "eth_signTypedData", "account_
 /** JSON-RPC's code for a method that a server does not have. */
 const NO_METHOD = -32_601;
 /** The node behind a wallet answers in its place where that does not sign, and has no such account. */
-const NO_METHOD_WORDS =
+const NO_METHOD_PATTERN =
   /method .*(not (found|exist|available|supported|allowed|whitelisted)|does not exist)|unsupported method|unknown account/i;
 const TIMED_OUT = /timed? ?-?out/i;
 
@@ -155,5 +155,5 @@ function responseIn(error: unknown): RpcResponse | undefined {
 }
 
 function lacksMethod(response: RpcResponse | undefined): boolean {
-  return response !== undefined && (response.code === NO_METHOD || NO_METHOD_WORDS.test(response.message));
+  return response !== undefined && (response.code === NO_METHOD || NO_METHOD_PATTERN.test(response.message));
 }

@@ -6,7 +6,7 @@ import type { Session } from "../session";
 import { TaskError } from "../taskError";
 import { allowPayment } from "../transactions/allowance";
 
-export const SLIPPAGE_WORDS = "Percent by which the price may be worse than now, with a token's fee on transfers";
+export const SLIPPAGE_HELP = "Percent by which the price may be worse than now, with a token's fee on transfers";
 
 /** Reads `--slippage` as basis points. */
 export const parseSlippage = (percent: string): bigint => parseBps("slippage", percent, 5_000n);

@@ -7,7 +7,7 @@ import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { SLIPPAGE_WORDS, openRouter, parseSlippage, withRemedy } from "./openRouter";
+import { SLIPPAGE_HELP, openRouter, parseSlippage, withRemedy } from "./openRouter";
 
 type PoolArgs = CommonArgs & Readonly<Record<"token" | "amount" | "cos" | "slippage", string>>;
 
@@ -15,7 +15,7 @@ withCommonParams(task("swap:pool", "Adds liquidity to a token's pool with COS; t
   .addParam("token", "BNB, or a token's symbol or address")
   .addParam("amount", "Amount of that token")
   .addParam("cos", "Amount of COS")
-  .addOptionalParam("slippage", SLIPPAGE_WORDS, "0.5")
+  .addOptionalParam("slippage", SLIPPAGE_HELP, "0.5")
   .setAction(async (args: PoolArgs, hre): Promise<void> => {
     const session = await openSession(hre, args);
     const { router, allow, deadline } = await openRouter(session);

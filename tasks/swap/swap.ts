@@ -6,7 +6,7 @@ import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { SLIPPAGE_WORDS, openRouter, parseSlippage, withRemedy } from "./openRouter";
+import { SLIPPAGE_HELP, openRouter, parseSlippage, withRemedy } from "./openRouter";
 
 interface SwapArgs extends CommonArgs, Readonly<Record<"sell" | "buy" | "amount" | "slippage", string>> {
   readonly quote: boolean;
@@ -17,7 +17,7 @@ withCommonParams(task("swap", "Swaps one token for another, by way of COS"))
   .addParam("sell", "BNB, COS, or a token's symbol or address")
   .addParam("buy", "The same")
   .addParam("amount", "Amount to sell, such as 12.5")
-  .addOptionalParam("slippage", SLIPPAGE_WORDS, "0.5")
+  .addOptionalParam("slippage", SLIPPAGE_HELP, "0.5")
   .addFlag("quote", "Only print the price")
   .addFlag("highImpact", "Accept a price impact above 3 %")
   .setAction(async (args: SwapArgs, hre): Promise<SwapQuote> => {

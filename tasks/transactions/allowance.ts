@@ -1,7 +1,7 @@
 import { ZeroAddress } from "ethers";
 import { connect } from "../../deploy/contracts";
 import { showCOS } from "../currency";
-import { contractError, inWords } from "../explain";
+import { contractError, formatRevert } from "../explain";
 import { signPermit, type Permit } from "./permit";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
@@ -73,7 +73,7 @@ export async function requireApprovalAlone(session: Session, call: Call): Promis
     await rehearse(session, address, call);
   } catch (error) {
     const reason = await contractError(error, session.artifacts);
-    if (reason !== undefined && !APPROVAL.test(reason.name)) throw new TaskError(inWords(reason), error);
+    if (reason !== undefined && !APPROVAL.test(reason.name)) throw new TaskError(formatRevert(reason), error);
   }
 }
 

@@ -1,6 +1,6 @@
 import { formatEther } from "ethers";
 import type { ContractTypes } from "../../deploy/contracts";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { parseWhole } from "../parseValues";
 import type { Session } from "../session";
@@ -35,7 +35,7 @@ export async function claimReward(
   const position = await ownPosition(session, pool, args.position);
   const receiver = await session.accountOrSender("to", args.to);
   const end = await pool.endOf(position);
-  if ((await session.time()) < end) throw new TaskError(`the reward can be claimed from ${timeInWords(end)} on`);
+  if ((await session.time()) < end) throw new TaskError(`the reward can be claimed from ${formatTime(end)} on`);
   const before = await cos.balanceOf(receiver);
   const data = pool.interface.encodeFunctionData("claim", [position, receiver]);
   const what = `Claim the reward of position ${position} for ${receiver}`;

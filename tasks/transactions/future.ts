@@ -1,5 +1,5 @@
 import { toQuantity } from "ethers";
-import { contractError, inWords, timeInWords } from "../explain";
+import { contractError, formatRevert, formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
 import type { Call } from "./submit";
@@ -25,7 +25,7 @@ export async function requireFuture(session: Session, manager: string, call: Cal
       const reason = await contractError(error, artifacts);
       if (reason === undefined) continue;
       if (MAY_CHANGE.test(reason.name)) return;
-      throw new TaskError(`at ${timeInWords(time)}, when it could be executed, this fails: ${inWords(reason)}`, error);
+      throw new TaskError(`at ${formatTime(time)}, when it could be executed, this fails: ${formatRevert(reason)}`, error);
     }
   }
 }

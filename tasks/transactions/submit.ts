@@ -4,7 +4,7 @@ import { priceOf } from "../../deploy/transactions/gasPrice";
 import { withGasMargin } from "../../protocol/gasMargin";
 import { TaskError } from "../taskError";
 import type { TaskSigner } from "../signers/accounts";
-import { inWords, type Session } from "../session";
+import { withExplainedErrors, type Session } from "../session";
 import { NoWalletResponseError, lostEndpoint } from "../signers/noResponse";
 
 export interface Call {
@@ -20,7 +20,7 @@ export interface Call {
 export async function submit(session: Session, what: string, call: Call): Promise<TransactionReceipt> {
   const signer = await session.signer();
   await rehearse(session, signer.address, call);
-  return inWords(session, async () => {
+  return withExplainedErrors(session, async () => {
     const { gasLimit = await estimated(signer, call) } = call;
     const fees = await session.fees?.();
     const cost = fees === undefined ? "" : `; its gas costs at most ${formatEther(gasLimit * priceOf(fees))} coins`;
@@ -80,7 +80,7 @@ async function estimated(signer: TaskSigner, call: Call): Promise<bigint> {
 /** Tries a call at the time of the block that comes next: a local node without traffic still stands at that of its latest block. */
 export async function rehearse(session: Session, from: string, call: Call): Promise<void> {
   const blockTag = session.live ? "latest" : "pending";
-  await inWords(session, () => session.provider.call({ from, ...call, blockTag }));
+  await withExplainedErrors(session, () => session.provider.call({ from, ...call, blockTag }));
 }
 
 /** Returns the arguments of a contract's first event of this name in a receipt; refuses if there is none. */

@@ -1,10 +1,10 @@
 import { task } from "hardhat/config";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { openRegistry, STATUS, STATUS_WORDS } from "./registry";
+import { openRegistry, STATUS, STATUS_LABELS } from "./registry";
 
 interface CloseArgs extends CommonArgs {
   readonly validator: string;
@@ -18,14 +18,14 @@ withCommonParams(task("validator:close", "Closes an inactive validator for good:
     const validator = await session.account("validator", args.validator);
     const { status: present } = await registry.operatorOf(validator);
     if (present !== STATUS.inactive)
-      throw new TaskError(`${validator} is ${STATUS_WORDS[Number(present)]}, not inactive`);
+      throw new TaskError(`${validator} is ${STATUS_LABELS[Number(present)]}, not inactive`);
     const closableAt = await registry.closableAt(validator);
     if ((await session.time()) < closableAt) {
-      throw new TaskError(`${validator} can be closed from ${timeInWords(closableAt)} on`);
+      throw new TaskError(`${validator} can be closed from ${formatTime(closableAt)} on`);
     }
     const data = registry.interface.encodeFunctionData("close", [validator]);
     await submit(session, `Close ${validator}: its delegators leave as they like, nobody joins`, { to: address, data });
-    const status = STATUS_WORDS[Number((await registry.operatorOf(validator)).status)] ?? "unknown";
+    const status = STATUS_LABELS[Number((await registry.operatorOf(validator)).status)] ?? "unknown";
     session.say(`  ${validator} is ${status}`);
     return { status };
   });

@@ -4,9 +4,9 @@ import { openSession } from "../session";
 import { parseUrl, parseWhole, parseBps } from "../parseValues";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { coreNodeOf } from "../node/coreNode";
-import { keyWithConsent, openRegistry, STATUS, STATUS_WORDS, withKeyParams, type KeyArgs } from "./registry";
+import { keyWithConsent, openRegistry, STATUS, STATUS_LABELS, withKeyParams, type KeyArgs } from "./registry";
 
 interface RegisterArgs extends CommonArgs, KeyArgs {
   readonly position?: string;
@@ -37,7 +37,7 @@ withKeyParams(
     const { address: operator } = await session.signer();
     const { status: present } = await registry.operatorOf(operator);
     if (present !== STATUS.none) {
-      throw new TaskError(`${operator} is ${STATUS_WORDS[Number(present)]}: an account registers once`);
+      throw new TaskError(`${operator} is ${STATUS_LABELS[Number(present)]}: an account registers once`);
     }
     const registration = {
       ...(await keyWithConsent(registry, operator, args)),
@@ -58,12 +58,12 @@ withKeyParams(
       { to: address, data },
     );
     const { status } = await registry.operatorOf(operator);
-    const words = STATUS_WORDS[Number(status)] ?? "unknown";
+    const label = STATUS_LABELS[Number(status)] ?? "unknown";
     const { expiresAt } = await registry.proposalOf(operator);
     session.say(
       status === STATUS.candidate
-        ? `  a candidate: members say yes with validator:vote until ${timeInWords(expiresAt)}`
-        : `  ${words}`,
+        ? `  a candidate: members say yes with validator:vote until ${formatTime(expiresAt)}`
+        : `  ${label}`,
     );
-    return { status: words };
+    return { status: label };
   });

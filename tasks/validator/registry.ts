@@ -9,7 +9,7 @@ import { parseAccount } from "../parseValues";
 import type { Session } from "../session";
 
 /** By the contract's `OperatorStatus`. */
-export const STATUS_WORDS = [
+export const STATUS_LABELS = [
   "not registered",
   "candidate",
   "active",
@@ -19,7 +19,7 @@ export const STATUS_WORDS = [
   "slashed",
 ] as const;
 /** By the contract's `Absence`. */
-export const ABSENCE_WORDS = ["", "it revoked", "it missed attestations", "the guardian jailed it"] as const;
+export const ABSENCE_LABELS = ["", "it revoked", "it missed attestations", "the guardian jailed it"] as const;
 /** `OperatorStatus` values that tasks ask for. */
 export const STATUS = { none: 0n, candidate: 1n, active: 2n, standby: 3n, inactive: 4n, slashed: 6n } as const;
 

@@ -1,9 +1,9 @@
 import { task } from "hardhat/config";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { openRegistry, STATUS_WORDS } from "./registry";
+import { openRegistry, STATUS_LABELS } from "./registry";
 
 withCommonParams(
   task("validator:revoke", "Makes the validator that sends inactive: it may return for eight hours"),
@@ -13,13 +13,13 @@ withCommonParams(
   const { address: operator } = await session.signer();
   const data = registry.interface.encodeFunctionData("revoke");
   await submit(session, `Take ${operator} out of the validators`, { to: address, data });
-  const status = STATUS_WORDS[Number((await registry.operatorOf(operator)).status)] ?? "unknown";
+  const status = STATUS_LABELS[Number((await registry.operatorOf(operator)).status)] ?? "unknown";
   const closableAt = await registry.closableAt(operator);
   session.say(
     closableAt === 0n
       ? `  ${operator} is ${status}`
       : `  ${operator} is ${status}: validator:unjail brings it back, or it is closed (validator:close) from ` +
-          `${timeInWords(closableAt)} on; its deposit leaves 15 days after that`,
+          `${formatTime(closableAt)} on; its deposit leaves 15 days after that`,
   );
   return { status, closableAt };
 });

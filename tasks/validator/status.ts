@@ -2,11 +2,11 @@ import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { operatorView } from "../../relayer/cassini/operatorStatus";
 import { showCOS } from "../currency";
-import { fromWhenOn, timeInWords } from "../explain";
+import { fromWhenOn, formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { ABSENCE_WORDS, openRegistry, STATUS, STATUS_WORDS, type Validators } from "./registry";
+import { ABSENCE_LABELS, openRegistry, STATUS, STATUS_LABELS, type Validators } from "./registry";
 
 interface StatusArgs extends CommonArgs {
   readonly validator?: string;
@@ -49,7 +49,7 @@ async function show(session: Session, validators: Validators, account: string): 
   const [pool, own] = [await delegation.poolOf(account), await delegation.positionOf(account, account)];
   const found: ValidatorStatus = {
     operator: account,
-    status: STATUS_WORDS[Number(operator.status)] ?? "unknown",
+    status: STATUS_LABELS[Number(operator.status)] ?? "unknown",
     signer: operator.signer,
     ownBond: own.bond,
     bond: pool.bond,
@@ -74,12 +74,12 @@ async function reason(session: Session, { registry }: Validators, account: strin
   if (status === STATUS.candidate) {
     const { expiresAt } = await registry.proposalOf(account);
     const [votes, members] = [await registry.presentVotes(account), await registry.members()];
-    const until = (await session.time()) < expiresAt ? `until ${timeInWords(expiresAt)}` : "expired";
+    const until = (await session.time()) < expiresAt ? `until ${formatTime(expiresAt)}` : "expired";
     return `, ${votes} of ${members} members said yes, ${until}`;
   }
   if (status !== STATUS.inactive) return "";
   const closableAt = await registry.closableAt(account);
-  return ` since ${timeInWords(inactiveSince)}: ${ABSENCE_WORDS[Number(absence)]}; closable from ${timeInWords(closableAt)} on`;
+  return ` since ${formatTime(inactiveSince)}: ${ABSENCE_LABELS[Number(absence)]}; closable from ${formatTime(closableAt)} on`;
 }
 
 async function showElection(

@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import { showCOS } from "../currency";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { parseAmount } from "../parseValues";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
@@ -36,7 +36,7 @@ withCommonParams(task("validator:undelegate", "Takes COS out of a bond: to be wi
     });
     const id = (await delegation.positionOf(validator, delegator)).unbondings - 1n;
     const { readyAt } = await delegation.unbondingOf(validator, delegator, id);
-    session.say(`  unbonding ${id}: validator:withdraw pays it from ${timeInWords(readyAt)} on`);
+    session.say(`  unbonding ${id}: validator:withdraw pays it from ${formatTime(readyAt)} on`);
     return { id, readyAt };
   });
 

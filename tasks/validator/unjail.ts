@@ -2,7 +2,7 @@ import { task } from "hardhat/config";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { openRegistry, STATUS_WORDS } from "./registry";
+import { openRegistry, STATUS_LABELS } from "./registry";
 
 withCommonParams(
   task(
@@ -15,7 +15,7 @@ withCommonParams(
   const { address: operator } = await session.signer();
   const data = registry.interface.encodeFunctionData("unjail");
   await submit(session, `Bring ${operator} back`, { to: address, data });
-  const status = STATUS_WORDS[Number((await registry.operatorOf(operator)).status)] ?? "unknown";
+  const status = STATUS_LABELS[Number((await registry.operatorOf(operator)).status)] ?? "unknown";
   session.say(`  ${operator} is ${status}${status === "active" ? ": its key is in the next epoch" : ""}`);
   return { status };
 });

@@ -1,10 +1,10 @@
 import { task } from "hardhat/config";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { openRegistry, STATUS, STATUS_WORDS } from "./registry";
+import { openRegistry, STATUS, STATUS_LABELS } from "./registry";
 
 interface VoteArgs extends CommonArgs {
   readonly candidate: string;
@@ -24,7 +24,7 @@ withCommonParams(
     const candidate = await session.account("candidate", args.candidate);
     const { address: caller } = await session.signer();
     const { status: present } = await registry.operatorOf(candidate);
-    if (present !== STATUS.candidate) throw new TaskError(`${candidate} is ${STATUS_WORDS[Number(present)]}`);
+    if (present !== STATUS.candidate) throw new TaskError(`${candidate} is ${STATUS_LABELS[Number(present)]}`);
 
     const proposal = await registry.proposalOf(candidate);
     const { interface: calls } = registry;
@@ -35,7 +35,7 @@ withCommonParams(
       const { status: own } = await registry.operatorOf(caller);
       const member = own === STATUS.active || own === STATUS.standby;
       if (member && !proposal.voters.includes(caller)) {
-        const what = `Say yes to ${candidate}, until ${timeInWords(proposal.expiresAt)}`;
+        const what = `Say yes to ${candidate}, until ${formatTime(proposal.expiresAt)}`;
         await send(what, calls.encodeFunctionData("vote", [candidate]));
       } else if (!(await enough())) {
         throw new TaskError(
@@ -49,7 +49,7 @@ withCommonParams(
         calls.encodeFunctionData("admit", [candidate]),
       );
     const votes = await registry.presentVotes(candidate);
-    const status = STATUS_WORDS[Number((await registry.operatorOf(candidate)).status)] ?? "unknown";
+    const status = STATUS_LABELS[Number((await registry.operatorOf(candidate)).status)] ?? "unknown";
     session.say(`  ${votes} of ${await registry.members()} members said yes; ${candidate} is ${status}`);
     return { votes, status };
 

@@ -1,6 +1,6 @@
 import { task } from "hardhat/config";
 import { showCOS } from "../currency";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openSession, type Session } from "../session";
 import { parseWhole } from "../parseValues";
@@ -59,6 +59,6 @@ async function readyIds(
   throw new TaskError(
     next === undefined
       ? `${delegator} has taken nothing out at ${validator}: validator:undelegate does`
-      : `nothing is ready at ${validator} before ${timeInWords(next)}`,
+      : `nothing is ready at ${validator} before ${formatTime(next)}`,
   );
 }

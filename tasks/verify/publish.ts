@@ -5,7 +5,7 @@ import { EnvironmentReader } from "../../deploy/parameters/environment";
 import { Explorer } from "../../deploy/publish/explorer";
 import { publishSources, type PublishedSource, type SourceSubject } from "../../deploy/publish/publishSources";
 import { TaskError } from "../taskError";
-import { inWords, type Session } from "../session";
+import { withExplainedErrors, type Session } from "../session";
 import { withCommonParams, type BuildArgs } from "../taskParams";
 
 export interface PublishArgs extends BuildArgs {
@@ -46,7 +46,7 @@ export async function publish(
   const { hre, chainId, provider, say } = session;
   if (!session.live) throw new TaskError(`no block explorer knows the local chain ${chainId}`);
   const read = new EnvironmentReader(process.env);
-  const published = await inWords(session, async () => {
+  const published = await withExplainedErrors(session, async () => {
     const apiKey = read.required("ETHERSCAN_API_KEY", "a key of etherscan.io, which serves all its chains");
     const url = read.optional("ETHERSCAN_API_URL");
     return publishSources({

@@ -3,7 +3,7 @@ import type { PublishedSource, SourceSubject } from "../../deploy/publish/publis
 import { compiledRules, openGames } from "../game/openGames";
 import { parseNumber } from "../parseValues";
 import { publish, withPublishParams, type PublishArgs } from "./publish";
-import { inWords, openBuildSession, type Session } from "../session";
+import { withExplainedErrors, openBuildSession, type Session } from "../session";
 
 interface VerifyGameArgs extends PublishArgs {
   readonly game: string;
@@ -26,7 +26,7 @@ export async function rulesSubject(
 ): Promise<SourceSubject> {
   const gameId = parseNumber("game", game);
   const { registry } = await openGames(session);
-  const { rules } = await inWords(session, () => registry.gameOf(gameId));
+  const { rules } = await withExplainedErrors(session, () => registry.gameOf(gameId));
   const { sourceName, contractName } = await compiledRules(session.hre, contract);
   return { name: contractName, contract: `${sourceName}:${contractName}`, address: rules, args: [] };
 }

@@ -5,7 +5,7 @@ import { checkedOut } from "../../deploy/record/origin";
 import { verifyState } from "../../deploy/verify/verifyState";
 import { networkParameters } from "../networkParameters";
 import { TaskError } from "../taskError";
-import { acceptWithoutLogs, inWords, openBuildSession } from "../session";
+import { acceptWithoutLogs, withExplainedErrors, openBuildSession } from "../session";
 import { loadDeployed } from "../openDeployment";
 import { withCommonParams, withLogParam, type LogArgs } from "../taskParams";
 
@@ -21,7 +21,7 @@ withLogParam(
     const { provider, artifacts } = session;
     const compilations = buildCompilations(hre.config.paths.artifacts);
     const commit = await checkedOut();
-    const findings = await inWords(session, () =>
+    const findings = await withExplainedErrors(session, () =>
       verifyState({ provider, artifacts, compilations, parameters, record, ...(commit && { commit }) }),
     );
 

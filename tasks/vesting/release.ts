@@ -1,7 +1,7 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { VESTING_GROUPS } from "../../deploy/parameters/token";
-import { timeInWords } from "../explain";
+import { formatTime } from "../explain";
 import { TaskError } from "../taskError";
 import { openCOS } from "../openDeployment";
 import { openSession } from "../session";
@@ -22,7 +22,7 @@ withCommonParams(task("vesting:release", "Pays a group's beneficiary what has ve
     const wallet = vesting[group];
     const [token, beneficiary] = [await cos.getAddress(), await wallet.owner()];
     const cliff = await wallet.cliff();
-    if ((await session.time()) < cliff) throw new TaskError(`nothing is released before ${timeInWords(cliff)}`);
+    if ((await session.time()) < cliff) throw new TaskError(`nothing is released before ${formatTime(cliff)}`);
     const before = await cos.balanceOf(beneficiary);
     const held = await cos.balanceOf(wallet);
     const due = await wallet["releasable(address)"](token);

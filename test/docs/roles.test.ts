@@ -54,14 +54,14 @@ function documentRows(text: string): readonly DocumentRow[] {
 }
 
 /** Both vaults have one row. */
-const inWords = (contract: string): string => (/^(Ecosystem|Airdrop)Vault$/.test(contract) ? "Vault" : contract);
+const documentedName = (contract: string): string => (/^(Ecosystem|Airdrop)Vault$/.test(contract) ? "Vault" : contract);
 const LIVE_DELAYS = { none: "none", admin: "2 days (60 s)", lanes: "1 day (60 s)", timelock: "2 days (60 s)" } as const;
 
 describe("The table of roles in deploy/DESIGN.md", () => {
   it("has every function of every role, its holders and delays, and nothing else", async () => {
     const expected = ROLES.map(({ name, functions, holders }) => {
       const all = Object.entries(functions).flatMap(([contract, own]) =>
-        own.map((each) => `${inWords(contract)}.${each}`),
+        own.map((each) => `${documentedName(contract)}.${each}`),
       );
       return {
         name,

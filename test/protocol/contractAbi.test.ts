@@ -10,7 +10,7 @@ import { VESTING } from "../../protocol/abi/vesting";
 import { isEvent } from "../../protocol/api/indexedEvents";
 import type { IndexedEvent } from "../../protocol/api/indexApi";
 import { fieldsOf, type Views } from "../../protocol/contractAbi";
-import type { ErrorCatalogue } from "../../protocol/contractErrors/words";
+import type { ErrorCatalogue } from "../../protocol/contractErrors/explanation";
 import { revertName } from "../../runtime/chain/callResult";
 import type { ContractRevert } from "../../runtime/errors";
 import type { ContractClient } from "../../sdk/chain/contractClient";

@@ -22,7 +22,7 @@ async function funded(): Promise<TasksFixture> {
   return { deployment, file };
 }
 
-function inWords(seconds: bigint): string {
+function formatTime(seconds: bigint): string {
   return new Date(Number(seconds) * 1_000).toISOString();
 }
 
@@ -34,7 +34,7 @@ describe("the tasks of nodes", () => {
     expect(end).to.equal(BigInt(await time.latest()) + LOCK);
     const args = { position: `${position}`, from: "9" };
     for (const name of ["node:claim", "node:withdraw", "node:repledge"]) {
-      expect(await errorMessageOf(run(file, name, args))).to.contain(inWords(end));
+      expect(await errorMessageOf(run(file, name, args))).to.contain(formatTime(end));
     }
     await time.increaseTo(end);
     const receiver = Wallet.createRandom().address;

@@ -49,8 +49,8 @@ export function reserveFinding(
   signal: AbortSignal,
 ): Promise<Finding> {
   return find("quorum", "has a reserve", RESTORE_RESERVE, async () => {
-    const { hasReserve, words } = await quorumReserve(config, home, registry, own, signal);
-    return hasReserve ? words : fail(words);
+    const { hasReserve, summary } = await quorumReserve(config, home, registry, own, signal);
+    return hasReserve ? summary : fail(summary);
   });
 }
 

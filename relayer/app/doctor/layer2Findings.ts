@@ -105,8 +105,8 @@ function blobFindings(
 /** Checks that a rollup is neither frozen nor overdue. */
 export function servedFinding(access: ChainAccess, rollup: string, signal: AbortSignal): Promise<Finding> {
   return find(`${access.config.name} rollup`, "is served", UNSERVED, async () => {
-    const { state, words } = await rollupService(access, rollup, signal);
-    return state === "frozen" || state === "overdue" ? fail(words) : words;
+    const { state, summary } = await rollupService(access, rollup, signal);
+    return state === "frozen" || state === "overdue" ? fail(summary) : summary;
   });
 }
 

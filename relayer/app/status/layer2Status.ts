@@ -42,8 +42,8 @@ export async function describeRollup(
   const service = await rollupService(access, rollup.address, signal);
   const lines = [
     `${access.config.name} rollup: batch ${head.number} posted ${isoTime(head.postedAt)} in block ${head.blockNumber}, ` +
-      `${await certifiedInWords(view, head.number)}, challengeable until ${isoTime(head.postedAt + window)}`,
-    `  queue ${head.queueLength}, waiting ${head.queueLength - head.queue}; ${service.words}`,
+      `${await formatCertified(view, head.number)}, challengeable until ${isoTime(head.postedAt + window)}`,
+    `  queue ${head.queueLength}, waiting ${head.queueLength - head.queue}; ${service.summary}`,
   ];
   if (head.frozen) needs.push("layer 2 has ended: stop the roles that serve it (docs/OPERATING.md, RollupFrozen)");
   if (service.state === "overdue") needs.push("layer 2 is overdue: a sequencer must post before it can be frozen");
@@ -78,7 +78,7 @@ export async function describeRollup(
 }
 
 /** A certificate covers all earlier batches, so the highest certified one is reported. */
-async function certifiedInWords(view: Views<RollupAbi>, latest: bigint): Promise<string> {
+async function formatCertified(view: Views<RollupAbi>, latest: bigint): Promise<string> {
   for (let number = latest; number > 0n && latest - number < CHECKED_BATCHES; number--) {
     if (await view("isCertified", await view("batchHashOf", number))) {
       return `certified up to ${number}`;

@@ -149,14 +149,14 @@ async function describeReserve(status: Status, { chainId, registry }: ChainConfi
   const { access, accounts, signal, lines, needs } = status;
   if (registry === undefined || accounts.signer === undefined) return;
   try {
-    const { hasReserve, words } = await quorumReserve(
+    const { hasReserve, summary } = await quorumReserve(
       status.config,
       access.get(chainId) as ChainAccess,
       registry,
       accounts.signer,
       signal,
     );
-    lines.push(`  ${words}`);
+    lines.push(`  ${summary}`);
     if (!hasReserve) needs.push(`the quorum has no reserve: ${RESTORE_RESERVE}`);
   } catch (error) {
     needs.push(`the quorum's reserve is ${unknownDueTo(error)}: relayer doctor checks the endpoints`);

@@ -2,7 +2,7 @@ import { isHexBytes } from "../../../protocol/hex";
 import { ResponseTooLargeError, readResponseText, httpRequest } from "../../http/httpRequest";
 import { ContractRevert, RelayerError } from "../../errors";
 import { TimedOut, within } from "../../async/abort";
-import { EndpointWords } from "./endpointWords";
+import { EndpointRedactor } from "./endpointRedactor";
 import { fields } from "./quantity";
 
 /** A JSON-RPC error returned by an endpoint. */
@@ -61,7 +61,7 @@ const RESPONSE_ERRORS = [RpcError, RelayerError, ContractRevert, ResponseTooLarg
 export class RpcClient {
   readonly name: string;
   private readonly url: URL;
-  private readonly words: EndpointWords;
+  private readonly redactor: EndpointRedactor;
   private nextId = 1;
 
   constructor(
@@ -73,7 +73,7 @@ export class RpcClient {
     }
     this.name = redactUrl(url);
     this.url = new URL(url);
-    this.words = new EndpointWords(url);
+    this.redactor = new EndpointRedactor(url);
   }
 
   /**
@@ -106,14 +106,14 @@ export class RpcClient {
     status: number,
     text: string,
   ): unknown {
-    const said = (): string => `HTTP status ${status}: ${this.words.first(text)}`;
+    const said = (): string => `HTTP status ${status}: ${this.redactor.first(text)}`;
     let reply: Readonly<Record<string, unknown>>;
     try {
       reply = fields(JSON.parse(text), "JSON-RPC answer");
     } catch {
       throw this.unavailable(
         method,
-        status === 200 ? `the answer is not JSON-RPC: ${this.words.first(text)}` : said(),
+        status === 200 ? `the answer is not JSON-RPC: ${this.redactor.first(text)}` : said(),
         status,
       );
     }
@@ -128,13 +128,13 @@ export class RpcClient {
       const { code, message, data } = fields(reply.error, "JSON-RPC error");
       // The HTTP status identifies a rate limit more reliably than the provider's code.
       const kind = status === 429 ? status : Number(code ?? 0);
-      const error = new RpcError(this.name, method, kind, this.words.first(String(message ?? "")), data);
+      const error = new RpcError(this.name, method, kind, this.redactor.first(String(message ?? "")), data);
       const revert = revertData(error);
       if (revert !== undefined) throw new ContractRevert(revert, error.message);
       throw error;
     }
     if (status !== 200) throw this.unavailable(method, said(), status);
-    if (!("result" in reply)) throw this.unavailable(method, `the answer has no result: ${this.words.first(text)}`);
+    if (!("result" in reply)) throw this.unavailable(method, `the answer has no result: ${this.redactor.first(text)}`);
     return reply.result;
   }
 
@@ -149,6 +149,6 @@ export class RpcClient {
   private explain(error: unknown): string {
     if (!(error instanceof Error)) return "unknown failure";
     // A host with several addresses fails with one error for each.
-    return this.words.first(error instanceof AggregateError ? error.errors.join(", ") : error.message);
+    return this.redactor.first(error instanceof AggregateError ? error.errors.join(", ") : error.message);
   }
 }

@@ -1,6 +1,6 @@
 import { channelId, type Channel, type ChannelVenue, type SignedState } from "../../../protocol/game/channel";
 import { SdkError } from "../../errors";
-import { firstWords, request, type FetchResponse, type Fetch } from "../../transport/fetch";
+import { excerpt, request, type FetchResponse, type Fetch } from "../../transport/fetch";
 import type { ChannelClient } from "../channelClient";
 import { toWire } from "../messages/channelMessages";
 
@@ -60,7 +60,7 @@ export class Watchtower {
 
 /** Takes `code` and `message` from the watchtower's answer, if a watchtower answered. */
 function rejected(response: FetchResponse): SdkError {
-  const { error: code, message = firstWords(response.text) } = fieldsOf(response);
+  const { error: code, message = excerpt(response.text) } = fieldsOf(response);
   return new SdkError("WATCHTOWER_REJECTED", { context: { status: response.status, code, message } });
 }
 

@@ -1,7 +1,7 @@
 import { formatEther } from "ethers";
 import { task } from "hardhat/config";
 import { parseChainId, parseWhole } from "../../parseValues";
-import { inWords, openSession } from "../../session";
+import { withExplainedErrors, openSession } from "../../session";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { submit } from "../../transactions/submit";
 import { openBridge } from "./openBridge";
@@ -13,7 +13,7 @@ withCommonParams(task("asset:describe", "Copies an item's URI and royalty to ano
     const session = await openSession(hre, args);
     const [chainId, id] = [parseChainId("chain", args.chain), parseWhole("item", args.item)];
     const { address, end } = await openBridge(session, "at home");
-    const value = await inWords(session, () => end.describeFee(chainId, id));
+    const value = await withExplainedErrors(session, () => end.describeFee(chainId, id));
     const call = { to: address, data: end.interface.encodeFunctionData("describe", [chainId, id]), value };
     await submit(session, `Describe item ${id} on chain ${chainId}, for a fee of ${formatEther(value)}`, call);
   });

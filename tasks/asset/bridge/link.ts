@@ -10,7 +10,7 @@ import { parseChainId } from "../../parseValues";
 import { actForRole, withRoleParams, type RoleArgs, type RoleOutcome } from "../../role/act";
 import { openSession } from "../../session";
 import { TaskError } from "../../taskError";
-import { TARGET_WORDS, onTarget, openBridge } from "./openBridge";
+import { TARGET_HELP, onTarget, openBridge } from "./openBridge";
 
 interface LinkArgs extends RoleArgs {
   readonly chain: string;
@@ -23,7 +23,7 @@ withRoleParams(task("asset:link", "Lets items cross from the home chain to anoth
   .addParam("chain", "Id of the other chain")
   .addOptionalParam("otherRecord", "Record of its deployment; default: that of the configured network with this id")
   .addOptionalParam("salt", "DEPLOYMENT_SALT of that deployment", DEFAULT_SALT)
-  .addOptionalParam("target", TARGET_WORDS)
+  .addOptionalParam("target", TARGET_HELP)
   .setAction(async (args: LinkArgs, hre): Promise<RoleOutcome> => {
     const session = await openSession(hre, args);
     const chainId = parseChainId("chain", args.chain);

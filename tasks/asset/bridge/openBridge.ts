@@ -9,7 +9,7 @@ import { parseWhole } from "../../parseValues";
 import type { Session } from "../../session";
 import { TaskError } from "../../taskError";
 
-export const TARGET_WORDS =
+export const TARGET_HELP =
   "That chain, which is asked first: a network of hardhat.config.ts, or the URL of an endpoint";
 
 /** Opens this chain's end of the bridge for items. Both ends have the lockbox's functions of `IItemBridge`. */

@@ -3,13 +3,13 @@ import { task } from "hardhat/config";
 import { connect } from "../../../deploy/contracts";
 import { ITEM_GAS, itemDelivery } from "../../../protocol/crosschain/itemTransfer";
 import { parseChainId, parseWhole } from "../../parseValues";
-import { inWords, openSession } from "../../session";
+import { withExplainedErrors, openSession } from "../../session";
 import { TaskError } from "../../taskError";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { requireApprovalAlone } from "../../transactions/allowance";
 import { parseDeadline, requireArrived } from "../../transactions/delivery";
 import { submit } from "../../transactions/submit";
-import { TARGET_WORDS, onTarget, openBridge, parsePieces, sentIn } from "./openBridge";
+import { TARGET_HELP, onTarget, openBridge, parsePieces, sentIn } from "./openBridge";
 
 interface SendArgs extends CommonArgs, Readonly<Record<"item" | "chain" | "amount" | "gas" | "wait", string>> {
   readonly to?: string;
@@ -29,7 +29,7 @@ withCommonParams(task("asset:bridge", "Moves pieces of an item from the home cha
   .addOptionalParam("to", "Who receives them there; default: the account that sends")
   .addOptionalParam("deadline", "Unix seconds, or +seconds from now, after which it fails and can be reclaimed")
   .addOptionalParam("gas", "Gas for their release there, with the receiver's hook", `${ITEM_GAS}`)
-  .addOptionalParam("target", TARGET_WORDS)
+  .addOptionalParam("target", TARGET_HELP)
   .addFlag("unchecked", "Send without asking that chain")
   .addOptionalParam("wait", "Seconds to wait until this chain knows that they have arrived", "0")
   .setAction(async (args: SendArgs, hre): Promise<{ readonly id: string; readonly transaction: string }> => {
@@ -53,12 +53,12 @@ withCommonParams(task("asset:bridge", "Moves pieces of an item from the home cha
         }
         const there = await connect("ItemLockbox", counterpart, provider, session.artifacts);
         const delivery = itemDelivery(session.chainId, address, { from, to, id, amount });
-        await inWords(session, async () =>
+        await withExplainedErrors(session, async () =>
           there.receiveMessage.staticCall(...delivery, { from: await there.GATEWAY(), gasLimit }),
         );
       });
     }
-    const value = await inWords(session, () => end.fee(chainId, gasLimit));
+    const value = await withExplainedErrors(session, () => end.fee(chainId, gasLimit));
     const data = end.interface.encodeFunctionData("send", [chainId, to, id, amount, deadline, gasLimit]);
     const call = { to: address, data, value };
     if (GameAssets && !(await assets.isApprovedForAll(from, address))) {

@@ -2,11 +2,11 @@ import { createRequire } from "node:module";
 import { ZeroAddress, formatEther } from "ethers";
 import { task } from "hardhat/config";
 import type { RollupContracts } from "../../../deploy/record/deployedContracts";
-import { timeInWords } from "../../explain";
+import { formatTime } from "../../explain";
 import { parseNumber } from "../../parseValues";
 import { openRollup } from "../layer2";
 import { TaskError } from "../../taskError";
-import { inWords, openSession, type Session } from "../../session";
+import { withExplainedErrors, openSession, type Session } from "../../session";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { submit } from "../../transactions/submit";
 import { ENDPOINTS_HELP, NODE_HELP, withChainData, type ChainDataArgs } from "./chainData";
@@ -85,7 +85,7 @@ async function openRange(
   if (frozen) throw new TaskError("layer 2 has ended: its last batch is final, and no proof is taken any more");
   const isFinal = (posted: bigint): boolean => posted + window <= now;
   if (latest > 0n && !isFinal(postedAt)) return { latest, upTo, isFinal };
-  const since = timeInWords(postedAt + window);
+  const since = formatTime(postedAt + window);
   if (upTo !== undefined) throw new TaskError(`--batch ${upTo} is final since ${since} or longer: no proof is taken`);
   const why = latest === 0n ? "no batch has been posted" : `batch ${latest}, the latest, is final since ${since}`;
   session.say(`Nothing can be challenged: ${why}`);
@@ -120,7 +120,7 @@ async function reexecute(
   return withChainData(session, contracts, args, async (deps) => {
     const sender = prover === undefined ? undefined : new SignerSender(prover, session, contracts, deps.store);
     const plan = { ...range, sender, payout, say: session.say };
-    const reexecuted = await inWords(session, () => new Reexecution(deps, plan).run());
+    const reexecuted = await withExplainedErrors(session, () => new Reexecution(deps, plan).run());
     return { reexecuted, reward: sender?.reward ?? 0n };
   });
 }

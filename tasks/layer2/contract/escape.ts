@@ -2,10 +2,10 @@ import { createRequire } from "node:module";
 import { task } from "hardhat/config";
 import type { RollupContracts } from "../../../deploy/record/deployedContracts";
 import { servedAt } from "../../../relayer/layer2/contract/servedAt";
-import { timeInWords } from "../../explain";
+import { formatTime } from "../../explain";
 import { openRollup } from "../layer2";
 import { TaskError } from "../../taskError";
-import { inWords, openSession, type Session } from "../../session";
+import { withExplainedErrors, openSession, type Session } from "../../session";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { ENDPOINTS_HELP, NODE_HELP, withChainData, type ChainDataArgs } from "./chainData";
 import type * as reexecutionModule from "./reexecution";
@@ -50,7 +50,7 @@ withCommonParams(
       const { number: latest } = await contracts.rollup.head();
       const plan = { upTo: undefined, latest, isFinal: () => false, sender: undefined, payout: "", say: session.say };
       const reexecution = new Reexecution({ ...deps, provesFinal: true }, plan);
-      const { found } = await inWords(session, () => reexecution.run());
+      const { found } = await withExplainedErrors(session, () => reexecution.run());
       if (found !== undefined) throw new TaskError("prove that batch false first: layer2:challenge");
       const { replica } = reexecution;
       if (replica === undefined) throw new TypeError("nothing was re-executed");
@@ -75,6 +75,6 @@ async function requireEnd(session: Session, { rollup }: RollupContracts): Promis
   const from = since + (await rollup.OPEN_SECONDS()) + (await rollup.CHALLENGE_SECONDS());
   if ((await session.time()) >= from) return;
   throw new TaskError(
-    `layer 2 goes on: leave it by layer2:withdraw. Where nobody serves it, it can be ended ${timeInWords(from)}`,
+    `layer 2 goes on: leave it by layer2:withdraw. Where nobody serves it, it can be ended ${formatTime(from)}`,
   );
 }

@@ -3,7 +3,7 @@ import type { FollowerEvent } from "../../../relayer/layer2/follower/followerEve
 import type { FalseSegment, Replica } from "../../../relayer/layer2/follower/replica/replica";
 import { RollupRunner, type RollupDeps } from "../../../relayer/layer2/runFollower";
 import { RelayerError } from "../../../runtime/errors";
-import { timeInWords } from "../../explain";
+import { formatTime } from "../../explain";
 import { TaskError } from "../../taskError";
 import type { SignerSender } from "./signerSender";
 
@@ -122,7 +122,7 @@ export class Reexecution {
     say(`Batch ${batch.number} is FALSE: its ${segment} does not lead to the state that it claims`);
     say(`  ${hash}`);
     const poster = getAddress(hexlify(batch.poster));
-    say(`  posted ${timeInWords(batch.postedAt)} in block ${batch.blockNumber} by ${poster}`);
+    say(`  posted ${formatTime(batch.postedAt)} in block ${batch.blockNumber} by ${poster}`);
     if (isFinal(batch.postedAt)) {
       return this.fail(new TaskError(`batch ${batch.number} is false, and final: no proof is taken any more`));
     }
@@ -131,14 +131,14 @@ export class Reexecution {
 
   private failed(error: unknown, isRetried: boolean): void {
     if (!(error instanceof RelayerError)) return this.fail(error);
-    const words = `${error.code}: ${error.message}`;
+    const description = `${error.code}: ${error.message}`;
     this.failures += 1;
     const { code } = error;
     const advice = code === "DATA_UNAVAILABLE" ? ": a node that has it, or a later state, is named by --node" : "";
     // What never answered is the wrong endpoint, rather than one with a bad moment.
     const maxRetries = this.runner.node === undefined ? 0 : MAX_RETRIES;
-    if (!error.retriable || this.failures > maxRetries) return this.fail(new TaskError(`${words}${advice}`, error));
-    if (isRetried) this.plan.say(`  ${words}; trying again`);
+    if (!error.retriable || this.failures > maxRetries) return this.fail(new TaskError(`${description}${advice}`, error));
+    if (isRetried) this.plan.say(`  ${description}; trying again`);
   }
 
   private finish(end: Reexecuted["end"]): void {

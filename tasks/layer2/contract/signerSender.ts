@@ -44,7 +44,7 @@ export class SignerSender implements TransactionSender {
     const kept = await store.transactions.reserve({ ...id, to, data, gasLimit, createdAt: Date.now() }, nonce);
     if (kept.outcome !== undefined) return kept.outcome;
     if (kept.status === "abandoned") await store.transactions.reassign(id, kept.nonce, nonce);
-    const receipt = await submit(session, wordsOf(data), { to, data, gasLimit });
+    const receipt = await submit(session, describeRollupCall(data), { to, data, gasLimit });
     const { hash, blockNumber, gasUsed } = receipt;
     const outcome = { hash, succeeded: true, blockNumber: BigInt(blockNumber), gasUsed };
     await store.transactions.settleMined(id, outcome);
@@ -76,7 +76,7 @@ export class SignerSender implements TransactionSender {
   }
 }
 
-function wordsOf(data: string): string {
+function describeRollupCall(data: string): string {
   const call = ROLLUP.parseTransaction({ data });
   switch (call?.name) {
     case "commitProof":

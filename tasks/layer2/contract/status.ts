@@ -5,7 +5,7 @@ import { onLayer2 } from "../onLayer2";
 import { SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { MICROS } from "../../../protocol/layer2/batches/workClock";
 import { servedAt } from "../../../relayer/layer2/contract/servedAt";
-import { timeInWords } from "../../explain";
+import { formatTime } from "../../explain";
 import { openSession } from "../../session";
 import { withCommonParams } from "../../taskParams";
 
@@ -48,9 +48,9 @@ withCommonParams(task("layer2:status", "Shows where layer 2 stands: launch, batc
     if (opensAt === undefined) {
       say("  not launched: it waits for its sequencer's first batch, and takes no deposit or listing before");
     } else {
-      say(`  latest batch ${head.number}, posted ${timeInWords(head.postedAt)} in block ${head.blockNumber}`);
-      say(`  final from ${timeInWords(head.postedAt + window)} on; its clock stands at ${timeInWords(head.time)}`);
-      if (!head.frozen) say(`  without another batch, every bond may post from ${timeInWords(opensAt)} on`);
+      say(`  latest batch ${head.number}, posted ${formatTime(head.postedAt)} in block ${head.blockNumber}`);
+      say(`  final from ${formatTime(head.postedAt + window)} on; its clock stands at ${formatTime(head.time)}`);
+      if (!head.frozen) say(`  without another batch, every bond may post from ${formatTime(opensAt)} on`);
     }
     say(`  queue: ${head.queueLength} entries, ${waiting} of them waiting; backlog ${backlog} s`);
     say(`  an entry costs ${formatEther(price)} BNB; a backlog above a minute raises that`);
@@ -63,7 +63,7 @@ withCommonParams(task("layer2:status", "Shows where layer 2 stands: launch, batc
       const { bond, leavingAt, sequencer } = await rollup.posterOf(poster);
       const role = sequencer ? "a sequencer" : "no sequencer";
       say(`  ${poster}: ${role}, bond ${formatEther(bond)} of ${formatEther(await rollup.BOND())} BNB`);
-      if (leavingAt !== 0n) say(`    leaving; its bond is free ${timeInWords(leavingAt + window)}`);
+      if (leavingAt !== 0n) say(`    leaving; its bond is free ${formatTime(leavingAt + window)}`);
     }
 
     const endpoint = sequencerUrl(args);

@@ -3,7 +3,7 @@ import { task } from "hardhat/config";
 import type { DeployedContracts } from "../../../deploy/record/deployedContracts";
 import type { Target } from "../../../protocol/crosschain/header";
 import { openDeployment } from "../../openDeployment";
-import { inWords, openSession, type Session } from "../../session";
+import { withExplainedErrors, openSession, type Session } from "../../session";
 import { TaskError } from "../../taskError";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { rehearse, submit } from "../../transactions/submit";
@@ -24,7 +24,7 @@ withCommonParams(
   .addOptionalParam("rpc", "Network or URL of that chain; default: the configured one")
   .setAction(async (args: CommonArgs & EvidenceArgs, hre): Promise<void> => {
     const session = await openSession(hre, args);
-    await inWords(session, () => slashAll(session, args));
+    await withExplainedErrors(session, () => slashAll(session, args));
   });
 
 withCommonParams(

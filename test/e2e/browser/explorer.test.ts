@@ -17,7 +17,7 @@ import type { IndexedChain, IndexedEvent, Page as Rows, Replay } from "../../../
 import { interoperableAddress, messageIdSeq } from "../../../protocol/crosschain/message";
 import { keystoreAddress } from "../../../runtime/config/keystore";
 import { BUILT_PAGES } from "../../../services/site/webConfig";
-import { ROLE_WORDS } from "../../../web/src/explorer/roleWords";
+import { ROLE_DESCRIPTIONS } from "../../../web/src/explorer/roleDescriptions";
 import { SHIFT, expectAccessible, picture } from "./audit";
 import { button, pay, region, see, useWallet, whileWatching } from "./holder";
 import { newPerson, startBrowser, type Person } from "./person";
@@ -263,7 +263,7 @@ describe("The explorer", () => {
       }
       await visitor.leave();
       expect(faults).to.deep.equal([]);
-      expect(ROLE_WORDS).to.include.keys(ROLES.map(({ name }) => name));
+      expect(ROLE_DESCRIPTIONS).to.include.keys(ROLES.map(({ name }) => name));
     });
   }
 

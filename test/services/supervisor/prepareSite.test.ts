@@ -10,7 +10,7 @@ import { freePort } from "../../../devnet/nodes/nodes";
 import { GAMES } from "../../../protocol/api/siteNetwork";
 import { SAMPLE_RULES } from "../../../protocol/game/sampleRules";
 import { describeNetwork } from "../../../services/supervisor/describeNetwork";
-import { launchInWords } from "../../../services/supervisor/launch";
+import { formatLaunch } from "../../../services/supervisor/launch";
 import { prepareSite } from "../../../services/supervisor/prepareSite";
 import { siteFacts } from "../../../services/supervisor/siteFacts";
 import type { SiteConfig } from "../../../services/supervisor/siteConfig";
@@ -92,7 +92,7 @@ describe("The start of a site", () => {
   });
 
   it("asks for the sum of all four budgets for gas", async () => {
-    expect(launchInWords(await site(), { bond: 0n, games: [] })).to.contain("0.08 BNB a day");
+    expect(formatLaunch(await site(), { bond: 0n, games: [] })).to.contain("0.08 BNB a day");
   });
 
   it("takes its games from no single endpoint, and needs none for a later start", async () => {

@@ -27,8 +27,8 @@ export function studio({ network, promises, signal }: Visit, developer: Actor, g
   return async () => {
     const bytes = randomBytes(BOARD_BYTES);
     const [board, picture, tables] = [fileIdOf(bytes), fileIdOf(PICTURE), [{ seats: 2, moves: 9 }]];
-    const words = { name: "Furnace", line: "Burns gas" };
-    const manifest = Buffer.from(JSON.stringify({ ...words, board, picture, tables, redirects: [REDIRECT] }));
+    const texts = { name: "Furnace", line: "Burns gas" };
+    const manifest = Buffer.from(JSON.stringify({ ...texts, board, picture, tables, redirects: [REDIRECT] }));
     const data = GAME_REGISTRY.encodeFunctionData("setMetadata", [game, `ipfs://${fileIdOf(manifest).cid}`]);
     await developer.send({ to: registry, data }, signal);
     await uploadFiles(origin, [manifest, PICTURE], { game }, { signal });

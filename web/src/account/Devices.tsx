@@ -1,6 +1,6 @@
 import { ZeroAddress } from "ethers";
 import { ownKeyOf } from "../../../sdk/site/guest";
-import { useGame, wordsOf } from "../play/games";
+import { useGame, localize } from "../play/games";
 import { useReading } from "../shell/readings";
 import { t } from "../ui/language";
 import { Age, Row, Section } from "../ui/parts";
@@ -53,5 +53,5 @@ export function Devices({ holder }: HolderProps) {
 /** A game's name with its number, since two games can have one name. */
 export function GameName({ id }: { readonly id: number }) {
   const game = useGame(id).value;
-  return <>{t("{name} (game {id})", { name: game?.id === id ? wordsOf(game.manifest).name : "", id })}</>;
+  return <>{t("{name} (game {id})", { name: game?.id === id ? localize(game.manifest).name : "", id })}</>;
 }

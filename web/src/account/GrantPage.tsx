@@ -4,7 +4,7 @@ import { useLocation } from "preact-iso/router";
 import { grantGameKey } from "../../../sdk/site/gameKey";
 import { after } from "../../../sdk/site/layer1";
 import { HolderError, dynamicCode } from "../chain/holderError";
-import { useGame, wordsOf } from "../play/games";
+import { useGame, localize } from "../play/games";
 import { coin } from "../shell/networkState";
 import { NoSuchPage } from "../shell/NoSuchPage";
 import { AmountField, Terms } from "../ui/fields";
@@ -29,7 +29,7 @@ function Grant({ holder }: HolderProps) {
   const [{ value: game, failure }, typed, { site, address, review }] = [useGame(path), useSignal(""), holder];
   if (!isAddress(key) || failure === "UNKNOWN" || game?.id === 0) return <NoSuchPage />;
   if (game === undefined) return <Skeleton />;
-  const { name } = wordsOf(game.manifest);
+  const { name } = localize(game.manifest);
   const action = async (): Promise<string> => {
     const budget = parseAmountOrZero(typed.value, coin());
     const expiry = await after(site.server, DAY_SECONDS);

@@ -28,7 +28,7 @@ const BY_CODE: ReadonlyMap<string, readonly [HolderErrorCode, string]> = new Map
 const REJECTION =
   /user (has )?(reject|den[iy]|declin|cancel|disapprov)|(rejected|denied|declined|cancell?ed) by (the )?user|\b0x6985\b|用户(取消|拒绝)/i;
 const DEPTH = 4;
-const WORDS_LENGTH = 160;
+const MAX_MESSAGE_LENGTH = 160;
 
 interface Layer {
   readonly code?: unknown;
@@ -55,7 +55,7 @@ export function walletFailure(cause: unknown): HolderError {
     (texts.some((text) => /already (pending|processing)/i.test(text)) ? BUSY : undefined) ??
     (texts.some((text) => /unrecognized chain/i.test(text)) ? NOT_ADDED : undefined);
   if (known !== undefined) return new HolderError(...known, { cause });
-  const words = texts[0]?.slice(0, WORDS_LENGTH);
+  const words = texts[0]?.slice(0, MAX_MESSAGE_LENGTH);
   const sentence =
     words === undefined
       ? t("Your wallet failed or went away. Look into it before you try again.")

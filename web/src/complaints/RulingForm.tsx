@@ -15,7 +15,7 @@ import type { Arbitration } from "./parts";
 import { accountText } from "../names/knownNames";
 import { requireSubject } from "./subject";
 
-type Ruling = readonly [words: string, upheld: boolean, until: bigint];
+type Ruling = readonly [caption: string, upheld: boolean, until: bigint];
 
 /**
  * Lists what the arbiter can decide. A block's end counts from the first second for a ruling: the owners of a Safe, who
@@ -59,7 +59,7 @@ export function RulingForm({ site, rules, complaint }: Arbitration & { readonly 
     await transact(holder, { label, call: filesOf(site).call("rule", [complaint.id, upheld, until]) });
     return t("You have ruled.");
   };
-  const options = Object.entries(rulings).map(([name, [words]]) => [name, words] as const);
+  const options = Object.entries(rulings).map(([name, [caption]]) => [name, caption] as const);
   return (
     <Section title={t("Ruling")}>
       <ActionForm look="primary" label={t("Rule on this complaint")} action={rule}>

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
 import type { IndexedEvent, Match } from "../../../protocol/api/indexApi";
-import { amountOf, assetOf, wordsOf } from "./format";
+import { amountOf, assetOf, humanize } from "./format";
 import { useKnown } from "./known";
 import { sentenceOf } from "./sentence";
 import { List } from "./List";
@@ -64,7 +64,7 @@ export function Values({ of, chainId, isWhole = false }: ValuesProps) {
         .filter(([, value]) => value !== undefined)
         .map(([name, value]) => (
           <span key={name}>
-            <span class="muted">{wordsOf(name)}</span> {show(name, value)}{" "}
+            <span class="muted">{humanize(name)}</span> {show(name, value)}{" "}
           </span>
         ))}
     </span>

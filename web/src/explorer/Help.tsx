@@ -21,7 +21,7 @@ export type Remedy = "deliver" | "acknowledge" | "topUp" | "retry" | "reclaim";
 /** A lane counts fees in millions of wei, which are twelve decimals. */
 const AMOUNT = /^\d{1,7}(\.\d{1,12})?$/;
 
-const WORDS: Readonly<Record<Remedy, readonly [button: string, explanation: string]>> = {
+const MESSAGES: Readonly<Record<Remedy, readonly [button: string, explanation: string]>> = {
   deliver: [
     t("Deliver"),
     t(
@@ -72,7 +72,7 @@ export function Help({ remedy, message }: { readonly remedy: Remedy; readonly me
     const delivery = decodeDelivery(GATEWAY.decodeFunctionData("deliver", data)[0]);
     return toGateway(chainId, "deliver", encodeDelivery({ ...delivery, payout: account }));
   };
-  const [label, explanation] = WORDS[remedy];
+  const [label, explanation] = MESSAGES[remedy];
   return (
     <>
       <p>{explanation}</p>

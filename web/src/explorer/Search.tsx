@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import type { Match } from "../../../protocol/api/indexApi";
 import type { HostedGame } from "../../../protocol/api/hostedGames";
-import { useGames, wordsOf } from "../play/games";
+import { useGames, localize } from "../play/games";
 import { useApi } from "../shell/readings";
 import { t } from "../ui/language";
 import { pathOf } from "./known";
@@ -20,7 +20,7 @@ export const searchPath = (text: string): string => `/search?q=${encodeURICompon
 
 /** Returns the pages that a text may mean: the index's matches, and this site's games. */
 export function pagesOf(text: string, matches: readonly Match[], games: readonly HostedGame[] = []): readonly Found[] {
-  const pages = games.map(({ path, manifest }) => ({ href: `/play/${path}`, label: wordsOf(manifest).name }));
+  const pages = games.map(({ path, manifest }) => ({ href: `/play/${path}`, label: localize(manifest).name }));
   return [
     ...pages.filter(({ label }) => label.toLowerCase().includes(text.toLowerCase())),
     ...matches.map(({ kind, id, label }) => ({ href: pathOf(kind, id), label })),

@@ -38,5 +38,5 @@ export function assetOf(amount: unknown, asset: unknown): string {
 }
 
 /** Turns a name such as `SessionOpen` into words. */
-export const wordsOf = (name: string): string =>
+export const humanize = (name: string): string =>
   name.replace(/(?<=\w)([A-Z])(?=[a-z])/g, (letter) => ` ${letter.toLowerCase()}`);

@@ -3,7 +3,7 @@ import { shownName } from "../../../protocol/people/shownName";
 import { readyNetwork } from "../shell/networkState";
 import { rich, t } from "../ui/language";
 import { isSameAddress, momentText, percentText, shortHex } from "../ui/text";
-import { COS, amountOf, assetOf, chainName, coinOn, listedToken, wordsOf } from "./format";
+import { COS, amountOf, assetOf, chainName, coinOn, listedToken, humanize } from "./format";
 import { SENTENCES } from "./sentences";
 
 const NOBODY = `0x${"0".repeat(40)}`;
@@ -40,8 +40,8 @@ export function sentenceOf<Part>(
   )[0];
   const { result = "Applied" } = event.args;
   if (result !== "Applied")
-    return [t("A transaction had no effect: {name}, {result}", { name: wordsOf(name), result })];
-  if (sentence === undefined) return [wordsOf(name)];
+    return [t("A transaction had no effect: {name}, {result}", { name: humanize(name), result })];
+  if (sentence === undefined) return [humanize(name)];
   const gains = gainsIn(event);
   const receiver = gains.find(({ amount }) => !amount.startsWith("-"))?.owner ?? event.args.signer;
   const args: Readonly<Record<string, unknown>> = { asset: gains[0]?.asset, receiver, ...event.args };

@@ -3,7 +3,7 @@ import { remembered } from "../account/remembered";
 import { t } from "../ui/language";
 import { isSameAddress } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
-import { explained } from "./words";
+import { explained } from "./errorMessages";
 
 /** The buttons on a player's page. The code of chat is loaded when one is pressed. */
 export function FriendButtons({ owner }: { readonly owner: string }) {

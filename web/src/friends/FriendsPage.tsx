@@ -11,7 +11,7 @@ import { chatName } from "./chatAccount";
 import { Act, Person, WithChat, stateText, type ChatProps } from "./parts";
 import { currentChat, markRead, secrets, unread } from "./session";
 import { editTeam } from "./teamSheet";
-import { explained } from "./words";
+import { explained } from "./errorMessages";
 
 /** The player's requests, friends and teams. */
 export const FriendsPage = () => (

@@ -20,7 +20,7 @@ export interface TableProps {
 
 /** Time for which a line stands above the table. */
 const LINE_MS = 6_000;
-const WORDS: Readonly<Record<Phrase, string>> = {
+const MESSAGES: Readonly<Record<Phrase, string>> = {
   ...{ hello: t("Hello!"), luck: t("Good luck!"), nice: t("Nice move!") },
   ...{ oops: t("Oops!"), thanks: t("Thanks!"), goodGame: t("Good game!") },
 };
@@ -28,7 +28,7 @@ const WORDS: Readonly<Record<Phrase, string>> = {
 const ignore = (): undefined => undefined;
 const Said = ({ line: { account, phrase, text } }: { readonly line: Line }) => (
   <>
-    <strong translate={false}>{nameOf(account)}</strong> <bdi>{phrase ? WORDS[phrase] : text}</bdi>
+    <strong translate={false}>{nameOf(account)}</strong> <bdi>{phrase ? MESSAGES[phrase] : text}</bdi>
   </>
 );
 
@@ -110,7 +110,7 @@ function Talk({ chat, talk, revision, done }: TalkProps) {
       </div>
       <div class="row">
         {PHRASES.map((phrase) => (
-          <Act key={phrase} label={WORDS[phrase]} action={() => say({ phrase }).then(done)} />
+          <Act key={phrase} label={MESSAGES[phrase]} action={() => say({ phrase }).then(done)} />
         ))}
       </div>
       {keys.some((key) => !chat.lists.trusts(key)) && (

@@ -2,7 +2,7 @@ import { t } from "../ui/language";
 import { showSheet } from "../ui/Sheet";
 import { Act, Person } from "./parts";
 import { requireChat } from "./turnOn";
-import { explained } from "./words";
+import { explained } from "./errorMessages";
 
 /** Asks for a friend, and sends it a message. Rejects with `CANCELLED`. */
 export const sendToFriend = (title: string, note: string, text: string): Promise<void> =>

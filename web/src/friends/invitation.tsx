@@ -1,7 +1,7 @@
 import type { HostedGame } from "../../../protocol/api/hostedGames";
 import { ask } from "../../../sdk/site/server";
 import { tablesOffered } from "../../../sdk/site/tableTerms";
-import { wordsOf } from "../play/games";
+import { localize } from "../play/games";
 import { invitationPath, newRoom } from "../play/lobby/terms";
 import { server } from "../shell/networkState";
 import { t } from "../ui/language";
@@ -20,7 +20,7 @@ export async function chooseTable(players: number): Promise<string> {
     <div class="stack">
       {tables.map(({ game, seats, path }) => (
         <button key={path} onClick={() => ((chosen = path), done())}>
-          {t("{game}, for {seats}", { game: wordsOf(game.manifest).name, seats })}
+          {t("{game}, for {seats}", { game: localize(game.manifest).name, seats })}
         </button>
       ))}
       <p class="muted">{t("These tables are free. For a stake, invite from the game’s page.")}</p>

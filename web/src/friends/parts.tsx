@@ -13,7 +13,7 @@ import { Empty } from "../ui/parts";
 import { ActionForm, Failure, useAction } from "../ui/useAction";
 import { chatNote } from "./chatAccount";
 import { currentChat } from "./session";
-import { explained } from "./words";
+import { explained } from "./errorMessages";
 
 export interface ChatProps {
   readonly chat: Chat;

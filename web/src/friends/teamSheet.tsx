@@ -6,7 +6,7 @@ import { t } from "../ui/language";
 import { showSheet } from "../ui/Sheet";
 import { ActionForm } from "../ui/useAction";
 import { Person, type ChatProps } from "./parts";
-import { explained } from "./words";
+import { explained } from "./errorMessages";
 
 /** Asks for the name and the members of a new team, or of an own one. Rejects with `CANCELLED`. */
 export const editTeam = (chat: Chat, team?: Team): Promise<void> =>

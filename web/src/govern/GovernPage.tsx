@@ -7,7 +7,7 @@ import { askLists } from "../chain/events";
 import { payingTo } from "../chain/receiver";
 import type { Site } from "../chain/site";
 import { transact, type Holder } from "../chain/transact";
-import { ROLE_WORDS } from "../explorer/roleWords";
+import { ROLE_DESCRIPTIONS } from "../explorer/roleDescriptions";
 import { AccountField, useTypedAccount } from "../names/AccountField";
 import { accountText } from "../names/knownNames";
 import { MINUTE_MS, useReading } from "../shell/readings";
@@ -131,7 +131,7 @@ function VotingRules({ site }: SiteProps) {
     <Section title={t("Voting rules")}>
       {roles?.length === 0 && <p>{t("The multisig has not handed any role over to governance yet.")}</p>}
       {roles?.map(({ name }) => (
-        <p key={name}>{Object.hasOwn(ROLE_WORDS, name) ? ROLE_WORDS[name] : name}</p>
+        <p key={name}>{Object.hasOwn(ROLE_DESCRIPTIONS, name) ? ROLE_DESCRIPTIONS[name] : name}</p>
       ))}
       <p>{t("Votes can pay grants from the governance budget. The guardian can cancel any proposal.")}</p>
       <Terms

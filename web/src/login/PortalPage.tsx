@@ -9,7 +9,7 @@ import { Devices } from "../account/Devices";
 import { currentHolder, requireHolder } from "../account/holder";
 import { SiteFrame } from "../account/HolderFrame";
 import { accountText } from "../names/knownNames";
-import { useGame, wordsOf } from "../play/games";
+import { useGame, localize } from "../play/games";
 import { coin } from "../shell/networkState";
 import { useReading } from "../shell/readings";
 import { AmountField, Terms } from "../ui/fields";
@@ -85,7 +85,7 @@ function Question({ request }: { readonly request: Request }) {
   const providers = key !== null || demandsKey(query) || isFaulty ? [] : (greeting?.providers ?? []);
   return (
     <div class="column stack">
-      <Terms of={{ [t("Game")]: wordsOf(game.manifest).name, [t("Its page")]: origin, ...account }} />
+      <Terms of={{ [t("Game")]: localize(game.manifest).name, [t("Its page")]: origin, ...account }} />
       {!game.isListed && (
         <p class="muted">{t("This site has not listed this game. Anyone can publish one, under any name.")}</p>
       )}
@@ -117,7 +117,7 @@ function ByKey({ request: { game, query, origin, key, budget: asked } }: { reado
     const expiry = key === null ? 0n : await after(site.server, GAME_KEY_SECONDS);
     if (budget > 0n) {
       await review({
-        ...{ title: t("Let {name} stake your coins", { name: wordsOf(game.manifest).name }), to: origin },
+        ...{ title: t("Let {name} stake your coins", { name: localize(game.manifest).name }), to: origin },
         leaves: t("at most {amount}", { amount: exactText(budget, coin()) }),
         when: t("Until {time}.", { time: momentText(expiry) }),
         warning: t("The game’s page can lose this whole budget, and nothing else."),

@@ -1,6 +1,6 @@
 import type { HostedGame } from "../../../protocol/api/hostedGames";
 import { equipmentId } from "../../../protocol/game/assetId";
-import { fileUrl, wordsOf } from "../play/games";
+import { fileUrl, localize } from "../play/games";
 
 /** An item of a game's manifest. Its id contains the game, so another game's item of the same name is not this one. */
 export interface Ware {
@@ -13,12 +13,12 @@ export interface Ware {
 
 export const waresOf = ({ id, manifest }: HostedGame): readonly Ware[] =>
   manifest.items.map((item) => {
-    const { name, line } = wordsOf(item);
+    const { name, line } = localize(item);
     return {
       id: equipmentId(id, item.number),
       name,
       line,
       picture: fileUrl(item.picture),
-      game: wordsOf(manifest).name,
+      game: localize(manifest).name,
     };
   });

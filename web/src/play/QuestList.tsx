@@ -8,7 +8,7 @@ import { MINUTE_MS, SOON_MS, useApi, useReading } from "../shell/readings";
 import { t } from "../ui/language";
 import { Row, Section } from "../ui/parts";
 import { momentText } from "../ui/text";
-import { wordsOf } from "./games";
+import { localize } from "./games";
 import { countsUntil, isOpen, questsPath } from "./quests";
 
 interface QuestListProps {
@@ -34,7 +34,7 @@ function Rows({ game, owner }: QuestListProps) {
     topics: [owner],
     everyMs: (all) => (all?.some(({ pending }) => pending > 0) ? SOON_MS : MINUTE_MS),
   }).value;
-  const named = game.manifest.achievements.map((each) => wordsOf(each));
+  const named = game.manifest.achievements.map((each) => localize(each));
   const rows = quests.flatMap((quest) => {
     const [isClaimed, own] = [claimed.includes(quest.id), progress?.find((each) => each.quest === quest.id)];
     const reward = waresOf(game).find(({ id }) => `${id}` === quest.item);
@@ -57,7 +57,7 @@ function Rows({ game, owner }: QuestListProps) {
     ];
   });
   return rows.length + named.length === 0 ? null : (
-    <Section title={t("Quests of {name}", { name: wordsOf(game.manifest).name })}>
+    <Section title={t("Quests of {name}", { name: localize(game.manifest).name })}>
       <ul class="rows">
         {rows}
         {named.map(({ name, line }, bit) => (

@@ -28,9 +28,9 @@ export function useWaiting(gameId?: number): readonly WaitingPlayers[] {
 }
 
 /** Returns the words of a manifest or of its item in the visitor's language. */
-export const wordsOf = <Words>(
-  of: Words & { readonly translations: Readonly<Record<string, NoInfer<Partial<Words>>>> },
-): Words => ({
+export const localize = <Texts>(
+  of: Texts & { readonly translations: Readonly<Record<string, NoInfer<Partial<Texts>>>> },
+): Texts => ({
   ...of,
   ...of.translations[language()],
 });

@@ -1,4 +1,4 @@
-import { errorWords } from "../../../protocol/contractErrors/words";
+import { findExplanation } from "../../../protocol/contractErrors/explanation";
 import { HolderError } from "../chain/holderError";
 import { RpcError } from "../chain/rpc";
 import { t } from "../ui/language";
@@ -9,14 +9,14 @@ const UNAVAILABLE = t("The server does not answer. Nothing is lost: try again in
 export async function explain(error: unknown): Promise<string> {
   if (error instanceof HolderError && !error.isExplained) {
     const catalogue = await import("../../../protocol/contractErrors/all").catch(() => undefined);
-    const [means] = (catalogue && errorWords(catalogue.CONTRACT_ERRORS, error.code)) ?? [];
+    const [means] = (catalogue && findExplanation(catalogue.CONTRACT_ERRORS, error.code)) ?? [];
     if (means !== undefined) return t("The contract refuses this: {means}.", { means });
   }
   if (error instanceof HolderError) return error.message;
   if (error instanceof RpcError)
     return t("The blockchain’s server refuses: {message}", { message: error.message.slice(0, 200) });
-  return import("./words").then(
-    ({ inWords }) => inWords(error),
+  return import("./errorMessages").then(
+    ({ formatError }) => formatError(error),
     () => UNAVAILABLE,
   );
 }

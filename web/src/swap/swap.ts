@@ -50,8 +50,8 @@ async function requireMovable({ from, to, pools, amountIn, amountOut }: Offer, a
     address === ZeroAddress || simulate(chain, new Contract(chain, address, QSC).call("transfer", args), sender);
   await move(from, account, pools[0] as string, amountIn);
   await move(to, pools.at(-1), account, amountOut).catch((error: unknown) => {
-    const words = t("The pool cannot pay out {to}: its issuer may have paused or frozen it.", { to: to.symbol });
-    throw new HolderError("POOL_BLOCKED", words, { cause: asReverted(error) });
+    const message = t("The pool cannot pay out {to}: its issuer may have paused or frozen it.", { to: to.symbol });
+    throw new HolderError("POOL_BLOCKED", message, { cause: asReverted(error) });
   });
 }
 

@@ -61,9 +61,9 @@ export function LandMap({ world, onTravel }: { readonly world: World; readonly o
         <ul class="legend">
           {Object.entries(KINDS)
             .slice(0, -1)
-            .map(([kind, words]) => (
+            .map(([kind, label]) => (
               <li key={kind}>
-                <span data-kind={kind} /> {words}
+                <span data-kind={kind} /> {label}
               </li>
             ))}
         </ul>

@@ -130,10 +130,10 @@ describe("two relayers of one operator and a process that only answers, over one
   const untilSends = (relayer: RelayerProcess): Promise<void> =>
     until(
       async () => (await sendsOn(relayer)) === both().length,
-      () => `${relayer.name} does not send, ${lastWords(relayer)}`,
+      () => `${relayer.name} does not send, ${lastOutput(relayer)}`,
     );
 
-  const lastWords = ({ directory, isRunning }: RelayerProcess): string =>
+  const lastOutput = ({ directory, isRunning }: RelayerProcess): string =>
     `${isRunning() ? "runs" : "has ended"}: ${readFileSync(join(directory, "relayer.log"), "utf8").slice(-4_000)}`;
 
   const isReady = ({ url }: RelayerProcess): Promise<boolean> =>
@@ -264,7 +264,7 @@ describe("two relayers of one operator and a process that only answers, over one
             .execute();
           return open.length === 0;
         },
-        () => `transactions are left open: ${inspect(open)}; ${lastWords(two)}`,
+        () => `transactions are left open: ${inspect(open)}; ${lastOutput(two)}`,
       );
       const rows = await engine.db.selectFrom("transactions").selectAll().execute();
       for (const target of both()) {

@@ -6,7 +6,7 @@ import { amountOf, coinOn } from "../format";
 import { carriedItem } from "../carriedItem";
 import type { Remedy } from "../Help";
 import { useKnown } from "../known";
-import { STATUS_WORDS } from "./MessagesPage";
+import { STATUS_LABELS } from "./MessagesPage";
 import { Address, At, Status, Details, NotKnown, Read, Staleness, type WithId } from "../parts";
 import { Section, Title } from "../../ui/parts";
 import { Proof } from "../proof/ProofCard";
@@ -78,7 +78,7 @@ function Message({ message }: Pick<MessageProps, "message">) {
         id={id}
       />
       <p class="lead">
-        <Status word={status} text={STATUS_WORDS[status]} /> <Pieces message={message} />
+        <Status word={status} text={STATUS_LABELS[status]} /> <Pieces message={message} />
         {transfer &&
           rich("{strong} from {address} to {address2}", {
             strong: <strong>{amountOf(transfer.amount, tokenOf(source, sender))}</strong>,

@@ -8,7 +8,7 @@ import { Address, Ago, Status, Details, Link, Read } from "../parts";
 import { Title } from "../../ui/parts";
 import { rich, t } from "../../ui/language";
 
-export const STATUS_WORDS: Readonly<Record<IndexedMessage["status"], string>> = {
+export const STATUS_LABELS: Readonly<Record<IndexedMessage["status"], string>> = {
   seen: t("seen, not final"),
   sent: t("on its way"),
   executed: t("arrived"),
@@ -102,7 +102,7 @@ export function Messages({ filter, isOptional = false }: { readonly filter: stri
             {nameOf(source)} → {nameOf(target)} #{seq}
           </Link>
         ),
-        [t("Status")]: ({ status }) => <Status word={status} text={STATUS_WORDS[status]} />,
+        [t("Status")]: ({ status }) => <Status word={status} text={STATUS_LABELS[status]} />,
         [t("Carries")]: ({ transfer, source, sender }) =>
           transfer ? amountOf(transfer.amount, tokenOf(source, sender)) : t("a call"),
         [t("From")]: ({ transfer, sender }) => <Address id={transfer?.from ?? sender} />,

@@ -2,7 +2,7 @@ import type { Roles } from "../../../../protocol/api/indexApi";
 import { useKnown } from "../known";
 import { Address, Ago, Read } from "../parts";
 import { Section, Table, Title } from "../../ui/parts";
-import { ROLE_WORDS } from "../roleWords";
+import { ROLE_DESCRIPTIONS } from "../roleDescriptions";
 import { durationText, momentText } from "../../ui/text";
 import { rich, t } from "../../ui/language";
 
@@ -64,7 +64,7 @@ function ChainRoles({ chainId, roles, scheduled }: Roles) {
             [t("Role")]: ({ name }) => <bdi>{name}</bdi>,
             [t("Details")]: ({ name, functions }) => (
               <>
-                {Object.hasOwn(ROLE_WORDS, name) && ROLE_WORDS[name]}
+                {Object.hasOwn(ROLE_DESCRIPTIONS, name) && ROLE_DESCRIPTIONS[name]}
                 {functions.length > 0 && (
                   <details>
                     <summary>{t("Its functions")}</summary>

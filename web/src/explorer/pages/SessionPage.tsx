@@ -4,7 +4,7 @@ import { bytesToHex } from "../../../../protocol/hex";
 import type { IndexedEvent, Page } from "../../../../protocol/api/indexApi";
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import { BoardFrame } from "../../play/board/BoardFrame";
-import { readGame, wordsOf } from "../../play/games";
+import { readGame, localize } from "../../play/games";
 import { server } from "../../shell/networkState";
 import { Events } from "../Events";
 import { playedGame, type PlayedGame } from "../gameFrames";
@@ -87,7 +87,7 @@ function Frames(game: ToldGame) {
     <div class="two replay">
       <Position {...game} at={at} />
       <div>
-        <h2>{info ? wordsOf(info.manifest).name : t("Game {gameId}", { gameId })}</h2>
+        <h2>{info ? localize(info.manifest).name : t("Game {gameId}", { gameId })}</h2>
         <label>
           {t("Move {at} of {last}", { at, last })}
           <input

@@ -14,7 +14,7 @@ import type {
 import { BATCH_MEANINGS } from "./BatchPages";
 import { Distribution } from "./Distribution";
 import { Events, Values } from "../Events";
-import { COS, amountOf, chainName, coinOn, wordsOf } from "../format";
+import { COS, amountOf, chainName, coinOn, humanize } from "../format";
 import { hasRecords, useKnown } from "../known";
 import { List } from "../List";
 import { NotPosted } from "../NotPosted";
@@ -98,7 +98,7 @@ export function AddressPage({ id }: WithId) {
         columns={{
           [t("What")]: ({ index, kind }) => (
             <Link to="leaves" id={index}>
-              {wordsOf(kind)} {index}
+              {humanize(kind)} {index}
             </Link>
           ),
           [t("Details")]: ({ fields }) => <Values of={fields} chainId={0} />,
@@ -195,7 +195,7 @@ export function LeafPage({ id }: WithId) {
     >
       {({ kind, index, owner, fields, batch, claimed }) => (
         <>
-          <Title text={t("{kind} {index} on layer 2", { kind: wordsOf(kind), index })} />
+          <Title text={t("{kind} {index} on layer 2", { kind: humanize(kind), index })} />
           <InBatch number={batch} />
           <Details
             of={{

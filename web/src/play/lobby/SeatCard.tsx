@@ -10,7 +10,7 @@ import { readyNetwork } from "../../shell/networkState";
 import { Starting } from "../../shell/Starting";
 import { t } from "../../ui/language";
 import { Failure } from "../../ui/useAction";
-import { useWaiting, wordsOf } from "../games";
+import { useWaiting, localize } from "../games";
 import { useItems } from "../items";
 import { clockText, invitationPath, keyOf, newRoom, stakeText, useOffered } from "./terms";
 import { joinedGame, tournamentOf } from "./tournament";
@@ -108,7 +108,7 @@ function AddCoins({ stake }: { readonly stake: bigint }) {
 function Equip({ game, value }: { readonly game: HostedGame; readonly value: Signal<string> }) {
   const held = useItems().value;
   const owned = game.manifest.items
-    .map((item) => [`${equipmentId(game.id, item.number)}`, wordsOf(item).name] as const)
+    .map((item) => [`${equipmentId(game.id, item.number)}`, localize(item).name] as const)
     .filter(([id]) => held?.some((each) => `${each.id}` === id));
   return (
     <div class="equip">

@@ -8,7 +8,7 @@ import { useApi } from "../../shell/readings";
 import { t } from "../../ui/language";
 import { Pending, Row, Section, Title } from "../../ui/parts";
 import { Practice } from "../board/Practice";
-import { fileUrl, useGame, wordsOf } from "../games";
+import { fileUrl, useGame, localize } from "../games";
 import { SeatCard } from "../lobby/SeatCard";
 import { TournamentCard } from "../lobby/TournamentCard";
 import { PlayerLink } from "../PlayerLink";
@@ -24,7 +24,7 @@ export function GamePage({ id }: { readonly id: string }) {
   const { manifest } = game;
   return (
     <>
-      <Title text={wordsOf(manifest).name} back="/" />
+      <Title text={localize(manifest).name} back="/" />
       <div class="two game">
         <section class="seat-card" aria-label={t("Play a person")}>
           <SeatCard game={game} />

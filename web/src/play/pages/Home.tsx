@@ -2,7 +2,7 @@ import { useEffect } from "preact/hooks";
 import { Starting } from "../../shell/Starting";
 import { rich, t } from "../../ui/language";
 import { Age } from "../../ui/parts";
-import { fileUrl, useGames, useWaiting, wordsOf } from "../games";
+import { fileUrl, useGames, useWaiting, localize } from "../games";
 
 export function Home() {
   useEffect(() => void (document.title = "COS GameNet"), []);
@@ -15,7 +15,7 @@ export function Home() {
       <ul class="games">
         {games.value?.map(({ id, path, manifest }) => {
           const count = waiting.reduce((sum, each) => sum + (each.gameId === id ? each.count : 0), 0);
-          const { name, line } = wordsOf(manifest);
+          const { name, line } = localize(manifest);
           return (
             <li key={path}>
               <a href={`/play/${path}`}>

@@ -10,10 +10,10 @@ import { Identity } from "../../ui/Identity";
 import { t } from "../../ui/language";
 import { Age, Row, Section, Title } from "../../ui/parts";
 import { momentText } from "../../ui/text";
-import { useGames, wordsOf } from "../games";
+import { useGames, localize } from "../games";
 import { nameOf } from "../PlayerLink";
 import { QuestList } from "../QuestList";
-import { placeOf } from "../table/words";
+import { placeOf } from "../table/format";
 
 const friendButtons = async () => (await import("../../friends/FriendButtons")).FriendButtons;
 
@@ -29,7 +29,7 @@ function Profile({ owner }: { readonly owner: string }) {
   const games = useGames().value;
   const gameName = (gameId: number): string => {
     const game = games?.find(({ id }) => id === gameId);
-    return game === undefined ? t("Game {gameId}", { gameId }) : wordsOf(game.manifest).name;
+    return game === undefined ? t("Game {gameId}", { gameId }) : localize(game.manifest).name;
   };
   return (
     <div class="column">

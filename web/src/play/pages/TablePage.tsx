@@ -11,7 +11,7 @@ import { apiOf } from "../../../../sdk/site/siteLedger";
 import { knownGuest, playOnHere, player } from "../../account/player";
 import { readyNetwork, requireNetwork, server } from "../../shell/networkState";
 import { NoSuchPage } from "../../shell/NoSuchPage";
-import { inWords } from "../../shell/words";
+import { formatError } from "../../shell/errorMessages";
 import { t } from "../../ui/language";
 import { ActionForm } from "../../ui/useAction";
 import { readGame } from "../games";
@@ -148,7 +148,7 @@ function useScene(name: string) {
     let again: ReturnType<typeof setTimeout> | undefined;
     const tryLook = (): void =>
       void refresh().catch((error: unknown) => {
-        scene.value = { kind: "failed", why: inWords(error) };
+        scene.value = { kind: "failed", why: formatError(error) };
         if (isShown.current) again = setTimeout(tryLook, LOOK_AGAIN_MS);
       });
     tryLook();

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import { clockOf, secondsUntil } from "./words";
+import { clockOf, secondsUntil } from "./format";
 
 const HURRY_SECONDS = 15;
 

@@ -14,7 +14,7 @@ import { useSeeking } from "../lobby/useSeeking";
 import { nameOf } from "../PlayerLink";
 import { backPath } from "../tablePaths";
 import { sound } from "./attention";
-import { placeOf } from "./words";
+import { placeOf } from "./format";
 
 /** Interval at which the others' wish for a rematch is looked for, and the time for which that goes on. */
 const REMATCH_MS = { every: 6_000, max: 180_000 } as const;

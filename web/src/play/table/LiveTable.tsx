@@ -16,7 +16,7 @@ import { timeText } from "../../ui/text";
 import { ActionForm, Failure } from "../../ui/useAction";
 import { useArmed } from "../../ui/useArmed";
 import { BoardFrame } from "../board/BoardFrame";
-import { wordsOf } from "../games";
+import { localize } from "../games";
 import { stakeText } from "../lobby/terms";
 import { nameOf } from "../PlayerLink";
 import { useCounting } from "../quests";
@@ -27,7 +27,7 @@ import { FinishedTable } from "./FinishedTable";
 import { TableFrame } from "./TableFrame";
 import { showMenu } from "./tableMenu";
 import { useTable } from "./useTable";
-import { turnOf } from "./words";
+import { turnOf } from "./format";
 
 /** Time in which a new table takes no input: a tap in it was meant for what stood there before. */
 const GREETING_MS = 1_200;
@@ -50,7 +50,7 @@ export function LiveTable({ game, session: first, guest }: LiveTableProps) {
   const uncounted = useCounting(game, first, seat);
   hasRun.current ||= phase === "playing";
   useEffect(() => guest && sound("begin"), []);
-  useTurnAlert(isArmed && position?.canPlay === true && due.includes(seat ?? -1), wordsOf(game.manifest).name);
+  useTurnAlert(isArmed && position?.canPlay === true && due.includes(seat ?? -1), localize(game.manifest).name);
   // A paid table opens as a running one until its last batch is posted.
   if (phase === "gone") return <FinishedTable name={tableName(first)} />;
   const others = session.players

@@ -9,7 +9,7 @@ import { server } from "../../shell/networkState";
 import { MINUTE_MS, useReading } from "../../shell/readings";
 import { t } from "../../ui/language";
 import { isSameAddress } from "../../ui/text";
-import { readGame, wordsOf } from "../games";
+import { readGame, localize } from "../games";
 import { useTurnAlert } from "./attention";
 import { Clock } from "./Clock";
 import { useTable } from "./useTable";
@@ -43,7 +43,7 @@ export function HiddenTable({ name }: { readonly name: string }) {
 function Turn({ game, session }: { readonly game: GameWithRules; readonly session: LedgerSession }) {
   const { view } = useTable(game, session, undefined);
   const seat = seatOf(session, remembered.value?.address)?.player ?? -1;
-  const [{ name }, isDue] = [wordsOf(game.manifest), view?.phase === "playing" && view.due.includes(seat)];
+  const [{ name }, isDue] = [localize(game.manifest), view?.phase === "playing" && view.due.includes(seat)];
   useTurnAlert(isDue, name);
   const text = isDue ? t("Your move at {name}", { name }) : t("You still play {name}.", { name });
   return (

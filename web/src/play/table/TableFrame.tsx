@@ -9,7 +9,7 @@ import { money, server } from "../../shell/networkState";
 import { useReading } from "../../shell/readings";
 import { Icon } from "../../ui/Icon";
 import { t } from "../../ui/language";
-import { wordsOf } from "../games";
+import { localize } from "../games";
 import { PlayerLink } from "../PlayerLink";
 import { backPath } from "../tablePaths";
 import { Clock } from "./Clock";
@@ -31,7 +31,7 @@ interface TableFrameProps {
 
 /** A table, which fills the screen: the others above the board, and the player below it. */
 export function TableFrame({ game, owners, seat, stake, turn, menu, chat, board, children }: TableFrameProps) {
-  const { name } = wordsOf(game.manifest);
+  const { name } = localize(game.manifest);
   useEffect(() => void (document.title = `${name} · COS GameNet`), [name]);
   const seats = owners.map((owner, at) => (
     <li key={at} class={turn?.due.includes(at) ? "due" : ""}>

@@ -12,7 +12,7 @@ import { forcingAt } from "../../../../sdk/site/watch";
 import { store } from "../../account/owner";
 import { isLive, onChange } from "../../shell/changes";
 import { requireNetwork, server } from "../../shell/networkState";
-import { inWords } from "../../shell/words";
+import { formatError } from "../../shell/errorMessages";
 import { signedSeat } from "../signedSeats";
 
 /** Follows a table while a component is shown; without a guest, as a spectator. */
@@ -50,7 +50,7 @@ export function useTable({ code, callGas }: GameWithRules, session: SessionId, g
       ];
       await own.follow(signal).finally(() => ends.forEach((end) => end()));
     };
-    follow().catch((error: unknown) => (problem.value = inWords(error)));
+    follow().catch((error: unknown) => (problem.value = formatError(error)));
     return () => closed.abort();
   }, [session.opening]);
   return { table: table.current, view: view.value, problem: problem.value };

@@ -79,12 +79,12 @@ export async function crossItem(holder: Holder, crossing: ItemCrossing): Promise
     const call = assets.call("setApprovalForAll", [end.address, true]);
     await transact(holder, { label: t("Let the bridge take the items that you send it"), call });
   }
-  const words = { amount: exactText(amount, await unitOf(holder, id)), name: to.name };
+  const placeholders = { amount: exactText(amount, await unitOf(holder, id)), name: to.name };
   await transact(holder, {
-    label: t("Send {amount} to {name}", words),
+    label: t("Send {amount} to {name}", placeholders),
     terms: {
-      leaves: words.amount,
-      arrives: t("{amount} on {name}", words),
+      leaves: placeholders.amount,
+      arrives: t("{amount} on {name}", placeholders),
       to: receiver,
       when: t("Once the validators have signed and delivered it."),
       fee: amountText(fee, coinOf(from)),
@@ -107,7 +107,7 @@ export function itemCrossingsOf(holder: Holder, indexed: readonly SentItem[]): P
       site.chains.find(({ chainId }) => chainId === Number(dataSlice(sendId, at, at + 8))),
     );
     if (!from || !to || (age > 0 && site.finished.has(sendId))) return [];
-    const words = { amount: amountText(BigInt(amount), await unitOf(holder, BigInt(id))), name: to.name };
+    const placeholders = { amount: amountText(BigInt(amount), await unitOf(holder, BigInt(id))), name: to.name };
     // The chain confirms the index's word: a transfer that is invented or reclaimed has no record.
     const record = [sendId, address, to.chainId, BigInt(id), BigInt(amount)] as const;
     const [isRecorded, progress] = await Promise.all([
@@ -117,17 +117,17 @@ export function itemCrossingsOf(holder: Holder, indexed: readonly SentItem[]): P
     if (progress?.isFinished) site.finished.add(sendId);
     if (!isRecorded || (age > 0 && progress?.isFinished)) return [];
     const failure = {
-      state: t("It failed on {name}. Reclaim your items: only the fee is spent.", words),
+      state: t("It failed on {name}. Reclaim your items: only the fee is spent.", placeholders),
       action: {
-        label: t("Reclaim {amount}", words),
+        label: t("Reclaim {amount}", placeholders),
         call: endOn(from).call("reclaim", [...record, address]),
-        terms: { arrives: words.amount },
+        terms: { arrives: placeholders.amount },
       },
     };
     return [
       {
         key: sendId,
-        title: t("{amount} to {name}", words),
+        title: t("{amount} to {name}", placeholders),
         link: `/explorer/messages/${sendId}`,
         ...(progress ?? failure),
       },

@@ -1,6 +1,6 @@
 import { useEffect } from "preact/hooks";
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
-import { useGame, wordsOf } from "../../play/games";
+import { useGame, localize } from "../../play/games";
 import { useOffered } from "../../play/lobby/terms";
 import { useSeeking } from "../../play/lobby/useSeeking";
 import { t } from "../../ui/language";
@@ -37,7 +37,7 @@ function Waiting({ game, room }: { readonly game: HostedGame; readonly room: str
   useEffect(sit, [terms === undefined]);
   return (
     <>
-      <h2>{wordsOf(game.manifest).name}</h2>
+      <h2>{localize(game.manifest).name}</h2>
       <p aria-live="polite" key={stage}>
         {stage === "sitting"
           ? t("Everybody is here. Sitting down…")

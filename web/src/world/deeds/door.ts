@@ -20,14 +20,14 @@ import { assetsOf, buyWork } from "./contracts";
 const [ASKINGS, PAUSE_MS] = [8, 2_000];
 
 const UNAVAILABLE = t("Its key host does not answer now. Try again later: a ticket stays yours.");
-const WORDS: Readonly<Partial<Record<RelayError["code"], string>>> = {
+const MESSAGES: Readonly<Partial<Record<RelayError["code"], string>>> = {
   NOT_HELD: t("The key host does not see your ticket yet. Try again in a moment."),
   NOT_VOUCHED: t("The key host does not accept your signature. Check this device’s clock."),
   BAD_LOCK: t("Its lock is damaged. Its maker must lock it again."),
 };
 
-function inWords(error: unknown): never {
-  throw error instanceof RelayError ? new HolderError(error.code, WORDS[error.code] ?? UNAVAILABLE) : error;
+function throwExplained(error: unknown): never {
+  throw error instanceof RelayError ? new HolderError(error.code, MESSAGES[error.code] ?? UNAVAILABLE) : error;
 }
 
 /** Uses the page's visit, or one that nobody sees. */
@@ -35,17 +35,17 @@ async function withVisit<Result>(given: Visit | undefined, use: (visit: Visit) =
   const ignore = (): void => undefined;
   const visit = given ?? joinRelay(server.origin, { onNear: ignore, onChat: ignore, onState: ignore });
   return use(visit)
-    .catch(inWords)
+    .catch(throwExplained)
     .finally(() => given ?? visit.close());
 }
 
 /** Lets the holder sign for a visit's key, once. */
 export const vouch = (visit: Visit, holder: Holder): Promise<void> =>
-  visit.vouch(holder.address, (data) => signTyped(holder, holder.site.home, data)).catch(inWords);
+  visit.vouch(holder.address, (data) => signTyped(holder, holder.site.home, data)).catch(throwExplained);
 
 /** Encrypts a model for the holders of an item, with this site's key host. */
 export async function lockWith(item: string, plain: Uint8Array): Promise<{ bytes: Uint8Array; lock: Lock }> {
-  const lock = { item, keyHost: (await relayInfo(server.origin).catch(inWords)).keyHost };
+  const lock = { item, keyHost: (await relayInfo(server.origin).catch(throwExplained)).keyHost };
   return { bytes: await lockFile(plain, lock), lock };
 }
 

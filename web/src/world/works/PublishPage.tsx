@@ -42,8 +42,8 @@ function Publish({ holder }: HolderProps) {
   );
 }
 
-function reject(words: string): never {
-  throw new HolderError("BAD_WORK", words);
+function reject(message: string): never {
+  throw new HolderError("BAD_WORK", message);
 }
 
 function Form({ holder }: HolderProps) {

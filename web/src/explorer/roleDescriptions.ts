@@ -1,7 +1,7 @@
 import { t } from "../ui/language";
 
 /** Powers of each role of `deploy/roles/roles.ts`, in words for holders. */
-export const ROLE_WORDS: Readonly<Record<string, string>> = {
+export const ROLE_DESCRIPTIONS: Readonly<Record<string, string>> = {
   ADMIN: t("Can give and take every other role, and change its delay."),
   LANE_ADMIN: t("Can open lanes to other chains, and set their fees and limits."),
   GUARDIAN: t(

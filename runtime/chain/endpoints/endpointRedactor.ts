@@ -4,7 +4,7 @@ const MAX_EXCERPT_LENGTH = 200;
 const MIN_KEY_LENGTH = 12;
 
 /** Redacts the API keys of an endpoint's URL from its answers: providers repeat them in errors. */
-export class EndpointWords {
+export class EndpointRedactor {
   private readonly secrets: readonly string[];
 
   constructor(url: string) {

@@ -53,7 +53,7 @@ const SENTENCES: Readonly<Record<string, string>> = {
 };
 
 /** Explains an error in a sentence for players. */
-export function inWords(error: unknown): string {
+export function formatError(error: unknown): string {
   if (error instanceof DOMException && error.name === "NotAllowedError")
     return t("You closed the passkey’s window, or this device has no passkey for this site.");
   if (error instanceof DOMException && error.name === "SecurityError")
