@@ -144,7 +144,7 @@ async function runLive(network: LocalNetwork, pages: Front, tokens: LocalTokens,
   const exchanges: Exchange[] = [];
   const observer = new Observer(network, exchanges);
   const supplies = await SupplyObserver.start(network, [tokens.gold, tokens.frost]);
-  let news = "a game begins";
+  let activity = "a game begins";
   const restsFrom = performance.now() + OPENING_MS;
   /** Repeats an action and ignores failures, which happen on a busy machine and must not end the players' network. */
   const repeat = async (
@@ -153,7 +153,7 @@ async function runLive(network: LocalNetwork, pages: Front, tokens: LocalTokens,
   ): Promise<void> => {
     for (let count = 1; !signal.aborted; count++) {
       await action(count).catch((error: unknown) => {
-        news = `one round of the traffic failed, and the next one follows: ${String(error)}`;
+        activity = `one round of the traffic failed, and the next one follows: ${String(error)}`;
       });
       await delay(performance.now() < restsFrom ? opening : resting, undefined, { signal }).catch(() => undefined);
     }
@@ -167,12 +167,12 @@ async function runLive(network: LocalNetwork, pages: Front, tokens: LocalTokens,
     }
   };
   const game = async (): Promise<void> => {
-    await playOnLayer2(network, pages.url, (line) => (news = line.replace("layer 2: ", "")), signal);
+    await playOnLayer2(network, pages.url, (line) => (activity = line.replace("layer 2: ", "")), signal);
   };
   const show = async (): Promise<void> => {
     await observer.poll();
     const { lines } = await supplies.poll();
-    const stand = [await standOf(network), news];
+    const stand = [await standOf(network), activity];
     const view = await renderView(network, pages.url, exchanges, observer.deliveries, lines, stand);
     process.stdout.write(process.stdout.isTTY ? onScreen(view, process.stdout.columns) : `${view}\n\n`);
   };

@@ -1,5 +1,5 @@
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
-import { Bell } from "../../runtime/async/bell";
+import { Notifier } from "../../runtime/async/notifier";
 import { untilNextPoll } from "../../runtime/async/polls";
 import type { AttestationPeer, AttestationSigner, TransactionSender } from "../../runtime/ports";
 import { whileSending } from "../../runtime/sender/whileSending";
@@ -14,8 +14,8 @@ import { Watcher } from "./watcher/watcher";
 export class LaneLoops {
   private readonly source: CassiniChain;
   private readonly target: CassiniChain;
-  private readonly watched = new Bell();
-  private readonly deliverable = new Bell();
+  private readonly watched = new Notifier();
+  private readonly deliverable = new Notifier();
 
   constructor(
     private readonly lane: LaneEnds,
@@ -47,8 +47,8 @@ export class LaneLoops {
     });
     const step = async (until: AbortSignal): Promise<void> => {
       if (await watcher.step(until)) {
-        this.watched.ring();
-        this.deliverable.ring();
+        this.watched.notify();
+        this.deliverable.notify();
       }
       await clock.sleep(untilNextPoll(clock, source.pollMs), until);
     };
@@ -63,8 +63,8 @@ export class LaneLoops {
     });
     const listener = this.watched.listen();
     const step = async (until: AbortSignal): Promise<void> => {
-      if (await attestor.step(until)) this.deliverable.ring();
-      else await listener.heard(run.options.rotationMs, until);
+      if (await attestor.step(until)) this.deliverable.notify();
+      else await listener.wait(run.options.rotationMs, until);
     };
     return run.loop("attestor", step, { lane });
   }
@@ -95,7 +95,7 @@ export class LaneLoops {
     const { store, emit, clock } = run.deps;
     const collector = new Collector(lane, peer, {
       ...{ store, sets: run.sets, emit, clock, target: target.reader },
-      onCollected: () => this.deliverable.ring(),
+      onCollected: () => this.deliverable.notify(),
     });
     return run.loop("collector", (signal) => collector.step(signal), { lane, peer: peer.endpoint }, until);
   }
@@ -111,7 +111,7 @@ export class LaneLoops {
     const listener = this.deliverable.listen();
     const step = async (until: AbortSignal): Promise<void> => {
       const due = await whileSending(sender, (term) => deliverer.step(term), until);
-      if (due !== 0) await listener.heard(Math.min(due ?? target.pollMs, target.pollMs), until);
+      if (due !== 0) await listener.wait(Math.min(due ?? target.pollMs, target.pollMs), until);
     };
     return run.loop("deliverer", step, { lane });
   }

@@ -63,7 +63,7 @@ export class Store extends Repositories {
   /** @param engine Also for a service that keeps its own tables in this database. */
   constructor(readonly engine: StoreEngine) {
     super(engine.db, engine.kind, () => this.announce());
-    engine.bell?.listen(() => this.wake());
+    engine.notifier?.listen(() => this.wake());
   }
 
   /**
@@ -142,7 +142,7 @@ export class Store extends Repositories {
 
   private announce(): void {
     this.wake();
-    this.engine.bell?.ring();
+    this.engine.notifier?.notify();
   }
 
   private wake(): void {

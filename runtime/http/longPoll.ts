@@ -1,5 +1,5 @@
 import type { Clock } from "../ports";
-import { Bell } from "../async/bell";
+import { Notifier } from "../async/notifier";
 
 /** Poll interval as a fallback for lost notifications from other processes. */
 const POLL_MS = 2_000;
@@ -13,22 +13,22 @@ export class LongPoll {
 
   constructor(
     private readonly clock: Pick<Clock, "monotonic">,
-    private readonly onNews: (listener: () => void) => () => void,
+    private readonly onNotification: (listener: () => void) => () => void,
   ) {}
 
   /** Calls `page` until it returns something, `waitMs` have passed or `signal` aborts. */
   async until<T>(page: () => Promise<readonly T[]>, waitMs: number, signal: AbortSignal): Promise<readonly T[]> {
     const deadline = this.clock.monotonic() + (this.waiting < WAITING_LIMIT ? waitMs : 0);
-    const bell = new Bell();
-    const news = bell.listen();
-    const stopListening = this.onNews(() => bell.ring());
+    const notifier = new Notifier();
+    const subscription = notifier.listen();
+    const stopListening = this.onNotification(() => notifier.notify());
     this.waiting++;
     try {
       for (;;) {
         const found = await page();
         const left = deadline - this.clock.monotonic();
         if (found.length > 0 || left <= 0 || signal.aborted) return found;
-        await news.heard(Math.min(left, POLL_MS), signal);
+        await subscription.wait(Math.min(left, POLL_MS), signal);
       }
     } finally {
       this.waiting--;

@@ -9,7 +9,7 @@ import {
 } from "kysely";
 import { Pool, types, type PoolClient } from "pg";
 import type { SqlEngine } from "./sqlEngine";
-import { PostgresBell } from "./postgresBell";
+import { PostgresNotifier } from "./postgresNotifier";
 
 const CONNECTIONS = 10;
 /**
@@ -51,13 +51,13 @@ export function openPostgres<Tables>(
   pool.on("connect", (client) => client.on("error", onError));
   const dialect = new BoundedDialect(withoutBroken(pool), limits.idleTransactionMs ?? IDLE_TRANSACTION_MS);
   const db = new Kysely<Tables>({ dialect });
-  const bell = new PostgresBell(url, pool, onError);
+  const notifier = new PostgresNotifier(url, pool, onError);
   return {
     kind: "postgres",
     db,
-    bell,
+    notifier,
     close: async () => {
-      await bell.close();
+      await notifier.close();
       await db.destroy();
     },
   };

@@ -8,13 +8,13 @@ export interface SqlEngine<Tables = unknown> {
   readonly kind: "sqlite" | "postgres";
   readonly db: Kysely<Tables>;
   /** Notifications between processes. They may be lost and only reduce waiting. */
-  readonly bell?: SqlBell;
+  readonly notifier?: SqlNotifier;
   close(): Promise<void>;
 }
 
 /** Notifies other processes of news. */
-export interface SqlBell {
-  ring(): void;
+export interface SqlNotifier {
+  notify(): void;
   /** Called after another process rang, or after a ring may have been missed. */
   listen(listener: () => void): void;
 }

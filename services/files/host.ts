@@ -1,7 +1,7 @@
 import type { GridParcel } from "../../protocol/api/grid";
 import type { HostStatus, NamedBy } from "../../protocol/api/hostApi";
 import type { FileId } from "../../protocol/files/cid";
-import { Bell } from "../../runtime/async/bell";
+import { Notifier } from "../../runtime/async/notifier";
 import { repeat } from "../../runtime/async/loop";
 import { HttpError } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
@@ -57,7 +57,7 @@ export class Host {
   private readonly space: Space;
   private readonly liveGrids: RateLimit;
   /** Ring when the catalog seems old, and when there may be new files to copy or to seed. */
-  private readonly bells = { hint: new Bell(), named: new Bell(), stored: new Bell() };
+  private readonly notifiers = { hint: new Notifier(), named: new Notifier(), stored: new Notifier() };
   private progress: Pick<HostStatus, "readAt" | "copiedAt" | "missing"> = {};
   private sweptAt = -Infinity;
   private indexFailedAt = -Infinity;
@@ -110,7 +110,7 @@ export class Host {
       upload?.want ??
       (await this.world.admit(namedBy as Exclude<NamedBy, { game: number }>, file).catch((error: unknown): never => {
         // The account may have dropped a file since the catalog was read.
-        if (error instanceof HttpError && error.code === "OVER_PLEDGE") this.bells.hint.ring();
+        if (error instanceof HttpError && error.code === "OVER_PLEDGE") this.notifiers.hint.notify();
         throw error;
       }));
     await this.space.requireRoom(want, file.size);
@@ -118,8 +118,8 @@ export class Host {
       upload?.check(bytes);
       await this.space.keep(want, bytes);
       await upload?.stored();
-      this.bells.stored.ring();
-      if (want.priority === PRIORITY.own) this.bells.named.ring();
+      this.notifiers.stored.notify();
+      if (want.priority === PRIORITY.own) this.notifiers.named.notify();
     };
   }
 
@@ -142,7 +142,7 @@ export class Host {
       if (hasLists) await this.catalog.read(signal);
       if (hasLists) this.progress = { ...this.progress, readAt };
     } finally {
-      this.bells.named.ring();
+      this.notifiers.named.notify();
       if (!signal.aborted && clock.monotonic() - this.sweptAt >= HOUR_MS) await this.sweep();
     }
   }
@@ -152,7 +152,7 @@ export class Host {
     const { readAt } = this.progress;
     const { missing, waitMs } = await this.peers.exchange(signal);
     this.progress = { ...this.progress, copiedAt: readAt, missing };
-    this.bells.stored.ring();
+    this.notifiers.stored.notify();
     return waitMs;
   }
 
@@ -167,14 +167,14 @@ export class Host {
     const { clock, log } = this.ports;
     const loop = (
       failure: string,
-      bell: Bell,
-      step: (signal: AbortSignal, isRung: boolean) => Promise<number>,
+      notifier: Notifier,
+      step: (signal: AbortSignal, wasNotified: boolean) => Promise<number>,
     ): Work => {
       const onError = (error: unknown, ms: number) => log[ms < WARN_FROM_MS ? "info" : "warn"]({ error }, failure);
-      const listener = bell.listen();
-      let isRung = true;
+      const listener = notifier.listen();
+      let wasNotified = true;
       const turn = async (signal: AbortSignal): Promise<void> => {
-        isRung = await listener.heard(await step(signal, isRung), signal);
+        wasNotified = await listener.wait(await step(signal, wasNotified), signal);
       };
       return (signal) => repeat(turn, { clock, backoffMs: 1_000, maxBackoffMs: MINUTE_MS, onError }, signal);
     };
@@ -193,9 +193,9 @@ export class Host {
     };
     const { peers, seeding } = this.settings;
     return [
-      loop("index not read", this.bells.hint, follow),
-      ...(peers.length > 0 ? [loop("files not copied", this.bells.named, (signal) => this.exchange(signal))] : []),
-      ...(seeding ? [loop("torrents not computed", this.bells.stored, seed)] : []),
+      loop("index not read", this.notifiers.hint, follow),
+      ...(peers.length > 0 ? [loop("files not copied", this.notifiers.named, (signal) => this.exchange(signal))] : []),
+      ...(seeding ? [loop("torrents not computed", this.notifiers.stored, seed)] : []),
     ];
   }
 
@@ -204,7 +204,7 @@ export class Host {
     try {
       await this.space.sweep(this.catalog.isKnown);
       await this.catalog.save();
-      this.bells.stored.ring();
+      this.notifiers.stored.notify();
     } catch (error) {
       this.sweptAt = -Infinity;
       throw error;
@@ -234,7 +234,7 @@ export class Host {
       const known = this.catalog.parcels.get(placeOf(parcel));
       return known?.isBlocked !== parcel.isBlocked || (!parcel.isBlocked && known.scene?.cid !== parcel.scene?.cid);
     };
-    if (parcels?.some(isNew)) this.bells.hint.ring();
+    if (parcels?.some(isNew)) this.notifiers.hint.notify();
     return parcels;
   }
 

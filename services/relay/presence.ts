@@ -66,10 +66,10 @@ export class Presence {
       const near = nearest(viewer, all, ranks);
       const poses = near.map(({ pose }) => pose).join();
       const introductions = near.map(({ introduction }) => introduction);
-      const news = introductions.filter((introduction) => !viewer.known.has(introduction));
-      if (poses === viewer.poses && news.length === 0) continue;
+      const updates = introductions.filter((introduction) => !viewer.known.has(introduction));
+      if (poses === viewer.poses && updates.length === 0) continue;
       [viewer.poses, viewer.known] = [poses, new Set(introductions)];
-      viewer.send(`["NEAR",[${poses}],[${news.join()}]]`);
+      viewer.send(`["NEAR",[${poses}],[${updates.join()}]]`);
     }
   }
 }

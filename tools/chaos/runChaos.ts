@@ -250,7 +250,7 @@ async function tell(
     const words = journal.acknowledged.length;
     say(
       `sent/executed/acknowledged ${lanes.join(" ")}, reclaimed ${messenger.reclaimed}; layer 2: ${words} acknowledged, ` +
-        `batches sealed/posted/certified/final ${layer2}, forged ${forger.posted}; ${disturber.news().join(", ")}`,
+        `batches sealed/posted/certified/final ${layer2}, forged ${forger.posted}; ${disturber.activity().join(", ")}`,
     );
   }
 }

@@ -1,4 +1,4 @@
-import { Bell } from "../../../runtime/async/bell";
+import { Notifier } from "../../../runtime/async/notifier";
 import { MAX_FORCED } from "./batches/batchLimits";
 import type { Change } from "./execution/draft";
 import { parentOf, type Parent } from "./batches/nextHeader";
@@ -25,7 +25,7 @@ const EARLY_MS = 250;
 /** Opens and seals the batches of a sequencer, says when each is due, and writes checkpoints between them. */
 export class Sealer {
   /** Rings when the next header has another parent. */
-  readonly opened = new Bell();
+  readonly opened = new Notifier();
 
   constructor(
     private readonly options: SealerOptions,
@@ -46,7 +46,7 @@ export class Sealer {
     await assembler.begin(nextHeader.known(...next) ?? (await nextHeader.read(...next, signal)));
     recovered.openedAt = this.deps.clock.monotonic();
     recovered.holdMs = recovered.batcher.budget.holdMs(recovered.engine);
-    this.opened.ring();
+    this.opened.notify();
   }
 
   /** Returns the parent of the next batch, and the most entries that it may consume. */
@@ -77,7 +77,7 @@ export class Sealer {
     if (batch?.transactions === 0 && batch.header.entries.length === 0 && !this.isEmptyBatchDue(recovered)) {
       // An empty batch is reopened later with a newer clock.
       engine.abandon();
-      return this.opened.ring();
+      return this.opened.notify();
     }
     const sealed = assembler.seal();
     const { header, segments, transactions } = sealed;
@@ -88,7 +88,7 @@ export class Sealer {
     const bytes = segments.reduce((sum, { body }) => sum + body.length, 0);
     const sizes = { transactions, segments: segments.length, entries: header.entries.length, bytes };
     this.deps.emit({ kind: "sealed", batch: header.number, ...sizes });
-    const changes = recovered.news.splice(0);
+    const changes = recovered.unpublished.splice(0);
     this.publish(changes);
     if (recovered.logged >= this.options.checkpointBytes) await this.checkpoint(recovered);
   }

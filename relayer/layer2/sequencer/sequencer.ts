@@ -4,7 +4,7 @@ import { setImmediate } from "node:timers/promises";
 import type { Leaf } from "../../../protocol/layer2/ledger/leaves";
 import { RESULT } from "../../../protocol/layer2/transition/result";
 import { orAborted } from "../../../runtime/async/abort";
-import { Bell } from "../../../runtime/async/bell";
+import { Notifier } from "../../../runtime/async/notifier";
 import { isRetriable } from "../../../runtime/errors";
 import { repeat } from "../../../runtime/async/loop";
 import { RateLimit } from "../../../runtime/http/rateLimit";
@@ -48,7 +48,7 @@ export interface SequencerDeps extends RecoveryDeps {
 }
 
 /** News for subscribers, published once durable. */
-export interface SequencerNews {
+export interface SequencerNotification {
   readonly receipts: readonly Receipt[];
   readonly changes: readonly Change[];
 }
@@ -86,10 +86,10 @@ export class Sequencer {
   private readonly mempool: Mempool<Candidate>;
   private readonly recovery: Recovery;
   private readonly sealer: Sealer;
-  private readonly listeners = new Set<(news: SequencerNews) => void>();
+  private readonly listeners = new Set<(notification: SequencerNotification) => void>();
   private readonly searches: RateLimit;
   /** Rings when the execution may have something to do. */
-  private readonly bell = new Bell();
+  private readonly notifier = new Notifier();
   private recovered: RecoveredState | undefined;
   private chunks = 0;
   /** The halt of moves as it was last read. */
@@ -120,7 +120,7 @@ export class Sequencer {
       pending: () => this.pending(),
       receiptOf: (hash) => this.receipts.get(hash),
       closed: () => this.isFull(),
-      onWaiting: () => this.bell.ring(),
+      onWaiting: () => this.notifier.notify(),
     });
   }
 
@@ -166,7 +166,7 @@ export class Sequencer {
     this.publish({ receipts: [], changes: [] });
   }
 
-  onNews(listener: (news: SequencerNews) => void): () => void {
+  onNotification(listener: (notification: SequencerNotification) => void): () => void {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
   }
@@ -219,7 +219,7 @@ export class Sequencer {
       if (batcher.posted !== this.progress.posted) {
         this.progress.posted = batcher.posted;
         this.deps.emit({ kind: "progressed", sealed: this.progress.sealed, posted: batcher.posted });
-        this.bell.ring();
+        this.notifier.notify();
         this.publish({ receipts: [], changes: [] });
       }
       if (!more) await this.deps.clock.sleep(this.options.pollMs, until);
@@ -235,8 +235,8 @@ export class Sequencer {
         recovered.nextHeader.read(...this.sealer.nextBatch(recovered), signal),
       );
       this.halt = header?.movesHalt ?? this.halt;
-      if (header !== undefined && header.entries.length > 0) this.bell.ring();
-      await opened.heard(this.options.pollMs, signal);
+      if (header !== undefined && header.entries.length > 0) this.notifier.notify();
+      await opened.wait(this.options.pollMs, signal);
     }
   }
 
@@ -269,10 +269,10 @@ export class Sequencer {
 
   private async execute(recovered: RecoveredState, signal: AbortSignal): Promise<void> {
     const { engine, log } = recovered;
-    const bell = this.bell.listen();
+    const notifier = this.notifier.listen();
     while (!signal.aborted) {
       if (engine.open === undefined && !(await this.attempt("queue", () => this.openIfNeeded(recovered, signal)))) {
-        await bell.heard(this.options.pollMs, signal);
+        await notifier.wait(this.options.pollMs, signal);
         continue;
       }
       if (this.sealer.sealIsDue(recovered)) {
@@ -280,7 +280,7 @@ export class Sequencer {
         continue;
       }
       if (this.mempool.length === 0 || this.chunks >= MAX_CHUNKS) {
-        await bell.heard(Math.max(1, this.sealer.nextSealMs(recovered)), signal);
+        await notifier.wait(Math.max(1, this.sealer.nextSealMs(recovered)), signal);
         continue;
       }
       await this.executeChunk(recovered, signal);
@@ -345,8 +345,8 @@ export class Sequencer {
   }
 
   /** Acknowledges executed transactions once they are on disk. */
-  private acknowledge({ log, news }: RecoveredState, accepted: readonly Accepted[]): void {
-    const changes = news.splice(0);
+  private acknowledge({ log, unpublished }: RecoveredState, accepted: readonly Accepted[]): void {
+    const changes = unpublished.splice(0);
     const receipts = accepted.map(({ receipt }) => receipt);
     this.chunks += 1;
     log
@@ -363,7 +363,7 @@ export class Sequencer {
       )
       .finally(() => {
         this.chunks -= 1;
-        this.bell.ring();
+        this.notifier.notify();
       });
   }
 
@@ -450,7 +450,7 @@ export class Sequencer {
     return this.recovered === undefined || this.recovered.batcher.unposted >= this.options.maxUnposted;
   }
 
-  private publish(news: SequencerNews): void {
-    for (const listener of this.listeners) listener(news);
+  private publish(notification: SequencerNotification): void {
+    for (const listener of this.listeners) listener(notification);
   }
 }

@@ -99,7 +99,7 @@ export class HeadReader {
     const { known, period } = this;
     const { signal } = new AbortController();
     if (known?.period === period) {
-      this.isQuiet = !(await this.hasNews(known.block, poll, signal));
+      this.isQuiet = !(await this.hasChanges(known.block, poll, signal));
       if (this.isQuiet) return known.block;
       this.responses.byKey.clear();
     }
@@ -112,7 +112,7 @@ export class HeadReader {
     return block;
   }
 
-  private async hasNews(final: VerifiedBlock, poll: number, signal: AbortSignal): Promise<boolean> {
+  private async hasChanges(final: VerifiedBlock, poll: number, signal: AbortSignal): Promise<boolean> {
     if (poll < this.busyUntil) return true;
     if (poll < this.nextHint) return false;
     this.nextHint = poll + this.pollsPerHint;

@@ -96,8 +96,8 @@ export class Catalog {
       const fresh = { x, y, id: "", isBlocked: false, isForSale: false };
       // A buyer's files must not count as the seller's, who may be the host's owner.
       const isSold = known?.holder !== undefined && !(await this.ports.chain.holds(known.holder, known.id));
-      const news = { scene, ...(isSold && { holder: ZeroAddress }) };
-      this.patch(place, () => this.parcels.set(place, { ...(this.parcels.get(place) ?? fresh), ...news }));
+      const updates = { scene, ...(isSold && { holder: ZeroAddress }) };
+      this.patch(place, () => this.parcels.set(place, { ...(this.parcels.get(place) ?? fresh), ...updates }));
     }
     return this.parcels.get(place);
   }

@@ -5,7 +5,7 @@ import type { ChatRealm, FriendState } from "../../../protocol/people/chat";
 import { hex32, tagOf, type NostrEvent } from "../../../protocol/world/relay";
 import { RateLimit } from "../../../runtime/http/rateLimit";
 import type { Clock } from "../../../runtime/ports";
-import type { SqlBell } from "../../../runtime/sql/sqlEngine";
+import type { SqlNotifier } from "../../../runtime/sql/sqlEngine";
 import { accountOf } from "../../../sdk/chat/profile";
 import { countKeys, type MailFilter, type MailStore, type Stored } from "./mailStore";
 
@@ -39,7 +39,7 @@ export interface MailDeps {
   readonly realm: ChatRealm;
   readonly connectionsPerAddress: number;
   readonly clock: Pick<Clock, "monotonic" | "now">;
-  readonly bell?: SqlBell | undefined;
+  readonly notifier?: SqlNotifier | undefined;
   /** True if an address has an account on layer 2. */
   hasAccount(address: string): Promise<boolean>;
   onError(error: unknown): void;
@@ -68,7 +68,7 @@ export class Mail {
       written: new RateLimit(32 * share, 524_288 * share, clock),
       read: new RateLimit(16_384 * share, 1_048_576 * share, clock),
     };
-    deps.bell?.listen(() => void this.poll());
+    deps.notifier?.listen(() => void this.poll());
   }
 
   join(reader: Reader): void {
@@ -85,7 +85,7 @@ export class Mail {
 
   /** Stores an event. Returns the reason for a refusal, if any. */
   async write(writer: Reader, event: NostrEvent): Promise<string | undefined> {
-    const [{ store, bell }, { pairs, senders, written }] = [this.deps, this.limits];
+    const [{ store, notifier }, { pairs, senders, written }] = [this.deps, this.limits];
     const bytes = Buffer.byteLength(JSON.stringify(event));
     const fault = faultOf(writer.key, event, bytes);
     if (fault !== undefined) return fault;
@@ -102,7 +102,7 @@ export class Mail {
       this.deps.onError(error);
       return FAILED;
     }
-    bell?.ring();
+    notifier?.notify();
     await this.poll();
     return undefined;
   }
@@ -168,8 +168,8 @@ export class Mail {
     this.isPolling = true;
     return this.inTurn(async () => {
       this.isPolling = false;
-      for (let news; (news = await this.deps.store.after(this.last)).length > 0;) {
-        for (const stored of news) this.deliver(stored);
+      for (let updates; (updates = await this.deps.store.after(this.last)).length > 0;) {
+        for (const stored of updates) this.deliver(stored);
       }
     });
   }
@@ -204,9 +204,9 @@ export class Mail {
         return this.readersOf.has(key) ? "online" : "offline";
       };
       const states = keys.map((key) => [key, stateOf(key)] as const);
-      const news = states.filter(([key, state]) => told?.has(key) && told.get(key) !== state);
-      for (const [key, state] of news) told?.set(key, state);
-      if (news.length > 0) watcher.send(JSON.stringify(["FRIENDS", news]));
+      const updates = states.filter(([key, state]) => told?.has(key) && told.get(key) !== state);
+      for (const [key, state] of updates) told?.set(key, state);
+      if (updates.length > 0) watcher.send(JSON.stringify(["FRIENDS", updates]));
     }
   }
 

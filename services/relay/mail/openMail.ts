@@ -17,7 +17,7 @@ export async function openMail(
   const engine = openEngine<MailTables>(config.store, onError);
   try {
     const store = await MailStore.open(engine, clock);
-    const deps = { store, clock, hasAccount, onError, realm: config, bell: engine.bell };
+    const deps = { store, clock, hasAccount, onError, realm: config, notifier: engine.notifier };
     const mail = new Mail({ ...deps, connectionsPerAddress: config.connectionsPerAddress }, await store.lastNumber());
     const sweep = (): Promise<void> => store.sweep(config.messageMegabytes * 1_000_000).catch(onError);
     let swept = sweep();

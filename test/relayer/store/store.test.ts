@@ -773,7 +773,7 @@ describe("Store", () => {
           return heard > before;
         };
         await until(isHeard, () => "it hears nothing");
-        await sql`select pg_terminate_backend(pid) from pg_stat_activity where application_name = 'relayer bell'`.execute(
+        await sql`select pg_terminate_backend(pid) from pg_stat_activity where application_name = 'relayer notifier'`.execute(
           engine.db,
         );
         await until(isHeard, () => "it hears nothing any more");

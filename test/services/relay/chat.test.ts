@@ -153,7 +153,7 @@ describe("Friends and chat", function () {
     const [ann, bob] = [await player(), await player()];
     const seat = (own: Player, other: Player) => {
       const talk = new TableTalk(own.chat, "7", { own: own.account, others: [other.account] }, own.onChange);
-      own.news.on("line", (from: string, text: string) => void talk.hear(from, text).catch(() => undefined));
+      own.emitter.on("line", (from: string, text: string) => void talk.hear(from, text).catch(() => undefined));
       return talk;
     };
     const [anns, bobs] = [seat(ann, bob), seat(bob, ann)];

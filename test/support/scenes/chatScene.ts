@@ -40,13 +40,13 @@ export async function openChat(
   ownerKey = Wallet.createRandom().privateKey,
   realm: ChatRealm = CHAT_REALM,
 ) {
-  const [wallet, secret, news] = [new Wallet(ownerKey), await chatSecretOf(ownerKey), new EventEmitter()];
+  const [wallet, secret, emitter] = [new Wallet(ownerKey), await chatSecretOf(ownerKey), new EventEmitter()];
   const account = wallet.address.toLowerCase();
-  const onChange = (): void => void news.emit("change");
-  const onLine = (from: string, text: string): void => void news.emit("line", from, text);
+  const onChange = (): void => void emitter.emit("change");
+  const onLine = (from: string, text: string): void => void emitter.emit("line", from, text);
   const chat = new Chat({ ...realm, origin, account, secret, connect, onChange, onLine });
   const until = async (holds: () => unknown): Promise<void> => {
-    while (!holds()) await once(news, "change");
+    while (!holds()) await once(emitter, "change");
   };
   const sign: SignBinding = async ({ domain, types, message }) =>
     Signature.from(await wallet.signTypedData(domain, types, message)).compactSerialized;
@@ -59,7 +59,7 @@ export async function openChat(
     account,
     ownerKey,
     secret,
-    news,
+    emitter,
     onChange,
     until,
     sign,

@@ -44,12 +44,12 @@ export async function startWebBefore(folder: string, relay: string, proxies: str
 
 /** Joins a relay, and records all that the visit gets and sends. */
 export function recordedVisit(origin: string) {
-  const news = new EventEmitter();
+  const emitter = new EventEmitter();
   const seen = { near: [] as readonly Visitor[], chat: [] as string[][], states: [] as boolean[] };
   const [got, sent, sockets] = [[] as string[], [] as string[], [] as WebSocket[]];
   const visit = joinRelay(origin, {
     connect(url) {
-      const socket = new WebSocket(url).on("message", (data) => news.emit("news", got.push(String(data))));
+      const socket = new WebSocket(url).on("message", (data) => emitter.emit("news", got.push(String(data))));
       sockets.push(socket);
       const send = (text: string): void => socket.send(text, () => sent.push(text));
       return {
@@ -59,16 +59,16 @@ export function recordedVisit(origin: string) {
         addEventListener: socket.addEventListener.bind(socket),
       };
     },
-    onNear: (visitors) => news.emit("news", (seen.near = visitors)),
-    onChat: (from, text) => news.emit("news", seen.chat.push([from, text])),
-    onState: (isConnected) => news.emit("news", seen.states.push(isConnected)),
+    onNear: (visitors) => emitter.emit("news", (seen.near = visitors)),
+    onChat: (from, text) => emitter.emit("news", seen.chat.push([from, text])),
+    onState: (isConnected) => emitter.emit("news", seen.states.push(isConnected)),
   });
   return {
     ...{ visit, seen, got, sent, sockets, close: () => visit.close() },
     /** Hands the visit a frame, as a hostile relay would. */
     inject: (frame: unknown) => sockets.at(-1)?.emit("message", Buffer.from(JSON.stringify(frame)), false),
     async until(holds: () => boolean): Promise<void> {
-      while (!holds()) await once(news, "news");
+      while (!holds()) await once(emitter, "news");
     },
   };
 }

@@ -83,7 +83,7 @@ export class Disturber {
   ) {}
 
   /** Returns the disturbances since the last call. */
-  news(): readonly string[] {
+  activity(): readonly string[] {
     return this.latest.splice(0);
   }
 

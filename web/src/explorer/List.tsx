@@ -61,7 +61,7 @@ function Rows<Row>({ title, path, columns, keyOf, page, linkTo, isFirst }: RowsP
   const isHeld = wanted.value !== page && isInUse && topOf(page) !== topOf(shown.current);
   if (!isHeld) shown.current = page;
   const rows = shown.current.rows.map((row) => (keyOf && page.rows.find((each) => keyOf(each) === keyOf(row))) ?? row);
-  const showNews = (): void => {
+  const showNewRows = (): void => {
     wanted.value = page;
     box.current?.scrollIntoView();
   };
@@ -70,7 +70,7 @@ function Rows<Row>({ title, path, columns, keyOf, page, linkTo, isFirst }: RowsP
       <div ref={box}>
         <div class="news">
           {isHeld && (
-            <button class="primary" onClick={showNews}>
+            <button class="primary" onClick={showNewRows}>
               {t("Show newer")}
             </button>
           )}

@@ -74,7 +74,7 @@ function Conversations() {
   const chat = currentChat();
   if (chat === undefined) return null;
   const { entries, teams } = chat.lists;
-  const news = (conversation: string) => {
+  const unreadBadge = (conversation: string) => {
     const count = unread.value.filter((message) => message.conversation === conversation).length;
     return count > 0 && <strong class="chat-count">{t("{count} unread", { count })}</strong>;
   };
@@ -90,7 +90,7 @@ function Conversations() {
         <ul class="rows">
           {entries.friends.map((key) => (
             <Row key={key} title={link(key)} detail={stateText(key)}>
-              {news(key)}
+              {unreadBadge(key)}
             </Row>
           ))}
         </ul>
@@ -107,7 +107,7 @@ function Conversations() {
               }
               detail={t("{count} members", { count: members.length })}
             >
-              {news(id)}
+              {unreadBadge(id)}
             </Row>
           ))}
         </ul>

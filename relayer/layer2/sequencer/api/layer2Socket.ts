@@ -3,7 +3,7 @@ import { HttpError } from "../../../../runtime/http/httpError";
 import type { Change } from "../execution/draft";
 import { addressKey } from "../execution/ownerIndex";
 import { hashKey, type BatchStatus } from "../execution/receipts";
-import type { Sequencer, SequencerNews } from "../sequencer";
+import type { Sequencer, SequencerNotification } from "../sequencer";
 import type { JsonValue } from "./leafJson";
 import type { SubmissionRate } from "./submissionRate";
 import { ownersOf, receiptJson, resultJson, sessionJson, type PendingState } from "./apiJson";
@@ -23,7 +23,7 @@ interface Client {
 export type SendText = (clients: readonly number[], text: string) => void;
 
 export interface SocketDeps {
-  readonly sequencer: Pick<Sequencer, "intake" | "state" | "progress" | "onNews">;
+  readonly sequencer: Pick<Sequencer, "intake" | "state" | "progress" | "onNotification">;
   readonly rate: SubmissionRate;
   readonly send: SendText;
 }
@@ -70,7 +70,7 @@ export class Layer2Socket implements SocketHandler {
     const { progress } = deps.sequencer;
     this.statusOf = progress.statusOf.bind(progress);
     this.shown = { ...progress };
-    deps.sequencer.onNews((news) => this.tell(news));
+    deps.sequencer.onNotification((notification) => this.tell(notification));
   }
 
   async received(id: number, source: string, text: string): Promise<void> {
@@ -88,7 +88,7 @@ export class Layer2Socket implements SocketHandler {
   }
 
   /** Sends news to those who subscribed to them. */
-  private tell({ receipts, changes }: SequencerNews): void {
+  private tell({ receipts, changes }: SequencerNotification): void {
     const { state, progress } = this.deps.sequencer;
     for (const receipt of receipts) {
       this.send(topicOf.transaction(receipt.hash), () => ({

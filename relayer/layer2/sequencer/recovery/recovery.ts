@@ -45,7 +45,7 @@ export interface RecoveredState {
   readonly reservations: Reservations;
   readonly nextHeader: NextHeader;
   /** Changes of the pending state that are not published yet. */
-  readonly news: Change[];
+  readonly unpublished: Change[];
   /** Clock of the latest sealed batch. */
   time: bigint;
   openedAt: number;
@@ -190,12 +190,12 @@ export class Recovery {
   }
 
   /** Builds the indices of the pending state, and keeps them current. */
-  private follow(engine: Engine): Pick<RecoveredState, "index" | "freeLeaves" | "timeouts" | "reservations" | "news"> {
+  private follow(engine: Engine): Pick<RecoveredState, "index" | "freeLeaves" | "timeouts" | "reservations" | "unpublished"> {
     const index = new OwnerIndex((leaf) => leafOf(engine, leaf));
     const freeLeaves = new FreeLeaves(this.deps.clock);
     const timeouts = new Timeouts((leaf) => leafOf(engine, leaf), this.deps.clock, this.options.pollMs);
     const reservations = new Reservations((leaf) => leafOf(engine, leaf), this.options.work.rates);
-    const news: Change[] = [];
+    const unpublished: Change[] = [];
     const rebuild = (): void => {
       const { nextLeaf } = engine.ledger;
       for (const each of [freeLeaves, timeouts]) each.truncate(nextLeaf);
@@ -210,11 +210,11 @@ export class Recovery {
     engine.listen({
       changed: (changes) => {
         for (const each of [index, freeLeaves, timeouts, reservations]) each.update(changes);
-        news.push(...changes);
+        unpublished.push(...changes);
       },
       takenBack: rebuild,
     });
-    return { index, freeLeaves, timeouts, reservations, news };
+    return { index, freeLeaves, timeouts, reservations, unpublished };
   }
 
   private async executeAgain(

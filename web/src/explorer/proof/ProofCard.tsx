@@ -5,7 +5,7 @@ import { requireNetwork } from "../../shell/networkState";
 import { i18n, rich, t } from "../../ui/language";
 import type { Finding, Trust, Verdict } from "./proof";
 import { Section } from "../../ui/parts";
-import type { WorkerNews } from "./proofWorker";
+import type { WorkerMessage } from "./proofWorker";
 import { NO_TRUST, loadTrust, saveTrust } from "./trustMemory";
 
 /** Explorers of different companies, by chain id. */
@@ -50,7 +50,7 @@ export function Proof({ label, worker, subject, proven, children }: ProofProps) 
       };
     };
     thread.onerror = () => finish({ kind: "unavailable", text: t("The code for it did not load.") });
-    thread.onmessage = ({ data }: MessageEvent<WorkerNews>) => {
+    thread.onmessage = ({ data }: MessageEvent<WorkerMessage>) => {
       if ("finding" in data) return void (run.value = state = { ...state, findings: [...lasting(), data.finding] });
       if (["true", "consistent"].includes(data.verdict.kind)) saveTrust(data.trust);
       finish(data.verdict, data.trust);

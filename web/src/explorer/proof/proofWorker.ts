@@ -2,11 +2,11 @@ import { setLanguage } from "../../ui/language";
 import type { Finding, Prover, Trust, Verdict } from "./proof";
 import { serverProver } from "./serverProver";
 
-export type WorkerNews = { readonly finding: Finding } | { readonly verdict: Verdict; readonly trust: Trust };
+export type WorkerMessage = { readonly finding: Finding } | { readonly verdict: Verdict; readonly trust: Trust };
 
 /** Makes this worker run the proof that its page asks for. */
 export function serveProof<Subject>(prove: (prover: Prover, subject: Subject) => Promise<Verdict>): void {
-  const tell = (news: WorkerNews): void => postMessage(news);
+  const tell = (message: WorkerMessage): void => postMessage(message);
   addEventListener(
     "message",
     async ({

@@ -9,7 +9,7 @@ import { Layer2Socket, type SocketDeps } from "../../../../../relayer/layer2/seq
 import { SOCKET } from "../../../../../relayer/layer2/sequencer/api/requestMessages";
 import { SocketServer } from "../../../../../runtime/http/socketServer";
 import { Progress, type Receipt } from "../../../../../relayer/layer2/sequencer/execution/receipts";
-import type { SequencerNews } from "../../../../../relayer/layer2/sequencer/sequencer";
+import type { SequencerNotification } from "../../../../../relayer/layer2/sequencer/sequencer";
 
 type Served = SocketDeps["sequencer"];
 
@@ -23,7 +23,7 @@ describe("socket of layer 2", () => {
   let rate: SubmissionRate;
   let port: number;
   let progress: Progress;
-  let tell: (news: SequencerNews) => void;
+  let tell: (notification: SequencerNotification) => void;
 
   /** The handler takes no message before this resolves. */
   let taken: Promise<void>;
@@ -38,7 +38,7 @@ describe("socket of layer 2", () => {
       intake: { submit: async () => [] } as unknown as Served["intake"],
       state: undefined,
       progress,
-      onNews: (listener) => {
+      onNotification: (listener) => {
         tell = listener;
         return () => undefined;
       },

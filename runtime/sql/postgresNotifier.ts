@@ -1,9 +1,9 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
 import { Client, type Pool } from "pg";
-import type { SqlBell } from "./sqlEngine";
+import type { SqlNotifier } from "./sqlEngine";
 
-const CHANNEL = "relayer_news";
+const CHANNEL = "relayer_events";
 const UNHEARD =
   "PostgreSQL's notifications do not arrive: connect to the server directly, or through a pooler in session mode. " +
   "Until then this process sees other processes' signatures two seconds late";
@@ -13,7 +13,7 @@ const HEARD_MS = 5_000;
 const RETRY_MS = 1_000;
 
 /** Notifications between processes: `NOTIFY` on any connection, `LISTEN` on a dedicated one that reconnects. */
-export class PostgresBell implements SqlBell {
+export class PostgresNotifier implements SqlNotifier {
   private readonly closing = new AbortController();
   private readonly self = randomUUID();
   private client: Client | undefined;
@@ -26,7 +26,7 @@ export class PostgresBell implements SqlBell {
     private readonly onError: (error: Error) => void,
   ) {}
 
-  ring(): void {
+  notify(): void {
     this.pool.query(`notify ${CHANNEL}, '${this.self}'`).catch((error: unknown) => this.onError(error as Error));
   }
 
@@ -54,7 +54,7 @@ export class PostgresBell implements SqlBell {
 
   /** Listens until the connection ends. */
   private async connected(listener: () => void): Promise<void> {
-    const client = new Client({ connectionString: this.url, keepAlive: true, application_name: "relayer bell" });
+    const client = new Client({ connectionString: this.url, keepAlive: true, application_name: "relayer notifier" });
     this.client = client;
     client.on("error", this.onError);
     client.on("notification", ({ payload }) => {
@@ -68,7 +68,7 @@ export class PostgresBell implements SqlBell {
     void ended.then(() => clearTimeout(idleTimer));
     client.once("notification", () => clearTimeout(idleTimer));
     // On another connection: a pooler that shares connections would deliver notifications of the same one.
-    this.ring();
+    this.notify();
     // Notifications may have been missed while disconnected.
     if (this.wasConnected) listener();
     this.wasConnected = true;

@@ -1,24 +1,24 @@
 /** Wakes waiting loops; rings between two waits are not lost. */
-export class Bell {
-  private rings = 0;
+export class Notifier {
+  private notifications = 0;
   private waiting = new Set<() => void>();
 
-  ring(): void {
-    this.rings += 1;
+  notify(): void {
+    this.notifications += 1;
     const waiting = this.waiting;
     this.waiting = new Set();
     for (const wake of waiting) wake();
   }
 
   /** Creates a listener that hears every ring once, however late it waits. */
-  listen(): { heard(milliseconds: number, signal: AbortSignal): Promise<boolean> } {
-    let seen = this.rings;
+  listen(): { wait(milliseconds: number, signal: AbortSignal): Promise<boolean> } {
+    let seen = this.notifications;
     return {
-      heard: async (milliseconds, signal) => {
-        if (this.rings === seen && milliseconds > 0 && !signal.aborted) await this.next(milliseconds, signal);
-        const heard = this.rings !== seen;
-        seen = this.rings;
-        return heard;
+      wait: async (milliseconds, signal) => {
+        if (this.notifications === seen && milliseconds > 0 && !signal.aborted) await this.next(milliseconds, signal);
+        const wasNotified = this.notifications !== seen;
+        seen = this.notifications;
+        return wasNotified;
       },
     };
   }

@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { createServer, type AddressInfo } from "node:net";
 import { Pool } from "pg";
-import { PostgresBell } from "../../../runtime/sql/postgresBell";
+import { PostgresNotifier } from "../../../runtime/sql/postgresNotifier";
 
 describe("notifications of PostgreSQL", () => {
   it("end while the server has not answered yet", async () => {
@@ -11,11 +11,11 @@ describe("notifications of PostgreSQL", () => {
     await once(server, "listening");
     const url = `postgres://relayer@127.0.0.1:${(server.address() as AddressInfo).port}/relayer`;
     const pool = new Pool({ connectionString: url });
-    const bell = new PostgresBell(url, pool, () => undefined);
+    const notifier = new PostgresNotifier(url, pool, () => undefined);
     const connected = once(server, "connection");
-    bell.listen(() => undefined);
+    notifier.listen(() => undefined);
     await connected;
-    await bell.close();
+    await notifier.close();
     await pool.end();
     server.close();
   });
