@@ -2,7 +2,7 @@ import type { FastifyInstance } from "fastify";
 import * as z from "zod";
 import { HttpError, notFound, parseRequest } from "../../runtime/http/httpError";
 import { address as account } from "../../runtime/json";
-import { Turns } from "../../sdk/turns";
+import { Mutex } from "../../sdk/mutex";
 
 const faucetBody = z.strictObject({ address: account });
 /** More than a signer set's week, which `passTime` relies on. */
@@ -18,13 +18,13 @@ export interface Controls {
 /** Adds faucet and clock. They take longer than a request may, so each is a job that the page polls; one runs at a time. */
 export function controlRoutes(app: FastifyInstance, controls: () => Controls | undefined): void {
   const jobs: { readonly isDone: boolean; readonly failure?: string }[] = [];
-  const turns = new Turns();
+  const mutex = new Mutex();
   const start = (work: (present: Controls) => Promise<void>): { readonly job: number } => {
     const present = controls();
     if (present === undefined) throw new HttpError(503, "BUSY", "the network is starting");
     const job = jobs.push({ isDone: false }) - 1;
-    turns
-      .next(() => work(present))
+    mutex
+      .runExclusive(() => work(present))
       .then(
         () => (jobs[job] = { isDone: true }),
         (error: unknown) => (jobs[job] = { isDone: true, failure: String(error).slice(0, 300) }),

@@ -5,7 +5,7 @@ import type { ProviderName } from "../../protocol/api/identity";
 import { readGameFile } from "../../sdk/command/packGame";
 import { stockShop } from "../../sdk/command/stockShop";
 import { withStudio } from "../../sdk/command/studio";
-import { Turns } from "../../sdk/turns";
+import { Mutex } from "../../sdk/mutex";
 import { COMMERCE_SEEDS, type CommerceSeed } from "../commerce/seeds";
 import { LOCAL } from "../differences";
 import { ACCOUNTS, deployLocalNetwork, type LocalNetwork, type LocalNetworkOptions } from "../network";
@@ -86,8 +86,8 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
     // Once its services are running, the site mostly waits for blocks. The relayers start during that wait.
     await site.listening();
     const [network] = await Promise.all([deployed.start(), site.ready()]);
-    const [gifts, seeding] = [new Turns(), new Turns()];
-    const fund = (address: string): Promise<void> => gifts.next(() => giveTestCoins(network, tokens, address));
+    const [gifts, seeding] = [new Mutex(), new Mutex()];
+    const fund = (address: string): Promise<void> => gifts.runExclusive(() => giveTestCoins(network, tokens, address));
     await pages.open(site.url, {
       giveTestCoins: fund,
       passDays: (days) => passTime(network, days * 86_400, pages.moved),
@@ -107,7 +107,7 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
       seedTown: town,
       seedGovernance: (pass) => seedGovernance(network, resolve(given.directory, "home.json"), fund, pass),
       seedCommerce: (name) =>
-        (seeds[name] ??= seeding.next(() => COMMERCE_SEEDS[name]({ network, tokens, fund, seedTown: town }))),
+        (seeds[name] ??= seeding.runExclusive(() => COMMERCE_SEEDS[name]({ network, tokens, fund, seedTown: town }))),
       giveDomain: () => (bought ??= giveDomain(pages.url, sponsor)),
     };
   } catch (error) {

@@ -2,7 +2,7 @@ import { repeat } from "../../runtime/async/loop";
 import { whileSending } from "../../runtime/sender/whileSending";
 import { RelayerError, type RelayerErrorCode } from "../../runtime/errors";
 import type { BlobReader, BodyReader, ChainReader, Clock, StateReader, TransactionSender } from "../../runtime/ports";
-import { Turns } from "../../sdk/turns";
+import { Mutex } from "../../sdk/mutex";
 import { BatchReader } from "./follower/batchReader";
 import type { BlobProver } from "./kzg/blobProver";
 import { CertificateCollector } from "./certifier/certificateCollector";
@@ -62,7 +62,7 @@ export class RollupRunner {
   /** For other roles of this process that work on the same rollup. */
   readonly readers: RollupReaders;
   private readonly storage: ReplicaStorage;
-  private readonly steps = new Turns();
+  private readonly steps = new Mutex();
   private running: Running | undefined;
 
   constructor(private readonly deps: RollupDeps) {
@@ -98,7 +98,7 @@ export class RollupRunner {
    * step waits for it. Undefined before the first step.
    */
   between<Result>(read: (node: Follower) => Result | Promise<Result>): Promise<Result | undefined> {
-    return this.steps.next(async () => (this.node?.at === undefined ? undefined : read(this.node)));
+    return this.steps.runExclusive(async () => (this.node?.at === undefined ? undefined : read(this.node)));
   }
 
   /** Runs until `signal` aborts; resolves when every loop has ended. */
@@ -120,7 +120,7 @@ export class RollupRunner {
       );
     const { certifier, challenger } = this.deps;
     await Promise.all([
-      loop("node", (until) => this.steps.next(() => this.follow(until))),
+      loop("node", (until) => this.steps.runExclusive(() => this.follow(until))),
       ...(challenger === undefined ? [] : [loop("challenger", (until) => this.challenge(challenger.sender, until))]),
       ...(certifier === undefined ? [] : [loop("certifier", (until) => this.certify(until))]),
     ]);

@@ -91,7 +91,7 @@ export class OpenTransaction {
 
   /** Signs if necessary and broadcasts, in the background. */
   start(): void {
-    void this.inTurn(async () => {
+    void this.runExclusive(async () => {
       const { signal } = new AbortController();
       const { latest } = this;
       if (latest !== undefined) return this.broadcast(latest, signal);
@@ -163,10 +163,10 @@ export class OpenTransaction {
     const raised = mayRise ? bumpedFees(latest, fees, policy, "call") : undefined;
     if (raised !== undefined) {
       this.bumps += 1;
-      return this.inTurn(() => this.replace("call", raised, "bumped", signal));
+      return this.runExclusive(() => this.replace("call", raised, "bumped", signal));
     }
     const noop = bumpedFees(latest, fees, policy, "noop");
-    if (noop !== undefined) return this.inTurn(() => this.replace("noop", noop, "given_up", signal));
+    if (noop !== undefined) return this.runExclusive(() => this.replace("noop", noop, "given_up", signal));
     const offered = formatUnits(latest.maxFeePerGas, "gwei");
     this.alert({
       kind: "stuck",
@@ -175,7 +175,7 @@ export class OpenTransaction {
   }
 
   /** Runs steps one at a time. A failure is reported, and the next poll retries. */
-  private async inTurn(step: () => Promise<void>): Promise<void> {
+  private async runExclusive(step: () => Promise<void>): Promise<void> {
     this.working = this.working.then(step).catch((error: unknown) => {
       this.reportRejected(describeError(error));
       // If the store is unavailable, keep the transaction open: its nonce must not stay unused.

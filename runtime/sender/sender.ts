@@ -1,4 +1,4 @@
-import { Turns } from "../../sdk/turns";
+import { Mutex } from "../../sdk/mutex";
 import { describeError } from "../errors";
 import type { Clock, GasMarket, GasPrices, TransactionCall, TransactionOutcome, TransactionSender } from "../ports";
 import { orAborted } from "../async/abort";
@@ -50,7 +50,7 @@ export class NonceSender implements TransactionSender, GasMarket {
   private pumping = false;
   private wake: (() => void) | undefined;
   /** Nonces are assigned in the order of the calls. */
-  private readonly assigning = new Turns();
+  private readonly assigning = new Mutex();
   private recovered: Promise<void> | undefined;
 
   constructor(options: SenderOptions) {
@@ -90,7 +90,7 @@ export class NonceSender implements TransactionSender, GasMarket {
     const affordable = request.blobs === undefined ? market.fees(signal) : market.requireBlobs(signal);
     const [next] = await Promise.all([this.nonces.next(signal), affordable]);
     const transaction = await orAborted(
-      this.assigning.next(() => this.assign(request, next, signal)),
+      this.assigning.runExclusive(() => this.assign(request, next, signal)),
       signal,
     );
     return this.waitFor(transaction.outcome, signal);
@@ -208,7 +208,7 @@ export class NonceSender implements TransactionSender, GasMarket {
       const reason = `nonce ${nonce} was used by a transaction that this relayer did not send: use ${this.address} for nothing else`;
       observe({ kind: "displaced", alert: true, key, nonce, reason });
     }
-    await this.assigning.next(async () => {
+    await this.assigning.runExclusive(async () => {
       await transaction.restart(await store.reassign(row, nonce, next > nonce ? next : nonce + 1n));
     });
   }

@@ -2,7 +2,7 @@ import { isEncodableMove } from "../../protocol/game/gameCall";
 import type { BoardError } from "../../protocol/game/tableProtocol";
 import { bytesToHex, hexToBytes } from "../../protocol/hex";
 import type { Rules } from "../rules/rules";
-import { Turns } from "../turns";
+import { Mutex } from "../mutex";
 import type { Move, Position } from "./host";
 
 /** Returns the shares of a state in basis points; null before the end. */
@@ -18,7 +18,7 @@ export async function sharesOf(rules: Rules, state: string, seats: number): Prom
 export class LocalTable {
   private readonly notes: (string | undefined)[] = [];
   private readonly nonces: number[] = [];
-  private readonly turns = new Turns();
+  private readonly mutex = new Mutex();
 
   private constructor(
     private readonly rules: Rules,
@@ -56,7 +56,7 @@ export class LocalTable {
    *   `BUSY` if its `nonce` is not the seat's current one, or `ILLEGAL` if the rules reject it.
    */
   play(seat: number, { move, note, nonce }: Move): Promise<BoardError | undefined> {
-    return this.turns.next(async () => {
+    return this.mutex.runExclusive(async () => {
       if (!isEncodableMove(move)) return "MALFORMED";
       const own = this.nonces[seat] ?? 0;
       if ((nonce ?? own) !== own) return "BUSY";

@@ -1,6 +1,6 @@
 import type { ChannelState } from "../../protocol/game/channel";
 import { SdkError, type SdkErrorCode } from "../errors";
-import { Turns } from "../turns";
+import { Mutex } from "../mutex";
 import { ChannelChecks } from "./messages/channelChecks";
 import type { ChannelEvent } from "./channelEvent";
 import type { ChannelOptions } from "./channelOptions";
@@ -37,7 +37,7 @@ export class Participant {
   readonly phase: PhaseReadings;
   /** Requests and invitations that follow an older state than this version are void. */
   voidBefore = 0n;
-  private readonly turns = new Turns();
+  private readonly mutex = new Mutex();
   private signed: readonly ChannelState[] = [];
   private failure: unknown;
 
@@ -117,7 +117,7 @@ export class Participant {
 
   /** Runs `work` after everything enqueued before it. */
   enqueue<Result>(work: () => Promise<Result>): Promise<Result> {
-    return this.turns.next(async () => {
+    return this.mutex.runExclusive(async () => {
       if (this.failure !== undefined) throw this.failure;
       return work();
     });
@@ -125,7 +125,7 @@ export class Participant {
 
   /** Resolves when the queue is empty. */
   drain(): Promise<void> {
-    return this.turns.ended();
+    return this.mutex.waitForUnlock();
   }
 
   /** Changes the record; resolves when the change is stored. */

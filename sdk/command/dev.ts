@@ -6,7 +6,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { BOARD_HEADERS } from "../../protocol/game/tableProtocol";
-import { Turns } from "../turns";
+import { Mutex } from "../mutex";
 import { readRules } from "./checkRules";
 import { CommandError } from "./commandError";
 import type { DevGame } from "./devGame";
@@ -27,7 +27,7 @@ export async function dev(
   port: number,
   say: (line: string) => void,
 ): Promise<string> {
-  const [page, listeners, turns] = [await bundle(installed, "./devPage.js"), new Set<ServerResponse>(), new Turns()];
+  const [page, listeners, mutex] = [await bundle(installed, "./devPage.js"), new Set<ServerResponse>(), new Mutex()];
   let [game, board, timer, isUncompiled] = [
     {} as DevGame,
     new Uint8Array() as Uint8Array,
@@ -53,7 +53,7 @@ export async function dev(
     if (file === null || IGNORED.test(file)) return;
     isUncompiled ||= file.endsWith(".sol");
     clearTimeout(timer);
-    timer = setTimeout(() => void turns.next(rebuild), SETTLE_MS);
+    timer = setTimeout(() => void mutex.runExclusive(rebuild), SETTLE_MS);
   });
   const server = createServer(({ url = "", headers }, response) => {
     // Another site could give its own name this machine's address.

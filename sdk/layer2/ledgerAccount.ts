@@ -6,7 +6,7 @@ import { floorAmount } from "../../protocol/layer2/wireFormat";
 import { addressOf } from "../chain/addressOf";
 import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
-import { Turns } from "../turns";
+import { Mutex } from "../mutex";
 import type { Exit } from "./exit";
 import { hashing } from "./ledgerDomain";
 import { LedgerSender, keySlot } from "./ledgerSender";
@@ -134,7 +134,7 @@ export function payable(amount: bigint): bigint {
  * ```
  */
 export class LedgerAccount {
-  private readonly queue = new Turns();
+  private readonly queue = new Mutex();
   private readonly sender: LedgerSender;
 
   /**
@@ -510,7 +510,7 @@ export class LedgerAccount {
    *   Transactions with the later nonces may still be executed.
    */
   async send(transaction: Transaction, expected: LeafContext = {}): Promise<Receipt> {
-    return (await this.queue.next(() => this.sender.submit(transaction, expected))).receipt;
+    return (await this.queue.runExclusive(() => this.sender.submit(transaction, expected))).receipt;
   }
 
   /**
@@ -522,7 +522,7 @@ export class LedgerAccount {
    * @throws The same errors as `send`, including `NONCE_MOVED` and `NONCE_WENT_BACK`, except for `LEDGER_REJECTED`.
    */
   signOnly(transaction: Transaction, expected: LeafContext = {}): Promise<Uint8Array> {
-    return this.queue.next(async () => (await this.sender.signNext(transaction, expected)).signed);
+    return this.queue.runExclusive(async () => (await this.sender.signNext(transaction, expected)).signed);
   }
 
   /** Sends a transaction that names a slot, which is looked up after all earlier calls: they may fill or empty it. */
@@ -530,14 +530,14 @@ export class LedgerAccount {
     build: (account: LeafOf<"Account">) => Transaction,
     expected: LeafContext = {},
   ): Promise<Receipt> {
-    return this.queue.next(
+    return this.queue.runExclusive(
       async () => (await this.sender.submit(build(await this.sender.account()), expected)).receipt,
     );
   }
 
   /** Sends a transaction that names an owner. A name is resolved in the call's turn, so that the calls keep their order. */
   private sendTo(owner: string, build: (address: Uint8Array) => readonly [Transaction, LeafContext]): Promise<Receipt> {
-    return this.queue.next(async () => {
+    return this.queue.runExclusive(async () => {
       const address = getBytes(await addressOf(owner, this.sequencer.names));
       return (await this.sender.submit(...build(address))).receipt;
     });
@@ -545,7 +545,7 @@ export class LedgerAccount {
 
   /** Submits a transaction that creates a leaf. `build` gets the addresses of `accounts`, joined. */
   private create(accounts: readonly string[], build: (addresses: Uint8Array) => Transaction, expected: LeafContext) {
-    return this.queue.next(async () => {
+    return this.queue.runExclusive(async () => {
       const owners = await Promise.all(accounts.map((account) => addressOf(account, this.sequencer.names)));
       const { receipt, signedAs } = await this.sender.submit(build(getBytes(concat(owners))), expected);
       const [index] = receipt.leaves;

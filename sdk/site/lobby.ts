@@ -11,7 +11,7 @@ import { pause } from "../chain/pause";
 import { SdkError } from "../errors";
 import type { LedgerSession } from "../layer2/sequencerApi";
 import { NO_ITEM, type ItemId, type SessionId } from "../layer2/terms";
-import { Turns } from "../turns";
+import { Mutex } from "../mutex";
 import { ignoreRejection, type Guest } from "./guest";
 import { after } from "./layer1";
 import { ServerError, socketAt, type Server } from "./server";
@@ -89,7 +89,7 @@ export async function findTable(seeking: Seeking): Promise<SessionId | undefined
 
 /** Talks to the lobby until the socket closes, the game has begun, or a step fails. */
 async function visit({ server, guest, wish, onStage, signal }: Seeking, seat: Seat): Promise<void> {
-  const [socket, turns] = [socketAt(server, LOBBY_PATH), new Turns()];
+  const [socket, mutex] = [socketAt(server, LOBBY_PATH), new Mutex()];
   const send = (message: ToLobby): void => void (socket.readyState === 1 && socket.send(JSON.stringify(message)));
   let [isOver, end] = [false, (): void => undefined];
   const take = async (message: FromLobby): Promise<void> => {
@@ -109,17 +109,17 @@ async function visit({ server, guest, wish, onStage, signal }: Seeking, seat: Se
     await new Promise<void>((resolve, reject) => {
       end = resolve;
       signal.addEventListener("abort", end);
-      for (const type of ["close", "error"] as const) socket.addEventListener(type, () => void turns.ended().then(end));
+      for (const type of ["close", "error"] as const) socket.addEventListener(type, () => void mutex.waitForUnlock().then(end));
       socket.addEventListener("open", () => send({ type: "hello" }));
       socket.addEventListener("message", ({ data }) =>
-        turns.next(async () => take(JSON.parse(String(data)) as FromLobby)).catch(reject),
+        mutex.runExclusive(async () => take(JSON.parse(String(data)) as FromLobby)).catch(reject),
       );
     });
   } finally {
     isOver = true;
     signal.removeEventListener("abort", end);
     socket.close();
-    await turns.ended();
+    await mutex.waitForUnlock();
   }
 }
 

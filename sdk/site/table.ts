@@ -8,7 +8,7 @@ import { SdkError } from "../errors";
 import { parseSession, type LedgerSession, type SequencerApi } from "../layer2/sequencerApi";
 import type { SessionId } from "../layer2/terms";
 import { ANYONE, type Rules } from "../rules/rules";
-import { Turns } from "../turns";
+import { Mutex } from "../mutex";
 import { ignoreRejection, playsAt, type Guest, type KeyStore } from "./guest";
 import { noteAfter, parseKept, withMove, type Kept } from "./keptMoves";
 import { isFast } from "./tableTerms";
@@ -135,7 +135,7 @@ export class Table {
   isTold = false;
   private readonly posted: PostedWatch;
   /** Orders the changes of `kept` and of the view. */
-  private readonly turns = new Turns();
+  private readonly mutex = new Mutex();
   private kept: readonly Kept[] = [];
   private pending: Kept | undefined;
   private pushed: LedgerSession | undefined;
@@ -190,7 +190,7 @@ export class Table {
    *   reason for rejecting it: `MALFORMED`, `BUSY`, `ILLEGAL` or `NOT_STORED`.
    */
   play(move: Move): Promise<BoardError | undefined> {
-    return this.turns.next(async () => {
+    return this.mutex.runExclusive(async () => {
       if (!isEncodableMove(move.move)) return "MALFORMED";
       const { session, seat, position } = this.view;
       if (session === undefined || seat === undefined || position?.canPlay !== true) return "BUSY";
@@ -304,7 +304,7 @@ export class Table {
   }
 
   private take(session: LedgerSession): Promise<void> {
-    return this.turns.next(() => this.describe(session));
+    return this.mutex.runExclusive(() => this.describe(session));
   }
 
   /** Shows a session, with this player's move if one is on its way; only within a turn. */

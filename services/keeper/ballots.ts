@@ -4,7 +4,7 @@ import * as z from "zod";
 import { POLLS } from "../../protocol/abi/polls";
 import { KEEPER_PATH, POLL_LIMITS, REGISTRATION_GAS, voteGas } from "../../protocol/polls/polls";
 import { revertData } from "../../protocol/revertData";
-import { FairLine } from "../../runtime/async/fairLine";
+import { FairQueue } from "../../runtime/async/fairQueue";
 import { clientAddress } from "../../runtime/http/clientAddress";
 import { HttpError, parseRequest, rateLimited } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
@@ -33,7 +33,7 @@ export interface BallotDeps extends Pick<KeeperDeps, "request" | "sender" | "clo
 export function addBallotRoutes(api: FastifyInstance, deps: BallotDeps, signal: AbortSignal): void {
   const rates = new RateLimit(CLIENT.perSecond, CLIENT.burst, deps.clock);
   // Two lines, so that no false ballot waits among those that are sent.
-  const [checking, sending, waiting] = [new FairLine(), new FairLine(), new Map<string, number>()];
+  const [checking, sending, waiting] = [new FairQueue(), new FairQueue(), new Map<string, number>()];
   api.get(KEEPER_PATH, async () => ({ payee: deps.sender.address }));
   api.post(`${KEEPER_PATH}/polls`, { bodyLimit: BODY_BYTES }, async (request) => {
     const client = clientAddress(request.ip);

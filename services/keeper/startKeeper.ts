@@ -4,7 +4,7 @@ import type { IndexedPlan } from "../../protocol/api/savingsApi";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { Store } from "../../relayer/store/store";
 import { lockStore } from "../../relayer/store/storeLock";
-import { FairLine } from "../../runtime/async/fairLine";
+import { FairQueue } from "../../runtime/async/fairQueue";
 import { repeat } from "../../runtime/async/loop";
 import { loadPrivateKey } from "../../runtime/config/keystore";
 import { createHttpApi } from "../../runtime/http/httpApi";
@@ -68,10 +68,10 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
     observe: (event) => "alert" in event && log.error(event, "transaction needs the operator"),
   });
   // One transaction at a time, so that each change of the balance has one cause.
-  const line = new FairLine();
+  const queue = new FairQueue();
   const sender = {
     ...{ address: nonces.address, recover: nonces.recover.bind(nonces), prices: nonces.prices.bind(nonces) },
-    submit: (call: TransactionCall, signal: AbortSignal) => line.run("", () => nonces.submit(call, signal)),
+    submit: (call: TransactionCall, signal: AbortSignal) => queue.run("", () => nonces.submit(call, signal)),
   };
   const ask = async <Result>(path: string, signal: AbortSignal): Promise<Result> => {
     const url = new URL(`/api${path}`, config.index);

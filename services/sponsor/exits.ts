@@ -9,7 +9,7 @@ import type { Follower } from "../../relayer/layer2/follower/follower";
 import { notFound } from "../../runtime/http/httpError";
 import type { VerifiedBlock } from "../../runtime/ports";
 import { ASSET } from "../../sdk/layer2/rollupClient";
-import { Turns } from "../../sdk/turns";
+import { Mutex } from "../../sdk/mutex";
 import { EVERYBODY } from "./budget";
 import { UNAFFORDABLE, succeeded } from "./sponsorAccount";
 import { readForRequest, settleAll, type SponsorDeps } from "./sponsorDeps";
@@ -43,7 +43,7 @@ const rowOf = (index: number, exit: Exit, state: Row["state"]) => ({
 
 /** Advances withdrawals of BNB that have the site's fee, and claims them once they are final. */
 export class Exits {
-  private readonly turns = new Turns();
+  private readonly mutex = new Mutex();
   private judged: { readonly headHash: string; readonly isSafe: boolean } | undefined;
 
   constructor(private readonly deps: SponsorDeps) {}
@@ -76,7 +76,7 @@ export class Exits {
     if (isClaimed || payer !== ZeroAddress) return;
     const cost = await account.costOf(CLAIM_GAS, signal);
     // Requests at once would all pass the same limit.
-    await this.turns.next(async () => {
+    await this.mutex.runExclusive(async () => {
       await budget.demand("exits", client, cost);
       if (await this.keep([rowOf(index, exit, "claim")])) await budget.spend("exits", client, cost);
     });

@@ -9,7 +9,7 @@ import type { RollupAt } from "../../relayer/layer2/contract/rollupView";
 import type { Follower } from "../../relayer/layer2/follower/follower";
 import { Draft } from "../../relayer/layer2/sequencer/execution/draft";
 import { HttpError } from "../../runtime/http/httpError";
-import { Turns } from "../../sdk/turns";
+import { Mutex } from "../../sdk/mutex";
 import { EVERYBODY } from "./budget";
 import { succeeded } from "./sponsorAccount";
 import { readForRequest, settleAll, type SponsorDeps } from "./sponsorDeps";
@@ -37,7 +37,7 @@ function parse(signed: string): SignedTransaction & { readonly subject: string }
 
 /** Queues players' signed moves and withdrawals on layer 1, if the sequencer does not execute them. */
 export class Forces {
-  private readonly turns = new Turns();
+  private readonly mutex = new Mutex();
 
   constructor(private readonly deps: SponsorDeps) {}
 
@@ -60,7 +60,7 @@ export class Forces {
       throw new HttpError(409, "FORCE_ALREADY_PENDING", "another transaction with this nonce is being forced: wait for it");
     }
     if (row !== undefined) await this.forget(row);
-    await this.turns.next(() => this.accept(subject, signed, client, signal));
+    await this.mutex.runExclusive(() => this.accept(subject, signed, client, signal));
     // An honest sequencer executes it for nothing.
     sequencer.submit([getBytes(signed)]).catch(() => undefined);
   }

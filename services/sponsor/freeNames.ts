@@ -4,7 +4,7 @@ import type { NameWish, SponsorNames } from "../../protocol/api/siteNetwork";
 import { nodeOf, outlineOf } from "../../protocol/people/names";
 import { ContractRevert } from "../../runtime/errors";
 import { HttpError, notFound } from "../../runtime/http/httpError";
-import { Turns } from "../../sdk/turns";
+import { Mutex } from "../../sdk/mutex";
 import { succeeded } from "./sponsorAccount";
 import { settleAll, type SponsorDeps } from "./sponsorDeps";
 
@@ -21,7 +21,7 @@ const taken = (): HttpError => new HttpError(409, "NAME_TAKEN", "somebody has th
 
 /** Gives a name below the site's domain to each player who shows none, and pays its gas. */
 export class FreeNames {
-  private readonly turns = new Turns();
+  private readonly mutex = new Mutex();
   private heldUntil = -Infinity;
 
   constructor(private readonly deps: Pick<SponsorDeps, "config" | "db" | "budget" | "account" | "clock" | "log">) {}
@@ -64,7 +64,7 @@ export class FreeNames {
     if (waiting !== undefined || (await account.view(NAMES, config.names, "primaryOf", [owner], signal)) !== "")
       throw hasName();
     // Requests at once would all pass the same limit.
-    await this.turns.next(() => this.promise({ owner, label, data }, client, cost));
+    await this.mutex.runExclusive(() => this.promise({ owner, label, data }, client, cost));
   }
 
   private async promise(wish: Record<"owner" | "label" | "data", string>, client: string, cost: bigint): Promise<void> {

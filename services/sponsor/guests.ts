@@ -10,7 +10,7 @@ import { LedgerAccount, payable } from "../../sdk/layer2/ledgerAccount";
 import type { LedgerSigner } from "../../sdk/layer2/ledgerSigner";
 import { ASSET } from "../../sdk/layer2/rollupClient";
 import type { LeafNamed } from "../../sdk/layer2/sequencerApi";
-import { Turns } from "../../sdk/turns";
+import { Mutex } from "../../sdk/mutex";
 import { UNAFFORDABLE, succeeded } from "./sponsorAccount";
 import type { SponsorDeps } from "./sponsorDeps";
 import { GWEI, gweiOf } from "./sponsorTables";
@@ -28,7 +28,7 @@ type Balance = LeafNamed<"Balance">;
 
 /** Prepares layer 2 for guests: lists the site's games, keeps a purse there, and opens accounts from it. */
 export class Guests {
-  private readonly turns = new Turns();
+  private readonly mutex = new Mutex();
   /** Wei that a guest gets, that this counts as, and that a full purse has. */
   private readonly terms: { readonly gift: bigint; readonly charge: bigint; readonly purse: bigint };
   private readonly hasGifts: boolean;
@@ -71,7 +71,7 @@ export class Guests {
     const { gift, charge } = this.terms;
     if (this.waiting >= MAX_WAITING) throw new HttpError(503, "BUSY", "too many guests wait: ask again");
     this.waiting++;
-    const given = this.turns.next(async () => {
+    const given = this.mutex.runExclusive(async () => {
       await budget.demand("gifts", client, charge);
       let rejection: string | undefined = "NONCE_USED";
       for (let attempt = 0; attempt < ATTEMPTS && (rejection === "NONCE_USED" || rejection === "FORGED"); attempt++) {

@@ -8,7 +8,7 @@ import { abiBatch } from "../../relayer/layer2/contract/rollupCalls";
 import type { Follower } from "../../relayer/layer2/follower/follower";
 import { ContractRevert } from "../../runtime/errors";
 import { HttpError, notFound } from "../../runtime/http/httpError";
-import { Turns } from "../../sdk/turns";
+import { Mutex } from "../../sdk/mutex";
 import { lacking, sumOf, type Counted } from "./questGames";
 import { succeeded } from "./sponsorAccount";
 import { settleAll, type SponsorDeps } from "./sponsorDeps";
@@ -38,7 +38,7 @@ type Seat = Player & { readonly opening: string; readonly leaf: bigint; readonly
 
 /** Keeps the proofs of players' games until their batches are final, and claims the quests that they fulfil. */
 export class Quests {
-  private readonly turns = new Turns();
+  private readonly mutex = new Mutex();
 
   constructor(private readonly deps: SponsorDeps) {}
 
@@ -66,7 +66,7 @@ export class Quests {
       further: await account.costOf(GAS.record, signal),
     };
     // Requests at once would all pass the same limit.
-    await this.turns.next(() => this.watch(row, client, costs));
+    await this.mutex.runExclusive(() => this.watch(row, client, costs));
   }
 
   /** Charges for a seat and stores it. None displaces another: anybody can give a player seats, by `ChangeOwner`. */

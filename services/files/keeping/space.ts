@@ -2,7 +2,7 @@ import { spaceOf } from "../../../protocol/api/hostApi";
 import { blocksOf } from "../../../protocol/files/blocks";
 import { HttpError } from "../../../runtime/http/httpError";
 import type { Clock } from "../../../runtime/ports";
-import { Turns } from "../../../sdk/turns";
+import { Mutex } from "../../../sdk/mutex";
 import { full } from "../store/bucket";
 import type { FileStore } from "../store/fileStore";
 import type { Bans } from "./bans";
@@ -36,7 +36,7 @@ export class Space {
   private readonly own = new Set<string>();
   private planned: Promise<Plan> | undefined;
   /** Writes at once would all count on the same room. */
-  private readonly turns = new Turns();
+  private readonly mutex = new Mutex();
 
   constructor(
     private readonly store: FileStore,
@@ -52,12 +52,12 @@ export class Space {
   }
 
   plan(): Promise<Plan> {
-    return this.turns.next(() => this.current());
+    return this.mutex.runExclusive(() => this.current());
   }
 
   /** Throws FULL unless a file fits, if need be in the place of worse ones. */
   async requireRoom({ cid, priority }: Want, size: number): Promise<void> {
-    await this.turns.next(async () => {
+    await this.mutex.runExclusive(async () => {
       const excess = (await this.store.used()) + spaceOf(size) - this.maxBytes;
       if (excess <= 0 || (await this.store.find(cid)).size !== undefined) return;
       if (!(await this.worse(priority, excess)).isEnough) throw full(NO_ROOM);
@@ -83,7 +83,7 @@ export class Space {
       if (lacking() === 0 && ((await this.current()).priorities.get(want.cid) ?? Infinity) <= want.priority) return;
       await this.store.put(blocks.filter(({ cid }) => !this.store.sizes.has(cid))).finally(() => this.replan());
     };
-    await this.turns.next(async () => {
+    await this.mutex.runExclusive(async () => {
       const excess = (await this.store.used()) + lacking() - this.maxBytes;
       if (lacking() > 0 && excess > 0) await evict(excess, full(NO_ROOM));
       await write().catch(async (error: unknown) => {
@@ -100,7 +100,7 @@ export class Space {
    * @param isKnown False if the index has never answered: nothing ages then.
    */
   sweep(isKnown: boolean): Promise<void> {
-    return this.turns.next(async () => {
+    return this.mutex.runExclusive(async () => {
       this.replan();
       const { present, priorities, condemned } = await this.current();
       await this.store.delete(condemned);

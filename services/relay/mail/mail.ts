@@ -139,7 +139,7 @@ export class Mail {
   async watch(reader: Reader, keys: readonly string[]): Promise<void> {
     this.watched.set(reader, new Map(keys.map((key) => [key, undefined])));
     if (!this.limits.read.allows(reader.source, keys.length * MIN_BYTES)) return;
-    await this.inTurn(() => this.tellStates([reader], keys));
+    await this.runExclusive(() => this.tellStates([reader], keys));
   }
 
   /** Ends the news, and resolves once none of them needs the database. */
@@ -166,7 +166,7 @@ export class Mail {
   private poll(): Promise<void> {
     if (this.isPolling) return this.turn;
     this.isPolling = true;
-    return this.inTurn(async () => {
+    return this.runExclusive(async () => {
       this.isPolling = false;
       for (let updates; (updates = await this.deps.store.after(this.last)).length > 0;) {
         for (const stored of updates) this.deliver(stored);
@@ -191,7 +191,7 @@ export class Mail {
 
   private announce(key: string): void {
     const watchers = [...this.watched].flatMap(([reader, keys]) => (keys.has(key) ? [reader] : []));
-    if (watchers.length > 0) void this.inTurn(() => this.tellStates(watchers, [key]));
+    if (watchers.length > 0) void this.runExclusive(() => this.tellStates(watchers, [key]));
   }
 
   /** Sends only changes, so that a stranger learns nothing from the time of a frame. */
@@ -210,7 +210,7 @@ export class Mail {
     }
   }
 
-  private inTurn(step: () => Promise<void>): Promise<void> {
+  private runExclusive(step: () => Promise<void>): Promise<void> {
     return (this.turn = this.turn.then(() => (this.isClosed ? undefined : step())).catch(this.deps.onError));
   }
 }

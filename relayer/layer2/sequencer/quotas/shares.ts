@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Loan } from "../../../../protocol/layer2/loan";
 import { HttpError } from "../../../../runtime/http/httpError";
 import type { Clock } from "../../../../runtime/ports";
-import { Turns } from "../../../../sdk/turns";
+import { Mutex } from "../../../../sdk/mutex";
 import type { StakeSource } from "../sequencerPorts";
 import { STAKED_CLOCK, type Quota } from "./quotas";
 
@@ -31,7 +31,7 @@ export class Shares {
   /** Loans by `from` and their lender, and by their borrower. */
   private readonly parties = new Map<string, readonly Lent[]>();
   /** Loans are stored one at a time. */
-  private readonly writing = new Turns();
+  private readonly writing = new Mutex();
 
   constructor(
     private readonly directory: string,
@@ -65,7 +65,7 @@ export class Shares {
     const to = gameId === 0n ? borrower.toLowerCase() : `game-${gameId}`;
     const name = `${lender}-${to}-${shareBps}-${until}.json`;
     const loan = { name, lender, to, shareBps, until: Number(until), size: (share * shareBps) / BPS };
-    return this.writing.next(() => this.store(loan));
+    return this.writing.runExclusive(() => this.store(loan));
   }
 
   private async store(loan: Lent): Promise<void> {

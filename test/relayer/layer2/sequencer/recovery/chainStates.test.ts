@@ -3,7 +3,7 @@ import { setImmediate } from "node:timers/promises";
 import { Ledger } from "../../../../../protocol/layer2/ledger/ledger";
 import { firstBatch } from "../../../../../relayer/layer2/contract/rollupCalls";
 import { ChainStates } from "../../../../../relayer/layer2/sequencer/recovery/chainStates";
-import { Turns } from "../../../../../sdk/turns";
+import { Mutex } from "../../../../../sdk/mutex";
 import { crypto } from "../../../../support/layer2/ledger";
 
 describe("the state that a sequencer takes from its follower", () => {
@@ -13,12 +13,12 @@ describe("the state that a sequencer takes from its follower", () => {
     const index = ledger.append(balance);
     ledger.commit(0n);
     const at = { batch: { ...firstBatch({ number: 1n, timestamp: 1n }), state: ledger.state() } };
-    const [node, steps] = [{ isCurrent: true, replica: { ledger, at, batches: [at] } }, new Turns()];
-    const runner = { node, between: (read: (follower: unknown) => Promise<unknown>) => steps.next(() => read(node)) };
+    const [node, steps] = [{ isCurrent: true, replica: { ledger, at, batches: [at] } }, new Mutex()];
+    const runner = { node, between: (read: (follower: unknown) => Promise<unknown>) => steps.runExclusive(() => read(node)) };
     let isCopying = true;
     const copied = new ChainStates(runner as never, crypto).latest().finally(() => (isCopying = false));
     for (let amount = 1n; isCopying; amount++) {
-      await steps.next(async () => {
+      await steps.runExclusive(async () => {
         ledger.put(index, { ...balance, amount });
         ledger.commit(0n);
       });

@@ -1,9 +1,9 @@
 import { expect } from "chai";
-import { FairLine } from "../../../runtime/async/fairLine";
+import { FairQueue } from "../../../runtime/async/fairQueue";
 
 describe("A fair line", () => {
   it("runs one job at a time, one of each client in turn, and goes on after a failure", async () => {
-    const [line, steps] = [new FairLine(), [] as string[]];
+    const [queue, steps] = [new FairQueue(), [] as string[]];
     const job = (name: string) => async (): Promise<void> => {
       steps.push(name);
       await new Promise(setImmediate);
@@ -11,7 +11,7 @@ describe("A fair line", () => {
       if (name === "a1") throw new Error(name);
     };
     const results = await Promise.allSettled(
-      ["a1", "a2", "a3", "b1"].map((name) => line.run(name.charAt(0), job(name))),
+      ["a1", "a2", "a3", "b1"].map((name) => queue.run(name.charAt(0), job(name))),
     );
     expect(steps.join("")).to.equal("a1-b1-a2-a3-");
     expect(results.map(({ status }) => status)).to.deep.equal(["rejected", "fulfilled", "fulfilled", "fulfilled"]);
