@@ -27,7 +27,7 @@ export const recordSchema = z.object({
 export type IndexedRecord = z.infer<typeof recordSchema>;
 
 export const recordPageSchema = pageOf(recordSchema).extend({
-  isReading: z.boolean().describe("True while new attestations wait to be read, so that rows may be missing."),
+  isSyncing: z.boolean().describe("True while new attestations wait to be read, so that rows may be missing."),
   withheld: z
     .array(hash)
     .optional()

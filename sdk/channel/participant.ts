@@ -6,7 +6,7 @@ import type { ChannelEvent } from "./channelEvent";
 import type { ChannelOptions } from "./channelOptions";
 import { Condition } from "./condition";
 import { Consent } from "./steps/consent";
-import { PhaseReadings } from "./disputes/phaseReadings";
+import { PhaseObservations } from "./disputes/phaseObservations";
 import { encodeRecord, type ChannelRecord } from "./record";
 
 /** The participant that proposes when no single player has the turn: it sets the order, and has no other power. */
@@ -34,7 +34,7 @@ export class Participant {
   /** Refusals by peers of the open proposal, request and invitation. */
   readonly rejections = new Map<"propose" | "request" | "invite", SdkErrorCode>();
   readonly consent: Consent;
-  readonly phase: PhaseReadings;
+  readonly phase: PhaseObservations;
   /** Requests and invitations that follow an older state than this version are void. */
   voidBefore = 0n;
   private readonly mutex = new Mutex();
@@ -48,7 +48,7 @@ export class Participant {
     const { acceptanceMs = ACCEPTANCE_MS, channel, guard, venue, key, signatures } = options;
     this.consent = new Consent(this, acceptanceMs);
     const endpoints = guard?.endpoints.map(({ contract }) => contract) ?? [];
-    this.phase = new PhaseReadings(endpoints, Number(channel.challengeSeconds) * 500);
+    this.phase = new PhaseObservations(endpoints, Number(channel.challengeSeconds) * 500);
     this.checks = new ChannelChecks(channel, venue, signatures);
     this.count = channel.participants.length;
     this.me = channel.participants.findIndex(({ signer }) => BigInt(signer) === BigInt(key.address));

@@ -102,7 +102,7 @@ export class RecordReader {
     const listed = page?.uids ?? new Set<string>();
     const missing = known.filter(({ uid }) => !listed.has(uid));
     const found = await Promise.all([...listed].map((uid) => this.record(uid)));
-    const isBehind = page === undefined || page.isReading || missing.length > 0;
+    const isBehind = page === undefined || page.isSyncing || missing.length > 0;
     const listing: Examined["listing"] = page?.next ? "cut" : isBehind ? "behind" : "whole";
     return { records: [...found.filter((each) => each !== undefined), ...missing], listing };
   }

@@ -19,7 +19,7 @@ import { waitsOn } from "./tableTerms";
 
 const RETRY_MS = 700;
 /** Attempts to read a table at which the player may sit. */
-const READINGS = 30;
+const READ_ATTEMPTS = 30;
 const MAX_PAUSE_MS = 8_000;
 
 /** Options of `findTable`. */
@@ -194,7 +194,7 @@ class Seat {
   /** One lost answer must not abandon a game that runs. */
   private async read(table: SessionId, attempt = 1): Promise<LedgerSession | undefined> {
     return this.seeking.guest.api.session(table).catch(async (error: unknown) => {
-      if (attempt === READINGS) throw error;
+      if (attempt === READ_ATTEMPTS) throw error;
       await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
       return this.read(table, attempt + 1);
     });

@@ -75,7 +75,7 @@ describe("The pages, with an index that lies or is silent", () => {
       undefined,
       {},
       { rows: [{ uid: "no id" }] },
-      { rows: [], isReading: true },
+      { rows: [], isSyncing: true },
       { rows: [], next: "1" },
     ]) {
       const { isWithheld, listing } = (await readRecord(site, uid)) as ReadRecord;

@@ -30,7 +30,7 @@ export interface HomeChain extends Pick<ChainSource, "ask" | "views"> {
   readonly reader: Pick<ChainSource["reader"], "finalized">;
 }
 
-interface Reading {
+interface ReadContext {
   readonly chain: HomeChain;
   readonly store: IndexStore;
   readonly block: VerifiedBlock;
@@ -58,15 +58,15 @@ export class HomeState {
     const block = await chain.reader.finalized(signal);
     // Another process of this store has read further.
     if (block.number < cursor.block) return;
-    const reading = { chain, store, block, signal };
+    const context = { chain, store, block, signal };
     const changes = new Changes();
     let { stakes } = this;
     const event = events[0]?.key ?? stakes?.event ?? "";
     const isRoutine = events.length < MAX_EVENTS && sources.every((source) => ROUTINE.has(source));
     if (stakes === undefined || !isRoutine || block.timestamp >= stakes.time + STAKES_SECONDS) {
-      stakes = { event, time: block.timestamp, active: await readStakes(reading, changes) };
-    } else if (sources.includes("Liveness")) await readAttendance(reading, changes);
-    const rollup = await rollupOf(reading);
+      stakes = { event, time: block.timestamp, active: await readStakes(context, changes) };
+    } else if (sources.includes("Liveness")) await readAttendance(context, changes);
+    const rollup = await rollupOf(context);
     changes.set("rollup", ONLY, rollup);
     const short = [...(rollup?.lowBalanceSequencers ?? []), ...(stakes.active < MIN_SIGNERS ? ["signers"] : [])];
     changes.update("shortSince", ONLY, (known = {}) =>
@@ -78,9 +78,9 @@ export class HomeState {
 }
 
 /** Reads validators and rewards into `changes`; returns the number of active validators. */
-async function readStakes(reading: Reading, changes: Changes): Promise<number> {
-  const { chain, store, block, signal } = reading;
-  const validators = await validatorsOf(reading);
+async function readStakes(context: ReadContext, changes: Changes): Promise<number> {
+  const { chain, store, block, signal } = context;
+  const validators = await validatorsOf(context);
   changes.set("validators", ONLY, {
     time: Number(block.timestamp),
     validators,
@@ -97,21 +97,21 @@ async function readStakes(reading: Reading, changes: Changes): Promise<number> {
 }
 
 /** Renews the attendance of the stored validators. */
-async function readAttendance(reading: Reading, changes: Changes): Promise<void> {
-  const known = await reading.store.fact("validators", ONLY);
+async function readAttendance(context: ReadContext, changes: Changes): Promise<void> {
+  const known = await context.store.fact("validators", ONLY);
   if (known === undefined) return;
-  const renewed = known.validators.map(async (each) => ({ ...each, ...(await attendanceOf(reading, each.operator)) }));
+  const renewed = known.validators.map(async (each) => ({ ...each, ...(await attendanceOf(context, each.operator)) }));
   changes.set("validators", ONLY, { ...known, validators: await Promise.all(renewed) });
 }
 
-async function attendanceOf({ chain, block, signal }: Reading, operator: string) {
+async function attendanceOf({ chain, block, signal }: ReadContext, operator: string) {
   const liveness = chain.views(LIVENESS, chain.config.contracts.Liveness?.address as string, block, signal);
   const { sampled, missed } = await liveness("attendanceOf", operator);
   return { sampled: Number(sampled), missed: Number(missed) };
 }
 
-async function validatorsOf(reading: Reading): Promise<IndexedValidator[]> {
-  const { chain, store, block, signal } = reading;
+async function validatorsOf(context: ReadContext): Promise<IndexedValidator[]> {
+  const { chain, store, block, signal } = context;
   const { ValidatorRegistry, Delegation, Liveness, NodeStaking } = chain.config.contracts;
   if (!ValidatorRegistry || !Delegation || !Liveness || !NodeStaking) return [];
   const registry = chain.views(VALIDATOR_REGISTRY, ValidatorRegistry.address, block, signal);
@@ -122,7 +122,7 @@ async function validatorsOf(reading: Reading): Promise<IndexedValidator[]> {
     const [{ status, signer, endpoint }, { bond, commissionBps }, attendance, deposit] = await Promise.all([
       registry("operatorOf", operator).then(operatorView),
       delegation("poolOf", operator),
-      attendanceOf(reading, operator),
+      attendanceOf(context, operator),
       nodes("depositOf", operator).then(({ position }) => (position === 0n ? 0n : nodes("principalOf", position))),
     ]);
     found.push({
@@ -134,7 +134,7 @@ async function validatorsOf(reading: Reading): Promise<IndexedValidator[]> {
   return found.sort((a, b) => Number(BigInt(b.bond) - BigInt(a.bond)));
 }
 
-async function rollupOf({ chain, store, block, signal }: Reading): Promise<RollupState | undefined> {
+async function rollupOf({ chain, store, block, signal }: ReadContext): Promise<RollupState | undefined> {
   const { Rollup } = chain.config.contracts;
   if (Rollup === undefined) return undefined;
   const rollup = chain.views(ROLLUP, Rollup.address, block, signal);

@@ -20,12 +20,12 @@ describe("Records, in the index and for a reader who does not trust it", () => {
   let [servedLogs, rejectedText] = ["", ""];
   async function list(query: string): Promise<RecordPage> {
     await index.reached(await ethers.provider.getBlockNumber());
-    return index.until<RecordPage>(`/records?${query}`, ({ isReading }) => !isReading);
+    return index.until<RecordPage>(`/records?${query}`, ({ isSyncing }) => !isSyncing);
   }
   const uids = async (query: string) => (await list(`${query}&order=oldest`)).rows.map(({ uid }) => uid);
   /** @param claimed The answer of a hostile index; default: the real one's. */
   const examine = async (uid: string, claimed?: readonly string[]) => {
-    const hostile = async () => ({ rows: claimed?.map((each) => ({ uid: each })), isReading: false }) as RecordPage;
+    const hostile = async () => ({ rows: claimed?.map((each) => ({ uid: each })), isSyncing: false }) as RecordPage;
     return (await (await scene.reader(claimed ? hostile : list)).examine(uid)) as Required<Examined>;
   };
 

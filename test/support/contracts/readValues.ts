@@ -2,7 +2,7 @@ import { concat, dataLength, dataSlice, toBigInt, type BaseContract } from "ethe
 import type { ReaderMock } from "../../../typechain-types";
 
 /** A view function with at most one argument, whose result is one word. */
-export type Reading = readonly [contract: BaseContract, name: string, argument?: string | bigint];
+export type ViewCall = readonly [contract: BaseContract, name: string, argument?: string | bigint];
 
 const WORD = 32;
 const CALL_BYTES = 4 + WORD;
@@ -10,11 +10,11 @@ const CALL_BYTES = 4 + WORD;
 /** Reads many values by one call, which takes a tenth of the time of as many calls. */
 export async function readValues<Name extends string>(
   reader: ReaderMock,
-  readings: Readonly<Record<Name, Reading>>,
+  views: Readonly<Record<Name, ViewCall>>,
 ): Promise<Record<Name, bigint>> {
-  const names = Object.keys(readings) as Name[];
+  const names = Object.keys(views) as Name[];
   const calls = names.map(async (name) => {
-    const [contract, view, ...args] = readings[name];
+    const [contract, view, ...args] = views[name];
     const data = contract.interface.encodeFunctionData(view, args);
     return concat([await contract.getAddress(), data, new Uint8Array(CALL_BYTES - dataLength(data))]);
   });

@@ -1,7 +1,7 @@
 import { ZeroAddress } from "ethers";
 import { ownKeyOf } from "../../../sdk/site/guest";
 import { useGame, localize } from "../play/games";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { t } from "../ui/language";
 import { Age, Row, Section } from "../ui/parts";
 import { amountText, dayText } from "../ui/text";
@@ -14,8 +14,8 @@ import { store } from "./owner";
 export function Devices({ holder }: HolderProps) {
   const { site, address } = holder;
   const read = () => Promise.all([accountsOf(site, address), ownKeyOf(site.network, address, store)]);
-  const reading = useReading(`keys ${address}`, read, { topics: [address] });
-  const [accounts, own] = reading.value ?? [];
+  const query = useCachedQuery(`keys ${address}`, read, { topics: [address] });
+  const [accounts, own] = query.value ?? [];
   const keys = accounts?.flatMap(({ index, keys: slots }) =>
     slots.filter((key) => key.address !== ZeroAddress).map((key) => ({ ...key, account: index })),
   );
@@ -24,7 +24,7 @@ export function Devices({ holder }: HolderProps) {
       <p class="muted">
         {t("Each key plays for you within its budget. Revoke the key of a device that you have lost.")}
       </p>
-      <Age of={reading} source={t("Layer 2")} />
+      <Age of={query} source={t("Layer 2")} />
       {keys?.length === 0 && <p>{t("No device may play for you yet.")}</p>}
       <ul class="rows">
         {keys?.map(({ address: key, account, budget, asset, expiry, gameId }) => {

@@ -1,5 +1,5 @@
 import { readyNetwork, server } from "../shell/networkState";
-import { useReading, type Reading } from "../shell/readings";
+import { useCachedQuery, type QueryResult } from "../shell/queries";
 import { ask } from "../../../sdk/site/server";
 import { remembered } from "./remembered";
 
@@ -18,9 +18,9 @@ interface Account {
 }
 
 /** Follows the account that is signed in. It does without the SDK's client, which the first page does not load. */
-export function useStanding(): Reading<Standing | undefined> {
+export function useStanding(): QueryResult<Standing | undefined> {
   const owner = readyNetwork() && remembered.value?.address.toLowerCase();
-  return useReading(`standing ${owner}`, async () => (owner ? standingOf(owner) : undefined), { topics: [owner] });
+  return useCachedQuery(`standing ${owner}`, async () => (owner ? standingOf(owner) : undefined), { topics: [owner] });
 }
 
 async function standingOf(owner: string): Promise<Standing> {

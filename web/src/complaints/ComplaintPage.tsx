@@ -40,10 +40,10 @@ const MEANINGS: Readonly<Record<Stage, string>> = {
 
 function Complaint({ id, ...arbitration }: Arbitration & { readonly id: string }) {
   const { site, rules } = arbitration;
-  const reading = useFiles<IndexedComplaint>(site, `/complaints/${id}`);
-  const { value: complaint, failure } = reading;
+  const query = useFiles<IndexedComplaint>(site, `/complaints/${id}`);
+  const { value: complaint, failure } = query;
   if (failure === "UNKNOWN") return <Empty text={t("There is no such complaint. A new one appears here by itself.")} />;
-  if (complaint === undefined) return <Pending of={reading} />;
+  if (complaint === undefined) return <Pending of={query} />;
   const { opened, closed, plaintiff, reason } = complaint;
   const [stage, props] = [stageOf(complaint, rules), { ...arbitration, complaint }];
   const dates = closed
@@ -54,7 +54,7 @@ function Complaint({ id, ...arbitration }: Arbitration & { readonly id: string }
       };
   return (
     <>
-      <Age of={reading} />
+      <Age of={query} />
       <p>
         <StageBadge stage={stage} /> {MEANINGS[stage]}
       </p>

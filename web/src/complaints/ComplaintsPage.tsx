@@ -6,7 +6,7 @@ import { parseSubject } from "../../../protocol/world/subject";
 import { requireHolder } from "../account/holder";
 import { HolderError } from "../chain/holderError";
 import { spend } from "../chain/spend";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { StatementField } from "../ui/StatementField";
 import { Terms, TextField } from "../ui/fields";
 import { t } from "../ui/language";
@@ -40,7 +40,7 @@ export function ComplaintsPage() {
 function ComplaintForm({ site, rules, given }: Arbitration & { readonly given: string }) {
   const [typed, reason] = [useSignal(given), useSignal("")];
   const subject = parseSubject(typed.value.trim());
-  const { value: until = 0 } = useReading(
+  const { value: until = 0 } = useCachedQuery(
     `blocked ${subject}`,
     async () => (subject === undefined ? 0 : Number(await filesOf(site).read("blockedUntil", [subject]))),
     { topics: [site.contracts.Files] },

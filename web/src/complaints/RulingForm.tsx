@@ -4,7 +4,7 @@ import type { IndexedComplaint } from "../../../protocol/api/worldApi";
 import { currentHolder } from "../account/holder";
 import { HolderError } from "../chain/holderError";
 import { transact } from "../chain/transact";
-import { useApi } from "../shell/readings";
+import { useApi } from "../shell/queries";
 import { SelectField } from "../ui/fields";
 import { t } from "../ui/language";
 import { Section } from "../ui/parts";

@@ -5,7 +5,7 @@ import { ask } from "../../../sdk/site/server";
 import { timeOf } from "../chain/chain";
 import { HolderError } from "../chain/holderError";
 import type { Site } from "../chain/site";
-import { MINUTE_MS, useReading, type Reading } from "../shell/readings";
+import { MINUTE_MS, useCachedQuery, type QueryResult } from "../shell/queries";
 import { t } from "../ui/language";
 import { momentText } from "../ui/text";
 
@@ -37,12 +37,12 @@ async function readRules(site: Site): Promise<Rules> {
   return { fee, responseSeconds: Number(response), lapseSeconds: Number(lapse), maxBytes: Number(max), now: Number(now) };
 }
 
-export const useRules = (site: Site): Reading<Rules> =>
-  useReading("arbitration", () => readRules(site), { everyMs: () => MINUTE_MS });
+export const useRules = (site: Site): QueryResult<Rules> =>
+  useCachedQuery("arbitration", () => readRules(site), { everyMs: () => MINUTE_MS });
 
 /** Reads a path of the index, and again after each event of `Files`. */
-export const useFiles = <Value>(site: Site, path: string): Reading<Value> =>
-  useReading(path, () => ask<Value>(site.server, `/api${path}`), { topics: [site.contracts.Files] });
+export const useFiles = <Value>(site: Site, path: string): QueryResult<Value> =>
+  useCachedQuery(path, () => ask<Value>(site.server, `/api${path}`), { topics: [site.contracts.Files] });
 
 export type Stage = "responses" | "ruling" | "overdue" | NonNullable<IndexedComplaint["closed"]>["outcome"];
 

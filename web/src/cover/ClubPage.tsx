@@ -8,7 +8,7 @@ import type { Site } from "../chain/site";
 import { sentenceOf } from "../explorer/sentence";
 import { accountText } from "../names/knownNames";
 import { NoSuchPage } from "../shell/NoSuchPage";
-import { MINUTE_MS, useReading } from "../shell/readings";
+import { MINUTE_MS, useCachedQuery } from "../shell/queries";
 import { SelectField, Terms } from "../ui/fields";
 import { t, withoutGaps } from "../ui/language";
 import { ListState, Pager } from "../ui/lists";
@@ -43,15 +43,15 @@ function Shown({ site, id }: { readonly site: Site; readonly id: bigint }) {
     return { club, claims, person };
   };
   // No event tells that a time is over.
-  const reading = useReading(key, read, { topics: ["index", holder?.address], everyMs: () => MINUTE_MS });
-  if (reading.value === undefined) return <Pending of={reading} />;
-  if (reading.value === null) return <p>{t("There is no such club on this network.")}</p>;
-  const { club, claims, person } = reading.value;
+  const result = useCachedQuery(key, read, { topics: ["index", holder?.address], everyMs: () => MINUTE_MS });
+  if (result.value === undefined) return <Pending of={result} />;
+  if (result.value === null) return <p>{t("There is no such club on this network.")}</p>;
+  const { club, claims, person } = result.value;
   const [me, { warning }] = [holder && person && { ...person, holder }, tokenWarning(site, club)];
   const props = { site, club, me };
   return (
     <div class="column cover" key={key}>
-      <Age of={reading} />
+      <Age of={result} />
       {warning && <p class="problem">{warning}</p>}
       {claims.map((claim) => (
         <ClaimCard key={`${claim.id}`} {...props} claim={claim} />
@@ -94,7 +94,7 @@ function History({ site, club, me }: ClubProps) {
   const [kind, pages] = [useSignal("clubmoney"), { money: useSignal(""), all: useSignal("") }];
   const before = kind.value === "club" ? pages.all : pages.money;
   const query = `subject=${kind.value}:${club.id}${before.value}`;
-  const reading = useReading(query, () => askLists<Page<IndexedEvent>>(site, `/api/events?${query}`), {
+  const result = useCachedQuery(query, () => askLists<Page<IndexedEvent>>(site, `/api/events?${query}`), {
     topics: ["index", me?.address],
     everyMs: () => MINUTE_MS,
   });
@@ -109,9 +109,9 @@ function History({ site, club, me }: ClubProps) {
           ["club", t("Also claims, votes and members")],
         ]}
       />
-      <ListState of={reading} />
+      <ListState of={result} />
       <ul class="rows books">
-        {reading.value?.rows.map((event) => (
+        {result.value?.rows.map((event) => (
           <Row
             key={event.key}
             title={
@@ -123,7 +123,7 @@ function History({ site, club, me }: ClubProps) {
           />
         ))}
       </ul>
-      <Pager before={before} next={reading.value?.next} />
+      <Pager before={before} next={result.value?.next} />
     </Section>
   );
 }

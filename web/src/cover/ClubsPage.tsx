@@ -3,7 +3,7 @@ import { currentHolder } from "../account/holder";
 import { SiteFrame } from "../account/HolderFrame";
 import { currentSite } from "../chain/currentSite";
 import type { Site } from "../chain/site";
-import { MINUTE_MS, useReading } from "../shell/readings";
+import { MINUTE_MS, useCachedQuery } from "../shell/queries";
 import { t } from "../ui/language";
 import { ListState, Pager } from "../ui/lists";
 import { Row, Section } from "../ui/parts";
@@ -67,14 +67,14 @@ function List(props: ListProps) {
     const bare = (id: bigint) => [{ id, me: undefined, name: "", detail: "" }];
     return { next, rows: (await Promise.all(ids.map((id) => readRow(props, id).catch(() => bare(id))))).flat() };
   };
-  const reading = useReading(query, read, {
+  const result = useCachedQuery(query, read, {
     topics: [account ?? "index"],
     everyMs: () => (account ? MINUTE_MS : undefined),
   });
-  const page = reading.value;
+  const page = result.value;
   return (
     <Section title={title}>
-      <ListState of={reading} />
+      <ListState of={result} />
       <ul class="rows">
         {page?.rows.map(({ id, me, name, detail }) => (
           <Row

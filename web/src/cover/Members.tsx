@@ -2,7 +2,7 @@ import { isStaying, tallyOf } from "../../../protocol/cover/club";
 import { AccountField, useTypedAccount } from "../names/AccountField";
 import { AccountName } from "../names/AccountName";
 import { accountText } from "../names/knownNames";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { t } from "../ui/language";
 import { Age, Row, Section } from "../ui/parts";
 import { amountText, momentText } from "../ui/text";
@@ -13,11 +13,11 @@ import { StandingBadge, type ClubProps } from "./parts";
 
 /** A club's members with their balances, its candidates, and the motions on them. */
 export function Members({ site, club, me }: ClubProps) {
-  const reading = useReading(`candidates ${club.id} ${club.now}`, () => readCandidates(site, club), {
+  const query = useCachedQuery(`candidates ${club.id} ${club.now}`, () => readCandidates(site, club), {
     keepsLast: true,
   });
   const isNew = ({ address }: Person) => club.members.every((member) => member.address.toLowerCase() !== address);
-  const people = [...club.members, ...(reading.value ?? []).filter(isNew)];
+  const people = [...club.members, ...(query.value ?? []).filter(isNew)];
   const [voter, typed] = [me && isStaying(me) ? me.holder : undefined, useTypedAccount(site)];
   return (
     <Section title={t("The club’s members")}>
@@ -36,7 +36,7 @@ export function Members({ site, club, me }: ClubProps) {
           </Row>
         ))}
       </ul>
-      <Age of={reading} />
+      <Age of={query} />
       {people.map((person) => (
         <Motion key={person.address} site={site} club={club} me={me} person={person} />
       ))}

@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import { isStaying, refillsUntil } from "../../../protocol/cover/club";
 import { balanceOf } from "../chain/spend";
 import { hashFile } from "../files/hashFile";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { AmountField, FileField, Terms } from "../ui/fields";
 import { t } from "../ui/language";
 import { amountText, exactText, momentText } from "../ui/text";
@@ -73,7 +73,7 @@ function standingText({ club: { cap, token, now }, me }: OwnProps): string {
 
 function Deposit({ club, me: { holder, address, standing } }: OwnProps) {
   const amount = useSignal("");
-  const held = useReading(`cover funds ${club.id} ${address}`, () => balanceOf(club.token, address), {
+  const held = useCachedQuery(`cover funds ${club.id} ${address}`, () => balanceOf(club.token, address), {
     topics: [address],
   });
   return (

@@ -8,7 +8,7 @@ import { currentSite } from "../chain/currentSite";
 import { HolderError } from "../chain/holderError";
 import { coinOf, type Site } from "../chain/site";
 import { spend } from "../chain/spend";
-import { useApi, useReading } from "../shell/readings";
+import { useApi, useCachedQuery } from "../shell/queries";
 import { AmountField, SelectField, Terms } from "../ui/fields";
 import { Age, Pending, Section, Tabs } from "../ui/parts";
 import {
@@ -58,14 +58,14 @@ export const DelegatePage = pageOf(DelegationForm);
 function Earn({ site, Offer }: { readonly site: Site; readonly Offer: ComponentType<ViewProps> }) {
   const address = currentHolder.value?.address;
   const read = async () => ({ ...(await readPledges(site, address)), address });
-  const reading = useReading(`pledges ${address}`, read, { topics: [address], keepsLast: true });
-  const view = reading.value;
-  if (view === undefined) return <Pending of={reading} source={site.home.name} />;
+  const query = useCachedQuery(`pledges ${address}`, read, { topics: [address], keepsLast: true });
+  const view = query.value;
+  if (view === undefined) return <Pending of={query} source={site.home.name} />;
   const { rows, isComplete } = view.positions;
   const update = view.nodePool.update ?? view.cos.pool.update;
   return (
     <>
-      <Age of={reading} source={site.home.name} />
+      <Age of={query} source={site.home.name} />
       {update && (
         <section class="note">
           <p>

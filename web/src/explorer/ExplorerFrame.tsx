@@ -4,7 +4,7 @@ import type { IndexedChain, Supply } from "../../../protocol/api/indexApi";
 import { useLocation } from "preact-iso/router";
 import { network } from "../shell/networkState";
 import { NoSuchPage } from "../shell/NoSuchPage";
-import { useApi } from "../shell/readings";
+import { useApi } from "../shell/queries";
 import { Tabs } from "../ui/parts";
 import { Search } from "./Search";
 import { Known, hasRecords, useKnown } from "./known";

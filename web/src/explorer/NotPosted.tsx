@@ -1,5 +1,5 @@
 import { server } from "../shell/networkState";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { ask } from "../../../sdk/site/server";
 import { Badge, Title } from "../ui/parts";
 import { Values } from "./Events";
@@ -14,7 +14,7 @@ interface NotPostedProps {
 
 /** Shows what the sequencer has of something that the index has not. */
 export function NotPosted({ what, path }: NotPostedProps) {
-  const { value, failure } = useReading(path, () => ask<object>(server, path));
+  const { value, failure } = useCachedQuery(path, () => ask<object>(server, path));
   if (value === undefined)
     return failure === undefined ? <p class="muted loading">{t("Loading…")}</p> : <NotKnown what={what} />;
   return (

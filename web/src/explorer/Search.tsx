@@ -4,7 +4,7 @@ import { useLocation } from "preact-iso/router";
 import type { Match } from "../../../protocol/api/indexApi";
 import type { HostedGame } from "../../../protocol/api/hostedGames";
 import { useGames, localize } from "../play/games";
-import { useApi } from "../shell/readings";
+import { useApi } from "../shell/queries";
 import { t } from "../ui/language";
 import { pathOf } from "./known";
 

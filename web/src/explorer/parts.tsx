@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import type { Match, Place } from "../../../protocol/api/indexApi";
 import { knownName } from "../names/knownNames";
-import { useApi, type Reading } from "../shell/readings";
+import { useApi, type QueryResult } from "../shell/queries";
 import { rich, t, untranslated } from "../ui/language";
 import { Badge, Title } from "../ui/parts";
 import { pathOf, useKnown } from "./known";
@@ -103,7 +103,7 @@ const FAILURES: Readonly<Record<string, string>> = {
 };
 
 /** Says why an answer is missing or old. */
-export function Staleness({ of: { failure, at } }: { readonly of: Reading<unknown> }) {
+export function Staleness({ of: { failure, at } }: { readonly of: QueryResult<unknown> }) {
   if (failure === undefined) return null;
   return (
     <p class="problem">
@@ -127,14 +127,14 @@ interface ReadProps<Value> {
 
 /** Shows an answer of the index and keeps it fresh. */
 export function Read<Value>({ path, what, otherwise, everyMs, children }: ReadProps<Value>) {
-  const reading = useApi<Value>(path, everyMs);
-  const { value, failure } = reading;
+  const query = useApi<Value>(path, everyMs);
+  const { value, failure } = query;
   if (what !== undefined && (failure === "UNKNOWN" || failure === "BAD_REQUEST"))
     return <>{otherwise ?? <NotKnown what={what} />}</>;
   if (value === undefined && failure === undefined) return <p class="muted loading">{t("Loading…")}</p>;
   return (
     <>
-      <Staleness of={reading} />
+      <Staleness of={query} />
       {value !== undefined && children(value)}
     </>
   );

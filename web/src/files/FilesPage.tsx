@@ -6,7 +6,7 @@ import { ServerError, ask } from "../../../sdk/site/server";
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import { HolderError } from "../chain/holderError";
 import { server } from "../shell/networkState";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { CheckField, FileField } from "../ui/fields";
 import { t } from "../ui/language";
 import { Age, Empty, Pending, Section } from "../ui/parts";
@@ -23,12 +23,12 @@ export const FilesPage = () => <HolderFrame title={t("Files")} Content={Files} /
 
 function Files({ holder }: HolderProps) {
   const topics = [holder.address.toLowerCase()];
-  const reading = useReading(`files ${holder.address}`, () => readStorage(holder), { topics });
-  const storage = reading.value;
-  if (storage === undefined) return <Pending of={reading} />;
+  const query = useCachedQuery(`files ${holder.address}`, () => readStorage(holder), { topics });
+  const storage = query.value;
+  if (storage === undefined) return <Pending of={query} />;
   return (
     <div class="column files">
-      <Age of={reading} />
+      <Age of={query} />
       {storage.space === 0 ? (
         <Empty text={t("Each COS that you pledge gives you 1 MiB for files. It earns and returns as any pledge does.")}>
           <a class="button primary" href="/earn">
@@ -102,7 +102,7 @@ interface FileProps extends HolderProps {
 
 /** The buttons of a file that begins as a private one does. */
 function Private({ holder, file }: FileProps) {
-  const { value } = useReading(`start ${file.cid}`, async () => {
+  const { value } = useCachedQuery(`start ${file.cid}`, async () => {
     const response = await fetch(`/files/${file.cid}`, { headers: { range: `bytes=0-${PRIVATE_MARK.length - 1}` } });
     if (!response.ok) throw new ServerError("FILES_UNAVAILABLE");
     return isPrivate(new Uint8Array(await response.arrayBuffer()));
@@ -118,10 +118,10 @@ function Private({ holder, file }: FileProps) {
 
 function Hosts({ holder, file }: FileProps) {
   const { cid } = file;
-  const reading = useReading(`hosts ${cid}`, () => ask<FileHosts>(server, `/files/${cid}/hosts`));
-  if (reading.failure === "BLOCKED") return <p class="problem">{t("This file is blocked here.")}</p>;
-  if (reading.value === undefined) return <Pending of={reading} />;
-  const { isHere, peers, magnet } = reading.value;
+  const query = useCachedQuery(`hosts ${cid}`, () => ask<FileHosts>(server, `/files/${cid}/hosts`));
+  if (query.failure === "BLOCKED") return <p class="problem">{t("This file is blocked here.")}</p>;
+  if (query.value === undefined) return <Pending of={query} />;
+  const { isHere, peers, magnet } = query.value;
   const hosts = [...(isHere ? [location.origin] : []), ...peers].map((at) => at.replace(/^\w+:\/\//, "")).join(", ");
   if (hosts === "") return <p>{t("No known host has it. Upload it again: that costs nothing.")}</p>;
   return (

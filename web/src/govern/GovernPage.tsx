@@ -10,7 +10,7 @@ import { transact, type Holder } from "../chain/transact";
 import { ROLE_DESCRIPTIONS } from "../explorer/roleDescriptions";
 import { AccountField, useTypedAccount } from "../names/AccountField";
 import { accountText } from "../names/knownNames";
-import { MINUTE_MS, useReading } from "../shell/readings";
+import { MINUTE_MS, useCachedQuery } from "../shell/queries";
 import { Terms } from "../ui/fields";
 import { t } from "../ui/language";
 import { ListState, NextPage, usePageQuery } from "../ui/lists";
@@ -89,7 +89,7 @@ function OwnWeight({ holder }: { readonly holder: Holder }) {
   const { site, address } = holder;
   const [pledges, typed] = [site.contract("COSStaking", COS_STAKING), useTypedAccount(site, address)];
   const read = () => Promise.all([weightOf(site, address), pledges.read("delegates", [address])]);
-  const [weight, delegate = "0"] = useReading(`weight ${address}`, read, { topics: [address] }).value ?? [];
+  const [weight, delegate = "0"] = useCachedQuery(`weight ${address}`, read, { topics: [address] }).value ?? [];
   const label = t("Let this account vote");
   const change = async (): Promise<string> => {
     const account = await typed.resolve();
@@ -117,8 +117,8 @@ function OwnWeight({ holder }: { readonly holder: Holder }) {
 }
 
 function VotingRules({ site }: SiteProps) {
-  const rules = useReading("voting rules", () => rulesOf(site)).value;
-  const all = useReading("roles", () => ask<Roles[]>(site.server, "/api/roles"), {
+  const rules = useCachedQuery("voting rules", () => rulesOf(site)).value;
+  const all = useCachedQuery("roles", () => ask<Roles[]>(site.server, "/api/roles"), {
     topics: [site.contracts.AccessManager],
   }).value;
   const roles = all

@@ -34,12 +34,12 @@ async function readGrants(site: Site, query: string) {
 
 function Grants({ site }: SiteProps) {
   const query = usePageQuery();
-  const reading = useGoverned(site, `grants ${query}`, () => readGrants(site, query));
-  const { budget, grants, next } = reading.value ?? {};
+  const result = useGoverned(site, `grants ${query}`, () => readGrants(site, query));
+  const { budget, grants, next } = result.value ?? {};
   const cos = (amount: bigint | string): string => amountText(BigInt(amount), site.cos);
   return (
     <>
-      <Age of={reading} />
+      <Age of={result} />
       <Section title={t("The budget")}>
         {budget === undefined ? <Skeleton /> : <p class="price">{cos(budget)}</p>}
         <p>

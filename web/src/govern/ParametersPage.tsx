@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import { nameFilter } from "../../../protocol/api/indexedEvents";
 import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
 import { ask } from "../../../sdk/site/server";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { t } from "../ui/language";
 import { Age, Row, Section, Skeleton } from "../ui/parts";
 import { momentText } from "../ui/text";
@@ -22,11 +22,11 @@ function Card({ site, parameter }: Props) {
   const [{ contract, fragment, name: action }, isOpen] = [actionNamed(parameter.action) as Action, useSignal(false)];
   const read = () =>
     Promise.all([parameter.read(site), isGoverned(site, { to: site.contracts[contract], data: fragment.selector })]);
-  const reading = useGoverned(site, `parameter ${action}`, read);
-  const [values, canPropose] = reading.value ?? [];
+  const query = useGoverned(site, `parameter ${action}`, read);
+  const [values, canPropose] = query.value ?? [];
   return (
     <Section title={parameter.title}>
-      <Age of={reading} source={site.home.name} />
+      <Age of={query} source={site.home.name} />
       {values === undefined ? (
         <Skeleton />
       ) : (
@@ -59,13 +59,13 @@ function History({ site, parameter }: Props) {
     actionNamed(parameter.action) as Action,
     `/api/events?${nameFilter(parameter.event)}&limit=100`,
   ];
-  const reading = useReading(path, () => ask<Page<IndexedEvent>>(site.server, path), {
+  const query = useCachedQuery(path, () => ask<Page<IndexedEvent>>(site.server, path), {
     topics: [site.contracts[action.contract]],
   });
-  const rows = reading.value?.rows.filter(({ contract }) => contract === action.contract);
+  const rows = query.value?.rows.filter(({ contract }) => contract === action.contract);
   return (
     <>
-      <Age of={reading} />
+      <Age of={query} />
       {rows?.length === 0 && <p class="muted">{t("None so far.")}</p>}
       <ul class="rows">
         {rows?.map(({ key, time, transaction, args }) => (

@@ -14,7 +14,7 @@ import { Send } from "../account/wallets/Positions";
 import type { Site } from "../chain/site";
 import { accountText } from "../names/knownNames";
 import { NoSuchPage } from "../shell/NoSuchPage";
-import { MINUTE_MS, SOON_MS } from "../shell/readings";
+import { MINUTE_MS, SOON_MS } from "../shell/queries";
 import { Terms, TextField } from "../ui/fields";
 import { t } from "../ui/language";
 import { NextPage, usePageQuery } from "../ui/lists";
@@ -85,7 +85,7 @@ function meaningOf(proposal: Proposal): string {
 
 function Details({ site, id }: SiteProps & Pick<Proposal, "id">) {
   const account = currentHolder.value?.address;
-  const reading = useGoverned(
+  const query = useGoverned(
     site,
     `proposal ${id} ${account}`,
     () => readView(site, id, account),
@@ -96,14 +96,14 @@ function Details({ site, id }: SiteProps & Pick<Proposal, "id">) {
         : undefined;
     },
   );
-  if (reading.failure === "UNKNOWN")
+  if (query.failure === "UNKNOWN")
     return <Empty text={t("There is no such proposal. A new one appears here by itself.")} />;
-  if (reading.value === undefined) return <Pending of={reading} />;
-  const { proposal, weight, steps } = reading.value;
+  if (query.value === undefined) return <Pending of={query} />;
+  const { proposal, weight, steps } = query.value;
   const { state, content, proposer } = proposal;
   return (
     <>
-      <Age of={reading} />
+      <Age of={query} />
       <p key={meaningOf(proposal)}>
         <StateBadge state={state} /> {meaningOf(proposal)}
       </p>

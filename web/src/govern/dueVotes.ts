@@ -2,7 +2,7 @@ import type { DueVotes } from "../../../protocol/api/governanceApi";
 import { ask } from "../../../sdk/site/server";
 import { remembered } from "../account/remembered";
 import { readyNetwork, server } from "../shell/networkState";
-import { SOON_MS, useReading } from "../shell/readings";
+import { SOON_MS, useCachedQuery } from "../shell/queries";
 
 /** Longer timers overflow. */
 const MAX_SECONDS = 86_400;
@@ -12,7 +12,7 @@ export function useDueVotes(): number {
   const contracts = readyNetwork()?.holders?.contracts;
   const account = contracts && remembered.value?.address.toLowerCase();
   const read = async (): Promise<DueVotes> => (account ? ask(server, `/api/voters/${account}`) : { due: 0 });
-  const { value } = useReading(`votes ${account}`, () => read().catch((): DueVotes => ({ due: 0 })), {
+  const { value } = useCachedQuery(`votes ${account}`, () => read().catch((): DueVotes => ({ due: 0 })), {
     topics: account ? [contracts.StakeGovernor] : [],
     everyMs: (due) => due?.nextSeconds && SOON_MS + 1_000 * Math.min(due.nextSeconds, MAX_SECONDS),
   });

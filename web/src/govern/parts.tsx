@@ -10,7 +10,7 @@ import { Reverted } from "../chain/reverted";
 import type { Site } from "../chain/site";
 import { accountText } from "../names/knownNames";
 import { explain } from "../shell/explain";
-import { useReading, type Reading } from "../shell/readings";
+import { useCachedQuery, type QueryResult } from "../shell/queries";
 import { t } from "../ui/language";
 import { Badge, Row, Tabs } from "../ui/parts";
 import { amountText } from "../ui/text";
@@ -49,8 +49,8 @@ export const useGoverned = <Value,>(
   key: string,
   read: () => Promise<Value>,
   everyMs: (value: Value | undefined) => number | undefined = () => undefined,
-): Reading<Value> =>
-  useReading(key, read, { topics: [contracts.StakeGovernor], everyMs });
+): QueryResult<Value> =>
+  useCachedQuery(key, read, { topics: [contracts.StakeGovernor], everyMs });
 
 /** Each state's name, and the word that has its colour. */
 const STATES: Readonly<Record<ProposalState, readonly [name: string, colour: string]>> = {
@@ -101,7 +101,7 @@ async function simulationText(site: Site, { to, data }: ProposalCall) {
 
 function Call({ site, isSimulated, call }: Omit<CallsProps, "calls"> & { readonly call: ProposalCall }) {
   const text = callText(site, call);
-  const { value: simulation, failure } = useReading(`simulation ${isSimulated} ${call.to} ${call.data}`, async () =>
+  const { value: simulation, failure } = useCachedQuery(`simulation ${isSimulated} ${call.to} ${call.data}`, async () =>
     isSimulated && text !== undefined ? simulationText(site, call) : null,
   );
   return (

@@ -2,7 +2,7 @@ import { signal } from "@preact/signals";
 import type { AccountLogins, Greeting, LogEntry, Proof } from "../../../protocol/api/identity";
 import { Devices, GameName } from "../account/Devices";
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { t } from "../ui/language";
 import { Row, Section } from "../ui/parts";
 import { momentText } from "../ui/text";
@@ -66,7 +66,7 @@ const Live = ({ logins, proof }: Shown) => (
 );
 
 function Bindings({ bindings, proof }: Shown) {
-  const offered = useReading("providers", () => askIdentity<Greeting>("challenge", {})).value?.providers ?? [];
+  const offered = useCachedQuery("providers", () => askIdentity<Greeting>("challenge", {})).value?.providers ?? [];
   const providers = [...new Set([...offered, ...bindings])];
   if (providers.length === 0) return null;
   // The first request finds an expired signature before the player leaves.

@@ -11,7 +11,7 @@ import { SiteFrame } from "../account/HolderFrame";
 import { accountText } from "../names/knownNames";
 import { useGame, localize } from "../play/games";
 import { coin } from "../shell/networkState";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { AmountField, Terms } from "../ui/fields";
 import { t } from "../ui/language";
 import { Pending } from "../ui/parts";
@@ -41,9 +41,9 @@ function Checked() {
   const query = location.search.slice(1);
   const asked = new URLSearchParams(query);
   const [id, redirect, key] = [asked.get("client_id") ?? "0", asked.get("redirect_uri") ?? "", asked.get("key")];
-  const reading = useGame(id);
-  const { value: game, failure } = reading;
-  if (game === undefined && failure !== "UNKNOWN") return <Pending of={reading} />;
+  const result = useGame(id);
+  const { value: game, failure } = result;
+  if (game === undefined && failure !== "UNKNOWN") return <Pending of={result} />;
   if (
     `${game?.id}` !== id ||
     !game?.manifest.redirects?.includes(redirect) ||
@@ -72,7 +72,7 @@ const hasComeFrom = (origin: string): boolean =>
 
 function Question({ request }: { readonly request: Request }) {
   const { game, query, origin, key } = request;
-  const { value: greeting, failure } = useReading(`login ${query}`, () =>
+  const { value: greeting, failure } = useCachedQuery(`login ${query}`, () =>
     askIdentity<Greeting>("challenge", { query }),
   );
   const rejection = greeting?.rejection && wayBack(query, greeting.rejection);

@@ -8,7 +8,7 @@ import { SiteFrame, type HolderProps } from "../account/HolderFrame";
 import { useGame, useGames } from "../play/games";
 import { useItems, type HeldItem } from "../play/items";
 import { money, requireNetwork, server } from "../shell/networkState";
-import { useApi, useReading } from "../shell/readings";
+import { useApi, useCachedQuery } from "../shell/queries";
 import { t } from "../ui/language";
 import { Empty, Pending, Section, Skeleton } from "../ui/parts";
 import { isSameAddress } from "../ui/text";
@@ -74,7 +74,7 @@ function Market({ games }: { readonly games: readonly HostedGame[] }) {
 /** The cheapest offer of each layer, the cheaper one first. */
 function Cheapest({ ware }: { readonly ware: Ware }) {
   const { id, name } = ware;
-  const { value, failure } = useReading(`offers ${id}`, () =>
+  const { value, failure } = useCachedQuery(`offers ${id}`, () =>
     offersOf(apiOf(server), id, chainSeconds(requireNetwork())),
   );
   const [own, orders] = [
@@ -133,7 +133,7 @@ function OnLayer1({ holder, wares }: HolderProps & { readonly wares: readonly Wa
     site
       .contract("GameAssets", GAME_ASSETS)
       .read("balanceOfBatch", [wares.map(() => address), wares.map(({ id }) => id)]);
-  const amounts = useReading(`pieces ${address} ${wares.map(({ id }) => id)}`, read, { topics: [address] }).value;
+  const amounts = useCachedQuery(`pieces ${address} ${wares.map(({ id }) => id)}`, read, { topics: [address] }).value;
   const orders = useApi<IndexedOrder[]>(`/addresses/${address.toLowerCase()}/orders`).value;
   const tiles = wares.flatMap((ware, at) => {
     const amount = amounts?.[at] ?? 0n;

@@ -5,7 +5,7 @@ import { holderOfName, likenessOf } from "../chain/names";
 import type { Site } from "../chain/site";
 import { PlayerPage } from "../play/pages/PlayerPage";
 import { NoSuchPage } from "../shell/NoSuchPage";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { t } from "../ui/language";
 import { Empty, Pending, Skeleton, Title } from "../ui/parts";
 
@@ -17,9 +17,9 @@ export function NamedPlayerPage({ id }: { readonly id: string }) {
 }
 
 function Found({ site, name }: { readonly site: Site; readonly name: string }) {
-  const reading = useReading(`holder ${name}`, () => Promise.all([holderOfName(site, name), likenessOf(site, name)]));
-  if (reading.value === undefined) return <Pending of={reading} source={site.home.name} />;
-  const [holder, likeness] = reading.value;
+  const query = useCachedQuery(`holder ${name}`, () => Promise.all([holderOfName(site, name), likenessOf(site, name)]));
+  if (query.value === undefined) return <Pending of={query} source={site.home.name} />;
+  const [holder, likeness] = query.value;
   if (holder !== undefined) {
     return (
       <>

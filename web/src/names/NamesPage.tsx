@@ -12,7 +12,7 @@ import { currentSite } from "../chain/currentSite";
 import { holderOfName, likenessOf, parseName } from "../chain/names";
 import type { Site } from "../chain/site";
 import { MarketTabs } from "../market/MarketTabs";
-import { useApi, useReading } from "../shell/readings";
+import { useApi, useCachedQuery } from "../shell/queries";
 import { TextField } from "../ui/fields";
 import { t } from "../ui/language";
 import { Age, Badge, Row, Section, Skeleton } from "../ui/parts";
@@ -42,14 +42,14 @@ function Names({ site }: { readonly site: Site }) {
     const timer = setTimeout(() => (settled.value = text), TYPING_MS);
     return () => clearTimeout(timer);
   }, [text]);
-  const domain = useReading("free names", () => ask<SponsorNames>(site.server, "/sponsor/names")).value?.domain;
+  const domain = useCachedQuery("free names", () => ask<SponsorNames>(site.server, "/sponsor/names")).value?.domain;
   const read = async (): Promise<string> => {
     if (address === undefined) return "";
     const name = await primaryOf(site, address);
     noteName(address, name);
     return name;
   };
-  const shown = useReading(`shown name ${address}`, read, { topics: [address], keepsLast: true }).value;
+  const shown = useCachedQuery(`shown name ${address}`, read, { topics: [address], keepsLast: true }).value;
   const free = shown === "" ? domain : undefined;
   return (
     <div class="column">
@@ -97,16 +97,16 @@ function Offers({ text, ...offer }: OfferProps & { readonly text: string }) {
 function Offer({ site, name, free, shown }: OfferProps & { readonly name: string }) {
   const [[label = "", domain], holder, isWaiting] = [labelsOf(name), currentHolder.value, useSignal(false)];
   const read = () => Promise.all([holderOfName(site, name), priceOf(site, label), likenessOf(site, name)]);
-  const reading = useReading(`name ${name}`, read);
+  const query = useCachedQuery(`name ${name}`, read);
   const title = <span translate={false}>{shownName(name)}</span>;
-  if (reading.value === undefined)
+  if (query.value === undefined)
     return (
       <Row
         title={title}
-        detail={reading.failure ? t("The chain does not answer. This page tries again.") : <Skeleton />}
+        detail={query.failure ? t("The chain does not answer. This page tries again.") : <Skeleton />}
       />
     );
-  const [owner, price, likeness] = reading.value;
+  const [owner, price, likeness] = query.value;
   if (holder && owner === holder.address) return <Held holder={holder} name={name} shown={shown} />;
   if (owner !== undefined)
     return <Row title={title} detail={<a href={`/players/${owner}`}>{t("Somebody has it.")}</a>} />;
@@ -165,8 +165,8 @@ function Held({ holder, name, shown }: HolderProps & Pick<OfferProps, "shown"> &
 
 /** Lists the account's names, the shown one first. Strangers can give it any number, so the field finds each one too. */
 function Own({ holder, shown }: HolderProps & { readonly shown: string }) {
-  const reading = useApi<Page<IndexedName>>(`/players/${holder.address.toLowerCase()}/names`);
-  const names = [...new Set([shown, ...(reading.value?.rows ?? []).map(({ name }) => name)])].filter(Boolean);
+  const query = useApi<Page<IndexedName>>(`/players/${holder.address.toLowerCase()}/names`);
+  const names = [...new Set([shown, ...(query.value?.rows ?? []).map(({ name }) => name)])].filter(Boolean);
   if (names.length === 0) return null;
   const label = t("Show no name");
   const hide = () => showName(holder, undefined, label).then(() => t("Others now see your address"));
@@ -177,8 +177,8 @@ function Own({ holder, shown }: HolderProps & { readonly shown: string }) {
           <Held key={name} {...{ holder, name, shown }} />
         ))}
       </ul>
-      <Age of={reading} source={t("The index")} />
-      {reading.value?.next && <p class="muted">{t("You have more names. Type one above to find it.")}</p>}
+      <Age of={query} source={t("The index")} />
+      {query.value?.next && <p class="muted">{t("You have more names. Type one above to find it.")}</p>}
       {shown !== "" && <ActionForm look="plain" label={label} action={hide} />}
     </Section>
   );

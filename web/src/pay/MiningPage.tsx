@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import { balanceOf } from "../chain/spend";
 import { accountText } from "../names/knownNames";
-import { MINUTE_MS, useReading } from "../shell/readings";
+import { MINUTE_MS, useCachedQuery } from "../shell/queries";
 import { AmountField, Terms } from "../ui/fields";
 import { t } from "../ui/language";
 import { Age, Empty, Row, Section, Skeleton } from "../ui/parts";
@@ -17,26 +17,26 @@ export const MiningPage = () => (
 
 function Programmes({ holder }: HolderProps) {
   const { site, address } = holder;
-  const reading = useReading(`minings ${address}`, () => readMinings(site, address), {
+  const query = useCachedQuery(`minings ${address}`, () => readMinings(site, address), {
     topics: [address],
     everyMs: () => MINUTE_MS,
   });
   return (
     <div class="column payments">
       <PayTabs />
-      <Age of={reading} source={site.home.name} />
-      {reading.value?.map((mining) => <Programme key={mining.token.address} holder={holder} mining={mining} />) ?? (
+      <Age of={query} source={site.home.name} />
+      {query.value?.map((mining) => <Programme key={mining.token.address} holder={holder} mining={mining} />) ?? (
         <Skeleton />
       )}
-      {reading.value &&
-        (reading.value.length > 0 ? <WashNote /> : <Empty text={t("No token of this site is mined by paying.")} />)}
+      {query.value &&
+        (query.value.length > 0 ? <WashNote /> : <Empty text={t("No token of this site is mined by paying.")} />)}
     </div>
   );
 }
 
 function Programme({ holder, mining }: HolderProps & { readonly mining: Mining }) {
   const [{ site, address }, { token, programme, account }, typed] = [holder, mining, useSignal("")];
-  const held = useReading(`lockable ${token.address} ${address}`, () => balanceOf(token, address), {
+  const held = useCachedQuery(`lockable ${token.address} ${address}`, () => balanceOf(token, address), {
     topics: [address],
   });
   const [{ symbol }, tokens] = [token, (amount: bigint): string => amountText(amount, token)];

@@ -4,7 +4,7 @@ import { requireHolder } from "../account/holder";
 import { SiteFrame } from "../account/HolderFrame";
 import { currentSite } from "../chain/currentSite";
 import type { Site } from "../chain/site";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { CheckField, DecimalField, Terms } from "../ui/fields";
 import { Identity } from "../ui/Identity";
 import { t } from "../ui/language";
@@ -27,9 +27,9 @@ export function PayPage({ id }: { readonly id: string }) {
 
 function Shop({ site, bill }: { readonly site: Site; readonly bill: Bill }) {
   const { payee, amount } = bill;
-  const reading = useReading(`checkout ${Object.values(bill)}`, () => readCheckout(site, bill), { topics: [payee] });
-  const checkout = reading.value;
-  if (checkout === undefined) return <Pending of={reading} source={site.home.name} />;
+  const query = useCachedQuery(`checkout ${Object.values(bill)}`, () => readCheckout(site, bill), { topics: [payee] });
+  const checkout = query.value;
+  if (checkout === undefined) return <Pending of={query} source={site.home.name} />;
   return (
     <div class="column payments">
       <div class="payee">
@@ -45,7 +45,7 @@ function Shop({ site, bill }: { readonly site: Site; readonly bill: Bill }) {
       ) : (
         <Payment site={site} offered={checkout} />
       )}
-      <Age of={reading} source={site.home.name} />
+      <Age of={query} source={site.home.name} />
       {checkout.mining && (
         <>
           <p>

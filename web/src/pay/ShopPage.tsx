@@ -6,7 +6,7 @@ import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import type { Site } from "../chain/site";
 import type { Holder } from "../chain/transact";
 import { AccountName } from "../names/AccountName";
-import { MINUTE_MS, useApi, useReading } from "../shell/readings";
+import { MINUTE_MS, useApi, useCachedQuery } from "../shell/queries";
 import { DecimalField, SelectField } from "../ui/fields";
 import { t } from "../ui/language";
 import { Age, Row, Section, Skeleton } from "../ui/parts";
@@ -35,7 +35,7 @@ const keptBills = (holder: Holder): readonly string[] => holder.store.getItem(ke
 function Shop({ holder }: HolderProps) {
   const [{ site, address }, { route }, kept] = [holder, useLocation(), keptBills(holder)];
   const [typed, token] = [useSignal(""), useSignal(new URLSearchParams(kept[0]).get("token") ?? "")];
-  const minings = useReading("minings", () => readMinings(site));
+  const minings = useCachedQuery("minings", () => readMinings(site));
   const options = (minings.value ?? []).map(({ token: each }) => [each.address, each.symbol] as const);
   const make = async (): Promise<void> => {
     const query = newBill(site, typed.value, token.value);
@@ -128,17 +128,17 @@ function arrivalOf({ cos }: Site, { amount }: Bill, paid: bigint): readonly [loo
 
 /** Compares a bill with what the chain has counted for it. */
 function Arrival({ site, bill, everyMs }: { readonly site: Site; readonly bill: Bill; readonly everyMs: number }) {
-  const reading = useReading(`paid ${bill.payee} ${bill.id}`, () => paidOf(site, bill, "finalized"), {
+  const result = useCachedQuery(`paid ${bill.payee} ${bill.id}`, () => paidOf(site, bill, "finalized"), {
     topics: [bill.payee],
     everyMs: (paid = 0n) => (paid < (bill.amount ?? Infinity) ? everyMs : undefined),
   });
-  const [look, text] = reading.value === undefined ? [] : arrivalOf(site, bill, reading.value);
+  const [look, text] = result.value === undefined ? [] : arrivalOf(site, bill, result.value);
   return (
     <>
       <span key={text} class={look}>
         {text ?? <Skeleton />}
       </span>
-      <Age of={reading} source={site.home.name} />
+      <Age of={result} source={site.home.name} />
     </>
   );
 }
@@ -146,17 +146,17 @@ function Arrival({ site, bill, everyMs }: { readonly site: Site; readonly bill: 
 /** The shop's history. It names no payer: thieves send dust from look-alike addresses, to be copied. */
 function Received({ holder: { site, address } }: HolderProps) {
   const minAmount = useSignal("0");
-  const reading = useApi<Page<IndexedPayment>>(`/payments?payee=${address.toLowerCase()}&minAmount=${minAmount.value}`);
+  const result = useApi<Page<IndexedPayment>>(`/payments?payee=${address.toLowerCase()}&minAmount=${minAmount.value}`);
   const options = ["0", "1", "10", "100"].map((whole) => [whole, `${whole} COS`] as const);
   return (
     <Section title={t("Payments to you")}>
       <p class="muted">{t("This list is the server’s word. A bill’s state is read from the chain.")}</p>
-      {(reading.value?.next || minAmount.value !== "0") && (
+      {(result.value?.next || minAmount.value !== "0") && (
         <SelectField label={t("Smallest amount shown")} value={minAmount} options={options} />
       )}
-      {reading.value?.rows.length === 0 && <p>{t("None so far.")}</p>}
+      {result.value?.rows.length === 0 && <p>{t("None so far.")}</p>}
       <ul class="rows">
-        {reading.value?.rows.map(({ key, transaction, amount, time }) => (
+        {result.value?.rows.map(({ key, transaction, amount, time }) => (
           <Row
             key={key}
             title={<a href={`/explorer/transactions/${transaction}`}>{exactText(BigInt(amount), site.cos)}</a>}
@@ -164,7 +164,7 @@ function Received({ holder: { site, address } }: HolderProps) {
           />
         ))}
       </ul>
-      <Age of={reading} source={t("The index")} />
+      <Age of={result} source={t("The index")} />
       <a href={`/explorer/addresses/${address}`}>{t("The whole history")}</a>
     </Section>
   );

@@ -4,7 +4,7 @@ import type { QuestProgress } from "../../../protocol/api/siteNetwork";
 import { ask } from "../../../sdk/site/server";
 import { waresOf } from "../market/catalogue";
 import { server } from "../shell/networkState";
-import { MINUTE_MS, SOON_MS, useApi, useReading } from "../shell/readings";
+import { MINUTE_MS, SOON_MS, useApi, useCachedQuery } from "../shell/queries";
 import { t } from "../ui/language";
 import { Row, Section } from "../ui/parts";
 import { momentText } from "../ui/text";
@@ -30,7 +30,7 @@ function Rows({ game, owner }: QuestListProps) {
   const { quests = [], claimed = [], achievements } = useApi<GameQuests>(questsPath(game.id, owner)).value ?? {};
   const isAsked = owner !== undefined && quests.length > 0;
   const read = async () => (isAsked ? ask<QuestProgress[]>(server, `/sponsor/quests/${owner}`) : []);
-  const progress = useReading(`progress ${isAsked && owner}`, read, {
+  const progress = useCachedQuery(`progress ${isAsked && owner}`, read, {
     topics: [owner],
     everyMs: (all) => (all?.some(({ pending }) => pending > 0) ? SOON_MS : MINUTE_MS),
   }).value;

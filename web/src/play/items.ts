@@ -5,7 +5,7 @@ import { ServerError } from "../../../sdk/site/server";
 import { apiOf } from "../../../sdk/site/siteLedger";
 import { remembered } from "../account/remembered";
 import { readyNetwork, server } from "../shell/networkState";
-import { useReading, type Reading } from "../shell/readings";
+import { useCachedQuery, type QueryResult } from "../shell/queries";
 
 export type HeldItem = LeafNamed<"Item">;
 
@@ -15,8 +15,8 @@ async function itemsIn(api: SequencerApi, account: number): Promise<readonly Hel
 }
 
 /** Reads an owner's items on layer 2. Default: the player who is signed in. */
-export function useItems(owner = remembered.value?.address.toLowerCase()): Reading<readonly HeldItem[]> {
-  return useReading(`items ${owner}`, () => readItems(owner), { topics: [owner] });
+export function useItems(owner = remembered.value?.address.toLowerCase()): QueryResult<readonly HeldItem[]> {
+  return useCachedQuery(`items ${owner}`, () => readItems(owner), { topics: [owner] });
 }
 
 export async function readItems(owner: string | undefined): Promise<readonly HeldItem[]> {

@@ -10,7 +10,7 @@ import type { Holder } from "../chain/transact";
 import { AccountName } from "../names/AccountName";
 import { accountText } from "../names/knownNames";
 import { NoSuchPage } from "../shell/NoSuchPage";
-import { MINUTE_MS, useReading } from "../shell/readings";
+import { MINUTE_MS, useCachedQuery } from "../shell/queries";
 import { t } from "../ui/language";
 import { Age, Pending, Section } from "../ui/parts";
 import { isSameAddress, momentText } from "../ui/text";
@@ -38,13 +38,13 @@ export function PollPage({ id }: { readonly id: string }) {
 function Shown({ site, pollId }: { readonly site: Site; readonly pollId: string }) {
   // No event tells that a stage's time is over.
   const everyMs = (poll?: Poll | null) => (poll?.stage === "ended" ? undefined : MINUTE_MS);
-  const reading = useReading(`poll ${pollId}`, () => readPoll(site, pollId), { topics: [pollId], everyMs });
-  const [poll, holder] = [reading.value, currentHolder.value];
-  if (poll === undefined) return <Pending of={reading} />;
+  const query = useCachedQuery(`poll ${pollId}`, () => readPoll(site, pollId), { topics: [pollId], everyMs });
+  const [poll, holder] = [query.value, currentHolder.value];
+  if (poll === undefined) return <Pending of={query} />;
   if (poll === null) return <p>{t("There is no such poll on this network.")}</p>;
   return (
     <div class="column polls">
-      <Age of={reading} />
+      <Age of={query} />
       <div class="panel">
         <h2>
           <bdi>{poll.question}</bdi>

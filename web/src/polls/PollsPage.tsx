@@ -4,7 +4,7 @@ import type { ListedPoll, PollList } from "../../../protocol/api/pollsApi";
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import { askLists } from "../chain/events";
 import { accountText } from "../names/knownNames";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { t } from "../ui/language";
 import { ListState, Pager } from "../ui/lists";
 import { Badge, Row, Section } from "../ui/parts";
@@ -42,12 +42,12 @@ function List({ holder, list }: HolderProps & { readonly list: PollList }) {
     const staged = rows.map(async (row) => ({ ...row, stage: await readStage(site, row.pollId) }));
     return { rows: await Promise.all(staged), next };
   };
-  const reading = useReading(path, read, { topics: [address] });
-  const [page, isOwn] = [reading.value, list === "own"];
-  if (!isOwn && !page?.rows.length && !before.value && !reading.failure) return null;
+  const query = useCachedQuery(path, read, { topics: [address] });
+  const [page, isOwn] = [query.value, list === "own"];
+  if (!isOwn && !page?.rows.length && !before.value && !query.failure) return null;
   return (
     <Section title={TITLES[list]}>
-      <ListState of={reading} />
+      <ListState of={query} />
       <ul class="rows">
         {page?.rows.map(({ pollId, creator, question, stage }) => {
           const by = t("A poll by {creator}", { creator: accountText(creator) });

@@ -6,7 +6,7 @@ import type { Site } from "../chain/site";
 import { Address, Details } from "../explorer/parts";
 import type { HashedFile } from "../files/hashFile";
 import { save } from "../files/saveFile";
-import { MINUTE_MS, SOON_MS, useReading } from "../shell/readings";
+import { MINUTE_MS, SOON_MS, useCachedQuery } from "../shell/queries";
 import { rich, t } from "../ui/language";
 import { Age, Badge, Section, Skeleton } from "../ui/parts";
 import { QrCode } from "../ui/QrCode";
@@ -36,16 +36,16 @@ const NOT_SHOWN = {
 
 /** One record as the chain has it, with its trace or its consent. */
 export function RecordView({ site, uid }: { readonly site: Site; readonly uid: string }) {
-  const reading = useReading(`record ${uid}`, () => readRecord(site, uid), {
+  const query = useCachedQuery(`record ${uid}`, () => readRecord(site, uid), {
     topics: ["index", uid],
     everyMs: (found) => (typeof found === "object" && found.listing === "behind" ? SOON_MS : MINUTE_MS),
   });
-  const found = reading.value;
+  const found = query.value;
   const title = typeof found === "object" && maySee(found) ? KINDS[found.record.kind] : t("A record");
   return (
     <SiteFrame title={title} back="/records">
       <div class="column">
-        <Age of={reading} />
+        <Age of={query} />
         {found === undefined ? (
           <Skeleton />
         ) : typeof found === "string" ? (

@@ -12,7 +12,7 @@ import { Ago, type WithId } from "../explorer/parts";
 import type { HashedFile } from "../files/hashFile";
 import { accountText } from "../names/knownNames";
 import { NoSuchPage } from "../shell/NoSuchPage";
-import { MINUTE_MS, SOON_MS, useReading } from "../shell/readings";
+import { MINUTE_MS, SOON_MS, useCachedQuery } from "../shell/queries";
 import { TextField } from "../ui/fields";
 import { t } from "../ui/language";
 import { Age, Skeleton } from "../ui/parts";
@@ -97,14 +97,14 @@ function Overview({ site }: { readonly site: Site }) {
 }
 
 function Matches({ site, file: { name, hash } }: { readonly site: Site; readonly file: HashedFile }) {
-  const reading = useReading(`records of ${hash}`, () => findByFile(site, hash), {
+  const query = useCachedQuery(`records of ${hash}`, () => findByFile(site, hash), {
     topics: ["index"],
-    everyMs: (found) => (found?.isReading ? SOON_MS : MINUTE_MS),
+    everyMs: (found) => (found?.isSyncing ? SOON_MS : MINUTE_MS),
   });
-  const found = reading.value;
+  const found = query.value;
   return (
     <div class="card">
-      <Age of={reading} />
+      <Age of={query} />
       {found === undefined ? (
         <Skeleton />
       ) : found.matches.length === 0 ? (

@@ -91,7 +91,7 @@ export async function findByFile(site: Site, hash: string) {
     reader,
     matches.map(({ record }) => record),
   );
-  return { matches, marks, hasMore: all.next !== undefined, isReading: all.isReading };
+  return { matches, marks, hasMore: all.next !== undefined, isSyncing: all.isSyncing };
 }
 
 /** Returns a warning if the index has a step in the place of a new one, or does not answer. */

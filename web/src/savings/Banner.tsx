@@ -2,7 +2,7 @@ import "./savings.css";
 import { currentSite } from "../chain/currentSite";
 import type { Site } from "../chain/site";
 import { accountText } from "../names/knownNames";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { momentText } from "../ui/text";
 import { planTerms, planText } from "./plans";
 import { readWaiting, warningsOf, type Waiting } from "./savings";
@@ -26,7 +26,7 @@ export const recoveryText = ({ readyAt }: Waiting): string =>
 /** Warns an owner of all that waits in one Safe. */
 export function Banner({ account, safe, known }: BannerProps) {
   const site = currentSite.value as Site;
-  const { value: waiting } = useReading(`waiting in ${safe}`, () => readWaiting(site, safe), { topics: [safe] });
+  const { value: waiting } = useCachedQuery(`waiting in ${safe}`, () => readWaiting(site, safe), { topics: [safe] });
   const plans = waiting && warningsOf(waiting, known);
   if (!plans || !waiting.owners.includes(account)) return null;
   const [[first, ...more], title] = [plans, titleOf(waiting, account)];

@@ -7,7 +7,7 @@ import { Send } from "../account/wallets/Positions";
 import { HolderError } from "../chain/holderError";
 import type { Holder } from "../chain/transact";
 import { AccountName } from "../names/AccountName";
-import { MINUTE_MS, useReading } from "../shell/readings";
+import { MINUTE_MS, useCachedQuery } from "../shell/queries";
 import { Age, Empty, Pending, Row, Section } from "../ui/parts";
 import { amountText } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
@@ -40,13 +40,13 @@ async function read({ site, address }: Holder, safe: string) {
 
 function Safe({ holder, safe }: HolderProps & { readonly safe: string }) {
   const [{ site, address }, [, query = ""]] = [holder, useLocation().url.split(/[?#]/)];
-  const reading = useReading(`savings ${safe} ${address}`, () => read(holder, safe), {
+  const result = useCachedQuery(`savings ${safe} ${address}`, () => read(holder, safe), {
     topics: [safe],
     // No event tells that a plan or a recovery has become due.
     everyMs: (last) => (last?.savings?.plans.length || last?.savings?.readyAt ? 2 * MINUTE_MS : undefined),
   });
-  if (reading.value === undefined) return <Pending of={reading} source={site.home.name} />;
-  const { savings, watched, isAccepted, isLocalOnly } = reading.value;
+  if (result.value === undefined) return <Pending of={result} source={site.home.name} />;
+  const { savings, watched, isAccepted, isLocalOnly } = result.value;
   const isWatched = watched.includes(safe);
   const ignore = isWatched && (
     <ActionForm label={t("Stop all warnings")} action={async () => note(address, safe, IGNORED)} />
@@ -55,7 +55,7 @@ function Safe({ holder, safe }: HolderProps & { readonly safe: string }) {
   const [props, isOwner] = [{ holder, savings }, savings.owners.includes(address)];
   return (
     <div class="column savings">
-      <Age of={reading} source={site.home.name} />
+      <Age of={result} source={site.home.name} />
       {new URLSearchParams(query).has("nonce") && <JointCard {...props} query={query} />}
       {isOwner && !isAccepted && <Accept {...props} count={watched.length - Number(isWatched)} />}
       {savings.threshold < savings.owners.length && (

@@ -4,7 +4,7 @@ import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import { HolderError } from "../chain/holderError";
 import { gather } from "../chain/position";
 import type { Holder } from "../chain/transact";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { Pending, Row, Section } from "../ui/parts";
 import { shortHex } from "../ui/text";
 import { titleOf } from "./Banner";
@@ -42,10 +42,10 @@ function List({ holder }: HolderProps) {
       if (error instanceof HolderError && error.code === "NO_SAFE") return error.message;
       throw error;
     });
-  const reading = useReading(`savings of ${address}`, read);
-  const { value } = reading;
+  const query = useCachedQuery(`savings of ${address}`, read);
+  const { value } = query;
   if (typeof value === "string") return <p class="problem">{value}</p>;
-  if (value === undefined) return <Pending of={reading} source={site.home.name} />;
+  if (value === undefined) return <Pending of={query} source={site.home.name} />;
   const submit = async (change: Change): Promise<void> => {
     const safe = await setUp(holder, change);
     note(address, safe, []);

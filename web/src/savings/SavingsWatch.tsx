@@ -1,12 +1,12 @@
 import { remembered } from "../account/remembered";
 import { readyNetwork } from "../shell/networkState";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { notesOf, watchedBy } from "./watched";
 
 /** The warnings of savings above every page. Their code is loaded only for an account that watches some. */
 export function SavingsWatch() {
   const account = readyNetwork() && remembered.value?.address;
-  const { value } = useReading(`watched ${account}`, async () => {
+  const { value } = useCachedQuery(`watched ${account}`, async () => {
     const safes = account ? await watchedBy(account) : [];
     if (!account || safes.length === 0) return null;
     const [{ Banner }, notes] = [await import("./Banner"), notesOf(account)];

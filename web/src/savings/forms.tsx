@@ -9,7 +9,7 @@ import { payingTo } from "../chain/receiver";
 import { balanceOf } from "../chain/spend";
 import { requireFunds, transact } from "../chain/transact";
 import { AccountField, useTypedAccount } from "../names/AccountField";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { AmountField, DayField, SelectField, TextField } from "../ui/fields";
 import { amountText, dayText, exactText, parseAmount } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
@@ -85,7 +85,7 @@ function useHolding({ holdings }: Savings) {
 
 function PutIn({ holder, savings }: SavingsProps) {
   const [{ token, field }, typed, { site, address }] = [useHolding(savings), useSignal(""), holder];
-  const held = useReading(`held ${token.address} ${address}`, () => balanceOf(token, address)).value;
+  const held = useCachedQuery(`held ${token.address} ${address}`, () => balanceOf(token, address)).value;
   const action = async (): Promise<string> => {
     const [amount, to] = [parseAmount(typed.value, token), savings.safe];
     requireFunds(await balanceOf(token, address), amount, token, site.home.name);

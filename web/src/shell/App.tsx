@@ -13,7 +13,7 @@ import { Halts } from "./Halts";
 import { Lazy } from "./Lazy";
 import { isUnavailable, network } from "./networkState";
 import { NoSuchPage } from "./NoSuchPage";
-import { queries } from "./readings";
+import { queries } from "./queries";
 import { ROUTES } from "./routes";
 import { LANGUAGES, choose, language } from "./settings";
 import { t } from "../ui/language";

@@ -7,7 +7,7 @@ import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import { HolderError } from "../chain/holderError";
 import type { Token } from "../chain/site";
 import { balanceOf } from "../chain/spend";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { AmountField, SelectField, Terms } from "../ui/fields";
 import { Icon } from "../ui/Icon";
 import { t } from "../ui/language";
@@ -64,7 +64,7 @@ async function readHeld(token: Token, account: string): Promise<{ readonly held:
 function SwapForm({ holder, from, to }: HolderProps & Pick<Offer, "from" | "to">) {
   const [{ site, address }, go] = [holder, useLocation().route];
   const [typed, slippage, place] = [useSignal(""), useSignal("50"), useSignal(site.home.name)];
-  const balance = useReading(`swappable ${from.address} ${address}`, () => readHeld(from, address), {
+  const balance = useCachedQuery(`swappable ${from.address} ${address}`, () => readHeld(from, address), {
     topics: [address],
   });
   const amount = ifValid(() => parseAmount(typed.value, from));
@@ -76,8 +76,8 @@ function SwapForm({ holder, from, to }: HolderProps & Pick<Offer, "from" | "to">
       throw error;
     }
   };
-  const reading = useReading(`offer ${from.address} ${to.address} ${amount}`, read);
-  const { offer, problem = offer && warningOf(offer) } = reading.value ?? {};
+  const query = useCachedQuery(`offer ${from.address} ${to.address} ${amount}`, read);
+  const { offer, problem = offer && warningOf(offer) } = query.value ?? {};
   const abroad = routesOf(site).flatMap((route) => (route.from === to ? [route.to.chain.name] : []));
   const label = t("Swap {what} for {to}", { what: amount ? amountText(amount, from) : from.symbol, to: to.symbol });
   const action = async (): Promise<string> => {
@@ -117,7 +117,7 @@ function SwapForm({ holder, from, to }: HolderProps & Pick<Offer, "from" | "to">
           }}
         />
       </ActionForm>
-      <Age of={reading.failure ? reading : balance} source={site.home.name} />
+      <Age of={query.failure ? query : balance} source={site.home.name} />
       <div class="verdict" role="status">
         {problem && (
           <p key={problem} class="problem">

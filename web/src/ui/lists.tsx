@@ -1,10 +1,10 @@
 import type { Signal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
-import type { Reading } from "../shell/readings";
+import type { QueryResult } from "../shell/queries";
 import { t } from "./language";
 import { Age, Pending } from "./parts";
 
-type Listed = Reading<{ readonly rows: readonly unknown[]; readonly next?: string | undefined }>;
+type Listed = QueryResult<{ readonly rows: readonly unknown[]; readonly next?: string | undefined }>;
 
 /** Stands above a list, and says if it is loading, has failed or is empty. */
 export function ListState({ of }: { readonly of: Listed }) {

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import type { Reading } from "../shell/readings";
+import type { QueryResult } from "../shell/queries";
 import { Icon } from "./Icon";
 import { t } from "./language";
 import { timeText } from "./text";
@@ -127,7 +127,7 @@ export function Table<Value>({ rows, columns }: { readonly rows: readonly Value[
 }
 
 interface AgeProps {
-  readonly of: Reading<unknown>;
+  readonly of: QueryResult<unknown>;
   /** Name of the server or chain that is read. Default: this site's server. */
   readonly source?: string;
 }

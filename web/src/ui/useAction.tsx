@@ -2,7 +2,7 @@ import { signal, useSignal, type Signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { HolderError, mayHaveGone } from "../chain/holderError";
 import { explain } from "../shell/explain";
-import { readAgain } from "../shell/readings";
+import { readAgain } from "../shell/queries";
 import { lastDone } from "./Toast";
 
 /** Number of actions that run in this tab. */

@@ -2,7 +2,7 @@ import type { IndexedEvent } from "../../../protocol/api/indexApi";
 import type { HolderProps } from "../account/HolderFrame";
 import { eventsOf } from "../chain/events";
 import { gainsOf, sentenceOf } from "../explorer/sentence";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { Row, Section } from "../ui/parts";
 import { isSameAddress, momentText } from "../ui/text";
 import { t, withoutGaps } from "../ui/language";
@@ -28,7 +28,7 @@ const pageOf = ({ chainId, transaction, args: { sessionId } }: IndexedEvent): st
 
 /** Lists the holder's newest transactions, each by its most telling event. */
 export function Activity({ holder: { site, address } }: HolderProps) {
-  const { value } = useReading(`activity ${address}`, () => eventsOf(site, address, undefined, 1, READ), {
+  const { value } = useCachedQuery(`activity ${address}`, () => eventsOf(site, address, undefined, 1, READ), {
     topics: [address],
   });
   const events = new Map<string, IndexedEvent>();

@@ -8,7 +8,7 @@ import { WalletPicker } from "../account/wallets/WalletPicker";
 import { coinBalance } from "../chain/chain";
 import { askFaucet } from "../chain/localNetwork";
 import { holderOf, type Holder } from "../chain/transact";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { Section, Skeleton } from "../ui/parts";
 import { QrCode } from "../ui/QrCode";
 import { amountText } from "../ui/text";
@@ -26,7 +26,7 @@ function Add({ holder }: HolderProps) {
   const { name: chain, coin } = site.home;
   const token = site.tokens.find(({ asset }) => asset === 0);
   const payer = useSignal<Holder | undefined>(undefined);
-  const held = useReading(`coins ${address}`, () => coinBalance(site.home, address), { everyMs: () => ARRIVAL_MS });
+  const held = useCachedQuery(`coins ${address}`, () => coinBalance(site.home, address), { everyMs: () => ARRIVAL_MS });
   if (token === undefined || (held.value ?? held.failure) === undefined) return <Skeleton />;
   const giveCoins = async (): Promise<string> => {
     await (site.isLocal ? askFaucet(site, address) : askForCoins(site.server, address));

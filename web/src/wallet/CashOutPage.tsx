@@ -5,7 +5,7 @@ import { remembered } from "../account/remembered";
 import { payingTo } from "../chain/receiver";
 import type { Token } from "../chain/site";
 import { AccountField, useTypedAccount } from "../names/AccountField";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { AmountField, Terms } from "../ui/fields";
 import { Age } from "../ui/parts";
 import { amountText, ifValid, parseAmount } from "../ui/text";
@@ -26,8 +26,8 @@ export function CashOutForm({ holder, token }: HolderProps & { readonly token: T
   const { site, address } = holder;
   const [typed, receiver, { route }] = [useSignal(""), useTypedAccount(site, address), useLocation()];
   const read = () => Promise.all([accountsOf(site, address), maxInstantWithdrawal(site)]);
-  const reading = useReading(`cash out ${address}`, read, { topics: [address] });
-  const [accounts, max = 0n] = reading.value ?? [];
+  const query = useCachedQuery(`cash out ${address}`, read, { topics: [address] });
+  const [accounts, max = 0n] = query.value ?? [];
   const amount = ifValid(() => parseAmount(typed.value, token));
   const terms = accounts && amount !== undefined ? exitTerms(site, token, [amount], max) : undefined;
   const what = amount === undefined ? token.symbol : amountText(amount, token);
@@ -65,9 +65,9 @@ export function CashOutForm({ holder, token }: HolderProps & { readonly token: T
             [t("When")]: terms?.when ?? "–",
           }}
         />
-        <Age of={reading} source={t("Layer 2")} />
+        <Age of={query} source={t("Layer 2")} />
       </ActionForm>
-      <details class="formula" open={reading.failure !== undefined}>
+      <details class="formula" open={query.failure !== undefined}>
         <summary>{t("If the game server fails you")}</summary>
         <p>
           {t(

@@ -4,7 +4,7 @@ import type { HolderProps } from "../account/HolderFrame";
 import { HolderError } from "../chain/holderError";
 import { coinOf, type Token } from "../chain/site";
 import { balanceOf } from "../chain/spend";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { AmountField, Terms } from "../ui/fields";
 import { Age } from "../ui/parts";
 import { amountText, ifValid, parseAmount } from "../ui/text";
@@ -26,8 +26,8 @@ export function DepositForm({ holder, token, receiver = holder.address }: Deposi
   const { site, address } = holder;
   const [typed, { route }] = [useSignal(""), useLocation()];
   const read = () => Promise.all([depositFee(site), balanceOf(token, address), site.home.rpc("eth_gasPrice")]);
-  const reading = useReading(`deposit ${token.address} ${address}`, read, { topics: [address] });
-  const [fee, held = undefined, gasPrice = "0"] = reading.value ?? [];
+  const query = useCachedQuery(`deposit ${token.address} ${address}`, read, { topics: [address] });
+  const [fee, held = undefined, gasPrice = "0"] = query.value ?? [];
   const kept = token.asset === 0 ? (fee ?? 0n) + KEPT_GAS * BigInt(gasPrice) : 0n;
   const amount = ifValid(() => amountText(parseAmount(typed.value, token), token));
   const what = amount ?? token.symbol;
@@ -51,7 +51,7 @@ export function DepositForm({ holder, token, receiver = holder.address }: Deposi
           [t("Fee beside gas, at most")]: fee === undefined ? "…" : amountText(fee, coinOf(site.home)),
         }}
       />
-      <Age of={reading} source={site.home.name} />
+      <Age of={query} source={site.home.name} />
       {token.asset !== 0 && (
         <p class="muted">{t("This takes two transactions: you approve the amount, then you send it.")}</p>
       )}

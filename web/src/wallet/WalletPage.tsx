@@ -8,7 +8,7 @@ import { coinOf } from "../chain/site";
 import type { Holder } from "../chain/transact";
 import { watchedBy } from "../savings/watched";
 import { Lazy } from "../shell/Lazy";
-import { SOON_MS, useReading, type Reading } from "../shell/readings";
+import { SOON_MS, useCachedQuery, type QueryResult } from "../shell/queries";
 import { chainSeconds } from "../../../sdk/site/server";
 import { requireNetwork } from "../shell/networkState";
 import { Age, Row, Skeleton } from "../ui/parts";
@@ -25,7 +25,7 @@ const TIMEOUT_MS = 4_000;
 /** Longest delay of a timer. */
 const MAX_MS = 2 ** 31 - 1;
 
-type NamedReading = Reading<Found<unknown>> & { readonly name: string };
+type NamedQueryResult = QueryResult<Found<unknown>> & { readonly name: string };
 
 const activity = async () => (await import("./Activity")).Activity;
 
@@ -69,7 +69,7 @@ function useWaiting(holder: Holder) {
   ];
   return sources.map(([name, read]) => ({
     name,
-    ...useReading(`waiting ${name} ${address}`, read, { topics: [address], everyMs: nextChange }),
+    ...useCachedQuery(`waiting ${name} ${address}`, read, { topics: [address], everyMs: nextChange }),
   }));
 }
 
@@ -80,22 +80,22 @@ function useSaved({ site, address }: Holder) {
     const rows = safes.length === 0 ? [] : await (await import("../savings/savings")).savedBy(site, address, safes);
     return { rows, isComplete: true };
   };
-  return { name: site.home.name, ...useReading(`saved ${address}`, read) };
+  return { name: site.home.name, ...useCachedQuery(`saved ${address}`, read) };
 }
 
 function Wallet({ holder }: HolderProps) {
   const { site, address } = holder;
   const [places, waiting, saved] = [useBelongings(holder), useWaiting(holder), useSaved(holder)];
   const readLocked = async () => (await (await import("../earn/pledgeView")).readPledges(site, address)).positions;
-  const locked = { name: site.home.name, ...useReading(`locked ${address}`, readLocked, { topics: [address] }) };
-  const readings: readonly NamedReading[] = [...places, ...waiting, locked, saved];
-  const isShown = useArmed(TIMEOUT_MS) || readings.every(({ value, failure }) => (value ?? failure) !== undefined);
-  const isWhole = readings.every(({ value }) => value !== undefined);
+  const locked = { name: site.home.name, ...useCachedQuery(`locked ${address}`, readLocked, { topics: [address] }) };
+  const results: readonly NamedQueryResult[] = [...places, ...waiting, locked, saved];
+  const isShown = useArmed(TIMEOUT_MS) || results.every(({ value, failure }) => (value ?? failure) !== undefined);
+  const isWhole = results.every(({ value }) => value !== undefined);
   const moving = waiting.flatMap(({ value }) => value?.rows ?? []);
   const lockedAmounts = locked.value?.rows.map(({ holds }) => holds);
   const held = [...places, saved].flatMap(({ value }) => value?.rows.filter(({ decimals }) => decimals > 0) ?? []);
   const [total, others] = split(holder, [...held, ...moving.map(({ holds }) => holds), ...(lockedAmounts ?? [])]);
-  const failed = new Map(readings.filter(({ failure }) => failure !== undefined).map((each) => [each.name, each]));
+  const failed = new Map(results.filter(({ failure }) => failure !== undefined).map((each) => [each.name, each]));
   const due = locked.value?.rows.filter(({ action }) => action !== undefined) ?? [];
   const now = BigInt(chainSeconds(requireNetwork()));
   return (
@@ -108,8 +108,8 @@ function Wallet({ holder }: HolderProps) {
       <Actions holder={holder} />
       {isShown && (
         <>
-          {[...failed].map(([name, reading]) => (
-            <Age key={name} of={reading} source={name} />
+          {[...failed].map(([name, query]) => (
+            <Age key={name} of={query} source={name} />
           ))}
           <Positions rows={moving} now={now} />
           {moving.length === 0 && <Arrived holder={holder} places={places} />}
@@ -125,7 +125,7 @@ function Wallet({ holder }: HolderProps) {
             <Balance holder={holder} title={<a href="/wallet/savings">{t("Savings")}</a>} amounts={saved.value?.rows} />
           </ul>
           <Positions rows={due} now={now} />
-          {readings.some(({ value }) => value?.isComplete === false) && (
+          {results.some(({ value }) => value?.isComplete === false) && (
             <p class="note">{t("The index does not answer in full, so you may have more than is listed here.")}</p>
           )}
           <Lazy load={activity} props={{ holder }} />

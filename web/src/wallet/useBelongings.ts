@@ -1,10 +1,10 @@
 import type { Holder } from "../chain/transact";
-import { useReading } from "../shell/readings";
+import { useCachedQuery } from "../shell/queries";
 import { placesOf } from "./places";
 
 /** Follows what a holder has in each place. */
 export const useBelongings = ({ site, address }: Holder) =>
   placesOf(site).map((place) => ({
     ...place,
-    ...useReading(`belongings ${place.name} ${address}`, () => place.read(address), { topics: [address] }),
+    ...useCachedQuery(`belongings ${place.name} ${address}`, () => place.read(address), { topics: [address] }),
   }));

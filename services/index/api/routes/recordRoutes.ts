@@ -66,7 +66,7 @@ export const RECORD_ROUTES: readonly Route[] = [
           ({ uid }) => uid,
         );
       // Asked first: a record that is read meanwhile is then among the rows.
-      const isReading = (await uids(`body is null and tries < ${HOPEFUL_TRIES} limit 1`)).length > 0;
+      const isSyncing = (await uids(`body is null and tries < ${HOPEFUL_TRIES} limit 1`)).length > 0;
       const given = Object.entries({ ...columns, refers_to: refersTo }).filter(([, value]) => value !== undefined);
       const where = [
         ...given.map(([column]) => `${column} = ?`),
@@ -79,7 +79,7 @@ export const RECORD_ROUTES: readonly Route[] = [
       const { rows, next } = paged(found, limit, ({ key }) => key);
       const lacking = `${where} and kind <> 'consent' and not ${shown} order by key limit ${MAX_WITHHELD}`;
       const withheld = columns.document === undefined ? undefined : await uids(lacking, ...values);
-      return { rows: rows.map(({ record }) => record), next, isReading, withheld };
+      return { rows: rows.map(({ record }) => record), next, isSyncing, withheld };
     },
   }),
   route({

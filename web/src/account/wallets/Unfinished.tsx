@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { isOpen, type Entry } from "../../chain/journal";
 import type { Holder } from "../../chain/transact";
-import { readAgain } from "../../shell/readings";
+import { readAgain } from "../../shell/queries";
 import { t } from "../../ui/language";
 import { running } from "../../ui/useAction";
 

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { server } from "../../shell/networkState";
-import { useReading } from "../../shell/readings";
+import { useCachedQuery } from "../../shell/queries";
 import { ask } from "../../../../sdk/site/server";
 import { Title } from "../../ui/parts";
 import { ActionForm } from "../../ui/useAction";
@@ -21,10 +21,10 @@ interface Operation {
 }
 
 export function ApiPage() {
-  const reading = useReading("openapi", () =>
+  const query = useCachedQuery("openapi", () =>
     ask<{ readonly paths: Record<string, { readonly get?: Operation }> }>(server, "/openapi.json"),
   );
-  const paths = Object.entries(reading.value?.paths ?? {}).filter(([path]) => /^\/api\/(?!stream)/.test(path));
+  const paths = Object.entries(query.value?.paths ?? {}).filter(([path]) => /^\/api\/(?!stream)/.test(path));
   return (
     <>
       <Title text={t("API")} />
@@ -41,7 +41,7 @@ export function ApiPage() {
           },
         )}
       </p>
-      <Staleness of={reading} />
+      <Staleness of={query} />
       {paths.map(([path, { get }]) => get && <Route key={path} path={path} {...get} />)}
     </>
   );

@@ -1,5 +1,5 @@
 import type { Certifiers, IndexedBatch } from "../../../../protocol/api/indexApi";
-import { useApi } from "../../shell/readings";
+import { useApi } from "../../shell/queries";
 import { Events } from "../Events";
 import { List } from "../List";
 import { Address, Ago, At, Status, Details, Link, NotKnown, Read, Staleness, type WithId } from "../parts";
@@ -143,11 +143,11 @@ function Batch(batch: IndexedBatch) {
 }
 
 function CertifiedBy({ id }: WithId) {
-  const reading = useApi<Certifiers>(`/batches/${id}/certifiers`, () => undefined);
+  const query = useApi<Certifiers>(`/batches/${id}/certifiers`, () => undefined);
   return (
     <Section title={t("Certified by")}>
-      <Staleness of={reading} />
-      {reading.value && <Signers {...reading.value} />}
+      <Staleness of={query} />
+      {query.value && <Signers {...query.value} />}
     </Section>
   );
 }

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { Diagnosis, WholeMessage } from "../../../../protocol/api/indexApi";
 import { Lazy } from "../../shell/Lazy";
-import { MINUTE_MS, SOON_MS, useApi } from "../../shell/readings";
+import { MINUTE_MS, SOON_MS, useApi } from "../../shell/queries";
 import { amountOf, coinOn } from "../format";
 import { carriedItem } from "../carriedItem";
 import type { Remedy } from "../Help";
@@ -60,12 +60,12 @@ export const MessagePage = ({ id }: WithId) => (
 function Message({ message }: Pick<MessageProps, "message">) {
   const { nameOf, tokenOf } = useKnown();
   const { id, source, target, status, transfer, sender, acknowledged } = message;
-  const reading = useApi<Diagnosis>(`/messages/${id}/diagnosis`, () => whileOpen(message));
+  const query = useApi<Diagnosis>(`/messages/${id}/diagnosis`, () => whileOpen(message));
   // The two answers may be of different moments.
   const leg = acknowledged ? undefined : message.delivered ? "result" : "message";
-  const diagnosis = reading.value && {
-    ...reading.value,
-    waiting: reading.value.waiting?.leg === leg ? reading.value.waiting : undefined,
+  const diagnosis = query.value && {
+    ...query.value,
+    waiting: query.value.waiting?.leg === leg ? query.value.waiting : undefined,
   };
   return (
     <>
@@ -90,7 +90,7 @@ function Message({ message }: Pick<MessageProps, "message">) {
         <Progress message={message} diagnosis={diagnosis} />
         <div>
           {(leg !== undefined || status === "failed") && <Waiting message={message} diagnosis={diagnosis} />}
-          <Staleness of={reading} />
+          <Staleness of={query} />
           {status !== "seen" && (
             <Proof label={t("Prove it")} worker={worker} subject={message} proven={t("Proven by this browser.")}>
               {t(

@@ -1,6 +1,6 @@
 import { useLocation } from "preact-iso/router";
 import type { IndexedLane, IndexedMessage } from "../../../../protocol/api/indexApi";
-import { useApi } from "../../shell/readings";
+import { useApi } from "../../shell/queries";
 import { amountOf, coinOn } from "../format";
 import { useKnown } from "../known";
 import { List } from "../List";

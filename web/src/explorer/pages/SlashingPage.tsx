@@ -1,5 +1,5 @@
 import type { IndexedSlashing, Statements } from "../../../../protocol/api/indexApi";
-import { useApi } from "../../shell/readings";
+import { useApi } from "../../shell/queries";
 import { COS, amountOf, coinOn } from "../format";
 import { List } from "../List";
 import { Address, Ago, At, Status, Details, Link, Read, Staleness, type WithId } from "../parts";
@@ -81,18 +81,18 @@ function shown(name: string, value: unknown) {
 }
 
 function Signed({ id }: WithId) {
-  const reading = useApi<Statements>(`/slashings/${id}/statements`, () => undefined);
-  if (reading.failure === "UNKNOWN")
+  const query = useApi<Statements>(`/slashings/${id}/statements`, () => undefined);
+  if (query.failure === "UNKNOWN")
     return (
       <p>
         {t("The index cannot read the statements from the proof’s transaction: another contract may have sent it.")}
       </p>
     );
-  const statements = reading.value ?? [];
+  const statements = query.value ?? [];
   const differs = (name: string): boolean => new Set(statements.map(({ content }) => `${content[name]}`)).size > 1;
   return (
     <>
-      <Staleness of={reading} />
+      <Staleness of={query} />
       <div class="two">
         {statements.map(({ content, signature }, at) => (
           <Section

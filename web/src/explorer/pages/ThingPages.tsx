@@ -20,7 +20,7 @@ import { List } from "../List";
 import { NotPosted } from "../NotPosted";
 import { Matches, pagesOf, searchPath } from "../Search";
 import { readyNetwork, server } from "../../shell/networkState";
-import { SOON_MS, MINUTE_MS, useReading } from "../../shell/readings";
+import { SOON_MS, MINUTE_MS, useCachedQuery } from "../../shell/queries";
 import { askLayer1 } from "../../../../sdk/site/layer1";
 import { useGames } from "../../play/games";
 import { Messages } from "./MessagesPage";
@@ -124,7 +124,7 @@ export function AddressPage({ id }: WithId) {
 
 function Coins({ id }: WithId) {
   const read = () => askLayer1(server, "eth_getBalance", [id, "latest"]);
-  const { value, failure } = useReading(`balance ${id}`, read, { topics: [id] });
+  const { value, failure } = useCachedQuery(`balance ${id}`, read, { topics: [id] });
   if (value === undefined) return failure === undefined && <p class="muted loading">{t("Loading…")}</p>;
   const [amount, chain] = [amountOf(`${BigInt(value)}`, coinOn()), chainName(readyNetwork()?.chainId ?? 0)];
   return <p class="lead">{t("It has {amount} on {chain}.", { amount, chain })}</p>;

@@ -1,5 +1,5 @@
 import type { Score } from "../../../../protocol/api/indexApi";
-import { useApi } from "../../shell/readings";
+import { useApi } from "../../shell/queries";
 import { t } from "../../ui/language";
 import { Row, Section } from "../../ui/parts";
 import { momentText } from "../../ui/text";

@@ -3,13 +3,13 @@ import type { TableTerms } from "../../../../protocol/api/lobby";
 import { apiOf } from "../../../../sdk/site/siteLedger";
 import { fastStake, isFast, tablesOffered } from "../../../../sdk/site/tableTerms";
 import { money, network, readyNetwork, server } from "../../shell/networkState";
-import { useReading } from "../../shell/readings";
+import { useCachedQuery } from "../../shell/queries";
 import { t } from "../../ui/language";
 
 /** Returns the tables that the site offers for a game and a number of seats; undefined until that is known. */
 export function useOffered(game: HostedGame, seats: number): readonly TableTerms[] | undefined {
   const read = async () => (readyNetwork() ? fastStake(apiOf(server)) : 0n);
-  const { value, failure } = useReading("fast stake", read);
+  const { value, failure } = useCachedQuery("fast stake", read);
   if (network.value === undefined || (value ?? failure) === undefined) return undefined;
   return tablesOffered(game, seats, { max: BigInt(network.value.stake), fast: value ?? 0n });
 }

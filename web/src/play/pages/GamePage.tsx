@@ -4,7 +4,7 @@ import type { Page, Rating } from "../../../../protocol/api/indexApi";
 import { remembered } from "../../account/remembered";
 import { NoSuchPage } from "../../shell/NoSuchPage";
 import { readyNetwork } from "../../shell/networkState";
-import { useApi } from "../../shell/readings";
+import { useApi } from "../../shell/queries";
 import { t } from "../../ui/language";
 import { Pending, Row, Section, Title } from "../../ui/parts";
 import { Practice } from "../board/Practice";
@@ -17,10 +17,10 @@ import { RulesList } from "../RulesList";
 
 /** Page of one game: the way to a table, practice, rules and ranking. */
 export function GamePage({ id }: { readonly id: string }) {
-  const reading = useGame(id);
-  const game = reading.value;
-  if (reading.failure === "UNKNOWN") return <NoSuchPage />;
-  if (game === undefined) return <Pending of={reading} />;
+  const query = useGame(id);
+  const game = query.value;
+  if (query.failure === "UNKNOWN") return <NoSuchPage />;
+  if (game === undefined) return <Pending of={query} />;
   const { manifest } = game;
   return (
     <>

@@ -5,7 +5,7 @@ import { knownName } from "../../names/knownNames";
 import { Lazy } from "../../shell/Lazy";
 import { NoSuchPage } from "../../shell/NoSuchPage";
 import { money } from "../../shell/networkState";
-import { useApi } from "../../shell/readings";
+import { useApi } from "../../shell/queries";
 import { Identity } from "../../ui/Identity";
 import { t } from "../../ui/language";
 import { Age, Row, Section, Title } from "../../ui/parts";

@@ -4,7 +4,7 @@ import type { GameResult } from "../../../../protocol/api/indexApi";
 import { rematchOf, type WaitingPlayers } from "../../../../protocol/api/lobby";
 import { ask } from "../../../../sdk/site/server";
 import { money, server } from "../../shell/networkState";
-import { useReading } from "../../shell/readings";
+import { useCachedQuery } from "../../shell/queries";
 import { t } from "../../ui/language";
 import { Failure } from "../../ui/useAction";
 import { useArmed } from "../../ui/useArmed";
@@ -76,7 +76,7 @@ function Rematch({
     (each) => each.stake === stake && each.moveSeconds === moveSeconds,
   );
   const read = () => ask<WaitingPlayers[]>(server, `/lobby?room=${table}`);
-  const isAsked = useReading(`rematch ${table}`, read, {
+  const isAsked = useCachedQuery(`rematch ${table}`, read, {
     everyMs: () => (isFresh && !isLate ? REMATCH_MS.every : undefined),
   }).value?.length;
   const item = BigInt(sessionStorage.getItem(`item ${game.id}`) ?? 0);

@@ -1,6 +1,6 @@
 import type { GameResult } from "../../../../protocol/api/indexApi";
 import { remembered } from "../../account/remembered";
-import { useApi } from "../../shell/readings";
+import { useApi } from "../../shell/queries";
 import { t } from "../../ui/language";
 import { Skeleton } from "../../ui/parts";
 import { BoardFrame } from "../board/BoardFrame";

@@ -6,7 +6,7 @@ import { PostedApi } from "../../../../sdk/site/postedApi";
 import { apiOf } from "../../../../sdk/site/siteLedger";
 import { remembered } from "../../account/remembered";
 import { server } from "../../shell/networkState";
-import { MINUTE_MS, useReading } from "../../shell/readings";
+import { MINUTE_MS, useCachedQuery } from "../../shell/queries";
 import { t } from "../../ui/language";
 import { isSameAddress } from "../../ui/text";
 import { readGame, localize } from "../games";
@@ -16,7 +16,7 @@ import { useTable } from "./useTable";
 
 /** A line on each page for a table at which the account sits. */
 export function OpenTable({ index }: { readonly index: number }) {
-  const { value } = useReading(`open table ${index}`, async () => {
+  const { value } = useCachedQuery(`open table ${index}`, async () => {
     const session = await apiOf(server).session(index);
     return session && { session, game: await readGame(session.game.gameId) };
   });
@@ -35,7 +35,7 @@ export function HiddenTable({ name }: { readonly name: string }) {
     const sits = session?.players.some(({ owner }) => isSameAddress(remembered.value?.address, owner));
     return session !== undefined && sits === true && tableName(session) === name;
   };
-  return useReading(`hidden table ${name}`, read, { everyMs: () => MINUTE_MS }).value === true ? (
+  return useCachedQuery(`hidden table ${name}`, read, { everyMs: () => MINUTE_MS }).value === true ? (
     <Line href={`/table/${name}`} text={t("You still sit at table {table}.", { table: index })} />
   ) : null;
 }

@@ -6,7 +6,7 @@ import type { Player } from "../../../../protocol/api/indexApi";
 import { FIRST_RATING } from "../../../../protocol/game/rating";
 import { ask } from "../../../../sdk/site/server";
 import { money, server } from "../../shell/networkState";
-import { useReading } from "../../shell/readings";
+import { useCachedQuery } from "../../shell/queries";
 import { Icon } from "../../ui/Icon";
 import { t } from "../../ui/language";
 import { localize } from "../games";
@@ -63,6 +63,6 @@ export function TableFrame({ game, owners, seat, stake, turn, menu, chat, board,
 }
 
 function RatingOf({ owner, gameId }: { readonly owner: string; readonly gameId: number }) {
-  const ratings = useReading(`rating ${owner}`, () => ask<Player>(server, `/api/players/${owner}`)).value?.ratings;
+  const ratings = useCachedQuery(`rating ${owner}`, () => ask<Player>(server, `/api/players/${owner}`)).value?.ratings;
   return <small>{ratings && (ratings.find((each) => each.gameId === gameId)?.rating ?? FIRST_RATING)}</small>;
 }

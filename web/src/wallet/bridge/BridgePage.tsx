@@ -10,7 +10,7 @@ import { balanceOf } from "../../chain/spend";
 import { AccountField, useTypedAccount } from "../../names/AccountField";
 import { explain } from "../../shell/explain";
 import { Lazy } from "../../shell/Lazy";
-import { useReading } from "../../shell/readings";
+import { useCachedQuery } from "../../shell/queries";
 import { AmountField, SelectField, Terms } from "../../ui/fields";
 import { Icon } from "../../ui/Icon";
 import { Age } from "../../ui/parts";
@@ -115,16 +115,16 @@ function CrossingForm({ holder, route, name }: HolderProps & { readonly route: R
     useTypedAccount(site, address),
   ];
   const read = () => Promise.all([quote(route), balanceOf(from, address)]);
-  const reading = useReading(`quote ${name} ${address}`, read, { topics: [address] });
-  const [quoted, held] = reading.value ?? [];
-  const seconds = useReading(`time ${name}`, () => crossingSeconds(site, from.chain.chainId, to.chain.chainId)).value;
+  const result = useCachedQuery(`quote ${name} ${address}`, read, { topics: [address] });
+  const [quoted, held] = result.value ?? [];
+  const seconds = useCachedQuery(`time ${name}`, () => crossingSeconds(site, from.chain.chainId, to.chain.chainId)).value;
   const crossing = ({ address: target }: Account): Crossing => {
     if (quoted === undefined) throw new HolderError("NO_QUOTE", t("The fee is not known yet. Try again in a moment."));
     return { ...route, receiver: target, amount: parseAmount(typed.value, from), ...quoted };
   };
   const valid = ifValid(() => receiver.account && crossing(receiver.account));
   const trial = ["trial", name, address, valid?.receiver, valid?.amount, valid?.fee].join();
-  const tried = useReading(trial, async () => valid && tryCrossing(address, valid)).value;
+  const tried = useCachedQuery(trial, async () => valid && tryCrossing(address, valid)).value;
   const price = tried?.price ?? quoted;
   const isLimited = quoted !== undefined && held !== undefined && quoted.available < held;
   const action = async (): Promise<void> => {
@@ -153,7 +153,7 @@ function CrossingForm({ holder, route, name }: HolderProps & { readonly route: R
           }}
         />
       </ActionForm>
-      <Age of={reading} source={t("One of the chains")} />
+      <Age of={result} source={t("One of the chains")} />
       <p class="verdict muted" role="status">
         <span key={tried?.verdict}>
           {tried?.verdict ??

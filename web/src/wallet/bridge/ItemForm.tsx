@@ -6,7 +6,7 @@ import { payingTo } from "../../chain/receiver";
 import { coinOf } from "../../chain/site";
 import { requireFunds } from "../../chain/transact";
 import { AccountField, useTypedAccount } from "../../names/AccountField";
-import { useReading } from "../../shell/readings";
+import { useCachedQuery } from "../../shell/queries";
 import { AmountField, SelectField, Terms } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { Age, Empty, Skeleton } from "../../ui/parts";
@@ -21,12 +21,12 @@ type ItemProps = HolderProps & { readonly route: ItemRoute };
 export function ItemForm({ holder, route }: ItemProps) {
   const [{ site, address }, { from, to }] = [holder, route];
   const read = () => Promise.all([itemsOf(site, from, address), itemFee(route)]);
-  const reading = useReading(`items ${from.name} ${to.name} ${address}`, read, { topics: [address] });
-  const [found, fee = 0n] = reading.value ?? [];
+  const query = useCachedQuery(`items ${from.name} ${to.name} ${address}`, read, { topics: [address] });
+  const [found, fee = 0n] = query.value ?? [];
   const items = found?.rows.filter(({ free }) => free > 0n) ?? [];
   return (
     <>
-      {found === undefined && reading.failure === undefined && <Skeleton />}
+      {found === undefined && query.failure === undefined && <Skeleton />}
       {items.length > 0 && <Choice holder={holder} route={route} items={items} fee={fee} />}
       {found?.isComplete && items.length === 0 && (
         <Empty text={t("You have no item on {name} that can cross.", { name: from.name })}>
@@ -36,7 +36,7 @@ export function ItemForm({ holder, route }: ItemProps) {
       {found?.isComplete === false && (
         <p class="note">{t("The index does not answer in full, so you may have more than is listed here.")}</p>
       )}
-      <Age of={reading} source={from.name} />
+      <Age of={query} source={from.name} />
       <p class="verdict muted">
         {from === site.home && `${t("Bound and worn items stay. Games do not see an item until it is back.")} `}
         {t("If the other chain refuses it, you reclaim the item in your wallet. The fee is spent.")}

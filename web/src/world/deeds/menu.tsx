@@ -4,7 +4,7 @@ import type { Holder } from "../../chain/transact";
 import { cancel, list } from "../../market/orders";
 import { Sell } from "../../market/Sell";
 import { money } from "../../shell/networkState";
-import { queries, useReading } from "../../shell/readings";
+import { queries, useCachedQuery } from "../../shell/queries";
 import { QueryClientProvider } from "@tanstack/preact-query";
 import { t } from "../../ui/language";
 import { showSheet } from "../../ui/Sheet";
@@ -67,7 +67,7 @@ function Sale({ holder, cell, done }: { readonly holder: Holder; readonly cell: 
     const { id } = await parcelOn(holder.site, cell);
     return { id, asks: await asksOf(holder.site, id) };
   };
-  const [found, name] = [useReading(`sale ${keyOf(cell)}`, read).value, parcelName(cell)];
+  const [found, name] = [useCachedQuery(`sale ${keyOf(cell)}`, read).value, parcelName(cell)];
   if (found === undefined) return null;
   const [order] = found.asks;
   if (order === undefined)
@@ -98,7 +98,7 @@ function Looks({
     return (await Promise.all(found)).flat();
   };
   const [wearables = [], { account, wears }] = [
-    useReading(`wearables ${holder?.address}`, read).value,
+    useCachedQuery(`wearables ${holder?.address}`, read).value,
     talk.shown.value,
   ];
   const show = (id?: string) => async (): Promise<void> => {

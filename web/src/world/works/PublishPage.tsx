@@ -4,7 +4,7 @@ import { useLocation } from "preact-iso/router";
 import { SCENE_LIMITS, type Work } from "../../../../protocol/world/scene";
 import { HolderFrame, type HolderProps } from "../../account/HolderFrame";
 import { HolderError } from "../../chain/holderError";
-import { useReading } from "../../shell/readings";
+import { useCachedQuery } from "../../shell/queries";
 import { CheckField, SelectField, TextField } from "../../ui/fields";
 import { t } from "../../ui/language";
 import { parseAmount } from "../../ui/text";
@@ -24,7 +24,7 @@ const HINTS = {
 export const PublishPage = () => <HolderFrame title={t("Publish a work")} back="/world/works" Content={Publish} />;
 
 function Publish({ holder }: HolderProps) {
-  const unsent = useReading(`unsent ${holder.address}`, () => unsentOf(holder)).value;
+  const unsent = useCachedQuery(`unsent ${holder.address}`, () => unsentOf(holder)).value;
   return (
     <div class="column">
       {unsent?.map((work) => (

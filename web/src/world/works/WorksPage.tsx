@@ -11,7 +11,7 @@ import { SiteFrame } from "../../account/HolderFrame";
 import { currentSite } from "../../chain/currentSite";
 import type { Site } from "../../chain/site";
 import { transact, type Holder } from "../../chain/transact";
-import { useReading } from "../../shell/readings";
+import { useCachedQuery } from "../../shell/queries";
 import { AmountField } from "../../ui/fields";
 import { Icon } from "../../ui/Icon";
 import { t } from "../../ui/language";
@@ -59,8 +59,8 @@ function Lists({ site }: { readonly site: Site }) {
       ),
     };
   };
-  const reading = useReading(`works ${before}`, read, { topics: [site.contracts.World] });
-  const { rows, next } = reading.value ?? {};
+  const query = useCachedQuery(`works ${before}`, read, { topics: [site.contracts.World] });
+  const { rows, next } = query.value ?? {};
   return (
     <>
       {own.length > 0 && (
@@ -73,7 +73,7 @@ function Lists({ site }: { readonly site: Site }) {
         </Section>
       )}
       <Section title={t("For sale")}>
-        <Age of={reading} />
+        <Age of={query} />
         {rows === undefined ? (
           <Skeleton />
         ) : rows.length === 0 ? (
@@ -173,7 +173,7 @@ function Picture({
       readModels([{ bytes }], { ...UNPLACED, TRIANGLES: WEARABLE.TRIANGLES }),
     );
   };
-  const url = useReading(`picture ${id}`, () => draw().catch(() => undefined)).value;
+  const url = useCachedQuery(`picture ${id}`, () => draw().catch(() => undefined)).value;
   return <div class="work-picture">{url ? <img src={url} alt="" /> : <Icon name={model ? "world" : "ticket"} />}</div>;
 }
 

@@ -10,7 +10,7 @@ import { askLists } from "../../chain/events";
 import type { Site } from "../../chain/site";
 import type { Holder } from "../../chain/transact";
 import { readItems } from "../../play/items";
-import { useReading } from "../../shell/readings";
+import { useCachedQuery } from "../../shell/queries";
 import { itemIdsOf } from "../../wallet/belongings";
 import { assetsOf, worldOf } from "../deeds/contracts";
 import type { Limits } from "../models/readModels";
@@ -74,7 +74,7 @@ export function useOwnWorks(): readonly (ListedWork & { readonly isHeld: boolean
       isHeld: held.includes(each.id),
     }));
   };
-  return useReading(`works of ${owner}`, read, { topics: [owner] }).value ?? [];
+  return useCachedQuery(`works of ${owner}`, read, { topics: [owner] }).value ?? [];
 }
 
 /** Reads a file that the visitor has chosen, unless it is too large. Throws ContentError. */

@@ -17,7 +17,7 @@ const ATTENTION_MS = { index: 20_000, polls: 120_000 } as const;
 const LASTING = ["UNKNOWN", "BAD_REQUEST", "NOT_FOUND"];
 
 /** The last value that was read, with its time in Unix seconds, and the code of a failure after it. */
-export interface Reading<Value> {
+export interface QueryResult<Value> {
   readonly value?: Value;
   readonly at?: number;
   readonly failure?: string;
@@ -79,21 +79,21 @@ async function reread(queryKey: readonly unknown[], topic: string): Promise<void
  * Reads a value through the cache, and again after each action and each change of its topics. A failure keeps the last
  * value, unless that is gone. It is part of the data, because the cache forgets an error at each new attempt.
  */
-export function useReading<Value>(
+export function useCachedQuery<Value>(
   key: string,
   read: () => Promise<Value>,
   { topics = [], everyMs, keepsLast }: Options<Value> = {},
-): Reading<Value> {
+): QueryResult<Value> {
   const queryKey = [readyNetwork()?.id, key];
   const polled = isLive.value || topics.length === 0 ? undefined : WITHOUT_STREAM_MS;
   const { data } = useQuery({
     queryKey,
-    queryFn: (): Promise<Reading<Value>> =>
+    queryFn: (): Promise<QueryResult<Value>> =>
       read().then(
         (value) => ({ value, at: Date.now() / 1_000 }),
         (error: { readonly code?: unknown }) => {
           const failure = typeof error.code === "string" ? error.code : "SERVER_UNAVAILABLE";
-          return { ...(failure !== "UNKNOWN" && queries.getQueryData<Reading<Value>>(queryKey)), failure };
+          return { ...(failure !== "UNKNOWN" && queries.getQueryData<QueryResult<Value>>(queryKey)), failure };
         },
       ),
     placeholderData: (last) => (keepsLast ? last : undefined),
@@ -112,7 +112,7 @@ export function useReading<Value>(
 }
 
 /** Reads a path of the index's API. It follows the address or hash in the path, and any event while somebody looks. */
-export function useApi<Value>(path: string, everyMs: Options<Value>["everyMs"] = () => MINUTE_MS): Reading<Value> {
+export function useApi<Value>(path: string, everyMs: Options<Value>["everyMs"] = () => MINUTE_MS): QueryResult<Value> {
   const [subject] = /\b0x[0-9a-f]{40}([0-9a-f]{24})?\b/.exec(path) ?? [];
-  return useReading(path, () => ask<Value>(server, `/api${path}`), { topics: ["index", subject], everyMs });
+  return useCachedQuery(path, () => ask<Value>(server, `/api${path}`), { topics: ["index", subject], everyMs });
 }
