@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "chai";
-import { MIN_COVERAGE, percent } from "../../tools/coverage/figures";
+import { MIN_COVERAGE, percent } from "../../tools/coverage/stats";
 import { modulesOf } from "../../tools/coverage/plan";
 import { tables, type CoverageSnapshot } from "../../tools/coverage/snapshot";
 import { UNREACHED } from "../../tools/coverage/unreached";

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { byContract, byModule, percent, total } from "../../tools/coverage/figures";
+import { byContract, byModule, percent, total } from "../../tools/coverage/stats";
 import { compared, gapsOf } from "../../tools/coverage/gaps";
 import type { Coverage, SourceCoverage } from "../../tools/coverage/istanbul";
 import { testsMatching, testsOf } from "../../tools/coverage/plan";
@@ -59,9 +59,9 @@ describe("coverage of the contracts", () => {
 
   it("is counted by module and in all, and never rounded up", () => {
     const contracts = byContract(more);
-    const figures = { lines: { covered: 2, all: 2 }, branches: { covered: 3, all: 6 } };
-    expect([contracts, byModule(contracts)]).to.deep.equal([{ "module/Thing.sol": figures }, { module: figures }]);
-    expect(total([figures, figures]).branches).to.deep.equal({ covered: 6, all: 12 });
+    const stats = { lines: { covered: 2, all: 2 }, branches: { covered: 3, all: 6 } };
+    expect([contracts, byModule(contracts)]).to.deep.equal([{ "module/Thing.sol": stats }, { module: stats }]);
+    expect(total([stats, stats]).branches).to.deep.equal({ covered: 6, all: 12 });
     expect(percent({ covered: 9_999, all: 10_000 })).to.equal(99.99);
     expect(percent({ covered: 99_999, all: 100_000 })).to.equal(99.99);
     expect(percent({ covered: 0, all: 0 })).to.equal(100);

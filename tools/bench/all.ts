@@ -11,7 +11,7 @@ const README = join(__dirname, "../../README.md");
 const TABLE = /(?<=<!-- table of npm run bench -- all -->\n)[\s\S]*?(?=<!-- end -->)/;
 
 /** Reads a recorded figure by its file and path. */
-function figure(file: string, path: string): string {
+function measurement(file: string, path: string): string {
   const results: unknown = recorded(file);
   const value = path.split(".").reduce((outer, key) => (outer as Record<string, unknown> | undefined)?.[key], results);
   if (typeof value !== "number") throw new Error(`results/${file}.json has no number at ${path}`);
@@ -47,7 +47,7 @@ async function main(): Promise<void> {
   record("all", { ...origin, seconds });
 
   const rows = ROWS.map(
-    ([description, unit, file, ...paths]) => `| ${description} | ${paths.map((path) => figure(file, path)).join("; ")} ${unit} |`,
+    ([description, unit, file, ...paths]) => `| ${description} | ${paths.map((path) => measurement(file, path)).join("; ")} ${unit} |`,
   );
   const heading = `\`npm run bench -- all\`, ${origin.date}. Chains, servers and clients shared ${origin.machine}.`;
   const table = `\n${heading}\n\n| what | measured |\n| - | - |\n${rows.join("\n")}\n\n`;

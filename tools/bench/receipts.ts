@@ -1,7 +1,7 @@
 import type { ContractTransactionResponse } from "ethers";
 
 /** Gas by key: a number, or a curve by size. */
-export type GasFigures = Readonly<Record<string, number | Readonly<Record<string, number>>>>;
+export type GasReport = Readonly<Record<string, number | Readonly<Record<string, number>>>>;
 
 /** Gas of a transaction, from its receipt. */
 export async function gasOf(sent: Promise<ContractTransactionResponse>): Promise<number> {

@@ -4,8 +4,8 @@ import { join } from "node:path";
 const fileOf = (name: string): string => join(__dirname, "results", `${name}.json`);
 
 /** Writes a benchmark's figures to `results/<name>.json`. */
-export function record(name: string, figures: object): void {
-  writeFileSync(fileOf(name), `${JSON.stringify(figures, null, 2)}\n`);
+export function record(name: string, measurements: object): void {
+  writeFileSync(fileOf(name), `${JSON.stringify(measurements, null, 2)}\n`);
 }
 
 export function recorded(name: string): Record<string, unknown> {
@@ -14,12 +14,12 @@ export function recorded(name: string): Record<string, unknown> {
 
 /** Measures one part after the other, prints each figure, and returns them all. */
 export async function measureParts(parts: readonly (() => Promise<object>)[]): Promise<object> {
-  const figures: Record<string, unknown> = {};
+  const measurements: Record<string, unknown> = {};
   for (const part of parts) {
     for (const [key, value] of Object.entries(await part())) {
-      figures[key] = value;
+      measurements[key] = value;
       console.log(`${key}: ${JSON.stringify(value)}`);
     }
   }
-  return figures;
+  return measurements;
 }

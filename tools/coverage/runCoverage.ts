@@ -5,7 +5,7 @@ import { join, relative, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { format, resolveConfig } from "prettier";
 import { readArguments } from "../arguments";
-import { MIN_COVERAGE, byContract, percent } from "./figures";
+import { MIN_COVERAGE, byContract, percent } from "./stats";
 import { compared, gapsOf, type Gap } from "./gaps";
 import { createApi, instrument, type Instrumented } from "./istanbul";
 import { SHARED, modulesOf, testsMatching, testsOf } from "./plan";

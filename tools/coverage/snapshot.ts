@@ -1,17 +1,17 @@
 import type { ExplainedGap } from "./gaps";
-import { byModule, percent, total, type Figures, type Share } from "./figures";
+import { byModule, percent, total, type CoverageStats, type Share } from "./stats";
 
 /** Content of `tools/snapshots/coverage.json`. */
 export interface CoverageSnapshot {
-  readonly total: Figures;
-  readonly modules: Readonly<Record<string, Figures>>;
-  readonly contracts: Readonly<Record<string, Figures>>;
+  readonly total: CoverageStats;
+  readonly modules: Readonly<Record<string, CoverageStats>>;
+  readonly contracts: Readonly<Record<string, CoverageStats>>;
   /** Uncovered code, each with its reason. */
   readonly gaps: readonly ExplainedGap[];
 }
 
 export function snapshotOf(
-  contracts: Readonly<Record<string, Figures>>,
+  contracts: Readonly<Record<string, CoverageStats>>,
   gaps: readonly ExplainedGap[],
 ): CoverageSnapshot {
   return { total: total(Object.values(contracts)), modules: byModule(contracts), contracts, gaps };
@@ -23,8 +23,8 @@ const code = (text: string): string => `\`${text.replaceAll("|", "\\|")}\``;
 
 /** Returns the tables of `docs/COVERAGE.md`. */
 export function tables({ total: all, modules, gaps }: CoverageSnapshot): string {
-  const named = [...Object.entries(modules).map(([module, figures]) => [`\`${module}\``, figures] as const)];
-  const figures = [...named, ["all", all] as const].map(([name, { lines, branches }]) =>
+  const named = [...Object.entries(modules).map(([module, stats]) => [`\`${module}\``, stats] as const)];
+  const stats = [...named, ["all", all] as const].map(([name, { lines, branches }]) =>
     row([name, said(lines), said(branches)]),
   );
   const reasons = gaps.map((gap) =>
@@ -35,7 +35,7 @@ export function tables({ total: all, modules, gaps }: CoverageSnapshot): string 
     ]),
   );
   return [
-    ...[row(["module", "lines", "branches"]), row(["---", "---", "---"]), ...figures, ""],
+    ...[row(["module", "lines", "branches"]), row(["---", "---", "---"]), ...stats, ""],
     ...(reasons.length === 0
       ? ["Nothing is left."]
       : [row(["where", "what no test takes", "why"]), row(["---", "---", "---"]), ...reasons]),

@@ -22,18 +22,18 @@ function changed(before: unknown, now: unknown): readonly string[] {
   return before === now ? [] : [`${String(before)} → ${String(now)}`];
 }
 
-export type Figures = Readonly<Record<string, unknown>>;
+export type Measurements = Readonly<Record<string, unknown>>;
 
 /** Relative difference to ignore: gas varies with zero bytes in timestamps and hashes. */
 const NOISE = 0.001;
 
 /** Returns `now`, with the figures of `before` where the difference is noise. */
-export function settled(before: Figures, now: Figures): Figures {
+export function settled(before: Measurements, now: Measurements): Measurements {
   return Object.fromEntries(
-    Object.entries(now).map(([path, figure]) => {
+    Object.entries(now).map(([path, measurement]) => {
       const was = before[path];
-      const near = typeof was === "number" && typeof figure === "number" && Math.abs(figure - was) <= NOISE * was;
-      return [path, near ? was : figure];
+      const near = typeof was === "number" && typeof measurement === "number" && Math.abs(measurement - was) <= NOISE * was;
+      return [path, near ? was : measurement];
     }),
   );
 }

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { COMMANDS, runNode } from "../commands";
-import { differences, settled, type Figures } from "./differences";
+import { differences, settled, type Measurements } from "./differences";
 
 /** The gas benchmarks, by the file that each writes. */
 const BENCHES = {
@@ -12,9 +12,9 @@ const BENCHES = {
 } as const;
 
 /** Flattens figures to paths such as `deliver.7.32.100`. */
-function figures(value: unknown, path = ""): readonly (readonly [string, unknown])[] {
+function measurements(value: unknown, path = ""): readonly (readonly [string, unknown])[] {
   if (typeof value !== "object" || value === null) return [[path, value]];
-  return Object.entries(value).flatMap(([key, inner]) => figures(inner, path === "" ? key : `${path}.${key}`));
+  return Object.entries(value).flatMap(([key, inner]) => measurements(inner, path === "" ? key : `${path}.${key}`));
 }
 
 /** Runs all gas benchmarks at once and prints the differences; with `check` their files stay unchanged. True if there is none. */
@@ -23,7 +23,7 @@ export async function snapshotGas(check: boolean): Promise<boolean> {
   const runs = Object.entries(BENCHES).map(async ([results, program]) => {
     const file = resolve(__dirname, "../..", results);
     const text = (): string => (existsSync(file) ? readFileSync(file, "utf8") : "{}");
-    const read = (): Figures => Object.fromEntries(figures(JSON.parse(text())));
+    const read = (): Measurements => Object.fromEntries(measurements(JSON.parse(text())));
     const [before, was] = [text(), read()];
     const status = await runNode(program, "ignore");
     const changed = differences(was, settled(was, read()));

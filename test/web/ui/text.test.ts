@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { calendarFile } from "../../../web/src/ui/calendar";
-import { exactAmount, figure, parseAmount, parseAmountOrZero } from "../../../web/src/ui/text";
+import { exactAmount, formatDecimal, parseAmount, parseAmountOrZero } from "../../../web/src/ui/text";
 
 const COS = { symbol: "COS", decimals: 18 };
 
@@ -44,7 +44,7 @@ describe("A holder's amount", () => {
   });
 
   it("is shown rounded down, and as 0 only if it is 0", () => {
-    const shown = [0n, 1n, 123_456_000_000n, 1_234_999_999n * 10n ** 12n].map((amount) => figure(amount, COS));
+    const shown = [0n, 1n, 123_456_000_000n, 1_234_999_999n * 10n ** 12n].map((amount) => formatDecimal(amount, COS));
     expect(shown).to.deep.equal(["0", "0.000000000000000001", "0.0000001234", "1,234.9999"]);
   });
 });

@@ -5,7 +5,7 @@ import type { DelegatorCrowdMock } from "../../../typechain-types";
 import { MAX_YEARLY_BPS } from "../../../deploy/parameters/staking";
 import { deploy } from "../../../test/support/contracts/crosschain";
 import { DAY, actions, cos, deployDelegation, type Account } from "../../../test/support/contracts/delegation";
-import { CURVE, gasOf, type GasFigures } from "../receipts";
+import { CURVE, gasOf, type GasReport } from "../receipts";
 
 /** Positions opened per transaction by the crowd contract. */
 const CROWD = 80;
@@ -18,7 +18,7 @@ const DEPARTED = 42;
  * delegators, was slashed and has earned, so that every storage slot of the position is new. The variants are an exact
  * approval, and a second delegation.
  */
-export async function delegationGas(): Promise<GasFigures> {
+export async function delegationGas(): Promise<GasReport> {
   const fixture = await deployDelegation(MAX_YEARLY_BPS);
   const { delegation, token, address, registry, vault, validators, delegators } = fixture;
   const { delegate, undelegate, withdraw, claim, slash, fund, reseat } = actions(fixture);

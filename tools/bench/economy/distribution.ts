@@ -1,10 +1,10 @@
 import { declaredHoldings } from "../../../protocol/token/declaredHoldings";
 import { deployDistributions } from "../../../test/support/contracts/distributions";
 import { paramsOf } from "../../../test/support/contracts/qsc";
-import { gasOf, type GasFigures } from "../receipts";
+import { gasOf, type GasReport } from "../receipts";
 
 /** Measures the two transactions that make a token with so many locked allocations. */
-export async function distributionGas(): Promise<GasFigures> {
+export async function distributionGas(): Promise<GasReport> {
   const { of, factory, code, distributions, locked } = await deployDistributions();
   const gas: Record<string, number> = {};
   for (const count of [1, 16]) {

@@ -1,12 +1,12 @@
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { INTERVAL, RENEW_AFTER, admit, deployFull, setBond } from "../../../test/support/contracts/validators";
-import { gasOf, type GasFigures } from "../receipts";
+import { gasOf, type GasReport } from "../receipts";
 
 /**
  * Measures gas of a rotation of 21 seats, including the gateway: with one changed seat, and with an unchanged set. Also
  * measures taking the weakest of 21 seats.
  */
-export async function registryGas(): Promise<GasFigures> {
+export async function registryGas(): Promise<GasReport> {
   const fixture = await deployFull();
   const { registry, others } = fixture;
   const challenger = others[0]!;

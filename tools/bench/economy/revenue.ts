@@ -10,7 +10,7 @@ import {
   EPOCH,
   type Shares,
 } from "../../../test/support/contracts/revenue";
-import { CURVE, gasOf, type GasFigures } from "../receipts";
+import { CURVE, gasOf, type GasReport } from "../receipts";
 
 const STREAM = parseEther("1000");
 
@@ -19,7 +19,7 @@ const STREAM = parseEther("1000");
  * an epoch as the first of a week. The curves show a claim by the number of pledges, and by the weeks of revenue since
  * the last claim.
  */
-export async function revenueGas(): Promise<GasFigures> {
+export async function revenueGas(): Promise<GasReport> {
   const fixture = await deploySplitterOverPools();
   const { splitter, pledges, gold, owners, developer, creditor } = fixture;
   const [probe, crowd] = owners;

@@ -18,7 +18,7 @@ import {
   type NodeFixture,
 } from "../../../test/support/contracts/staking";
 import { MAX_YEARLY_BPS } from "../../../deploy/parameters/staking";
-import { CURVE, gasOf, type GasFigures } from "../receipts";
+import { CURVE, gasOf, type GasReport } from "../receipts";
 
 /** Nodes opened per transaction by the crowd contract. */
 const CROWD = 120;
@@ -39,7 +39,7 @@ async function streaming<Fixture extends NodeFixture | COSFixture>(fixture: Fixt
  * for later ones. Claims pay an account without COS; the position's span was ended by an earlier call, or is ended by
  * the claim.
  */
-async function nodeGas(): Promise<GasFigures> {
+async function nodeGas(): Promise<GasReport> {
   const { pool, alice, bob } = await streaming(await deployNodes({ cellularCap: 10, minTakenBps: 1_000 }));
   const pledge = (): Promise<number> => gasOf(pool.connect(alice).pledge(KIND.cellular, 0, { value: PRICE[0] }));
   await pool.connect(bob).pledge(KIND.cellular, 0, { value: PRICE[0] });
@@ -68,7 +68,7 @@ async function nodeGas(): Promise<GasFigures> {
 }
 
 /** Measures a claim among 10, 1,000 and 10,000 stakers: with an ended span, and with one that the claim ends. */
-async function nodeCurves(): Promise<GasFigures> {
+async function nodeCurves(): Promise<GasReport> {
   const nodeClaimByStakers: Record<string, number> = {};
   const nodeClaimThatEndsItByStakers: Record<string, number> = {};
   for (const size of CURVE) {
@@ -101,7 +101,7 @@ async function crowd(pool: NodeStaking, size: number): Promise<void> {
 }
 
 /** Measures a call that processes a hundred positions, which ended a quarter of a week apart. */
-async function walkGas(): Promise<GasFigures> {
+async function walkGas(): Promise<GasReport> {
   const { pool, alice } = await streaming(await deployNodes({ cellularCap: 100 }));
   for (let index = 0; index < 100; ++index) {
     await time.increase(WEEK / 4n);
@@ -112,7 +112,7 @@ async function walkGas(): Promise<GasFigures> {
 }
 
 /** Measures pledges in a pool that has others, by an account that has some. */
-async function cosGas(): Promise<GasFigures> {
+async function cosGas(): Promise<GasReport> {
   const { pool, alice, bob } = await streaming(await deployCOSPool(TERMS, undefined, MAX_YEARLY_BPS));
   const pledge = (): Promise<number> => gasOf(pool.connect(alice).pledge(1, MINIMUM, 0));
   for (const account of [alice, bob]) await pool.connect(account).pledge(1, MINIMUM, 0);
@@ -134,6 +134,6 @@ function receiver(): string {
   return new Wallet(id(`receiver ${toBeHex(++receivers)}`)).address;
 }
 
-export async function stakingGas(): Promise<GasFigures> {
+export async function stakingGas(): Promise<GasReport> {
   return { ...(await nodeGas()), ...(await nodeCurves()), ...(await walkGas()), ...(await cosGas()) };
 }

@@ -3,7 +3,7 @@ import { parseEther, toBeHex } from "ethers";
 import { ethers } from "hardhat";
 import { airdropTree } from "../../../protocol/token/airdrop";
 import { DAY, deployVault, restrict } from "../../../test/support/contracts/token";
-import { CURVE, gasOf, type GasFigures } from "../receipts";
+import { CURVE, gasOf, type GasReport } from "../receipts";
 
 const AMOUNT = parseEther("123.456");
 
@@ -12,7 +12,7 @@ const AMOUNT = parseEther("123.456");
  * logarithm. In 255 of 256 claims an earlier one has written the same word of the bitmap; the first one is measured
  * separately.
  */
-export async function tokenGas(): Promise<GasFigures> {
+export async function tokenGas(): Promise<GasReport> {
   const { manager, vault, cos, treasurer } = await deployVault();
   const airdrop = await ethers.deployContract("MerkleAirdrop", [manager, cos, vault]);
   await restrict(manager, airdrop, ["openRound"]);

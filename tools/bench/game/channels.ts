@@ -11,7 +11,7 @@ import {
   type ChannelFixture,
 } from "../../../test/support/contracts/stateChannels";
 import { deployCOS } from "../../../test/support/contracts/token";
-import { gasOf, type GasFigures } from "../receipts";
+import { gasOf, type GasReport } from "../receipts";
 
 interface Costs {
   readonly openFund: number;
@@ -47,7 +47,7 @@ async function costs(fixture: ChannelFixture, token: string, players: number): P
 /**
  * Measures whole transactions of a channel by number of players: opening with all deposits, cooperative close, dispute.
  */
-export async function channelGas(): Promise<GasFigures> {
+export async function channelGas(): Promise<GasReport> {
   const fixture = await deployChannels();
   const owner = fixture.accounts[0]!;
   const cos = await deployCOS(await owner.getAddress());

@@ -1,9 +1,9 @@
 import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { CAP, DAY, DOCUMENT, accountAt, coveredClub } from "../../../test/support/contracts/cover";
-import { gasOf, type GasFigures } from "../receipts";
+import { gasOf, type GasReport } from "../receipts";
 
 /** Measures whole transactions of a small club and of a full one. The votes ascend, which makes their sorting slow. */
-export async function coverGas(): Promise<GasFigures> {
+export async function coverGas(): Promise<GasReport> {
   const gas: Record<string, number> = {};
   for (const size of [5, 64]) {
     const { by, founding } = await coveredClub(size);

@@ -2,14 +2,14 @@ import { ZeroAddress, id } from "ethers";
 import { fill, deployMarket, orderOf, sign } from "../../../test/support/contracts/market";
 import { SIDE, type MarketOrder } from "../../../protocol/game/marketOrder";
 import { deployCOS } from "../../../test/support/contracts/token";
-import { gasOf, type GasFigures } from "../receipts";
+import { gasOf, type GasReport } from "../receipts";
 
 /**
  * Measures whole transactions of sales with royalty and fee, each for a new order and a buyer without the item.
  * `marketFill` is an ask in BNB by a seller that has sold before; a first sale also writes the seller's storage slot.
  * In COS the seller is paid at once.
  */
-export async function marketGas(): Promise<GasFigures> {
+export async function marketGas(): Promise<GasReport> {
   const fixture = await deployMarket();
   const { market, venue, alice, bob, carol, rival, artist, admin, splitter, assets, operator, potion, sword } = fixture;
   let orders = 0;

@@ -1,8 +1,8 @@
 import { createPoll, deployPolls } from "../../../test/support/contracts/polls";
-import { gasOf, type GasFigures } from "../receipts";
+import { gasOf, type GasReport } from "../receipts";
 
 /** Measures whole transactions of polls of several sizes: the creation, the last registration, and the first vote. */
-export async function pollGas(): Promise<GasFigures> {
+export async function pollGas(): Promise<GasReport> {
   const [polls, gas] = [await deployPolls(), {} as Record<string, number>];
   for (const size of [5, 64, 128]) {
     const { creation, pollId, registrationOf, ballotOf } = await createPoll(polls, size, size - 1);

@@ -2,13 +2,13 @@ import type { TicTacToe } from "../../../typechain-types";
 import { deploy } from "../../../test/support/contracts/crosschain";
 import { BNB } from "../../../test/support/contracts/revenue";
 import { create, deployGames, scripted, STAKE, terms } from "../../../test/support/contracts/gamesFixture";
-import { gasOf, type GasFigures } from "../receipts";
+import { gasOf, type GasReport } from "../receipts";
 
 /** Moves of a game that X wins with its fourth mark. */
 const MOVES = ["0x00", "0x01", "0x04", "0x08", "0x03", "0x05", "0x06"] as const;
 
 /** Measures tic-tac-toe on chain for a stake in BNB; the typical move is the fourth. */
-export async function sessionGas(): Promise<GasFigures> {
+export async function sessionGas(): Promise<GasReport> {
   const fixture = await deployGames();
   const { engine, registry, developer, alice, bob, gold, players } = fixture;
   const rules = await deploy<TicTacToe>("TicTacToe");

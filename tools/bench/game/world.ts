@@ -1,12 +1,12 @@
 import { id, parseEther } from "ethers";
 import { deployWorld, publish } from "../../../test/support/contracts/world";
-import { gasOf, type GasFigures } from "../receipts";
+import { gasOf, type GasReport } from "../receipts";
 
 /**
  * Measures whole transactions in the world, each with an approval of its exact amount before it. `worldClaim` finds its
  * neighbour last of the four; `worldClaimFirst` pays the world's first COS ever.
  */
-export async function worldGas(): Promise<GasFigures> {
+export async function worldGas(): Promise<GasReport> {
   const fixture = await deployWorld();
   const { cos, alice, bob } = fixture;
   const [world, price] = [fixture.world.connect(bob), parseEther("100")];

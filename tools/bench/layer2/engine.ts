@@ -167,5 +167,5 @@ export async function engineRates(): Promise<Record<string, unknown>> {
 
 if (require.main === module) {
   const measure = process.argv[2] as Measure;
-  void MEASURES[measure]().then((figures) => console.log(JSON.stringify(figures)));
+  void MEASURES[measure]().then((measurements) => console.log(JSON.stringify(measurements)));
 }

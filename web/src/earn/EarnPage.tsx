@@ -15,7 +15,7 @@ import {
   amountText,
   dayText,
   durationText,
-  figure,
+  formatDecimal,
   ifValid,
   isSameAddress,
   parseAmount,
@@ -123,11 +123,11 @@ function Totals({ site, view }: ViewProps) {
 function Formula({ site: { cos }, pool, stake }: { readonly site: Site; readonly pool: Pool; readonly stake: Stake }) {
   const [reward, paid] = [amountText(dailyReward(pool, stake), cos), amountText(dailyPaid(pool, stake), cos)];
   const [own, all, day] = [
-    figure(stake.weight, cos),
-    figure(pool.weight + stake.weight, cos),
+    formatDecimal(stake.weight, cos),
+    formatDecimal(pool.weight + stake.weight, cos),
     dayText(pool.fundedUntil),
   ];
-  const limit = "floorWeight" in pool.cap ? figure(pool.cap.floorWeight, cos) : percentText(pool.cap.yearlyBps);
+  const limit = "floorWeight" in pool.cap ? formatDecimal(pool.cap.floorWeight, cos) : percentText(pool.cap.yearlyBps);
   return (
     <details class="formula">
       <summary>{t("How this is computed")}</summary>

@@ -16,7 +16,7 @@ export function exactAmount(amount: bigint, { decimals }: Unit): string {
 }
 
 /** Formats an amount, rounded down to four decimals; below 1 to four digits, so that only zero reads as 0. */
-export function figure(amount: bigint, unit: Unit): string {
+export function formatDecimal(amount: bigint, unit: Unit): string {
   const [whole = "0", all = ""] = exactAmount(amount, unit).split(".");
   const fraction = all.slice(0, 4 + (whole === "0" ? all.search(/[1-9]/) : 0)).replace(/0+$/, "");
   return `${BigInt(whole).toLocaleString("en")}${fraction === "" ? "" : `.${fraction}`}`;
@@ -25,7 +25,7 @@ export function figure(amount: bigint, unit: Unit): string {
 /** Formats an amount with all its digits and its symbol, for a review. */
 export const exactText = (amount: bigint, unit: Unit): string => `${exactAmount(amount, unit)} ${unit.symbol}`;
 
-export const amountText = (amount: bigint, unit: Unit): string => `${figure(amount, unit)} ${unit.symbol}`;
+export const amountText = (amount: bigint, unit: Unit): string => `${formatDecimal(amount, unit)} ${unit.symbol}`;
 
 /**
  * Parses a typed amount above zero. Some keypads have a comma or Chinese signs in the place of the point. A comma that

@@ -6,7 +6,7 @@ export interface Share {
   readonly all: number;
 }
 
-export interface Figures {
+export interface CoverageStats {
   readonly lines: Share;
   readonly branches: Share;
 }
@@ -14,7 +14,7 @@ export interface Figures {
 /** Least coverage of all production contracts together, in percent. */
 export const MIN_COVERAGE = { lines: 99, branches: 97 } as const;
 
-const NONE: Figures = { lines: { covered: 0, all: 0 }, branches: { covered: 0, all: 0 } };
+const NONE: CoverageStats = { lines: { covered: 0, all: 0 }, branches: { covered: 0, all: 0 } };
 
 const shareOf = (hits: readonly number[]): Share => ({ covered: hits.filter((n) => n > 0).length, all: hits.length });
 
@@ -23,30 +23,30 @@ const added = (one: Share, other: Share): Share => ({
   all: one.all + other.all,
 });
 
-export function figuresOf({ l, b }: SourceCoverage): Figures {
+export function statsOf({ l, b }: SourceCoverage): CoverageStats {
   return { lines: shareOf(Object.values(l)), branches: shareOf(Object.values(b).flat()) };
 }
 
-export function total(figures: readonly Figures[]): Figures {
-  return figures.reduce(
+export function total(stats: readonly CoverageStats[]): CoverageStats {
+  return stats.reduce(
     (sum, { lines, branches }) => ({ lines: added(sum.lines, lines), branches: added(sum.branches, branches) }),
     NONE,
   );
 }
 
 /** Returns figures by contract, with paths under `contracts/`; contracts without code are left out. */
-export function byContract(coverage: Coverage): Readonly<Record<string, Figures>> {
-  const figures = Object.keys(coverage)
+export function byContract(coverage: Coverage): Readonly<Record<string, CoverageStats>> {
+  const stats = Object.keys(coverage)
     .sort()
-    .map((source) => [source.replace(/^contracts\//, ""), figuresOf(coverage[source] as SourceCoverage)] as const);
-  return Object.fromEntries(figures.filter(([, { lines, branches }]) => lines.all + branches.all > 0));
+    .map((source) => [source.replace(/^contracts\//, ""), statsOf(coverage[source] as SourceCoverage)] as const);
+  return Object.fromEntries(stats.filter(([, { lines, branches }]) => lines.all + branches.all > 0));
 }
 
-export function byModule(contracts: Readonly<Record<string, Figures>>): Readonly<Record<string, Figures>> {
+export function byModule(contracts: Readonly<Record<string, CoverageStats>>): Readonly<Record<string, CoverageStats>> {
   const moduleOf = (source: string): string => source.split("/")[0] as string;
   const modules = [...new Set(Object.keys(contracts).map(moduleOf))];
   const sourcesOf = (module: string) => Object.entries(contracts).filter(([source]) => moduleOf(source) === module);
-  return Object.fromEntries(modules.map((module) => [module, total(sourcesOf(module).map(([, figures]) => figures))]));
+  return Object.fromEntries(modules.map((module) => [module, total(sourcesOf(module).map(([, stats]) => stats))]));
 }
 
 /** Returns the percentage, rounded down, so that 100 means all. */
