@@ -33,7 +33,7 @@ export interface ChainOptions {
    */
   readonly useAnvil?: boolean;
   /** Blocks behind the home chain's head with available state. Default 128, as on BSC. */
-  readonly keptStates?: number;
+  readonly retainedStates?: number;
 }
 
 const HOME_RULES: EndpointRules = { ...BSC_TESTNET_RULES, ...LOCAL.chains.epochs, obeys: true };
@@ -43,11 +43,11 @@ const AWAY_CHAIN_ID = 31_338;
 const SPARE_ACCOUNT = 9;
 
 /** Starts the home chain behind an endpoint that behaves like BSC's. */
-export async function startHome({ blockTime, keptStates, useAnvil = false }: ChainOptions): Promise<ChainNode> {
+export async function startHome({ blockTime, retainedStates, useAnvil = false }: ChainOptions): Promise<ChainNode> {
   const common = { chainId: HOME_CHAIN_ID, blockTime };
-  const rules = { ...HOME_RULES, ...(keptStates !== undefined && { keptStates }) };
+  const rules = { ...HOME_RULES, ...(retainedStates !== undefined && { retainedStates }) };
   const node = await (useAnvil
-    ? startAnvil({ ...common, keptStates: rules.keptStates, args: ["--accounts", "20", "--base-fee", "0"] })
+    ? startAnvil({ ...common, retainedStates: rules.retainedStates, args: ["--accounts", "20", "--base-fee", "0"] })
     : startHardhatNode({ ...common, baseFee: 0 }));
   const endpoint = await createProxy(node)
     .then(() => BscEndpoint.before(node.url, rules))

@@ -174,7 +174,7 @@ async function startProcesses(
 ): Promise<Processes> {
   const { layer2 = false, onProgress } = options;
   // If one fails to start, the others still start and must be stopped.
-  const kept = (starting: Promise<RelayerProcess>): Promise<RelayerProcess> => {
+  const track = (starting: Promise<RelayerProcess>): Promise<RelayerProcess> => {
     stops.push(async () => (await starting.catch(() => undefined))?.stop());
     return starting;
   };
@@ -182,7 +182,7 @@ async function startProcesses(
   const startRelayers = async (): Promise<readonly RelayerProcess[]> => {
     const started = await Promise.all(
       places.map((place) =>
-        kept(
+        track(
           configure(place, home, away, options).then((config) =>
             startRelayerProcess(config, { ...place.place, preload: options.preload }),
           ),
@@ -193,7 +193,7 @@ async function startProcesses(
     return started;
   };
   const startLayer2 = async (): Promise<RelayerProcess> => {
-    const sequencer = await kept(startSequencer(options, home, operators));
+    const sequencer = await track(startSequencer(options, home, operators));
     await launched(sequencer.url, home);
     onProgress(
       `layer 2: sequencer ${sequencer.url}; the relayers certify its batches, and the first one challenges them`,

@@ -27,7 +27,7 @@ interface IQuorum {
     error EpochsBegun();
     /// @notice The restored signer set shares too few keys with the last set that was installed normally. See
     /// `restoreEpoch`.
-    error TooFewSignersKept(uint256 kept, uint256 needed);
+    error TooFewSignersRetained(uint256 retained, uint256 needed);
     /// @notice `floor` is above the current epoch, which cannot be invalidated.
     error FloorAboveCurrent(uint64 floor, uint64 current);
     /// @notice Signed rotations are arriving faster than one per `ROTATION_DELAY`. Try again at the Unix time
@@ -70,7 +70,7 @@ interface IQuorum {
     /// `RECOVERY` role.
     /// @dev To keep this role from replacing the validators, every quorum of the new set must contain more than a third
     /// of the last set that was not itself restored. If the two sets have `m` and `n` keys, they must share at least
-    /// `⌊m/3⌋ + ⌊n/3⌋ + 1`, or the call reverts with `TooFewSignersKept`. Reverts with `EpochStillValid` if the current
+    /// `⌊m/3⌋ + ⌊n/3⌋ + 1`, or the call reverts with `TooFewSignersRetained`. Reverts with `EpochStillValid` if the current
     /// epoch has not expired.
     function restoreEpoch(Rotation calldata rotation) external;
 

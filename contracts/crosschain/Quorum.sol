@@ -134,14 +134,14 @@ abstract contract Quorum is IQuorum {
 
         address[] memory known = signersOf(elected);
         uint256 size = rotation.signers.length;
-        uint256 kept = 0;
+        uint256 retained = 0;
         for (uint256 i = 0; i < size; ++i) {
-            for (uint256 k = 0; k < known.length; ++k) if (rotation.signers[i] == known[k]) ++kept;
+            for (uint256 k = 0; k < known.length; ++k) if (rotation.signers[i] == known[k]) ++retained;
         }
         // A quorum can omit `size / 3` keys. Even if all of those are shared keys, the shared keys left in the quorum
         // must be more than a third of the `elected` set.
         uint256 needed = size / 3 + known.length / 3 + 1;
-        if (kept < needed) revert TooFewSignersKept(kept, needed);
+        if (retained < needed) revert TooFewSignersRetained(retained, needed);
     }
 
     /// @dev Only the current and previous epochs can be valid, so invalidating the previous one is enough.

@@ -192,9 +192,9 @@ contract Marketplace is IMarketplace, AccessManaged, EIP712, Payouts {
 
         // Interaction
         if (order.token != BNB) {
-            uint256 kept = sale.fee + sale.royalty;
-            _move(order.token, sale.buyer, sale.seller, sale.total - kept);
-            if (kept != 0) _move(order.token, sale.buyer, address(this), kept);
+            uint256 withheld = sale.fee + sale.royalty;
+            _move(order.token, sale.buyer, sale.seller, sale.total - withheld);
+            if (withheld != 0) _move(order.token, sale.buyer, address(this), withheld);
         }
         ASSETS.safeTransferFrom(sale.seller, sale.buyer, order.id, amount, "");
     }

@@ -69,20 +69,20 @@ interface IRollupVault is IPayouts {
         uint16 royaltyBps,
         uint16 feeBps
     );
-    /// @notice Emitted when `payer` fills a fast withdrawal. `PayoutKept` follows if the transfer to the receiver
+    /// @notice Emitted when `payer` fills a fast withdrawal. `PayoutDeferred` follows if the transfer to the receiver
     /// fails.
     /// @param amount The withdrawal's amount minus its fee.
     event ExitAdvanced(bytes32 indexed exitHash, address indexed payer, address indexed receiver, uint256 amount);
     /// @notice Emitted when a withdrawal or royalties are paid, or a balance after a freeze. For a game session, it is
-    /// emitted once per player. `PayoutKept` follows if the transfer fails.
+    /// emitted once per player. `PayoutDeferred` follows if the transfer fails.
     /// @param owner The account that is paid.
     event ExitClaimed(uint32 indexed leaf, address indexed owner, uint32 indexed asset, uint256 amount);
     /// @notice Emitted when an item withdrawal is paid, or an item or mint allowance after a freeze. `ItemsOwed`
     /// follows if the transfer fails.
     event ItemExitClaimed(uint32 indexed leaf, address indexed owner, uint256 indexed id, uint256 amount);
     /// @notice Emitted when a game's layer 2 fees are claimed.
-    /// @param kept The part of `amount` that is added to the reserve for posting costs.
-    event FeesClaimed(uint32 indexed leaf, uint256 indexed gameId, uint32 indexed asset, uint256 amount, uint256 kept);
+    /// @param reserved The part of `amount` that is added to the reserve for posting costs.
+    event FeesClaimed(uint32 indexed leaf, uint256 indexed gameId, uint32 indexed asset, uint256 amount, uint256 reserved);
     /// @notice Emitted when a deposit that was never consumed is refunded after a freeze.
     event Refunded(uint64 indexed entry, address indexed to);
     /// @notice Emitted when a game session is paid out after a freeze. Both arguments are leaf indices.

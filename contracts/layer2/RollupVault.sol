@@ -498,11 +498,11 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
 
     /// @dev Passes on a game's fees, less the share of those in BNB that is kept for posting.
     function _passOn(uint32 index, uint256 gameId, uint32 asset, uint256 amount) private {
-        uint256 kept = asset == BNB_ASSET ? (amount * postingRepayment.shareBps) / BPS : 0;
-        emit FeesClaimed(index, gameId, asset, amount, kept);
+        uint256 reserved = asset == BNB_ASSET ? (amount * postingRepayment.shareBps) / BPS : 0;
+        emit FeesClaimed(index, gameId, asset, amount, reserved);
         heldOf[asset] -= amount;
-        if (asset == BNB_ASSET) _repay(kept);
-        uint256 rest = amount - kept;
+        if (asset == BNB_ASSET) _repay(reserved);
+        uint256 rest = amount - reserved;
         if (rest == 0) return;
         address token = tokenOf(asset);
         if (token == BNB) {
@@ -514,9 +514,9 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
     }
 
     /// @dev Adds to the reserve, and repays from it what posting has cost.
-    function _repay(uint256 kept) private {
+    function _repay(uint256 reserved) private {
         Repayment storage repayment = postingRepayment;
-        uint256 reserve = repayment.reserve + kept;
+        uint256 reserve = repayment.reserve + reserved;
         uint256 amount = Math.min(reserve, uint256(ROLLUP.work().postingGwei) * 1 gwei - repayment.repaid);
         // No overflow: all BNB together is far below 2^128 wei.
         (repayment.reserve, repayment.repaid) = (uint128(reserve - amount), uint128(repayment.repaid + amount));
@@ -524,12 +524,12 @@ contract RollupVault is IRollupVault, IERC1155Receiver, AccessManaged, Payouts {
         _payOrOwe(repayment.receiver, BNB, amount);
     }
 
-    /// @dev Queues an entry and pays its price from `msg.value`. Retains `kept` wei and refunds the rest.
-    function _enqueue(bytes memory entry, uint256 kept) private returns (uint64 number) {
+    /// @dev Queues an entry and pays its price from `msg.value`. Retains `reserved` wei and refunds the rest.
+    function _enqueue(bytes memory entry, uint256 reserved) private returns (uint64 number) {
         uint256 price = ROLLUP.depositPrice();
-        if (msg.value < price + kept) revert WrongDepositPayment(msg.value, price + kept);
+        if (msg.value < price + reserved) revert WrongDepositPayment(msg.value, price + reserved);
         number = ROLLUP.enqueue{value: price}(entry);
-        if (msg.value != price + kept) Address.sendValue(payable(msg.sender), msg.value - price - kept);
+        if (msg.value != price + reserved) Address.sendValue(payable(msg.sender), msg.value - price - reserved);
     }
 
     /// @dev Reverts if the asset is not listed, or if `bps` is not zero and the revenue splitter rejects its token.

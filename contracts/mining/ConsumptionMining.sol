@@ -220,15 +220,15 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
         if (points == 0) return 0;
         uint256 issue = Math.min((points * programme.ceiling) / 1e18, Math.min(programme.dailyIssue, unmined));
         uint256 released = (programme.reserve * issue) / unmined;
-        uint256 kept = (points * OPERATOR_BPS) / BPS;
+        uint256 operatorShare = (points * OPERATOR_BPS) / BPS;
         _days[token][day] = ClosedDay(uint128(points), uint128(issue));
         programme.unmined -= uint128(issue);
         programme.reserve -= uint128(released);
         Account storage operator = _accounts[token][programme.operator];
         operator.mined += uint128(released);
-        operator.earned += uint128(kept);
+        operator.earned += uint128(operatorShare);
         emit MiningDayClosed(token, day, points, issue, released);
-        return uint96(points - kept);
+        return uint96(points - operatorShare);
     }
 
     function _share(IERC20 token, Programme storage programme, uint256 streamed) private {

@@ -23,11 +23,11 @@ contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
         uint64 until;
     }
 
-    /// @dev The state of a genesis operator's reservation. It is `Kept` until the operator stakes its first core node,
+    /// @dev The state of a genesis operator's reservation. It is `Reserved` until the operator stakes its first core node,
     /// and `Used` afterward. All other accounts have `None`.
     enum GenesisPlace {
         None,
-        Kept,
+        Reserved,
         Used
     }
 
@@ -108,7 +108,7 @@ contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
         for (uint256 i = 0; i < count; ++i) {
             address operator = params.genesisOperators[i];
             if (operator == address(0) || isGenesisOperator(operator)) revert InvalidGenesisOperator(i, operator);
-            _genesis[operator] = GenesisPlace.Kept;
+            _genesis[operator] = GenesisPlace.Reserved;
         }
         genesisPlaces = uint32(count);
         _setTreasury(params.treasury);
@@ -349,7 +349,7 @@ contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
             if (!coreOpen() && ++_cellularPledges == CORE_OPENS_AT) emit CoreOpened();
             return;
         }
-        if (_genesis[msg.sender] == GenesisPlace.Kept) {
+        if (_genesis[msg.sender] == GenesisPlace.Reserved) {
             _genesis[msg.sender] = GenesisPlace.Used;
             genesisPlaces -= 1;
         } else {

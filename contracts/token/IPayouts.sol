@@ -7,7 +7,7 @@ pragma solidity 0.8.30;
 /// @dev A token is an ERC-20 address, or the zero address for BNB. Amounts are in the token's smallest unit.
 interface IPayouts {
     /// @notice Emitted when a direct payment fails and the amount is stored for the account to `withdraw` later.
-    event PayoutKept(address indexed account, address indexed token, uint256 amount);
+    event PayoutDeferred(address indexed account, address indexed token, uint256 amount);
     /// @notice Emitted when `account` withdraws what it is owed to `to`.
     event PayoutWithdrawn(address indexed account, address indexed token, address to, uint256 amount);
 

@@ -47,7 +47,7 @@ abstract contract Payouts is IPayouts, ReentrancyGuardTransient {
     function _payOrOwe(address account, address token, uint256 amount) internal {
         if (amount == 0 || BoundedPayment.push(token, account, amount)) return;
         _owe(account, token, amount);
-        emit PayoutKept(account, token, amount);
+        emit PayoutDeferred(account, token, amount);
     }
 
     /// @dev Sends the amount with no gas limit, and reverts on failure. A contract that tracks its total debt overrides

@@ -92,11 +92,11 @@ export interface Recorder {
 }
 
 export function memoryRecorder(): Recorder {
-  let kept: string | undefined;
+  let stored: string | undefined;
   return {
-    load: () => Promise.resolve(kept === undefined ? undefined : (JSON.parse(kept) as DeploymentRecord)),
+    load: () => Promise.resolve(stored === undefined ? undefined : (JSON.parse(stored) as DeploymentRecord)),
     save(record) {
-      kept = JSON.stringify(record);
+      stored = JSON.stringify(record);
       return Promise.resolve();
     },
   };

@@ -21,9 +21,9 @@ export interface BscNodeOptions {
 const TESTNET = 97;
 
 export async function startBscNode({ blockTime, port, chainId = TESTNET }: BscNodeOptions): Promise<BscNode> {
-  const { minPrice, keptStates } = BSC_TESTNET_RULES;
+  const { minPrice, retainedStates } = BSC_TESTNET_RULES;
   const args = ["--base-fee", "0", "--gas-price", `${minPrice}`, "--enable-tx-gas-limit"];
-  const node = await startAnvil({ chainId, hardfork: "osaka", blockTime, slotsInAnEpoch: 1, keptStates, args });
+  const node = await startAnvil({ chainId, hardfork: "osaka", blockTime, slotsInAnEpoch: 1, retainedStates, args });
   const endpoint = await BscEndpoint.before(node.url, BSC_TESTNET_RULES, port).catch(async (error: unknown) => {
     await node.stop();
     throw error;

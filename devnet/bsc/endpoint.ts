@@ -16,7 +16,7 @@ import { VotedChain } from "./votedChain";
 /** Rules of a BSC endpoint. */
 export interface EndpointRules extends PoolRules, EpochRules {
   /** Number of blocks behind the head with available state. */
-  readonly keptStates: number;
+  readonly retainedStates: number;
   /** False for endpoints that refuse `eth_getLogs`, as the official ones do. */
   readonly servesLogs: boolean;
   /**
@@ -32,7 +32,7 @@ export const BSC_TESTNET_RULES: EndpointRules = {
   epochLength: 1_000,
   turnLength: 16,
   lateEvery: 20,
-  keptStates: 128,
+  retainedStates: 128,
   servesLogs: true,
   obeys: false,
 };
@@ -197,7 +197,7 @@ export class BscEndpoint {
     }
     if (!rules.obeys && KEY_METHODS.has(method)) throw new RpcFailure("unknown account");
     if (!rules.obeys && CONTROL_METHOD.test(method)) throw methodNotFound(method);
-    await checkStateAge(this.node, chain, rules.keptStates, method, params);
+    await checkStateAge(this.node, chain, rules.retainedStates, method, params);
     return undefined;
   }
 }

@@ -15,17 +15,17 @@ const STATE_AT: ReadonlyMap<string, number> = new Map([
   ["eth_getProof", 2],
 ]);
 
-/** Refuses a state of more than `kept` blocks ago, as nodes without an archive do. */
+/** Refuses a state of more than `retained` blocks ago, as nodes without an archive do. */
 export async function checkStateAge(
   node: NodeClient,
   chain: VotedChain,
-  kept: number,
+  retained: number,
   method: string,
   params: readonly unknown[],
 ): Promise<void> {
   const at = STATE_AT.get(method);
   const number = at === undefined ? undefined : blockNumberOf(chain, params[at]);
-  if (number === undefined || number >= chain.head.number - kept) return;
+  if (number === undefined || number >= chain.head.number - retained) return;
   const header = await node.ask<{ readonly stateRoot: string }>("eth_getBlockByNumber", [toQuantity(number), false]);
   throw new RpcFailure(`historical state ${header.stateRoot.slice(2)} is not available`);
 }

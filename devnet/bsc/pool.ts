@@ -38,9 +38,9 @@ interface Fees {
 
 const MAX_BYTES = 131_072;
 /** Parsed transactions that are kept. */
-const KEPT = 64;
+const CACHE_SIZE = 64;
 /** Transactions whose proofs are kept. */
-const KEPT_PROOFS = 10_000;
+const CACHED_PROOFS = 10_000;
 const BLOB_GAS = 131_072n;
 /** Percent by which a replacement must raise each of its fees, without and with blobs. */
 const RAISE = 10n;
@@ -53,7 +53,7 @@ const BLOB_RAISE = 100n;
 export class Pool {
   readonly blobs: BlobQueue;
   /** Commitments and proofs of blobs by the hash of their transaction: the node keeps neither. */
-  readonly proofs = new LRUCache<string, BlobProofs>({ max: KEPT_PROOFS });
+  readonly proofs = new LRUCache<string, BlobProofs>({ max: CACHED_PROOFS });
 
   constructor(
     private readonly node: NodeClient,
@@ -157,7 +157,7 @@ interface Signed {
 }
 
 /** By their text: senders repeat a transaction until it is mined, at each endpoint, and parsing takes milliseconds. */
-const parsed = new LRUCache<string, Signed>({ max: KEPT });
+const parsed = new LRUCache<string, Signed>({ max: CACHE_SIZE });
 
 function parse(raw: string): Signed | undefined {
   try {

@@ -40,7 +40,7 @@ export interface AnvilOptions extends NodeOptions {
   /** Blocks per epoch: `finalized` trails `latest` by two epochs. */
   readonly slotsInAnEpoch?: number;
   /** Blocks behind the head whose state is needed. Default, and at most: 1,800. */
-  readonly keptStates?: number;
+  readonly retainedStates?: number;
   readonly args?: readonly string[];
 }
 
@@ -173,7 +173,7 @@ function startAnvilOn(port: number, program: string, options: AnvilOptions): Pro
   const states = mkdtempSync(join(tmpdir(), "anvil-"));
   const cleanUp = (): void => rmSync(states, { recursive: true, force: true, maxRetries: 3 });
   // Twice as many, because a reader's head may lag.
-  const files = Math.min(2 * (options.keptStates ?? Infinity), MAX_STATE_FILES);
+  const files = Math.min(2 * (options.retainedStates ?? Infinity), MAX_STATE_FILES);
   args.push("--cache-path", states, "--max-persisted-states", `${files}`, ...(options.args ?? []));
   return start(program, args, port, options.chainId, {}, cleanUp);
 }

@@ -92,7 +92,7 @@ async function play(
   say("layer 2: two players without BNB have been paid in for");
 
   const receipts: Receipt[] = [];
-  const keep = async <Kept extends Receipt>(sent: Promise<Kept>): Promise<Kept> => {
+  const keep = async <Sent extends Receipt>(sent: Promise<Sent>): Promise<Sent> => {
     const receipt = await sent;
     receipts.push(receipt);
     return receipt;

@@ -29,7 +29,7 @@ export const GAME_ENGINE = new ContractAbi<GameEngineAbi>([
   "error ZeroReceiver()",
   "event MoveMade(uint256 indexed sessionId, address indexed account, bytes move)",
   "event MoveMissed(uint256 indexed sessionId)",
-  "event PayoutKept(address indexed account, address indexed token, uint256 amount)",
+  "event PayoutDeferred(address indexed account, address indexed token, uint256 amount)",
   "event PayoutWithdrawn(address indexed account, address indexed token, address to, uint256 amount)",
   "event PlayerJoined(uint256 indexed sessionId, address indexed account)",
   "event PlayerLeft(uint256 indexed sessionId, address indexed account)",
@@ -84,7 +84,7 @@ export interface GameEngineAbi {
   events: {
     MoveMade: { sessionId: Integer; account: string; move: Bytes };
     MoveMissed: { sessionId: Integer };
-    PayoutKept: { account: string; token: string; amount: Integer };
+    PayoutDeferred: { account: string; token: string; amount: Integer };
     PayoutWithdrawn: { account: string; token: string; to: string; amount: Integer };
     PlayerJoined: { sessionId: Integer; account: string };
     PlayerLeft: { sessionId: Integer; account: string };

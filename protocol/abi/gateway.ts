@@ -56,7 +56,7 @@ export const GATEWAY = new ContractAbi<GatewayAbi>([
   "error SignerBitOutOfRange(uint256 signers, uint256 setSize)",
   "error SignersNotAscending(uint256 index, address signer)",
   "error StaleHeader(uint64 toSeq, uint64 last)",
-  "error TooFewSignersKept(uint256 kept, uint256 needed)",
+  "error TooFewSignersRetained(uint256 retained, uint256 needed)",
   "error TooManyLanes(uint256 max)",
   "error UnknownLane(uint256 chainId)",
   "error UnsupportedAttribute(bytes4 selector)",
@@ -78,7 +78,7 @@ export const GATEWAY = new ContractAbi<GatewayAbi>([
   "event MessageFunded(bytes32 indexed sendId, uint256 amount)",
   "event MessageRetried(bytes32 indexed receiveId)",
   "event MessageSent(bytes32 indexed sendId, bytes sender, bytes recipient, bytes payload, uint256 value, bytes[] attributes)",
-  "event PayoutKept(address indexed account, address indexed token, uint256 amount)",
+  "event PayoutDeferred(address indexed account, address indexed token, uint256 amount)",
   "event PayoutWithdrawn(address indexed account, address indexed token, address to, uint256 amount)",
   "event RegistrySet(address indexed registry)",
   "event ResultRecorded(uint64 indexed targetChainId, uint64 first, uint64 last, uint256 failures, address payout)",
@@ -194,7 +194,7 @@ export interface GatewayAbi {
     MessageFunded: { sendId: Bytes; amount: Integer };
     MessageRetried: { receiveId: Bytes };
     MessageSent: { sendId: Bytes; sender: Bytes; recipient: Bytes; payload: Bytes; value: Integer; attributes: readonly Bytes[] };
-    PayoutKept: { account: string; token: string; amount: Integer };
+    PayoutDeferred: { account: string; token: string; amount: Integer };
     PayoutWithdrawn: { account: string; token: string; to: string; amount: Integer };
     RegistrySet: { registry: string };
     ResultRecorded: { targetChainId: Integer; first: Integer; last: Integer; failures: Integer; payout: string };
@@ -253,7 +253,7 @@ export interface GatewayAbi {
     SignerBitOutOfRange: readonly [signers: Integer, setSize: Integer];
     SignersNotAscending: readonly [index: Integer, signer: string];
     StaleHeader: readonly [toSeq: Integer, last: Integer];
-    TooFewSignersKept: readonly [kept: Integer, needed: Integer];
+    TooFewSignersRetained: readonly [retained: Integer, needed: Integer];
     TooManyLanes: readonly [max: Integer];
     UnknownLane: readonly [chainId: Integer];
     UnsupportedAttribute: readonly [selector: Bytes];

@@ -41,7 +41,7 @@ export const MARKETPLACE = new ContractAbi<MarketplaceAbi>([
   "event FeesCredited(uint256 indexed gameId, address indexed token, uint256 amount)",
   "event OrderCancelled(bytes32 indexed orderHash, address indexed maker)",
   "event OrderFilled(bytes32 indexed orderHash, address indexed maker, uint256 indexed id, address taker, uint8 side, uint256 amount, address token, uint256 total, uint256 fee, uint256 royalty, address royaltyReceiver)",
-  "event PayoutKept(address indexed account, address indexed token, uint256 amount)",
+  "event PayoutDeferred(address indexed account, address indexed token, uint256 amount)",
   "event PayoutWithdrawn(address indexed account, address indexed token, address to, uint256 amount)",
   "function ASSETS() view returns (address)",
   "function MAX_FEE_BPS() view returns (uint16)",
@@ -101,7 +101,7 @@ export interface MarketplaceAbi {
     FeesCredited: { gameId: Integer; token: string; amount: Integer };
     OrderCancelled: { orderHash: Bytes; maker: string };
     OrderFilled: { orderHash: Bytes; maker: string; id: Integer; taker: string; side: Integer; amount: Integer; token: string; total: Integer; fee: Integer; royalty: Integer; royaltyReceiver: string };
-    PayoutKept: { account: string; token: string; amount: Integer };
+    PayoutDeferred: { account: string; token: string; amount: Integer };
     PayoutWithdrawn: { account: string; token: string; to: string; amount: Integer };
   };
   errors: {

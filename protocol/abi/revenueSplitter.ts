@@ -27,7 +27,7 @@ export const REVENUE_SPLITTER = new ContractAbi<RevenueSplitterAbi>([
   "event AuthorityUpdated(address authority)",
   "event EpochClosed(uint8 indexed pool, address indexed token, uint256 indexed epoch, uint256 amount, uint256 rolled)",
   "event NodeShareSet(uint256 bps, uint256 epoch)",
-  "event PayoutKept(address indexed account, address indexed token, uint256 amount)",
+  "event PayoutDeferred(address indexed account, address indexed token, uint256 amount)",
   "event PayoutWithdrawn(address indexed account, address indexed token, address to, uint256 amount)",
   "event RevenueClaimed(uint8 indexed pool, uint256 indexed position, address indexed token, address to, uint256 amount)",
   "event RevenueCredited(bytes32 indexed source, address indexed token, address indexed developer, uint256 epoch, uint256 developerPart, uint256 treasuryPart, uint256 nodes, uint256 pledges)",
@@ -91,7 +91,7 @@ export interface RevenueSplitterAbi {
     AuthorityUpdated: { authority: string };
     EpochClosed: { pool: Integer; token: string; epoch: Integer; amount: Integer; rolled: Integer };
     NodeShareSet: { bps: Integer; epoch: Integer };
-    PayoutKept: { account: string; token: string; amount: Integer };
+    PayoutDeferred: { account: string; token: string; amount: Integer };
     PayoutWithdrawn: { account: string; token: string; to: string; amount: Integer };
     RevenueClaimed: { pool: Integer; position: Integer; token: string; to: string; amount: Integer };
     RevenueCredited: { source: Bytes; token: string; developer: string; epoch: Integer; developerPart: Integer; treasuryPart: Integer; nodes: Integer; pledges: Integer };

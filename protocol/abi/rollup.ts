@@ -74,7 +74,7 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "event FraudProven(uint64 indexed number, bytes32 indexed batchHash, address indexed poster, address prover, uint256 reward)",
   "event LeavingAnnounced(address indexed poster, uint256 withdrawableAt)",
   "event MovesHaltSet(uint64 from, uint64 to)",
-  "event PayoutKept(address indexed account, address indexed token, uint256 amount)",
+  "event PayoutDeferred(address indexed account, address indexed token, uint256 amount)",
   "event PayoutWithdrawn(address indexed account, address indexed token, address to, uint256 amount)",
   "event ProofCommitted(bytes32 indexed commitment, address by)",
   "event RollupFrozen(uint64 indexed number, bytes32 indexed batchHash)",
@@ -212,7 +212,7 @@ export interface RollupAbi {
     FraudProven: { number: Integer; batchHash: Bytes; poster: string; prover: string; reward: Integer };
     LeavingAnnounced: { poster: string; withdrawableAt: Integer };
     MovesHaltSet: { from: Integer; to: Integer };
-    PayoutKept: { account: string; token: string; amount: Integer };
+    PayoutDeferred: { account: string; token: string; amount: Integer };
     PayoutWithdrawn: { account: string; token: string; to: string; amount: Integer };
     ProofCommitted: { commitment: Bytes; by: string };
     RollupFrozen: { number: Integer; batchHash: Bytes };

@@ -49,7 +49,7 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "event Deposited(uint64 indexed entry, address indexed from, address indexed to, uint32 asset, uint128 amount)",
   "event ExitAdvanced(bytes32 indexed exitHash, address indexed payer, address indexed receiver, uint256 amount)",
   "event ExitClaimed(uint32 indexed leaf, address indexed owner, uint32 indexed asset, uint256 amount)",
-  "event FeesClaimed(uint32 indexed leaf, uint256 indexed gameId, uint32 indexed asset, uint256 amount, uint256 kept)",
+  "event FeesClaimed(uint32 indexed leaf, uint256 indexed gameId, uint32 indexed asset, uint256 amount, uint256 reserved)",
   "event GameClosed(uint64 indexed entry, uint256 indexed gameId, uint32 game)",
   "event GameListed(uint64 indexed entry, uint256 indexed gameId, uint32 indexed asset)",
   "event ItemDeposited(uint64 indexed entry, address indexed from, address indexed to, uint256 id, uint64 amount)",
@@ -57,7 +57,7 @@ export const ROLLUP_VAULT = new ContractAbi<RollupVaultAbi>([
   "event ItemListed(uint64 indexed entry, uint256 indexed itemId, uint32 indexed asset, uint16 royaltyBps, uint16 feeBps)",
   "event ItemsOwed(address indexed owner, uint256 indexed id, uint256 amount)",
   "event OwedItemsWithdrawn(address indexed owner, uint256 indexed id, address indexed to, uint256 amount)",
-  "event PayoutKept(address indexed account, address indexed token, uint256 amount)",
+  "event PayoutDeferred(address indexed account, address indexed token, uint256 amount)",
   "event PayoutWithdrawn(address indexed account, address indexed token, address to, uint256 amount)",
   "event PostingRepaid(address indexed receiver, uint256 amount)",
   "event PostingRepaymentSet(address receiver, uint16 shareBps)",
@@ -151,7 +151,7 @@ export interface RollupVaultAbi {
     Deposited: { entry: Integer; from: string; to: string; asset: Integer; amount: Integer };
     ExitAdvanced: { exitHash: Bytes; payer: string; receiver: string; amount: Integer };
     ExitClaimed: { leaf: Integer; owner: string; asset: Integer; amount: Integer };
-    FeesClaimed: { leaf: Integer; gameId: Integer; asset: Integer; amount: Integer; kept: Integer };
+    FeesClaimed: { leaf: Integer; gameId: Integer; asset: Integer; amount: Integer; reserved: Integer };
     GameClosed: { entry: Integer; gameId: Integer; game: Integer };
     GameListed: { entry: Integer; gameId: Integer; asset: Integer };
     ItemDeposited: { entry: Integer; from: string; to: string; id: Integer; amount: Integer };
@@ -159,7 +159,7 @@ export interface RollupVaultAbi {
     ItemListed: { entry: Integer; itemId: Integer; asset: Integer; royaltyBps: Integer; feeBps: Integer };
     ItemsOwed: { owner: string; id: Integer; amount: Integer };
     OwedItemsWithdrawn: { owner: string; id: Integer; to: string; amount: Integer };
-    PayoutKept: { account: string; token: string; amount: Integer };
+    PayoutDeferred: { account: string; token: string; amount: Integer };
     PayoutWithdrawn: { account: string; token: string; to: string; amount: Integer };
     PostingRepaid: { receiver: string; amount: Integer };
     PostingRepaymentSet: { receiver: string; shareBps: Integer };

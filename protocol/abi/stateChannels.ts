@@ -59,7 +59,7 @@ export const STATE_CHANNELS = new ContractAbi<StateChannelsAbi>([
   "event EIP712DomainChanged()",
   "event MoveExpired(bytes32 indexed channelId, uint40 deadline, bytes gameState)",
   "event MovePlayed(bytes32 indexed channelId, uint256 indexed participant, bytes move, uint40 deadline, bytes gameState)",
-  "event PayoutKept(address indexed account, address indexed token, uint256 amount)",
+  "event PayoutDeferred(address indexed account, address indexed token, uint256 amount)",
   "event PayoutWithdrawn(address indexed account, address indexed token, address to, uint256 amount)",
   "function MAX_CHALLENGE_SECONDS() view returns (uint256)",
   "function MAX_DEPOSITS() view returns (uint256)",
@@ -119,7 +119,7 @@ export interface StateChannelsAbi {
     EIP712DomainChanged: Record<never, never>;
     MoveExpired: { channelId: Bytes; deadline: Integer; gameState: Bytes };
     MovePlayed: { channelId: Bytes; participant: Integer; move: Bytes; deadline: Integer; gameState: Bytes };
-    PayoutKept: { account: string; token: string; amount: Integer };
+    PayoutDeferred: { account: string; token: string; amount: Integer };
     PayoutWithdrawn: { account: string; token: string; to: string; amount: Integer };
   };
   errors: {

@@ -15,7 +15,7 @@ export interface BscRules {
 export const BSC_RULES: BscRules = { epochLength: 1_000, voteInterval: 1 };
 
 /** Followed validator sets that are kept: more than five days of them. */
-const KEPT_SETS = 1_024;
+const RETAINED_SETS = 1_024;
 
 /** First block that the set announced in block `epoch` votes for; `size` is the size of the set before it. */
 export function firstTarget(epoch: number, size: number, turnLength: number): number {
@@ -163,7 +163,7 @@ export class BscFinality {
   private add({ validators, turnLength }: Announcement, epoch: number, from: number): void {
     const keys = this.parseKeys(validators.map(({ blsKey }) => blsKey));
     this.sets.push({ epoch, from, size: validators.length, turnLength, keys });
-    if (this.sets.length > KEPT_SETS) this.sets.shift();
+    if (this.sets.length > RETAINED_SETS) this.sets.shift();
   }
 
   /** Returns the validator set whose votes count for this block. */

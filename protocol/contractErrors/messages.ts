@@ -22,7 +22,7 @@ export const MESSAGE_ERRORS: ErrorCatalogue = {
   AccumulatorMismatch: ["the messages are not those that were signed", "fetch messages and signatures again"],
   EpochNotAccepted: ["the signatures are of a set that has ended", "collect them from the current one"],
   EpochsBegun: ["the gateway has had a signer set", "its registry can be named only before that"],
-  TooFewSignersKept: [
+  TooFewSignersRetained: [
     "a quorum of the restored set could do with a third of the last elected one, or less",
     "keep more keys of that set, lost ones too, or add fewer",
   ],

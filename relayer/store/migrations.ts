@@ -171,7 +171,7 @@ export const MIGRATIONS: readonly Migration[] = [
         response text not null,
         check_at bigint not null,
         ended_at bigint,
-        kept_at bigint not null,
+        stored_at bigint not null,
         responses bigint not null,
         primary key (chain_id, contract, channel_id)
       )`,

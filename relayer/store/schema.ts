@@ -168,7 +168,7 @@ export interface Schema {
     /** Unix milliseconds, like the next two columns. */
     check_at: bigint;
     ended_at: bigint | null;
-    kept_at: bigint;
+    stored_at: bigint;
     /** Answers sent so far, over all versions. */
     responses: bigint;
   };

@@ -16,8 +16,8 @@ export function watchtowerObserver(deps: {
   const { log, metrics, clock } = deps;
   return (event: WatchtowerEvent): void => {
     switch (event.kind) {
-      case "state_kept":
-        metrics.statesKept.inc({ chain: `${event.chainId}` });
+      case "state_stored":
+        metrics.statesStored.inc({ chain: `${event.chainId}` });
         log.info(event, "channel state stored");
         return;
       case "state_rejected":

@@ -56,7 +56,7 @@ export const submissionCodec = z.strictObject({
 /** A submitted channel state. */
 export type Submission = z.output<typeof submissionCodec>;
 
-export const keptQuery = z.strictObject({
+export const storedStateQuery = z.strictObject({
   chainId: uint(63),
   channelId: z
     .string()

@@ -6,7 +6,7 @@ import { SUBMISSION_BYTES } from "./submissionMessages";
 import type { Submissions } from "./submissions";
 
 /** Adds the routes by which players hand in channel states. */
-export function submissionRoutes(api: FastifyInstance, submissions: Pick<Submissions, "submit" | "kept">): void {
+export function submissionRoutes(api: FastifyInstance, submissions: Pick<Submissions, "submit" | "storedState">): void {
   const closing = closingSignal(api);
   // Open to any origin: all participants signed what is submitted here, and nothing here is secret.
   const open = { "access-control-allow-origin": "*", "access-control-allow-headers": "content-type" };
@@ -17,6 +17,6 @@ export function submissionRoutes(api: FastifyInstance, submissions: Pick<Submiss
   });
   api.get("/channels/:chainId/:channelId", async (request, reply) => {
     reply.headers(open);
-    return toJson(await submissions.kept(request.params));
+    return toJson(await submissions.storedState(request.params));
   });
 }

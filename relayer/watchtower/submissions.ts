@@ -14,7 +14,7 @@ import { STATE_CHANNELS } from "../../protocol/abi/stateChannels";
 import { isPhase, phaseName, type ChannelView } from "./channelView";
 import type { EmitWatchtower } from "./watchtowerEvents";
 import { RateLimit } from "../../runtime/http/rateLimit";
-import { keptQuery, submissionCodec, type Submission } from "./submissionMessages";
+import { storedStateQuery, submissionCodec, type Submission } from "./submissionMessages";
 
 /** Submissions per address: per second, and at once. */
 const PER_SECOND = 20;
@@ -34,7 +34,7 @@ export interface WatchedChain {
   readonly reader: Pick<ChainReader, "call">;
 }
 
-export interface Kept {
+export interface StoredVersion {
   readonly channelId: string;
   readonly version: bigint;
 }
@@ -71,7 +71,7 @@ export class Submissions {
   }
 
   /** Stores a submitted state, or rejects with an HttpError. Durable when it resolves. */
-  async submit(body: unknown, from: string, signal: AbortSignal): Promise<Kept> {
+  async submit(body: unknown, from: string, signal: AbortSignal): Promise<StoredVersion> {
     try {
       if (!this.rate.allows(from)) {
         throw new HttpError(429, "TOO_MANY_REQUESTS", `at most ${PER_SECOND} states a second from one address`);
@@ -86,14 +86,14 @@ export class Submissions {
   }
 
   /** Returns the stored version of a channel. */
-  async kept(query: unknown): Promise<Kept> {
-    const { chainId, channelId: id } = parseRequest(keptQuery, query);
+  async storedState(query: unknown): Promise<StoredVersion> {
+    const { chainId, channelId: id } = parseRequest(storedStateQuery, query);
     const found = await this.deps.store.channels.find(this.chainOf(chainId), id);
-    if (found === undefined) throw notFound("NOT_KEPT", "no state of this channel is kept here");
+    if (found === undefined) throw notFound("STATE_NOT_FOUND", "no state of this channel is kept here");
     return { channelId: found.channelId, version: found.version };
   }
 
-  private async accept({ chainId, channel, state: given, signatures }: Submission, signal: AbortSignal): Promise<Kept> {
+  private async accept({ chainId, channel, state: given, signatures }: Submission, signal: AbortSignal): Promise<StoredVersion> {
     const { store, clock, emit } = this.deps;
     const chain = this.chainOf(chainId);
     const id = channelId(channel, chain);
@@ -122,9 +122,9 @@ export class Submissions {
 
     const response = encodeResponse(channel, state, signatures);
     const { challengeSeconds } = channel;
-    const kept = await store.channels.keep(chain, { channelId: id, version, challengeSeconds, response }, clock.now());
-    if (!kept) throw new HttpError(409, "STATE_NOT_NEWER", "a newer state of this channel came at the same time");
-    emit({ kind: "state_kept", chainId, channelId: id, version });
+    const wasStored = await store.channels.keep(chain, { channelId: id, version, challengeSeconds, response }, clock.now());
+    if (!wasStored) throw new HttpError(409, "STATE_NOT_NEWER", "a newer state of this channel came at the same time");
+    emit({ kind: "state_stored", chainId, channelId: id, version });
     return { channelId: id, version };
   }
 

@@ -5,7 +5,7 @@ interface OfChannel {
 
 /** All watchtower events; log and metrics handle them by exhaustive switch. */
 export type WatchtowerEvent =
-  | ({ readonly kind: "state_kept"; readonly version: bigint } & OfChannel)
+  | ({ readonly kind: "state_stored"; readonly version: bigint } & OfChannel)
   | { readonly kind: "state_rejected"; readonly code: string; readonly message: string }
   /** A challenge shows a state older than the stored one. */
   | ({ readonly kind: "stale_challenge"; readonly disputed: bigint; readonly version: bigint } & OfChannel)

@@ -60,7 +60,7 @@ const NO_PROOF: ReadonlySet<string> = new Set(["PROOF_UNAVAILABLE", "PROOF_INVAL
 /** Calls after which another endpoint is asked first, so that a lying or stalled one is replaced soon. */
 const ASKED_IN_A_ROW = 64;
 /** Cached answers of calls at final blocks. */
-const KEPT_RESPONSES = 256;
+const CACHED_RESPONSES = 256;
 
 /**
  * Reads a chain through several endpoints, none of which is trusted alone. With BSC's votes not even all of them
@@ -74,7 +74,7 @@ export class EndpointQuorum implements ChainReader, EpochReader, StateReader, Bo
   private readonly agreed: AgreedBlocks;
   private readonly final: FinalBlocks;
   private readonly heads: HeadReader | undefined;
-  private readonly responses = new LRUCache<string, Promise<string>>({ max: KEPT_RESPONSES });
+  private readonly responses = new LRUCache<string, Promise<string>>({ max: CACHED_RESPONSES });
   private readonly proofs: StateProofs;
   private readonly calls: ProvenCalls | undefined;
   private readonly logReader: LogReader;

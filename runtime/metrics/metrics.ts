@@ -21,7 +21,7 @@ export class Metrics {
     "chain",
   ]);
   readonly livenessCalls = this.counter("liveness_calls_total", "Own liveness transactions", ["chain", "call"]);
-  readonly statesKept = this.counter("channel_states_kept_total", "Channel states accepted by the watchtower", [
+  readonly statesStored = this.counter("channel_states_stored_total", "Channel states accepted by the watchtower", [
     "chain",
   ]);
   readonly staleChallenges = this.counter(

@@ -4,7 +4,7 @@ import type { TransactionOutcome } from "../ports";
 import type { TransactionAttempt, TransactionRow } from "./transactionStore";
 
 /** Recent blocks whose state nodes keep (BSC: 128), searched for the block that used a nonce. */
-const KEPT_STATES = 120n;
+const RETAINED_STATES = 120n;
 
 export interface Receipt {
   readonly kind: TransactionAttempt["kind"];
@@ -73,7 +73,7 @@ export class Receipts {
       return quantity(count, "nonce") > nonce;
     };
     let after = quantity(await endpoint.ask("eth_blockNumber", [], signal), "block number");
-    let before = after > KEPT_STATES ? after - KEPT_STATES : 0n;
+    let before = after > RETAINED_STATES ? after - RETAINED_STATES : 0n;
     if (!(await isUsedAt(after)) || (await isUsedAt(before))) return undefined;
     while (after - before > 1n) {
       const middle = (before + after) / 2n;

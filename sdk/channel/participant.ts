@@ -43,7 +43,7 @@ export class Participant {
 
   constructor(
     readonly options: ChannelOptions,
-    private kept: ChannelRecord,
+    private stored: ChannelRecord,
   ) {
     const { acceptanceMs = ACCEPTANCE_MS, channel, guard, venue, key, signatures } = options;
     this.consent = new Consent(this, acceptanceMs);
@@ -55,17 +55,17 @@ export class Participant {
   }
 
   get record(): ChannelRecord {
-    return this.kept;
+    return this.stored;
   }
 
   /** The newest state signed by all. */
   get state(): ChannelState {
-    return this.kept.agreed.state;
+    return this.stored.agreed.state;
   }
 
   /** The newest states that this participant has signed, or that all have. */
   get known(): readonly ChannelState[] {
-    const { agreed, pending } = this.kept;
+    const { agreed, pending } = this.stored;
     return [agreed.state, ...(pending === null ? [] : [pending.state]), ...this.signed];
   }
 
@@ -79,7 +79,7 @@ export class Participant {
 
   /** True while a message of a peer is missing, which may be lost. */
   get isWaiting(): boolean {
-    const { closing, pending, request } = this.kept;
+    const { closing, pending, request } = this.stored;
     if (closing !== null) return closing.signatures.includes(null);
     if (this.isEnding) return false;
     return !this.hasHeardAll || pending !== null || request !== null || this.consent.terms !== null;
@@ -96,8 +96,8 @@ export class Participant {
 
   /** The reason to sign no more states; undefined while states are signed. */
   get endingVerdict(): "STOPPED" | "CLOSING" | undefined {
-    if (this.kept.stopped || this.phase.isEnding) return "STOPPED";
-    return this.kept.closing === null ? undefined : "CLOSING";
+    if (this.stored.stopped || this.phase.isEnding) return "STOPPED";
+    return this.stored.closing === null ? undefined : "CLOSING";
   }
 
   /** Throws STOPPED or CLOSING. */
@@ -130,10 +130,10 @@ export class Participant {
 
   /** Changes the record; resolves when the change is stored. */
   async update(changes: Partial<ChannelRecord>): Promise<void> {
-    this.kept = { ...this.kept, ...changes };
+    this.stored = { ...this.stored, ...changes };
     this.changed.notify();
     try {
-      await this.options.store.save(this.checks.id, encodeRecord(this.kept));
+      await this.options.store.save(this.checks.id, encodeRecord(this.stored));
     } catch (error) {
       // An unstored signature might be given again for another state, so this participant stops for good.
       this.failure = error;

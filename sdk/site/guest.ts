@@ -77,11 +77,11 @@ const clients = new WeakMap<KeyStore, Map<string, LedgerAccount>>();
 
 /** Creates an in-memory `KeyStore`. Its contents are lost when the process exits or the page reloads. */
 export function memoryKeyStore(): KeyStore {
-  const kept = new Map<string, string>();
+  const stored = new Map<string, string>();
   return {
-    get: async (name) => kept.get(name),
-    put: async (name, value) => void kept.set(name, value),
-    remove: async (name) => void kept.delete(name),
+    get: async (name) => stored.get(name),
+    put: async (name, value) => void stored.set(name, value),
+    remove: async (name) => void stored.delete(name),
   };
 }
 
@@ -182,7 +182,7 @@ export async function returning(
   keys: KeyStore,
   { account, stake = 0n, reader }: Choosing = {},
 ): Promise<Guest | undefined> {
-  const signer = await keptSigner(network, owner, keys);
+  const signer = await storedSigner(network, owner, keys);
   if (signer === undefined) return undefined;
   const api = apiOf(server);
   const accounts = await accountsByCoins(reader ?? api, owner);
@@ -220,7 +220,7 @@ export async function richestBalance(api: SequencerApi, owner: string): Promise<
 
 /** Returns the address of this browser's session key for an owner, in lower case. */
 export async function ownKeyOf(network: ReadyNetwork, owner: string, keys: KeyStore): Promise<string | undefined> {
-  return (await keptSigner(network, owner, keys))?.address.toLowerCase();
+  return (await storedSigner(network, owner, keys))?.address.toLowerCase();
 }
 
 /** True if the guest may move at a seat: it was taken by this browser's key, or given to it. */
@@ -252,10 +252,10 @@ async function grant(
   { address, account, budget }: Pick<Guest, "address" | "account" | "budget">,
 ): Promise<Guest> {
   const accounts = await accountsByCoins(apiOf(server), address);
-  const kept = await keptSigner(network, address, keys);
+  const stored = await storedSigner(network, address, keys);
   // A key that is in use keeps its seats. One that was revoked is never granted again.
   const signer =
-    kept !== undefined && accounts.some((each) => keyIn(each, kept)) ? kept : await newKey(network, address, keys);
+    stored !== undefined && accounts.some((each) => keyIn(each, stored)) ? stored : await newKey(network, address, keys);
   const slots = accounts.find(({ index }) => index === account.index)?.keys ?? [];
   const isFull =
     slots.length === MAX_KEYS &&
@@ -271,7 +271,7 @@ async function grant(
   return entered;
 }
 
-async function keptSigner(network: ReadyNetwork, owner: string, keys: KeyStore): Promise<KeySigner | undefined> {
+async function storedSigner(network: ReadyNetwork, owner: string, keys: KeyStore): Promise<KeySigner | undefined> {
   const secret = await keys.get(keyName(network, owner));
   return secret === undefined ? undefined : signerOf(network, secret, keys.signatures);
 }

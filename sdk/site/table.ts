@@ -10,7 +10,7 @@ import type { SessionId } from "../layer2/terms";
 import { ANYONE, type Rules } from "../rules/rules";
 import { Mutex } from "../mutex";
 import { ignoreRejection, playsAt, type Guest, type KeyStore } from "./guest";
-import { noteAfter, parseKept, withMove, type Kept } from "./keptMoves";
+import { noteAfter, parseSavedMoves, withMove, type SavedMove } from "./savedMoves";
 import { isFast } from "./tableTerms";
 import { POSTING_TIMEOUT_SECONDS, PostedWatch, type PostedSources } from "./postedWatch";
 import { progressOf } from "./postedApi";
@@ -134,12 +134,12 @@ export class Table {
    */
   isTold = false;
   private readonly posted: PostedWatch;
-  /** Orders the changes of `kept` and of the view. */
+  /** Orders the changes of `saved` and of the view. */
   private readonly mutex = new Mutex();
-  private kept: readonly Kept[] = [];
-  private pending: Kept | undefined;
+  private saved: readonly SavedMove[] = [];
+  private pending: SavedMove | undefined;
   private pushed: LedgerSession | undefined;
-  private signed: { readonly for: Kept; readonly bytes: Uint8Array; acknowledgedAt?: number } | undefined;
+  private signed: { readonly for: SavedMove; readonly bytes: Uint8Array; acknowledgedAt?: number } | undefined;
   private heldSince: number | undefined;
   private isForceWanted = false;
   /** False while the last change was this player's own, so that the session need not be read. */
@@ -162,7 +162,7 @@ export class Table {
    */
   async follow(signal: AbortSignal): Promise<void> {
     signal.addEventListener("abort", () => this.wake(), { once: true });
-    this.kept = parseKept(await this.options.store.get(this.name));
+    this.saved = parseSavedMoves(await this.options.store.get(this.name));
     for (let failures = 0, failingSince = 0; !signal.aborted;) {
       let again = false;
       try {
@@ -198,8 +198,8 @@ export class Table {
       if ((move.nonce ?? nonce) !== nonce) return "BUSY";
       if ((await this.after(session, seat, move.move)) === undefined) return "ILLEGAL";
       const settled = this.posted.isFast ? nonce : Number(this.posted.table?.nonces[seat] ?? 0);
-      const kept = withMove(this.kept, { ...move, nonce }, settled);
-      const stored = this.options.store.put(this.name, JSON.stringify(kept));
+      const saved = withMove(this.saved, { ...move, nonce }, settled);
+      const stored = this.options.store.put(this.name, JSON.stringify(saved));
       if (
         !(await stored.then(
           () => true,
@@ -207,7 +207,7 @@ export class Table {
         ))
       )
         return "NOT_STORED";
-      this.kept = kept;
+      this.saved = saved;
       await this.describe(session);
       return void this.wake();
     });
@@ -314,11 +314,11 @@ export class Table {
     const [seat, isElsewhere] = [own?.player, own !== undefined && guest !== undefined && !playsAt(guest, own)];
     if (session.phase === "waiting") return this.show({ phase: "waiting", session, seat, isElsewhere });
     const nonce = Number(own?.nonce);
-    const open = isElsewhere ? undefined : this.kept.find((each) => each.nonce === nonce && !each.isReplaced);
+    const open = isElsewhere ? undefined : this.saved.find((each) => each.nonce === nonce && !each.isReplaced);
     const next = open && (await this.after(session, seat as number, open.move));
     this.pending = next === undefined ? undefined : open;
     if (next === undefined) [this.signed, this.heldSince] = [undefined, undefined];
-    const note = this.pending?.note ?? noteAfter(this.kept, nonce, session.state);
+    const note = this.pending?.note ?? noteAfter(this.saved, nonce, session.state);
     const [{ seats }, state] = [session, next ?? session.state];
     const [shares, turn] = [await sharesOf(rules, session.state, seats), await rules.turn(getBytes(session.state))];
     const canPlay = seat !== undefined && !isElsewhere && next === undefined && shares === null;

@@ -125,7 +125,7 @@ export class Host {
 
   /** Returns the claimed parcels of a square: the index's, or else the catalog's. */
   async grid(square: Square): Promise<readonly GridParcel[]> {
-    const parcels = (await this.liveGrid(square)) ?? this.keptGrid(square);
+    const parcels = (await this.liveGrid(square)) ?? this.storedGrid(square);
     const named = parcels.map(async (given) => {
       const parcel = this.bans.shown(given);
       return { ...parcel, name: (await this.world.scene(parcel.scene))?.name };
@@ -238,7 +238,7 @@ export class Host {
     return parcels;
   }
 
-  private keptGrid({ x, y, radius }: Square): readonly GridParcel[] {
+  private storedGrid({ x, y, radius }: Square): readonly GridParcel[] {
     if (!this.catalog.isKnown)
       throw new HttpError(503, "INDEX_UNAVAILABLE", "this host has not reached its index yet: try again");
     const steps = Array.from({ length: 2 * radius + 1 }, (_, at) => at - radius);

@@ -43,14 +43,14 @@ export interface Secrets {
 /** Creates the tables and the secrets if they are missing. Processes that do so at once get the same secrets. */
 export async function openTables(engine: SqlEngine<IdentityTables>): Promise<Secrets> {
   await createMissing(engine, STATEMENTS);
-  const kept = engine.db.selectFrom("identity_secrets").select("secrets");
-  if ((await kept.executeTakeFirst()) === undefined) {
+  const stored = engine.db.selectFrom("identity_secrets").select("secrets");
+  if ((await stored.executeTakeFirst()) === undefined) {
     const { privateKey } = await promisify(generateKeyPair)("rsa", { modulusLength: 2_048 });
     const made: Secrets = { mac: randomBytes(32).toString("hex"), signing: privateKey.export({ format: "jwk" }) };
     const adding = engine.db.insertInto("identity_secrets").values({ id: 1n, secrets: JSON.stringify(made) });
     await adding.onConflict((conflict) => conflict.doNothing()).execute();
   }
-  return JSON.parse((await kept.executeTakeFirstOrThrow()).secrets) as Secrets;
+  return JSON.parse((await stored.executeTakeFirstOrThrow()).secrets) as Secrets;
 }
 
 /** The expiring records of one origin. A request with another `Host` header reaches none of them. */

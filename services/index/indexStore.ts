@@ -183,11 +183,11 @@ export class IndexStore {
   /** Deletes the oldest events of layer 2 whose keys are below `before`, at most `max`. */
   async deleteLayer2Events(before: string, max: number): Promise<void> {
     const expired = `from index_events where chain = ${LAYER2} and key < ?`;
-    const [kept] = await this.query<{ key: string }>(`select key ${expired} order by key limit 1 offset ${max}`, [
+    const [retained] = await this.query<{ key: string }>(`select key ${expired} order by key limit 1 offset ${max}`, [
       before,
     ]);
     for (const rows of [expired, `from index_subjects where ${OF_LAYER2} and key < ?`]) {
-      await this.query(`delete ${rows}`, [kept?.key ?? before]);
+      await this.query(`delete ${rows}`, [retained?.key ?? before]);
     }
   }
 

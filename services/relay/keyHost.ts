@@ -13,14 +13,14 @@ import { vouchesFor } from "../../sdk/relay/voucher";
 import type { Holdings } from "./holdings";
 import type { RelayConfig } from "./relayConfig";
 
-const KEPT = 10_000;
+const CACHE_SIZE = 10_000;
 /** Time for which a holder is not looked up again: a parcel may have many locked files. */
 const HELD_MS = 30_000;
 
 /** Gives the keys of locked files to the holders of their tickets. Its only state is its secret key. */
 export class KeyHost {
-  private readonly responded = new LRUCache<string, true>({ max: KEPT });
-  private readonly holders = new LRUCache<string, Promise<boolean>>({ max: KEPT, ttl: HELD_MS });
+  private readonly responded = new LRUCache<string, true>({ max: CACHE_SIZE });
+  private readonly holders = new LRUCache<string, Promise<boolean>>({ max: CACHE_SIZE, ttl: HELD_MS });
   private readonly warnings: RateLimit;
 
   constructor(

@@ -8,7 +8,7 @@ import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Clock } from "../../runtime/ports";
 import type { Holdings } from "./holdings";
 
-const KEPT = { max: 5_000, ttl: 60_000 } as const;
+const CACHE_OPTIONS = { max: 5_000, ttl: 60_000 } as const;
 /** Time for which a refusal is kept: the account may be buying the item. */
 const REJECTION_CACHE_MS = 3_000;
 const MAX_URI_LENGTH = 512;
@@ -20,7 +20,7 @@ const params = z.strictObject({
 
 /** `GET /relay/wearables/:account/:item`: `{ uri }` of the item's metadata, which is null unless the account holds it. */
 export function addWearables(app: FastifyInstance, holdings: Holdings, perAddress: number, clock: Clock): void {
-  const uris = new LRUCache<string, Promise<string | null>>(KEPT);
+  const uris = new LRUCache<string, Promise<string | null>>(CACHE_OPTIONS);
   const addresses = new RateLimit(perAddress / 8, 6 * perAddress, clock);
   const total = new RateLimit(10, 300, clock);
   const lookUp = async (account: string, item: bigint): Promise<string | null> => {

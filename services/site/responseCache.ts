@@ -2,9 +2,9 @@ import { LRUCache } from "lru-cache";
 import type { Clock } from "../../runtime/ports";
 
 /** Time for which an answer is reused: one block of BSC. */
-const KEPT_MS = 450;
+const CACHE_TTL_MS = 450;
 /** Most characters of all calls and answers. */
-const KEPT_CHARACTERS = 8_000_000;
+const CACHE_CHARACTERS = 8_000_000;
 /** Methods whose answers visitors share. Nonces, estimates and transactions are always asked for. */
 const SHARED: ReadonlySet<string> = new Set([
   "eth_chainId",
@@ -30,8 +30,8 @@ const keyOf = ({ method, params }: Call): string => `${method} ${JSON.stringify(
 
 /** The latest results of one chain, for all visitors. None is older than a receipt that a visitor has seen. */
 export class ResponseCache {
-  private readonly kept = new LRUCache<string, { readonly outcome: Outcome; readonly until: number }>({
-    maxSize: KEPT_CHARACTERS,
+  private readonly cache = new LRUCache<string, { readonly outcome: Outcome; readonly until: number }>({
+    maxSize: CACHE_CHARACTERS,
     sizeCalculation: ({ outcome }, key) => key.length + JSON.stringify(outcome).length,
   });
   /** Highest block of a receipt so far. */
@@ -40,7 +40,7 @@ export class ResponseCache {
   constructor(private readonly clock: Pick<Clock, "monotonic">) {}
 
   get(call: Call): Outcome | undefined {
-    const known = this.kept.get(keyOf(call));
+    const known = this.cache.get(keyOf(call));
     return known !== undefined && this.clock.monotonic() < known.until ? known.outcome : undefined;
   }
 
@@ -56,12 +56,12 @@ export class ResponseCache {
     }
     // A page that has a receipt reads what its transaction changed; these answers may be from before it, too.
     if (this.mined !== mined) {
-      this.kept.clear();
+      this.cache.clear();
       return outcomes;
     }
-    const until = this.clock.monotonic() + KEPT_MS;
+    const until = this.clock.monotonic() + CACHE_TTL_MS;
     for (const { call, outcome } of responded) {
-      if (SHARED.has(call.method) && outcome.result != null) this.kept.set(keyOf(call), { outcome, until });
+      if (SHARED.has(call.method) && outcome.result != null) this.cache.set(keyOf(call), { outcome, until });
     }
     return outcomes;
   }

@@ -24,7 +24,7 @@ const MAX_SEATS = 8;
 const AT_ONCE = 4;
 const HOUR_MS = 3_600_000;
 /** Time for which a player's games are kept. */
-const KEPT_MS = 90 * 24 * HOUR_MS;
+const RETENTION_MS = 90 * 24 * HOUR_MS;
 const RETRY_MS = 5_000;
 
 type Quest = Returned<GameQuestsAbi, "questOf">;
@@ -85,7 +85,7 @@ export class Quests {
       await budget.demand("quests", client, cost);
       await budget.spend("quests", client, cost);
     }
-    const row = { ...player, until: BigInt(clock.now() + KEPT_MS), games: "[]", batch: 0n, tried: 0n, retry_at: 0n };
+    const row = { ...player, until: BigInt(clock.now() + RETENTION_MS), games: "[]", batch: 0n, tried: 0n, retry_at: 0n };
     await db
       .insertInto("sponsor_questers")
       .values(row)
@@ -150,7 +150,7 @@ export class Quests {
       const games = [...before, { opening, hasWon, achievements: `${[...(bits ?? [])][seat] ?? 0n}`, proof }];
       if (lacking(terms, games) < lacking(terms, before))
         await this.update(player, {
-          until: BigInt(clock.now() + KEPT_MS),
+          until: BigInt(clock.now() + RETENTION_MS),
           games: JSON.stringify(games),
           batch: lacking(terms, games) === 0 ? batch : 0n,
         });

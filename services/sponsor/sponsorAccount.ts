@@ -7,7 +7,7 @@ import { lastAttempt } from "../../relayer/store/submitAttempt";
 import type { ChainReader, Clock, GasMarket } from "../../runtime/ports";
 
 /** Time for which a balance and a gas price are reused: strangers' requests ask for both. */
-const KEPT_MS = 10_000;
+const CACHE_TTL_MS = 10_000;
 
 /** Refusal of a call whose value would touch the reserve. */
 export const UNAFFORDABLE = "the sponsor cannot afford it";
@@ -35,7 +35,7 @@ export class SponsorAccount {
   private inFlight = 0n;
   private readonly mined = new Map<string, Mined>();
   private readonly access: ChainAccess;
-  private readonly kept = new Map<string, { readonly wei: Promise<bigint>; readonly until: number }>();
+  private readonly cache = new Map<string, { readonly wei: Promise<bigint>; readonly until: number }>();
 
   constructor(
     chain: ChainConfig,
@@ -79,7 +79,7 @@ export class SponsorAccount {
     this.inFlight += value;
     return this.sendWatched(key, call, signal).finally(() => {
       this.inFlight -= value;
-      this.kept.delete("balance");
+      this.cache.delete("balance");
     });
   }
 
@@ -116,10 +116,10 @@ export class SponsorAccount {
 
   private recent(name: string, read: () => Promise<bigint>): Promise<bigint> {
     const now = this.deps.clock.monotonic();
-    const known = this.kept.get(name);
+    const known = this.cache.get(name);
     if (known !== undefined && now < known.until) return known.wei;
     const wei = read();
-    this.kept.set(name, { wei, until: now + KEPT_MS });
+    this.cache.set(name, { wei, until: now + CACHE_TTL_MS });
     return wei;
   }
 }

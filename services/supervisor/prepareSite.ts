@@ -5,7 +5,7 @@ import { HAS_BOND } from "../../relayer/app/doctor/layer2Findings";
 import { RelayerError } from "../../runtime/errors";
 import { launch, formatLaunch, planLaunch } from "./launch";
 import type { SiteConfig } from "./siteConfig";
-import { keptFacts, siteFacts } from "./siteFacts";
+import { storedFacts, siteFacts } from "./siteFacts";
 import { chainFindings, machineFindings } from "./siteFindings";
 
 /**
@@ -20,7 +20,7 @@ export async function prepareSite(site: SiteConfig, yes: boolean, say: (line: st
   const warn = (message: string, { path }: Readonly<Record<string, unknown>>) => say(`! ${String(path)}: ${message}`);
   const findings = await chainFindings(site, { prompt: undefined, warn }, signal);
   const forLaunch = findings.filter(({ check }) => check !== HAS_BOND);
-  const planning = keptFacts(site) === undefined ? planLaunch(site, signal) : undefined;
+  const planning = storedFacts(site) === undefined ? planLaunch(site, signal) : undefined;
   const plan = await planning?.catch((error: unknown) => {
     // A wrong record or endpoint explains it better.
     demand(forLaunch);

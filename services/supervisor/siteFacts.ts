@@ -25,17 +25,17 @@ export interface SiteFacts extends Pick<ReadyNetwork, "rollup" | "id" | "challen
 const fileOf = ({ directory }: SiteConfig): string => join(directory, "facts.json");
 
 /** Returns the facts of an earlier start, if any. Throws CONFIG_INVALID if they are another deployment's. */
-export function keptFacts(site: SiteConfig): SiteFacts | undefined {
+export function storedFacts(site: SiteConfig): SiteFacts | undefined {
   if (!existsSync(fileOf(site))) return undefined;
-  const kept = JSON.parse(readFileSync(fileOf(site), "utf8")) as SiteFacts;
-  if (kept.rollup === site.rollup.address) return { ...kept, games: site.games ?? kept.games };
-  throw configError([`directory: ${site.directory} belongs to the rollup ${kept.rollup}: give this deployment a new one`]);
+  const stored = JSON.parse(readFileSync(fileOf(site), "utf8")) as SiteFacts;
+  if (stored.rollup === site.rollup.address) return { ...stored, games: site.games ?? stored.games };
+  throw configError([`directory: ${site.directory} belongs to the rollup ${stored.rollup}: give this deployment a new one`]);
 }
 
 /** Returns the kept facts, or reads and keeps them. Throws CONFIG_INVALID if a game is missing, and as `findGames`. */
 export async function siteFacts(site: SiteConfig, signal: AbortSignal): Promise<SiteFacts> {
-  const kept = keptFacts(site);
-  if (kept !== undefined) return kept;
+  const stored = storedFacts(site);
+  if (stored !== undefined) return stored;
   const games = await findGames(site, signal);
   if (!GAMES.every((game) => game in games)) {
     const remedy = "`site run` registers them where the sequencer's key is; or name their numbers in games";

@@ -28,7 +28,7 @@ export const terminalLiarsDice: Board = {
     const { seat = -1, secretFile } = position;
     const secrets = secretsIn(secretFile);
     const own = await ownDice(view, seat, secrets);
-    const isKept = (await ownSecret(view, seat, secrets)) !== undefined;
+    const isSaved = (await ownSecret(view, seat, secrets)) !== undefined;
     return [
       phase === "over" ? `  over in round ${round}` : `  round ${round + 1}: ${phase}`,
       ...view.dice.map((dice, player) => {
@@ -36,7 +36,7 @@ export const terminalLiarsDice: Board = {
         return `  player ${player}${you} has ${dice} ${dice === 1 ? "die" : "dice"}`;
       }),
       ...(bid === undefined ? [] : [`  player ${bid.bidder} bid ${bid.quantity}x${bid.face}`]),
-      ...(isKept ? [`  your secret is kept in ${secretFile}: without this file you lose`] : []),
+      ...(isSaved ? [`  your secret is kept in ${secretFile}: without this file you lose`] : []),
     ];
   },
   async move(text, position) {

@@ -24,11 +24,11 @@ export const terminalRockPaperScissors: Board = {
       if (choice !== undefined) return `shows ${choice}`;
       return commitments[player] === undefined ? "has not chosen" : "has chosen";
     });
-    const isKept = seat !== undefined && (await ownChoice(view, seat, secretsIn(secretFile))) !== undefined;
+    const isSaved = seat !== undefined && (await ownChoice(view, seat, secretsIn(secretFile))) !== undefined;
     return [
       `  round ${played + 1} of ${rounds}, ${wins.join(" : ")}`,
       ...stands.map((stand, player) => `  ${name(player)} ${stand}`),
-      ...(isKept ? [`  your choice is kept in ${secretFile}: without this file you lose`] : []),
+      ...(isSaved ? [`  your choice is kept in ${secretFile}: without this file you lose`] : []),
     ];
   },
   async move(text, position) {

@@ -2,7 +2,7 @@ import { mkdir, open, readFile, rename } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { Secrets } from "../../sdk/games/gameBoard";
 
-type Kept = Readonly<Record<string, string>>;
+type SavedSecrets = Readonly<Record<string, string>>;
 
 /** Secrets in a file, which is on disk before a commitment is used. */
 export function secretsIn(file: string): Secrets {
@@ -17,12 +17,12 @@ export function secretsIn(file: string): Secrets {
   };
 }
 
-async function write(file: string, kept: Kept): Promise<void> {
+async function write(file: string, saved: SavedSecrets): Promise<void> {
   await mkdir(dirname(file), { recursive: true, mode: 0o700 });
   const draft = `${file}.${process.pid}.tmp`;
   const handle = await open(draft, "w", 0o600);
   try {
-    await handle.writeFile(`${JSON.stringify(kept, undefined, 2)}\n`);
+    await handle.writeFile(`${JSON.stringify(saved, undefined, 2)}\n`);
     await handle.sync();
   } finally {
     await handle.close();
@@ -30,9 +30,9 @@ async function write(file: string, kept: Kept): Promise<void> {
   await rename(draft, file);
 }
 
-async function readAll(file: string): Promise<Kept> {
+async function readAll(file: string): Promise<SavedSecrets> {
   try {
-    return JSON.parse(await readFile(file, "utf8")) as Kept;
+    return JSON.parse(await readFile(file, "utf8")) as SavedSecrets;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return {};
     throw error;

@@ -34,7 +34,7 @@ export async function findHoldings(
   for (let asset = (await vault.assetCount()) - 1n; asset > 0n; asset--) tokens.add(await vault.tokenOf(asset));
   const logged = await eventsSince(session.provider, record.contracts.RevenueSplitter?.block ?? 0, async (from, to) => [
     ...(await splitter.queryFilter(splitter.filters.TokenAllowed(), from, to)).map(({ args }) => args.token),
-    ...(await channels.queryFilter(channels.filters.PayoutKept(account), from, to)).map(({ args }) => args.token),
+    ...(await channels.queryFilter(channels.filters.PayoutDeferred(account), from, to)).map(({ args }) => args.token),
     ...(await vault.queryFilter(vault.filters.ItemsOwed(account), from, to)).map(({ args }) => args.id),
   ]);
   if (logged === undefined) {

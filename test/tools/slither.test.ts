@@ -34,14 +34,14 @@ describe("the triage of what Slither finds", () => {
 
   it("takes a reason for a function or for a whole contract, of the same detector alone", () => {
     const found = [finding("a", fund), finding("b", fund), finding("c", taken)];
-    const { unexplained, stale, kept } = compare(found, [
+    const { unexplained, stale, triaged } = compare(found, [
       { check: "a", where: ["Vault.fund"], reason },
       { check: "b", where: ["Vault.fun"], reason },
       { check: "c", where: ["Vault"], reason },
     ]);
     expect(unexplained).to.deep.equal([found[1]]);
     expect(stale).to.deep.equal(["b Vault.fun"]);
-    expect(kept).to.equal(2);
+    expect(triaged).to.equal(2);
   });
 
   it("drops what is about a dependency or a mock, and keeps what only touches one", () => {
@@ -65,7 +65,7 @@ describe("the triage of what Slither finds", () => {
     );
     expect(found.map(subjectOf)).to.deep.equal(["Gateway._checkQuorum", "Inbox._checkQuorum"]);
     const elsewhere = { check: "a", where: ["Gateway.pauseAll", "Outbox.quote"], reason };
-    expect(compare(found, [elsewhere])).to.deep.equal({ unexplained: found, stale: ["a Outbox.quote"], kept: 0 });
+    expect(compare(found, [elsewhere])).to.deep.equal({ unexplained: found, stale: ["a Outbox.quote"], triaged: 0 });
     expect(notAnalysed("INFO:Slither:. analyzed")).to.deep.equal([]);
   });
 

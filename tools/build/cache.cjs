@@ -12,7 +12,7 @@ const IGNORED = /^\.|\.md$|^(node_modules|dist|deployments)$/;
 /** Age after which a temporary folder can only belong to a build that was killed. */
 const ABANDONED_MS = 3_600_000;
 /** Number of recent builds that are kept for each target, because programs may still be running from them. */
-const KEPT_BUILDS = 8;
+const RETAINED_BUILDS = 8;
 /** Number of times that a build is attempted if its inputs keep changing while it runs. */
 const MAX_ATTEMPTS = 3;
 const MAX_RENAMES = 20;
@@ -106,7 +106,7 @@ function prune(output) {
       .map((name) => join(dirname(output), name))
       .map((path) => ({ path, modifiedMs: fs.statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0 }))
       .sort((a, b) => b.modifiedMs - a.modifiedMs);
-  const oldBuilds = siblings(`${basename(output)}-`).slice(KEPT_BUILDS);
+  const oldBuilds = siblings(`${basename(output)}-`).slice(RETAINED_BUILDS);
   const abandoned = siblings(`.${basename(output)}-`).filter(
     ({ modifiedMs }) => Date.now() - modifiedMs > ABANDONED_MS,
   );

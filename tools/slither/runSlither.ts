@@ -52,10 +52,10 @@ function main(): number {
     const output = slitherOutputSchema.parse(JSON.parse(readFileSync(file, "utf8")));
     const triage = triageSchema.parse(JSON.parse(readFileSync(join(REPOSITORY, "slither.triage.json"), "utf8")));
     const findings = [...notAnalysed(slither.stderr), ...output.results.detectors.filter(isOurs)];
-    const { unexplained, stale, kept } = compare(findings, triage);
+    const { unexplained, stale, triaged } = compare(findings, triage);
     for (const finding of unexplained) console.log(`${finding.check} ${subjectOf(finding)}\n${finding.description}`);
     for (const entry of stale) console.log(`slither.triage.json explains a finding that does not exist: ${entry}`);
-    console.log(`Slither ${VERSION}: ${kept} kept for a reason, ${unexplained.length} without one`);
+    console.log(`Slither ${VERSION}: ${triaged} kept for a reason, ${unexplained.length} without one`);
     return unexplained.length + stale.length === 0 ? 0 : 1;
   } finally {
     rmSync(folder, { recursive: true, force: true });

@@ -91,7 +91,7 @@ export interface Outcome {
   readonly unexplained: readonly Finding[];
   /** Explanations without a finding. */
   readonly stale: readonly string[];
-  readonly kept: number;
+  readonly triaged: number;
 }
 
 /**
@@ -116,5 +116,5 @@ export function compare(findings: readonly Finding[], triage: Triage): Outcome {
       .filter((name) => !used.has(`${check} ${name}`) && !skipped.includes(contractOf(name)))
       .map((name) => `${check} ${name}`),
   );
-  return { unexplained, stale, kept: findings.length - unexplained.length };
+  return { unexplained, stale, triaged: findings.length - unexplained.length };
 }

@@ -30,8 +30,8 @@ library RoundRobin {
         int256 highest = type(int256).min;
         for (uint256 i = 0; i < members.length; ++i) {
             // Limits the credit, so that a short-lived high weight does not affect turns for years.
-            int256 kept = SignedMath.max(-total, SignedMath.min(total, self.credit[members[i]]));
-            int256 credit = kept + int256(weights[i] + 1);
+            int256 clamped = SignedMath.max(-total, SignedMath.min(total, self.credit[members[i]]));
+            int256 credit = clamped + int256(weights[i] + 1);
             self.credit[members[i]] = credit;
             if (credit > highest) (highest, chosen) = (credit, members[i]);
         }

@@ -98,11 +98,11 @@ export class Watcher {
     const { store, startBlock } = this.deps;
     const position = await store.lanes.position(this.lane);
     const initial = initialCursor(this.lane, startBlock - 1n);
-    if (position === undefined) return this.withKept(initial);
+    if (position === undefined) return this.withStored(initial);
     const message = await store.blocks.lastMessage(this.lane);
     const result = await store.blocks.lastResult(this.lane);
     this.stored = position.block;
-    return this.withKept({
+    return this.withStored({
       block: position.block,
       state: {
         toSeq: message?.seq ?? 0n,
@@ -117,7 +117,7 @@ export class Watcher {
   }
 
   /** Restores the position from the cursor and the stored logs after it. */
-  private async withKept(cursor: LaneCursor): Promise<Position> {
+  private async withStored(cursor: LaneCursor): Promise<Position> {
     let ahead = cursor;
     for (;;) {
       const page = await this.deps.store.unprovenLogs.next(this.lane, ahead.block);
@@ -256,7 +256,7 @@ export class Watcher {
     this.turn += 1;
     if (pages === 0) return;
     await this.deps.store.unprovenLogs.dropNewest(this.lane, pages);
-    this.position = await this.withKept((this.position as Position).cursor);
+    this.position = await this.withStored((this.position as Position).cursor);
   }
 
   /** Records the stored logs, which are proven up to `block`, page by page. */

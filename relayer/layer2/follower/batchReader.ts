@@ -15,7 +15,7 @@ import { firstBatch } from "../contract/rollupCalls";
 /** Cached parents: more than the batches of a seven-day challenge window, one every 15 s. */
 const KNOWN_PARENTS = 65_536;
 /** Bytes of segments cached between finding a batch and executing it. */
-const KEPT_BYTES = 64 * 1024 * 1024;
+const CACHE_BYTES = 64 * 1024 * 1024;
 
 /** Batches on the way back from which on earlier blocks are read ahead. */
 const LONG_WAY = 3;
@@ -26,7 +26,7 @@ const LONG_WAY = 3;
  */
 export class BatchReader {
   /** Found batches. The last ones found are executed first, so the oldest are evicted. */
-  private readonly kept: LRUCache<string, Posting>;
+  private readonly cached: LRUCache<string, Posting>;
   private readonly postings: PostingReader;
   /** Parents of found batches, so that an interrupted search continues where it stopped. */
   private readonly parents = new LRUCache<string, BatchPlace>({ max: KNOWN_PARENTS });
@@ -38,9 +38,9 @@ export class BatchReader {
       readonly crypto: LedgerCrypto;
       readonly prover: Pick<BlobProver, "commit" | "verify">;
     },
-    keptLimit = KEPT_BYTES,
+    cacheBytes = CACHE_BYTES,
   ) {
-    this.kept = new LRUCache({ maxSize: keptLimit, sizeCalculation: sizeOf });
+    this.cached = new LRUCache({ maxSize: cacheBytes, sizeCalculation: sizeOf });
     this.postings = new PostingReader(rollup, deps);
   }
 
@@ -68,7 +68,7 @@ export class BatchReader {
 
   private async parentOf(place: BatchPlace, signal: AbortSignal): Promise<BatchPlace> {
     const posting = await this.postings.find(place, signal);
-    this.kept.set(place.hash, posting);
+    this.cached.set(place.hash, posting);
     const { number, parent } = posting.batch;
     const before = { number: number - 1n, hash: hexlify(parent), blockNumber: posting.parentBlock };
     this.parents.set(place.hash, before);
@@ -78,9 +78,9 @@ export class BatchReader {
   /** Returns a batch with its data. */
   async read(place: BatchPlace, signal: AbortSignal): Promise<PostedBatch> {
     const { hash } = place;
-    const kept = this.kept.get(hash);
-    this.kept.delete(hash);
-    const { batch, segments, blobs } = kept ?? (await this.postings.find(place, signal));
+    const cached = this.cached.get(hash);
+    this.cached.delete(hash);
+    const { batch, segments, blobs } = cached ?? (await this.postings.find(place, signal));
     return blobs === undefined ? { batch, hash, segments } : this.fromBlobs({ batch, hash }, blobs, signal);
   }
 

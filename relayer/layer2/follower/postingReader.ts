@@ -12,7 +12,7 @@ export interface BatchPlace {
 }
 
 /** Blocks whose postings are cached. */
-const KEPT_BLOCKS = 16;
+const CACHED_BLOCKS = 16;
 /** Blocks read concurrently on a long way back. */
 const BLOCKS_AHEAD = 8;
 /** Most blocks searched at once for earlier batches: 37 minutes on BSC. */
@@ -23,7 +23,7 @@ const SEARCHED_BLOCKS = 5_000n;
  * are read if an endpoint has logs.
  */
 export class PostingReader {
-  private readonly blocks = new LRUCache<bigint, readonly Posting[]>({ max: KEPT_BLOCKS });
+  private readonly blocks = new LRUCache<bigint, readonly Posting[]>({ max: CACHED_BLOCKS });
   /** Earlier blocks with batches according to an endpoint, descending. */
   private earlier: readonly bigint[] = [];
   /** Blocks to search at once: fewer after an answer for fewer. */

@@ -27,7 +27,7 @@ interface Expected extends QueuedEntry {
 /** Old blocks that are skipped at once if no endpoint has their logs any more. */
 const BLOCKS_WITHOUT_LOGS = 20_000n;
 /** Age up to which every endpoint should have logs. */
-const LOGS_KEPT_SECONDS = 86_400n;
+const LOG_RETENTION_SECONDS = 86_400n;
 /** Missing entries that are searched concurrently. */
 const CONCURRENT = 16n;
 /** Endpoints that are asked in turn for a missing log. */
@@ -65,7 +65,7 @@ export class QueueReader {
       const { logs, to } = await reader.logs({ ...query, to: block.number }, signal).catch(async (error: unknown) => {
         if (!(error instanceof RelayerError) || error.code !== "LOGS_INCOMPLETE") throw error;
         const timestamp = await reader.timestampOf(cursor + 1n, signal);
-        if (block.timestamp - timestamp < LOGS_KEPT_SECONDS) throw error;
+        if (block.timestamp - timestamp < LOG_RETENTION_SECONDS) throw error;
         // No endpoint has these logs any more: missing entries are searched individually when needed.
         const end = cursor + BLOCKS_WITHOUT_LOGS;
         return { logs: [], to: end < block.number ? end : block.number };
@@ -79,37 +79,37 @@ export class QueueReader {
   async entries(from: bigint, to: bigint, block: VerifiedBlock, signal: AbortSignal): Promise<readonly Uint8Array[]> {
     if (to <= from) return [];
     const { store, view } = this.deps;
-    const kept = new Map(await store.rollup.entries(this.rollup, from, to));
+    const stored = new Map(await store.rollup.entries(this.rollup, from, to));
     const [previous, { queueHash, queuedAt }] = await Promise.all([
       from === 0n ? undefined : view.entry(from - 1n, block, signal),
       view.entry(to - 1n, block, signal),
     ]);
     const expected = { before: previous?.queueHash ?? EMPTY_QUEUE_HASH, queueHash, queuedAt };
-    await this.repair(kept, [from, to], expected, block, signal);
-    return Array.from({ length: Number(to - from) }, (_, i) => kept.get(from + BigInt(i)) as Uint8Array);
+    await this.repair(stored, [from, to], expected, block, signal);
+    return Array.from({ length: Number(to - from) }, (_, i) => stored.get(from + BigInt(i)) as Uint8Array);
   }
 
-  /** Verifies a range of `kept`; finds wrong and missing entries by bisection, and replaces them, in the store too. */
+  /** Verifies a range of `stored`; finds wrong and missing entries by bisection, and replaces them, in the store too. */
   private async repair(
-    kept: Map<bigint, Uint8Array>,
+    stored: Map<bigint, Uint8Array>,
     [from, to]: readonly [bigint, bigint],
     expected: Expected,
     block: VerifiedBlock,
     signal: AbortSignal,
   ): Promise<void> {
     const { store, view } = this.deps;
-    if (hashAfter(expected.before, kept, from, to) === expected.queueHash) return;
+    if (hashAfter(expected.before, stored, from, to) === expected.queueHash) return;
     if (to - from === 1n) {
-      if (kept.has(from)) await store.rollup.dropEntry(this.rollup, from);
+      if (stored.has(from)) await store.rollup.dropEntry(this.rollup, from);
       const found = await this.find(from, expected, block, signal);
-      kept.set(from, found);
+      stored.set(from, found);
       return store.rollup.keepEntries(this.rollup, new Map([[from, found]]), undefined);
     }
     const middle = (from + to) / 2n;
     const { queueHash, queuedAt } = await view.entry(middle - 1n, block, signal);
-    const lower = this.repair(kept, [from, middle], { ...expected, queueHash, queuedAt }, block, signal);
+    const lower = this.repair(stored, [from, middle], { ...expected, queueHash, queuedAt }, block, signal);
     if (to - from > CONCURRENT) await lower;
-    await Promise.all([lower, this.repair(kept, [middle, to], { ...expected, before: queueHash }, block, signal)]);
+    await Promise.all([lower, this.repair(stored, [middle, to], { ...expected, before: queueHash }, block, signal)]);
   }
 
   /** Searches an entry that was missing in the logs. */
@@ -225,13 +225,13 @@ function unheld(error: unknown): undefined {
 /** Hash of the queue after a range of entries; undefined if one is missing. */
 function hashAfter(
   before: string,
-  kept: ReadonlyMap<bigint, Uint8Array>,
+  stored: ReadonlyMap<bigint, Uint8Array>,
   from: bigint,
   to: bigint,
 ): string | undefined {
   let hash = before;
   for (let number = from; number < to; number++) {
-    const entry = kept.get(number);
+    const entry = stored.get(number);
     if (entry === undefined) return undefined;
     hash = nextQueueHash(hash, entry);
   }

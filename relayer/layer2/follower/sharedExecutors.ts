@@ -6,7 +6,7 @@ import type { RulesExecutor } from "../../../sdk/rules/rulesExecutor";
 /** Least `callGas` of a game whose answers are kept: a lighter call takes hardly longer than looking it up. */
 const HEAVY_GAS = 100_000;
 /** Most answers in memory, whatever players submit. */
-const KEPT = 2_048;
+const CACHE_SIZE = 2_048;
 
 /** Rules as a process's sequencer and its follower call them. */
 export interface SharedExecutors {
@@ -19,18 +19,18 @@ export interface SharedExecutors {
  * a posted batch runs them again. Rules are pure, and an answer is reused only for the same call: results do not change.
  */
 export function sharedExecutors(rules: RulesExecutor): SharedExecutors {
-  const kept = new LRUCache<string, NonNullable<RulesResult>>({ max: KEPT });
+  const cache = new LRUCache<string, NonNullable<RulesResult>>({ max: CACHE_SIZE });
   return {
     ofSequencer: {
       execute: async (call, meter) => {
         const result = await rules.execute(call, meter);
-        if (call.callGas >= HEAVY_GAS && result !== undefined) kept.set(keyOf(call), result);
+        if (call.callGas >= HEAVY_GAS && result !== undefined) cache.set(keyOf(call), result);
         return result;
       },
     },
     ofFollower: {
       execute: async (call, meter) =>
-        (call.callGas >= HEAVY_GAS && meter === undefined ? kept.get(keyOf(call)) : undefined) ??
+        (call.callGas >= HEAVY_GAS && meter === undefined ? cache.get(keyOf(call)) : undefined) ??
         rules.execute(call, meter),
     },
   };

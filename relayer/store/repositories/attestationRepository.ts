@@ -124,7 +124,7 @@ export class AttestationRepository {
     return atomically(this.db, async (tx) => {
       const id = await ensureLane(tx, lane);
       const unverified = new Map<string, number>();
-      let kept = 0;
+      let storedCount = 0;
       for (const { header, signer: address, signature } of attestations) {
         const signer = address.toLowerCase();
         const row = headerRow(lane, id, header, false);
@@ -149,9 +149,9 @@ export class AttestationRepository {
           .values({ lane: id, digest: row.digest, signer, source_block: header.sourceBlock, signature, own: 0n })
           .onConflict((conflict) => conflict.doNothing())
           .execute();
-        kept += 1;
+        storedCount += 1;
       }
-      return kept;
+      return storedCount;
     });
   }
 

@@ -45,14 +45,14 @@ export class ChannelRepository {
   async keep(
     contract: ChannelsContract,
     channel: Omit<WatchedChannel, "endedAt" | "responses">,
-    keptAt: number,
+    storedAt: number,
   ): Promise<boolean> {
     const content = {
       version: versionText(channel.version),
       response: channel.response,
       check_at: 0n,
       ended_at: null,
-      kept_at: BigInt(keptAt),
+      stored_at: BigInt(storedAt),
     };
     const result = await this.db
       .insertInto("watched_channels")

@@ -70,7 +70,7 @@ export class UnprovenLogRepository {
   async dropNewest(lane: LaneEnds, pages: number): Promise<void> {
     await atomically(this.db, async (tx) => {
       const id = laneId(lane);
-      const kept = await tx
+      const stored = await tx
         .selectFrom("unproven_logs")
         .select("first_block")
         .where("lane", "=", id)
@@ -81,7 +81,7 @@ export class UnprovenLogRepository {
       await tx
         .deleteFrom("unproven_logs")
         .where("lane", "=", id)
-        .where("first_block", ">", kept?.first_block ?? -1n)
+        .where("first_block", ">", stored?.first_block ?? -1n)
         .execute();
     });
   }

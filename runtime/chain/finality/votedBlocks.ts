@@ -51,7 +51,7 @@ const LOOK_BACK = 20n;
 const COMPARE =
   "compare a new one at two independent places (relayer doctor says which), and give its hash as votes.trustedBlock";
 /** Cached verified votes: several endpoints return the same ones. */
-const KEPT_VOTES = 64;
+const CACHED_VOTES = 64;
 /** Age of a final block up to which no other endpoint is asked for a newer one. */
 const RECENT_SECONDS = 5;
 
@@ -63,7 +63,7 @@ type Shown = readonly [header: RpcHeader, twoLater: RpcHeader];
  */
 export class VotedBlocks implements FinalBlocks {
   private readonly blocks = new LRUCache<bigint, VerifiedHeader>({ max: CACHED_BLOCKS });
-  private readonly votes = new LRUCache<string, Checkpoint>({ max: KEPT_VOTES });
+  private readonly votes = new LRUCache<string, Checkpoint>({ max: CACHED_VOTES });
   private readonly heads = new Map<Endpoint, Promise<void>>();
   private followed: BscFinality | undefined;
   /** The last followed epoch header. */

@@ -12,9 +12,9 @@ import type { StateProofs } from "./stateProofs";
 /** Gas limit of local calls. */
 const CALL_GAS = 30_000_000n;
 /** Functions whose last slots are cached. */
-const KEPT_FUNCTIONS = 256;
+const CACHED_FUNCTIONS = 256;
 /** Calls whose last answer is cached. */
-const KEPT_RESPONSES = 256;
+const CACHED_RESPONSES = 256;
 
 const WORD_BYTES = 32;
 const ZERO_ADDRESS = createZeroAddress().toString();
@@ -137,8 +137,8 @@ function blockOf({ number, timestamp }: VerifiedBlock, onSeen: () => void): Bloc
 /** Executes view functions locally over proven state, without trust in any endpoint. */
 export class ProvenCalls {
   /** Slots that the last call of each function read; the next call reads mostly the same. */
-  private readonly slots = new LRUCache<string, Slots>({ max: KEPT_FUNCTIONS });
-  private readonly responses = new LRUCache<string, KnownResult>({ max: KEPT_RESPONSES });
+  private readonly slots = new LRUCache<string, Slots>({ max: CACHED_FUNCTIONS });
+  private readonly responses = new LRUCache<string, KnownResult>({ max: CACHED_RESPONSES });
   private readonly common: Common;
 
   constructor(

@@ -11,11 +11,11 @@ import { RpcError } from "../endpoints/rpc";
 import { verifyAccount } from "./storageProof";
 
 /** Contracts whose code is cached. */
-const KEPT_CODES = 64;
+const CACHED_CODES = 64;
 
 /** State reads that are proven (EIP-1186), so any endpoint may answer them. */
 export class StateProofs {
-  private readonly codes = new LRUCache<string, Uint8Array>({ max: KEPT_CODES });
+  private readonly codes = new LRUCache<string, Uint8Array>({ max: CACHED_CODES });
 
   constructor(
     private readonly chainId: bigint,

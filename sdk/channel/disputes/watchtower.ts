@@ -5,7 +5,7 @@ import type { ChannelClient } from "../channelClient";
 import { toWire } from "../messages/channelMessages";
 
 const OK = 200;
-const NOT_KEPT = "NOT_KEPT";
+const STATE_NOT_FOUND = "STATE_NOT_FOUND";
 
 /**
  * A client for a watchtower, which is a relayer with the `watchtower` role. If a peer starts a dispute with an outdated
@@ -45,7 +45,7 @@ export class Watchtower {
     const response = await this.ask("GET", `/channels/${venue.chainId}/${channelId(channel, venue)}`);
     const { version } = fieldsOf(response);
     if (response.status === OK && typeof version === "string" && /^[0-9]{1,20}$/.test(version)) return BigInt(version);
-    if (fieldsOf(response).error === NOT_KEPT) return undefined;
+    if (fieldsOf(response).error === STATE_NOT_FOUND) return undefined;
     throw rejected(response);
   }
 

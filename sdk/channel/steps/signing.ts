@@ -67,7 +67,7 @@ export class Signing {
   }
 
   /** Takes over a state that all have signed; `step` is undefined if it is not known what led to it. */
-  async agree(agreed: SignedState, step: Step | undefined, mustBeKept = true): Promise<void> {
+  async agree(agreed: SignedState, step: Step | undefined, mustPersist = true): Promise<void> {
     const { pending, request } = this.participant.record;
     const { version } = agreed.state;
     const isFresh = step === undefined || step.kind === "void";
@@ -84,7 +84,7 @@ export class Signing {
     // The own signature is already stored, so this write need not be awaited: if a crash loses the peers' signatures,
     // the same move can be played again. The next signature is stored after this write.
     const saved = this.participant.update(changes);
-    if (mustBeKept) await saved;
+    if (mustPersist) await saved;
     else saved.catch(() => undefined);
     this.participant.emit({ kind: "agreed", state: agreed.state, step });
   }

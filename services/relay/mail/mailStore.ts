@@ -223,15 +223,15 @@ export class MailStore {
   private async crowdedOut(tx: Db, { owner, sender, network }: Omit<Row, "number">): Promise<bigint[] | "full"> {
     const marks = (await marksOf(tx, [owner])).get(owner) ?? "";
     const isFriend = (key: string): boolean => key === owner || marks.includes(friendMark(owner, key));
-    const kept = await tx
+    const existing = await tx
       .selectFrom("relay_events")
       .select(["number", "sender", "network"])
       .where((is) => is.and({ owner, kind: WRAP }).and("received_at", ">", this.expiry()))
       .orderBy("number")
       .execute();
     const isKnown = isFriend(sender);
-    const peers = [...new Set(kept.map((each) => each.sender))].filter((key) => isFriend(key) === isKnown);
-    const share = kept.filter((each) => peers.includes(each.sender));
+    const peers = [...new Set(existing.map((each) => each.sender))].filter((key) => isFriend(key) === isKnown);
+    const share = existing.filter((each) => peers.includes(each.sender));
     if (share.length < (isKnown ? CHAT_LIMITS.ofFriends : CHAT_LIMITS.ofStrangers)) return [];
     // The new message counts, and a tie goes against its sender.
     const counts = new Map([sender, network].map((name) => [name, 1.5]));

@@ -41,9 +41,9 @@ export class SignerSender implements TransactionSender {
     const signer = await session.signer();
     const id = { chainId: session.chainId, sender: this.address, key };
     const nonce = BigInt(await signer.getNonce());
-    const kept = await store.transactions.reserve({ ...id, to, data, gasLimit, createdAt: Date.now() }, nonce);
-    if (kept.outcome !== undefined) return kept.outcome;
-    if (kept.status === "abandoned") await store.transactions.reassign(id, kept.nonce, nonce);
+    const reserved = await store.transactions.reserve({ ...id, to, data, gasLimit, createdAt: Date.now() }, nonce);
+    if (reserved.outcome !== undefined) return reserved.outcome;
+    if (reserved.status === "abandoned") await store.transactions.reassign(id, reserved.nonce, nonce);
     const receipt = await submit(session, describeRollupCall(data), { to, data, gasLimit });
     const { hash, blockNumber, gasUsed } = receipt;
     const outcome = { hash, succeeded: true, blockNumber: BigInt(blockNumber), gasUsed };

@@ -61,9 +61,9 @@ async function atHome(): Promise<Gateway> {
   return gateway;
 }
 
-/** A set of `kept` keys of epoch 1 and `added` others. */
-function mixed(kept: number, added: number): Wallet[] {
-  const wallets = [...signerWallets(kept), ...signerWallets(added, "added")];
+/** A set of `retained` keys of epoch 1 and `added` others. */
+function mixed(retained: number, added: number): Wallet[] {
+  const wallets = [...signerWallets(retained), ...signerWallets(added, "added")];
   return wallets.sort((a, b) => (BigInt(a.address) < BigInt(b.address) ? -1 : 1));
 }
 
@@ -583,11 +583,11 @@ describe("Quorum", () => {
           // The fewest kept keys with which a quorum, even with all added keys in it, has enough of them.
           let needed = 0;
           while (3 * (quorumOf(size) - (size - needed)) <= elected) needed++;
-          const restore = async (kept: number) =>
-            gateway.restoreEpoch.staticCall(await nextRotation(2n, mixed(kept, size - kept)));
+          const restore = async (retained: number) =>
+            gateway.restoreEpoch.staticCall(await nextRotation(2n, mixed(retained, size - retained)));
           const tooFew = Math.min(needed - 1, size, elected);
           await expect(restore(tooFew))
-            .to.be.revertedWithCustomError(gateway, "TooFewSignersKept")
+            .to.be.revertedWithCustomError(gateway, "TooFewSignersRetained")
             .withArgs(tooFew, needed);
           if (needed <= Math.min(size, elected)) await restore(needed);
         }
@@ -608,7 +608,7 @@ describe("Quorum", () => {
       for (const epoch of [2n, 3n]) {
         await time.increase(365n * DAY);
         await expect(gateway.restoreEpoch(await nextRotation(epoch, mixed(2, 2))))
-          .to.be.revertedWithCustomError(gateway, "TooFewSignersKept")
+          .to.be.revertedWithCustomError(gateway, "TooFewSignersRetained")
           .withArgs(2, 9);
         await gateway.restoreEpoch(await nextRotation(epoch, restored));
         await time.increase(5n * DAY);
@@ -628,7 +628,7 @@ describe("Quorum", () => {
       for (const [place, { address }] of wallets.entries()) {
         const signers = [0, 1, 2, 3].map((index) => toBeHex(BigInt(address) + BigInt(index - place), 20));
         await expect(gateway.restoreEpoch(await nextRotation(2n, [], { signers })))
-          .to.be.revertedWithCustomError(gateway, "TooFewSignersKept")
+          .to.be.revertedWithCustomError(gateway, "TooFewSignersRetained")
           .withArgs(1, 3);
       }
     });
@@ -640,7 +640,7 @@ describe("Quorum", () => {
       expect(readElectedEpoch(BigInt(await ethers.provider.getStorage(gateway, QUORUM_SLOT)))).to.equal(1n);
       await time.increase(WEEK);
       await expect(gateway.restoreEpoch(await nextRotation(3n, mixed(0, 4))))
-        .to.be.revertedWithCustomError(gateway, "TooFewSignersKept")
+        .to.be.revertedWithCustomError(gateway, "TooFewSignersRetained")
         .withArgs(0, 3);
     });
 
@@ -650,7 +650,7 @@ describe("Quorum", () => {
       const { wallets } = await rotateTo(fixture, 2n, fixture.wallets);
       await time.increase(WEEK);
       await expect(gateway.restoreEpoch(await nextRotation(3n, fixture.wallets)))
-        .to.be.revertedWithCustomError(gateway, "TooFewSignersKept")
+        .to.be.revertedWithCustomError(gateway, "TooFewSignersRetained")
         .withArgs(0, 3);
       await gateway.restoreEpoch(await nextRotation(3n, wallets));
     });

@@ -84,7 +84,7 @@ describe("An account with every role", () => {
   it("restores no set before the first epoch", async () => {
     const { gateway } = await loadFixture(wired);
     await expect(gateway.restoreEpoch(await ownSet()))
-      .to.be.revertedWithCustomError(gateway, "TooFewSignersKept")
+      .to.be.revertedWithCustomError(gateway, "TooFewSignersRetained")
       .withArgs(0, 2);
   });
 

@@ -121,11 +121,11 @@ describe("watchtower submissions", () => {
   it("keeps a state that all signed, of a funded channel, and says so to who asks", async () => {
     const kept = { channelId: channelId(channel, VENUE), version: "7" };
     expect(await post(submission(channel, 7n))).to.deep.equal({ status: 200, body: kept });
-    expect(kinds(events)).to.deep.equal(["state_kept"]);
+    expect(kinds(events)).to.deep.equal(["state_stored"]);
     const asked = await api.inject({ method: "GET", url: `/channels/${VENUE.chainId}/${kept.channelId}` });
     expect(asked.json()).to.deep.equal(kept);
     const unknown = await api.inject({ method: "GET", url: `/channels/${VENUE.chainId}/0x${"00".repeat(32)}` });
-    expect([unknown.statusCode, unknown.json<Body>().error]).to.deep.equal([404, "NOT_KEPT"]);
+    expect([unknown.statusCode, unknown.json<Body>().error]).to.deep.equal([404, "STATE_NOT_FOUND"]);
   });
 
   it("keeps a state of a channel that is disputed with an older one", async () => {
@@ -140,7 +140,7 @@ describe("watchtower submissions", () => {
     expect((await post(submission(channel, 7n))).status).to.equal(200);
     expect((await post(submission(channel, 8n))).status).to.equal(200);
     expect((await store.channels.find(VENUE, channelId(channel, VENUE)))?.version).to.equal(8n);
-    expect(kinds(events)).to.deep.equal(["state_kept", "state_rejected", "state_kept"]);
+    expect(kinds(events)).to.deep.equal(["state_stored", "state_rejected", "state_stored"]);
   });
 
   it("does not take the word of one who knows a kept version for a signature", async () => {

@@ -3,7 +3,7 @@ import { ZeroAddress, ZeroHash, hexlify, keccak256, type Provider } from "ethers
 import type { RulesResult, RulesCall } from "../../../protocol/layer2/transition/rulesCall";
 import { placedAt } from "../../../protocol/layer2/transactions/transactions";
 import { systemClock } from "../../../runtime/systemClock";
-import { KEPT_MS } from "../../../relayer/layer2/sequencer/execution/freeLeaves";
+import { RETENTION_MS } from "../../../relayer/layer2/sequencer/execution/freeLeaves";
 import type { SdkError } from "../../../sdk/errors";
 import { Layer2 } from "../../../sdk/layer2/layer2";
 import { NO_STAKES } from "../../../relayer/layer2/sequencer/quotas/stakes";
@@ -89,7 +89,7 @@ describe("play on layer 2, through the SDK and a sequencer", () => {
         expect((await open()).session.index).to.equal(first.index + 1);
         expect(await api.finished(first)).to.include({ state: "0x02" });
 
-        skipped = KEPT_MS;
+        skipped = RETENTION_MS;
         const signed = await alice.signOnly({
           kind: "SessionOpen",
           balance: balanceOf(0),

@@ -11,7 +11,7 @@ const HASH = `0x${"11".repeat(32)}`;
 /** Answers 404, and throws if called as a method, as a browser's `fetch` does. */
 function browserFetch(this: unknown, ..._request: Parameters<Fetch>): ReturnType<Fetch> {
   if (this !== undefined && this !== globalThis) throw new TypeError("Illegal invocation");
-  const body = JSON.stringify({ error: "NOT_KEPT", message: "nothing is known of it" });
+  const body = JSON.stringify({ error: "STATE_NOT_FOUND", message: "nothing is known of it" });
   return Promise.resolve({ ok: false, status: 404, text: async () => body });
 }
 

@@ -67,11 +67,11 @@ describe("The index's store", () => {
       "subjects",
       keys.map((key) => ["leaf:1", "", key]),
     );
-    for (const firstKept of [3, 4]) {
+    for (const firstRetained of [3, 4]) {
       await store.deleteLayer2Events(eventKey(4, 0, 0, 0), 2);
       for (const table of ["index_events", "index_subjects"]) {
         const rows = await store.query<{ key: string }>(`select key from ${table} order by key`);
-        expect(rows.map(({ key }) => key)).to.deep.equal([keys[0], ...keys.slice(firstKept)]);
+        expect(rows.map(({ key }) => key)).to.deep.equal([keys[0], ...keys.slice(firstRetained)]);
       }
     }
     await store.close();

@@ -198,7 +198,7 @@ export class Gamers {
     }
   }
 
-  private async keep<Kept extends Receipt>(kind: string, sent: Promise<Kept>): Promise<Kept> {
+  private async keep<Sent extends Receipt>(kind: string, sent: Promise<Sent>): Promise<Sent> {
     const receipt = await sent;
     this.journal.note(kind, receipt);
     return receipt;

@@ -92,7 +92,7 @@ export async function readLedger(
     rows: readonly Row[],
   ): bigint =>
     rows.filter(({ args }) => args.asset === BigInt(ASSET.BNB)).reduce((sum, { args }) => sum + args.amount, 0n);
-  const owed = (await vault.queryFilter(vault.filters.PayoutKept())).reduce((sum, { args }) => sum + args.amount, 0n);
+  const owed = (await vault.queryFilter(vault.filters.PayoutDeferred())).reduce((sum, { args }) => sum + args.amount, 0n);
   const forged: string[] = [];
   for (const { transactionHash, args } of logs) {
     if ((await provider.getTransaction(transactionHash))?.from === forger) forged.push(args.batchHash);

@@ -16,7 +16,7 @@ export class ProtectedStore implements KeyStore {
   /**
    * Used if the browser cannot store such a key, as in some private windows: stored values are then lost with the page.
    */
-  private unkept: CryptoKey | undefined;
+  private unsavedKey: CryptoKey | undefined;
   private readonly store = createStore("cos-gamenet", "secrets");
 
   async get(name: string): Promise<string | undefined> {
@@ -42,14 +42,14 @@ export class ProtectedStore implements KeyStore {
   }
 
   private async key(): Promise<CryptoKey> {
-    const known = this.unkept ?? (await get<CryptoKey>(WRAPPING_KEY, this.store));
+    const known = this.unsavedKey ?? (await get<CryptoKey>(WRAPPING_KEY, this.store));
     if (known !== undefined) return known;
     const made = await crypto.subtle.generateKey({ name: "AES-GCM", length: 256 }, false, ["encrypt", "decrypt"]);
     // Another tab may have created a key meanwhile: the first one wins.
     try {
       await update<CryptoKey>(WRAPPING_KEY, (first) => first ?? made, this.store);
     } catch {
-      return (this.unkept = made);
+      return (this.unsavedKey = made);
     }
     return (await get<CryptoKey>(WRAPPING_KEY, this.store)) ?? made;
   }

@@ -15,7 +15,7 @@ import type { Site } from "./site";
 import { t } from "../ui/language";
 
 /** Finished entries that are kept. */
-const KEPT = 50;
+const RETAINED_ENTRIES = 50;
 /** Polls in a row that must miss a transaction: nodes behind one endpoint differ by a few blocks. */
 const POLLS_UNTIL_MISSING = 5;
 
@@ -91,7 +91,7 @@ export class Journal {
 
   put(entry: Entry): Entry {
     const all = [entry, ...this.entries().filter(({ id }) => id !== entry.id)].sort((a, b) => b.at - a.at);
-    this.write(all.filter((each, index) => index < KEPT || isOpen(each)));
+    this.write(all.filter((each, index) => index < RETAINED_ENTRIES || isOpen(each)));
     return entry;
   }
 

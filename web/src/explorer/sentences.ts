@@ -82,7 +82,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   VaultTransferred: "The vault sent {amount_token} to {to}",
   Emitted: "The schedule released {amount_cos} to {to}",
   PhaseSet: "Phase {phase} of the schedule was set",
-  PayoutKept: "{amount_token} are kept for {account}",
+  PayoutDeferred: "{amount_token} are kept for {account}",
   PayoutWithdrawn: "{account} withdrew {amount_token}",
 
   Pledged: "{owner} pledged {amount_cos}",

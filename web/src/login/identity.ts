@@ -68,9 +68,9 @@ export async function visitProvider(visit: Visit): Promise<void> {
 
 /** Returns this tab's visit, once. */
 export function takeVisit(): (Visit & { readonly flow: string }) | null {
-  const kept = sessionStorage.getItem(VISIT);
+  const saved = sessionStorage.getItem(VISIT);
   sessionStorage.removeItem(VISIT);
-  return JSON.parse(kept ?? "null") as (Visit & { readonly flow: string }) | null;
+  return JSON.parse(saved ?? "null") as (Visit & { readonly flow: string }) | null;
 }
 
 /** Returns the game's own redirect with the parameters of an answer. No server chooses where the player goes. */

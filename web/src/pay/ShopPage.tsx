@@ -17,7 +17,7 @@ import { newBill, paidOf, parseBill, type Bill } from "./bill";
 import { readMinings } from "./mining";
 import { DamagedLink, PayTabs, useQueryText } from "./parts";
 
-const KEPT_BILLS = 10;
+const SAVED_BILLS = 10;
 /** Interval at which an open bill is read, in case the index does not tell its payment. */
 const OPEN_BILL_MS = 10_000;
 
@@ -30,19 +30,19 @@ export const BillPage = () => (
 
 const keyOf = ({ site, address }: Holder): string => `bills:${site.network.id}:${address}`;
 /** Returns the queries of the last bills that this browser has made. */
-const keptBills = (holder: Holder): readonly string[] => holder.store.getItem(keyOf(holder))?.split(" ") ?? [];
+const savedBills = (holder: Holder): readonly string[] => holder.store.getItem(keyOf(holder))?.split(" ") ?? [];
 
 function Shop({ holder }: HolderProps) {
-  const [{ site, address }, { route }, kept] = [holder, useLocation(), keptBills(holder)];
-  const [typed, token] = [useSignal(""), useSignal(new URLSearchParams(kept[0]).get("token") ?? "")];
+  const [{ site, address }, { route }, saved] = [holder, useLocation(), savedBills(holder)];
+  const [typed, token] = [useSignal(""), useSignal(new URLSearchParams(saved[0]).get("token") ?? "")];
   const minings = useCachedQuery("minings", () => readMinings(site));
   const options = (minings.value ?? []).map(({ token: each }) => [each.address, each.symbol] as const);
   const make = async (): Promise<void> => {
     const query = newBill(site, typed.value, token.value);
-    holder.store.setItem(keyOf(holder), [...new Set([query, ...kept])].slice(0, KEPT_BILLS).join(" "));
+    holder.store.setItem(keyOf(holder), [...new Set([query, ...saved])].slice(0, SAVED_BILLS).join(" "));
     route(`/pay/bill?${query}`);
   };
-  const rows = kept.map((query) => {
+  const rows = saved.map((query) => {
     const bill = parseBill(site, address, query);
     return (
       bill && (
@@ -85,7 +85,7 @@ function Till({ holder }: HolderProps) {
   const [bill, link] = [parseBill(site, address, query), `${location.origin}/pay/${address}${query}`];
   if (bill === undefined) return <DamagedLink />;
   // Bills are public, so a thief could pass off an old one as its receipt.
-  if (bill.amount !== undefined && !keptBills(holder).includes(query.slice(1)))
+  if (bill.amount !== undefined && !savedBills(holder).includes(query.slice(1)))
     return (
       <Failure problem={t("This is none of the last bills of this browser. A link from a payer proves no payment.")} />
     );

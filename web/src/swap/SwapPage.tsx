@@ -19,7 +19,7 @@ import { offerFor, swap, warningOf, type Offer } from "./swap";
 
 const SLIPPAGES = [50, 100, 300, 1_000].map((bps) => [`${bps}`, percentText(bps)] as const);
 /** Gas whose price Max leaves of the coin: for this swap, and a few more transactions. */
-const KEPT_GAS = 2_000_000n;
+const RESERVED_GAS = 2_000_000n;
 
 export const SwapPage = () => <HolderFrame title={t("Swap")} back="/wallet" needs="SwapRouter" Content={Swap} />;
 
@@ -57,8 +57,8 @@ function Swap({ holder }: HolderProps) {
 /** Reads a balance, and the part of it that Max offers. */
 async function readHeld(token: Token, account: string): Promise<{ readonly held: bigint; readonly max: bigint }> {
   const held = await balanceOf(token, account);
-  const kept = token.address === ZeroAddress ? KEPT_GAS * BigInt(await token.chain.rpc("eth_gasPrice")) : 0n;
-  return { held, max: held > kept ? held - kept : 0n };
+  const reserved = token.address === ZeroAddress ? RESERVED_GAS * BigInt(await token.chain.rpc("eth_gasPrice")) : 0n;
+  return { held, max: held > reserved ? held - reserved : 0n };
 }
 
 function SwapForm({ holder, from, to }: HolderProps & Pick<Offer, "from" | "to">) {

@@ -13,7 +13,7 @@ import { deposit, depositFee } from "./layer2";
 import { t } from "../ui/language";
 
 /** Gas that Max leaves behind: for this deposit, and for a few later transactions. */
-const KEPT_GAS = 1_000_000n;
+const RESERVED_GAS = 1_000_000n;
 
 interface DepositProps extends HolderProps {
   readonly token: Token;
@@ -28,7 +28,7 @@ export function DepositForm({ holder, token, receiver = holder.address }: Deposi
   const read = () => Promise.all([depositFee(site), balanceOf(token, address), site.home.rpc("eth_gasPrice")]);
   const query = useCachedQuery(`deposit ${token.address} ${address}`, read, { topics: [address] });
   const [fee, held = undefined, gasPrice = "0"] = query.value ?? [];
-  const kept = token.asset === 0 ? (fee ?? 0n) + KEPT_GAS * BigInt(gasPrice) : 0n;
+  const reserved = token.asset === 0 ? (fee ?? 0n) + RESERVED_GAS * BigInt(gasPrice) : 0n;
   const amount = ifValid(() => amountText(parseAmount(typed.value, token), token));
   const what = amount ?? token.symbol;
   const label = t("Make {what} ready to play", { what });
@@ -41,7 +41,7 @@ export function DepositForm({ holder, token, receiver = holder.address }: Deposi
     if (location.pathname.startsWith("/wallet")) route("/wallet");
     return t("{what} is on its way", { what });
   };
-  const max = held !== undefined && held > kept ? held - kept : 0n;
+  const max = held !== undefined && held > reserved ? held - reserved : 0n;
   return (
     <ActionForm look="primary" clears={typed} label={label} action={action}>
       <AmountField label={t("Amount")} value={typed} unit={token} held={held} max={max} />

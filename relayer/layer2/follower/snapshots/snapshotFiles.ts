@@ -9,7 +9,7 @@ import type { QueueReader } from "../queueReader";
 import { writeSnapshot } from "./snapshot";
 
 /** Snapshots kept on disk: a peer may still be reading the previous one. */
-const KEPT = 2;
+const RETAINED_SNAPSHOTS = 2;
 const NAME = /^([0-9]{1,20})-0x[0-9a-f]{64}\.snapshot$/;
 
 /** Folder of snapshots of final batches; the newest one is served to peers. */
@@ -52,7 +52,7 @@ export class SnapshotFiles {
     if (!known.includes(path)) {
       await writeSnapshot(path, { ...rollup, ...final, queueBlock: at.block.number }, settled, entries);
       emit({ kind: "snapshot_written", number: final.batch.number, leaves: settled.nextLeaf });
-      for (const old of known.slice(KEPT - 1)) await rm(old, { force: true });
+      for (const old of known.slice(RETAINED_SNAPSHOTS - 1)) await rm(old, { force: true });
     }
     this.written = final.batch.time;
   }

@@ -13,7 +13,7 @@ import type { RollupView } from "../../contract/rollupView";
 import type { Progress } from "../execution/receipts";
 
 /** Batches whose segments are cached, each smaller than a megabyte. */
-const KEPT = 16;
+const CACHE_SIZE = 16;
 /**
  * Rate and burst of reading old batches for clients. Each takes a block from an endpoint and, with blobs, up to four
  * seconds of the threads that posting and following need.
@@ -30,7 +30,7 @@ const CERTIFIED_WITHIN = 64;
 export class ReplicaArchive implements ChainArchive {
   /** Number of batches checked so far, counted from the newest one. */
   private checked = 0;
-  private readonly read = new LRUCache<string, Promise<readonly PostedSegment[]>>({ max: KEPT });
+  private readonly read = new LRUCache<string, Promise<readonly PostedSegment[]>>({ max: CACHE_SIZE });
   private readonly rate: RateLimit;
 
   constructor(

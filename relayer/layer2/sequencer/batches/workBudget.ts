@@ -18,7 +18,7 @@ export type Priority = "free" | "paid" | "seat";
 /** Seconds by which a transaction may run the work clock ahead. */
 const AHEAD_SECONDS: Readonly<Record<Priority, bigint>> = { free: 0n, paid: 60n, seat: 120n };
 /** Time of the growth clock that free transactions leave to the others. */
-const KEPT_GROWTH_SECONDS = 60n;
+const RESERVED_GROWTH_SECONDS = 60n;
 
 /**
  * The sequencer's copy of layer 1's clocks: their values at a final block, plus all later batches of its own as if they
@@ -57,7 +57,7 @@ export class WorkBudget {
     const { busyUntil, grownUntil } = this.after(load);
     const { now } = this.settled;
     if (busyUntil > (now + AHEAD_SECONDS[priority]) * MICROS) return undefined;
-    const until = now - (priority === "free" ? KEPT_GROWTH_SECONDS : 0n);
+    const until = now - (priority === "free" ? RESERVED_GROWTH_SECONDS : 0n);
     return Math.max(0, Number((until * MILLIS - grownUntil) / this.terms.rates.leafMillis));
   }
 

@@ -7,7 +7,7 @@ import type { Engine } from "./engine";
 import { leafOf } from "./pendingState";
 
 /** Time for which a free leaf is not reused: players can read a finished session's end, and fetch its proof. */
-export const KEPT_MS = 3_600_000;
+export const RETENTION_MS = 3_600_000;
 
 /** Leaves that new sessions can take: those of closed sessions, and of items that are gone. */
 export class FreeLeaves {
@@ -28,12 +28,12 @@ export class FreeLeaves {
     for (const index of this.since.keys()) if (index >= nextLeaf) this.since.delete(index);
   }
 
-  /** Gives a `SessionOpen` the leaf that has been free for longest, if one has been for `KEPT_MS`. */
+  /** Gives a `SessionOpen` the leaf that has been free for longest, if one has been for `RETENTION_MS`. */
   place(prepared: Prepared): Prepared {
     const { signed, bytes, hash } = prepared;
     if (signed.transaction.kind !== "SessionOpen") return prepared;
     const [oldest] = this.since;
-    if (oldest === undefined || oldest[1] + KEPT_MS > this.clock.monotonic()) return prepared;
+    if (oldest === undefined || oldest[1] + RETENTION_MS > this.clock.monotonic()) return prepared;
     const [at] = oldest;
     return { signed: { ...signed, at }, bytes: placedAt(at, bytes), hash };
   }

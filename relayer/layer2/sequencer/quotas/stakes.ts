@@ -10,7 +10,7 @@ import type { ChainReader, Clock } from "../../../../runtime/ports";
 import type { StakeSource } from "../sequencerPorts";
 
 /** Time for which an answer is cached. */
-const KEPT_MS = 60_000;
+const CACHE_TTL_MS = 60_000;
 /** Time limit of a read, and the pause after a failed one. */
 const READ_MS = 5_000;
 /** Most answers of a kind in memory; the least recently used one is dropped first. */
@@ -39,7 +39,7 @@ class ReadCache<Value> {
     this.asked.set(
       key,
       this.read(key).then(
-        (read) => keep(read, KEPT_MS),
+        (read) => keep(read, CACHE_TTL_MS),
         () => keep(value, READ_MS),
       ),
     );

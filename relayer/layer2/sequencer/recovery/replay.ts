@@ -61,17 +61,17 @@ export async function replay(
   const engine = new Engine(stored.ledger, stored.number, deps);
   const replaying = new Replaying(engine, stored.time, head, deps, events);
   /** End of the log's part that stays as it is. */
-  let end: { file: string; kept: readonly Uint8Array[] } = { file: checkpoint.next, kept: [] };
+  let end: { file: string; retained: readonly Uint8Array[] } = { file: checkpoint.next, retained: [] };
   for await (const { file, records } of log.read(checkpoint)) {
     for (const [at, bytes] of records.entries()) {
       const isSealed = await replaying.take(decodeRecord(bytes));
-      if (isSealed) end = { file, kept: records.slice(0, at + 1) };
+      if (isSealed) end = { file, retained: records.slice(0, at + 1) };
     }
   }
   const { time, again: transactions } = replaying;
   if (transactions === undefined) return { engine, time };
   const write = async (written: readonly Uint8Array[]): Promise<WriteAheadLog> => {
-    await log.rewrite(end.file, [...end.kept, ...written]);
+    await log.rewrite(end.file, [...end.retained, ...written]);
     return log;
   };
   return { engine, time, again: { transactions, write } };

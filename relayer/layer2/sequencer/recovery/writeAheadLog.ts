@@ -157,11 +157,11 @@ export class WriteAheadLog {
     const next = await create(this.directory, this.newName());
     const files = [...this.manifest.files, next.name];
     const all = [...this.manifest.checkpoints, { batch, file, next: next.name }];
-    const firstKept = Math.max(
+    const firstRetained = Math.max(
       0,
       all.findLastIndex((each) => each.batch <= oldest),
     );
-    const checkpoints = all.slice(firstKept);
+    const checkpoints = all.slice(firstRetained);
     const from = files.indexOf((checkpoints[0] as Checkpoint).next);
     await this.become({ ...this.manifest, files: files.slice(from), checkpoints }, next);
   }
@@ -170,14 +170,14 @@ export class WriteAheadLog {
   async rewrite(file: string, records: readonly Uint8Array[]): Promise<void> {
     await this.durable();
     const from = this.manifest.files.indexOf(file);
-    const kept = this.manifest.files.slice(0, from);
+    const retained = this.manifest.files.slice(0, from);
     const dropped = new Set(this.manifest.files.slice(from));
     const next = await create(this.directory, this.newName(), records);
     // Drop checkpoints after the replaced part; one right before it continues in the new file.
     const checkpoints = this.manifest.checkpoints
       .filter((each) => !dropped.has(each.next) || each.next === file)
       .map((each) => (each.next === file ? { ...each, next: next.name } : each));
-    await this.become({ ...this.manifest, files: [...kept, next.name], checkpoints }, next);
+    await this.become({ ...this.manifest, files: [...retained, next.name], checkpoints }, next);
   }
 
   async close(): Promise<void> {

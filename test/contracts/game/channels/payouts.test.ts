@@ -54,7 +54,7 @@ describe("StateChannels: payouts", () => {
       await party.setBehaviour(behaviour);
       const closed = bout.close([DEPOSIT + 1n, DEPOSIT - 1n]);
       await expect(closed)
-        .to.emit(channels, "PayoutKept")
+        .to.emit(channels, "PayoutDeferred")
         .withArgs(party, CHANNEL_BNB, DEPOSIT + 1n);
       await expect(closed).to.changeEtherBalances([party, accounts[1]!, channels], [0n, DEPOSIT - 1n, 1n - DEPOSIT]);
       expect((await (await closed).wait())!.gasUsed).to.be.lessThan(250_000n);
@@ -91,7 +91,7 @@ describe("StateChannels: payouts", () => {
     await party.setBehaviour(TAKES.reject);
     const call = channels.interface.encodeFunctionData("withdrawDeposit", [given(channel), 0]);
     await expect(party.execute(channels, 0, call))
-      .to.emit(channels, "PayoutKept")
+      .to.emit(channels, "PayoutDeferred")
       .withArgs(party, CHANNEL_BNB, DEPOSIT);
   });
 
@@ -209,7 +209,7 @@ describe("StateChannels: payouts", () => {
     const fixture = await loadFixture(deployChannels);
     const bout = await withContract(fixture);
     await fixture.party.setBehaviour(TAKES.reject);
-    await expect(bout.close([0n, 2n * DEPOSIT])).to.not.emit(fixture.channels, "PayoutKept");
+    await expect(bout.close([0n, 2n * DEPOSIT])).to.not.emit(fixture.channels, "PayoutDeferred");
   });
 
   it("add up where several channels keep some", async () => {

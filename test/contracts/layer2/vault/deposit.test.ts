@@ -96,12 +96,12 @@ describe("RollupVault: deposits", () => {
 
     it("returns what comes beyond them", async () => {
       const { bank, rollup, payer, price } = await load(deployed);
-      for (const [asset, kept] of [
+      for (const [asset, reserved] of [
         [BNB_ASSET, 7n],
         [GOLD_ASSET, 0n],
       ] as const) {
         const sent = bank.connect(payer).deposit(asset, 7, alice.address, 0, { value: price + 100n });
-        await expect(sent).to.changeEtherBalances([payer, bank, rollup], [-price - kept, kept, price]);
+        await expect(sent).to.changeEtherBalances([payer, bank, rollup], [-price - reserved, reserved, price]);
       }
     });
 

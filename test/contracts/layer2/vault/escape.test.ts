@@ -287,7 +287,7 @@ describe("RollupVault: refunds", () => {
     await contract.setRejects(true);
     await bankOf.freeze();
     await expect(bank.refund(number, bankOf.layer2.entries[Number(number)]!))
-      .to.emit(bank, "PayoutKept")
+      .to.emit(bank, "PayoutDeferred")
       .withArgs(contract, ZeroAddress, 5);
   });
 });

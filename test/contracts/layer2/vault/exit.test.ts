@@ -265,7 +265,7 @@ describe("RollupVault: exits", () => {
       await bankOf.finalize();
       await contract.setRejects(true);
       const sent = bank.claimExit(batch, exit);
-      await expect(sent).to.emit(bank, "PayoutKept").withArgs(contract, ZeroAddress, 500);
+      await expect(sent).to.emit(bank, "PayoutDeferred").withArgs(contract, ZeroAddress, 500);
       await expect(sent).to.changeEtherBalances([bank, contract], [0, 0]);
       expect(await bank.owed(contract, ZeroAddress)).to.equal(500);
       expect(await bank.heldOf(BNB_ASSET)).to.equal(0);
@@ -295,7 +295,7 @@ describe("RollupVault: exits", () => {
           "NotEnoughGasToPay",
         );
         await expect(bank.escape(frozen, balance, account))
-          .to.emit(bank, "PayoutKept")
+          .to.emit(bank, "PayoutDeferred")
           .withArgs(burner, ZeroAddress, 500);
       });
     });
@@ -337,7 +337,7 @@ describe("RollupVault: exits", () => {
       const { bank, batch, gold, bnb, games } = await load(withFinalExits);
       await games.gold.setReturnsFalse(true);
       await expect(bank.claimExit(batch, gold))
-        .to.emit(bank, "PayoutKept")
+        .to.emit(bank, "PayoutDeferred")
         .withArgs(alice.address, games.gold.target, 200);
       await expect(bank.claimExit(batch, bnb)).to.changeEtherBalance(alice.address, 100);
       const owner = await ethers.getImpersonatedSigner(alice.address);
@@ -401,12 +401,12 @@ describe("RollupVault: exits", () => {
       await bankOf.finalize();
       await qsc.connect(of.pauser).pause();
       await expect(bank.claimExit(batch, bankOf.proof(3)))
-        .to.emit(bank, "PayoutKept")
+        .to.emit(bank, "PayoutDeferred")
         .withArgs(alice.address, qsc, 100);
       await qsc.connect(of.pauser).unpause();
       await qsc.connect(of.freezer).setFrozenTokens(bank, 300);
       await expect(bank.claimExit(batch, bankOf.proof(4)))
-        .to.emit(bank, "PayoutKept")
+        .to.emit(bank, "PayoutDeferred")
         .withArgs(alice.address, qsc, 50);
       await qsc.connect(of.freezer).setFrozenTokens(bank, 0);
       const owner = await ethers.getImpersonatedSigner(alice.address);

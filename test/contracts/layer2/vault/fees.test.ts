@@ -19,7 +19,7 @@ const STAKE = 100_000n;
 /** 5 % of both stakes. */
 const RAKE = 10_000n;
 /** 5 % of it. */
-const KEPT = 500n;
+const RESERVED = 500n;
 
 /**
  * A settled session of two players in the asset, whose rake is still in the game's leaf, 5. Posts one batch after the
@@ -98,31 +98,31 @@ describe("RollupVault: fees", () => {
   it("repay posting by their share, whatever is still unpaid, and are the game's revenue else", async () => {
     const { bank, bankOf, batch, games } = await load(collectedBnb);
     const sent = bank.claimFees(batch, bankOf.proof(7));
-    await expect(sent).to.emit(bank, "FeesClaimed").withArgs(7, GAME, BNB_ASSET, RAKE, KEPT);
-    await expect(sent).to.emit(bank, "PostingRepaid").withArgs(REPAID, KEPT);
+    await expect(sent).to.emit(bank, "FeesClaimed").withArgs(7, GAME, BNB_ASSET, RAKE, RESERVED);
+    await expect(sent).to.emit(bank, "PostingRepaid").withArgs(REPAID, RESERVED);
     await expect(sent)
       .to.emit(games.revenue, "GamePaid")
-      .withArgs(GAME, bank, ZeroAddress, RAKE - KEPT);
-    await expect(sent).to.changeEtherBalances([bank, REPAID, games.splitter], [-RAKE, KEPT, RAKE - KEPT]);
-    expect(await bank.postingRepayment()).to.deep.equal([REPAID, 500n, 0n, KEPT]);
+      .withArgs(GAME, bank, ZeroAddress, RAKE - RESERVED);
+    await expect(sent).to.changeEtherBalances([bank, REPAID, games.splitter], [-RAKE, RESERVED, RAKE - RESERVED]);
+    expect(await bank.postingRepayment()).to.deep.equal([REPAID, 500n, 0n, RESERVED]);
     expect(await bank.heldOf(BNB_ASSET)).to.equal(2n * STAKE - RAKE);
   });
 
   it("repay no more than posting has cost, and keep the rest of their share for later batches", async () => {
     const { bank, bankOf, batch, rollup, games } = await load(collectedMuch);
     const cost = async (): Promise<bigint> => (await rollup.work()).postingGwei * 10n ** 9n;
-    const [rake, kept, first] = [10n ** 18n, 5n * 10n ** 16n, await cost()];
+    const [rake, reserved, first] = [10n ** 18n, 5n * 10n ** 16n, await cost()];
     await expect(bank.claimFees(batch, bankOf.proof(7))).to.changeEtherBalances(
       [REPAID, games.splitter],
-      [first, rake - kept],
+      [first, rake - reserved],
     );
-    expect(await bank.postingRepayment()).to.deep.equal([REPAID, 500n, kept - first, first]);
+    expect(await bank.postingRepayment()).to.deep.equal([REPAID, 500n, reserved - first, first]);
 
     await bankOf.layer2.run([segmentOf(0)]);
     const [frozen, all] = [await bankOf.freeze(), await cost()];
     expect(all).to.be.greaterThan(first);
     await expect(bank.claimFees(frozen, bankOf.proof(5))).to.changeEtherBalance(REPAID, all - first);
-    expect(await bank.postingRepayment()).to.deep.equal([REPAID, 500n, kept - all, all]);
+    expect(await bank.postingRepayment()).to.deep.equal([REPAID, 500n, reserved - all, all]);
   });
 
   it("repay nothing at a share of zero", async () => {
@@ -145,7 +145,7 @@ describe("RollupVault: fees", () => {
     await vault.setRejects(true);
     await bank.setPostingRepayment(vault, 4);
     await expect(bank.claimFees(batch, bankOf.proof(7)))
-      .to.emit(bank, "PayoutKept")
+      .to.emit(bank, "PayoutDeferred")
       .withArgs(vault, ZeroAddress, 4);
   });
 
@@ -156,8 +156,8 @@ describe("RollupVault: fees", () => {
     await expect(bank.claimFees(final, bankOf.proof(5))).to.be.revertedWithCustomError(rollup, "RollupIsNotFrozen");
     const frozen = await bankOf.freeze();
     const sent = bank.claimFees(frozen, bankOf.proof(5));
-    await expect(sent).to.emit(bank, "FeesClaimed").withArgs(5, GAME, BNB_ASSET, RAKE, KEPT);
-    await expect(sent).to.changeEtherBalances([bank, games.splitter], [-RAKE, RAKE - KEPT]);
+    await expect(sent).to.emit(bank, "FeesClaimed").withArgs(5, GAME, BNB_ASSET, RAKE, RESERVED);
+    await expect(sent).to.changeEtherBalances([bank, games.splitter], [-RAKE, RAKE - RESERVED]);
     await expect(bank.claimFees(frozen, bankOf.proof(5)))
       .to.be.revertedWithCustomError(bank, "LeafClaimed")
       .withArgs(5);

@@ -8,7 +8,7 @@ const [alice, bob, artist] = [somebody(0), somebody(1), somebody(2).address];
 const MARKET = 6;
 const PRICE = 40_000n;
 /** 10 % and 2.5 % of two pieces, and the share of that fee for posting. */
-const [ROYALTY, FEE, KEPT] = [8_000n, 2_000n, 100n];
+const [ROYALTY, FEE, RESERVED] = [8_000n, 2_000n, 100n];
 
 /** Bob has bought two of alice's crowns; royalty and fee are in the market's leaf. */
 async function sold(feeBps = 250) {
@@ -81,8 +81,8 @@ describe("RollupVault: markets", () => {
     const sent = bank.claimFees(batch, bankOf.proof(7));
     await expect(sent)
       .to.emit(games.revenue, "GamePaid")
-      .withArgs(GAME, bank, ZeroAddress, FEE - KEPT);
-    await expect(sent).to.changeEtherBalances([bank, artist, REPAID], [-ROYALTY - FEE, ROYALTY, KEPT]);
+      .withArgs(GAME, bank, ZeroAddress, FEE - RESERVED);
+    await expect(sent).to.changeEtherBalances([bank, artist, REPAID], [-ROYALTY - FEE, ROYALTY, RESERVED]);
     await expect(bank.claimFees(batch, bankOf.proof(7))).to.be.revertedWithCustomError(bank, "LeafClaimed");
   });
 
@@ -121,6 +121,6 @@ describe("RollupVault: markets", () => {
     await studio.setRoyalty(crown, ZeroAddress, 0);
     await expect(bank.claimFees(await bankOf.freeze(), bankOf.proof(MARKET)))
       .to.emit(bank, "FeesClaimed")
-      .withArgs(MARKET, GAME, BNB_ASSET, ROYALTY + FEE, 5n * KEPT);
+      .withArgs(MARKET, GAME, BNB_ASSET, ROYALTY + FEE, 5n * RESERVED);
   });
 });

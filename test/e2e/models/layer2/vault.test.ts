@@ -106,7 +106,7 @@ class Run {
   /** Payers of advances, by the exit's bytes. */
   private readonly advanced = new Map<string, string>();
   /** All shares of fees that were kept for posting. */
-  private kept = 0n;
+  private reserved = 0n;
   private readonly refunded = new Set<number>();
   /** Items burned on layer 2, for each canonical batch. */
   private burned: Sums[] = [];
@@ -168,7 +168,7 @@ class Run {
     const { bank, games, assets } = this.fixture;
     const waiting = this.waiting();
     const [{ reserve, repaid }, { postingGwei }] = [await bank.postingRepayment(), await this.fixture.rollup.work()];
-    expect(reserve + repaid).to.equal(this.kept);
+    expect(reserve + repaid).to.equal(this.reserved);
     expect(repaid).to.be.at.most(postingGwei * 10n ** 9n);
     waiting.add(Sums.asset(BNB_ASSET), reserve);
     const balances = await Promise.all([
@@ -479,9 +479,9 @@ class Run {
     for (const log of receipt?.logs ?? []) {
       const parsed = bank.interface.parseLog(log);
       if (parsed?.name === "FeesClaimed" && parsed.args.asset === BigInt(BNB_ASSET)) {
-        this.kept += ((parsed.args.amount as bigint) * REPAYMENT_BPS) / 10_000n;
+        this.reserved += ((parsed.args.amount as bigint) * REPAYMENT_BPS) / 10_000n;
       }
-      if (parsed?.name !== "PayoutKept" && parsed?.name !== "ItemsOwed") continue;
+      if (parsed?.name !== "PayoutDeferred" && parsed?.name !== "ItemsOwed") continue;
       const [owner, what, amount] = [...parsed.args] as [string, string | bigint, bigint];
       const key = typeof what === "string" ? Sums.asset(await this.assetOf(what)) : Sums.item(what);
       const known = this.owed.get(`${owner} ${key}`);

@@ -33,7 +33,7 @@ interface Bond {
 class NodeRun extends ModelRun<NodeStaking> {
   readonly nodes: Node[] = [];
   readonly places: [number, number] = [0, 0];
-  readonly kept: Set<Player>;
+  readonly reserved: Set<Player>;
   readonly bonds = new Map<Player, Bond>();
   cellularPledges = 0;
   coreOpen = false;
@@ -50,7 +50,7 @@ class NodeRun extends ModelRun<NodeStaking> {
     seed: number,
   ) {
     super(players, seed);
-    this.kept = new Set(genesis);
+    this.reserved = new Set(genesis);
   }
 
   async step(): Promise<void> {
@@ -105,9 +105,9 @@ class NodeRun extends ModelRun<NodeStaking> {
       this.nodes.filter((node) => node.kind === which && node.state === STATE.held).length;
     expect([values[2], values[3]]).to.deep.equal([BigInt(taken(0)), BigInt(taken(1))]);
     expect(taken(0)).to.be.at.most(CELLULAR_CAP);
-    expect(taken(1) + this.kept.size).to.be.at.most(CORE_CAP);
+    expect(taken(1) + this.reserved.size).to.be.at.most(CORE_CAP);
     expect(values[4]).to.equal(this.coreOpen ? 1n : 0n);
-    expect(values[5]).to.equal(BigInt(this.kept.size));
+    expect(values[5]).to.equal(BigInt(this.reserved.size));
     // 9: principal of each position, and the time of its release.
     ids.forEach((id, index) => {
       const node = this.nodes[id - 1]!;
@@ -168,13 +168,13 @@ class NodeRun extends ModelRun<NodeStaking> {
     if (value !== PRICE[kind]) expected = "WrongPledge";
     else if (this.exact.emissionEnd < minEnd) expected = "EmissionEndsTooEarly";
     else if (kind === 0) expected = this.places[0] >= CELLULAR_CAP ? "NoPlaceLeft" : undefined;
-    else if (this.kept.has(owner)) expected = undefined;
+    else if (this.reserved.has(owner)) expected = undefined;
     else if (!this.coreOpen) expected = "CoreNotOpen";
-    else if (this.places[1] + this.kept.size >= CORE_CAP) expected = "NoPlaceLeft";
+    else if (this.places[1] + this.reserved.size >= CORE_CAP) expected = "NoPlaceLeft";
     if (!(await this.operate("pledge", owner, [kind, minEnd], expected, value))) return;
     this.advance();
     this.add(owner, kind);
-    if (kind === 1) this.kept.delete(owner);
+    if (kind === 1) this.reserved.delete(owner);
     this.places[kind] += 1;
     this.principal += value;
     if (kind === 0 && ++this.cellularPledges === CELLULAR_CAP) this.coreOpen = true;

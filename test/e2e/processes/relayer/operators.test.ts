@@ -37,7 +37,7 @@ describe("four relayer processes over anvil and hardhat node", () => {
       blockTime: 0.2,
       useAnvil: true,
       // Signatures are compared with the state of their block minutes later.
-      keptStates: Number.POSITIVE_INFINITY,
+      retainedStates: Number.POSITIVE_INFINITY,
       artifacts: buildArtifacts(resolve((await artifacts.getBuildInfoPaths())[0] ?? "", "../..")),
       onProgress: () => undefined,
     });

@@ -61,7 +61,7 @@ describe("two relayers of one operator and a process that only answers, over one
       blockTime: 0.2,
       pollMs: 600,
       // Signatures are compared with the state of their block, however old.
-      keptStates: 1_000_000,
+      retainedStates: 1_000_000,
       postgres: database,
       artifacts: buildArtifacts(resolve((await artifacts.getBuildInfoPaths())[0] ?? "", "../..")),
       onProgress: () => undefined,

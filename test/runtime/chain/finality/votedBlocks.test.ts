@@ -340,7 +340,7 @@ describe("Final blocks by the votes of BSC's validators", () => {
     await mine(10);
     const chain = await reader();
     const block = await chain.finalized(signal);
-    await mine(BSC_TESTNET_RULES.keptStates + 10);
+    await mine(BSC_TESTNET_RULES.retainedStates + 10);
     const { number } = await reaches(146n, chain);
     proxies[0]?.set({ kind: "says", method: "eth_getProof", result: { accountProof: ["0xc0"], storageProof: [] } });
     expect(BigInt(await chain.callAt(CONTRACT, word(7), block, signal))).to.equal(1_000n + number);

@@ -31,7 +31,7 @@ export interface OwnFile {
   readonly plain: Uint8Array;
 }
 
-interface Kept {
+interface SavedDraft {
   readonly scene: Scene;
   readonly files: ReadonlyMap<string, OwnFile>;
 }
@@ -73,7 +73,7 @@ export class Draft {
     private readonly world: World,
     readonly cell: Cell,
     private readonly name: string,
-    { scene, files }: Kept,
+    { scene, files }: SavedDraft,
   ) {
     this.scene = signal(scene);
     for (const file of files.values()) this.add(file);
@@ -89,13 +89,13 @@ export class Draft {
       `draft ${network} ${keyOf(cell)}`,
       isEmpty ? undefined : world.land.grid.value?.get(keyOf(cell))?.scene,
     ];
-    const kept = await get<Kept>(name).catch(() => undefined);
-    const published = kept ? undefined : file && parseFile(sceneSchema, await world.land.download(file));
+    const saved = await get<SavedDraft>(name).catch(() => undefined);
+    const published = saved ? undefined : file && parseFile(sceneSchema, await world.land.download(file));
     const draft = new Draft(
       world,
       cell,
       name,
-      kept ?? { scene: published ?? { name: "", models: [], tables: [] }, files: new Map() },
+      saved ?? { scene: published ?? { name: "", models: [], tables: [] }, files: new Map() },
     );
     const scene = draft.scene.value;
     world.draft.value = { cell, ...(await readScene(scene, world.land.load).catch(() => ({ scene }))) };
@@ -148,7 +148,7 @@ export class Draft {
     await set(this.name, {
       scene,
       files: new Map([...this.files].filter(([key]) => used.has(key))),
-    } satisfies Kept).catch(() => undefined);
+    } satisfies SavedDraft).catch(() => undefined);
   }
 
   /** Names the scene on the chain unless it is named there, and uploads its files. It may be repeated. */

@@ -45,10 +45,10 @@ export const unsentOf = async (holder: Holder): Promise<readonly Unsent[]> =>
   (await get<readonly Unsent[]>(keyOf(holder)).catch(() => undefined)) ?? [];
 
 /** Keeps a work's files in this browser, or forgets them. */
-export const keepFiles = (holder: Holder, work: Unsent, isKept: boolean): Promise<void> =>
+export const keepFiles = (holder: Holder, work: Unsent, isSaved: boolean): Promise<void> =>
   update<readonly Unsent[]>(keyOf(holder), (all = []) => [
     ...all.filter(({ uri }) => uri !== work.uri),
-    ...(isKept ? [work] : []),
+    ...(isSaved ? [work] : []),
   ]).catch(() => undefined);
 
 /** Finds a work on the chain, uploads its files, and then forgets them. */

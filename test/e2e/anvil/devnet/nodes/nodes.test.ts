@@ -9,7 +9,7 @@ describe("Anvil", () => {
     const [folder, environment] = [temporaryFolder("user-"), process.env];
     const user = { HOME: environment.HOME, TMPDIR: environment.TMPDIR };
     Object.assign(environment, { HOME: folder, TMPDIR: folder });
-    const node = await startAnvil({ chainId: 31_337, keptStates: 20 }).finally(() => {
+    const node = await startAnvil({ chainId: 31_337, retainedStates: 20 }).finally(() => {
       for (const [name, value] of Object.entries(user)) {
         if (value === undefined) Reflect.deleteProperty(environment, name);
         else environment[name] = value;

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { placedAt, type Transaction } from "../../../../../protocol/layer2/transactions/transactions";
 import { systemClock } from "../../../../../runtime/systemClock";
-import { KEPT_MS, placeAgain } from "../../../../../relayer/layer2/sequencer/execution/freeLeaves";
+import { RETENTION_MS, placeAgain } from "../../../../../relayer/layer2/sequencer/execution/freeLeaves";
 import { prepare } from "../../../../../relayer/layer2/sequencer/recovery/replay";
 import { OPEN_TABLE } from "../../../../support/layer2/ledger";
 import {
@@ -40,7 +40,7 @@ describe("the leaf of a new session", () => {
       await until(() => seen.committedLeaf(GAME) !== undefined);
       await submit(signed(OPEN, 0, 0n, seen));
       await submit(signed({ kind: "SessionLeave", session: SESSION, balance: 2 }, 0, 0n, seen));
-      skipped = KEPT_MS;
+      skipped = RETENTION_MS;
       const again = signed(OPEN, 0, 1n, seen);
       expect(await submit(placedAt(SESSION, again))).to.nested.include({ "refused.code": "MALFORMED" });
       await submit(again);
