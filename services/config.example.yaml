@@ -15,7 +15,7 @@ chains:
     # e.g. visitorEndpoint: https://rpc.two.example
     # Name, symbol of the coin and a public endpoint, for wallets. BSC and its testnet need none of them.
     # e.g. title: opBNB
-    # e.g. coin: BNB
+    # e.g. nativeSymbol: BNB
     # e.g. walletRpc: https://rpc.public.example
     # Lockboxes that the record does not have.
     # lockboxes: []

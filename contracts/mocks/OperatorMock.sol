@@ -10,10 +10,10 @@ contract OperatorMock {
     bool public reacted;
     bytes public returnData;
 
-    error CoinRejected(uint256 value);
+    error NativeTransferRejected(uint256 value);
 
     receive() external payable {
-        if (rejects) revert CoinRejected(msg.value);
+        if (rejects) revert NativeTransferRejected(msg.value);
         if (callee != address(0)) (reacted, returnData) = callee.call(reaction);
     }
 

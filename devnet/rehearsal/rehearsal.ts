@@ -16,7 +16,7 @@ const USAGE = "usage: npm run rehearsal -- [--port 8597] [--chain-id 97] [accoun
 const TESTNET = 97;
 /** BSC's block time: 0.45 s. */
 const BLOCK_SECONDS = 0.45;
-const COINS = parseEther("1000");
+const INITIAL_BALANCE = parseEther("1000");
 const OPERATORS = 5;
 
 /** A chain to rehearse a live deployment on: the id, gas rules and block time of BSC's testnet, a Safe, and funded accounts. */
@@ -37,7 +37,7 @@ async function runChain(signal: AbortSignal): Promise<void> {
   const [deployer, guardian] = [Wallet.createRandom(), Wallet.createRandom()];
   await node.rpc("anvil_autoImpersonateAccount", [true]);
   for (const account of [deployer.address, guardian.address, ...accounts]) {
-    await node.rpc("anvil_setBalance", [getAddress(account), toQuantity(COINS)]);
+    await node.rpc("anvil_setBalance", [getAddress(account), toQuantity(INITIAL_BALANCE)]);
   }
   await placeSafeContracts((method, params) => node.rpc(method, params));
   const provider = new ReceiptProvider(node.url, chainId, { staticNetwork: true });

@@ -11,7 +11,7 @@ const jobParams = z.strictObject({ job: z.coerce.number() });
 
 /** Powers over a local network that its pages offer. */
 export interface Controls {
-  giveTestCoins(address: string): Promise<void>;
+  giveTestFunds(address: string): Promise<void>;
   passDays(days: number): Promise<void>;
 }
 
@@ -33,7 +33,7 @@ export function controlRoutes(app: FastifyInstance, controls: () => Controls | u
   };
   app.post("/local/faucet", async (request) => {
     const { address } = parseRequest(faucetBody, request.body);
-    return start((present) => present.giveTestCoins(address));
+    return start((present) => present.giveTestFunds(address));
   });
   app.post("/local/clock", async (request) => {
     const { days } = parseRequest(clockBody, request.body);

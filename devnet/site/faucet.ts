@@ -26,7 +26,7 @@ export async function fillFaucet({ home, away }: LocalChains, { gold, frost }: L
 }
 
 /** Sends an account coins on both chains, and all tokens at home. */
-export async function giveTestCoins(
+export async function giveTestFunds(
   { home, away }: LocalChains,
   { gold, frost, cos }: LocalTokens,
   to: string,

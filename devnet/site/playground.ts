@@ -13,7 +13,7 @@ import { freePort } from "../nodes/nodes";
 import { placeSafeContracts } from "../safeContracts";
 import { createLocalTokens, type LocalTokens } from "../tokens";
 import { seedTown } from "../town/seedTown";
-import { fillFaucet, giveTestCoins } from "./faucet";
+import { fillFaucet, giveTestFunds } from "./faucet";
 import { startFront, type Front } from "./front";
 import { giveDomain } from "./giveDomain";
 import { startLocalSite, type LocalSite } from "./localSite";
@@ -87,9 +87,9 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
     await site.listening();
     const [network] = await Promise.all([deployed.start(), site.ready()]);
     const [gifts, seeding] = [new Mutex(), new Mutex()];
-    const fund = (address: string): Promise<void> => gifts.runExclusive(() => giveTestCoins(network, tokens, address));
+    const fund = (address: string): Promise<void> => gifts.runExclusive(() => giveTestFunds(network, tokens, address));
     await pages.open(site.url, {
-      giveTestCoins: fund,
+      giveTestFunds: fund,
       passDays: (days) => passTime(network, days * 86_400, pages.moved),
     });
     onProgress(`${pages.url}: ready for players`);

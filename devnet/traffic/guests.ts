@@ -22,7 +22,7 @@ import { rulesOfCode } from "../../sdk/rules/ruleBook";
 import { enter, keyOwner, memoryKeyStore, type Guest } from "../../sdk/site/guest";
 import { findTable } from "../../sdk/site/lobby";
 import { ask, type Server } from "../../sdk/site/server";
-import { askForCoins } from "../../sdk/site/sponsor";
+import { requestFunds } from "../../sdk/site/sponsor";
 import { Table, type TableView } from "../../sdk/site/table";
 import { tablesOffered } from "../../sdk/site/tableTerms";
 import { watch } from "../../sdk/site/watch";
@@ -59,7 +59,7 @@ export class Program {
   ) {}
 
   async enter(stake: bigint): Promise<Guest> {
-    if (stake > 0n) await askForCoins(this.server, this.address);
+    if (stake > 0n) await requestFunds(this.server, this.address);
     const owner = keyOwner(this.address, async () => this.key.privateKey);
     return enter(this.server, await networkOf(this.server), owner, this.store, stake);
   }
@@ -107,17 +107,17 @@ export async function playAsGuests(origin: string): Promise<readonly string[]> {
     ...(tablesOffered(await ask(server, "/games/tic-tac-toe"), 2, { max: stake, fast: 0n }).at(-1) as Wish),
     room: programs[0]?.address,
   };
-  const coins = async (): Promise<bigint[]> => {
+  const nativeBalances = async (): Promise<bigint[]> => {
     const found = [];
     for (const program of programs) found.push((await (await program.enter(0n)).account.balance(0))?.amount ?? 0n);
     return found;
   };
-  const before = await coins();
+  const before = await nativeBalances();
   const views = await Promise.all(programs.map((program) => program.play(wish, AbortSignal.timeout(TIMEOUT_MS))));
   const due = views.map(
     (view) => view?.isPaid && (2n * stake * BigInt(view.position?.shares?.[view.seat ?? 0] ?? 0)) / 10_000n - stake,
   );
-  const gained = (await coins()).map((amount, at) => amount - (before[at] as bigint));
+  const gained = (await nativeBalances()).map((amount, at) => amount - (before[at] as bigint));
   if (`${gained}` !== `${due}`) throw new Error(`the game paid ${gained}, and not ${due}`);
   return programs.map(({ address }) => address);
 }

@@ -1,5 +1,5 @@
 import { Wallet, parseEther } from "ethers";
-import { coinBalance, type Chain } from "../../web/src/chain/chain";
+import { getNativeBalance, type Chain } from "../../web/src/chain/chain";
 import { cross, quote } from "../../web/src/wallet/bridge/crossing";
 import { progressOf, routesOf } from "../../web/src/wallet/bridge/progress";
 import { delegation } from "../../web/src/earn/delegations";
@@ -39,10 +39,10 @@ export function memoryTextStore(): TextStore {
 export async function holdAsNewcomer(origin: string, mayPassTime: Promise<unknown>): Promise<HolderSummary> {
   const holder = await newcomer({ origin, fetcher: fetch });
   const { site, address } = holder;
-  const funds = () => Promise.all([coinBalance(site.home, address), balanceOf(site.cos, address)]);
+  const funds = () => Promise.all([getNativeBalance(site.home, address), balanceOf(site.cos, address)]);
   const positions = async () => (await readPledges(site, address)).positions.rows;
   const nodeCount = async () => (await positions()).filter(({ key }) => key.startsWith("node")).length;
-  const [coins, cos] = await funds();
+  const [nativeBalance, cos] = await funds();
 
   const view = await readPledges(site, address);
   for (const { action } of view.nodes.slice(0, 1)) await transact(holder, action);
@@ -59,10 +59,10 @@ export async function holdAsNewcomer(origin: string, mayPassTime: Promise<unknow
     for (const { action } of left) if (action !== undefined) await transact(holder, action);
     return left.length === 0;
   });
-  const [coinsAfter, cosAfter] = await funds();
-  if (coinsAfter < coins - GAS_WEI || cosAfter <= cos) {
+  const [nativeBalanceAfter, cosAfter] = await funds();
+  if (nativeBalanceAfter < nativeBalance - GAS_WEI || cosAfter <= cos) {
     throw new Error(
-      `the newcomer began with ${coins} wei and ${cos} of COS, and ends with ${coinsAfter} and ${cosAfter}`,
+      `the newcomer began with ${nativeBalance} wei and ${cos} of COS, and ends with ${nativeBalanceAfter} and ${cosAfter}`,
     );
   }
   return { pledged, bridged, withdrawn: pledged - (await nodeCount()) };

@@ -9,7 +9,7 @@ export const SWAP_ROUTER = new ContractAbi<SwapRouterAbi>([
   "function swapExactTokensForETHSupportingFeeOnTransferTokens(uint256 amountIn, uint256 amountOutMin, address[] path, address to, uint256 deadline)",
   "function swapExactTokensForTokensSupportingFeeOnTransferTokens(uint256 amountIn, uint256 amountOutMin, address[] path, address to, uint256 deadline)",
   "function addLiquidity(address a, address b, uint256 amountADesired, uint256 amountBDesired, uint256 amountAMin, uint256 amountBMin, address to, uint256 deadline)",
-  "function addLiquidityETH(address token, uint256 amountTokenDesired, uint256 amountTokenMin, uint256 minCoins, address to, uint256 deadline) payable",
+  "function addLiquidityETH(address token, uint256 amountTokenDesired, uint256 amountTokenMin, uint256 minNative, address to, uint256 deadline) payable",
 ]);
 
 export interface SwapRouterAbi {
@@ -21,7 +21,7 @@ export interface SwapRouterAbi {
     swapExactTokensForETHSupportingFeeOnTransferTokens: { args: readonly [amountIn: Integer, amountOutMin: Integer, path: readonly string[], to: string, deadline: Integer]; outputs: readonly [] };
     swapExactTokensForTokensSupportingFeeOnTransferTokens: { args: readonly [amountIn: Integer, amountOutMin: Integer, path: readonly string[], to: string, deadline: Integer]; outputs: readonly [] };
     addLiquidity: { args: readonly [a: string, b: string, amountADesired: Integer, amountBDesired: Integer, amountAMin: Integer, amountBMin: Integer, to: string, deadline: Integer]; outputs: readonly [] };
-    addLiquidityETH: { args: readonly [token: string, amountTokenDesired: Integer, amountTokenMin: Integer, minCoins: Integer, to: string, deadline: Integer]; outputs: readonly [] };
+    addLiquidityETH: { args: readonly [token: string, amountTokenDesired: Integer, amountTokenMin: Integer, minNative: Integer, to: string, deadline: Integer]; outputs: readonly [] };
   };
   events: Record<never, never>;
   errors: Record<never, never>;

@@ -46,7 +46,7 @@ export interface ListedChain {
   readonly chainId: number;
   readonly name: string;
   /** Symbol of the native coin. */
-  readonly coin: string;
+  readonly nativeSymbol: string;
   /** Public endpoint, for wallets that do not know the chain. */
   readonly walletRpc: string;
   readonly gateway: string;

@@ -41,7 +41,7 @@ export interface ReadyNetwork {
   /** The challenge period: the time from posting a batch until it is final, in seconds. */
   readonly challengeSeconds: number;
   /** True if the native token has no value on this network, and the sponsor gives some to players. */
-  readonly testCoins: boolean;
+  readonly isTestnet: boolean;
   /** The maximum wager per player at a table, in wei, as a decimal string. */
   readonly stake: string;
   /** The fixed part of the sponsor's fee for a fast withdrawal, in wei, as a decimal string. */

@@ -13,7 +13,7 @@ import { dev } from "./dev";
 import { readGameFile } from "./packGame";
 import { publish } from "./publish";
 import { stockShop } from "./stockShop";
-import { MAX_COINS, keyOf, publishedIn, withStudio, type Studio } from "./studio";
+import { MAX_SPEND, keyOf, publishedIn, withStudio, type Studio } from "./studio";
 
 /** The package has this file in `dist`, beside `template`. */
 const INSTALLED = dirname(realpathSync(process.argv[1] ?? ""));
@@ -36,7 +36,7 @@ function whole(text: string): number {
   throw new InvalidArgumentError("give a whole number");
 }
 
-function coins(text: string): string {
+function parseSpendLimit(text: string): string {
   if (/^\d+(\.\d{1,18})?$/.test(text)) return text;
   throw new InvalidArgumentError("give an amount, such as 0.2");
 }
@@ -47,7 +47,7 @@ const atSite = (name: string, description: string): Command =>
 const onChain = (name: string, description: string): Command =>
   atSite(name, description)
     .option("--rpc <url>", "an endpoint of its chain; default: the one that it names", url)
-    .option("--spend <coins>", "the most that this run pays, with gas", coins, MAX_COINS);
+    .option("--spend <amount>", "the most that this run pays, with gas", parseSpendLimit, MAX_SPEND);
 const asStudio = (options: SiteOptions, work: (studio: Studio) => Promise<unknown>): Promise<void> =>
   withStudio({ ...options, say, key: keyOf(HERE, say) }, work).then(() => undefined);
 

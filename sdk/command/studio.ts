@@ -25,7 +25,7 @@ import { CommandError } from "./commandError";
 
 const KEY_FILE = "studio.key";
 const PUBLISHED_FILE = "published.json";
-export const MAX_COINS = "0.05";
+export const MAX_SPEND = "0.05";
 const POLL_MS = 500;
 const TIMEOUT_MS = 300_000;
 
@@ -122,7 +122,7 @@ function pinContracts(folder: string, { chainId, rollup }: ReadyNetwork, contrac
 
 /** Connects to a site's home chain, runs `work`, and disconnects. A local network's faucet pays for a new key. */
 export async function withStudio<Result>(
-  { site, rpc, key, say, spend = MAX_COINS, folder = "." }: StudioOptions,
+  { site, rpc, key, say, spend = MAX_SPEND, folder = "." }: StudioOptions,
   work: (studio: Studio) => Promise<Result>,
 ): Promise<Result> {
   const server = serverAt(site);
@@ -148,7 +148,7 @@ export async function withStudio<Result>(
     if (!(await isFunded())) {
       if (!isLocal)
         throw new CommandError(
-          `send about 0.01 ${home?.coin} on ${home?.name} to ${wallet.address} for gas, and run this again`,
+          `send about 0.01 ${home?.nativeSymbol} on ${home?.name} to ${wallet.address} for gas, and run this again`,
         );
       await ask(server, "/local/faucet", { address: wallet.address });
       await waitFor("the faucet's gift", isFunded);

@@ -283,13 +283,13 @@ export class RollupClient {
     method: Name,
     args: Args<RollupVaultAbi, Name>,
     event: QueueEvent["name"],
-    coins = 0n,
+    nativeAmount = 0n,
   ): Promise<bigint> {
     const receipt = await this.vault.write(
       sender,
       method,
       args,
-      coins + PRICE_MARGIN * (await this.rollup.read("depositPrice", [])),
+      nativeAmount + PRICE_MARGIN * (await this.rollup.read("depositPrice", [])),
     );
     for (const log of receipt.logs) {
       const parsed = ROLLUP_VAULT.parseLog(log);

@@ -11,7 +11,7 @@ import { after } from "./layer1";
 import { ServerError, chainSeconds, type Server } from "./server";
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { apiOf, venueOf } from "./siteLedger";
-import { askForCoins } from "./sponsor";
+import { requestFunds } from "./sponsor";
 
 /** Asset number of BNB on layer 2. */
 const ASSET = 0;
@@ -115,7 +115,7 @@ export const keyOwner = (address: string, unlock: () => Promise<string>): Owner 
  * @param keys Stores the session key between visits.
  * @param stake The wager per game, in wei. Pass 0 for free games. A key that is granted for 0 cannot wager anything.
  * @returns The signed-in player.
- * @throws `ServerError` with `NO_COINS` if the owner still has no account after the sponsor was asked,
+ * @throws `ServerError` with `NO_FUNDS` if the owner still has no account after the sponsor was asked,
  *   `KEY_NOT_GRANTED` if the account does not show the key after the grant, or the code of a failed request to the
  *   sponsor.
  * @throws `SdkError` if a sequencer request or the grant fails. See `LedgerAccount.send`.
@@ -185,10 +185,10 @@ export async function returning(
   const signer = await storedSigner(network, owner, keys);
   if (signer === undefined) return undefined;
   const api = apiOf(server);
-  const accounts = await accountsByCoins(reader ?? api, owner);
+  const accounts = await accountsByBalance(reader ?? api, owner);
   const chosen =
     account === undefined
-      ? (accounts.find((each) => keyIn(each, signer) !== undefined && coinsIn(each) >= stake) ?? accounts[0])
+      ? (accounts.find((each) => keyIn(each, signer) !== undefined && nativeBalanceIn(each) >= stake) ?? accounts[0])
       : accounts.find(({ index }) => index === account);
   if (chosen === undefined) return undefined;
   const [key, balance] = [keyIn(chosen, signer), balanceIn(chosen)];
@@ -214,8 +214,8 @@ export async function leaveBrowser(
 
 /** Returns the wei in an owner's richest balance, which pays the stakes. */
 export async function richestBalance(api: SequencerApi, owner: string): Promise<bigint> {
-  const [account] = await accountsByCoins(api, owner);
-  return account === undefined ? 0n : coinsIn(account);
+  const [account] = await accountsByBalance(api, owner);
+  return account === undefined ? 0n : nativeBalanceIn(account);
 }
 
 /** Returns the address of this browser's session key for an owner, in lower case. */
@@ -251,7 +251,7 @@ async function grant(
   keys: KeyStore,
   { address, account, budget }: Pick<Guest, "address" | "account" | "budget">,
 ): Promise<Guest> {
-  const accounts = await accountsByCoins(apiOf(server), address);
+  const accounts = await accountsByBalance(apiOf(server), address);
   const stored = await storedSigner(network, address, keys);
   // A key that is in use keeps its seats. One that was revoked is never granted again.
   const signer =
@@ -285,25 +285,25 @@ async function newKey(network: ReadyNetwork, owner: string, keys: KeyStore): Pro
 
 /** Returns the leaf of the owner's richest account. The sponsor opens one for an owner without. */
 export async function openedAccount(server: Server, owner: string): Promise<number> {
-  let [account] = await accountsByCoins(apiOf(server), owner);
+  let [account] = await accountsByBalance(apiOf(server), owner);
   if (account === undefined) {
-    await askForCoins(server, owner);
-    [account] = await accountsByCoins(apiOf(server), owner);
+    await requestFunds(server, owner);
+    [account] = await accountsByBalance(apiOf(server), owner);
   }
-  if (account === undefined) throw new ServerError("NO_COINS");
+  if (account === undefined) throw new ServerError("NO_FUNDS");
   return account.index;
 }
 
 /** Returns the owner's accounts with a balance of coins, richest first. */
-async function accountsByCoins(api: SequencerApi, owner: string): Promise<readonly LedgerHolder[]> {
+async function accountsByBalance(api: SequencerApi, owner: string): Promise<readonly LedgerHolder[]> {
   const accounts = await api.accountsOf(owner.toLowerCase());
-  return accounts.filter(balanceIn).sort((a, b) => Number(coinsIn(b) - coinsIn(a)));
+  return accounts.filter(balanceIn).sort((a, b) => Number(nativeBalanceIn(b) - nativeBalanceIn(a)));
 }
 
 const balanceIn = ({ balances }: LedgerHolder): LeafNamed<"Balance"> | undefined =>
   balances.find(({ asset }) => asset === ASSET);
 
-const coinsIn = (account: LedgerHolder): bigint => balanceIn(account)?.amount ?? 0n;
+const nativeBalanceIn = (account: LedgerHolder): bigint => balanceIn(account)?.amount ?? 0n;
 
 const keyIn = ({ keys }: LedgerHolder, signer: LedgerSigner): LedgerHolder["keys"][number] | undefined =>
   keys.find(({ address }) => address === signer.address.toLowerCase());

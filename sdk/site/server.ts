@@ -10,9 +10,9 @@ export const chainSeconds = ({ secondsAhead = 0 }: ReadyNetwork): number =>
 const TESTNET = 97;
 
 /** Symbol of layer 1's coin, on all pages. */
-export function coinSymbol(network: Pick<ReadyNetwork, "chainId" | "holders"> | undefined): string {
+export function nativeSymbolOf(network: Pick<ReadyNetwork, "chainId" | "holders"> | undefined): string {
   const listed = network?.holders?.chains.find(({ chainId }) => chainId === network.chainId);
-  return listed?.coin ?? (network?.chainId === TESTNET ? "tBNB" : "BNB");
+  return listed?.nativeSymbol ?? (network?.chainId === TESTNET ? "tBNB" : "BNB");
 }
 
 /** Describes how to reach a site's web server, which serves the web app and its API. */

@@ -8,10 +8,10 @@ export function askSponsor<Value>(server: Server, name: string, body?: object): 
 }
 
 /** Requests an account, on a test network with coins. The sponsor gives none to a player with enough. */
-export async function askForCoins(server: Server, address: string): Promise<void> {
-  await askSponsor(server, "coins", { address }).catch((error: ServerError) => {
+export async function requestFunds(server: Server, address: string): Promise<void> {
+  await askSponsor(server, "fund", { address }).catch((error: ServerError) => {
     // The answer to an earlier request was lost.
-    if (error.code !== "ENOUGH_COINS") throw error;
+    if (error.code !== "ALREADY_FUNDED") throw error;
   });
 }
 

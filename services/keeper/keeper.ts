@@ -40,7 +40,7 @@ interface Pause {
 }
 
 /** Throws unless the keeper can pay a cost twice: a transaction that cannot be paid would block all later nonces. */
-export async function requireCoins(deps: Pick<KeeperDeps, "request" | "sender">, cost: bigint, signal: AbortSignal) {
+export async function requireGasBalance(deps: Pick<KeeperDeps, "request" | "sender">, cost: bigint, signal: AbortSignal) {
   const { address } = deps.sender;
   if (BigInt(`${await deps.request("eth_getBalance", [address, "latest"], signal)}`) >= 2n * cost) return;
   throw new RelayerError("CONFIG_INVALID", `the keeper is empty: send ${address} ${formatEther(10n * cost)} BNB`);
@@ -101,7 +101,7 @@ export class Keeper {
     if (BigInt(call.tip) < cost) return "the tip does not cover the gas";
     const dueAt = await this.dueAt(plan, signal);
     if (dueAt === 0n) return "it is no open plan of a Safe";
-    await requireCoins(this.deps, cost, signal);
+    await requireGasBalance(this.deps, cost, signal);
     const outcome = await sender.submit({ key: `run ${safe} ${planId} ${dueAt}`, to, data, gasLimit }, signal);
     log.info({ safe, planId, hash: outcome.hash, succeeded: outcome.succeeded }, "plan sent");
     if (await this.hasCheated(plan, dueAt, outcome, signal)) {

@@ -3,7 +3,7 @@ import { STAKE_GOVERNOR } from "../../protocol/abi/stakeGovernor";
 import type { IndexedProposal, OpenProposals, WholeProposal } from "../../protocol/api/governanceApi";
 import { PROPOSAL_STATES, callArguments } from "../../protocol/governance/proposal";
 import { gasLimitFor } from "../../runtime/sender/fees/gasLimit";
-import { requireCoins, type KeeperDeps } from "./keeper";
+import { requireGasBalance, type KeeperDeps } from "./keeper";
 
 /** Highest estimate of a step, which nobody repays. Only a vote that has passed causes one. */
 const MAX_GAS = 2_000_000n;
@@ -69,7 +69,7 @@ export class ProposalKeeper {
     );
     if (gas === undefined || gas > MAX_GAS) return "fails";
     const gasLimit = gasLimitFor(gas);
-    await requireCoins(this.deps, gasLimit * (await sender.prices(signal)).gas, signal);
+    await requireGasBalance(this.deps, gasLimit * (await sender.prices(signal)).gas, signal);
     const { hash, succeeded } = await sender.submit({ key, to, data, gasLimit }, signal);
     log.info({ id, step, hash, succeeded }, "proposal sent");
     return "sent";

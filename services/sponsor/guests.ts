@@ -64,7 +64,7 @@ export class Guests {
 
   /**
    * Opens an account, on a test network with a gift. There a player without a stake gets the gift again. Returns its wei.
-   * Throws ENOUGH_COINS, SPONSOR_BALANCE_LOW, BUSY, and as `Budget`.
+   * Throws ALREADY_FUNDED, SPONSOR_BALANCE_LOW, BUSY, and as `Budget`.
    */
   async welcome(guest: string, client: string): Promise<bigint> {
     const { budget } = this.deps;
@@ -164,11 +164,11 @@ export class Guests {
     return rejection;
   }
 
-  /** Returns a guest's largest balance, if any. Throws ENOUGH_COINS if the guest needs nothing. */
+  /** Returns a guest's largest balance, if any. Throws ALREADY_FUNDED if the guest needs nothing. */
   private async needy(guest: string): Promise<Balance | undefined> {
     const held = await this.richest(guest);
     if (held === undefined || (this.hasGifts && held.amount < this.deps.config.stake)) return held;
-    throw new HttpError(409, "ENOUGH_COINS", "this player has an account, and gets no more coins");
+    throw new HttpError(409, "ALREADY_FUNDED", "this player has an account, and gets no more coins");
   }
 
   private async readPurse(): Promise<Balance | undefined> {

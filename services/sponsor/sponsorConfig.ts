@@ -1,7 +1,7 @@
 import * as z from "zod";
 import { labelFault } from "../../protocol/people/names";
 import type { RelayerConfig } from "../../relayer/config/config";
-import { coins } from "../../runtime/config/coins";
+import { nativeAmount } from "../../runtime/config/nativeAmount";
 
 const PERCENT = "give more than 0, and at most 100";
 
@@ -11,12 +11,12 @@ export const nameLabel = z
 
 /** Schema of the sponsor's limits, documented in `../config.example.yaml`. Amounts parse to wei. */
 export const sponsorSettings = z.strictObject({
-  gift: coins.refine((wei) => wei > 0n, "give more than 0").prefault(0.005),
-  dailyGifts: coins.prefault(0.2),
-  dailyGas: coins.prefault(0.02),
+  gift: nativeAmount.refine((wei) => wei > 0n, "give more than 0").prefault(0.005),
+  dailyGifts: nativeAmount.prefault(0.2),
+  dailyGas: nativeAmount.prefault(0.02),
   addressPercent: z.number(PERCENT).positive(PERCENT).max(100, PERCENT).default(20),
-  exitFee: coins.prefault(0.00003),
-  maxAdvance: coins.prefault(0.25),
+  exitFee: nativeAmount.prefault(0.00003),
+  maxAdvance: nativeAmount.prefault(0.25),
   domain: nameLabel.optional(),
   forceAfterSeconds: z.int("give whole seconds").min(1, "give at least 1").max(600, "give at most 600").default(60),
 });

@@ -56,7 +56,7 @@ export function sponsorRoutes(
     if (rate.allows(client)) return subscriberOf(client);
     throw rateLimited();
   };
-  app.post("/sponsor/coins", async (request) => {
+  app.post("/sponsor/fund", async (request) => {
     const given = await guests.welcome(parseRequest(guestBody, request.body).address, clientOf(request));
     return { given: given.toString() };
   });

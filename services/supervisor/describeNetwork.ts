@@ -16,22 +16,22 @@ import type { SiteChain, SiteConfig } from "./siteConfig";
 import type { SiteFacts } from "./siteFacts";
 
 /** Names and public endpoints for wallets. Source: docs.bnbchain.org, "JSON-RPC Endpoint". */
-const KNOWN: ReadonlyMap<bigint, { readonly title: string; readonly coin: string; readonly walletRpc: string }> =
+const KNOWN: ReadonlyMap<bigint, { readonly title: string; readonly nativeSymbol: string; readonly walletRpc: string }> =
   new Map([
-    [56n, { title: "BNB Smart Chain", coin: "BNB", walletRpc: "https://bsc-dataseed.bnbchain.org" }],
-    [97n, { title: "BSC testnet", coin: "tBNB", walletRpc: "https://bsc-testnet-dataseed.bnbchain.org" }],
+    [56n, { title: "BNB Smart Chain", nativeSymbol: "BNB", walletRpc: "https://bsc-dataseed.bnbchain.org" }],
+    [97n, { title: "BSC testnet", nativeSymbol: "tBNB", walletRpc: "https://bsc-testnet-dataseed.bnbchain.org" }],
   ]);
 
 /** Describes a site's chains for wallets. Throws CONFIG_INVALID if one lacks a name that only the file can give. */
 export function listedChains({ chains }: SiteConfig): HolderNetwork["chains"] {
   return chains.map((chain, at) => {
     const known = KNOWN.get(chain.chainId);
-    const { title = known?.title, coin = known?.coin, walletRpc = known?.walletRpc } = chain;
-    if (title === undefined || coin === undefined || walletRpc === undefined) {
-      throw configError([`chains.${at}: give title, coin and walletRpc, which wallets get`]);
+    const { title = known?.title, nativeSymbol = known?.nativeSymbol, walletRpc = known?.walletRpc } = chain;
+    if (title === undefined || nativeSymbol === undefined || walletRpc === undefined) {
+      throw configError([`chains.${at}: give title, nativeSymbol and walletRpc, which wallets get`]);
     }
     const [gateway, optional] = [getAddress(chain.gateway), optionalContracts(chain.record)];
-    return { chainId: Number(chain.chainId), name: title, coin, walletRpc, gateway, optional };
+    return { chainId: Number(chain.chainId), name: title, nativeSymbol, walletRpc, gateway, optional };
   });
 }
 
@@ -69,7 +69,7 @@ export async function describeNetwork(site: SiteConfig, facts: SiteFacts, signal
   );
   return {
     ...{ state: "ready", name: site.name ?? (chains[0]?.name as string), ...facts },
-    ...{ chainId: home.record.chainId, rollup: getAddress(facts.rollup), testCoins: isTestChain(home.chainId) },
+    ...{ chainId: home.record.chainId, rollup: getAddress(facts.rollup), isTestnet: isTestChain(home.chainId) },
     ...{ stake: `${site.sponsor.stake}`, exitFee: `${site.sponsor.exitFee}` },
     certifiedAbove: `${site.certifiedAbove}`,
     tournaments: site.tournaments.map(({ gameId, ...times }) => {

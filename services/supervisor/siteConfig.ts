@@ -8,7 +8,7 @@ import { chainFrom, postgresUrl, resolveConfig } from "../../relayer/app/loadCon
 import type { ChainConfig, RelayerConfig, RollupConfig } from "../../relayer/config/config";
 import { documentSchema, httpUrl, sequencerSchema, type ConfigFile } from "../../relayer/config/configSchema";
 import { readRecord, type Deployed } from "../../relayer/config/deploymentRecord";
-import { coins } from "../../runtime/config/coins";
+import { nativeAmount } from "../../runtime/config/nativeAmount";
 import type { KeySource } from "../../runtime/config/keystore";
 import { parseSettings, readSettings, configError } from "../../runtime/config/settings";
 import { trustedProxies } from "../../runtime/config/trustedProxies";
@@ -49,7 +49,7 @@ const tournament = z
   });
 
 export const siteChainSchema = chains.element.extend({
-  ...{ title: label.optional(), coin: label.optional(), walletRpc: httpUrl.optional() },
+  ...{ title: label.optional(), nativeSymbol: label.optional(), walletRpc: httpUrl.optional() },
   visitorEndpoint: httpUrl.optional(),
   lockboxes: z.array(address).default([]),
 });
@@ -64,8 +64,8 @@ export const siteSchema = z.strictObject({
   chains: z.array(siteChainSchema).min(1, "give at least the home chain").max(255),
   directory: z.string().min(1).default("data/site"),
   postgres,
-  stake: coins.transform(floorAmount).prefault(0.001),
-  certifiedAbove: coins.prefault(0.1),
+  stake: nativeAmount.transform(floorAmount).prefault(0.001),
+  certifiedAbove: nativeAmount.prefault(0.1),
   games: z.record(z.enum(GAMES), z.int().positive()).optional(),
   tournaments: z.array(tournament).max(20).default([]),
   shopkeeper: address.optional(),
@@ -87,7 +87,7 @@ export const siteSchema = z.strictObject({
 type SiteFile = z.output<typeof siteSchema>;
 
 /** A chain of a site, with its record. */
-export interface SiteChain extends ChainConfig, Pick<SiteFile["chains"][number], "title" | "coin" | "walletRpc"> {
+export interface SiteChain extends ChainConfig, Pick<SiteFile["chains"][number], "title" | "nativeSymbol" | "walletRpc"> {
   readonly record: Deployed;
 }
 

@@ -11,7 +11,7 @@ interface TopUpArgs extends CommonArgs {
   readonly amount: string;
 }
 
-const COIN_DECIMALS = 18;
+const NATIVE_DECIMALS = 18;
 
 withCommonParams(task("qcp:top-up", "Raises what the deliverer of a pending message earns"))
   .addParam("id", "Id of the message")
@@ -19,7 +19,7 @@ withCommonParams(task("qcp:top-up", "Raises what the deliverer of a pending mess
   .setAction(async (args: TopUpArgs, hre): Promise<{ readonly fee: bigint }> => {
     const session = await openSession(hre, args);
     parseMessageId(args.id);
-    const value = parseAmount("amount", args.amount, COIN_DECIMALS);
+    const value = parseAmount("amount", args.amount, NATIVE_DECIMALS);
     const { gateway } = await openDeployment(session);
     const data = gateway.interface.encodeFunctionData("topUp", [args.id]);
     const what = `Pay ${formatEther(value)} more for the delivery of ${args.id}`;

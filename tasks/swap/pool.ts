@@ -31,10 +31,10 @@ withCommonParams(task("swap:pool", "Adds liquidity to a token's pool with COS; t
       (await session.signer()).address,
       await deadline(),
     ] as const;
-    const isCoin = token.address === ZeroAddress;
-    const data = isCoin
+    const isNative = token.address === ZeroAddress;
+    const data = isNative
       ? SWAP_ROUTER.encodeFunctionData("addLiquidityETH", [cos.address, inCos, ...rest])
       : SWAP_ROUTER.encodeFunctionData("addLiquidity", [cos.address, token.address, inCos, amount, ...rest]);
     const what = `Put ${token.show(amount)} and ${cos.show(inCos)} into their pool, for shares that the exchange's own pages redeem`;
-    await submit(session, what, { to: router.address, data, value: isCoin ? amount : 0n }).catch(withRemedy);
+    await submit(session, what, { to: router.address, data, value: isNative ? amount : 0n }).catch(withRemedy);
   });

@@ -43,7 +43,7 @@ describe("A holder, by the pages' code", () => {
   const node = async (kind = 0): Promise<Action> => (await view()).nodes[kind]?.action as Action;
   const next = async (key: string, which: "action" | "option" = "action") =>
     transact(holder, (await position(key))?.[which] as Action);
-  const coins = (account = holder.address) => ethers.provider.getBalance(account);
+  const nativeBalance = (account = holder.address) => ethers.provider.getBalance(account);
   const cos = (account = holder.address) => home.token.cos.balanceOf(account);
   const become = (address: string): void =>
     void (holder = holderOf(scene.site, { address, wallet: walletOf(address) }, holder.store, holder.review));
@@ -82,7 +82,7 @@ describe("A holder, by the pages' code", () => {
     await time.increase(730 * DAY);
     await next("node");
     await next("node");
-    expect(await coins()).to.be.closeTo(parseEther("200"), parseEther("0.01"));
+    expect(await nativeBalance()).to.be.closeTo(parseEther("200"), parseEther("0.01"));
     expect((await view()).positions).to.deep.equal({ rows: [], isComplete: true });
   });
 
@@ -165,13 +165,13 @@ describe("A holder, by the pages' code", () => {
     await transact(holder, await node());
     await credit(holder.address);
     await time.increase(730 * DAY);
-    const before = await coins();
+    const before = await nativeBalance();
     await next("revenue");
     await next("revenue");
     expect(await position("revenue")).to.equal(undefined);
     for (const { action } of await owedOn(scene.site, scene.site.home, holder.address))
       await transact(holder, action as Action);
-    expect((await coins()) - before).to.be.closeTo(parseEther("401.6"), parseEther("0.02"));
+    expect((await nativeBalance()) - before).to.be.closeTo(parseEther("401.6"), parseEther("0.02"));
   });
 
   it("finds an old node by the index, believes it no other one, and withdraws while the pool is behind", async () => {
@@ -252,7 +252,7 @@ describe("A holder, by the pages' code", () => {
     expect([scene.prompts, holder.journal.entries()]).to.deep.equal([[], []]);
     delete scene.script.review;
     scene.script.wallet = fail(SIGN, { code: 4200 });
-    const before = await coins();
+    const before = await nativeBalance();
     await spend(holder, spending);
     expect(scene.reviews.map(({ leaves }) => leaves)).to.deep.equal([
       "1000.000000000000000001 COS",
@@ -260,7 +260,7 @@ describe("A holder, by the pages' code", () => {
       "1000.000000000000000001 COS",
     ]);
     expect(scene.reviews[2]?.to).to.equal(validator);
-    expect(before - (await coins())).to.be.within(1n, scene.reviews[2]?.gas?.wei ?? 0n);
+    expect(before - (await nativeBalance())).to.be.within(1n, scene.reviews[2]?.gas?.wei ?? 0n);
   });
 
   it("follows a transaction that its wallet sped up, and is told of one that it cancelled", async () => {
@@ -369,11 +369,11 @@ describe("A holder, by the pages' code", () => {
     await assets.connect(user).mint(holder.address, id, 3);
     const move = async () => moveAll(holder, FRIEND, await belongingsOn(scene.site, scene.site.home, holder.address));
     expect(await move()).to.have.length(2);
-    expect([await cos(), await coins(FRIEND)]).to.deep.equal([0n, 0n]);
+    expect([await cos(), await nativeBalance(FRIEND)]).to.deep.equal([0n, 0n]);
     scene.script.events = [{ name: "TransferSingle", args: { id: `${id}` } }];
     expect(await move()).to.deep.equal([]);
     expect(await assets.balanceOf(FRIEND, id)).to.equal(3n);
-    expect(await coins()).to.be.below(parseEther("0.001"));
+    expect(await nativeBalance()).to.be.below(parseEther("0.001"));
   });
 
   it("does not believe an endpoint that it has not sent a guest's signed transaction", async () => {

@@ -37,7 +37,7 @@ describe("Savings, by the pages' code and the index", () => {
     ];
     return transact(who, { label: method, call: { chainId: chain.chainId, to, data, errors: [SAVINGS_MODULE] } });
   };
-  const pay = async (amount: bigint, token = scene.coin) =>
+  const pay = async (amount: bigint, token = scene.nativeToken) =>
     transact(ada, await paying(scene.site, await read(), { token, to: FRIEND, amount }));
   const run = ({ planId, call, administers }: Plan) => act(administers ? ada : eve, "run", planId, call);
   const joint = async (query: string) => jointOf(scene.site, await read(), query);
@@ -125,7 +125,7 @@ describe("Savings, by the pages' code and the index", () => {
   });
 
   it("count a link's signatures only for what it shows, and only once", async () => {
-    const payment = { token: scene.coin, to: FRIEND, amount: 5n * ONE };
+    const payment = { token: scene.nativeToken, to: FRIEND, amount: 5n * ONE };
     const query = await signedBy({ partners: [bob.address], payment }, ada, bob, cy);
     const changed = await joint(query.replace(FRIEND, eve.address));
     expect([changed.missing.length, changed.steps.at(-1)?.text]).to.deep.equal([

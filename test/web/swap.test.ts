@@ -10,7 +10,7 @@ import { SWAP_SECONDS, SwapRouter } from "../../sdk/chain/swapRouter";
 import { decodeLog } from "../../services/index/chains/decodeLog";
 import { SWAPPED } from "../../protocol/abi/swapped";
 import { Swaps } from "../../services/index/chains/swaps";
-import { coinOf, type Token } from "../../web/src/chain/site";
+import { nativeTokenOf, type Token } from "../../web/src/chain/site";
 import { balanceOf } from "../../web/src/chain/spend";
 import { offerFor, swap } from "../../web/src/swap/swap";
 import { optionsFor, parts } from "../support/scenes/deployment";
@@ -60,7 +60,7 @@ async function setup() {
       return (error as { code: string }).code;
     }
   };
-  return { ...fixture, ...scene, trade, listed, GOLD, HOST, COS: site.cos, BNB: coinOf(site.home) };
+  return { ...fixture, ...scene, trade, listed, GOLD, HOST, COS: site.cos, BNB: nativeTokenOf(site.home) };
 }
 
 /** The constant product, with Uniswap's fee of 0.3 %. Reserves are whole tokens. */

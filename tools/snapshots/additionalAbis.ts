@@ -58,7 +58,7 @@ const HAND_WRITTEN = {
     `function swapExactTokensForETHSupportingFeeOnTransferTokens(uint256 amountIn, ${EXACT_IN})`,
     `function swapExactTokensForTokensSupportingFeeOnTransferTokens(uint256 amountIn, ${EXACT_IN})`,
     "function addLiquidity(address a, address b, uint256 amountADesired, uint256 amountBDesired, uint256 amountAMin, uint256 amountBMin, address to, uint256 deadline)",
-    "function addLiquidityETH(address token, uint256 amountTokenDesired, uint256 amountTokenMin, uint256 minCoins, address to, uint256 deadline) payable",
+    "function addLiquidityETH(address token, uint256 amountTokenDesired, uint256 amountTokenMin, uint256 minNative, address to, uint256 deadline) payable",
   ],
   SwapFactory: ["function getPair(address a, address b) view returns (address)"],
   SwapPair: [

@@ -770,7 +770,7 @@ describe("GameEngine", () => {
       await engine.connect(alice).playGame(1, scripted("finish", "nothing", [5_000, 5_000]));
       const pay = (to: string) => wallet.execute(engine, engine.interface.encodeFunctionData("withdraw", [BNB, to]));
       await expect(pay(await wallet.getAddress()))
-        .to.be.revertedWithCustomError(wallet, "CoinRejected")
+        .to.be.revertedWithCustomError(wallet, "NativeTransferRejected")
         .withArgs(PRIZE / 2n);
       await expect(engine.connect(alice).withdraw(BNB, alice)).to.changeEtherBalance(alice, PRIZE / 2n);
       await setBalance(RECEIVER, 0n);

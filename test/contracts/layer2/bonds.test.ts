@@ -95,7 +95,7 @@ describe("bonds of posters", () => {
     const withdrawal = rollup.interface.encodeFunctionData("withdrawBond", [account]);
     await poster.setRejects(true);
     await expect(poster.execute(rollup, withdrawal))
-      .to.be.revertedWithCustomError(poster, "CoinRejected")
+      .to.be.revertedWithCustomError(poster, "NativeTransferRejected")
       .withArgs(PARAMS.bond);
     await poster.setRejects(false);
     await poster.setReaction(rollup, withdrawal);

@@ -74,7 +74,7 @@ describe("the forced queue", () => {
     const call = rollup.interface.encodeFunctionData("force", ["0x01"]);
     await expect(vault.execute(rollup, call, { value: price + 1n })).to.be.revertedWithCustomError(
       vault,
-      "CoinRejected",
+      "NativeTransferRejected",
     );
     await expect(vault.execute(rollup, call, { value: price })).to.emit(rollup, "EntryQueued");
   });

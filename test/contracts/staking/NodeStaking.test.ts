@@ -392,7 +392,7 @@ describe("NodeStaking", () => {
       await at(end);
       await expect(pool.connect(alice).withdraw(position, receiver)).to.be.revertedWithCustomError(
         receiver,
-        "CoinRejected",
+        "NativeTransferRejected",
       );
       expect(await pool.stateOf(position)).to.equal(STATE.held);
       await expect(pool.connect(alice).withdraw(position, NOBODY)).to.changeEtherBalance(NOBODY, PRICE[0]);

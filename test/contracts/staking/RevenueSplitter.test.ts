@@ -735,7 +735,7 @@ describe("RevenueSplitter", () => {
       const call = (to: string): string => splitter.interface.encodeFunctionData("withdraw", [BNB, to]);
       await expect(account.execute(address, call(await account.getAddress()))).to.be.revertedWithCustomError(
         account,
-        "CoinRejected",
+        "NativeTransferRejected",
       );
       expect(await splitter.owed(account, BNB)).to.equal(7_000n);
       await expect(account.execute(address, call(RECEIVER))).to.changeEtherBalance(RECEIVER, 7_000n);

@@ -14,7 +14,7 @@ const THEFT = 'localStorage.words = "stolen"';
 const POWERS = { "clear-site-data": '"storage"', "service-worker-allowed": "/", "set-cookie": "stolen=1" };
 const NETWORK: ReadyNetwork = {
   ...{ state: "ready", name: "trial", id: "1", chainId: 56, rollup: `0x${"11".repeat(20)}` },
-  ...{ challengeSeconds: 604_800, testCoins: false, games: {}, stake: "1", exitFee: "0" },
+  ...{ challengeSeconds: 604_800, isTestnet: false, games: {}, stake: "1", exitFee: "0" },
 };
 
 describe("A hostile sequencer, index or sponsor", () => {

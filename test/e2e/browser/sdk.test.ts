@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { Wallet } from "ethers";
 import { build } from "esbuild";
 import type { Browser } from "playwright-core";
-import { askForCoins } from "../../../sdk/site/sponsor";
+import { requestFunds } from "../../../sdk/site/sponsor";
 import { startBrowser } from "./person";
 import { playground } from "./playground";
 import type { StudioOptions } from "./studioPage";
@@ -21,7 +21,7 @@ describe("The SDK in a page of a studio's own", () => {
     const { network, pages } = await playground();
     const { home, relayers } = network;
     const secrets = [Wallet.createRandom(), Wallet.createRandom()] as const;
-    await askForCoins({ origin: pages.url, fetcher: fetch }, secrets[0].address);
+    await requestFunds({ origin: pages.url, fetcher: fetch }, secrets[0].address);
     const { outputFiles } = await build({
       entryPoints: [join(__dirname, "studioPage.ts")],
       ...{ bundle: true, write: false, format: "iife", platform: "browser", target: "es2022", logLevel: "silent" },

@@ -348,7 +348,7 @@ describe("A holder with an installed wallet", () => {
     const { page: own, context } = guest;
     Object.assign(await new InstalledWallet(context, local.network).install("Second"), { key: wallet.key });
     await context.route("**/network", async (route) =>
-      route.fulfill({ json: { ...(await (await route.fetch()).json()), testCoins: false } }),
+      route.fulfill({ json: { ...(await (await route.fetch()).json()), isTestnet: false } }),
     );
     await chooseTable(own, "tic-tac-toe");
     await button(own, "Play now").click();

@@ -110,7 +110,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
       await revenue.connect(studio).credit(await registry.gameCount(), ZeroAddress, value, { ...AMPLE_GAS, value })
     ).wait();
     // Leaves the sequencer a batch of the old time.
-    await page.request.post("/sponsor/coins", { data: { address } });
+    await page.request.post("/sponsor/fund", { data: { address } });
     await page.goto("/account");
     await act(button(page, "Let two years pass"));
     await open(page, "Earn");

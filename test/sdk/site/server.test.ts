@@ -1,15 +1,15 @@
 import { expect } from "chai";
 import type { HolderNetwork } from "../../../protocol/api/holderNetwork";
-import { coinSymbol } from "../../../sdk/site/server";
+import { nativeSymbolOf } from "../../../sdk/site/server";
 
 describe("The symbol of a network's coin", () => {
   it("is the one that the holder's pages show, and tBNB on the testnet without them", () => {
     const chains = [
-      { chainId: 1, coin: "ETH" },
-      { chainId: 97, coin: "TEST" },
+      { chainId: 1, nativeSymbol: "ETH" },
+      { chainId: 97, nativeSymbol: "TEST" },
     ];
     const holders = { chains } as unknown as HolderNetwork;
-    expect([{ chainId: 97, holders }, { chainId: 97 }, { chainId: 56 }].map(coinSymbol)).to.deep.equal([
+    expect([{ chainId: 97, holders }, { chainId: 97 }, { chainId: 56 }].map(nativeSymbolOf)).to.deep.equal([
       "TEST",
       "tBNB",
       "BNB",

@@ -39,7 +39,7 @@ const { signal } = new AbortController();
 
 const codeOf = (action: Promise<unknown>) => action.then(String, ({ code }: HolderError) => code);
 const sent = (account = payee) => ethers.provider.getTransactionCount(account);
-const coins = (account: string) => ethers.provider.getBalance(account);
+const nativeBalance = (account: string) => ethers.provider.getBalance(account);
 
 describe("The keeper of polls", () => {
   let scene: SavingsScene;
@@ -114,7 +114,7 @@ describe("The keeper of polls", () => {
     await Promise.all(members.slice(1).map((member, at) => vote(member, poll, at % 2)));
     const { stage, choices } = await read(poll.pollId);
     expect([stage, choices.map(({ count }) => count), await sent()]).to.deep.equal(["ended", [2, 3], 10]);
-    expect(await coins(payee)).to.be.greaterThan(ONE);
+    expect(await nativeBalance(payee)).to.be.greaterThan(ONE);
     await reclaim(scene.ada, await read(poll.pollId));
   });
 

@@ -84,11 +84,11 @@ describe("The keeper", () => {
     await scene.index.until<Page<IndexedPlan>>("/plans", ({ rows }) => rows.length === due);
   }
   const sent = () => ethers.provider.getTransactionCount(KEY.address);
-  const coins = (account: string) => ethers.provider.getBalance(account);
+  const nativeBalance = (account: string) => ethers.provider.getBalance(account);
 
   it("runs the pages' payments when they are due, at a profit, and asks the chain nothing before", async () => {
     const [safe, keeper] = [await scene.save(scene.ada, scene.bob), await start()];
-    const payment = { token: scene.coin, to: FRIEND, amount: ONE };
+    const payment = { token: scene.nativeToken, to: FRIEND, amount: ONE };
     const timing = { notBefore: 0, everySeconds: DAY, runs: 2 };
     await transact(scene.ada, await paying(scene.site, await scene.read(safe), payment, timing));
     await scene.settle();
@@ -97,9 +97,9 @@ describe("The keeper", () => {
     for (const runs of [1n, 2n]) {
       await passDay(1);
       for (let rounds = 0; rounds < 2; rounds++) await keeper.round(signal);
-      expect([await coins(FRIEND), await sent()]).to.deep.equal([runs * ONE, runs]);
+      expect([await nativeBalance(FRIEND), await sent()]).to.deep.equal([runs * ONE, runs]);
     }
-    expect(await coins(KEY.address)).to.be.greaterThan(ONE);
+    expect(await nativeBalance(KEY.address)).to.be.greaterThan(ONE);
   });
 
   it("sends nothing that fails, burns gas or tips too little, and gets past a Safe full of such plans", async () => {
@@ -116,7 +116,7 @@ describe("The keeper", () => {
       return asked.splice(0).filter((method) => method === "eth_estimateGas").length;
     };
     expect([await estimates(), await estimates()]).to.deep.equal([5, 2]);
-    expect([await coins(FRIEND), await sent()]).to.deep.equal([ONE, 1]);
+    expect([await nativeBalance(FRIEND), await sent()]).to.deep.equal([ONE, 1]);
   });
 
   it("bars a Safe for good whose call burns gas after its simulation, but not one that was cancelled just before", async () => {

@@ -191,7 +191,7 @@ describe("The server of the pages", () => {
     const allowed = async (method: "GET" | "OPTIONS", url: string) =>
       (await web.inject({ method, url })).headers["access-control-allow-origin"];
     for (const url of ["/network", "/lobby", "/sponsor/advances"]) expect(await allowed("GET", url), url).to.equal("*");
-    expect([await allowed("OPTIONS", "/sponsor/coins"), await allowed("GET", "/")]).to.deep.equal(["*", undefined]);
+    expect([await allowed("OPTIONS", "/sponsor/fund"), await allowed("GET", "/")]).to.deep.equal(["*", undefined]);
   });
 
   it("asks layer 1 what pages need, and nothing else", async () => {

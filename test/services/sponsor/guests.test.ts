@@ -36,7 +36,7 @@ describe("The sponsor's guests", () => {
     funded(async (scene) => {
       const [[guests], { address }] = [await twoProcesses(scene, 56n), Wallet.createRandom()];
       const responses = [await guests.welcome(address, "a"), await outcomeOf(guests.welcome(address, "a"))];
-      expect([responses, await amountsOf(scene, address)]).to.deep.equal([[1n, "ENOUGH_COINS"], [1n]]);
+      expect([responses, await amountsOf(scene, address)]).to.deep.equal([[1n, "ALREADY_FUNDED"], [1n]]);
     }));
 
   it("get one gift each from two processes that are asked at once", () =>

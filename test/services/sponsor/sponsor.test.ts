@@ -88,7 +88,7 @@ describe("The sponsor", () => {
 
   async function guest() {
     const wallet = Wallet.createRandom();
-    expect(await post("coins", { address: wallet.address })).to.equal("OK");
+    expect(await post("fund", { address: wallet.address })).to.equal("OK");
     const [balance] = await balancesOf(wallet.address);
     const signer = await walletSigner(wallet, { chainId: 31_337n, rollup: await rollup.getAddress() });
     return { signer, balance: balance!, account: new LedgerAccount(api, balance!.account, signer) };
@@ -132,7 +132,7 @@ describe("The sponsor", () => {
 
   it("names its account while it is empty, then lists its games and fills its purse, once", async () => {
     await until(async () => (await readiness()).reasons.join().includes(`it is empty: send ${key.address}`));
-    expect(await post("coins", { address: Wallet.createRandom().address })).to.equal("SPONSOR_BALANCE_LOW");
+    expect(await post("fund", { address: Wallet.createRandom().address })).to.equal("SPONSOR_BALANCE_LOW");
     await setBalance(key.address, parseEther("100"));
     await restart();
     await until(async () => (await vault.heldOf(0)) > 0n);
@@ -143,8 +143,8 @@ describe("The sponsor", () => {
 
   it("gives a guest one gift, however often it asks", async () => {
     const { address } = Wallet.createRandom();
-    const responses = await Promise.all([1, 2, 3].map(() => post("coins", { address })));
-    expect(responses.sort()).to.deep.equal(["ENOUGH_COINS", "ENOUGH_COINS", "OK"]);
+    const responses = await Promise.all([1, 2, 3].map(() => post("fund", { address })));
+    expect(responses.sort()).to.deep.equal(["ALREADY_FUNDED", "ALREADY_FUNDED", "OK"]);
     expect((await balancesOf(address)).map(({ amount }) => amount)).to.deep.equal([GIFT]);
   });
 
@@ -339,7 +339,7 @@ describe("The sponsor", () => {
   });
 
   it("limits the gifts of one network address and of all, also after a restart", async () => {
-    const ask = (from: string) => post("coins", { address: Wallet.createRandom().address }, from);
+    const ask = (from: string) => post("fund", { address: Wallet.createRandom().address }, from);
     for (const subnet of [1, 2, 3]) expect(await ask(`2001:db8:0:${subnet}::1`)).to.equal("OK");
     await restart();
     expect([

@@ -87,7 +87,7 @@ describe("The start of a site", () => {
     expect(await ethers.provider.getBlockNumber()).to.equal(block);
     expect(await describeNetwork(config, facts, signal)).to.deep.include({
       ...{ rollup: rollup.target, challengeSeconds: Number(await rollup.CHALLENGE_SECONDS()), games },
-      ...{ testCoins: true, stake: `${parseEther("0.001")}` },
+      ...{ isTestnet: true, stake: `${parseEther("0.001")}` },
     });
   });
 

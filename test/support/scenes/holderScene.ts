@@ -68,7 +68,7 @@ export function holderScene({ record, gateway }: Awaited<ReturnType<typeof deplo
       chainId,
       rollup,
       challengeSeconds: 60,
-      testCoins: true,
+      isTestnet: true,
       games: {},
       stake: "1",
       exitFee: "0",
@@ -78,7 +78,7 @@ export function holderScene({ record, gateway }: Awaited<ReturnType<typeof deplo
         {
           chainId,
           name: "Home",
-          coin: "BNB",
+          nativeSymbol: "BNB",
           walletRpc: "",
           gateway: `${gateway.target}`,
           optional: optionalContracts(record),

@@ -4,7 +4,7 @@ import { ethers, network } from "hardhat";
 import { placeSafeContracts } from "../../../devnet/safeContracts";
 import { memoryTextStore } from "../../../devnet/traffic/newcomer";
 import { keyWallet } from "../../../web/src/chain/keyWallet";
-import { Site, coinOf } from "../../../web/src/chain/site";
+import { Site, nativeTokenOf } from "../../../web/src/chain/site";
 import { holderOf, type Holder } from "../../../web/src/chain/transact";
 import { readSavings, type Savings } from "../../../web/src/savings/savings";
 import { setUp } from "../../../web/src/savings/setUp";
@@ -47,13 +47,13 @@ export async function startSavingsScene() {
     return holderOf(site, { address, wallet }, memoryTextStore(), holder.review);
   };
   const [ada, bob, cy, eve] = [await person("holder"), await person("bob"), await person("cy"), await person("eve")];
-  const coin = coinOf(site.home);
+  const nativeToken = nativeTokenOf(site.home);
   return {
-    ...{ home, site, description, coin, index, endpoint, reviews, settle, ada, bob, cy, eve },
+    ...{ home, site, description, nativeToken, index, endpoint, reviews, settle, ada, bob, cy, eve },
     read: async (safe: string) => (await readSavings(site, safe)) as Savings,
     /** Sets up savings of ten coins, with one a day and a day's delay. */
     async save(key: Holder, ...partners: Holder[]): Promise<string> {
-      const rules = { delaySeconds: DAY, idleSeconds: 30 * DAY, allowances: [{ token: coin, perDay: ONE }] };
+      const rules = { delaySeconds: DAY, idleSeconds: 30 * DAY, allowances: [{ token: nativeToken, perDay: ONE }] };
       const safe = await setUp(key, { ...rules, partners: partners.map(({ address }) => address) });
       await setBalance(safe, 10n * ONE);
       return safe;

@@ -14,5 +14,5 @@ export function siteOf(file: object, folder = temporaryFolder("site-")): SiteCon
 /** Hardhat's chain in a site's file. */
 export const hardhatChain = (deployment: string, endpoint: string): object => ({
   ...{ name: "home", deployment, endpoints: [endpoint], finality: "latest", pollMs: 20 },
-  ...{ title: "Home", coin: "BNB", walletRpc: endpoint },
+  ...{ title: "Home", nativeSymbol: "BNB", walletRpc: endpoint },
 });

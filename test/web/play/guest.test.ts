@@ -46,7 +46,7 @@ const WISH: Wish = {
 };
 const NETWORK: ReadyNetwork = {
   ...{ state: "ready", name: "test", id: "test", chainId: Number(VENUE.chainId), rollup: VENUE.rollup },
-  ...{ challengeSeconds: 60, testCoins: false, games: {}, stake: `${STAKE}`, exitFee: "7" },
+  ...{ challengeSeconds: 60, isTestnet: false, games: {}, stake: `${STAKE}`, exitFee: "7" },
 };
 
 /** Rules of a game that accepts every move. */
@@ -169,11 +169,11 @@ function holderAt(scene: Scene, script: Script) {
   const contracts = Object.fromEntries(
     HOLDER_CONTRACT_NAMES.map((name) => [name, VENUE.rollup]),
   ) as HolderNetwork["contracts"];
-  const chains = [{ chainId: NETWORK.chainId, name: "Home", coin: "BNB", walletRpc: "", gateway: VENUE.rollup }];
+  const chains = [{ chainId: NETWORK.chainId, name: "Home", nativeSymbol: "BNB", walletRpc: "", gateway: VENUE.rollup }];
   const site = new Site(serverOf(scene, script), NETWORK, { chains, contracts, tokens: [] });
   const [wallet, reviews] = [keyWallet(site, { address, unlock: async () => privateKey }), [] as Review[]];
   const holder = holderOf(site, { address, wallet }, memoryTextStore(), async (shown) => void reviews.push(shown));
-  return { holder, reviews, coin: site.tokens[0] as Token };
+  return { holder, reviews, nativeToken: site.tokens[0] as Token };
 }
 
 describe("A guest of the pages", () => {
@@ -307,8 +307,8 @@ describe("A guest of the pages", () => {
   it("cashes out to any address, and is paid when layer 1 has paid this very exit", () =>
     withScene(rules, FUNDS, async (scene) => {
       const script: Script = { advanced: keccak256("0x") };
-      const [{ holder, reviews, coin }, to] = [holderAt(scene, script), Wallet.createRandom().address];
-      await cashOut(holder, coin, FUNDS / 2n, to);
+      const [{ holder, reviews, nativeToken }, to] = [holderAt(scene, script), Wallet.createRandom().address];
+      await cashOut(holder, nativeToken, FUNDS / 2n, to);
       expect(reviews).to.have.lengthOf(1);
       expect(reviews[0]).to.include({ to, leaves: "5 BNB", arrives: "4.994999999999999993 BNB" });
       const [exit] = (await scene.api.exitsOf(holder.address.toLowerCase())) as [Exit];
@@ -324,8 +324,8 @@ describe("A guest of the pages", () => {
   it("hands a withdrawal that the sequencer refuses to the sponsor, and is told so", () =>
     withScene(rules, FUNDS, async (scene) => {
       const script: Script = { forced: [], denies: true };
-      const { holder, coin } = holderAt(scene, script);
-      const error = await cashOut(holder, coin, FUNDS, holder.address).catch((thrown: unknown) => thrown);
+      const { holder, nativeToken } = holderAt(scene, script);
+      const error = await cashOut(holder, nativeToken, FUNDS, holder.address).catch((thrown: unknown) => thrown);
       expect(error).to.have.property("code", "FORCED");
       expect(script.forced).to.have.lengthOf(1);
     }));
@@ -333,8 +333,8 @@ describe("A guest of the pages", () => {
   it("signs a valid withdrawal of the posted balance while the sequencer is silent", () =>
     withScene(rules, FUNDS, async (scene) => {
       const script: Script = { forced: [], isUnavailable: true };
-      const { holder, coin } = holderAt(scene, script);
-      await forceOut(holder, coin, holder.address);
+      const { holder, nativeToken } = holderAt(scene, script);
+      await forceOut(holder, nativeToken, holder.address);
       await scene.api.submit(script.forced!.map(({ signed }) => getBytes(signed)));
       expect(await scene.api.exitsOf(holder.address.toLowerCase())).to.have.nested.property("0.amount", FUNDS);
     }));

@@ -40,7 +40,7 @@ async function wayBack() {
   const chain: Chain = {
     chainId: Number(REMOTE_CHAIN),
     name: "Home",
-    coin: "BNB",
+    nativeSymbol: "BNB",
     walletRpc: "",
     gateway: `${gateway.target}`,
     rpc,

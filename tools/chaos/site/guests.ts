@@ -5,7 +5,7 @@ import { systemClock } from "../../../runtime/systemClock";
 import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
 import { walletSigner } from "../../../sdk/layer2/ledgerSigner";
 import { apiOf } from "../../../sdk/site/siteLedger";
-import { askForCoins, askToForce } from "../../../sdk/site/sponsor";
+import { requestFunds, askToForce } from "../../../sdk/site/sponsor";
 import { Budget } from "../../../services/sponsor/budget";
 import { openTables } from "../../../services/sponsor/sponsorTables";
 import { serverFor, type Step, type Visit } from "./visit";
@@ -16,7 +16,7 @@ const ADDRESSES = 3;
 const FORCE_STEPS = { first: 5, last: 20 };
 
 /** Returns the wei in all balances of an owner. */
-async function coinsOf({ network }: Visit, owner: string): Promise<bigint> {
+async function nativeBalanceOf({ network }: Visit, owner: string): Promise<bigint> {
   const accounts = await apiOf(serverFor(network, 0)).accountsOf(owner.toLowerCase());
   return accounts.flatMap(({ balances }) => balances).reduce((sum, { amount }) => sum + amount, 0n);
 }
@@ -33,7 +33,7 @@ export function guests(visit: Visit): Step {
       // Budgets begin anew at midnight.
       if (new Date().getUTCDate() !== today) return 0n;
       let given = 0n;
-      for (const guest of line) given += await coinsOf(visit, guest);
+      for (const guest of line) given += await nativeBalanceOf(visit, guest);
       const engine = openSqlite(join(directory, "sponsor/store.sqlite"));
       const budget = new Budget(await openTables(engine), sponsor, systemClock);
       const left = await budget.left("gifts", client).finally(() => engine.close());
@@ -46,10 +46,10 @@ export function guests(visit: Visit): Step {
     const visitor = turn++ % ADDRESSES;
     const [line, server] = [lines[visitor] as string[], serverFor(network, visitor)];
     const guest = line.at(-1) as string;
-    await Promise.any([askForCoins(server, guest), askForCoins(server, guest)]).catch((error: AggregateError) => {
+    await Promise.any([requestFunds(server, guest), requestFunds(server, guest)]).catch((error: AggregateError) => {
       throw error.errors[0];
     });
-    promises.add("gift", `for ${guest}`, sponsor.gift, () => coinsOf(visit, guest));
+    promises.add("gift", `for ${guest}`, sponsor.gift, () => nativeBalanceOf(visit, guest));
     line.push(Wallet.createRandom().address);
   };
 }
@@ -58,7 +58,7 @@ export function guests(visit: Visit): Step {
 export async function leaver({ network, promises }: Visit): Promise<Step> {
   const [wallet, server] = [Wallet.createRandom(), serverFor(network, ADDRESSES)];
   const [api, receiver] = [apiOf(server), getBytes(wallet.address)];
-  await askForCoins(server, wallet.address);
+  await requestFunds(server, wallet.address);
   const balance = async () => (await api.accountsOf(wallet.address.toLowerCase()))[0]!.balances[0]!;
   const { chains, rollup } = network.site;
   const signer = await walletSigner(wallet, { chainId: chains[0].chainId, rollup: rollup.address });

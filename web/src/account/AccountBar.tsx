@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useDueVotes } from "../govern/dueVotes";
-import { coin, readyNetwork } from "../shell/networkState";
+import { nativeToken, readyNetwork } from "../shell/networkState";
 import { Icon } from "../ui/Icon";
 import { Avatar } from "../ui/Identity";
 import { amountText } from "../ui/text";
@@ -20,7 +20,7 @@ export function AccountBar() {
         {standing !== undefined && (
           <a class="button" href="/wallet" translate={false} title={t("Ready to play")}>
             <Icon name="play" />
-            {amountText(standing.coins, coin())}
+            {amountText(standing.nativeBalance, nativeToken())}
           </a>
         )}
         <a href="/account">

@@ -52,7 +52,7 @@ export function AccountPage() {
         </div>
       )}
       <Settings />
-      {holder?.site.isLocal && holder.site.network.testCoins && <Clock site={holder.site} />}
+      {holder?.site.isLocal && holder.site.network.isTestnet && <Clock site={holder.site} />}
       {account && <ActionForm label={t("Sign out")} action={() => signOut(account)} />}
     </SiteFrame>
   );

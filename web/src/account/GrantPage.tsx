@@ -5,7 +5,7 @@ import { grantGameKey } from "../../../sdk/site/gameKey";
 import { after } from "../../../sdk/site/layer1";
 import { HolderError, dynamicCode } from "../chain/holderError";
 import { useGame, localize } from "../play/games";
-import { coin } from "../shell/networkState";
+import { nativeToken } from "../shell/networkState";
 import { NoSuchPage } from "../shell/NoSuchPage";
 import { AmountField, Terms } from "../ui/fields";
 import { t } from "../ui/language";
@@ -31,7 +31,7 @@ function Grant({ holder }: HolderProps) {
   if (game === undefined) return <Skeleton />;
   const { name } = localize(game.manifest);
   const action = async (): Promise<string> => {
-    const budget = parseAmountOrZero(typed.value, coin());
+    const budget = parseAmountOrZero(typed.value, nativeToken());
     const expiry = await after(site.server, DAY_SECONDS);
     await review({
       ...{
@@ -39,7 +39,7 @@ function Grant({ holder }: HolderProps) {
         to: key,
         when: t("Until {time}.", { time: momentText(expiry) }),
       },
-      leaves: t("at most {amount}", { amount: exactText(budget, coin()) }),
+      leaves: t("at most {amount}", { amount: exactText(budget, nativeToken()) }),
       warning: t("Confirm only if a program on your own device has shown this link. It can lose the whole budget."),
     });
     const owner = { address, signer: () => ledgerSigner(holder) };
@@ -57,7 +57,7 @@ function Grant({ holder }: HolderProps) {
           <AmountField
             label={t("Budget for stakes; empty for free tables only")}
             value={typed}
-            unit={coin()}
+            unit={nativeToken()}
             held={undefined}
           />
         )}

@@ -2,11 +2,11 @@ import { computed } from "@preact/signals";
 import type { TableTerms } from "../../../protocol/api/lobby";
 import { paidOf } from "../../../protocol/layer2/transition/turns";
 import { apiOf } from "../../../sdk/site/siteLedger";
-import { askForCoins } from "../../../sdk/site/sponsor";
+import { requestFunds } from "../../../sdk/site/sponsor";
 import { ownWords, signOut, store } from "./owner";
 import { remembered, type Remembered } from "./remembered";
 import { signIn } from "./SignInSheet";
-import { coin, money, requireNetwork, server } from "../shell/networkState";
+import { nativeToken, money, requireNetwork, server } from "../shell/networkState";
 import type { SessionId } from "../../../sdk/layer2/terms";
 import {
   BUDGET_STAKES,
@@ -56,18 +56,18 @@ export async function becomePlayer(terms: TableTerms, signal: AbortSignal): Prom
     knownGuest({ stake }),
   ]);
   if (held < stake) {
-    if (!ready.testCoins) throw new ServerError("UNDERFUNDED");
-    await askForCoins(server, owner.address);
+    if (!ready.isTestnet) throw new ServerError("UNDERFUNDED");
+    await requestFunds(server, owner.address);
   }
   const game = games.find(({ gameId, asset }) => asset === 0 && gameId === BigInt(terms.gameId));
   if (game === undefined) throw new ServerError("NO_GAME");
   const [pot = 0n] = paidOf(stake, game.rakeBps, [10_000n, ...Array<bigint>(terms.seats - 1).fill(0n)]);
-  const [amount, whole] = [exactText(stake, coin()), money(BUDGET_STAKES * stake)];
+  const [amount, whole] = [exactText(stake, nativeToken()), money(BUDGET_STAKES * stake)];
   const grant = t("You also allow this browser to stake {whole} in all.", { whole });
   await review({
     title: t("Play for {amount}", { amount }),
     leaves: amount,
-    arrives: t("{pot} if you win", { pot: exactText(pot, coin()) }),
+    arrives: t("{pot} if you win", { pot: exactText(pot, nativeToken()) }),
     when: `${t("Once all players are here.")} ${(known?.budget ?? 0n) < stake ? grant : ""}`,
     fee:
       game.rakeBps === 0 ? t("None") : t("The studio keeps {share} of the pot.", { share: percentText(game.rakeBps) }),

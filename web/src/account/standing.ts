@@ -6,7 +6,7 @@ import { remembered } from "./remembered";
 /** An account on layer 2, as far as every page shows it. */
 export interface Standing {
   /** Wei that are ready to play. */
-  readonly coins: bigint;
+  readonly nativeBalance: bigint;
   /** Leaves of the sessions in which it has a seat. */
   readonly tables: readonly number[];
 }
@@ -31,7 +31,7 @@ async function standingOf(owner: string): Promise<Standing> {
     .map(({ index }) => ask<{ readonly sessions: number[] }>(server, `/rollup/accounts/${index}/sessions`));
   const balances = accounts.flatMap((account) => account.balances.filter(({ asset }) => asset === 0));
   return {
-    coins: balances.reduce((sum, { amount }) => sum + BigInt(amount), 0n),
+    nativeBalance: balances.reduce((sum, { amount }) => sum + BigInt(amount), 0n),
     tables: (await Promise.all(pages)).flatMap(({ sessions }) => sessions),
   };
 }

@@ -36,7 +36,7 @@ export async function timeOf({ rpc }: Chain): Promise<bigint> {
   return BigInt((await rpc<{ readonly timestamp: string }>("eth_getBlockByNumber", "latest", false)).timestamp);
 }
 
-export async function coinBalance({ rpc }: Chain, account: string): Promise<bigint> {
+export async function getNativeBalance({ rpc }: Chain, account: string): Promise<bigint> {
   return BigInt(await rpc("eth_getBalance", account, "latest"));
 }
 

@@ -14,7 +14,7 @@ export interface Review {
   readonly when?: string | undefined;
   readonly fee?: string | undefined;
   /** The most that gas costs, in a chain's coin. */
-  readonly gas?: { readonly wei: bigint; readonly coin: Unit };
+  readonly gas?: { readonly wei: bigint; readonly nativeToken: Unit };
   /** A likely mistake. */
   readonly warning?: string;
 }

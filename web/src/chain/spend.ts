@@ -2,11 +2,11 @@ import { ZeroAddress, concat, dataSlice, id, keccak256, toBeHex } from "ethers";
 import type { DelegationAbi } from "../../../protocol/abi/delegation";
 import type { Args } from "../../../protocol/contractAbi";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
-import { Contract, coinBalance, isContract, simulate, timeOf, type Call } from "./chain";
+import { Contract, getNativeBalance, isContract, simulate, timeOf, type Call } from "./chain";
 import { HolderError } from "./holderError";
 import type { Entry } from "./journal";
 import { asReverted } from "./reverted";
-import { coinOf, type Token } from "./site";
+import { nativeTokenOf, type Token } from "./site";
 import { amountText, exactText } from "../ui/text";
 import { requireFunds, reviewSteps, transact, type Action, type Holder } from "./transact";
 import { signTyped, typedFields } from "./wallet";
@@ -34,15 +34,15 @@ export interface Spending extends Action {
 const erc20 = ({ chain, address }: Token) => new Contract(chain, address, COS_TOKEN);
 
 export function balanceOf(token: Token, account: string): Promise<bigint> {
-  return token.address === ZeroAddress ? coinBalance(token.chain, account) : erc20(token).read("balanceOf", [account]);
+  return token.address === ZeroAddress ? getNativeBalance(token.chain, account) : erc20(token).read("balanceOf", [account]);
 }
 
 /** Simulates a spending as far as it gets without an allowance. Throws HolderError. */
 export async function checkSpending(from: string, { token, amount, call }: Spending): Promise<void> {
   const { chain } = token;
-  const [held, coins] = await Promise.all([balanceOf(token, from), coinBalance(chain, from)]);
+  const [held, nativeHeld] = await Promise.all([balanceOf(token, from), getNativeBalance(chain, from)]);
   requireFunds(held, amount, token, chain.name);
-  requireFunds(coins, call.value ?? 0n, coinOf(chain), chain.name, t("for the fee"));
+  requireFunds(nativeHeld, call.value ?? 0n, nativeTokenOf(chain), chain.name, t("for the fee"));
   await simulate(chain, call, from).catch((error: unknown) => {
     // Older tokens report a missing allowance in a text.
     const { code } = asReverted(error);
@@ -66,7 +66,7 @@ export async function spend(holder: Holder, given: Spending): Promise<Entry> {
   const reviewed = await reviewSteps(holder, {
     title: label,
     ...spending.terms,
-    gas: { wei, coin: coinOf(token.chain) },
+    gas: { wei, nativeToken: nativeTokenOf(token.chain) },
   });
   const permit = withPermit && (await signPermit(holder, token, call.to, amount));
   if (permit && withPermit) return transact(reviewed, { ...spending, call: withPermit(permit) });

@@ -1,12 +1,12 @@
 import { isHexString, toQuantity } from "ethers";
 import { withGasMargin } from "../../../protocol/gasMargin";
-import { coinBalance, isContract, simulate, type Call, type Chain } from "./chain";
+import { getNativeBalance, isContract, simulate, type Call, type Chain } from "./chain";
 import { HolderError, type HolderErrorCode } from "./holderError";
 import { Journal, type Entry, type TextStore } from "./journal";
 import { askedOf, type RpcTransaction } from "./outcome";
 import { Reverted } from "./reverted";
 import type { Review, Reviewer } from "./review";
-import { coinOf, type Site } from "./site";
+import { nativeTokenOf, type Site } from "./site";
 import { amountText, exactText, type Unit } from "../ui/text";
 import { askWallet, prepareWallet, type WalletAccount } from "./wallet";
 import { t } from "../ui/language";
@@ -62,15 +62,15 @@ export async function transact(holder: Holder, { label, call, terms }: Action): 
   const { site, wallet, journal, address: from } = holder;
   const { chainId, to, data, value = 0n } = call;
   const [chain, wanted] = [site.chain(chainId), askedOf(to, data, value)];
-  const coin = coinOf(chain);
+  const nativeToken = nativeTokenOf(chain);
   journal.requireFree(chainId, wanted);
-  const [held, hasNoKey] = await Promise.all([coinBalance(chain, from), isContract(chain, from)]);
-  requireFunds(held, value, coin, chain.name);
+  const [held, hasNoKey] = await Promise.all([getNativeBalance(chain, from), isContract(chain, from)]);
+  requireFunds(held, value, nativeToken, chain.name);
   const { gas, fee } = await gasOf(chain, call, from);
   // Others send a contract account's transactions.
-  if (!hasNoKey) requireFunds(held, value + fee, coin, chain.name, t("for gas"));
-  const leaves = value === 0n ? undefined : exactText(value, coin);
-  await holder.review({ title: label, leaves, ...terms, gas: { wei: fee, coin } });
+  if (!hasNoKey) requireFunds(held, value + fee, nativeToken, chain.name, t("for gas"));
+  const leaves = value === 0n ? undefined : exactText(value, nativeToken);
+  await holder.review({ title: label, leaves, ...terms, gas: { wei: fee, nativeToken } });
   await prepareWallet(holder, chain);
 
   const [count, { number }] = await Promise.all([

@@ -55,13 +55,13 @@ export async function prepareWallet({ wallet, address }: WalletAccount, chain: C
   }
 }
 
-async function switchChain(wallet: Wallet, { chainId: id, name, coin, walletRpc }: Chain): Promise<void> {
+async function switchChain(wallet: Wallet, { chainId: id, name, nativeSymbol, walletRpc }: Chain): Promise<void> {
   const chainId = toQuantity(id);
   try {
     await askWallet(wallet, "wallet_switchEthereumChain", { chainId });
   } catch (error) {
     if ((error as HolderError).code !== "CHAIN_NOT_ADDED") throw error;
-    const nativeCurrency = { name: coin, symbol: coin, decimals: 18 };
+    const nativeCurrency = { name: nativeSymbol, symbol: nativeSymbol, decimals: 18 };
     await askWallet(wallet, "wallet_addEthereumChain", {
       chainId,
       chainName: name,

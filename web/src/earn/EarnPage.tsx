@@ -6,7 +6,7 @@ import { SiteFrame } from "../account/HolderFrame";
 import { Positions, Send } from "../account/wallets/Positions";
 import { currentSite } from "../chain/currentSite";
 import { HolderError } from "../chain/holderError";
-import { coinOf, type Site } from "../chain/site";
+import { nativeTokenOf, type Site } from "../chain/site";
 import { spend } from "../chain/spend";
 import { useApi, useCachedQuery } from "../shell/queries";
 import { AmountField, SelectField, Terms } from "../ui/fields";
@@ -109,7 +109,7 @@ function Totals({ site, view }: ViewProps) {
     <Section title={t("Everybody together")}>
       <Terms
         of={{
-          [t("Locked in nodes")]: amountText(view.nodePool.locked, coinOf(site.home)),
+          [t("Locked in nodes")]: amountText(view.nodePool.locked, nativeTokenOf(site.home)),
           [t("Pledged")]: amountText(view.cos.pool.locked, site.cos),
           [t("Bonded with validators")]: amountText(bonds, site.cos),
           [t("Games’ revenue shared so far")]: revenue === undefined ? "…" : revenue.join(" · ") || t("None yet"),
@@ -159,7 +159,7 @@ function Nodes({ site, view: { nodes, nodePool } }: ViewProps) {
   return nodes.map(({ name, stake, places, placesLeft, obstacle, action }) => (
     <section key={name} class="panel" aria-label={name}>
       <h2>{name}</h2>
-      <p class="price">{amountText(stake.amount, coinOf(site.home))}</p>
+      <p class="price">{amountText(stake.amount, nativeTokenOf(site.home))}</p>
       <Terms
         of={{
           [t("Earns a year, now")]: amountText(YEAR_DAYS * dailyReward(nodePool, stake), site.cos),

@@ -4,7 +4,7 @@ import { NODE_STAKING, type NodeStakingAbi } from "../../../protocol/abi/nodeSta
 import type { Contract } from "../chain/chain";
 import { HolderError } from "../chain/holderError";
 import { upTo } from "../chain/position";
-import { coinOf, type Site } from "../chain/site";
+import { nativeTokenOf, type Site } from "../chain/site";
 import type { Spending } from "../chain/spend";
 import { DAY_SECONDS, amountText, dayText, durationText } from "../ui/text";
 import type { Action } from "../chain/transact";
@@ -125,7 +125,7 @@ export function nodeOffers(site: Site, pool: Pool, account: string | undefined):
       : t("Core nodes open once {opensAt} cellular nodes have been pledged.", { opensAt });
     const full = placesLeft > 0n ? undefined : t("Every place is taken. One is free again when a node is withdrawn.");
     const label = t("Lock {amount} until {day}", {
-      amount: amountText(price, coinOf(site.home)),
+      amount: amountText(price, nativeTokenOf(site.home)),
       day: dayText(now + lockSeconds),
     });
     // The contract checks that rewards are funded as far as the page has shown.

@@ -5,7 +5,7 @@ import type { Call } from "../chain/chain";
 import { asReverted } from "../chain/reverted";
 import { NODE_NAMES, type Pool, type PoolAbi, cosStakingOf, nodeStakingOf } from "./pools";
 import { amountOf, gather, upTo, type Position } from "../chain/position";
-import { coinOf, type Site } from "../chain/site";
+import { nativeTokenOf, type Site } from "../chain/site";
 import { t } from "../ui/language";
 import { amountText, dayText, durationText, isSameAddress, momentText } from "../ui/text";
 import type { Action } from "../chain/transact";
@@ -72,7 +72,7 @@ async function stakeOf(site: Site, pool: Pool, account: string, number: bigint):
   const isSlashed = nodeState === SLASHED;
   if (principal === 0n && reward === 0n && !isSlashed) return [];
 
-  const [held, earned] = [amountText(principal, isNode ? coinOf(site.home) : site.cos), amountText(reward, site.cos)];
+  const [held, earned] = [amountText(principal, isNode ? nativeTokenOf(site.home) : site.cos), amountText(reward, site.cos)];
   const act = (isPossible: boolean, label: string, call: Call): Action | undefined =>
     isPossible ? { label, call } : undefined;
   const claim = act(
@@ -93,7 +93,7 @@ async function stakeOf(site: Site, pool: Pool, account: string, number: bigint):
     pledges.call("leave", [number]),
   );
   const sentences = [
-    isSlashed && t("Slashed: its validator signed something false, and the {coin} is lost.", { coin: site.home.coin }),
+    isSlashed && t("Slashed: its validator signed something false, and the {coin} is lost.", { coin: site.home.nativeSymbol }),
     principal > 0n && lockText(isNode, now, freeAt),
     reward > 0n &&
       (isClaimable
@@ -106,7 +106,7 @@ async function stakeOf(site: Site, pool: Pool, account: string, number: bigint):
       key: `${pool.kind}-${number}`,
       title: `${name} ${number}${principal > 0n ? `: ${held}` : ""}`,
       state: sentences.filter(Boolean).join(" "),
-      holds: amountOf(principal, isNode ? coinOf(site.home) : site.cos),
+      holds: amountOf(principal, isNode ? nativeTokenOf(site.home) : site.cos),
       lock: until === NEVER ? undefined : { from: span.from, until },
       action: claim ?? withdraw,
       option: (claim && withdraw) ?? renew ?? leave,

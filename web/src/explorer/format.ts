@@ -17,9 +17,9 @@ export const chainName = (id: number, otherwise = t("chain {id}", { id })): stri
   id === 0 ? t("layer 2") : (listedChain(id)?.name ?? otherwise);
 
 /** Returns the coin in which a chain's gas is paid. Default: the home chain's. */
-export const coinOn = (id = readyNetwork()?.chainId ?? 0): Unit => ({
+export const nativeTokenOn = (id = readyNetwork()?.chainId ?? 0): Unit => ({
   decimals: 18,
-  symbol: listedChain(id)?.coin ?? t("coins"),
+  symbol: listedChain(id)?.nativeSymbol ?? t("coins"),
 });
 
 /** Finds a token of the site by its own address on a chain, or by that of its lockbox. */
@@ -33,7 +33,7 @@ export const listedToken = (id: number, wanted: string): Unit | undefined =>
 
 /** Formats an amount of layer 2, whose asset 0 is the home chain's coin. */
 export function assetOf(amount: unknown, asset: unknown): string {
-  const unit = asset === 0 ? coinOn() : readyNetwork()?.holders?.tokens.find((token) => token.asset === asset);
+  const unit = asset === 0 ? nativeTokenOn() : readyNetwork()?.holders?.tokens.find((token) => token.asset === asset);
   return amountOf(String(amount), unit ?? { decimals: 0, symbol: t("units of asset {asset}", { asset }) });
 }
 

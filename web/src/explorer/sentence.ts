@@ -3,7 +3,7 @@ import { shownName } from "../../../protocol/people/shownName";
 import { readyNetwork } from "../shell/networkState";
 import { rich, t } from "../ui/language";
 import { isSameAddress, momentText, percentText, shortHex } from "../ui/text";
-import { COS, amountOf, assetOf, chainName, coinOn, listedToken, humanize } from "./format";
+import { COS, amountOf, assetOf, chainName, nativeTokenOn, listedToken, humanize } from "./format";
 import { SENTENCES } from "./sentences";
 
 const NOBODY = `0x${"0".repeat(40)}`;
@@ -46,10 +46,10 @@ export function sentenceOf<Part>(
   const receiver = gains.find(({ amount }) => !amount.startsWith("-"))?.owner ?? event.args.signer;
   const args: Readonly<Record<string, unknown>> = { asset: gains[0]?.asset, receiver, ...event.args };
   const inToken = (token: unknown) => (value: string) =>
-    amountOf(value, token === NOBODY ? coinOn(chainId) : tokenOf(chainId, `${token}`));
+    amountOf(value, token === NOBODY ? nativeTokenOn(chainId) : tokenOf(chainId, `${token}`));
   const units: Readonly<Record<string, (value: string) => string>> = {
     cos: (value) => amountOf(value, COS),
-    coin: (value) => amountOf(value, coinOn(chainId)),
+    coin: (value) => amountOf(value, nativeTokenOn(chainId)),
     token: inToken(args.token ?? emitter),
     tokenIn: inToken(args.tokenIn),
     tokenOut: inToken(args.tokenOut),

@@ -10,7 +10,7 @@ import { currentHolder, requireHolder } from "../account/holder";
 import { SiteFrame } from "../account/HolderFrame";
 import { accountText } from "../names/knownNames";
 import { useGame, localize } from "../play/games";
-import { coin } from "../shell/networkState";
+import { nativeToken } from "../shell/networkState";
 import { useCachedQuery } from "../shell/queries";
 import { AmountField, Terms } from "../ui/fields";
 import { t } from "../ui/language";
@@ -109,16 +109,16 @@ function Question({ request }: { readonly request: Request }) {
 }
 
 function ByKey({ request: { game, query, origin, key, budget: asked } }: { readonly request: Request }) {
-  const [holder, typed, isFull] = [currentHolder.value, useSignal(exactAmount(asked, coin())), useSignal(false)];
+  const [holder, typed, isFull] = [currentHolder.value, useSignal(exactAmount(asked, nativeToken())), useSignal(false)];
   const logIn = async (): Promise<void> => {
     if (holder === undefined) return void (await requireHolder());
     const { site, review } = holder;
-    const budget = parseAmountOrZero(typed.value, coin());
+    const budget = parseAmountOrZero(typed.value, nativeToken());
     const expiry = key === null ? 0n : await after(site.server, GAME_KEY_SECONDS);
     if (budget > 0n) {
       await review({
         ...{ title: t("Let {name} stake your coins", { name: localize(game.manifest).name }), to: origin },
-        leaves: t("at most {amount}", { amount: exactText(budget, coin()) }),
+        leaves: t("at most {amount}", { amount: exactText(budget, nativeToken()) }),
         when: t("Until {time}.", { time: momentText(expiry) }),
         warning: t("The game’s page can lose this whole budget, and nothing else."),
       });
@@ -146,7 +146,7 @@ function ByKey({ request: { game, query, origin, key, budget: asked } }: { reado
           <AmountField
             label={t("Budget for stakes; empty for free tables only")}
             value={typed}
-            unit={coin()}
+            unit={nativeToken()}
             held={undefined}
             max={asked}
           />

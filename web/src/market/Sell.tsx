@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import { coin } from "../shell/networkState";
+import { nativeToken } from "../shell/networkState";
 import { AmountField } from "../ui/fields";
 import { t } from "../ui/language";
 import { showSheet } from "../ui/Sheet";
@@ -14,12 +14,12 @@ export function Sell({ name, sell }: { readonly name: string; readonly sell: (pr
       <ActionForm
         look="primary"
         label={t("Go on")}
-        action={async () => void (parseAmount(typed.value, coin()) && done())}
+        action={async () => void (parseAmount(typed.value, nativeToken()) && done())}
       >
-        <AmountField label={t("Price")} value={typed} unit={coin()} held={undefined} />
+        <AmountField label={t("Price")} value={typed} unit={nativeToken()} held={undefined} />
       </ActionForm>
     ));
-    await sell(parseAmount(typed.value, coin()));
+    await sell(parseAmount(typed.value, nativeToken()));
     return t("{name} is offered", { name });
   };
   return <ActionForm label={t("Sell")} action={action} />;

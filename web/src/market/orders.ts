@@ -8,7 +8,7 @@ import { after } from "../../../sdk/site/layer1";
 import { ask } from "../../../sdk/site/server";
 import { isContract } from "../chain/chain";
 import { HolderError } from "../chain/holderError";
-import { coinOf } from "../chain/site";
+import { nativeTokenOf } from "../chain/site";
 import { transact, type Holder } from "../chain/transact";
 import { signTyped } from "../chain/wallet";
 import { t } from "../ui/language";
@@ -43,10 +43,10 @@ export async function list(holder: Holder, { id, name }: Pick<Ware, "id" | "name
     site.contract("GameAssets", GAME_ASSETS).read("royaltyInfo", [id, unitPrice]),
     after(site.server, OFFER_SECONDS),
   ]);
-  const [fee, coin] = [royalty + (unitPrice * maxFeeBps) / BigInt(TOTAL_BPS), coinOf(site.home)];
+  const [fee, nativeToken] = [royalty + (unitPrice * maxFeeBps) / BigInt(TOTAL_BPS), nativeTokenOf(site.home)];
   await review({
-    title: t("Sell {name} for {price}", { name, price: exactText(unitPrice, coin) }),
-    ...{ leaves: `1 × ${name}`, arrives: exactText(unitPrice - fee, coin), fee: exactText(fee, coin) },
+    title: t("Sell {name} for {price}", { name, price: exactText(unitPrice, nativeToken) }),
+    ...{ leaves: `1 × ${name}`, arrives: exactText(unitPrice - fee, nativeToken), fee: exactText(fee, nativeToken) },
     when: t("Once somebody buys it, until {time}. You collect the coins in your wallet.", { time: momentText(expiry) }),
   });
   const venue = { chainId: BigInt(site.home.chainId), market: market.address };

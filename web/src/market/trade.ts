@@ -3,9 +3,9 @@ import { TOTAL_BPS } from "../../../protocol/game/gameCall";
 import { firstItems, type LeafNamed, type SequencerApi } from "../../../sdk/layer2/sequencerApi";
 import { after } from "../../../sdk/site/layer1";
 import { ServerError } from "../../../sdk/site/server";
-import { askForCoins } from "../../../sdk/site/sponsor";
+import { requestFunds } from "../../../sdk/site/sponsor";
 import { HolderError } from "../chain/holderError";
-import { coinOf } from "../chain/site";
+import { nativeTokenOf } from "../chain/site";
 import { requireFunds, transact, type Holder } from "../chain/transact";
 import { t } from "../ui/language";
 import { exactText, momentText, percentText } from "../ui/text";
@@ -40,12 +40,12 @@ export async function offersOf(api: SequencerApi, id: bigint, now: number): Prom
 export async function buy(holder: Holder, item: Offered, name: string): Promise<void> {
   const [{ site, address, review }, { price }] = [holder, item.offer];
   const richest = async () => balancesIn(await accountsOf(site, address), 0)[0];
-  if ((await richest()) === undefined && site.network.testCoins) await askForCoins(site.server, address);
-  const [balance, coin] = [await richest(), coinOf(site.home)];
-  requireFunds(balance?.amount ?? 0n, price, coin, t("Layer 2"));
+  if ((await richest()) === undefined && site.network.isTestnet) await requestFunds(site.server, address);
+  const [balance, nativeToken] = [await richest(), nativeTokenOf(site.home)];
+  requireFunds(balance?.amount ?? 0n, price, nativeToken, t("Layer 2"));
   await review({
     title: t("Buy {name}", { name }),
-    leaves: exactText(price, coin),
+    leaves: exactText(price, nativeToken),
     arrives: `1 × ${name}`,
     when: t("At once, on layer 2."),
     fee: t("None"),
@@ -63,10 +63,10 @@ export async function buy(holder: Holder, item: Offered, name: string): Promise<
 /** Offers one piece for thirty days, in place of an earlier offer; with a price of 0 it only ends that. */
 export async function offer(holder: Holder, item: Item, price: bigint, name: string): Promise<void> {
   const [{ site, review }, account] = [holder, await ledgerAccount(holder, item.account)];
-  const [market, until, coin] = [
+  const [market, until, nativeToken] = [
     await marketOf(sequencerOf(site), item.id),
     await after(site.server, OFFER_SECONDS),
-    coinOf(site.home),
+    nativeTokenOf(site.home),
   ];
   if (market === undefined) throw new ServerError("NO_MARKET");
   if (price > 0n) {
@@ -75,9 +75,9 @@ export async function offer(holder: Holder, item: Item, price: bigint, name: str
       price,
     );
     await review({
-      title: t("Sell {name} for {price}", { name, price: exactText(price, coin) }),
+      title: t("Sell {name} for {price}", { name, price: exactText(price, nativeToken) }),
       leaves: `1 × ${name}`,
-      arrives: exactText(left, coin),
+      arrives: exactText(left, nativeToken),
       when: t("Once somebody buys it, until {time}.", { time: momentText(until) }),
       fee: percentText(market.royaltyBps + market.feeBps),
     });
@@ -123,6 +123,6 @@ export async function bringIn(holder: Holder, id: bigint, amount: bigint, name: 
   await transact(holder, {
     label: t("Make {what} ready to play", { what: name }),
     call: vault.call("depositItems", [id, amount, address, balance?.account ?? 0], fee),
-    terms: { leaves: `${amount} × ${name}`, fee: t("at most {amount}", { amount: exactText(fee, coinOf(site.home)) }) },
+    terms: { leaves: `${amount} × ${name}`, fee: t("at most {amount}", { amount: exactText(fee, nativeTokenOf(site.home)) }) },
   });
 }

@@ -3,7 +3,7 @@ import { POLLS } from "../../../protocol/abi/polls";
 import * as format from "../../../protocol/polls/polls";
 import { HolderError } from "../chain/holderError";
 import { resolveAddresses } from "../chain/receiver";
-import { coinOf, type Site } from "../chain/site";
+import { nativeTokenOf, type Site } from "../chain/site";
 import { transact, type Holder } from "../chain/transact";
 import { t } from "../ui/language";
 import { exactText, isSameAddress } from "../ui/text";
@@ -83,7 +83,7 @@ export async function createPoll(holder: Holder, draft: Draft): Promise<string> 
 
 export async function reclaim(holder: Holder, { pollId, funds }: Poll): Promise<void> {
   const call = pollsOf(holder.site).call("reclaim", [pollId, holder.address]);
-  const arrives = exactText(funds, coinOf(holder.site.home));
+  const arrives = exactText(funds, nativeTokenOf(holder.site.home));
   await transact(holder, { label: t("Take back the rest"), call, terms: { arrives } });
 }
 

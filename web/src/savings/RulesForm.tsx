@@ -1,6 +1,6 @@
 import { signal, useSignal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
-import { coinOf, type Site } from "../chain/site";
+import { nativeTokenOf, type Site } from "../chain/site";
 import { AccountField, useTypedAccount } from "../names/AccountField";
 import { SelectField, TextField } from "../ui/fields";
 import { exactAmount, parseAmountOrZero } from "../ui/text";
@@ -34,7 +34,7 @@ export function RulesForm({ site, of, label, submit }: RulesProps) {
   const [delay, idle] = [useSignal(`${delaySeconds}`), useSignal(`${idleSeconds}`)];
   const allowances = useMemo(() => {
     for (const [at, { text }] of partners.entries()) text.value = of?.partners[at] ?? "";
-    const all = of?.holdings ?? [{ token: coinOf(site.home), perDay: ALLOWANCE }];
+    const all = of?.holdings ?? [{ token: nativeTokenOf(site.home), perDay: ALLOWANCE }];
     return all.map(({ token, perDay }) => ({ token, typed: signal(exactAmount(perDay, token)) }));
   }, []);
   const filled = partners.filter(({ text }) => text.value.trim() !== "");

@@ -3,7 +3,7 @@ import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { SAFE } from "../../../protocol/abi/safe";
 import { SENTINEL, type SafeCall } from "../../../protocol/people/safe";
 import { HolderError } from "../chain/holderError";
-import { coinOf, type Site, type Token } from "../chain/site";
+import { nativeTokenOf, type Site, type Token } from "../chain/site";
 import type { Action } from "../chain/transact";
 import { amountText, durationText, exactText, ifValid, isSameAddress, momentText, shortHex } from "../ui/text";
 import { moduleOf, type Holding, type Plan, type Savings, type Waiting } from "./savings";
@@ -57,7 +57,7 @@ export async function paying(site: Site, savings: Savings, payment: Payment, tim
       when: timesOf({ dueAt: Math.max(notBefore, now + delaySeconds), everySeconds, runs }),
       ...(tip === 0n
         ? { warning: t("No coins are left for a tip, so run it yourself, within 14 days of its time.") }
-        : { fee: t("{tip} each time, for whoever runs it", { tip: exactText(tip, coinOf(site.home)) }) }),
+        : { fee: t("{tip} each time, for whoever runs it", { tip: exactText(tip, nativeTokenOf(site.home)) }) }),
     },
   };
 }
@@ -100,15 +100,15 @@ export function planText(site: Site, safe: string, { call, administers }: Plan, 
           threshold: `${threshold}`,
         });
   if (call === undefined || administers === true) return t("A change of the Safe itself, which can take everything");
-  const [coin, value] = [coinOf(site.home), BigInt(call.value)];
-  if (call.data === "0x") return t("Pay {amount} to {to}", { amount: exactText(value, coin), to: who(call.to) });
+  const [nativeToken, value] = [nativeTokenOf(site.home), BigInt(call.value)];
+  if (call.data === "0x") return t("Pay {amount} to {to}", { amount: exactText(value, nativeToken), to: who(call.to) });
   const token = site.listedAt(call.to);
   const [to, amount] = ifValid(() => [...COS_TOKEN.decodeFunctionData("transfer", call.data)]) ?? [];
   if (token !== undefined && to !== undefined && value === 0n)
     return t("Pay {amount} to {to}", { amount: exactText(amount as bigint, token), to: who(to as string) });
   return t("An unknown call to {to}, which can take tokens, with {amount}", {
     to: who(call.to),
-    amount: exactText(value, coin),
+    amount: exactText(value, nativeToken),
   });
 }
 
@@ -116,4 +116,4 @@ export function planText(site: Site, safe: string, { call, administers }: Plan, 
 export const planTerms = (site: Site, plan: Plan): string =>
   plan.call === undefined || plan.call.tip === "0"
     ? timesOf(plan)
-    : t("{times}. Tip: {tip}", { times: timesOf(plan), tip: exactText(BigInt(plan.call.tip), coinOf(site.home)) });
+    : t("{times}. Tip: {tip}", { times: timesOf(plan), tip: exactText(BigInt(plan.call.tip), nativeTokenOf(site.home)) });

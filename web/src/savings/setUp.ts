@@ -1,9 +1,9 @@
 import { ZeroAddress, concat, getCreate2Address, id, keccak256, toBeHex } from "ethers";
 import { SAFE } from "../../../protocol/abi/safe";
 import { SAFE_CONTRACTS, executionOf, safeTransaction } from "../../../protocol/people/safe";
-import { coinBalance, isContract } from "../chain/chain";
+import { getNativeBalance, isContract } from "../chain/chain";
 import { HolderError } from "../chain/holderError";
-import { coinOf, type Site } from "../chain/site";
+import { nativeTokenOf, type Site } from "../chain/site";
 import { requireFunds, reviewSteps, transact, type Holder } from "../chain/transact";
 import { effectOf, stepsOf, type Change } from "./joint";
 import { moduleOf, safeAt } from "./savings";
@@ -71,15 +71,15 @@ export async function setUp(holder: Holder, change: Change): Promise<string> {
   const enabling = { to: safe, value: 0n, data: SAFE.encodeFunctionData("enableModule", [contracts.SavingsModule]) };
   const data = executionOf(safeTransaction([enabling, ...steps], 0n), [key], new Map());
 
-  const [label, coin] = [t("Set up savings"), coinOf(home)];
+  const [label, nativeToken] = [t("Set up savings"), nativeTokenOf(home)];
   const wei = SETUP_GAS * BigInt(await home.rpc("eth_gasPrice"));
-  requireFunds(await coinBalance(home, key), wei, coin, home.name, t("for gas"));
+  requireFunds(await getNativeBalance(home, key), wei, nativeToken, home.name, t("for gas"));
   const alone = !change.partners?.length && {
     warning: t(
       "Without a partner, a thief with your key can take everything at once, and nobody can replace a lost key.",
     ),
   };
-  const reviewed = await reviewSteps(holder, { title: label, effect: effectOf(steps), gas: { wei, coin }, ...alone });
+  const reviewed = await reviewSteps(holder, { title: label, effect: effectOf(steps), gas: { wei, nativeToken }, ...alone });
   if (!exists) {
     const factory = safeAt(site, SAFE_CONTRACTS.SafeProxyFactory);
     const call = factory.call("createProxyWithNonce", [SAFE_CONTRACTS.SafeL2, initializerOf(key), salt]);

@@ -107,7 +107,7 @@ function Footer() {
   return (
     <footer>
       <span>
-        {now?.name} {now?.state === "ready" && now.testCoins && t("(coins here are for trying, and worth nothing)")}
+        {now?.name} {now?.state === "ready" && now.isTestnet && t("(coins here are for trying, and worth nothing)")}
       </span>
       <a href="/explorer/roles">{t("Risks")}</a>
       <a href="/explorer/operations">{t("Status")}</a>

@@ -22,7 +22,7 @@ const SENTENCES: Readonly<Record<string, string>> = {
   TOO_MANY_ORDERS: t("You have twenty offers already. End one first."),
   NO_ITEM: t("That item is not in the account that plays. Choose none, or another."),
   FILES_UNAVAILABLE: t("The server of the games’ boards does not answer. Try again in a moment."),
-  NO_COINS: t("You have no coins here. Add some in your wallet."),
+  NO_FUNDS: t("You have no coins here. Add some in your wallet."),
   SPONSOR_UNAVAILABLE: t("The service that opens accounts and gives coins does not answer. Try again in a moment."),
   SPONSOR_BALANCE_LOW: t("This site has run out of coins for its guests. Tell its operator, or add your own in your wallet."),
   BUDGET_SPENT: t(

@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { ServerError, ask, coinSymbol, type Server } from "../../../sdk/site/server";
+import { ServerError, ask, nativeSymbolOf, type Server } from "../../../sdk/site/server";
 import type { ReadyNetwork, Network } from "../../../protocol/api/siteNetwork";
 import { amountText } from "../ui/text";
 
@@ -22,10 +22,10 @@ export const readyNetwork = (): ReadyNetwork | undefined =>
   network.value?.state === "ready" ? network.value : undefined;
 
 /** Returns layer 1's coin, in which games are played. */
-export const coin = () => ({ symbol: coinSymbol(readyNetwork()), decimals: 18 });
+export const nativeToken = () => ({ symbol: nativeSymbolOf(readyNetwork()), decimals: 18 });
 
 /** Formats an amount of layer 1's coin. */
-export const money = (wei: bigint): string => amountText(wei, coin());
+export const money = (wei: bigint): string => amountText(wei, nativeToken());
 
 /** Returns the network. Throws ServerError `BUSY` until it is ready for players. */
 export function requireNetwork(): ReadyNetwork {

@@ -20,7 +20,7 @@ export const review: Reviewer = (terms) => showSheet(terms.title, (done) => <Con
 
 function Content({ terms, confirm }: { readonly terms: Review; readonly confirm: () => void }) {
   const isArmed = useArmed();
-  const texts = { ...terms, gas: terms.gas && amountText(terms.gas.wei, terms.gas.coin) };
+  const texts = { ...terms, gas: terms.gas && amountText(terms.gas.wei, terms.gas.nativeToken) };
   const rows = (Object.keys(ROWS) as (keyof typeof ROWS)[]).filter((row) => texts[row] !== undefined);
   return (
     <>

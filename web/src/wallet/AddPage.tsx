@@ -1,11 +1,11 @@
 import "./wallet.css";
 import { useSignal } from "@preact/signals";
-import { askForCoins } from "../../../sdk/site/sponsor";
+import { requestFunds } from "../../../sdk/site/sponsor";
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import { remembered } from "../account/remembered";
 import { Unfinished } from "../account/wallets/Unfinished";
 import { WalletPicker } from "../account/wallets/WalletPicker";
-import { coinBalance } from "../chain/chain";
+import { getNativeBalance } from "../chain/chain";
 import { askFaucet } from "../chain/localNetwork";
 import { holderOf, type Holder } from "../chain/transact";
 import { useCachedQuery } from "../shell/queries";
@@ -23,13 +23,13 @@ export const AddPage = () => <HolderFrame title={t("Add coins")} back="/wallet" 
 
 function Add({ holder }: HolderProps) {
   const { site, address, store, review } = holder;
-  const { name: chain, coin } = site.home;
+  const { name: chain, nativeSymbol: coin } = site.home;
   const token = site.tokens.find(({ asset }) => asset === 0);
   const payer = useSignal<Holder | undefined>(undefined);
-  const held = useCachedQuery(`coins ${address}`, () => coinBalance(site.home, address), { everyMs: () => ARRIVAL_MS });
+  const held = useCachedQuery(`coins ${address}`, () => getNativeBalance(site.home, address), { everyMs: () => ARRIVAL_MS });
   if (token === undefined || (held.value ?? held.failure) === undefined) return <Skeleton />;
-  const giveCoins = async (): Promise<string> => {
-    await (site.isLocal ? askFaucet(site, address) : askForCoins(site.server, address));
+  const requestTestFunds = async (): Promise<string> => {
+    await (site.isLocal ? askFaucet(site, address) : requestFunds(site.server, address));
     return t("Test coins are here");
   };
   return (
@@ -70,9 +70,9 @@ function Add({ holder }: HolderProps) {
           )}
         </Section>
       )}
-      {site.network.testCoins && (
+      {site.network.isTestnet && (
         <Section title={t("For trying")}>
-          <ActionForm label={t("Get test coins")} action={giveCoins} />
+          <ActionForm label={t("Get test coins")} action={requestTestFunds} />
         </Section>
       )}
     </div>

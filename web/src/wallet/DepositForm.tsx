@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import type { HolderProps } from "../account/HolderFrame";
 import { HolderError } from "../chain/holderError";
-import { coinOf, type Token } from "../chain/site";
+import { nativeTokenOf, type Token } from "../chain/site";
 import { balanceOf } from "../chain/spend";
 import { useCachedQuery } from "../shell/queries";
 import { AmountField, Terms } from "../ui/fields";
@@ -48,7 +48,7 @@ export function DepositForm({ holder, token, receiver = holder.address }: Deposi
       <Terms
         of={{
           [t("Ready to play")]: amount ?? "–",
-          [t("Fee beside gas, at most")]: fee === undefined ? "…" : amountText(fee, coinOf(site.home)),
+          [t("Fee beside gas, at most")]: fee === undefined ? "…" : amountText(fee, nativeTokenOf(site.home)),
         }}
       />
       <Age of={query} source={site.home.name} />

@@ -4,7 +4,7 @@ import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import { Positions } from "../account/wallets/Positions";
 import type { Found } from "../chain/events";
 import { amountOf, type Amount, type Position } from "../chain/position";
-import { coinOf } from "../chain/site";
+import { nativeTokenOf } from "../chain/site";
 import type { Holder } from "../chain/transact";
 import { watchedBy } from "../savings/watched";
 import { Lazy } from "../shell/Lazy";
@@ -158,23 +158,23 @@ function Actions({ holder }: HolderProps) {
 
 /** Leads on from coins that an exchange has paid, which cannot be played with yet. */
 function Arrived({ holder, places }: HolderProps & { readonly places: ReturnType<typeof useBelongings> }) {
-  const coin = coinOf(holder.site.home);
-  const [ready, home] = places.map(({ value }) => value?.rows.find(({ symbol }) => symbol === coin.symbol)?.amount);
+  const nativeToken = nativeTokenOf(holder.site.home);
+  const [ready, home] = places.map(({ value }) => value?.rows.find(({ symbol }) => symbol === nativeToken.symbol)?.amount);
   if (ready === undefined || home === undefined) return null;
   const stake = BigInt(holder.site.network.stake);
   if (ready >= stake || home <= stake) return null;
   return (
     <p class="note">
-      <a href="/wallet/add">{t("{amount} has arrived. Make it ready to play.", { amount: amountText(home, coin) })}</a>
+      <a href="/wallet/add">{t("{amount} has arrived. Make it ready to play.", { amount: amountText(home, nativeToken) })}</a>
     </p>
   );
 }
 
 /** Formats the sum in the home chain's coin, and the sums of all else. */
 function split({ site }: Holder, amounts: readonly (Amount | undefined)[]): readonly [string, string] {
-  const [sums, coin] = [sumsOf(amounts), coinOf(site.home)];
-  const others = sums.filter(({ symbol }) => symbol !== coin.symbol).map((each) => amountText(each.amount, each));
-  return [amountText(sums.find(({ symbol }) => symbol === coin.symbol)?.amount ?? 0n, coin), others.join(" · ")];
+  const [sums, nativeToken] = [sumsOf(amounts), nativeTokenOf(site.home)];
+  const others = sums.filter(({ symbol }) => symbol !== nativeToken.symbol).map((each) => amountText(each.amount, each));
+  return [amountText(sums.find(({ symbol }) => symbol === nativeToken.symbol)?.amount ?? 0n, nativeToken), others.join(" · ")];
 }
 
 interface BalanceProps extends HolderProps {
@@ -184,11 +184,11 @@ interface BalanceProps extends HolderProps {
 }
 
 function Balance({ holder, title, amounts }: BalanceProps) {
-  const [coins, others] = split(holder, amounts ?? []);
+  const [nativeAmount, others] = split(holder, amounts ?? []);
   return (
     <Row title={title} detail={<span translate={false}>{others}</span>}>
       <strong translate={false}>
-        {amounts === undefined ? "?" : (others === "" || !coins.startsWith("0 ")) && coins}
+        {amounts === undefined ? "?" : (others === "" || !nativeAmount.startsWith("0 ")) && nativeAmount}
       </strong>
     </Row>
   );

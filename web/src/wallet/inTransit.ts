@@ -65,8 +65,8 @@ async function exitPosition(holder: Holder, exit: AnyExit): Promise<readonly Pos
 
 /** The vault keeps coins that their receiver does not accept. */
 async function paidState(site: Site, exit: AnyExit): Promise<string> {
-  const isCoin = exit.kind === "Exit" && exit.asset === 0;
-  if (!isCoin || (await vaultOf(site).read("owed", [exit.receiver, ZeroAddress])) === 0n) return t("Paid");
+  const isNative = exit.kind === "Exit" && exit.asset === 0;
+  if (!isNative || (await vaultOf(site).read("owed", [exit.receiver, ZeroAddress])) === 0n) return t("Paid");
   return t("This receiver has refused a payment, and must withdraw it from the vault.");
 }
 

@@ -13,7 +13,7 @@ import type { Found } from "../chain/events";
 import { HolderError } from "../chain/holderError";
 import { Journal } from "../chain/journal";
 import { Reverted } from "../chain/reverted";
-import { coinOf, type Site, type Token } from "../chain/site";
+import { nativeTokenOf, type Site, type Token } from "../chain/site";
 import { balanceOf, spend } from "../chain/spend";
 import { amountText, durationText, exactText, type Unit } from "../ui/text";
 import { requireFunds, type Holder } from "../chain/transact";
@@ -115,7 +115,7 @@ export async function deposit(
     arrives: t("{amount}, ready to play", { amount: exactText(amount, token) }),
     to,
     when: t("Within about a minute. Cashing out later can take {site}.", { site: challengeText(site) }),
-    fee: t("at most {amount}", { amount: amountText(fee, coinOf(site.home)) }),
+    fee: t("at most {amount}", { amount: amountText(fee, nativeTokenOf(site.home)) }),
   };
   const entry = await spend(holder, {
     token,

@@ -3,15 +3,15 @@ import { Contract, type Chain } from "../chain/chain";
 import { eventsOf } from "../chain/events";
 import { itemName } from "./itemName";
 import { amountOf, gather, type Position } from "../chain/position";
-import { coinOf, type Site, type Token } from "../chain/site";
+import { nativeTokenOf, type Site, type Token } from "../chain/site";
 import { amountText } from "../ui/text";
 import { t } from "../ui/language";
 
 /** Returns what contracts on a chain keep for an account until it withdraws. */
 export async function owedOn(site: Site, chain: Chain, account: string): Promise<readonly Position[]> {
-  const [coin, all, { contracts }] = [[coinOf(chain)], site.tokensOn(chain), site];
+  const [nativeToken, all, { contracts }] = [[nativeTokenOf(chain)], site.tokensOn(chain), site];
   const payers: (readonly [address: string, tokens: readonly Token[], reason: string])[] = [
-    [chain.gateway, coin, t("Fees of messages that you delivered.")],
+    [chain.gateway, nativeToken, t("Fees of messages that you delivered.")],
   ];
   if (chain === site.home) {
     payers.push(
@@ -20,7 +20,7 @@ export async function owedOn(site: Site, chain: Chain, account: string): Promise
       [contracts.Marketplace, all, t("From the market.")],
       [contracts.RevenueSplitter, all, t("Revenue of your games.")],
       [contracts.RollupVault, all, t("From layer 2: the payment did not reach you.")],
-      [site.network.rollup, coin, t("Reward for proving a batch false.")],
+      [site.network.rollup, nativeToken, t("Reward for proving a batch false.")],
     );
   }
   const amounts = gather(payers, ([address, tokens, state]) =>

@@ -291,7 +291,7 @@ describe("Marketplace: payments", () => {
       await rejecter.setRejects(true);
       await market.connect(alice).deposit({ value: 5n });
       await expect(market.connect(alice).withdraw(BNB, rejecter))
-        .to.be.revertedWithCustomError(rejecter, "CoinRejected")
+        .to.be.revertedWithCustomError(rejecter, "NativeTransferRejected")
         .withArgs(5n);
       await expect(market.connect(alice).withdraw(BNB, RECEIVER)).to.changeEtherBalances([market, RECEIVER], [-5n, 5n]);
     });

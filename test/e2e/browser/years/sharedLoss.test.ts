@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { Wallet, parseEther } from "ethers";
 import type { Browser, Locator, Page } from "playwright-core";
 import { AMPLE_GAS } from "../../../../devnet/economy";
-import { giveTestCoins } from "../../../../devnet/site/faucet";
+import { giveTestFunds } from "../../../../devnet/site/faucet";
 import { until } from "../../../../devnet/site/passTime";
 import type { Playground } from "../../../../devnet/site/playground";
 import { audit } from "../audit";
@@ -38,7 +38,7 @@ describe("Five friends with mutual cover", () => {
     const { provider, deployment } = local.network.home;
     const wallet = Wallet.createRandom(provider);
     const mutual = deployment.mutual!.connect(wallet);
-    await giveTestCoins(local.network, local.tokens, wallet.address);
+    await giveTestFunds(local.network, local.tokens, wallet.address);
     // A bare estimate is too low behind a friend's transaction.
     const send = async (method: string, ...args: unknown[]) =>
       (await mutual.getFunction(method).send(...args, AMPLE_GAS)).wait();

@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import type { Diagnosis, WholeMessage } from "../../../../protocol/api/indexApi";
 import { Lazy } from "../../shell/Lazy";
 import { MINUTE_MS, SOON_MS, useApi } from "../../shell/queries";
-import { amountOf, coinOn } from "../format";
+import { amountOf, nativeTokenOn } from "../format";
 import { carriedItem } from "../carriedItem";
 import type { Remedy } from "../Help";
 import { useKnown } from "../known";
@@ -121,7 +121,7 @@ function Content(message: WholeMessage) {
         of={{
           [t("Sender")]: <Address id={sender} chainId={source} />,
           [t("Recipient")]: <Address id={message.recipient} chainId={target} />,
-          [t("Fee")]: status !== "seen" && amountOf(message.fee, coinOn(source)),
+          [t("Fee")]: status !== "seen" && amountOf(message.fee, nativeTokenOn(source)),
           [t("Gas limit")]: message.gasLimit.toLocaleString("en"),
           [t("Deadline")]: deadline === 0 ? t("none") : momentText(deadline),
           [t("If it fails")]: message.reclaimable
@@ -181,7 +181,7 @@ function Progress({
             <>
               <At place={acknowledged} />
               <br />
-              {t("its carrier earned {amount}", { amount: amountOf(fee, coinOn(source)) })}
+              {t("its carrier earned {amount}", { amount: amountOf(fee, nativeTokenOn(source)) })}
             </>
           ),
         },

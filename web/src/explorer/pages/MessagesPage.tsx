@@ -1,7 +1,7 @@
 import { useLocation } from "preact-iso/router";
 import type { IndexedLane, IndexedMessage } from "../../../../protocol/api/indexApi";
 import { useApi } from "../../shell/queries";
-import { amountOf, coinOn } from "../format";
+import { amountOf, nativeTokenOn } from "../format";
 import { useKnown } from "../known";
 import { List } from "../List";
 import { Address, Ago, Status, Details, Link, Read } from "../parts";
@@ -78,7 +78,7 @@ function Lane({ lane, chosen }: { readonly lane: IndexedLane; readonly chosen: s
           [t("Sent")]: lane.sent,
           [t("Last minute")]: lane.lastMinute,
           [t("Waiting")]: lane.sent - lane.delivered,
-          [t("Fee")]: amountOf(lane.fee, coinOn(source)),
+          [t("Fee")]: amountOf(lane.fee, nativeTokenOn(source)),
           [t("Last delivery")]: lastDelivery ? <Ago time={lastDelivery.time} /> : t("none"),
           [t("Epoch")]:
             epoch && t("{epoch} ({signers} signers)", { epoch: epoch.epoch, signers: epoch.signers.length }),

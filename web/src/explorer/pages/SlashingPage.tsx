@@ -1,6 +1,6 @@
 import type { IndexedSlashing, Statements } from "../../../../protocol/api/indexApi";
 import { useApi } from "../../shell/queries";
-import { COS, amountOf, coinOn } from "../format";
+import { COS, amountOf, nativeTokenOn } from "../format";
 import { List } from "../List";
 import { Address, Ago, At, Status, Details, Link, Read, Staleness, type WithId } from "../parts";
 import { Section, Title } from "../../ui/parts";
@@ -37,7 +37,7 @@ const FIELDS: Readonly<Record<string, string>> = {
 };
 
 const lossOf = ({ deposit, bond }: IndexedSlashing): string =>
-  `${amountOf(deposit, coinOn())}${bond === "0" ? "" : ` ${t("and {amount}", { amount: amountOf(bond, COS) })}`}`;
+  `${amountOf(deposit, nativeTokenOn())}${bond === "0" ? "" : ` ${t("and {amount}", { amount: amountOf(bond, COS) })}`}`;
 
 export const Slashings = () => (
   <List<IndexedSlashing>

@@ -14,7 +14,7 @@ import type {
 import { BATCH_MEANINGS } from "./BatchPages";
 import { Distribution } from "./Distribution";
 import { Events, Values } from "../Events";
-import { COS, amountOf, chainName, coinOn, humanize } from "../format";
+import { COS, amountOf, chainName, nativeTokenOn, humanize } from "../format";
 import { hasRecords, useKnown } from "../known";
 import { List } from "../List";
 import { NotPosted } from "../NotPosted";
@@ -72,7 +72,7 @@ export function AddressPage({ id }: WithId) {
         }
         id={id}
       />
-      <Coins id={id} />
+      <NativeBalances id={id} />
       {token && <Equation {...token} />}
       {token && <Distribution token={token} />}
       <List<IndexedBalance>
@@ -122,11 +122,11 @@ export function AddressPage({ id }: WithId) {
   );
 }
 
-function Coins({ id }: WithId) {
+function NativeBalances({ id }: WithId) {
   const read = () => askLayer1(server, "eth_getBalance", [id, "latest"]);
   const { value, failure } = useCachedQuery(`balance ${id}`, read, { topics: [id] });
   if (value === undefined) return failure === undefined && <p class="muted loading">{t("Loading…")}</p>;
-  const [amount, chain] = [amountOf(`${BigInt(value)}`, coinOn()), chainName(readyNetwork()?.chainId ?? 0)];
+  const [amount, chain] = [amountOf(`${BigInt(value)}`, nativeTokenOn()), chainName(readyNetwork()?.chainId ?? 0)];
   return <p class="lead">{t("It has {amount} on {chain}.", { amount, chain })}</p>;
 }
 

@@ -1,6 +1,6 @@
 import { type NamedEvent, nameFilter } from "../../../../protocol/api/indexedEvents";
 import type { Validators } from "../../../../protocol/api/indexApi";
-import { COS, amountOf, coinOn } from "../format";
+import { COS, amountOf, nativeTokenOn } from "../format";
 import { List } from "../List";
 import { Address, Ago, Status, Link, Read } from "../parts";
 import { Table, Title } from "../../ui/parts";
@@ -26,7 +26,7 @@ export function ValidatorsPage() {
                 [t("Operator")]: ({ operator }) => <Address id={operator} />,
                 [t("Status")]: ({ status }) => <Status word={status} />,
                 [t("Signer")]: ({ signer }) => <Address id={signer} />,
-                [t("Deposit")]: ({ deposit }) => amountOf(deposit, coinOn()),
+                [t("Deposit")]: ({ deposit }) => amountOf(deposit, nativeTokenOn()),
                 [t("Bond")]: ({ bond }) => amountOf(`${BigInt(bond) / 10n ** 16n}`, { ...COS, decimals: 2 }),
                 [t("Commission")]: ({ commissionBps }) => `${commissionBps / 100} %`,
                 [t("Attendance")]: ({ sampled, missed }) =>

@@ -78,7 +78,7 @@ export function SeatCard({ game }: { readonly game: HostedGame }) {
         </button>
       )}
       {/* Above the failure, which may come a moment later and would move it from under a finger. */}
-      <AddCoins stake={BigInt(terms?.stake ?? 0)} />
+      <AddFunds stake={BigInt(terms?.stake ?? 0)} />
       <Failure problem={seeking.problem} />
       <p class="muted clock-text">{terms && clockText(terms)}</p>
       {!game.isListed && <p class="note">{t("This site has not tried this game, so it is played without stakes.")}</p>}
@@ -95,9 +95,9 @@ function labelOf(terms: TableTerms, offered: readonly TableTerms[], waiting: rea
     .join(" · ");
 }
 
-function AddCoins({ stake }: { readonly stake: bigint }) {
-  const coins = useStanding().value?.coins;
-  if (readyNetwork()?.testCoins !== false || coins === undefined || coins >= stake) return null;
+function AddFunds({ stake }: { readonly stake: bigint }) {
+  const nativeBalance = useStanding().value?.nativeBalance;
+  if (readyNetwork()?.isTestnet !== false || nativeBalance === undefined || nativeBalance >= stake) return null;
   return (
     <a class="button primary" href="/wallet/add">
       {t("Add coins")}

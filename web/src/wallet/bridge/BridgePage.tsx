@@ -5,7 +5,7 @@ import { HolderFrame, type HolderProps } from "../../account/HolderFrame";
 import { crossingSeconds } from "../../chain/events";
 import { HolderError } from "../../chain/holderError";
 import { payingTo, type Account } from "../../chain/receiver";
-import { coinOf, type Site, type Token } from "../../chain/site";
+import { nativeTokenOf, type Site, type Token } from "../../chain/site";
 import { balanceOf } from "../../chain/spend";
 import { AccountField, useTypedAccount } from "../../names/AccountField";
 import { explain } from "../../shell/explain";
@@ -44,7 +44,7 @@ function itemWaysOf({ home, chains }: Site): readonly Way[] {
   const way = (from: typeof home, to: typeof home): Way => ({
     from: from.name,
     to: to.name,
-    token: { ...coinOf(from), symbol: t("Items") },
+    token: { ...nativeTokenOf(from), symbol: t("Items") },
     items: { from, to },
   });
   const others = chains.filter(({ optional }) => home.optional?.ItemLockbox && optional?.BridgedItems);
@@ -145,7 +145,7 @@ function CrossingForm({ holder, route, name }: HolderProps & { readonly route: R
         <Terms
           of={{
             [t("Arrives")]: valid ? amountText(valid.amount, to) : "–",
-            [t("Fee, beside gas")]: price ? amountText(price.fee, coinOf(from.chain)) : "…",
+            [t("Fee, beside gas")]: price ? amountText(price.fee, nativeTokenOf(from.chain)) : "…",
             [t("Usually takes")]:
               seconds === undefined
                 ? t("Not measured yet")

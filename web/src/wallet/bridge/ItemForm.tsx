@@ -3,7 +3,7 @@ import { useLocation } from "preact-iso/router";
 import type { HolderProps } from "../../account/HolderFrame";
 import { HolderError } from "../../chain/holderError";
 import { payingTo } from "../../chain/receiver";
-import { coinOf } from "../../chain/site";
+import { nativeTokenOf } from "../../chain/site";
 import { requireFunds } from "../../chain/transact";
 import { AccountField, useTypedAccount } from "../../names/AccountField";
 import { useCachedQuery } from "../../shell/queries";
@@ -79,7 +79,7 @@ function Choice({
         of={receiver}
         placeholder={t("Leave empty for your own address")}
       />
-      <Terms of={{ [t("Fee, beside gas")]: amountText(fee, coinOf(route.from)) }} />
+      <Terms of={{ [t("Fee, beside gas")]: amountText(fee, nativeTokenOf(route.from)) }} />
     </ActionForm>
   );
 }

@@ -3,7 +3,7 @@ import { interoperableAddress } from "../../../../protocol/crosschain/message";
 import { simulate, timeOf, requireOnBoth, type Chain } from "../../chain/chain";
 import { HolderError } from "../../chain/holderError";
 import { Reverted, asReverted } from "../../chain/reverted";
-import { coinOf } from "../../chain/site";
+import { nativeTokenOf } from "../../chain/site";
 import { checkSpending, spend, type Spending } from "../../chain/spend";
 import { amountText, exactText, momentText } from "../../ui/text";
 import type { Holder } from "../../chain/transact";
@@ -46,7 +46,7 @@ function spendingOf({ from, to, receiver, amount, gasLimit, fee }: Crossing): Sp
       arrives: t("{amount} on {name}", { amount: exactText(amount, to), name: to.chain.name }),
       to: receiver,
       when: t("Once the validators have signed and delivered it."),
-      fee: amountText(fee, coinOf(from.chain)),
+      fee: amountText(fee, nativeTokenOf(from.chain)),
     },
     call: exchangeOf(from).call("qcpExchangeWith", args, fee),
     withPermit: (permit) => exchangeOf(from).call("qcpExchangeWithPermit", [...args, permit], fee),

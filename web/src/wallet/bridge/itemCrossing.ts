@@ -9,7 +9,7 @@ import { Contract, simulate, type Chain } from "../../chain/chain";
 import { HolderError } from "../../chain/holderError";
 import { gather, type Position } from "../../chain/position";
 import { asReverted } from "../../chain/reverted";
-import { coinOf } from "../../chain/site";
+import { nativeTokenOf } from "../../chain/site";
 import { transact, type Holder } from "../../chain/transact";
 import { t } from "../../ui/language";
 import { amountText, exactText, isSameAddress } from "../../ui/text";
@@ -87,7 +87,7 @@ export async function crossItem(holder: Holder, crossing: ItemCrossing): Promise
       arrives: t("{amount} on {name}", placeholders),
       to: receiver,
       when: t("Once the validators have signed and delivered it."),
-      fee: amountText(fee, coinOf(from)),
+      fee: amountText(fee, nativeTokenOf(from)),
     },
     call: end.call("send", [to.chainId, receiver, id, amount, 0, ITEM_GAS], fee),
   });

@@ -4,7 +4,7 @@ import * as z from "zod";
 const WANTED = "give whole coins with at most nine decimals, such as 0.001";
 
 /** Schema of an amount of the native coin; it parses to wei. */
-export const coins = z
+export const nativeAmount = z
   .number(WANTED)
   .min(0, WANTED)
   .max(1_000_000, "give at most a million")
