@@ -89,7 +89,7 @@ export interface DeploymentParameters {
   readonly genesis: Rotation;
   readonly multisig: string;
   /** Allows a multisig without code: one key then has all that it decides. */
-  readonly plainMultisig: boolean;
+  readonly allowEoaMultisig: boolean;
   readonly guardian: string;
   readonly delays: Delays;
   /** Lanes to open before the hand-over; later ones need the multisig. */
@@ -109,7 +109,7 @@ const LOCAL = {
   // Short enough to watch, long enough that two rotations never overlap.
   rotationDelay: 20n,
   overlap: 10n,
-  plainMultisig: true,
+  allowEoaMultisig: true,
   // Real delays, so that whatever needs the multisig is exercised with them.
   delays: { admin: MINUTE, lanes: MINUTE, timelock: MINUTE },
   confirmations: 1,
@@ -206,7 +206,7 @@ export function liveParameters(network: string, chainId: bigint, environment: En
     miningCommissionBps: readMiningCommission(read),
     genesis: home ? NO_GENESIS : readGenesis(read),
     multisig,
-    plainMultisig: read.flag("PLAIN_MULTISIG", false),
+    allowEoaMultisig: read.flag("ALLOW_EOA_MULTISIG", false),
     guardian: read.address("GUARDIAN", "the account that may pause lanes at once"),
     lanes: readLanes(read, LANE_LIMITS, LANE_FEES),
   };

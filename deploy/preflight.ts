@@ -141,10 +141,10 @@ function requireAtMost(name: ContractName, what: string, bytes: number, limit: n
 
 /** The address of a multisig on another chain is nobody's here, and what it is given is lost for good. */
 async function requireMultisig(provider: Provider, parameters: DeploymentParameters): Promise<void> {
-  const { multisig, plainMultisig, chainId } = parameters;
-  if (plainMultisig || (await provider.getCode(multisig)) !== "0x") return;
+  const { multisig, allowEoaMultisig, chainId } = parameters;
+  if (allowEoaMultisig || (await provider.getCode(multisig)) !== "0x") return;
   throw new DeploymentError(
-    `${multisig} has no code on chain ${chainId}: create the multisig there first, or set PLAIN_MULTISIG to true where a ` +
+    `${multisig} has no code on chain ${chainId}: create the multisig there first, or set ALLOW_EOA_MULTISIG to true where a ` +
       "plain account is meant",
     { key: "MULTISIG" },
   );

@@ -6,7 +6,7 @@
 # Multisig that holds ADMIN, LANE_ADMIN, PARAMETERS, RECOVERY, TREASURER, ROLLUP_ADMIN and ARBITER, each with its delay.
 MULTISIG: ""
 # Whether that may be a plain account, as for a trial on a testnet. Otherwise an address without code on this chain is refused.
-PLAIN_MULTISIG: false
+ALLOW_EOA_MULTISIG: false
 # Account that may stop lanes, validators and games at once, and cancel what the multisig has scheduled.
 GUARDIAN: ""
 

@@ -7,7 +7,7 @@ import type { Environment } from "./environment";
 /** Settings that a network's file may contain. Keys, endpoints and passwords have no place in it. */
 export const NETWORK_KEYS: readonly string[] = [
   "MULTISIG",
-  "PLAIN_MULTISIG",
+  "ALLOW_EOA_MULTISIG",
   "GUARDIAN",
   "MIN_SIGNERS",
   "HOME_CHAIN",

@@ -258,7 +258,7 @@ describe("deployment parameters of a live network", () => {
     ["a malformed multisig", "MULTISIG", { MULTISIG: "0x1234" }],
     ["a well-known multisig", "MULTISIG", { MULTISIG: DEV }],
     ["the deployer as multisig", "MULTISIG", { MULTISIG: DEPLOYER }],
-    ["a plain multisig that is neither true nor false", "PLAIN_MULTISIG", { PLAIN_MULTISIG: "yes" }],
+    ["a plain multisig that is neither true nor false", "ALLOW_EOA_MULTISIG", { ALLOW_EOA_MULTISIG: "yes" }],
     ["a missing guardian", "GUARDIAN", { GUARDIAN: "" }],
     ["a well-known guardian", "GUARDIAN", { GUARDIAN: DEV }],
     ["fewer than four signers", "MIN_SIGNERS", { MIN_SIGNERS: "3" }],

@@ -83,9 +83,9 @@ describe("preflight", () => {
   });
 
   it("refuses a multisig without code on this chain, unless a plain account is meant", async () => {
-    const parameters = await businessParameters({ plainMultisig: false });
+    const parameters = await businessParameters({ allowEoaMultisig: false });
     expect(await errorMessageOf(check(parameters))).to.match(/^MULTISIG: .* has no code on chain 31337/);
-    await check({ ...parameters, plainMultisig: true });
+    await check({ ...parameters, allowEoaMultisig: true });
     await check({ ...parameters, multisig: CREATE2_PROXY });
   });
 

@@ -122,14 +122,14 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
     expect(commands.join()).not.to.contain("0x");
 
     // The deployer's own decisions.
-    const own = { PLAIN_MULTISIG: true, COS_START: Math.floor(Date.now() / 1_000) };
+    const own = { ALLOW_EOA_MULTISIG: true, COS_START: Math.floor(Date.now() / 1_000) };
     edit("deploy/networks/bscTestnet.yaml", (text) =>
       text
         .replace(
           /^(MULTISIG|GUARDIAN|CONTRIBUTORS|ADVISORS|INVESTORS): ""/gm,
           (_, key: string) => `${key}: "${new Wallet(id(key)).address}"`,
         )
-        .replace(/^(PLAIN_MULTISIG|COS_START): .*/gm, (_, key: keyof typeof own) => `${key}: ${own[key]}`),
+        .replace(/^(ALLOW_EOA_MULTISIG|COS_START): .*/gm, (_, key: keyof typeof own) => `${key}: ${own[key]}`),
     );
     const operators = [1, 2, 3, 4].map(async (number) => {
       const PORT = await freePort();

@@ -80,7 +80,7 @@ describe("The commands of docs/operator.md, on the rehearsal's chain alone", () 
     const values = [
       ...accounts.map((key) => `${key}=${wallet(key).address}`),
       `GENESIS_OPERATORS=${[owner, ...others.map(({ address }) => address)].join()}`,
-      `PLAIN_MULTISIG=true COS_START=${Math.floor(Date.now() / 1_000)} DEPLOYER_KEY=${deployer.privateKey}`,
+      `ALLOW_EOA_MULTISIG=true COS_START=${Math.floor(Date.now() / 1_000)} DEPLOYER_KEY=${deployer.privateKey}`,
     ];
     await run(`${values.join(" ")} npx hardhat deploy --network bscTestnet --no-compile --yes`);
     contracts = await connectContracts((await fileRecorder(record).load())!, provider, buildArtifacts());

@@ -64,7 +64,7 @@ describe("npx hardhat", () => {
       CUSTOM_CHAIN_ID: "5611",
       DEPLOYER_KEY: deployer.privateKey,
       MULTISIG: account("multisig"),
-      PLAIN_MULTISIG: "true",
+      ALLOW_EOA_MULTISIG: "true",
       GUARDIAN: account("guardian"),
       GENESIS_EPOCH: "1",
       GENESIS_VALID_UNTIL: `${Number(timestamp) + 500_000}`,

@@ -57,7 +57,7 @@ describe("npx hardhat on a chain with BSC's rules", () => {
       DEPLOYER_KEY: "",
       CUSTOM_RPC: "",
       MULTISIG: account("multisig"),
-      PLAIN_MULTISIG: "true",
+      ALLOW_EOA_MULTISIG: "true",
       GUARDIAN: account("guardian"),
       // A business chain, for the sake of time: it has three contracts.
       HOME_CHAIN: "false",
