@@ -122,7 +122,7 @@ chains:
 #     # burstSeconds adds up. Sponsored games, by their numbers, share a quarter of the clock.
 #     quotas:
 #       signerPercent: 2
-#       addressPercent: 25
+#       ipPercent: 25
 #       burstSeconds: 10
 #       dailyGas: 10000000000
 #       sponsored: [1]
@@ -130,7 +130,7 @@ chains:
 #     # of 18 decimals, by asset (0 is BNB). In other assets such tables have no stake.
 #     fastStakes: [{ asset: 0, stake: 0.01 }]
 #     # Transactions a second of one network address (an IPv6 /48 counts as eight), checked before everything else.
-#     perAddress: 500
+#     perIp: 500
 #     # Threads that recover signatures.
 #     threads: 2
 #     # Threads that prove blobs. Without a compiled KZG library for this machine a blob takes a second or two: one thread keeps up

@@ -102,7 +102,7 @@ sponsor:
   # A day's budget for claims and for advances whose fee does not cover their gas; as much again for forced transactions, for quests, and for names.
   # dailyGas: 0.02
   # Part of each budget that one network address may use.
-  # addressPercent: 20
+  # ipPercent: 20
   # Fee for an advance, beside 0.1 %. The default is the gas of advance and claim at 0.1 gwei.
   # exitFee: 0.00003
   # Largest withdrawal that is advanced. Its coins return after the challenge window.
@@ -142,7 +142,7 @@ relay:
   # Most visitors of the world; most connections, with those of chat; and most from one network address.
   visitors: 250
   # connections: 2000
-  # connectionsPerAddress: 8
+  # connectionsPerIp: 8
   # Room for all messages. Above it, those of the senders who have stored most are deleted.
   # messageMegabytes: 2000
   # Host names under which visitors reach the site; default: the request's Host header. Give them unless your proxy passes on

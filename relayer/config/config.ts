@@ -57,7 +57,7 @@ export interface SequencerConfig {
   readonly mempool: { readonly transactions: number; readonly bytes: number };
   readonly quotas: {
     readonly signerPercent: number;
-    readonly addressPercent: number;
+    readonly ipPercent: number;
     readonly burstSeconds: number;
     readonly dailyGas: number;
     readonly sponsored: ReadonlySet<bigint>;
@@ -65,7 +65,7 @@ export interface SequencerConfig {
   /** Highest stake of a fast table by asset, in its smallest units. */
   readonly fastStakes: ReadonlyMap<number, bigint>;
   /** Transactions per second from one network address. */
-  readonly perAddress: number;
+  readonly perIp: number;
   readonly threads: number;
   readonly kzgThreads: number;
   readonly receipts: number;

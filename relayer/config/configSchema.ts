@@ -106,7 +106,7 @@ export const sequencerSchema = z.strictObject({
   quotas: z
     .strictObject({
       signerPercent: percent.default(2),
-      addressPercent: percent.default(25),
+      ipPercent: percent.default(25),
       burstSeconds: z.number("give seconds").min(1, "give at least 1").default(10),
       dailyGas: whole(1, Number.MAX_SAFE_INTEGER).default(10_000_000_000),
       sponsored: z.array(whole(1, Number.MAX_SAFE_INTEGER)).default([]),
@@ -120,7 +120,7 @@ export const sequencerSchema = z.strictObject({
       }),
     )
     .default([{ asset: 0, stake: 0.01 }]),
-  perAddress: whole(1, 1_000_000).default(500),
+  perIp: whole(1, 1_000_000).default(500),
   threads: whole(1, 64).default(2),
   kzgThreads: whole(1, 16).default(1),
   receipts: whole(1_000, 10_000_000).default(200_000),

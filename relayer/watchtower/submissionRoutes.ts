@@ -1,5 +1,5 @@
 import type { FastifyInstance } from "fastify";
-import { clientAddress } from "../../runtime/http/clientAddress";
+import { clientIp } from "../../runtime/http/clientIp";
 import { closingSignal } from "../../runtime/http/closingSignal";
 import { toJson } from "../../runtime/json";
 import { SUBMISSION_BYTES } from "./submissionMessages";
@@ -13,7 +13,7 @@ export function submissionRoutes(api: FastifyInstance, submissions: Pick<Submiss
   api.options("/channels", async (_request, reply) => reply.headers(open).status(204).send());
   api.post("/channels", { bodyLimit: SUBMISSION_BYTES }, async (request, reply) => {
     reply.headers(open);
-    return toJson(await submissions.submit(request.body, clientAddress(request.ip), closing));
+    return toJson(await submissions.submit(request.body, clientIp(request.ip), closing));
   });
   api.get("/channels/:chainId/:channelId", async (request, reply) => {
     reply.headers(open);

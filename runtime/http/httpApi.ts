@@ -1,5 +1,5 @@
 import fastify, { type FastifyInstance } from "fastify";
-import { keepAllHeaders } from "./clientAddress";
+import { keepAllHeaders } from "./clientIp";
 import { registerErrorHandlers, sendHttpError, notFound, type ErrorLog } from "./httpError";
 import { WITHOUT_SCHEMAS } from "./withoutSchemas";
 

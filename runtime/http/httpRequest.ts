@@ -4,7 +4,7 @@ import { isIP } from "node:net";
 import { Transform, pipeline, type Readable } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { proxyFor, tunnelling, type Tunnelled } from "./outboundProxy";
-import { PrivateAddress, isPublicAddress, publicLookup } from "./publicAddress";
+import { PrivateIpError, isPublicIp, publicLookup } from "./publicIp";
 
 /** An answer exceeds the caller's size limit. */
 export class ResponseTooLargeError extends Error {
@@ -51,12 +51,12 @@ export function httpRequest(url: URL, signal: AbortSignal, json?: string): Promi
 }
 
 /**
- * Like {@link httpRequest}, for a URL that a stranger has chosen: rejects with PrivateAddress unless it leads to the
+ * Like {@link httpRequest}, for a URL that a stranger has chosen: rejects with PrivateIpError unless it leads to the
  * public internet. A proxy resolves names by itself, and must refuse private ones.
  */
 export async function publicRequest(url: URL, signal: AbortSignal): Promise<HttpResponse> {
   const host = url.hostname.replace(/^\[|\]$/g, "");
-  if (isIP(host) !== 0 && !isPublicAddress(host)) throw new PrivateAddress(host);
+  if (isIP(host) !== 0 && !isPublicIp(host)) throw new PrivateIpError(host);
   return send(PUBLIC, url, signal);
 }
 

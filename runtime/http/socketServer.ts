@@ -2,11 +2,11 @@ import { STATUS_CODES, type IncomingMessage, type Server } from "node:http";
 import type { Duplex } from "node:stream";
 import proxyAddr from "@fastify/proxy-addr";
 import { WebSocket, WebSocketServer } from "ws";
-import { clientAddress } from "./clientAddress";
+import { clientIp } from "./clientIp";
 
-/** Most connections, in total and per network address (`clientAddress`). */
+/** Most connections, in total and per network address (`clientIp`). */
 const MAX_CONNECTIONS = 2_000;
-const MAX_OF_ADDRESS = 64;
+const MAX_PER_IP = 64;
 /** Unsent bytes after which a slow client is disconnected; it can subscribe again and request what it missed. */
 const MAX_BUFFERED = 4 * 1_048_576;
 /** Unsent bytes from which pings get no answer: a client that does not read would make their answers pile up. */
@@ -63,7 +63,7 @@ export interface SocketSettings {
   readonly proxies: readonly string[];
   /** Limits in the place of the defaults. */
   readonly maxConnections?: number;
-  readonly maxOfAddress?: number;
+  readonly maxPerIp?: number;
   readonly maxBuffered?: number;
 }
 
@@ -91,7 +91,7 @@ export class SocketServer {
   ) {
     this.upgrades = new WebSocketServer({ noServer: true, maxPayload: settings.maxBytes, autoPong: false });
     onUpgrade(server, settings.path, settings.proxies, (request, socket, head, address) =>
-      this.upgrades.handleUpgrade(request, socket, head, (opened) => this.add(opened, clientAddress(address), request)),
+      this.upgrades.handleUpgrade(request, socket, head, (opened) => this.add(opened, clientIp(address), request)),
     );
   }
 
@@ -123,9 +123,9 @@ export class SocketServer {
   private add(socket: WebSocket, source: string, request: IncomingMessage): void {
     // Needed for rejected connections too: an invalid frame emits an error, and an unhandled one ends the process.
     socket.on("error", () => socket.terminate());
-    const ofAddress = [...this.connections.values()].filter((other) => other.source === source).length;
-    const { maxConnections = MAX_CONNECTIONS, maxOfAddress = MAX_OF_ADDRESS } = this.settings;
-    if (this.connections.size >= maxConnections || ofAddress >= maxOfAddress)
+    const countFromIp = [...this.connections.values()].filter((other) => other.source === source).length;
+    const { maxConnections = MAX_CONNECTIONS, maxPerIp = MAX_PER_IP } = this.settings;
+    if (this.connections.size >= maxConnections || countFromIp >= maxPerIp)
       return socket.close(TOO_MANY, "too many");
     const client = this.count++;
     const connection: Connection = { socket, source, alive: true, untaken: [], taken: Promise.resolve() };

@@ -6,7 +6,7 @@ import { GRID_RADIUS } from "../../protocol/api/grid";
 import { uploadMs, type FileHosts, type NamedBy } from "../../protocol/api/hostApi";
 import { CID, MAX_FILE_BYTES } from "../../protocol/files/cid";
 import { EDGE } from "../../protocol/world/scene";
-import { clientAddress } from "../../runtime/http/clientAddress";
+import { clientIp } from "../../runtime/http/clientIp";
 import { FILE_HEADERS, HOST_HEADERS } from "../../runtime/http/fileHeaders";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
@@ -57,7 +57,7 @@ const IDLE_TIMEOUT_MS = 120_000;
 
 type Named = { readonly Params: { readonly cid: string }; readonly Querystring: { readonly format?: string } };
 
-const clientOf = ({ ip }: FastifyRequest): string => clientAddress(ip);
+const clientOf = ({ ip }: FastifyRequest): string => clientIp(ip);
 const originOf = ({ protocol, host }: FastifyRequest): string => `${protocol}://${host}`;
 
 /** Builds a host's server; `README.md` lists its routes. */

@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import * as z from "zod";
 import { IDENTITY_PATH, PROVIDERS } from "../../protocol/api/identity";
-import { clientAddress } from "../../runtime/http/clientAddress";
+import { clientIp } from "../../runtime/http/clientIp";
 import { parseRequest, rateLimited } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Clock } from "../../runtime/ports";
@@ -43,7 +43,7 @@ export function addIdentityRoutes(app: FastifyInstance, deps: RouteDeps): void {
   const { upstreams, beforeWrite, clock } = deps;
   const [requests, writes] = [new RateLimit(...RATES.requests, clock), new RateLimit(...RATES.writes, clock)];
   const count = (limit: RateLimit, { ip }: FastifyRequest): void => {
-    if (!limit.allows(clientAddress(ip))) throw rateLimited();
+    if (!limit.allows(clientIp(ip))) throw rateLimited();
   };
   const countWrite = (request: FastifyRequest): Promise<void> => (count(writes, request), beforeWrite());
   // A stranger can name a new host in each request.

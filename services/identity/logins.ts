@@ -12,7 +12,7 @@ import {
   type ProviderResponse,
   type ProviderName,
 } from "../../protocol/api/identity";
-import { clientAddress, subscriberOf } from "../../runtime/http/clientAddress";
+import { clientIp, subscriberOf } from "../../runtime/http/clientIp";
 import { HttpError } from "../../runtime/http/httpError";
 import type { Clock } from "../../runtime/ports";
 import type { OpenIdProvider } from "./openIdProvider";
@@ -119,7 +119,7 @@ export class Logins {
 
   private async note(visitor: string, owner: string, entry: Omit<LogEntry, "at">): Promise<void> {
     const { records } = this.deps;
-    const writer = this.mac(`writer ${subscriberOf(clientAddress(visitor))}`).slice(0, 8);
+    const writer = this.mac(`writer ${subscriberOf(clientIp(visitor))}`).slice(0, 8);
     await records.put("Log", randomUUID(), { at: this.seconds(), ...entry }, { seconds: LOG_SECONDS, owner, writer });
     for (const { id } of (await records.find("Log", "owner", owner)).slice(MAX_ENTRIES))
       await records.remove("Log", "id", id);

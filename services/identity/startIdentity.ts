@@ -1,7 +1,7 @@
 import type { FastifyRequest } from "fastify";
 import { LRUCache } from "lru-cache";
 import type { HostedGame } from "../../protocol/api/hostedGames";
-import { fetchFor } from "../../runtime/http/clientAddress";
+import { fetchFor } from "../../runtime/http/clientIp";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { HttpError } from "../../runtime/http/httpError";
 import { listen, type Listening } from "../../runtime/http/listen";

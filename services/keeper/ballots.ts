@@ -5,7 +5,7 @@ import { POLLS } from "../../protocol/abi/polls";
 import { KEEPER_PATH, POLL_LIMITS, REGISTRATION_GAS, voteGas } from "../../protocol/polls/polls";
 import { revertData } from "../../protocol/revertData";
 import { FairQueue } from "../../runtime/async/fairQueue";
-import { clientAddress } from "../../runtime/http/clientAddress";
+import { clientIp } from "../../runtime/http/clientIp";
 import { HttpError, parseRequest, rateLimited } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { TransactionCall } from "../../runtime/ports";
@@ -36,7 +36,7 @@ export function addBallotRoutes(api: FastifyInstance, deps: BallotDeps, signal: 
   const [checking, sending, waiting] = [new FairQueue(), new FairQueue(), new Map<string, number>()];
   api.get(KEEPER_PATH, async () => ({ payee: deps.sender.address }));
   api.post(`${KEEPER_PATH}/polls`, { bodyLimit: BODY_BYTES }, async (request) => {
-    const client = clientAddress(request.ip);
+    const client = clientIp(request.ip);
     const count = waiting.get(client) ?? 0;
     if (count === CLIENT.waiting || !rates.allows(client)) throw rateLimited();
     const call = callOf(deps, parseRequest(body, request.body).data);

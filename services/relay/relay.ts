@@ -76,7 +76,7 @@ export class Relay {
   private count = 0;
 
   constructor(
-    connectionsPerAddress: number,
+    connectionsPerIp: number,
     clock: Pick<Clock, "monotonic">,
     { visitors, mail }: { readonly visitors?: number; readonly mail?: Mail | undefined } = {},
   ) {
@@ -86,8 +86,8 @@ export class Relay {
       // Five lines to all in sight at once, then one in two seconds.
       events: new RateLimit(12, 120, clock),
       // From one address to one key: new keys cost nothing, so only the relay can protect a recipient.
-      pairs: new RateLimit(connectionsPerAddress, 8 * connectionsPerAddress, clock),
-      proofs: new RateLimit(connectionsPerAddress / 8, 4 * connectionsPerAddress, clock),
+      pairs: new RateLimit(connectionsPerIp, 8 * connectionsPerIp, clock),
+      proofs: new RateLimit(connectionsPerIp / 8, 4 * connectionsPerIp, clock),
     };
   }
 

@@ -9,7 +9,7 @@ const count = z.int("give a whole number").min(1).max(1_000);
 export const relaySettings = z.strictObject({
   connections: z.int("give a whole number").min(1).max(10_000).default(2_000),
   visitors: count.default(250),
-  connectionsPerAddress: count.default(8),
+  connectionsPerIp: count.default(8),
   messageMegabytes: z.int("give a whole number").min(1).default(2_000),
   names: z.array(z.string().regex(/^[a-z0-9.-]+$/, "give a host name in lower case, such as play.example")).default([]),
   joins: z.array(httpUrl).max(16).default([]),
@@ -31,6 +31,6 @@ export interface RelayConfig extends Readonly<z.output<typeof relaySettings>> {
 }
 
 /** The configuration of a relay that also stores events, as a site's does. */
-export interface MailConfig extends ChatRealm, Pick<RelayConfig, "connectionsPerAddress" | "messageMegabytes"> {
+export interface MailConfig extends ChatRealm, Pick<RelayConfig, "connectionsPerIp" | "messageMegabytes"> {
   readonly store: StoreLocation;
 }

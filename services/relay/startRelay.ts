@@ -51,7 +51,7 @@ export function addRelay(
   }: { clock?: Clock; holdings?: Holdings; mail?: Mail } = {},
 ): string {
   const host = new KeyHost(loadHostKey(config.keyFile), config, { holdings, clock, log });
-  const relay = new Relay(config.connectionsPerAddress, clock, { visitors: config.visitors, mail });
+  const relay = new Relay(config.connectionsPerIp, clock, { visitors: config.visitors, mail });
   const maxBytes = mail === undefined ? MAX_FRAME_BYTES : CHAT_LIMITS.bytes;
   const sockets = serveSockets(app, relay, config, maxBytes);
   const own = host.join("http://localhost", (url) => ownSocket(relay, url));
@@ -65,7 +65,7 @@ export function addRelay(
   };
   const open = Object.fromEntries(["origin", "headers", "methods"].map((it) => [`access-control-allow-${it}`, "*"]));
   app.get(RELAY_PATH, async (_request, reply) => reply.headers(open).type("application/nostr+json").send(information));
-  addWearables(app, holdings, config.connectionsPerAddress, clock);
+  addWearables(app, holdings, config.connectionsPerIp, clock);
   return own.key;
 }
 
@@ -73,7 +73,7 @@ function serveSockets(app: FastifyInstance, relay: Relay, config: RelayConfig, m
   const connections = new Map<number, ReturnType<Relay["accept"]>>();
   const settings = {
     ...{ path: RELAY_PATH, maxBytes, proxies: config.proxies, maxBuffered: MAX_BUFFERED },
-    ...{ maxConnections: config.connections, maxOfAddress: config.connectionsPerAddress },
+    ...{ maxConnections: config.connections, maxPerIp: config.connectionsPerIp },
   };
   const sockets: SocketServer = new SocketServer(app.server, settings, {
     opened(client, source, { headers }) {

@@ -2,7 +2,7 @@ import type { FastifyInstance } from "fastify";
 import { LRUCache } from "lru-cache";
 import * as z from "zod";
 import { RELAY_PATH } from "../../protocol/world/relay";
-import { clientAddress } from "../../runtime/http/clientAddress";
+import { clientIp } from "../../runtime/http/clientIp";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Clock } from "../../runtime/ports";
@@ -19,9 +19,9 @@ const params = z.strictObject({
 });
 
 /** `GET /relay/wearables/:account/:item`: `{ uri }` of the item's metadata, which is null unless the account holds it. */
-export function addWearables(app: FastifyInstance, holdings: Holdings, perAddress: number, clock: Clock): void {
+export function addWearables(app: FastifyInstance, holdings: Holdings, perIp: number, clock: Clock): void {
   const uris = new LRUCache<string, Promise<string | null>>(CACHE_OPTIONS);
-  const addresses = new RateLimit(perAddress / 8, 6 * perAddress, clock);
+  const ipLimit = new RateLimit(perIp / 8, 6 * perIp, clock);
   const total = new RateLimit(10, 300, clock);
   const lookUp = async (account: string, item: bigint): Promise<string | null> => {
     const uri = (await holdings.holds(account, item)) ? await holdings.uriOf(item) : null;
@@ -32,7 +32,7 @@ export function addWearables(app: FastifyInstance, holdings: Holdings, perAddres
     const { account, item } = parseRequest(params, request.params);
     const claim = `${account.toLowerCase()} ${item}`;
     const known = uris.get(claim);
-    if (known === undefined && !(addresses.allows(clientAddress(request.ip)) && total.allows("")))
+    if (known === undefined && !(ipLimit.allows(clientIp(request.ip)) && total.allows("")))
       throw new HttpError(429, "RATE_LIMITED", "too many new wearables: wait");
     const asked = known ?? lookUp(account, BigInt(item));
     if (known === undefined) uris.set(claim, asked);

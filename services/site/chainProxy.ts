@@ -1,7 +1,7 @@
 import type { FastifyInstance } from "fastify";
 import * as z from "zod";
 import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
-import { clientAddress } from "../../runtime/http/clientAddress";
+import { clientIp } from "../../runtime/http/clientIp";
 import { EndpointRedactor } from "../../runtime/chain/endpoints/endpointRedactor";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
 import type { Log } from "../../runtime/log/log";
@@ -79,7 +79,7 @@ export function addChainProxy(
   app.post(path, async (request, reply) => {
     const isBatch = Array.isArray(request.body);
     const calls = isBatch ? parseRequest(batch, request.body) : [parseRequest(call, request.body)];
-    const visitor = clientAddress(request.ip);
+    const visitor = clientIp(request.ip);
     limits.countAsked(visitor, calls.length);
     const responses = new Map(calls.map((each) => [each, cache.get(each)]));
     const missing = calls.filter((each) => responses.get(each) === undefined);

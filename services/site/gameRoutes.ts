@@ -5,7 +5,7 @@ import { SAMPLES_FILE, type GameWithRules, type HostedGame, type Sample } from "
 import { withGameId } from "../../protocol/game/ownItems";
 import { SAMPLE_CALL_GAS } from "../../protocol/game/sampleCallGas";
 import { SAMPLE_RULES } from "../../protocol/game/sampleRules";
-import { fetchFor } from "../../runtime/http/clientAddress";
+import { fetchFor } from "../../runtime/http/clientIp";
 import { HttpError } from "../../runtime/http/httpError";
 import { ServerError, ask } from "../../sdk/site/server";
 import { addFileRoutes, filesUnavailable } from "./fileRoutes";

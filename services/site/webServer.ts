@@ -7,7 +7,7 @@ import { uploadMs } from "../../protocol/api/hostApi";
 import { MAX_FILE_BYTES } from "../../protocol/files/cid";
 import { KEEPER_PATH } from "../../protocol/polls/polls";
 import { RELAY_PATH } from "../../protocol/world/relay";
-import { keepAllHeaders } from "../../runtime/http/clientAddress";
+import { keepAllHeaders } from "../../runtime/http/clientIp";
 import { registerErrorHandlers, sendHttpError, notFound } from "../../runtime/http/httpError";
 import { RelayerError } from "../../runtime/errors";
 import type { Log } from "../../runtime/log/log";

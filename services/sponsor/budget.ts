@@ -17,7 +17,7 @@ export const EVERYBODY = "";
 export class Budget {
   constructor(
     private readonly db: SponsorDb,
-    private readonly limits: Pick<SponsorConfig, "dailyGifts" | "dailyGas" | "addressPercent">,
+    private readonly limits: Pick<SponsorConfig, "dailyGifts" | "dailyGas" | "ipPercent">,
     private readonly clock: Pick<Clock, "now">,
   ) {}
 
@@ -28,9 +28,9 @@ export class Budget {
 
   /** Wei of a whole day. */
   limit(purpose: Purpose, client = EVERYBODY): bigint {
-    const { dailyGifts, dailyGas, addressPercent } = this.limits;
+    const { dailyGifts, dailyGas, ipPercent } = this.limits;
     const all = purpose === "gifts" ? dailyGifts : dailyGas;
-    return client === EVERYBODY ? all : (all * BigInt(Math.round(100 * addressPercent))) / 10_000n;
+    return client === EVERYBODY ? all : (all * BigInt(Math.round(100 * ipPercent))) / 10_000n;
   }
 
   /** Wei that are left today of the client's own limit. */
@@ -48,13 +48,13 @@ export class Budget {
     return (await this.left(purpose, client)) >= wei && (await this.left(purpose)) >= wei;
   }
 
-  /** Like `covers`; throws ADDRESS_LIMIT or BUDGET_SPENT. */
+  /** Like `covers`; throws IP_RATE_LIMITED or BUDGET_SPENT. */
   async demand(purpose: Purpose, client: string, wei: bigint): Promise<void> {
     if ((await this.left(purpose)) < wei) {
       throw new HttpError(429, "BUDGET_SPENT", `today's budget for ${purpose} is spent: ask again after midnight, UTC`);
     }
     if ((await this.left(purpose, client)) >= wei) return;
-    throw new HttpError(429, "ADDRESS_LIMIT", `this network address has had its ${purpose} for today`);
+    throw new HttpError(429, "IP_RATE_LIMITED", `this network address has had its ${purpose} for today`);
   }
 
   /** Records spending, and deletes that of earlier days. */

@@ -14,7 +14,7 @@ export const sponsorSettings = z.strictObject({
   gift: nativeAmount.refine((wei) => wei > 0n, "give more than 0").prefault(0.005),
   dailyGifts: nativeAmount.prefault(0.2),
   dailyGas: nativeAmount.prefault(0.02),
-  addressPercent: z.number(PERCENT).positive(PERCENT).max(100, PERCENT).default(20),
+  ipPercent: z.number(PERCENT).positive(PERCENT).max(100, PERCENT).default(20),
   exitFee: nativeAmount.prefault(0.00003),
   maxAdvance: nativeAmount.prefault(0.25),
   domain: nameLabel.optional(),

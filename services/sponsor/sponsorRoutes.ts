@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import * as z from "zod";
 import type { SponsorAdvances } from "../../protocol/api/siteNetwork";
-import { clientAddress, subscriberOf } from "../../runtime/http/clientAddress";
+import { clientIp, subscriberOf } from "../../runtime/http/clientIp";
 import { closingSignal } from "../../runtime/http/closingSignal";
 import { parseRequest, rateLimited } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
@@ -52,7 +52,7 @@ export function sponsorRoutes(
   const leafRate = new RateLimit(...LEAF_RATE, clock);
   const closing = closingSignal(app);
   const clientOf = ({ ip }: FastifyRequest): string => {
-    const client = clientAddress(ip);
+    const client = clientIp(ip);
     if (rate.allows(client)) return subscriberOf(client);
     throw rateLimited();
   };
@@ -73,7 +73,7 @@ export function sponsorRoutes(
     return {};
   });
   app.get("/sponsor/leaves/:leaf", async ({ ip, params }) => {
-    if (!leafRate.allows(clientAddress(ip))) throw rateLimited();
+    if (!leafRate.allows(clientIp(ip))) throw rateLimited();
     return { bytes: await leaf(parseRequest(leafParams, params).leaf, closing) };
   });
   app.post("/sponsor/quests", async (request) => {

@@ -227,7 +227,7 @@ function identityOf({ identity }: SiteFile, folder: string): SiteFile["identity"
 function chainsOf(file: SiteFile, folder: string): SiteConfig["chains"] {
   const chains = file.chains.map((chain, at) => siteChainOf(chain, at, folder));
   const [home] = chains as [SiteChain];
-  const { gift, dailyGifts, addressPercent } = file.sponsor;
+  const { gift, dailyGifts, ipPercent } = file.sponsor;
   const otherKeys = [file.sponsor, file.sequencer].map(
     (each) => typeof each === "object" && JSON.stringify(each.sender),
   );
@@ -238,8 +238,8 @@ function chainsOf(file: SiteFile, folder: string): SiteConfig["chains"] {
       "chains: two deployments are of the same chain: remove one",
     isTestChain(home.chainId) && gift < file.stake && "sponsor.gift: give at least the stake, or no guest can play",
     isTestChain(home.chainId) &&
-      100 * Number(gift) > Number(dailyGifts) * addressPercent &&
-      "sponsor.dailyGifts: one address's part of it is less than a gift: raise it, or addressPercent",
+      100 * Number(gift) > Number(dailyGifts) * ipPercent &&
+      "sponsor.dailyGifts: one address's part of it is less than a gift: raise it, or ipPercent",
   ].filter((problem) => problem !== false);
   if (problems.length > 0) throw configError(problems);
   return [home, ...chains.slice(1)];

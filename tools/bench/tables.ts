@@ -37,7 +37,7 @@ const MOVE_MS = 5_000;
 const CELLS = [4, 0, 8, 2, 1, 7, 3, 5, 6];
 /** Tables that are set up at a time. */
 const AT_ONCE = 8;
-const OF_ADDRESS = 10;
+const PLAYERS_PER_IP = 10;
 /** Time for which a move is waited for, until it counts as lost. */
 const LOST_MS = 30_000;
 /** All players share one thread, which signing in JavaScript would fill. */
@@ -166,7 +166,7 @@ async function measure(local: Playground) {
   };
   const pairs = Array.from({ length: TABLES }, (_, table) =>
     [0, 1].map((seat) => {
-      const address = Math.floor((2 * table + seat) / OF_ADDRESS);
+      const address = Math.floor((2 * table + seat) / PLAYERS_PER_IP);
       return new Player(server.origin, agent, `127.1.${address >> 8}.${address & 255}`);
     }),
   );

@@ -79,7 +79,7 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
     send: true,
   });
   const archive = new ReplicaArchive(runner, crypto, view, clock);
-  const rate = new SubmissionRate(config.perAddress, 4 * config.perAddress, clock);
+  const rate = new SubmissionRate(config.perIp, 4 * config.perIp, clock);
   return {
     sequencer,
     routes: (app) =>

@@ -1,5 +1,5 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
-import { clientAddress } from "../../../runtime/http/clientAddress";
+import { clientIp } from "../../../runtime/http/clientIp";
 import { HttpError } from "../../../runtime/http/httpError";
 import { MAX_REQUEST_BYTES } from "../sequencer/api/requestMessages";
 import { allowPages } from "../sequencer/api/allowPages";
@@ -8,7 +8,7 @@ import { allowPages } from "../sequencer/api/allowPages";
 const UNIT_BYTES = 4_096;
 /** Most units that wait for the thread's answer, in total (128 MB) and per network address. */
 const MAX_WAITING = 32_768;
-const MAX_OF_ADDRESS = 1_024;
+const MAX_PER_IP = 1_024;
 
 /** A client's request, read to its end. No header but the type of its content is passed on. */
 export interface ForwardedRequest {
@@ -40,7 +40,7 @@ export function forwardRequests(
     // A copy: a message would carry all of the pool that a small Buffer is a part of.
     const body = request.body === undefined ? undefined : new Uint8Array(request.body as Buffer);
     const method = request.method as ForwardedRequest["method"];
-    const done = waiting.add(clientAddress(ip), 1 + Math.floor((body?.length ?? 0) / UNIT_BYTES));
+    const done = waiting.add(clientIp(ip), 1 + Math.floor((body?.length ?? 0) / UNIT_BYTES));
     const response = await ask({ method, url, ip, contentType: headers["content-type"], body })
       .catch(restarting)
       .finally(done);
@@ -68,7 +68,7 @@ class WaitingRequests {
 
   /** Counts a request until the returned function is called; throws an HttpError if too many wait. */
   add(client: string, units: number): () => void {
-    if ((this.byClient.get(client) ?? 0) + units > MAX_OF_ADDRESS) {
+    if ((this.byClient.get(client) ?? 0) + units > MAX_PER_IP) {
       throw new HttpError(429, "TOO_MANY_REQUESTS", "too many requests of this address wait: await their answers");
     }
     if (this.total + units > MAX_WAITING) throw new HttpError(503, "BUSY", "too many requests wait: try again soon");

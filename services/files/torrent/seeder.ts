@@ -2,12 +2,12 @@ import { randomBytes } from "node:crypto";
 import { createServer, type Server, type Socket } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
 import { BLOCK_BYTES } from "../../../protocol/files/cid";
-import { clientAddress } from "../../../runtime/http/clientAddress";
+import { clientIp } from "../../../runtime/http/clientIp";
 import type { Allowance } from "../allowance";
 import type { FileStore } from "../store/fileStore";
 import { PIECE_BYTES, bencode, type Torrent, type Torrents } from "./torrents";
 
-const CONNECTIONS = { all: 200, ofAddress: 4 } as const;
+const CONNECTIONS = { all: 200, perIp: 4 } as const;
 const IDLE_TIMEOUT_MS = 60_000;
 /** Longest request for data, and longest message that is read. */
 const [PART_BYTES, MESSAGE_BYTES] = [2 ** 14, 4_096];
@@ -28,9 +28,9 @@ interface Seeding {
 export function createSeeder(seeding: Seeding): { readonly server: Server; close(): Promise<void> } {
   const [id, clients] = [Buffer.from(`-CG0001-${randomBytes(6).toString("hex")}`), new Map<Socket, string>()];
   const server = createServer((socket) => {
-    const client = clientAddress(socket.remoteAddress ?? "");
+    const client = clientIp(socket.remoteAddress ?? "");
     socket.on("error", () => undefined).setTimeout(IDLE_TIMEOUT_MS, () => socket.destroy());
-    if ([...clients.values()].filter((each) => each === client).length >= CONNECTIONS.ofAddress)
+    if ([...clients.values()].filter((each) => each === client).length >= CONNECTIONS.perIp)
       return socket.destroy();
     clients.set(socket, client);
     // Each connection ends by an error: its end, or a malformed message.

@@ -1,6 +1,6 @@
 import type { ServerResponse } from "node:http";
 import type { FastifyInstance } from "fastify";
-import { clientAddress } from "../../../runtime/http/clientAddress";
+import { clientIp } from "../../../runtime/http/clientIp";
 import { closingSignal } from "../../../runtime/http/closingSignal";
 import { HttpError } from "../../../runtime/http/httpError";
 import type { Log } from "../../../runtime/log/log";
@@ -10,7 +10,7 @@ import { LAYER2 } from "../facts";
 import { newestEvent } from "./queries/events";
 import type { Index } from "./route";
 
-const MAX_STREAMS = { all: 500, ofAddress: 4 } as const;
+const MAX_STREAMS = { all: 500, perIp: 4 } as const;
 const EVENTS_AT_ONCE = 200;
 /** Pause before the next events of a listener that is behind. */
 const BEHIND_MS = 50;
@@ -43,10 +43,10 @@ export function addEventStream(app: FastifyInstance, index: Index, allowance: Al
     if (keys.length !== chains.length || !keys.every((key) => /^[0-9a-f]{1,27}$/.test(key))) {
       throw new HttpError(400, "BAD_REQUEST", "Last-Event-ID: give the id of an event of this stream");
     }
-    const client = clientAddress(request.ip);
+    const client = clientIp(request.ip);
     if (
       listeners.size >= MAX_STREAMS.all ||
-      [...listeners].filter((each) => each.client === client).length >= MAX_STREAMS.ofAddress
+      [...listeners].filter((each) => each.client === client).length >= MAX_STREAMS.perIp
     ) {
       throw new HttpError(429, "RATE_LIMITED", "too many streams are open: close one, or poll /api/events");
     }

@@ -1,7 +1,7 @@
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from "fastify";
 import * as z from "zod";
 import type { Page } from "../../../protocol/api/indexApi";
-import { clientAddress, keepAllHeaders } from "../../../runtime/http/clientAddress";
+import { clientIp, keepAllHeaders } from "../../../runtime/http/clientIp";
 import { closingSignal } from "../../../runtime/http/closingSignal";
 import { isRetriable } from "../../../runtime/errors";
 import {
@@ -27,7 +27,7 @@ const BURST_SECONDS = 10;
 /** Time by which the index may be behind a final block. */
 const LAG_SECONDS = 60;
 /** Requests that may wait for endpoints and relayers at once. */
-const MAX_REMOTE = { all: 64, ofAddress: 16 } as const;
+const MAX_REMOTE = { all: 64, perIp: 16 } as const;
 /** Pages of 100 rows in a CSV file. */
 const CSV_PAGES = 10;
 /** Length of an answer that counts as one more request. */
@@ -56,12 +56,12 @@ export function buildIndexApi(index: Index, log: Log): FastifyInstance {
       "x-content-type-options": "nosniff",
       "cache-control": "no-cache",
     });
-    if (request.url === "/health" || rate.allows(clientAddress(request.ip))) return;
+    if (request.url === "/health" || rate.allows(clientIp(request.ip))) return;
     reply.header("retry-after", 1);
     throw rateLimited();
   });
   app.addHook("onSend", async (request, _reply, body) => {
-    if (typeof body === "string") charge(clientAddress(request.ip), body);
+    if (typeof body === "string") charge(clientIp(request.ip), body);
   });
   const dispatcher = new RouteDispatcher(index, closingSignal(app), log);
   for (const route of ROUTES) app.get(`/api${route.path}`, (request, reply) => dispatcher.handler(route, request, reply));
@@ -124,10 +124,10 @@ class RouteDispatcher {
 
   async remote(request: FastifyRequest, ask: (signal: AbortSignal) => Promise<unknown>): Promise<unknown> {
     const { waiting } = this;
-    const client = clientAddress(request.ip);
+    const client = clientIp(request.ip);
     if (
       waiting.length >= MAX_REMOTE.all ||
-      waiting.filter((each) => each === client).length >= MAX_REMOTE.ofAddress
+      waiting.filter((each) => each === client).length >= MAX_REMOTE.perIp
     ) {
       throw new HttpError(503, "BUSY", "too many requests wait for the chains: try again");
     }

@@ -37,7 +37,7 @@ export interface Reader {
 export interface MailDeps {
   readonly store: MailStore;
   readonly realm: ChatRealm;
-  readonly connectionsPerAddress: number;
+  readonly connectionsPerIp: number;
   readonly clock: Pick<Clock, "monotonic" | "now">;
   readonly notifier?: SqlNotifier | undefined;
   /** True if an address has an account on layer 2. */
@@ -61,7 +61,7 @@ export class Mail {
     private readonly deps: MailDeps,
     private last: number,
   ) {
-    const [{ clock, connectionsPerAddress: share }, { perMinute, members }] = [deps, CHAT_LIMITS];
+    const [{ clock, connectionsPerIp: share }, { perMinute, members }] = [deps, CHAT_LIMITS];
     this.limits = {
       pairs: new RateLimit(perMinute / 60, perMinute, clock),
       senders: new RateLimit((members * perMinute) / 60, members * perMinute, clock),

@@ -3,7 +3,7 @@ import { sql, type ExpressionBuilder, type Kysely } from "kysely";
 import type { Filter } from "nostr-tools/filter";
 import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, friendMark, valuesOf } from "../../../protocol/people/chat";
 import { tagOf, type NostrEvent } from "../../../protocol/world/relay";
-import { subscriberOf } from "../../../runtime/http/clientAddress";
+import { subscriberOf } from "../../../runtime/http/clientIp";
 import type { Clock } from "../../../runtime/ports";
 import { createMissing } from "../../../runtime/sql/openEngine";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";

@@ -21,7 +21,7 @@ export interface Wisher {
   readonly wish: Wish;
   /** In lower case. */
   readonly owner: string;
-  /** Name under which its network address is limited (`clientAddress`). */
+  /** Name under which its network address is limited (`clientIp`). */
   readonly source: string;
   readonly rating: number;
 }

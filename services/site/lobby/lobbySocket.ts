@@ -6,7 +6,7 @@ import type { Player } from "../../../protocol/api/indexApi";
 import { LOBBY_PATH, wishText, type FromLobby, type ToLobby } from "../../../protocol/api/lobby";
 import { FIRST_RATING } from "../../../protocol/game/rating";
 import { MAX_PLAYERS } from "../../../protocol/layer2/transition/seats";
-import { addressWithin, fetchFor } from "../../../runtime/http/clientAddress";
+import { ipWithin, fetchFor } from "../../../runtime/http/clientIp";
 import { parseRequest } from "../../../runtime/http/httpError";
 import { RateLimit } from "../../../runtime/http/rateLimit";
 import { SocketServer } from "../../../runtime/http/socketServer";
@@ -61,7 +61,7 @@ export function addLobby(
   const [challenges, rate] = [new Map<number, string | undefined>(), new RateLimit(...RATE, clock)];
   const send = (client: number, response: FromLobby): void => sockets.send([client], JSON.stringify(response));
   const session = (index: number, source: string) =>
-    new SequencerApi(config.sequencer, fetchFor(addressWithin(source))).session(index);
+    new SequencerApi(config.sequencer, fetchFor(ipWithin(source))).session(index);
   const chainTime = (source: string) => readChainTime(app, source, clock);
   const lobby = new Lobby({ clock, send, session, chainTime, draw: (bound) => randomInt(bound) });
   const received = async (client: number, source: string, text: string): Promise<void> => {
@@ -116,7 +116,7 @@ export function addLobby(
 async function readChainTime(app: FastifyInstance, source: string, clock: Pick<Clock, "now">): Promise<bigint> {
   const fetcher: Fetch = async (url, { body = "" }) => {
     const headers = { "content-type": "application/json" };
-    const response = await app.inject({ method: "POST", url, headers, body, remoteAddress: addressWithin(source) });
+    const response = await app.inject({ method: "POST", url, headers, body, remoteAddress: ipWithin(source) });
     return new Response(response.body, { status: response.statusCode });
   };
   return after({ origin: "", fetcher }, 0).catch(() => BigInt(Math.floor(clock.now() / 1_000)));
@@ -132,7 +132,7 @@ async function check(
 ): Promise<Wisher | WishError> {
   const [signer, fetcher] = [
     SIGNATURES.recover(hashMessage(wishText(challenge, wish)), signature),
-    fetchFor(addressWithin(source)),
+    fetchFor(ipWithin(source)),
   ];
   const holder = await new SequencerApi(sequencer, fetcher).account(account);
   const key = holder?.keys.find(({ address }) => address === signer);

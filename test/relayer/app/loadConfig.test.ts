@@ -296,7 +296,7 @@ describe("relayer configuration", () => {
       return parsed(document).rollup?.sequencer;
     };
     expect(sequencerOf({})).to.deep.include({
-      quotas: { signerPercent: 2, addressPercent: 25, burstSeconds: 10, dailyGas: 1e10, sponsored: new Set() },
+      quotas: { signerPercent: 2, ipPercent: 25, burstSeconds: 10, dailyGas: 1e10, sponsored: new Set() },
       fastStakes: new Map([[0, 10n ** 16n]]),
       staking: addressOf("03"),
     });

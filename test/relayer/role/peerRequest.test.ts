@@ -7,7 +7,7 @@ import { NodePeer } from "../../../relayer/layer2/follower/peers/nodePeer";
 import { PeerList } from "../../../relayer/role/peerList";
 import { peerRequest, type PeerSettings } from "../../../relayer/role/peerRequest";
 import { readResponseText } from "../../../runtime/http/httpRequest";
-import { isPublicAddress, publicLookup } from "../../../runtime/http/publicAddress";
+import { isPublicIp, publicLookup } from "../../../runtime/http/publicIp";
 
 describe("A request to a URL that a validator has registered", () => {
   const { signal } = new AbortController();
@@ -29,7 +29,7 @@ describe("A request to a URL that a validator has registered", () => {
   it("reaches this machine in no spelling, nor by a name whose connection is open", async () => {
     expect(await outcome("localhost", { api: { publicEndpoint: "http://localhost:1" } })).to.equal("reached");
     for (const host of ["localhost", "127.0.0.1", "2130706433", "0x7f.1", "0.0.0.0", "[::1]", "[::ffff:127.0.0.1]"])
-      expect(await outcome(host), host).to.equal("PrivateAddress");
+      expect(await outcome(host), host).to.equal("PrivateIpError");
   });
 
   it("reaches the host of a listed peer, and that of a node only on a test network", async () => {
@@ -39,7 +39,7 @@ describe("A request to a URL that a validator has registered", () => {
     expect(await Promise.all(settings.map((each) => outcome("127.0.0.1", each)))).to.deep.equal([
       "reached",
       "reached",
-      "PrivateAddress",
+      "PrivateIpError",
     ]);
   });
 
@@ -56,7 +56,7 @@ describe("A request to a URL that a validator has registered", () => {
   it("may go to public addresses only", async () => {
     const open = ["1.2.3.4", "2a00::1", "64:ff9b::102:304"];
     const closed = ["10.0.0.1", "172.16.0.1", "192.168.0.1", "169.254.0.1", "100.64.0.1", "fd00::1", "64:ff9b::a00:1"];
-    expect([...open, ...closed].filter(isPublicAddress)).to.deep.equal(open);
+    expect([...open, ...closed].filter(isPublicIp)).to.deep.equal(open);
     const found = (all: boolean) => new Promise((done) => publicLookup("1.2.3.4", { all }, (_, each) => done(each)));
     expect([await found(false), await found(true)]).to.deep.equal(["1.2.3.4", [{ address: "1.2.3.4", family: 4 }]]);
   });

@@ -1,7 +1,7 @@
 import { expect } from "chai";
-import { clientAddress } from "../../../runtime/http/clientAddress";
+import { clientIp } from "../../../runtime/http/clientIp";
 
-describe("clientAddress", () => {
+describe("clientIp", () => {
   for (const [address, client] of [
     ["203.0.113.7", "203.0.113.7"],
     ["::ffff:203.0.113.7", "203.0.113.7"],
@@ -15,13 +15,13 @@ describe("clientAddress", () => {
     ["unknown", "unknown"],
   ] as const) {
     it(`counts ${address} as ${client}`, () => {
-      expect(clientAddress(address)).to.equal(client);
+      expect(clientIp(address)).to.equal(client);
     });
   }
 
   it("counts a whole /48 as eight clients, and spreads customers with a /56 over them", () => {
     const clients = (count: number, step: number): number =>
-      new Set(Array.from({ length: count }, (_, i) => clientAddress(`2001:db8:1:${(i * step).toString(16)}::1`))).size;
+      new Set(Array.from({ length: count }, (_, i) => clientIp(`2001:db8:1:${(i * step).toString(16)}::1`))).size;
     expect([clients(4_096, 15), clients(8, 256)]).to.deep.equal([8, 8]);
   });
 });

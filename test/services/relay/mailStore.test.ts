@@ -156,7 +156,7 @@ for (const database of ["sqlite", "postgres"] as const) {
 
     const newMail = (): Mail => {
       const clock = { now: () => NOW_MS, monotonic: () => 0 };
-      const deps = { store, clock, realm: { chainId: 1, rollup: "" }, connectionsPerAddress: 1 };
+      const deps = { store, clock, realm: { chainId: 1, rollup: "" }, connectionsPerIp: 1 };
       return new Mail({ ...deps, hasAccount: async () => true, onError: () => undefined }, 0);
     };
     const names = (count: number): string[] => Array.from({ length: count }, (_, at) => `nobody${at}`);

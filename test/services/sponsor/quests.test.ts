@@ -51,7 +51,7 @@ describe("The sponsor's quests on PostgreSQL", () => {
     });
     const quests = new Quests({
       ...{ db, clock, config: { games: [1] }, sequencer: { session }, log: { info: () => undefined } },
-      budget: new Budget(db, { dailyGifts: 0n, dailyGas: 16_500_000n * GWEI, addressPercent: 10 }, clock),
+      budget: new Budget(db, { dailyGifts: 0n, dailyGas: 16_500_000n * GWEI, ipPercent: 10 }, clock),
       account: { send, view, costOf: async (gas: bigint) => gas * GWEI },
       runner: { between: async () => ({ final: world.final, ended: world.ended.splice(0) }) },
     } as unknown as SponsorDeps);

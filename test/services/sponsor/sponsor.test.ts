@@ -33,7 +33,7 @@ import { running } from "../../tasks/support";
 const GIFT = parseEther("1");
 const FIXED_FEE = parseEther("0.001");
 /** An address gets three gifts, and all together fifteen. */
-const LIMITS = { gift: 1, dailyGifts: 15, addressPercent: 20, dailyGas: 1, exitFee: 0.001, maxAdvance: 0.5 };
+const LIMITS = { gift: 1, dailyGifts: 15, ipPercent: 20, dailyGas: 1, exitFee: 0.001, maxAdvance: 0.5 };
 
 describe("The sponsor", () => {
   const key = Wallet.createRandom();
@@ -347,6 +347,6 @@ describe("The sponsor", () => {
       await ask("10.2.0.2"),
       await ask("10.2.0.3"),
       await ask("10.2.0.4"),
-    ]).to.deep.equal([...["ADDRESS_LIMIT", "OK", "OK", "BUDGET_SPENT"]]);
+    ]).to.deep.equal([...["IP_RATE_LIMITED", "OK", "OK", "BUDGET_SPENT"]]);
   });
 });

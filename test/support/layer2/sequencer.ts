@@ -211,7 +211,7 @@ export const OPTIONS: Omit<SequencerOptions, "directory"> = {
     emptyAgeMs: 100,
   },
   mempool: { transactions: 2_000, bytes: 1_000_000 },
-  quotas: { signerPercent: 100, addressPercent: 100, burstSeconds: 10, dailyGas: 1e10, sponsored: new Set() },
+  quotas: { signerPercent: 100, ipPercent: 100, burstSeconds: 10, dailyGas: 1e10, sponsored: new Set() },
   fastStakes: new Map([[0, 10n ** 16n]]),
   receipts: 10_000,
   maxUnposted: 16,

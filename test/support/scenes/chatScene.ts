@@ -22,7 +22,7 @@ const connect = (url: string) => new WebSocket(url);
 /** Starts a relay with stored events. Its limits refill only when `time.monotonic` is moved. */
 export async function startChatRelay(folder: string, store: StoreLocation = { sqlite: join(folder, "chat.sqlite") }) {
   const config = {
-    ...{ ...relaySettings.parse({ connectionsPerAddress: 100 }), ...CHAT_REALM, assets: CHAT_REALM.rollup, store },
+    ...{ ...relaySettings.parse({ connectionsPerIp: 100 }), ...CHAT_REALM, assets: CHAT_REALM.rollup, store },
     ...{ keyFile: join(folder, "host.key"), proxies: [], endpoint: NOWHERE, sequencer: NOWHERE },
   };
   const [time, withoutAccount] = [{ monotonic: 0 }, new Set<string>()];

@@ -11,7 +11,7 @@ import { openTables } from "../../../services/sponsor/sponsorTables";
 import { serverFor, type Step, type Visit } from "./visit";
 
 /** Network addresses of the guests. Each reaches its limit in a run of ten minutes, before the whole budget ends. */
-const ADDRESSES = 3;
+const IP_COUNT = 3;
 /** Steps after a signature in which the sponsor is asked. The delay lets an outage begin between the two. */
 const FORCE_STEPS = { first: 5, last: 20 };
 
@@ -25,7 +25,7 @@ async function nativeBalanceOf({ network }: Visit, owner: string): Promise<bigin
 export function guests(visit: Visit): Step {
   const { network, promises } = visit;
   const { sponsor, directory } = network.site;
-  const lines = Array.from({ length: ADDRESSES }, () => [Wallet.createRandom().address]);
+  const lines = Array.from({ length: IP_COUNT }, () => [Wallet.createRandom().address]);
   const today = new Date().getUTCDate();
   for (const [visitor, line] of lines.entries()) {
     const client = `192.0.2.${visitor}`;
@@ -43,7 +43,7 @@ export function guests(visit: Visit): Step {
   }
   let turn = 0;
   return async () => {
-    const visitor = turn++ % ADDRESSES;
+    const visitor = turn++ % IP_COUNT;
     const [line, server] = [lines[visitor] as string[], serverFor(network, visitor)];
     const guest = line.at(-1) as string;
     await Promise.any([requestFunds(server, guest), requestFunds(server, guest)]).catch((error: AggregateError) => {
@@ -56,7 +56,7 @@ export function guests(visit: Visit): Step {
 
 /** A guest withdraws one wei at a time through the sponsor alone, which must force it if the sequencer is down. */
 export async function leaver({ network, promises }: Visit): Promise<Step> {
-  const [wallet, server] = [Wallet.createRandom(), serverFor(network, ADDRESSES)];
+  const [wallet, server] = [Wallet.createRandom(), serverFor(network, IP_COUNT)];
   const [api, receiver] = [apiOf(server), getBytes(wallet.address)];
   await requestFunds(server, wallet.address);
   const balance = async () => (await api.accountsOf(wallet.address.toLowerCase()))[0]!.balances[0]!;

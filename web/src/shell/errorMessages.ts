@@ -28,7 +28,7 @@ const SENTENCES: Readonly<Record<string, string>> = {
   BUDGET_SPENT: t(
     "This site has spent today’s budget for guests. Come back tomorrow, or add your own coins in your wallet.",
   ),
-  ADDRESS_LIMIT: t(
+  IP_RATE_LIMITED: t(
     "Your network has had its share for today. Come back tomorrow, or add your own coins in your wallet.",
   ),
   WRONG_PHASE: t("Somebody was faster: this seat is taken."),

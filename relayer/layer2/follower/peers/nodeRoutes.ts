@@ -2,7 +2,7 @@ import { Readable } from "node:stream";
 import type { FastifyInstance } from "fastify";
 import { hexlify } from "ethers";
 import type { RollupTarget } from "../../../../protocol/layer2/batches/certificate";
-import { clientAddress } from "../../../../runtime/http/clientAddress";
+import { clientIp } from "../../../../runtime/http/clientIp";
 import { HttpError, notFound, parseRequest } from "../../../../runtime/http/httpError";
 import { toJson, storable } from "../../../../runtime/json";
 import type { Store } from "../../../store/store";
@@ -11,7 +11,7 @@ import { NODE_PAGE, certificatesQuery, entriesQuery, type RollupProgress } from 
 
 /** Concurrent snapshot downloads, in total and per network address. */
 const MAX_READERS = 64;
-const MAX_READERS_OF_ADDRESS = 8;
+const MAX_READERS_PER_IP = 8;
 
 export interface NodeRoutesDeps {
   readonly rollup: RollupTarget;
@@ -44,9 +44,9 @@ export function nodeRoutes(app: FastifyInstance, { rollup, store, snapshots, pro
   const readers = new Set<{ readonly client: string }>();
   // HEAD would read the whole file and send nothing.
   app.get("/rollup/snapshot", { exposeHeadRoute: false }, async ({ ip }, reply) => {
-    const client = clientAddress(ip);
-    const ofAddress = [...readers].filter((reader) => reader.client === client).length;
-    if (readers.size >= MAX_READERS || ofAddress >= MAX_READERS_OF_ADDRESS) {
+    const client = clientIp(ip);
+    const countFromIp = [...readers].filter((reader) => reader.client === client).length;
+    if (readers.size >= MAX_READERS || countFromIp >= MAX_READERS_PER_IP) {
       throw new HttpError(
         429,
         "TOO_MANY_REQUESTS",

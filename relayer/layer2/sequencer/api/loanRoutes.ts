@@ -1,7 +1,7 @@
 import { verifyTypedData, type TypedDataDomain } from "ethers";
 import type { FastifyInstance } from "fastify";
 import { LOAN_TYPES, type Loan } from "../../../../protocol/layer2/loan";
-import { clientAddress } from "../../../../runtime/http/clientAddress";
+import { clientIp } from "../../../../runtime/http/clientIp";
 import { HttpError, parseRequest } from "../../../../runtime/http/httpError";
 import type { Shares } from "../quotas/shares";
 import { signedLoan } from "./requestMessages";
@@ -22,7 +22,7 @@ export function loanRoutes(
 
   api.post("/rollup/loans", { bodyLimit: MAX_LOAN_BYTES }, async (request) => {
     const { signature, ...loan } = parseRequest(signedLoan, request.body);
-    rate.require(clientAddress(request.ip), LOAN_COST);
+    rate.require(clientIp(request.ip), LOAN_COST);
     const lender = lenderOf(domain, loan, signature);
     await shares.lend(lender, loan);
     return { lender };

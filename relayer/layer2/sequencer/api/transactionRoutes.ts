@@ -1,7 +1,7 @@
 import type { FastifyInstance } from "fastify";
 import { readSigned } from "../../../../protocol/layer2/transactions/transactions";
 import { WireReader } from "../../../../protocol/layer2/wireFormat";
-import { clientAddress } from "../../../../runtime/http/clientAddress";
+import { clientIp } from "../../../../runtime/http/clientIp";
 import { HttpError, notFound, parseRequest } from "../../../../runtime/http/httpError";
 import type { Sequencer } from "../sequencer";
 import { receiptJson, resultJson } from "./apiJson";
@@ -20,7 +20,7 @@ export function transactionRoutes(
 
   api.post("/rollup/transactions", { bodyLimit: MAX_REQUEST_BYTES }, async (request) => {
     const { body } = request;
-    const client = clientAddress(request.ip);
+    const client = clientIp(request.ip);
     const transactions =
       body instanceof Uint8Array ? splitTransactions(body) : parseRequest(submission, body).transactions;
     if (transactions.reduce((sum, { length }) => sum + length, 0) > MAX_BODY_BYTES) {

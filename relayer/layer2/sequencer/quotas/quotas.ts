@@ -7,7 +7,7 @@ import { WHOLE_CLOCK } from "./costs";
 export interface QuotaTerms {
   /** Most that one signer and one network address may use without a stake of their own. */
   readonly signerPercent: number;
-  readonly addressPercent: number;
+  readonly ipPercent: number;
   /** Seconds of a quota that may be used at once. */
   readonly burstSeconds: number;
   /** Gas that posting may use in a day before nothing is free any more. */
@@ -36,7 +36,7 @@ const DAY_MS = 86_400_000;
 
 /** Parties whose quotas a transaction may use. */
 export interface Payer {
-  /** Network address that sent it (`clientAddress`). */
+  /** Network address that sent it (`clientIp`). */
   readonly source: string;
   /** Account and slot; undefined for a transaction that nobody signs. */
   readonly signer?: string;
@@ -78,8 +78,8 @@ export class Quotas {
    * @param micros Cost that is known before the execution.
    */
   take({ source, signer, own = [], game, seat }: Payer, micros: number): Payment | undefined {
-    const { signerPercent, addressPercent } = this.terms;
-    const personal: Quota[] = [[`address ${source}`, (addressPercent * WHOLE_CLOCK) / 100]];
+    const { signerPercent, ipPercent } = this.terms;
+    const personal: Quota[] = [[`address ${source}`, (ipPercent * WHOLE_CLOCK) / 100]];
     if (signer !== undefined) personal.push([`signer ${signer}`, (signerPercent * WHOLE_CLOCK) / 100]);
     if (seat !== undefined && this.takeSeat(seat)) return { by: "seat", personal };
     if (personal.some((quota) => this.owes(quota))) return undefined;

@@ -8,7 +8,7 @@ import { bucketsOf, type Quota } from "./quotas";
 const ALL = WHOLE_CLOCK / 2;
 /** Reservations from which only sponsored games, and then only stakers, get further ones. */
 const [FREE, SPONSORED] = [0.25 * WHOLE_CLOCK, 0.4 * WHOLE_CLOCK];
-const OF_ADDRESS = 0.025 * WHOLE_CLOCK;
+const IP_QUOTA = 0.025 * WHOLE_CLOCK;
 /**
  * A table counts as if its seats moved at least this often. So all reserved moves at once take a minute of the clock,
  * which `WorkBudget` keeps for them, and their number is bounded.
@@ -59,7 +59,7 @@ export class Reservations {
     const load = this.loadOf(terms);
     const fits = ([party, max]: Quota): boolean => (this.parties.get(party) ?? 0) + load <= max;
     const isPublic = this.total + load <= (isSponsored ? SPONSORED : FREE);
-    const quotas: readonly Quota[] = isPublic ? [[`address ${source}`, OF_ADDRESS], ...stakes] : stakes;
+    const quotas: readonly Quota[] = isPublic ? [[`address ${source}`, IP_QUOTA], ...stakes] : stakes;
     const parties = quotas
       .map(bucketsOf)
       .find((buckets) => buckets.every(fits))

@@ -66,7 +66,7 @@ describe("a hundred guests of one purse at one network address", () => {
         { ...options, callRules: (call, meter) => book.execute(call, meter) },
         SAMPLE_CALL_GAS.LiarsDice,
       );
-      const rate = new SubmissionRate(config.perAddress, 4 * config.perAddress, scene.clock);
+      const rate = new SubmissionRate(config.perIp, 4 * config.perIp, scene.clock);
       let tables: Table[] = [];
       for (let i = 0; i < TABLES; i++) tables.push(await seat([2 * i + 1, 2 * i + 2]));
       const all = tables;

@@ -3,15 +3,15 @@ import type { LookupFunction } from "node:net";
 import { fromByteArray, isValid, parse } from "ipaddr.js";
 
 /** A URL that a stranger has chosen leads to this machine, or into a private network. */
-export class PrivateAddress extends Error {
+export class PrivateIpError extends Error {
   constructor(host: string) {
     super(`${host} has no public address, and the configuration does not name it`);
-    this.name = "PrivateAddress";
+    this.name = "PrivateIpError";
   }
 }
 
 /** True for an IP address of the public internet. One that NAT64 translates counts as its IPv4 address. */
-export function isPublicAddress(ip: string): boolean {
+export function isPublicIp(ip: string): boolean {
   if (!isValid(ip)) return false;
   const address = parse(ip);
   const reached = address.range() === "rfc6052" ? fromByteArray(address.toByteArray().slice(-4)) : address;
@@ -21,9 +21,9 @@ export function isPublicAddress(ip: string): boolean {
 /** Resolves a name to its public addresses only. The socket connects to these, so DNS rebinding gains nothing. */
 export const publicLookup: LookupFunction = (host, options, done) =>
   lookup(host, { ...options, all: true }, (error, found) => {
-    const allowed = error === null ? found.filter(({ address }) => isPublicAddress(address)) : [];
+    const allowed = error === null ? found.filter(({ address }) => isPublicIp(address)) : [];
     const [first] = allowed;
-    if (first === undefined) done(error ?? new PrivateAddress(host), []);
+    if (first === undefined) done(error ?? new PrivateIpError(host), []);
     else if (options.all === true) done(null, allowed);
     else done(null, first.address, first.family);
   });
