@@ -210,7 +210,7 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
             }
         }
         if (block.timestamp <= status.end) revert RoundRuns(block.timestamp, status.end);
-        _settle(channel, channelId, _lapsed(channel, channelId, state));
+        _settle(channel, channelId, _payoutsOnTimeout(channel, channelId, state));
     }
 
     /// @inheritdoc IStateChannels
@@ -287,7 +287,7 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
     /// @dev Returns the payouts for a round that is unfinished at `end`. If a move deadline before `end` was missed,
     /// `IGame.expire` is applied, so the late player gains nothing when nobody called `expire` in time. If no
     /// deadline was missed, or the rules do not end the round, the wagers are refunded.
-    function _lapsed(
+    function _payoutsOnTimeout(
         Channel calldata channel,
         bytes32 channelId,
         ChannelState calldata state

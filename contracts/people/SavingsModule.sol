@@ -222,9 +222,9 @@ contract SavingsModule is ISavingsModule {
         Plan storage plan = _plans[safe][planId];
         bool isVoid = planId <= account.voidPlans || (planId <= account.vetoedPlans && !plan.administers);
         if (plan.runs == 0 || isVoid || !safe.isOwner(account.key)) return (0, 0);
-        uint256 lapsesAt = plan.dueAt + WINDOW_SECONDS;
+        uint256 expiresAt = plan.dueAt + WINDOW_SECONDS;
         uint256 missed =
-            block.timestamp < lapsesAt ? 0 : 1 + (block.timestamp - lapsesAt) / Math.max(plan.everySeconds, 1);
+            block.timestamp < expiresAt ? 0 : 1 + (block.timestamp - expiresAt) / Math.max(plan.everySeconds, 1);
         if (missed >= plan.runs) return (0, 0);
         // No overflow: after a missed run, the next is less than an interval ahead.
         return (uint40(plan.dueAt + missed * plan.everySeconds), plan.runs - uint32(missed));

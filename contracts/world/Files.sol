@@ -28,7 +28,7 @@ contract Files is IFiles, AccessManaged {
     /// @inheritdoc IFiles
     uint256 public constant RESPONSE_SECONDS = 7 days;
     /// @inheritdoc IFiles
-    uint256 public constant LAPSE_SECONDS = 45 days;
+    uint256 public constant EXPIRY_SECONDS = 45 days;
 
     /// @inheritdoc IFiles
     IERC20 public immutable COS;
@@ -100,8 +100,8 @@ contract Files is IFiles, AccessManaged {
         // Check
         Complaint memory complaint = _open(complaintId);
         _requireAge(complaint, RESPONSE_SECONDS);
-        uint256 lapsesAt = complaint.openedAt + LAPSE_SECONDS;
-        if (block.timestamp >= lapsesAt) revert ComplaintTooOld(block.timestamp, lapsesAt);
+        uint256 expiresAt = complaint.openedAt + EXPIRY_SECONDS;
+        if (block.timestamp >= expiresAt) revert ComplaintTooOld(block.timestamp, expiresAt);
 
         // Effect
         delete complaintOf[complaintId];
@@ -113,14 +113,14 @@ contract Files is IFiles, AccessManaged {
     }
 
     /// @inheritdoc IFiles
-    function lapse(uint256 complaintId) external {
+    function expireComplaint(uint256 complaintId) external {
         // Check
         Complaint memory complaint = _open(complaintId);
-        _requireAge(complaint, LAPSE_SECONDS);
+        _requireAge(complaint, EXPIRY_SECONDS);
 
         // Effect
         delete complaintOf[complaintId];
-        emit ComplaintLapsed(complaintId);
+        emit ComplaintExpired(complaintId);
 
         // Interaction
         COS.safeTransfer(complaint.plaintiff, COMPLAINT_FEE);

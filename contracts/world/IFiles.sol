@@ -30,7 +30,7 @@ interface IFiles {
     /// @param until The subject's `blockedUntil` value after the ruling.
     event ComplaintRuled(uint256 indexed complaintId, bytes32 indexed subject, bool upheld, uint64 until);
     /// @notice Emitted when a complaint is closed as expired and its fee is refunded.
-    event ComplaintLapsed(uint256 indexed complaintId);
+    event ComplaintExpired(uint256 indexed complaintId);
 
     /// @notice The account has no COS staked. Stake COS before pinning a file.
     error NothingPledged(address account);
@@ -44,7 +44,7 @@ interface IFiles {
     /// `from`.
     error ComplaintTooYoung(uint256 timestamp, uint256 from);
     /// @notice The period for a ruling ended at the Unix timestamp `until`. The complaint can now only be closed with
-    /// `lapse`.
+    /// `expireComplaint`.
     error ComplaintTooOld(uint256 timestamp, uint256 until);
 
     /// @notice Pins a file for the caller, or unpins it if `size` is 0. Pinning requires staked COS, but unpinning
@@ -71,7 +71,7 @@ interface IFiles {
     /// @notice Upholds or dismisses a complaint and closes it. Requires the ARBITER role. If the complaint is upheld,
     /// the fee is refunded to the account that filed it. Otherwise the fee goes to the revenue splitter's treasury.
     /// @dev Reverts with `ComplaintNotOpen` if the complaint is unknown or closed, with `ComplaintTooYoung` until
-    /// `RESPONSE_SECONDS` have passed since it was filed, and with `ComplaintTooOld` once `LAPSE_SECONDS` have passed.
+    /// `RESPONSE_SECONDS` have passed since it was filed, and with `ComplaintTooOld` once `EXPIRY_SECONDS` have passed.
     /// @param upheld True to uphold the complaint, or false to dismiss it.
     /// @param until Unix timestamp until which the subject is blocked. It replaces any earlier block, so 0 unblocks
     /// the subject. It is ignored if the complaint is dismissed.
@@ -80,8 +80,8 @@ interface IFiles {
     /// @notice Closes a complaint that has expired without a ruling, and refunds the fee to the account that filed
     /// it. Anyone can call this.
     /// @dev Reverts with `ComplaintNotOpen` if the complaint is unknown or closed, and with `ComplaintTooYoung` until
-    /// `LAPSE_SECONDS` have passed since it was filed.
-    function lapse(uint256 complaintId) external;
+    /// `EXPIRY_SECONDS` have passed since it was filed.
+    function expireComplaint(uint256 complaintId) external;
 
     /// @notice Returns the size in bytes that `account` declared when it pinned a file, or 0 if the account does not
     /// currently pin that file.
@@ -122,5 +122,5 @@ interface IFiles {
     function RESPONSE_SECONDS() external view returns (uint256);
 
     /// @notice Returns the number of seconds after filing at which a complaint expires and can no longer be ruled on.
-    function LAPSE_SECONDS() external view returns (uint256);
+    function EXPIRY_SECONDS() external view returns (uint256);
 }

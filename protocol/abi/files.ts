@@ -17,13 +17,13 @@ export const FILES = new ContractAbi<FilesAbi>([
   "event AuthorityUpdated(address authority)",
   "event Complained(uint256 indexed complaintId, bytes32 indexed subject, address indexed plaintiff, string reason)",
   "event ComplaintResponded(uint256 indexed complaintId, address indexed account, string response)",
-  "event ComplaintLapsed(uint256 indexed complaintId)",
+  "event ComplaintExpired(uint256 indexed complaintId)",
   "event ComplaintRuled(uint256 indexed complaintId, bytes32 indexed subject, bool upheld, uint64 until)",
   "event FileKept(address indexed account, bytes32 indexed digest, uint32 size)",
   "function RESPONSE_SECONDS() view returns (uint256)",
   "function COMPLAINT_FEE() view returns (uint256)",
   "function COS() view returns (address)",
-  "function LAPSE_SECONDS() view returns (uint256)",
+  "function EXPIRY_SECONDS() view returns (uint256)",
   "function MAX_FILE_BYTES() view returns (uint32)",
   "function MAX_TEXT_BYTES() view returns (uint256)",
   "function SPLITTER() view returns (address)",
@@ -36,7 +36,7 @@ export const FILES = new ContractAbi<FilesAbi>([
   "function complaintOf(uint256 complaintId) view returns (bytes32 subject, address plaintiff, uint64 openedAt)",
   "function isConsumingScheduledOp() view returns (bytes4)",
   "function keep(bytes32 digest, uint32 size)",
-  "function lapse(uint256 complaintId)",
+  "function expireComplaint(uint256 complaintId)",
   "function rule(uint256 complaintId, bool upheld, uint64 until)",
   "function setAuthority(address newAuthority)",
   "function sizeOf(address account, bytes32 digest) view returns (uint32)",
@@ -47,7 +47,7 @@ export interface FilesAbi {
     RESPONSE_SECONDS: { args: readonly []; outputs: readonly [Integer] };
     COMPLAINT_FEE: { args: readonly []; outputs: readonly [Integer] };
     COS: { args: readonly []; outputs: readonly [string] };
-    LAPSE_SECONDS: { args: readonly []; outputs: readonly [Integer] };
+    EXPIRY_SECONDS: { args: readonly []; outputs: readonly [Integer] };
     MAX_FILE_BYTES: { args: readonly []; outputs: readonly [Integer] };
     MAX_TEXT_BYTES: { args: readonly []; outputs: readonly [Integer] };
     SPLITTER: { args: readonly []; outputs: readonly [string] };
@@ -60,7 +60,7 @@ export interface FilesAbi {
     complaintOf: { args: readonly [complaintId: Integer]; outputs: readonly [subject: Bytes, plaintiff: string, openedAt: Integer]; named: { subject: Bytes; plaintiff: string; openedAt: Integer } };
     isConsumingScheduledOp: { args: readonly []; outputs: readonly [Bytes] };
     keep: { args: readonly [digest: Bytes, size: Integer]; outputs: readonly [] };
-    lapse: { args: readonly [complaintId: Integer]; outputs: readonly [] };
+    expireComplaint: { args: readonly [complaintId: Integer]; outputs: readonly [] };
     rule: { args: readonly [complaintId: Integer, upheld: boolean, until: Integer]; outputs: readonly [] };
     setAuthority: { args: readonly [newAuthority: string]; outputs: readonly [] };
     sizeOf: { args: readonly [account: string, digest: Bytes]; outputs: readonly [Integer] };
@@ -69,7 +69,7 @@ export interface FilesAbi {
     AuthorityUpdated: { authority: string };
     Complained: { complaintId: Integer; subject: Bytes; plaintiff: string; reason: string };
     ComplaintResponded: { complaintId: Integer; account: string; response: string };
-    ComplaintLapsed: { complaintId: Integer };
+    ComplaintExpired: { complaintId: Integer };
     ComplaintRuled: { complaintId: Integer; subject: Bytes; upheld: boolean; until: Integer };
     FileKept: { account: string; digest: Bytes; size: Integer };
   };

@@ -43,7 +43,7 @@ export const complaintSchema = z.object({
   responses: count.describe("Their number; `/complaints/{id}/responses` has them."),
   closed: place
     .extend({
-      outcome: z.enum(["upheld", "dismissed", "lapsed"]),
+      outcome: z.enum(["upheld", "dismissed", "expired"]),
       until: time.optional().describe("End of the block that an upheld complaint has set; 0 lifted one."),
     })
     .optional(),

@@ -39,8 +39,8 @@ export const hasSeat = (seats: bigint, seat: bigint): boolean => (seats >> seat)
 
 /** Returns the end of a claim's voting, the time at which it lapses, and its stage. */
 export function claimTimes(claim: { readonly openedAt: bigint; readonly isSettled: boolean }, now: bigint) {
-  const [endsAt, lapsesAt] = [claim.openedAt + 7n * DAY, claim.openedAt + 14n * DAY];
-  return { endsAt, lapsesAt, isVoting: now < endsAt, isOpen: !claim.isSettled && now < lapsesAt };
+  const [endsAt, expiresAt] = [claim.openedAt + 7n * DAY, claim.openedAt + 14n * DAY];
+  return { endsAt, expiresAt, isVoting: now < endsAt, isOpen: !claim.isSettled && now < expiresAt };
 }
 
 /** Counts the votes for the motion on an account, and those that it needs. */

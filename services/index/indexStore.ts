@@ -32,7 +32,7 @@ const TABLES = `
   create table index_leaves (leaf bigint primary key, owner text, body text);
   create index index_leaves_owner on index_leaves (owner, leaf);
   create table index_records (uid text primary key, key text, revoked bigint, tries bigint, due bigint, kind text, writer text,
-    subject text, refers_to text, lot text, origin text, depth bigint, document text, lapse bigint, body text);
+    subject text, refers_to text, lot text, origin text, depth bigint, document text, expires_at bigint, body text);
   create index index_records_unread on index_records (due, key) where body is null;
   create index index_records_key on index_records (key);
   create index index_records_kind on index_records (kind, key);
@@ -42,7 +42,7 @@ const TABLES = `
   create index index_records_lot on index_records (lot, key);
   create index index_records_trace on index_records (origin, lot, key);
   create index index_records_document on index_records (document, key);
-  create table index_certificates (issuer text primary key, lapse bigint);
+  create table index_certificates (issuer text primary key, expires_at bigint);
   create table index_voters (member text, poll text, creator text, own bigint, due bigint, key text, primary key (member, poll));
   create index index_voters_due on index_voters (member, own, due, key);
   create index index_voters_creator on index_voters (member, own, creator);
@@ -51,12 +51,12 @@ const TABLES = `
   create table index_savers (owner text, safe text, owns bigint, acted bigint, since text, primary key (owner, safe));
   create index index_savers_owner on index_savers (owner, owns, acted, since);
   create index index_savers_safe on index_savers (safe);
-  create table index_plans (safe text, id bigint, administers bigint, tipped bigint, due bigint, lapse bigint, body text, primary key (safe, id));
+  create table index_plans (safe text, id bigint, administers bigint, tipped bigint, due bigint, expires_at bigint, body text, primary key (safe, id));
   create index index_plans_safe on index_plans (safe, administers, id);
-  create index index_plans_lapse on index_plans (lapse);
-  create table index_proposals (id text primary key, key text, support bigint, deadline bigint, eta bigint, lapse bigint, body text, content text);
+  create index index_plans_lapse on index_plans (expires_at);
+  create table index_proposals (id text primary key, key text, support bigint, deadline bigint, eta bigint, expires_at bigint, body text, content text);
   create index index_proposals_key on index_proposals (key);
-  create index index_proposals_lapse on index_proposals (lapse)`;
+  create index index_proposals_expiry on index_proposals (expires_at)`;
 
 export interface Rows {
   facts: [kind: string, id: string, body: string];

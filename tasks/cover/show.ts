@@ -18,12 +18,12 @@ withSessionParams(task("cover:show", "Prints a club's cap, members, balances and
         `${club.seats[seat]}  ${unit.show(balance)}  ${standings[seat]}${until ? ` until ${formatTime(until)}` : ""}`,
       );
       const claim = await mutual.claimOf(claimId);
-      const { isOpen, endsAt, lapsesAt } = claimTimes(claim, now);
+      const { isOpen, endsAt, expiresAt } = claimTimes(claim, now);
       if (!isOpen) continue;
       session.say(
         `  claim ${claimId}: ${unit.show(await mutual.awardOf(claimId))} of ${unit.show(claim.asked)} per head are voted`,
       );
-      session.say(`  settle from ${formatTime(endsAt)} to ${formatTime(lapsesAt)}; document ${claim.document}`);
+      session.say(`  settle from ${formatTime(endsAt)} to ${formatTime(expiresAt)}; document ${claim.document}`);
     }
     return standings;
   });

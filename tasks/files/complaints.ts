@@ -37,11 +37,11 @@ withCommonParams(task("files:respond", "Answers an open complaint"))
     await submit(session, `Answer complaint ${args.complaint}`, { to: await files.getAddress(), data });
   });
 
-withCommonParams(task("files:lapse", "Closes a complaint that got no ruling in 45 days, and returns its fee"))
+withCommonParams(task("files:expire-complaint", "Closes a complaint that got no ruling in 45 days, and returns its fee"))
   .addParam("complaint", "Its number")
   .setAction(async (args: Args<"complaint">, hre): Promise<void> => {
     const session = await openSession(hre, args);
     const { files } = await openWorld(session);
-    const data = files.interface.encodeFunctionData("lapse", [parseWhole("complaint", args.complaint)]);
+    const data = files.interface.encodeFunctionData("expireComplaint", [parseWhole("complaint", args.complaint)]);
     await submit(session, `Let complaint ${args.complaint} lapse`, { to: await files.getAddress(), data });
   });

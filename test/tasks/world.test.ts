@@ -79,9 +79,9 @@ describe("The tasks of the world", () => {
     await run(fixture.file, "role:call", { ...ruling, from: fixture.deployment.parameters.multisig });
     expect(await files!.blockedUntil(sha256(SCENE))).to.equal(4_000_000_000n);
     expect(await differences(fixture)).to.deep.equal([]);
-    expect(await errorMessageOf(ask("files:lapse", { complaint: "2" }))).to.contain("Complaint too young");
+    expect(await errorMessageOf(ask("files:expire-complaint", { complaint: "2" }))).to.contain("Complaint too young");
     await time.increase(38 * DAY);
-    await ask("files:lapse", { complaint: "2" });
+    await ask("files:expire-complaint", { complaint: "2" });
     expect(await cosOf(account)).to.equal(parseEther("1000"));
   });
 });

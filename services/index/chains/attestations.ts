@@ -61,7 +61,7 @@ async function settle(store: IndexStore, attestation: Attestation): Promise<bool
   const columns = {
     ...{ kind, writer, subject, refers_to: refersTo, lot, document, depth, origin: origin ?? "" },
     ...{
-      lapse: record.expires ?? RECORD_LIMITS.lastTime,
+      expires_at: record.expires ?? RECORD_LIMITS.lastTime,
       body: JSON.stringify({ ...record, origin, revoked: undefined }),
     },
   };

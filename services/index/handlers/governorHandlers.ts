@@ -19,13 +19,13 @@ export function countVotes({ changes, time }: Occurrence, account: string, by: b
   });
 }
 
-/** Handlers of `StakeGovernor`. A proposal's `lapse` is the time from which nothing can come of it. */
+/** Handlers of `StakeGovernor`. A proposal's `expires_at` is the time from which nothing can come of it. */
 export function governorHandlers(): Handlers<StakeGovernorAbi> {
   const idOf = ({ text }: Occurrence<"proposalId">): string => text("proposalId");
   const set = (event: Occurrence<"proposalId">, columns: string, ...values: number[]): void =>
     event.changes.run(`update index_proposals set ${columns} where id = ?`, ...values, idOf(event));
   const move = (event: Occurrence<"proposalId">, column: string, time: number): void =>
-    set(event, `${column} = ?, lapse = ?`, time, time + EXPIRY_SECONDS);
+    set(event, `${column} = ?, expires_at = ?`, time, time + EXPIRY_SECONDS);
   const voted = (event: Occurrence<"proposalId" | "voter" | "support" | "weight">): void => {
     const { changes, text, number } = event;
     changes.set("voted", `${idOf(event)}:${text("voter")}`, true);
@@ -55,7 +55,7 @@ export function governorHandlers(): Handlers<StakeGovernorAbi> {
     VoteCastWithParams: voted,
     ProposalExtended: (event) => move(event, "deadline", event.number("extendedDeadline")),
     ProposalQueued: (event) => move(event, "eta", event.number("etaSeconds")),
-    ProposalExecuted: (event) => set(event, "lapse = 0"),
-    ProposalCanceled: (event) => set(event, "lapse = 0"),
+    ProposalExecuted: (event) => set(event, "expires_at = 0"),
+    ProposalCanceled: (event) => set(event, "expires_at = 0"),
   };
 }

@@ -35,7 +35,7 @@ export const RECORD_HANDLERS: Handlers<EASAbi> = {
 export const CERTIFICATE_HANDLERS: Handlers<QSCFactoryAbi> = {
   IssuerCertified: ({ changes, text, number }) =>
     changes.run(
-      "insert into index_certificates values (?, ?) on conflict (issuer) do update set lapse = excluded.lapse",
+      "insert into index_certificates values (?, ?) on conflict (issuer) do update set expires_at = excluded.expires_at",
       text("issuer"),
       Math.min(number("validUntil"), Number.MAX_SAFE_INTEGER),
     ),

@@ -7,7 +7,7 @@ const WINDOW_SECONDS = 14 * 86_400;
 /** Longest data of a call that is kept, as hex. */
 const MAX_DATA_CHARACTERS = 2_050;
 
-const lapseOf = (dueAt: number, runs: number, everySeconds: number): number =>
+const expiryOf = (dueAt: number, runs: number, everySeconds: number): number =>
   Math.min(dueAt + (runs - 1) * everySeconds + WINDOW_SECONDS, Number.MAX_SAFE_INTEGER);
 
 /** Has a Safe's owners read again: they may have changed without an event of the module. */
@@ -45,7 +45,7 @@ export const SAVINGS_HANDLERS: Handlers<SavingsModuleAbi> = {
     changes.run(
       "insert into index_plans values (?, ?, ?, ?, ?, ?, ?)",
       ...[text("safe"), number("planId"), Number(args.administers), Number(call !== undefined && call.tip !== "0")],
-      ...[dueAt, lapseOf(dueAt, number("runs"), everySeconds), JSON.stringify({ everySeconds, call })],
+      ...[dueAt, expiryOf(dueAt, number("runs"), everySeconds), JSON.stringify({ everySeconds, call })],
     );
     acted(event);
   },

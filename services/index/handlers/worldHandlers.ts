@@ -97,5 +97,5 @@ export const FILES_HANDLERS: Handlers<FilesAbi> = {
     close(event, { outcome: "upheld", until });
     event.changes.set("blocked", event.text("subject"), until > event.time ? until : undefined);
   },
-  ComplaintLapsed: (event) => close(event, { outcome: "lapsed" }),
+  ComplaintExpired: (event) => close(event, { outcome: "expired" }),
 };

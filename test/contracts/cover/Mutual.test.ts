@@ -27,7 +27,7 @@ async function claim(claimant: number, votes: Readonly<Record<number, number>> =
   const openedAt = await timeOf(f.by(claimant).openClaim(1, CAP, DOCUMENT));
   const { claimId } = await memberAt(claimant);
   for (const [voter, amount] of Object.entries(votes)) await f.by(Number(voter)).vote(claimId, amount);
-  return { claimId, endsAt: openedAt + 7 * DAY, lapsesAt: openedAt + 14 * DAY };
+  return { claimId, endsAt: openedAt + 7 * DAY, expiresAt: openedAt + 14 * DAY };
 }
 
 /** Settles a claim of the first member as soon as possible, and returns the time. */
@@ -97,16 +97,16 @@ describe("Mutual", () => {
     });
 
     it("is voted on for 7 days, lapses after 14, and is its member's only one until then", async () => {
-      const { endsAt, lapsesAt } = await claim(0);
+      const { endsAt, expiresAt } = await claim(0);
       await time.increaseTo(endsAt - 1);
       await f.by(1).vote.staticCall(1, 1);
       await rejected(f.mutual.settle.staticCall(1), "ClaimVotingRuns", endsAt);
       await at(endsAt);
       await rejected(f.by(1).vote(1, 1), "ClaimVotingEnded", endsAt);
-      await time.increaseTo(lapsesAt - 1);
+      await time.increaseTo(expiresAt - 1);
       await f.mutual.settle.staticCall(1);
       await rejected(f.by(0).openClaim.staticCall(1, 1, DOCUMENT), "ClaimStillOpen", 1);
-      await at(lapsesAt);
+      await at(expiresAt);
       await rejected(f.mutual.settle(1), "ClaimNotOpen", 1);
       await rejected(f.by(1).vote(2, 0), "ClaimNotOpen", 2);
       await claim(0);
@@ -169,7 +169,7 @@ describe("Mutual", () => {
       await time.increase(7 * DAY);
       await f.by(0).settle(1);
       for (const claimant of [1, 2]) {
-        await at(claims[claimant]!.lapsesAt - 1);
+        await at(claims[claimant]!.expiresAt - 1);
         await f.by(claimant).settle(claimant + 1);
       }
       await at(leavesAt - 1);

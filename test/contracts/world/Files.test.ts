@@ -100,12 +100,12 @@ describe("Files", () => {
       const { files, cos, bob, carol, openedAt } = await loaded();
       const from = openedAt + 45n * DAY;
       await time.setNextBlockTimestamp(from - 1n);
-      await expect(files.lapse(1))
+      await expect(files.expireComplaint(1))
         .to.be.revertedWithCustomError(files, "ComplaintTooYoung")
         .withArgs(from - 1n, from);
       await time.setNextBlockTimestamp(from);
-      const sent = await files.connect(carol).lapse(1);
-      await expect(sent).to.emit(files, "ComplaintLapsed").withArgs(1);
+      const sent = await files.connect(carol).expireComplaint(1);
+      await expect(sent).to.emit(files, "ComplaintExpired").withArgs(1);
       await expect(sent).to.changeTokenBalances(cos, [files, bob], [-FEE, FEE]);
     });
 
@@ -115,12 +115,12 @@ describe("Files", () => {
       await time.increase(7n * DAY);
       await files.rule(1, true, UNTIL);
       await time.increase(38n * DAY);
-      await files.lapse(2);
+      await files.expireComplaint(2);
       for (const closed of [1, 2, 3]) {
         expect(await files.complaintOf(closed)).to.deep.equal([ZeroHash, ZeroAddress, 0]);
         for (const sent of [
           () => files.rule(closed, true, 0),
-          () => files.lapse(closed),
+          () => files.expireComplaint(closed),
           () => files.respond(closed, ""),
         ])
           await expect(sent()).to.be.revertedWithCustomError(files, "ComplaintNotOpen").withArgs(closed);

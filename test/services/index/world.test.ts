@@ -195,10 +195,10 @@ describe("The index of the world", () => {
     const id = await files.complaintCount();
     for (const text of ["no", "mine", "see"]) await files.connect(ada).respond(id, text);
     await time.increase(45 * DAY);
-    await files.lapse(id);
+    await files.expireComplaint(id);
     const complaint = await get<api.IndexedComplaint>(`/complaints/${id}`);
     expect(complaint).to.include({ plaintiff: lower(bob), reason: "a copy\0", responses: 3, isWork: true });
-    expect(complaint.closed).to.include({ outcome: "lapsed" });
+    expect(complaint.closed).to.include({ outcome: "expired" });
     const responses = await all<api.ComplaintResponse>(`/complaints/${id}/responses`);
     expect(responses.map(({ text }) => text)).to.deep.equal(["no", "mine", "see"]);
     const about = await all<api.IndexedComplaint>(`/complaints?subject=${toBeHex(land + 1n, 32)}`);

@@ -35,7 +35,7 @@ const MEANINGS: Readonly<Record<Stage, string>> = {
   overdue: t("The time for a ruling is over. Anybody can return the fee to the plaintiff."),
   upheld: t("The arbiter agreed with the plaintiff, who got the fee back."),
   dismissed: t("The arbiter changed nothing. The fee went to the treasury."),
-  lapsed: t("Nobody ruled in time, so nothing changed. The plaintiff got the fee back."),
+  expired: t("Nobody ruled in time, so nothing changed. The plaintiff got the fee back."),
 };
 
 function Complaint({ id, ...arbitration }: Arbitration & { readonly id: string }) {
@@ -50,7 +50,7 @@ function Complaint({ id, ...arbitration }: Arbitration & { readonly id: string }
     ? { [t("Closed on")]: momentText(closed.time) }
     : {
         [t("Ruling from")]: momentText(opened.time + rules.responseSeconds),
-        [t("Ruling until")]: momentText(opened.time + rules.lapseSeconds),
+        [t("Ruling until")]: momentText(opened.time + rules.expirySeconds),
       };
   return (
     <>
@@ -59,7 +59,7 @@ function Complaint({ id, ...arbitration }: Arbitration & { readonly id: string }
         <StageBadge stage={stage} /> {MEANINGS[stage]}
       </p>
       <Terms of={{ [t("Filed on")]: momentText(opened.time), ...dates, [t("Fee")]: amountText(rules.fee, site.cos) }} />
-      {stage === "overdue" && <LapseForm {...props} />}
+      {stage === "overdue" && <ExpireForm {...props} />}
       <Subject {...props} />
       <Section title={t("The plaintiff’s reason")}>
         <Statement account={plaintiff} time={opened.time} text={reason} />
@@ -136,11 +136,11 @@ function Responses({ site, rules, complaint: { id, closed } }: Props) {
   );
 }
 
-function LapseForm({ site, complaint }: Props) {
+function ExpireForm({ site, complaint }: Props) {
   const label = t("Return the fee");
-  const lapse = async (): Promise<string> => {
-    await transact(await requireHolder(), { label, call: filesOf(site).call("lapse", [complaint.id]) });
+  const expireComplaint = async (): Promise<string> => {
+    await transact(await requireHolder(), { label, call: filesOf(site).call("expireComplaint", [complaint.id]) });
     return t("The plaintiff has the fee back.");
   };
-  return <ActionForm look="primary" label={label} action={lapse} />;
+  return <ActionForm look="primary" label={label} action={expireComplaint} />;
 }

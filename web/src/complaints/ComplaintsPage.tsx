@@ -55,7 +55,7 @@ function ComplaintForm({ site, rules, given }: Arbitration & { readonly given: s
     await spend(await requireHolder(), { label, call, token: site.cos, amount: rules.fee });
     return t("Your complaint is filed. It appears in the list in a moment.");
   };
-  const [from, to] = [durationText(rules.responseSeconds), durationText(rules.lapseSeconds)];
+  const [from, to] = [durationText(rules.responseSeconds), durationText(rules.expirySeconds)];
   return (
     <Section title={isAppeal ? t("Appeal") : t("Complain")}>
       <ActionForm look="primary" label={label} action={complain} clears={reason}>

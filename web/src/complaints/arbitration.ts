@@ -18,7 +18,7 @@ const NEVER = 1e11;
 export interface Rules {
   readonly fee: bigint;
   readonly responseSeconds: number;
-  readonly lapseSeconds: number;
+  readonly expirySeconds: number;
   readonly maxBytes: number;
   readonly now: number;
 }
@@ -27,14 +27,14 @@ export const filesOf = (site: Site) => site.contract("Files", FILES, COS_TOKEN);
 
 async function readRules(site: Site): Promise<Rules> {
   const files = filesOf(site);
-  const [fee, response, lapse, max, now] = await Promise.all([
+  const [fee, response, expiry, max, now] = await Promise.all([
     site.constant(files, "COMPLAINT_FEE"),
     site.constant(files, "RESPONSE_SECONDS"),
-    site.constant(files, "LAPSE_SECONDS"),
+    site.constant(files, "EXPIRY_SECONDS"),
     site.constant(files, "MAX_TEXT_BYTES"),
     timeOf(site.home),
   ]);
-  return { fee, responseSeconds: Number(response), lapseSeconds: Number(lapse), maxBytes: Number(max), now: Number(now) };
+  return { fee, responseSeconds: Number(response), expirySeconds: Number(expiry), maxBytes: Number(max), now: Number(now) };
 }
 
 export const useRules = (site: Site): QueryResult<Rules> =>
@@ -46,10 +46,10 @@ export const useFiles = <Value>(site: Site, path: string): QueryResult<Value> =>
 
 export type Stage = "responses" | "ruling" | "overdue" | NonNullable<IndexedComplaint["closed"]>["outcome"];
 
-export function stageOf({ opened, closed }: IndexedComplaint, { now, responseSeconds, lapseSeconds }: Rules): Stage {
+export function stageOf({ opened, closed }: IndexedComplaint, { now, responseSeconds, expirySeconds }: Rules): Stage {
   if (closed !== undefined) return closed.outcome;
   if (now < opened.time + responseSeconds) return "responses";
-  return now < opened.time + lapseSeconds ? "ruling" : "overdue";
+  return now < opened.time + expirySeconds ? "ruling" : "overdue";
 }
 
 export const STAGE_NAMES: Readonly<Record<Stage, string>> = {
@@ -58,7 +58,7 @@ export const STAGE_NAMES: Readonly<Record<Stage, string>> = {
   overdue: t("not ruled in time"),
   upheld: t("upheld"),
   dismissed: t("dismissed"),
-  lapsed: t("lapsed"),
+  expired: t("lapsed"),
 };
 
 export function subjectName({ parcel, isWork }: IndexedComplaint): string {

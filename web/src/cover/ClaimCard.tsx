@@ -28,7 +28,7 @@ export function ClaimCard(props: ClaimProps) {
           [t("Asked of each")]: amountText(asked, club.token),
           [t("The majority has reached")]: amountText(award, club.token),
           ...(own?.vote !== undefined && { [t("You have named")]: amountText(own.vote, club.token) }),
-          [isVoting ? t("Votes until") : t("Settle before")]: momentText(isVoting ? claim.endsAt : claim.lapsesAt),
+          [isVoting ? t("Votes until") : t("Settle before")]: momentText(isVoting ? claim.endsAt : claim.expiresAt),
         }}
       />
       {isCut && <p>{shortRoomText(club)}</p>}

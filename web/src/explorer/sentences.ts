@@ -250,7 +250,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   Complained: "{plaintiff} opened complaint {complaintId}",
   ComplaintResponded: "{account} answered complaint {complaintId}",
   ComplaintRuled: "The arbiter ruled on complaint {complaintId}",
-  ComplaintLapsed: "Complaint {complaintId} lapsed without a ruling",
+  ComplaintExpired: "Complaint {complaintId} lapsed without a ruling",
 
   SavingsConfigured: "{key} became the key of the savings {safe}",
   AllowanceSet: "The savings {safe} got an allowance of {perDay_token} a day",

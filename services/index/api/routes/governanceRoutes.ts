@@ -24,8 +24,8 @@ const rowsOf = ({ store }: Index, rest: string, parameter: string | number): Pro
 /** Lists by votes, so that a proposer's flood cannot push out a proposal that may pass. */
 async function openProposals(index: Index): Promise<api.OpenProposals> {
   const now = await chainTime(index);
-  const rows = await rowsOf(index, `lapse > ? order by support desc, key desc limit ${MAX_OPEN}`, now);
-  const count = "select count(*) as open from index_proposals where lapse > ?";
+  const rows = await rowsOf(index, `expires_at > ? order by support desc, key desc limit ${MAX_OPEN}`, now);
+  const count = "select count(*) as open from index_proposals where expires_at > ?";
   const [counted] = await index.store.query<{ open: bigint | number }>(count, [now]);
   return { rows: rows.map(proposalOf), more: Math.max(0, Number(counted?.open) - rows.length), now };
 }
@@ -35,7 +35,7 @@ async function dueVotes(index: Index, account: string): Promise<api.DueVotes> {
   if (voter === undefined) return { due: 0 };
   const now = await chainTime(index);
   // Neither ended proposals nor newer ones that still wait push out a running one.
-  const running = `lapse > 0 and deadline >= ? order by support desc, key limit ${MAX_OPEN}`;
+  const running = `expires_at > 0 and deadline >= ? order by support desc, key limit ${MAX_OPEN}`;
   const rows = (await rowsOf(index, running, now)).map(proposalOf);
   const idOf = ({ id }: api.IndexedProposal): string => `${id}:${account}`;
   const voted = await index.store.facts("voted", rows.map(idOf));

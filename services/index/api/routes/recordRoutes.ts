@@ -10,9 +10,9 @@ const HOPEFUL_TRIES = 4;
 /** Returns conditions on the row `it` at the time of the last block that was read. */
 async function conditionsOf(index: Index) {
   const now = await chainTime(index);
-  const inForce = `revoked = 0 and lapse > ${now}`;
+  const inForce = `revoked = 0 and expires_at > ${now}`;
   return {
-    certified: `writer in (select issuer from index_certificates where lapse > ${now})`,
+    certified: `writer in (select issuer from index_certificates where expires_at > ${now})`,
     shown: `(kind in ('trace', 'notice') or kind = 'consent' and ${inForce}
       or exists (select 1 from index_records where refers_to = it.uid and ${inForce}))`,
   };

@@ -9,7 +9,7 @@ type PlanRow = Record<"safe" | "body", string> & Record<"id" | "administers" | "
 
 /** Returns plans that have not lapsed. @param rest A further condition, the order and the limit. */
 async function plansOf(index: Index, rest: string, parameters: readonly (string | number)[]): Promise<IndexedPlan[]> {
-  const text = `select * from index_plans where lapse > ? and ${rest}`;
+  const text = `select * from index_plans where expires_at > ? and ${rest}`;
   const rows = await index.store.query<PlanRow>(text, [await chainTime(index), ...parameters]);
   return rows.map(({ safe, id, administers, due, body }) => ({
     ...{ safe, planId: Number(id), administers: Number(administers) === 1, dueAt: Number(due) },

@@ -311,12 +311,12 @@ class Model {
     const isPast = channel.phase === PHASE.playing || at > channel.deadline;
     const lawful = isPast && (result !== undefined || at > channel.end);
     if (await this.attempt("conclude", lawful, () => bout.conclude(disputed))) {
-      this.settle(channel, result ?? this.lapsed(channel));
+      this.settle(channel, result ?? this.payoutsOnTimeout(channel));
     }
   }
 
   /** Payout of a round that is undecided at its end: a player that missed a move before gains nothing by waiting. */
-  lapsed(channel: Modelled): readonly bigint[] {
+  payoutsOnTimeout(channel: Modelled): readonly bigint[] {
     const state = channel.disputed!;
     if (this.moveDeadline(channel) >= channel.end) return state.balances;
     const gameState = this.expired(state.gameState);
@@ -414,7 +414,7 @@ describe("StateChannels: model", () => {
         if (disputed === undefined) continue;
         const result = channel.phase === PHASE.playing ? undefined : resultOf(disputed);
         await model.attempt("conclude", true, () => bout.conclude(disputed));
-        model.settle(channel, result ?? model.lapsed(channel));
+        model.settle(channel, result ?? model.payoutsOnTimeout(channel));
       }
       expect(model.held(CHANNEL_BNB)).to.equal(0n);
       expect(model.held(token)).to.equal(0n);
