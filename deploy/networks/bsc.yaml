@@ -95,7 +95,7 @@ COMMERCE: [mining, cover, items, tokens]
 MINING_COMMISSION_BPS: 100
 # Router of PancakeSwap v2, here 0x10ED43C718714eb63d5aA57B78B54704E256024E: compare it with PancakeSwap's documents. Empty: no /swap.
 SWAP_ROUTER: ""
-# Attestation service, here BAS at 0x247Fe62d887bc9410c3848DF2f322e52DA9a51bC: compare it with BAS's documents. Empty: no /records.
+# Attestation service, here BAS at 0x247Fe62d887bc9410c3848DF2f322e52DA9a51bC: compare it with BAS's documents. Empty: no /attestations.
 EAS: ""
 
 # --- Layer 2 ---

@@ -95,7 +95,7 @@ COMMERCE: [mining, cover, items, tokens]
 MINING_COMMISSION_BPS: 100
 # Router of PancakeSwap v2, here 0xD99D1c33F9fC3444f8101754aBC46c52416550D1: compare it with PancakeSwap's documents. Empty: no /swap.
 SWAP_ROUTER: ""
-# Attestation service, here BAS at 0x6c2270298b1e6046898a322acB3Cbad6F99f7CBD: compare it with BAS's documents. Empty: no /records.
+# Attestation service, here BAS at 0x6c2270298b1e6046898a322acB3Cbad6F99f7CBD: compare it with BAS's documents. Empty: no /attestations.
 EAS: ""
 
 # --- Layer 2 ---

@@ -347,7 +347,7 @@ export const matchSchema = z.object({
     "sessions",
     "tables",
     "items",
-    "records",
+    "attestations",
   ]),
   id: z.string(),
   label: z.string(),

@@ -31,17 +31,17 @@ const TABLES = `
   create table index_deliveries (lane text, leg text, seq bigint, acc_before text, body text, primary key (lane, leg, seq));
   create table index_leaves (leaf bigint primary key, owner text, body text);
   create index index_leaves_owner on index_leaves (owner, leaf);
-  create table index_records (uid text primary key, key text, revoked bigint, tries bigint, due bigint, kind text, writer text,
+  create table index_attestations (uid text primary key, key text, revoked bigint, tries bigint, due bigint, kind text, writer text,
     subject text, refers_to text, lot text, origin text, depth bigint, document text, expires_at bigint, body text);
-  create index index_records_unread on index_records (due, key) where body is null;
-  create index index_records_key on index_records (key);
-  create index index_records_kind on index_records (kind, key);
-  create index index_records_writer on index_records (writer, key);
-  create index index_records_subject on index_records (subject, key);
-  create index index_records_refers on index_records (refers_to, kind, key);
-  create index index_records_lot on index_records (lot, key);
-  create index index_records_trace on index_records (origin, lot, key);
-  create index index_records_document on index_records (document, key);
+  create index index_attestations_unread on index_attestations (due, key) where body is null;
+  create index index_attestations_key on index_attestations (key);
+  create index index_attestations_kind on index_attestations (kind, key);
+  create index index_attestations_writer on index_attestations (writer, key);
+  create index index_attestations_subject on index_attestations (subject, key);
+  create index index_attestations_refers on index_attestations (refers_to, kind, key);
+  create index index_attestations_lot on index_attestations (lot, key);
+  create index index_attestations_trace on index_attestations (origin, lot, key);
+  create index index_attestations_document on index_attestations (document, key);
   create table index_certificates (issuer text primary key, expires_at bigint);
   create table index_voters (member text, poll text, creator text, own bigint, due bigint, key text, primary key (member, poll));
   create index index_voters_due on index_voters (member, own, due, key);

@@ -12,23 +12,23 @@ import { spend } from "../../web/src/chain/spend";
 import type { Holder } from "../../web/src/chain/transact";
 import { requireSubject } from "../../web/src/complaints/subject";
 import { readCandidates, readClub, type Club } from "../../web/src/cover/clubs";
-import { findByFile, forkWarning, noConsentText, readRecord, type ReadRecord } from "../../web/src/records/records";
+import { findByFile, forkWarning, noConsentText, readAttestation, type AttestationDetails } from "../../web/src/attestations/attestations";
 import { parcelOn } from "../../web/src/world/deeds/contracts";
 import { deployForHolder, holderScene } from "../support/scenes/holderScene";
-import { recordScene, type RecordScene } from "../support/scenes/recordScene";
+import { easScene, type EasScene } from "../support/scenes/easScene";
 
 const many = (bytes: number): string[] => Array.from({ length: 300 }, (_, count) => toBeHex(count + 1, bytes));
 
 describe("The pages, with an index that lies or is silent", () => {
   let home: Awaited<ReturnType<typeof deployForHolder>>;
-  let [records, site, holder] = [] as unknown as [RecordScene, Site, Holder];
+  let [records, site, holder] = [] as unknown as [EasScene, Site, Holder];
   /** The index's answer to everything; undefined: none. */
   let told: object | undefined;
   let calls: number;
 
   before(async () => {
     home = await loadFixture(deployForHolder);
-    records = await recordScene(home);
+    records = await easScene(home);
     const scene = holderScene({ ...home, record: records.record });
     const { server, network } = scene.site;
     const fetcher: Fetch = async (url, init) =>
@@ -63,7 +63,7 @@ describe("The pages, with an index that lies or is silent", () => {
     ];
     told = { rows: uids.map((uid) => ({ uid, kind: "notice", document, writer: farm, isCertified: true })) };
     const { matches, marks } = await findByFile(site, document);
-    expect(matches.map((each) => [each.record.writer, each.isWithheld])).to.deep.equal([[stranger, true]]);
+    expect(matches.map((each) => [each.attestation.writer, each.isWithheld])).to.deep.equal([[stranger, true]]);
     expect(marks.certified).to.deep.equal([]);
   });
 
@@ -78,13 +78,13 @@ describe("The pages, with an index that lies or is silent", () => {
       { rows: [], isSyncing: true },
       { rows: [], next: "1" },
     ]) {
-      const { isWithheld, listing } = (await readRecord(site, uid)) as ReadRecord;
+      const { isWithheld, listing } = (await readAttestation(site, uid)) as AttestationDetails;
       expect(isWithheld).to.equal(true);
       expect(noConsentText(listing)).not.to.equal(noConsentText("whole"));
     }
     told = { rows: [] };
-    expect(await readRecord(site, uid)).to.include({ isWithheld: true, listing: "whole" });
-    expect(await readRecord(site, consent)).to.include({ isWithheld: false, listing: "behind" });
+    expect(await readAttestation(site, uid)).to.include({ isWithheld: true, listing: "whole" });
+    expect(await readAttestation(site, consent)).to.include({ isWithheld: false, listing: "behind" });
   });
 
   it("warn where they cannot check for a look-alike name, or for a fork", async () => {

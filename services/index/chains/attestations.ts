@@ -1,6 +1,6 @@
 import { EAS } from "../../../protocol/abi/eas";
-import { type Attestation } from "../../../protocol/records/eas";
-import { RECORD_LIMITS, follows, recordOf, type WrittenRecord } from "../../../protocol/records/records";
+import { type RawAttestation } from "../../../protocol/eas/eas";
+import { ATTESTATION_LIMITS, follows, decodeAttestation, type EasAttestation } from "../../../protocol/eas/attestations";
 import type { Log } from "../../../runtime/log/log";
 import type { Clock } from "../../../runtime/ports";
 import type { IndexStore } from "../indexStore";
@@ -21,7 +21,7 @@ export async function readAttestations(
 ): Promise<boolean> {
   const eas = home.config.external.EAS?.address;
   const waiting = await store.query<{ readonly uid: string; readonly tries: unknown }>(
-    `select uid, tries from index_records where body is null and due <= ? order by due, key limit ${AT_ONCE}`,
+    `select uid, tries from index_attestations where body is null and due <= ? order by due, key limit ${AT_ONCE}`,
     [clock.now()],
   );
   if (eas === undefined || waiting.length === 0) return false;
@@ -34,7 +34,7 @@ export async function readAttestations(
       // An endpoint that is behind the stored blocks answers with zeros.
       if (response?.status === "fulfilled" && response.value.uid === uid && (await settle(inner, response.value))) continue;
       const due = clock.now() + 1_000 * 2 ** Math.min(Number(tries), MAX_DOUBLINGS);
-      await inner.query("update index_records set tries = tries + 1, due = ? where uid = ?", [due, uid]);
+      await inner.query("update index_attestations set tries = tries + 1, due = ? where uid = ?", [due, uid]);
     }
   });
   const failure = responses.find((response) => response.status === "rejected");
@@ -43,29 +43,29 @@ export async function readAttestations(
 }
 
 /** Stores a record that counts, and deletes any other; false while the one that it refers to is unread. */
-async function settle(store: IndexStore, attestation: Attestation): Promise<boolean> {
+async function settle(store: IndexStore, raw: RawAttestation): Promise<boolean> {
   const [earlier] = await store.query<{
     readonly body: string | null;
     readonly origin: string;
     readonly depth: unknown;
-  }>("select body, origin, depth from index_records where uid = ?", [attestation.refUID]);
+  }>("select body, origin, depth from index_attestations where uid = ?", [raw.refUID]);
   if (earlier?.body === null) return false;
-  const [record, depth] = [recordOf(attestation), Number(earlier?.depth ?? 0) + 1];
-  const before = earlier && (JSON.parse(earlier.body) as WrittenRecord);
-  if (!record || depth > RECORD_LIMITS.stepsInLine || (record.refersTo && !(before && follows(record, before)))) {
-    await store.query("delete from index_records where uid = ?", [attestation.uid]);
+  const [attestation, depth] = [decodeAttestation(raw), Number(earlier?.depth ?? 0) + 1];
+  const before = earlier && (JSON.parse(earlier.body) as EasAttestation);
+  if (!attestation || depth > ATTESTATION_LIMITS.stepsInLine || (attestation.refersTo && !(before && follows(attestation, before)))) {
+    await store.query("delete from index_attestations where uid = ?", [raw.uid]);
     return true;
   }
-  const { uid, kind, writer, subject = "", refersTo = "", lot = "", document = "" } = record;
+  const { uid, kind, writer, subject = "", refersTo = "", lot = "", document = "" } = attestation;
   const origin = kind === "trace" ? (earlier?.origin ?? writer) : undefined;
   const columns = {
     ...{ kind, writer, subject, refers_to: refersTo, lot, document, depth, origin: origin ?? "" },
     ...{
-      expires_at: record.expires ?? RECORD_LIMITS.lastTime,
-      body: JSON.stringify({ ...record, origin, revoked: undefined }),
+      expires_at: attestation.expires ?? ATTESTATION_LIMITS.lastTime,
+      body: JSON.stringify({ ...attestation, origin, revoked: undefined }),
     },
   };
   const assignments = Object.keys(columns).map((column) => `${column} = ?`);
-  await store.query(`update index_records set ${assignments.join()} where uid = ?`, [...Object.values(columns), uid]);
+  await store.query(`update index_attestations set ${assignments.join()} where uid = ?`, [...Object.values(columns), uid]);
   return true;
 }

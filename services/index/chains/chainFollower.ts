@@ -16,7 +16,7 @@ import { eventKey } from "../facts";
 import { type Occurrence, dispatch } from "../handlers/handler";
 import { chunksOf, type IndexStore } from "../indexStore";
 import { messageOf } from "../handlers/laneHandlers";
-import { RECORD_TOPICS } from "../handlers/recordHandlers";
+import { EAS_TOPICS } from "../handlers/easHandlers";
 
 /** Contracts in one request for logs; nodes refuse more than 1,000. */
 const ADDRESSES_AT_ONCE = 500;
@@ -106,7 +106,7 @@ export class ChainFollower {
       ...[...tokens].map(([address, { contract }]) => [address, contract] as const),
     ]);
     const eas = this.chain.config.external.EAS?.address;
-    const attested = eas ? await this.chain.logs([eas], from, final.number, signal, RECORD_TOPICS) : undefined;
+    const attested = eas ? await this.chain.logs([eas], from, final.number, signal, EAS_TOPICS) : undefined;
     const known = await this.addLogs(attested ?? { logs: [], to: final.number }, [...names.keys()], from, signal);
     const created = known.logs
       .flatMap((log) => (names.get(log.address) === "QSCFactory" ? (decodeLog(QSC_FACTORY, log) ?? []) : []))

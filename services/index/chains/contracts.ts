@@ -48,7 +48,7 @@ import { NAME_HANDLERS } from "../handlers/nameHandlers";
 import { PAYMENT_HANDLERS } from "../handlers/paymentHandlers";
 import { POLL_HANDLERS } from "../handlers/pollHandlers";
 import { QUEST_HANDLERS } from "../handlers/questHandlers";
-import { CERTIFICATE_HANDLERS, RECORD_HANDLERS } from "../handlers/recordHandlers";
+import { CERTIFICATE_HANDLERS, EAS_HANDLERS } from "../handlers/easHandlers";
 import { ACCESS_MANAGER } from "../../../protocol/abi/accessManager";
 import { ROLE_HANDLERS } from "../handlers/roleHandlers";
 import { ROLLUP_HANDLERS } from "../handlers/rollupHandlers";
@@ -72,7 +72,7 @@ export const CONTRACTS: Readonly<Record<string, { readonly abi: AnyAbi; readonly
   ValidatorRegistry: { abi: VALIDATOR_REGISTRY, handlers: STAKE_HANDLERS },
   Rollup: { abi: ROLLUP, handlers: ROLLUP_HANDLERS },
   RollupVault: { abi: ROLLUP_VAULT, handlers: ROLLUP_HANDLERS },
-  EAS: { abi: EAS, handlers: RECORD_HANDLERS },
+  EAS: { abi: EAS, handlers: EAS_HANDLERS },
   SwapRouter: { abi: SWAPPED },
   QSCFactory: { abi: QSC_FACTORY, handlers: { ...CREATION_HANDLERS, ...CERTIFICATE_HANDLERS } },
   Distributions: { abi: DISTRIBUTIONS, handlers: DISTRIBUTION_HANDLERS },

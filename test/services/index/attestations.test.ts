@@ -5,7 +5,7 @@ import { readAttestations } from "../../../services/index/chains/attestations";
 import type { ChainSource } from "../../../services/index/chains/chainSource";
 import { Changes } from "../../../services/index/changes";
 import type { OccurrenceOf } from "../../../services/index/handlers/handler";
-import { RECORD_HANDLERS } from "../../../services/index/handlers/recordHandlers";
+import { EAS_HANDLERS } from "../../../services/index/handlers/easHandlers";
 import { IndexStore } from "../../../services/index/indexStore";
 
 describe("An attestation whose reading has failed", () => {
@@ -21,7 +21,7 @@ describe("An attestation whose reading has failed", () => {
     const step = async (now: number, uids: readonly string[]): Promise<void> => {
       const changes = new Changes();
       for (const key of uids)
-        RECORD_HANDLERS.Attested?.({ changes, key, now, subjects: [], text: () => key } as unknown as OccurrenceOf<
+        EAS_HANDLERS.Attested?.({ changes, key, now, subjects: [], text: () => key } as unknown as OccurrenceOf<
           EASAbi,
           "Attested"
         >);

@@ -114,7 +114,7 @@ export function Events({ title, filter, isWhole = false }: EventsProps) {
                   {t("Replay")}
                 </Link>
               )}
-              {event.contract === "EAS" && <Link to="records" id={event.args.uid} />}
+              {event.contract === "EAS" && <Link to="attestations" id={event.args.uid} />}
             </div>
             <details open={isWhole}>
               <summary>{t("Raw fields")}</summary>

@@ -7,7 +7,7 @@ import { NoSuchPage } from "../shell/NoSuchPage";
 import { useApi } from "../shell/queries";
 import { Tabs } from "../ui/parts";
 import { Search } from "./Search";
-import { Known, hasRecords, useKnown } from "./known";
+import { Known, hasEas, useKnown } from "./known";
 import { Ago, Staleness, type WithId } from "./parts";
 import { durationText } from "../ui/text";
 import { rich, t } from "../ui/language";
@@ -19,7 +19,7 @@ const tabs = () => ({
   "/explorer": t("Messages"),
   "/explorer/batches": t("Layer 2"),
   "/explorer/tokens": t("Tokens"),
-  ...(hasRecords() && { "/records": t("Records") }),
+  ...(hasEas() && { "/attestations": t("Records") }),
   "/explorer/validators": t("Validators"),
   "/explorer/roles": t("Roles"),
   "/explorer/operations": t("Operations"),

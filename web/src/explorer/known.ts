@@ -11,10 +11,10 @@ export const Known = createContext<{ readonly chains: readonly IndexedChain[]; r
   tokens: [],
 });
 
-export const hasRecords = (): boolean => readyNetwork()?.holders?.chains.some(({ optional }) => optional?.EAS) === true;
+export const hasEas = (): boolean => readyNetwork()?.holders?.chains.some(({ optional }) => optional?.EAS) === true;
 
 export const pathOf = (kind: Match["kind"], id: unknown): string =>
-  `${kind === "records" ? "" : "/explorer"}/${kind}/${id}`;
+  `${kind === "attestations" ? "" : "/explorer"}/${kind}/${id}`;
 
 export function useKnown() {
   const { chains, tokens } = useContext(Known);

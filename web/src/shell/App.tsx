@@ -24,7 +24,7 @@ const TABS = [
   { href: "/market", name: t("Market"), icon: "market", paths: /^\/market/ },
   { href: "/earn", name: t("Earn"), icon: "earn", paths: /^\/(earn|govern|polls|cover)/ },
   { href: "/wallet", name: t("Wallet"), icon: "wallet", paths: /^\/(wallet|swap|pay)/ },
-  { href: "/explorer", name: t("Explorer"), icon: "explorer", paths: /^\/(explorer|records)/ },
+  { href: "/explorer", name: t("Explorer"), icon: "explorer", paths: /^\/(explorer|attestations)/ },
 ] as const;
 
 const PAGES = Object.entries(ROUTES).map(([pattern, load]) => {

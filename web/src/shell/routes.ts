@@ -17,7 +17,7 @@ const market = async () => (await import("../market/MarketPage")).MarketPage;
 const earn = () => import("../earn/EarnPage");
 const shop = () => import("../pay/ShopPage");
 const batches = () => import("../explorer/pages/BatchPages");
-const records = explorer(async () => (await import("../records/RecordsPage")).RecordsPage);
+const attestations = explorer(async () => (await import("../attestations/AttestationsPage")).AttestationsPage);
 const things = () => import("../explorer/pages/ThingPages");
 
 /** All pages but the first one, by their paths. The build lists the paths for the server, which serves no others. */
@@ -69,8 +69,8 @@ export const ROUTES: Readonly<Record<string, Load>> = {
   "/complaints": async () => (await import("../complaints/ComplaintsPage")).ComplaintsPage,
   "/complaints/:id": async () => (await import("../complaints/ComplaintPage")).ComplaintPage,
   "/components": async () => (await import("../ui/ComponentsPage")).ComponentsPage,
-  "/records": records,
-  "/records/:id": records,
+  "/attestations": attestations,
+  "/attestations/:id": attestations,
   "/explorer": explorer(async () => (await import("../explorer/pages/MessagesPage")).MessagesPage),
   "/explorer/messages/:id": explorer(async () => (await import("../explorer/pages/MessagePage")).MessagePage),
   "/explorer/batches": explorer(async () => (await batches()).BatchesPage),

@@ -48,7 +48,7 @@ export async function search(index: Index, given: string): Promise<Match[]> {
   if (isHash) {
     if (await findMessage(index, text)) found.push({ kind: "messages", id: text, label: "Message" });
     await byEvent({ hash: text }, { kind: "transactions", id: text, label: "Transaction" });
-    await byEvent({ subject: `record:${text}` }, { kind: "records", id: text, label: "Record" });
+    await byEvent({ subject: `attestation:${text}` }, { kind: "attestations", id: text, label: "Record" });
   }
   if (isHash || /^\d{1,78}$/.test(text)) {
     const batch = await findBatch(store, text);

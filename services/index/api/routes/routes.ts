@@ -20,7 +20,7 @@ import { GOVERNANCE_ROUTES } from "./governanceRoutes";
 import { ITEM_BRIDGE_ROUTES } from "./itemBridgeRoutes";
 import { NAME_ROUTES } from "./nameRoutes";
 import { POLL_ROUTES } from "./pollRoutes";
-import { RECORD_ROUTES } from "./recordRoutes";
+import { EAS_ROUTES } from "./easRoutes";
 import { SAVINGS_ROUTES } from "./savingsRoutes";
 import { VALIDATOR_ROUTES } from "./validatorRoutes";
 import { WORLD_ROUTES } from "./worldRoutes";
@@ -99,7 +99,7 @@ export const ROUTES: readonly Route[] = [
       subject: z
         .string()
         .regex(
-          /^(batch|club|clubmoney|exit|game|item|leaf|proposal|record|session|table):(0x)?[0-9a-f]{1,78}$/,
+          /^(batch|club|clubmoney|exit|game|item|leaf|proposal|attestation|session|table):(0x)?[0-9a-f]{1,78}$/,
           "give a kind and an id, such as leaf:7",
         )
         .optional(),
@@ -182,7 +182,7 @@ export const ROUTES: readonly Route[] = [
   ...VALIDATOR_ROUTES,
   ...PLAY_ROUTES,
   ...SAVINGS_ROUTES,
-  ...RECORD_ROUTES,
+  ...EAS_ROUTES,
   ...PAYMENT_ROUTES,
   ...POLL_ROUTES,
   ...GOVERNANCE_ROUTES,

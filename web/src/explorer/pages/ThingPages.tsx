@@ -15,7 +15,7 @@ import { BATCH_MEANINGS } from "./BatchPages";
 import { Distribution } from "./Distribution";
 import { Events, Values } from "../Events";
 import { COS, amountOf, chainName, nativeTokenOn, humanize } from "../format";
-import { hasRecords, useKnown } from "../known";
+import { hasEas, useKnown } from "../known";
 import { List } from "../List";
 import { NotPosted } from "../NotPosted";
 import { Matches, pagesOf, searchPath } from "../Search";
@@ -85,9 +85,9 @@ export function AddressPage({ id }: WithId) {
           [t("Token")]: ({ token }) => <Address id={token} />,
         }}
       />
-      {hasRecords() && (
+      {hasEas() && (
         <p>
-          <a href={`/records?account=${id}`}>{t("Records by and for this account")}</a>
+          <a href={`/attestations?account=${id}`}>{t("Records by and for this account")}</a>
         </p>
       )}
       <Events title={t("History")} filter={`address=${id}`} />

@@ -1,7 +1,7 @@
 import { NonceManager, Wallet, hexlify, randomBytes, sha256, toUtf8Bytes, type Signer } from "ethers";
-import { attestedIn } from "../../protocol/records/eas";
-import { RECORD_KINDS, encodeAttest, type RecordContent } from "../../protocol/records/records";
-import { RecordReader } from "../../sdk/records/recordReader";
+import { attestedIn } from "../../protocol/eas/eas";
+import { ATTESTATION_KINDS, encodeAttest, type AttestationContent } from "../../protocol/eas/attestations";
+import { EasReader } from "../../sdk/eas/easReader";
 import { ACCOUNTS } from "../network";
 import type { Seeding } from "./seeding";
 
@@ -9,7 +9,7 @@ import type { Seeding } from "./seeding";
 const CERTIFICATE = sha256(toUtf8Bytes("Organic tea\n"));
 
 /** Registers the schemas, and writes a trace, a forked one, a notice, and a credit record with its consent. */
-export async function seedRecords({ network: { home }, fund }: Seeding): Promise<void> {
+export async function seedAttestations({ network: { home }, fund }: Seeding): Promise<void> {
   const { provider, deployment } = home;
   const eas = deployment.parameters.commerce.EAS as string;
   const firm = async (): Promise<Signer> => {
@@ -20,9 +20,9 @@ export async function seedRecords({ network: { home }, fund }: Seeding): Promise
   // The issuer of the local tokens has a certificate.
   const [farm, mill, shop] = [home.account(ACCOUNTS.issuer), await firm(), await firm()];
   const call = (to: string, data: string) => provider.call({ to, data });
-  const reader = new RecordReader({ eas, factory: await deployment.qscFactory.getAddress(), now: 0, call });
-  for (const kind of RECORD_KINDS) await reader.register(kind, async (it) => (await mill.sendTransaction(it)).wait());
-  const write = async (writer: Signer, content: RecordContent, subject?: Signer) => {
+  const reader = new EasReader({ eas, factory: await deployment.qscFactory.getAddress(), now: 0, call });
+  for (const kind of ATTESTATION_KINDS) await reader.register(kind, async (it) => (await mill.sendTransaction(it)).wait());
+  const write = async (writer: Signer, content: AttestationContent, subject?: Signer) => {
     const data = encodeAttest({ ...content, subject: await subject?.getAddress() });
     const receipt = await (await writer.sendTransaction({ to: eas, data })).wait();
     return attestedIn(receipt?.logs ?? [], eas, await writer.getAddress());

@@ -1,28 +1,28 @@
 import { sha256 } from "ethers";
 import { task } from "hardhat/config";
-import { RECORD_KINDS, RECORD_LIMITS, SCHEMAS, tidyText, type RecordContent } from "../../protocol/records/records";
-import type { RecordReader } from "../../sdk/records/recordReader";
+import { ATTESTATION_KINDS, ATTESTATION_LIMITS, SCHEMAS, tidyText, type AttestationContent } from "../../protocol/eas/attestations";
+import type { EasReader } from "../../sdk/eas/easReader";
 import { parseTime, fileAt } from "../parseValues";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import { openRecords, recordAt, register, write } from "./openRecords";
+import { openEas, requireAttestation, register, write } from "./openEas";
 
 type TraceArgs = CommonArgs & Record<"text", string> & Partial<Record<"lot" | "after" | "next" | "file", string>>;
 type NoticeArgs = CommonArgs & Record<"text" | "file", string> & { readonly validFrom?: string };
 
 withCommonParams(
-  task("record:schemas", "Registers the schemas of records that nobody has registered, and prints all"),
+  task("eas:schemas", "Registers the schemas of records that nobody has registered, and prints all"),
 ).setAction(async (args: CommonArgs, hre): Promise<void> => {
   const session = await openSession(hre, args);
-  const reader = await openRecords(session);
-  for (const kind of RECORD_KINDS) {
+  const reader = await openEas(session);
+  for (const kind of ATTESTATION_KINDS) {
     await register(session, reader, kind);
     session.say(`${kind}: ${SCHEMAS[kind].uid} ${SCHEMAS[kind].text}`);
   }
 });
 
-withCommonParams(task("record:trace", "Writes a step of a lot, for good"))
+withCommonParams(task("eas:trace", "Writes a step of a lot, for good"))
   .addOptionalParam("lot", "The name of a new lot")
   .addOptionalParam("after", "The id of the previous step, which names the sender; a second step after it is a fork")
   .addParam("text", "The step in words")
@@ -32,8 +32,8 @@ withCommonParams(task("record:trace", "Writes a step of a lot, for good"))
     const { lot, after, next, file } = args;
     if ((lot === undefined) === (after === undefined)) throw new TaskError("give either --lot or --after");
     const session = await openSession(hre, args);
-    const [reader, { address }] = [await openRecords(session), await session.signer()];
-    const content: RecordContent = {
+    const [reader, { address }] = [await openEas(session), await session.signer()];
+    const content: AttestationContent = {
       ...{ kind: "trace", text: tidyText(args.text) },
       ...(after === undefined ? { lot: tidyText(lot ?? "") } : await placeAfter(reader, after, address)),
       subject: next === undefined ? undefined : await session.account("next", next),
@@ -43,19 +43,19 @@ withCommonParams(task("record:trace", "Writes a step of a lot, for good"))
     return write(session, reader, what, content);
   });
 
-async function placeAfter(reader: RecordReader, uid: string, sender: string) {
-  const previous = await recordAt(reader, "after", uid);
+async function placeAfter(reader: EasReader, uid: string, sender: string) {
+  const previous = await requireAttestation(reader, "after", uid);
   const line = await reader.lineOf(previous);
   if (previous.kind !== "trace" || line === undefined)
     throw new TaskError(`--after ${uid}: this is no step of a trace`);
   if (previous.subject !== sender.toLowerCase())
     throw new TaskError(`--after ${uid}: it names ${previous.subject ?? "nobody"} as the next writer, not ${sender}`);
-  if (line.length === RECORD_LIMITS.stepsInLine)
+  if (line.length === ATTESTATION_LIMITS.stepsInLine)
     throw new TaskError(`this trace has ${line.length} steps: begin a new lot`);
   return { lot: previous.lot, refersTo: previous.uid };
 }
 
-withCommonParams(task("record:notice", "Publishes a notice, for good"))
+withCommonParams(task("eas:notice", "Publishes a notice, for good"))
   .addParam("text", "Its title")
   .addParam("file", "The document; only its SHA-256 is written")
   .addOptionalParam("validFrom", "Unix seconds, or a time such as 2027-01-31T12:00:00Z; default: at once")
@@ -64,5 +64,5 @@ withCommonParams(task("record:notice", "Publishes a notice, for good"))
     const [text, document] = [tidyText(args.text), sha256(await fileAt("file", args.file))];
     const validFrom = args.validFrom === undefined ? undefined : Number(parseTime("valid-from", args.validFrom));
     const content = { kind: "notice", text, document, validFrom } as const;
-    return write(session, await openRecords(session), `Publish the notice "${text}"`, content);
+    return write(session, await openEas(session), `Publish the notice "${text}"`, content);
   });

@@ -3,34 +3,34 @@ import { expect } from "chai";
 import { ZeroAddress, ZeroHash, id, solidityPackedKeccak256 } from "ethers";
 import { ethers } from "hardhat";
 import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
-import type { RecordPage } from "../../../protocol/api/recordsApi";
+import type { EasAttestationPage } from "../../../protocol/api/easApi";
 import { EAS } from "../../../protocol/abi/eas";
 import { SCHEMA_REGISTRY } from "../../../protocol/abi/schemaRegistry";
-import { SCHEMAS, stepsOf, type Branch } from "../../../protocol/records/records";
-import type { Examined } from "../../../sdk/records/recordReader";
+import { SCHEMAS, stepsOf, type Branch } from "../../../protocol/eas/attestations";
+import type { Examined } from "../../../sdk/eas/easReader";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
 import { deployHome } from "../../support/scenes/deployment";
-import { recordScene, type RecordScene } from "../../support/scenes/recordScene";
+import { easScene, type EasScene } from "../../support/scenes/easScene";
 import { runIndex, type RunningIndex } from "../../support/scenes/runningIndex";
 
 const shapeOf = ({ steps, forks }: Branch): unknown[] => [...steps.map(({ uid }) => uid), ...forks.map(shapeOf)];
 
 describe("Records, in the index and for a reader who does not trust it", () => {
-  let [scene, endpoint, index] = [] as unknown as [RecordScene, InProcessEndpoint, RunningIndex];
+  let [scene, endpoint, index] = [] as unknown as [EasScene, InProcessEndpoint, RunningIndex];
   let [servedLogs, rejectedText] = ["", ""];
-  async function list(query: string): Promise<RecordPage> {
+  async function list(query: string): Promise<EasAttestationPage> {
     await index.reached(await ethers.provider.getBlockNumber());
-    return index.until<RecordPage>(`/records?${query}`, ({ isSyncing }) => !isSyncing);
+    return index.until<EasAttestationPage>(`/attestations?${query}`, ({ isSyncing }) => !isSyncing);
   }
   const uids = async (query: string) => (await list(`${query}&order=oldest`)).rows.map(({ uid }) => uid);
   /** @param claimed The answer of a hostile index; default: the real one's. */
   const examine = async (uid: string, claimed?: readonly string[]) => {
-    const hostile = async () => ({ rows: claimed?.map((each) => ({ uid: each })), isSyncing: false }) as RecordPage;
+    const hostile = async () => ({ rows: claimed?.map((each) => ({ uid: each })), isSyncing: false }) as EasAttestationPage;
     return (await (await scene.reader(claimed ? hostile : list)).examine(uid)) as Required<Examined>;
   };
 
   before(async () => {
-    scene = await recordScene(await loadFixture(deployHome));
+    scene = await easScene(await loadFixture(deployHome));
     endpoint = await startInProcessEndpoint((method, result) => {
       if (method === "eth_getLogs") servedLogs += JSON.stringify(result);
       if (method === "eth_call" && rejectedText && `${result}`.includes(Buffer.from(rejectedText).toString("hex")))
@@ -99,7 +99,7 @@ describe("Records, in the index and for a reader who does not trust it", () => {
       const expectShown = async (isShown: boolean): Promise<void> => {
         expect(await uids(`subject=${shop}&kind=${kind}`)).to.deep.equal(isShown ? [uid] : []);
         expect((await list(`document=${document}`)).withheld).to.deep.equal(isShown ? [] : [uid]);
-        expect((await index.request(`/records/${uid}`)).status).to.equal(isShown ? 200 : 404);
+        expect((await index.request(`/attestations/${uid}`)).status).to.equal(isShown ? 200 : 404);
         for (const each of [undefined, claimed]) expect((await examine(uid, each)).isWithheld).to.equal(!isShown);
       };
       await expectShown(false);
@@ -108,10 +108,10 @@ describe("Records, in the index and for a reader who does not trust it", () => {
       claimed.push(given);
       await revoke(farm, kind, uid);
       await expectShown(true);
-      expect(await index.get(`/records/${uid}`)).to.include({ revoked: await time.latest() });
+      expect(await index.get(`/attestations/${uid}`)).to.include({ revoked: await time.latest() });
       await (kind === "credit" ? revoke(shop, "consent", given) : time.increaseTo(expires));
       await expectShown(false);
-      const { rows } = await index.get<Page<IndexedEvent>>(`/events?subject=record:${uid}`);
+      const { rows } = await index.get<Page<IndexedEvent>>(`/events?subject=attestation:${uid}`);
       expect(rows.map(({ name }) => name)).to.deep.equal(["Revoked", "Attested"]);
       expect(JSON.stringify(rows)).not.to.contain(shop);
       expect(JSON.stringify(await index.get(`/events?address=${shop}&limit=100`))).not.to.contain(uid);
@@ -134,7 +134,7 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     await time.increaseTo(end);
     expect(await uids(`${query}&writers=certified`)).to.deep.equal([]);
     expect(await (await scene.reader()).isCertified(mill)).to.equal(false);
-    expect(await index.get(`/search?q=${all[0]}`)).to.deep.equal([{ kind: "records", id: all[0], label: "Record" }]);
+    expect(await index.get(`/search?q=${all[0]}`)).to.deep.equal([{ kind: "attestations", id: all[0], label: "Record" }]);
   });
 
   it("are read without other schemas' logs, and past malformed data", async () => {
@@ -154,7 +154,7 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     expect(await uids(`subject=${stranger}`)).to.deep.equal([honest]);
     expect([foreign, malformed].map((uid) => servedLogs.includes(uid))).to.deep.equal([false, true]);
     expect(await examine(malformed)).to.equal("unknown");
-    expect((await index.request("/records?lot=%00")).status).to.equal(400);
+    expect((await index.request("/attestations?lot=%00")).status).to.equal(400);
   });
 
   it("are read past more unreadable ones than are asked at once, which are tried again", async () => {
@@ -164,9 +164,9 @@ describe("Records, in the index and for a reader who does not trust it", () => {
     while (late.length < 17)
       late.push(await write(farm, { kind: "trace", lot: "late", text: rejectedText, subject: mill }));
     late.push(await step(mill, "late", undefined, late[0]));
-    await index.until(`/records/${await step(farm, "prompt")}`, Boolean);
-    expect((await index.get<RecordPage>("/records?lot=late")).rows).to.deep.equal([]);
+    await index.until(`/attestations/${await step(farm, "prompt")}`, Boolean);
+    expect((await index.get<EasAttestationPage>("/attestations?lot=late")).rows).to.deep.equal([]);
     rejectedText = "";
-    await index.until<RecordPage>("/records?lot=late", ({ rows }) => rows.length === late.length);
+    await index.until<EasAttestationPage>("/attestations?lot=late", ({ rows }) => rows.length === late.length);
   });
 });

@@ -3,27 +3,27 @@ import { expect } from "chai";
 import { ZeroAddress, ZeroHash, id, toUtf8Bytes } from "ethers";
 import { fieldsOf } from "../../protocol/contractAbi";
 import { EAS } from "../../protocol/abi/eas";
-import { type Attestation } from "../../protocol/records/eas";
+import { type RawAttestation } from "../../protocol/eas/eas";
 import {
   SCHEMAS,
   appliesFrom,
   encodeAttest,
   faultOf,
-  recordOf,
-  type RecordContent,
-  type RecordKind,
-} from "../../protocol/records/records";
-import { salted, unsalted } from "../../protocol/records/saltedFile";
+  decodeAttestation,
+  type AttestationContent,
+  type AttestationKind,
+} from "../../protocol/eas/attestations";
+import { salted, unsalted } from "../../protocol/eas/saltedFile";
 
 interface Vector {
-  readonly content: RecordContent;
+  readonly content: AttestationContent;
   readonly answer: string;
   readonly sdk: Record<"uid" | "attester" | "schema" | "calldata", string> & { time: number; values: unknown[] };
 }
 
 const { records } = JSON.parse(readFileSync("test/vectors/easSdk.json", "utf8")) as { records: Vector[] };
 const decoded = (answer: string) => fieldsOf(EAS.decodeReturned("getAttestation", answer));
-const sample = (kind: RecordKind): Attestation => decoded(records.find(({ content }) => content.kind === kind)!.answer);
+const sample = (kind: AttestationKind): RawAttestation => decoded(records.find(({ content }) => content.kind === kind)!.answer);
 
 describe("Records", () => {
   it("are read and written as by EAS's own SDK", () => {
@@ -32,7 +32,7 @@ describe("Records", () => {
       const { text, encoded } = SCHEMAS[content.kind];
       expect([text, encoded.map((field) => content[field] ?? ZeroHash)]).to.deep.equal([sdk.schema, sdk.values]);
       expect(encodeAttest(content)).to.equal(sdk.calldata);
-      expect(recordOf(decoded(answer))).to.deep.equal({
+      expect(decodeAttestation(decoded(answer))).to.deep.equal({
         ...content,
         uid: sdk.uid,
         writer: sdk.attester.toLowerCase(),
@@ -43,7 +43,7 @@ describe("Records", () => {
 
   it("are ignored unless they have exactly their kind's form", () => {
     const { data } = sample("trace");
-    const changes: readonly (readonly [RecordKind, Partial<Attestation>])[] = [
+    const changes: readonly (readonly [AttestationKind, Partial<RawAttestation>])[] = [
       ...["0x", `${data}00`, data.slice(0, -64), `0x${"ff".repeat(224)}`].map(
         (each) => ["trace", { data: each }] as const,
       ),
@@ -58,7 +58,7 @@ describe("Records", () => {
       ["consent", { revocable: false }],
       ["consent", { refUID: ZeroHash }],
     ];
-    expect(changes.filter(([kind, change]) => recordOf({ ...sample(kind), ...change }))).to.deep.equal([]);
+    expect(changes.filter(([kind, change]) => decodeAttestation({ ...sample(kind), ...change }))).to.deep.equal([]);
   });
 
   it("have texts of bounded length, without invisible characters", () => {
@@ -69,7 +69,7 @@ describe("Records", () => {
   });
 
   it("never date a notice back", () => {
-    const notice = recordOf(sample("notice"))!;
+    const notice = decodeAttestation(sample("notice"))!;
     expect([appliesFrom(notice), appliesFrom({ ...notice, validFrom: 1 })]).to.deep.equal([4_000_000_000, notice.time]);
   });
 

@@ -1,11 +1,11 @@
-import { isInForce, type RecordKind, type WrittenRecord } from "../../../protocol/records/records";
+import { isInForce, type AttestationKind, type EasAttestation } from "../../../protocol/eas/attestations";
 import { Address } from "../explorer/parts";
 import { t } from "../ui/language";
 import { Badge } from "../ui/parts";
 import { momentText } from "../ui/text";
-import type { Marks } from "./records";
+import type { Marks } from "./attestations";
 
-export const KINDS: Readonly<Record<RecordKind, string>> = {
+export const KINDS: Readonly<Record<AttestationKind, string>> = {
   trace: t("Trace of a lot"),
   notice: t("Public notice"),
   credit: t("Credit record"),
@@ -21,22 +21,22 @@ export const Writer = ({ writer, isCertified }: { readonly writer: string; reado
 );
 
 /** Marks a record that is no longer in force. */
-export const Ended = ({ record, now }: { readonly record: WrittenRecord; readonly now: number }) =>
-  !isInForce(record, now) && (
-    <Badge word="failed" text={record.revoked ? t("revoked by its writer") : t("no longer valid")} />
+export const Ended = ({ attestation, now }: { readonly attestation: EasAttestation; readonly now: number }) =>
+  !isInForce(attestation, now) && (
+    <Badge word="failed" text={attestation.revoked ? t("revoked by its writer") : t("no longer valid")} />
   );
 
-export const RecordLink = ({ record: { uid, kind, lot, text } }: { readonly record: WrittenRecord }) => (
-  <a href={`/records/${uid}`}>
+export const AttestationLink = ({ attestation: { uid, kind, lot, text } }: { readonly attestation: EasAttestation }) => (
+  <a href={`/attestations/${uid}`}>
     <bdi>{lot === undefined ? (text ?? KINDS[kind]) : `${lot}: ${text}`}</bdi>
   </a>
 );
 
 /** Says who has written a record, and when. */
-export const Byline = ({ record, marks }: { readonly record: WrittenRecord; readonly marks: Marks }) => (
+export const Byline = ({ attestation, marks }: { readonly attestation: EasAttestation; readonly marks: Marks }) => (
   <div class="byline">
-    <Writer writer={record.writer} isCertified={marks.certified.includes(record.writer)} />{" "}
-    <span class="muted ago">{momentText(record.time)}</span> <Ended record={record} now={marks.now} />
+    <Writer writer={attestation.writer} isCertified={marks.certified.includes(attestation.writer)} />{" "}
+    <span class="muted ago">{momentText(attestation.time)}</span> <Ended attestation={attestation} now={marks.now} />
   </div>
 );
 

@@ -58,20 +58,20 @@ describe("Three firms", () => {
       await page.getByLabel("Next writer: ").fill(next);
       return write(page, "Write the step", warning);
     };
-    await farm.goto("/records/new");
+    await farm.goto("/attestations/new");
     await farm.getByLabel("Name of the lot").fill("RICE-12");
     await farm.getByLabel("Document").setInputFiles(fileOf("report.txt", REPORT));
     await audit(farm, "records-new");
     await mill.goto(await step(farm, "Harvested", millAddress, REGISTERS));
-    const seeded = (await playground()).seedCommerce("records");
+    const seeded = (await playground()).seedCommerce("attestations");
     await shop.goto(await step(mill, "Milled", shopAddress));
     await step(shop, "On the shelf", "");
 
-    await buyer.goto("/records");
+    await buyer.goto("/attestations");
     await drop(buyer, "report.txt", REPORT);
     await shows(buyer, "RICE-12: Harvested");
     await seeded;
-    await audit(buyer, "records");
+    await audit(buyer, "attestations");
     await link(buyer, "RICE-12: Harvested").click();
     await shows(buyer, "The trace ends here.");
     expect(await buyer.locator(".trace li > a").allInnerTexts()).to.deep.equal(["Harvested", "Milled", "On the shelf"]);
@@ -89,7 +89,7 @@ describe("Three firms", () => {
   });
 
   it("share a credit record while its subject consents", async () => {
-    await farm.goto("/records/new");
+    await farm.goto("/attestations/new");
     await farm.getByLabel("Kind of record").selectOption("credit");
     await farm.getByLabel("About whom").fill(shopAddress);
     await farm.getByLabel("Its document").setInputFiles(fileOf("credit.txt", "Pays on time."));
@@ -110,7 +110,7 @@ describe("Three firms", () => {
   });
 
   it("publish a notice, and find a certified writer's lot by its name", async () => {
-    await farm.goto("/records/new");
+    await farm.goto("/attestations/new");
     await farm.getByLabel("Kind of record").selectOption("notice");
     await farm.getByLabel("Title of the notice").fill("New prices");
     await farm.getByLabel("Its document").setInputFiles(fileOf("prices.txt", "Rice: 2"));
@@ -118,7 +118,7 @@ describe("Three firms", () => {
     await write(farm, "Publish the notice");
     await shows(farm, "31 January 2999");
 
-    await mill.goto("/records?lot=TEA-7");
+    await mill.goto("/attestations?lot=TEA-7");
     await shows(mill, "TEA-7: Picked");
     await link(mill, /^TEA-7/).click();
     await mill.locator(".trace").getByText("certified writer").waitFor(SLOW);

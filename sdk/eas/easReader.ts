@@ -1,32 +1,32 @@
 import { ZeroHash, toBeHex } from "ethers";
 import type { AbiTypes, Args, ContractAbi, FunctionName, Returned } from "../../protocol/contractAbi";
 import { QSC_FACTORY } from "../../protocol/abi/qscFactory";
-import type { RecordPage } from "../../protocol/api/recordsApi";
+import type { EasAttestationPage } from "../../protocol/api/easApi";
 import { EAS } from "../../protocol/abi/eas";
 import { SCHEMA_REGISTRY } from "../../protocol/abi/schemaRegistry";
-import * as format from "../../protocol/records/records";
-import type { Branch, RecordKind, WrittenRecord } from "../../protocol/records/records";
+import * as format from "../../protocol/eas/attestations";
+import type { Branch, AttestationKind, EasAttestation } from "../../protocol/eas/attestations";
 
 /** More than one line can have, so a longer trace shows a fork among these. */
 const MAX_LISTED = 100;
 
-export interface RecordSource {
+export interface EasSource {
   readonly eas: string;
   /** Address of `QSCFactory`. */
   readonly factory: string;
   /** The chain's time, in Unix seconds. */
   readonly now: number;
   call(to: string, data: string): Promise<string>;
-  /** Asks an index's `/api/records`; absent: no later steps, forks or consents are found. */
-  readonly list?: ((query: string) => Promise<RecordPage>) | undefined;
+  /** Asks an index's `/api/attestations`; absent: no later steps, forks or consents are found. */
+  readonly list?: ((query: string) => Promise<EasAttestationPage>) | undefined;
 }
 
 /** A record that counts, with the records around it. */
 export interface Examined {
-  readonly record: WrittenRecord;
+  readonly attestation: EasAttestation;
   readonly trace?: Branch;
   /** The subject's consents that are in force. */
-  readonly consents: readonly WrittenRecord[];
+  readonly consents: readonly EasAttestation[];
   /** True if it needs a consent, and has none. */
   readonly isWithheld: boolean;
   /** The index's list of steps or consents: `cut` after 100, or `behind` the chain. */
@@ -34,13 +34,13 @@ export interface Examined {
 }
 
 /** Reads records from the chain, each once. An index only suggests ids, so it can hide a record but not forge one. */
-export class RecordReader {
+export class EasReader {
   private readonly responses = new Map<string, Promise<string>>();
 
-  constructor(readonly source: RecordSource) {}
+  constructor(readonly source: EasSource) {}
 
-  async record(uid: string): Promise<WrittenRecord | undefined> {
-    return format.recordOf(await this.view(this.source.eas, EAS, "getAttestation", uid));
+  async attestation(uid: string): Promise<EasAttestation | undefined> {
+    return format.decodeAttestation(await this.view(this.source.eas, EAS, "getAttestation", uid));
   }
 
   async isCertified(writer: string): Promise<boolean> {
@@ -49,7 +49,7 @@ export class RecordReader {
   }
 
   /** Has `send` register a kind's schema, unless anybody has done so before or meanwhile. */
-  async register(kind: RecordKind, send: (call: Record<"to" | "data", string>) => Promise<unknown>): Promise<void> {
+  async register(kind: AttestationKind, send: (call: Record<"to" | "data", string>) => Promise<unknown>): Promise<void> {
     const to = await this.view(this.source.eas, EAS, "getSchemaRegistry");
     const isMissing = async (): Promise<boolean> => {
       this.responses.clear();
@@ -62,11 +62,11 @@ export class RecordReader {
   }
 
   /** Returns all that a record refers to, the oldest first, and itself; undefined if one does not follow the one before. */
-  async lineOf(record: WrittenRecord): Promise<readonly [WrittenRecord, ...WrittenRecord[]] | undefined> {
-    const line: [WrittenRecord, ...WrittenRecord[]] = [record];
+  async lineOf(attestation: EasAttestation): Promise<readonly [EasAttestation, ...EasAttestation[]] | undefined> {
+    const line: [EasAttestation, ...EasAttestation[]] = [attestation];
     while (line[0].refersTo !== undefined) {
-      const earlier = await this.record(line[0].refersTo);
-      if (!earlier || !format.follows(line[0], earlier) || line.length === format.RECORD_LIMITS.stepsInLine)
+      const earlier = await this.attestation(line[0].refersTo);
+      if (!earlier || !format.follows(line[0], earlier) || line.length === format.ATTESTATION_LIMITS.stepsInLine)
         return undefined;
       line.unshift(earlier);
     }
@@ -75,36 +75,36 @@ export class RecordReader {
 
   /** Examines a record; a consent's id leads to its record. `stray` is a step or consent that does not follow what it refers to. */
   async examine(uid: string): Promise<Examined | "unknown" | "stray"> {
-    const asked = await this.record(uid);
+    const asked = await this.attestation(uid);
     if (asked === undefined) return "unknown";
     const line = await this.lineOf(asked);
     if (line === undefined) return "stray";
     const [first] = line;
-    const plain = { record: asked, consents: [], isWithheld: false, listing: "whole" } as const;
+    const plain = { attestation: asked, consents: [], isWithheld: false, listing: "whole" } as const;
     if (first.kind === "notice") return plain;
     if (first.kind === "trace") {
       const query = `origin=${first.writer}&lot=${encodeURIComponent(first.lot ?? "")}`;
-      const { records, listing } = await this.listed(query, line);
-      return { ...plain, trace: format.traceOf(first, records), listing };
+      const { attestations, listing } = await this.listed(query, line);
+      return { ...plain, trace: format.traceOf(first, attestations), listing };
     }
-    const isConsent = (each: WrittenRecord) => format.follows(each, first) && format.isInForce(each, this.source.now);
-    const { records, listing } = await this.listed(`kind=consent&refersTo=${first.uid}`, line.filter(isConsent));
-    const consents = records.filter(isConsent);
-    return { record: first, consents, isWithheld: consents.length === 0, listing };
+    const isConsent = (each: EasAttestation) => format.follows(each, first) && format.isInForce(each, this.source.now);
+    const { attestations, listing } = await this.listed(`kind=consent&refersTo=${first.uid}`, line.filter(isConsent));
+    const consents = attestations.filter(isConsent);
+    return { attestation: first, consents, isWithheld: consents.length === 0, listing };
   }
 
   /** Reads the records that the index lists, and adds those that it should list. */
-  private async listed(query: string, known: readonly WrittenRecord[]) {
+  private async listed(query: string, known: readonly EasAttestation[]) {
     const page = await this.source
       .list?.(`${query}&order=oldest&limit=${MAX_LISTED}`)
       .then((told) => ({ ...told, uids: new Set(told.rows.slice(0, MAX_LISTED).map(({ uid }) => toBeHex(uid, 32))) }))
       .catch(() => undefined);
     const listed = page?.uids ?? new Set<string>();
     const missing = known.filter(({ uid }) => !listed.has(uid));
-    const found = await Promise.all([...listed].map((uid) => this.record(uid)));
+    const found = await Promise.all([...listed].map((uid) => this.attestation(uid)));
     const isBehind = page === undefined || page.isSyncing || missing.length > 0;
     const listing: Examined["listing"] = page?.next ? "cut" : isBehind ? "behind" : "whole";
-    return { records: [...found.filter((each) => each !== undefined), ...missing], listing };
+    return { attestations: [...found.filter((each) => each !== undefined), ...missing], listing };
   }
 
   private async view<Abi extends AbiTypes, Name extends FunctionName<Abi>>(

@@ -1,7 +1,7 @@
-import type { RecordPage } from "../../../protocol/api/recordsApi";
-import { attestedIn } from "../../../protocol/records/eas";
-import * as format from "../../../protocol/records/records";
-import { RecordReader } from "../../../sdk/records/recordReader";
+import type { EasAttestationPage } from "../../../protocol/api/easApi";
+import { attestedIn } from "../../../protocol/eas/eas";
+import * as format from "../../../protocol/eas/attestations";
+import { EasReader } from "../../../sdk/eas/easReader";
 import { simulate, timeOf } from "../chain/chain";
 import { askLists } from "../chain/events";
 import { HolderError } from "../chain/holderError";
@@ -22,7 +22,7 @@ interface Draft {
   readonly label: string;
   readonly effect: string;
   readonly warning?: string | false;
-  readonly content: format.RecordContent;
+  readonly content: format.AttestationContent;
   readonly subject?: Account | undefined;
   /** Runs after the review, before anything is signed. */
   readonly onConfirmed?: () => void;
@@ -30,14 +30,14 @@ interface Draft {
 
 const easOf = ({ home }: Site): string => home.optional?.EAS ?? "";
 
-const listRecords = (site: Site, query: string) => askLists<RecordPage>(site, `/api/records?${query}`);
+const listAttestations = (site: Site, query: string) => askLists<EasAttestationPage>(site, `/api/attestations?${query}`);
 
-async function readerOf(site: Site): Promise<RecordReader> {
+async function readerOf(site: Site): Promise<EasReader> {
   const { home, contracts } = site;
-  return new RecordReader({
+  return new EasReader({
     ...{ eas: easOf(site), factory: contracts.QSCFactory, now: Number(await timeOf(home)) },
     call: (to, data) => simulate(home, { chainId: home.chainId, to, data }),
-    list: (query) => listRecords(site, query),
+    list: (query) => listAttestations(site, query),
   });
 }
 
@@ -47,26 +47,26 @@ export interface Marks {
   readonly certified: readonly string[];
 }
 
-async function marksOf(reader: RecordReader, records: readonly format.WrittenRecord[]): Promise<Marks> {
+async function marksOf(reader: EasReader, attestations: readonly format.EasAttestation[]): Promise<Marks> {
   const found = await Promise.all(
-    records.map(async ({ writer }) => ((await reader.isCertified(writer)) ? [writer] : [])),
+    attestations.map(async ({ writer }) => ((await reader.isCertified(writer)) ? [writer] : [])),
   );
   return { now: reader.source.now, certified: found.flat() };
 }
 
 /** Reads a record with its trace or its consents. */
-export async function readRecord(site: Site, uid: string) {
+export async function readAttestation(site: Site, uid: string) {
   const reader = await readerOf(site);
   const found = await reader.examine(uid);
   if (typeof found === "string") return found;
-  const records = found.trace ? format.stepsOf(found.trace) : [found.record];
-  const depth = (await reader.lineOf(found.record))?.length ?? 0;
-  return { ...found, records, depth, marks: await marksOf(reader, records) };
+  const attestations = found.trace ? format.stepsOf(found.trace) : [found.attestation];
+  const depth = (await reader.lineOf(found.attestation))?.length ?? 0;
+  return { ...found, attestations, depth, marks: await marksOf(reader, attestations) };
 }
-export type ReadRecord = Exclude<Awaited<ReturnType<typeof readRecord>>, string>;
+export type AttestationDetails = Exclude<Awaited<ReturnType<typeof readAttestation>>, string>;
 
 /** Says why a record has no consent: there may be one that the index has not listed. */
-export const noConsentText = (listing: ReadRecord["listing"]): string =>
+export const noConsentText = (listing: AttestationDetails["listing"]): string =>
   listing === "whole"
     ? t("None found: this site shows it only to its writer and its subject.")
     : t("Not known: the index does not answer in full.");
@@ -76,20 +76,20 @@ export const noConsentText = (listing: ReadRecord["listing"]): string =>
  * writers, and the first ones of all.
  */
 export async function findByFile(site: Site, hash: string) {
-  const first = (writers: string) => listRecords(site, `document=${hash}&writers=${writers}&order=oldest&limit=5`);
+  const first = (writers: string) => listAttestations(site, `document=${hash}&writers=${writers}&order=oldest&limit=5`);
   const [reader, certified, all] = await Promise.all([readerOf(site), first("certified"), first("all")]);
   const uids = [certified, all].flatMap(({ rows, withheld = [] }) => [...rows.map(({ uid }) => uid), ...withheld]);
   const check = async (uid: string) => {
-    const record = await reader.record(uid);
-    if (record?.document !== hash || record.kind === "consent") return [];
+    const attestation = await reader.attestation(uid);
+    if (attestation?.document !== hash || attestation.kind === "consent") return [];
     // A step only says that its writer has recorded the file; its own page checks the trace.
-    const found = format.needsConsent(record.kind) ? await reader.examine(uid) : { record, isWithheld: false };
+    const found = format.needsConsent(attestation.kind) ? await reader.examine(uid) : { attestation, isWithheld: false };
     return typeof found === "string" ? [] : [found];
   };
   const matches = (await Promise.all([...new Set(uids)].map(check))).flat();
   const marks = await marksOf(
     reader,
-    matches.map(({ record }) => record),
+    matches.map(({ attestation }) => attestation),
   );
   return { matches, marks, hasMore: all.next !== undefined, isSyncing: all.isSyncing };
 }
@@ -97,10 +97,10 @@ export async function findByFile(site: Site, hash: string) {
 /** Returns a warning if the index has a step in the place of a new one, or does not answer. */
 export async function forkWarning(
   { site, address }: Holder,
-  { lot = "", refersTo }: format.RecordContent,
+  { lot = "", refersTo }: format.AttestationContent,
 ): Promise<string | false> {
   const place = refersTo ? `refersTo=${refersTo}` : `origin=${address}&lot=${encodeURIComponent(lot)}`;
-  const found = await listRecords(site, `${place}&limit=1`).catch(() => undefined);
+  const found = await listAttestations(site, `${place}&limit=1`).catch(() => undefined);
   if (found === undefined)
     return t("The index does not answer. If you have written this step before, this one is a fork.");
   return (
@@ -109,12 +109,12 @@ export async function forkWarning(
 }
 
 /** Writes a record and returns its id. The first writer of a kind registers its schema. Throws HolderError. */
-export async function writeRecord(holder: Holder, draft: Draft): Promise<string> {
+export async function writeAttestation(holder: Holder, draft: Draft): Promise<string> {
   const [{ site }, { label, effect, warning, subject }] = [holder, draft];
   const [content, { chainId }] = [{ ...draft.content, subject: subject?.address }, site.home];
   const [fault, reader] = [format.faultOf(content), await readerOf(site)];
   if (fault !== undefined || (content.expires ?? Infinity) <= reader.source.now)
-    throw new HolderError("BAD_RECORD", FAULTS[fault ?? ""] ?? t("Choose a day in the future, or none."));
+    throw new HolderError("BAD_ATTESTATION", FAULTS[fault ?? ""] ?? t("Choose a day in the future, or none."));
   await reader.register(content.kind, (call) => {
     const terms = {
       effect: t("You are the first to write this kind of record. This registers its format, once for everybody."),
@@ -137,8 +137,8 @@ export async function revoke(
   holder: Holder,
   label: string,
   effect: string,
-  records: readonly format.WrittenRecord[],
+  attestations: readonly format.EasAttestation[],
 ): Promise<void> {
-  const call = { chainId: holder.site.home.chainId, to: easOf(holder.site), data: format.encodeRevoke(records) };
+  const call = { chainId: holder.site.home.chainId, to: easOf(holder.site), data: format.encodeRevoke(attestations) };
   await transact(holder, { label, call, terms: { effect } });
 }

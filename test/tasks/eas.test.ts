@@ -2,22 +2,22 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { fileRecorder } from "../../deploy/record/record";
-import { RECORD_KINDS } from "../../protocol/records/records";
+import { ATTESTATION_KINDS } from "../../protocol/eas/attestations";
 import { buyName } from "../support/scenes/buyName";
-import { recordScene, type RecordScene } from "../support/scenes/recordScene";
+import { easScene, type EasScene } from "../support/scenes/easScene";
 import { temporaryFolder } from "../support/temporaryFolder";
 import { afresh, recordingSay, errorMessageOf, run, running, type TasksFixture } from "./support";
 
 describe("The tasks of records", () => {
-  let [fixture, scene, file] = [] as unknown as [TasksFixture, RecordScene, string];
+  let [fixture, scene, file] = [] as unknown as [TasksFixture, EasScene, string];
   const ask = (from: string, name: string, args: object) =>
-    run<string>(fixture.file, `record:${name}`, { from, ...args });
+    run<string>(fixture.file, `eas:${name}`, { from, ...args });
   const show = async (args: object): Promise<string> =>
-    (await recordingSay(() => run<object>(fixture.file, "record:show", { ...args, quiet: false }))).lines.join("\n");
+    (await recordingSay(() => run<object>(fixture.file, "eas:show", { ...args, quiet: false }))).lines.join("\n");
 
   beforeEach(async () => {
     fixture = await afresh(running);
-    scene = await recordScene(fixture.deployment, ["notice"]);
+    scene = await easScene(fixture.deployment, ["notice"]);
     await fileRecorder(fixture.file).save(scene.record);
     file = join(temporaryFolder("records-"), "report.txt");
     writeFileSync(file, "Repaid on time");
@@ -35,7 +35,7 @@ describe("The tasks of records", () => {
     });
     await ask(scene.farm, "schemas", {});
     const sent: unknown[] = [];
-    for (const kind of RECORD_KINDS) await reader.register(kind, async (call) => sent.push(call));
+    for (const kind of ATTESTATION_KINDS) await reader.register(kind, async (call) => sent.push(call));
     expect(sent).to.deep.equal([]);
   });
 

@@ -1,12 +1,12 @@
 import * as z from "zod";
-import { RECORD_KINDS } from "../records/records";
+import { ATTESTATION_KINDS } from "../eas/attestations";
 import { address, hash, pageOf, time } from "./indexApi";
 
 /* The index's answers about records. Pages import their types only. */
 
-export const recordSchema = z.object({
+export const attestationSchema = z.object({
   uid: hash.describe("The attestation's id in EAS."),
-  kind: z.enum(RECORD_KINDS),
+  kind: z.enum(ATTESTATION_KINDS),
   writer: address,
   isCertified: z.boolean().describe("True while the writer has a certificate of QSCFactory."),
   time,
@@ -24,13 +24,13 @@ export const recordSchema = z.object({
   expires: time.optional(),
   revoked: time.optional(),
 });
-export type IndexedRecord = z.infer<typeof recordSchema>;
+export type IndexedAttestation = z.infer<typeof attestationSchema>;
 
-export const recordPageSchema = pageOf(recordSchema).extend({
+export const attestationPageSchema = pageOf(attestationSchema).extend({
   isSyncing: z.boolean().describe("True while new attestations wait to be read, so that rows may be missing."),
   withheld: z
     .array(hash)
     .optional()
     .describe("In a search by `document`: the first records that lack their subject's consent."),
 });
-export type RecordPage = z.infer<typeof recordPageSchema>;
+export type EasAttestationPage = z.infer<typeof attestationPageSchema>;

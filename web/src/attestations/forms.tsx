@@ -1,8 +1,8 @@
 import { useSignal, type Signal } from "@preact/signals";
 import { hexlify, randomBytes } from "ethers";
 import { useLocation } from "preact-iso/router";
-import { isInForce, tidyText, type RecordKind, type WrittenRecord } from "../../../protocol/records/records";
-import { SALTED_ENDING, salted, unsalted } from "../../../protocol/records/saltedFile";
+import { isInForce, tidyText, type AttestationKind, type EasAttestation } from "../../../protocol/eas/attestations";
+import { SALTED_ENDING, salted, unsalted } from "../../../protocol/eas/saltedFile";
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import { HolderError } from "../chain/holderError";
 import { resolveAccount } from "../chain/receiver";
@@ -14,7 +14,7 @@ import { isSameAddress } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { dropped } from "./FileDrop";
 import { KINDS } from "./parts";
-import { forkWarning, revoke, writeRecord, type ReadRecord } from "./records";
+import { forkWarning, revoke, writeAttestation, type AttestationDetails } from "./attestations";
 
 const useFile = () => useSignal<File | undefined>(undefined);
 const documentOf = async ({ value }: Signal<File | undefined>) => value && (await hashFile(value)).hash;
@@ -26,13 +26,13 @@ const secondsOf = ({ value }: Signal<string>, time: string) =>
 /** Returns a function that writes a record and opens its page. */
 function useWriting() {
   const { route } = useLocation();
-  return async (...given: Parameters<typeof writeRecord>) => route(`/records/${await writeRecord(...given)}`, true);
+  return async (...given: Parameters<typeof writeAttestation>) => route(`/attestations/${await writeAttestation(...given)}`, true);
 }
 
-export const NewRecord = () => <HolderFrame title={t("Write a record")} back="/records" Content={Choice} />;
+export const NewAttestation = () => <HolderFrame title={t("Write a record")} back="/attestations" Content={Choice} />;
 
 function Choice({ holder }: HolderProps) {
-  const kind = useSignal<RecordKind>("trace");
+  const kind = useSignal<AttestationKind>("trace");
   return (
     <div class="column">
       <SelectField
@@ -55,7 +55,7 @@ function Choice({ holder }: HolderProps) {
 }
 
 /** The form for the first step of a lot, or for the one after `previous`. */
-export function StepForm({ holder, previous }: HolderProps & { readonly previous?: WrittenRecord }) {
+export function StepForm({ holder, previous }: HolderProps & { readonly previous?: EasAttestation }) {
   const [name, words, next] = [useSignal(previous?.lot ?? ""), useSignal(""), useSignal("")];
   const [file, write, label] = [useFile(), useWriting(), t("Write the step")];
   const action = async (): Promise<void> => {
@@ -114,7 +114,7 @@ async function saltedCopy(file: HashedFile): Promise<HashedFile> {
   return { name: file.name + SALTED_ENDING, content, hash: await sha256Of(content) };
 }
 
-function PersonalForm({ holder, kind }: HolderProps & { readonly kind: RecordKind }) {
+function PersonalForm({ holder, kind }: HolderProps & { readonly kind: AttestationKind }) {
   const [about, day, file, write] = [useSignal(""), useSignal(""), useFile(), useWriting()];
   const action = async (): Promise<void> => {
     const subject = await resolveAccount(holder.site, about.value);
@@ -141,12 +141,12 @@ function PersonalForm({ holder, kind }: HolderProps & { readonly kind: RecordKin
 /** The subject's consent and its withdrawal, and the writer's revocation. */
 export function PersonalActions({
   holder,
-  found: { record, consents, isWithheld, marks },
-}: HolderProps & { readonly found: ReadRecord }) {
+  found: { attestation, consents, isWithheld, marks },
+}: HolderProps & { readonly found: AttestationDetails }) {
   const [day, write, label] = [useSignal(""), useWriting(), t("Consent to show it")];
-  const [isSubject, isWriter] = [record.subject, record.writer].map((each) => isSameAddress(each, holder.address));
+  const [isSubject, isWriter] = [attestation.subject, attestation.writer].map((each) => isSameAddress(each, holder.address));
   const consent = async (): Promise<void> => {
-    const { uid, document } = record;
+    const { uid, document } = attestation;
     if (dropped.value?.hash !== document)
       throw new HolderError(
         "FILE_NOT_CHECKED",
@@ -159,12 +159,12 @@ export function PersonalActions({
       content: { kind: "consent", refersTo: uid, document, expires: secondsOf(day, "23:59:59") },
     });
   };
-  const revocation = (words: string, effect: string, records: readonly WrittenRecord[]) => (
-    <ActionForm key={words} label={words} action={() => revoke(holder, words, effect, records)} />
+  const revocation = (words: string, effect: string, attestations: readonly EasAttestation[]) => (
+    <ActionForm key={words} label={words} action={() => revoke(holder, words, effect, attestations)} />
   );
   return (
     <>
-      {isSubject && isWithheld && isInForce(record, marks.now) && (
+      {isSubject && isWithheld && isInForce(attestation, marks.now) && (
         <ActionForm look="primary" label={label} action={consent}>
           <DayField label={t("Last day, if there is one")} value={day} />
         </ActionForm>
@@ -177,8 +177,8 @@ export function PersonalActions({
           consents,
         )}
       {isWriter &&
-        isInForce(record, marks.now) &&
-        revocation(t("Revoke the record"), t("Marks the record as revoked, for good."), [record])}
+        isInForce(attestation, marks.now) &&
+        revocation(t("Revoke the record"), t("Marks the record as revoked, for good."), [attestation])}
     </>
   );
 }

@@ -2,7 +2,7 @@ import { EAS, type EASAbi } from "../abi/eas";
 import type { Returned } from "../contractAbi";
 
 /** The result of `getAttestation`. All fields are zero for an unknown id. */
-export type Attestation = Returned<EASAbi, "getAttestation">;
+export type RawAttestation = Returned<EASAbi, "getAttestation">;
 
 interface Log {
   readonly address: string;

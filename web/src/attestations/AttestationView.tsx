@@ -1,5 +1,5 @@
-import { RECORD_LIMITS, appliesFrom, isInForce, needsConsent, type Branch } from "../../../protocol/records/records";
-import { SALTED_ENDING, unsalted } from "../../../protocol/records/saltedFile";
+import { ATTESTATION_LIMITS, appliesFrom, isInForce, needsConsent, type Branch } from "../../../protocol/eas/attestations";
+import { SALTED_ENDING, unsalted } from "../../../protocol/eas/saltedFile";
 import { currentHolder } from "../account/holder";
 import { SiteFrame } from "../account/HolderFrame";
 import type { Site } from "../chain/site";
@@ -14,10 +14,10 @@ import { momentText, shortHex } from "../ui/text";
 import { FileDrop, dropped } from "./FileDrop";
 import { PersonalActions, StepForm } from "./forms";
 import { Byline, Caution, KINDS } from "./parts";
-import { noConsentText, readRecord, type ReadRecord } from "./records";
+import { noConsentText, readAttestation, type AttestationDetails } from "./attestations";
 
 interface Props {
-  readonly found: ReadRecord;
+  readonly found: AttestationDetails;
 }
 
 /** An index can leave steps out, so even its whole list is only its word. */
@@ -35,15 +35,15 @@ const NOT_SHOWN = {
 };
 
 /** One record as the chain has it, with its trace or its consent. */
-export function RecordView({ site, uid }: { readonly site: Site; readonly uid: string }) {
-  const query = useCachedQuery(`record ${uid}`, () => readRecord(site, uid), {
+export function AttestationView({ site, uid }: { readonly site: Site; readonly uid: string }) {
+  const query = useCachedQuery(`record ${uid}`, () => readAttestation(site, uid), {
     topics: ["index", uid],
     everyMs: (found) => (typeof found === "object" && found.listing === "behind" ? SOON_MS : MINUTE_MS),
   });
   const found = query.value;
-  const title = typeof found === "object" && maySee(found) ? KINDS[found.record.kind] : t("A record");
+  const title = typeof found === "object" && maySee(found) ? KINDS[found.attestation.kind] : t("A record");
   return (
-    <SiteFrame title={title} back="/records">
+    <SiteFrame title={title} back="/attestations">
       <div class="column">
         <Age of={query} />
         {found === undefined ? (
@@ -62,21 +62,21 @@ export function RecordView({ site, uid }: { readonly site: Site; readonly uid: s
 
 const ownAddress = (): string => currentHolder.value?.address.toLowerCase() ?? "";
 
-const maySee = ({ isWithheld, record }: ReadRecord): boolean =>
-  !isWithheld || [record.writer, record.subject].includes(ownAddress());
+const maySee = ({ isWithheld, attestation }: AttestationDetails): boolean =>
+  !isWithheld || [attestation.writer, attestation.subject].includes(ownAddress());
 
 function Shown({ found }: Props) {
-  const [{ record, trace }, holder] = [found, currentHolder.value];
+  const [{ attestation, trace }, holder] = [found, currentHolder.value];
   const link = location.origin + location.pathname;
   return (
     <>
       {trace ? <Trace found={found} trace={trace} /> : <Fields found={found} />}
       <FileDrop />
       <div role="status">{dropped.value && <Verdict found={found} file={dropped.value} />}</div>
-      {holder && needsConsent(record.kind) && <PersonalActions holder={holder} found={found} />}
-      {holder && trace && record.subject === ownAddress() && found.depth < RECORD_LIMITS.stepsInLine && (
+      {holder && needsConsent(attestation.kind) && <PersonalActions holder={holder} found={found} />}
+      {holder && trace && attestation.subject === ownAddress() && found.depth < ATTESTATION_LIMITS.stepsInLine && (
         <Section title={t("You are named as the next writer")}>
-          <StepForm holder={holder} previous={record} />
+          <StepForm holder={holder} previous={attestation} />
         </Section>
       )}
       <Section title={t("Link to this record")}>
@@ -90,8 +90,8 @@ function Shown({ found }: Props) {
   );
 }
 
-function Fields({ found: { record, marks, consents, isWithheld, listing } }: Props) {
-  const { kind, text, subject, expires, document } = record;
+function Fields({ found: { attestation, marks, consents, isWithheld, listing } }: Props) {
+  const { kind, text, subject, expires, document } = attestation;
   const until = Math.max(...consents.map((consent) => consent.expires ?? Infinity));
   const given = Number.isFinite(until)
     ? t("Given until {time}", { time: momentText(until) })
@@ -103,12 +103,12 @@ function Fields({ found: { record, marks, consents, isWithheld, listing } }: Pro
           <bdi>{text}</bdi>
         </h2>
       )}
-      <Byline record={record} marks={marks} />
+      <Byline attestation={attestation} marks={marks} />
       <Details
         of={{
-          [t("Writer")]: <code>{record.writer}</code>,
+          [t("Writer")]: <code>{attestation.writer}</code>,
           [t("About whom")]: subject && <code>{subject}</code>,
-          [t("Applies from")]: kind === "notice" && momentText(appliesFrom(record)),
+          [t("Applies from")]: kind === "notice" && momentText(appliesFrom(attestation)),
           [t("Valid until")]: expires && momentText(expires),
           [KINDS.consent]: needsConsent(kind) && (isWithheld ? noConsentText(listing) : given),
           "SHA-256": <code>{document}</code>,
@@ -119,13 +119,13 @@ function Fields({ found: { record, marks, consents, isWithheld, listing } }: Pro
 }
 
 function Trace({ found, trace }: Props & { readonly trace: Branch }) {
-  const { record, records, listing } = found;
+  const { attestation, attestations, listing } = found;
   return (
     <>
       <h2>
-        <bdi>{record.lot}</bdi>
+        <bdi>{attestation.lot}</bdi>
       </h2>
-      <p class="muted">{rich("Begun by {writer}", { writer: <code>{records[0]?.writer}</code> })}</p>
+      <p class="muted">{rich("Begun by {writer}", { writer: <code>{attestations[0]?.writer}</code> })}</p>
       {trace.forks.length > 0 && (
         <p class="problem">
           {t(
@@ -145,11 +145,11 @@ function Steps({ found, branch: { steps, forks } }: Props & { readonly branch: B
     <>
       <ol class="trace">
         {steps.map((step) => (
-          <li key={step.uid} aria-current={step.uid === found.record.uid && "step"}>
-            <a href={`/records/${step.uid}`}>
+          <li key={step.uid} aria-current={step.uid === found.attestation.uid && "step"}>
+            <a href={`/attestations/${step.uid}`}>
               <bdi>{step.text}</bdi>
             </a>
-            <Byline record={step} marks={found.marks} />
+            <Byline attestation={step} marks={found.marks} />
             {step.document && <small class="muted">{t("File {hash}", { hash: shortHex(step.document) })} </small>}
             {step.document && step.document === dropped.value?.hash && <Badge word="active" text={t("your file")} />}
           </li>
@@ -160,8 +160,8 @@ function Steps({ found, branch: { steps, forks } }: Props & { readonly branch: B
           {last?.subject
             ? rich("Handed to {writer}, who has not confirmed it.", { writer: <Address id={last.subject} /> })
             : t("The trace ends here.")}{" "}
-          {last?.subject === ownAddress() && last.uid !== found.record.uid && (
-            <a href={`/records/${last.uid}`}>{t("Write the step")}</a>
+          {last?.subject === ownAddress() && last.uid !== found.attestation.uid && (
+            <a href={`/attestations/${last.uid}`}>{t("Write the step")}</a>
           )}
         </p>
       )}
@@ -175,8 +175,8 @@ function Steps({ found, branch: { steps, forks } }: Props & { readonly branch: B
   );
 }
 
-function Verdict({ found: { records, marks }, file: { name, hash, content } }: Props & { readonly file: HashedFile }) {
-  const [match, original] = [records.find(({ document }) => document === hash), unsalted(content)];
+function Verdict({ found: { attestations, marks }, file: { name, hash, content } }: Props & { readonly file: HashedFile }) {
+  const [match, original] = [attestations.find(({ document }) => document === hash), unsalted(content)];
   if (match === undefined)
     return (
       <p class="card problem">{t("{name} is not recorded here. It is another file, or it was changed.", { name })}</p>
@@ -188,7 +188,7 @@ function Verdict({ found: { records, marks }, file: { name, hash, content } }: P
       ) : (
         <p class="problem">{t("{name} was recorded, but its record no longer holds:", { name })}</p>
       )}
-      <Byline record={match} marks={marks} />
+      <Byline attestation={match} marks={marks} />
       {original && (
         <button onClick={() => save({ name: name.replace(SALTED_ENDING, ""), content: original })}>
           {t("Save the document inside it")}

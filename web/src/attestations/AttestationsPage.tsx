@@ -1,7 +1,7 @@
-import "./records.css";
+import "./attestations.css";
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
-import type { IndexedRecord } from "../../../protocol/api/recordsApi";
+import type { IndexedAttestation } from "../../../protocol/api/easApi";
 import { currentHolder } from "../account/holder";
 import { SiteFrame } from "../account/HolderFrame";
 import { currentSite } from "../chain/currentSite";
@@ -18,18 +18,18 @@ import { t } from "../ui/language";
 import { Age, Skeleton } from "../ui/parts";
 import { ActionForm } from "../ui/useAction";
 import { FileDrop, dropped } from "./FileDrop";
-import { NewRecord } from "./forms";
-import { Byline, Caution, Ended, RecordLink, Writer } from "./parts";
-import { RecordView } from "./RecordView";
-import { findByFile } from "./records";
+import { NewAttestation } from "./forms";
+import { Byline, Caution, Ended, AttestationLink, Writer } from "./parts";
+import { AttestationView } from "./AttestationView";
+import { findByFile } from "./attestations";
 
 /** The overview, the form `new`, or one record. */
-export function RecordsPage({ id }: WithId) {
+export function AttestationsPage({ id }: WithId) {
   const site = currentSite.value;
   if (!site?.home.optional?.EAS || !/^(|new|0x[0-9a-f]{64})$/.test(id)) return <NoSuchPage />;
   return (
-    <div class="records">
-      {id === "" ? <Overview site={site} /> : id === "new" ? <NewRecord /> : <RecordView site={site} uid={id} />}
+    <div class="attestations">
+      {id === "" ? <Overview site={site} /> : id === "new" ? <NewAttestation /> : <AttestationView site={site} uid={id} />}
     </div>
   );
 }
@@ -60,33 +60,33 @@ function Overview({ site }: { readonly site: Site }) {
         <div role="status">{dropped.value && <Matches site={site} file={dropped.value} />}</div>
         <ActionForm
           label={t("Find the lot")}
-          action={async () => route(`/records?lot=${encodeURIComponent(lot.value.trim())}`)}
+          action={async () => route(`/attestations?lot=${encodeURIComponent(lot.value.trim())}`)}
         >
           <TextField label={t("Name of the lot")} value={lot} />
         </ActionForm>
       </div>
       <p class="row">
-        <a class="button primary" href="/records/new">
+        <a class="button primary" href="/attestations/new">
           {t("Write a record")}
         </a>
-        {own && <a href={`/records?account=${own}`}>{t("Your records")}</a>}
-        <a href={`/records?${others}`}>
+        {own && <a href={`/attestations?account=${own}`}>{t("Your records")}</a>}
+        <a href={`/attestations?${others}`}>
           {writers === "all" ? t("Show certified writers only") : t("Show writers without a certificate too")}
         </a>
       </p>
       {Object.entries(listsOf(query)).map(([filter, title]) => (
-        <List<IndexedRecord>
+        <List<IndexedAttestation>
           key={filter}
           title={title}
-          path={`/records?${filter}&writers=${writers === "all" ? "all" : "certified"}`}
+          path={`/attestations?${filter}&writers=${writers === "all" ? "all" : "certified"}`}
           keyOf={({ uid }) => uid}
           columns={{
-            [t("Details")]: (record) => (
+            [t("Details")]: (attestation) => (
               <>
-                <RecordLink record={record} /> <Ended record={record} now={now} />
+                <AttestationLink attestation={attestation} /> <Ended attestation={attestation} now={now} />
               </>
             ),
-            [t("Writer")]: (record) => <Writer {...record} />,
+            [t("Writer")]: (attestation) => <Writer {...attestation} />,
             [t("When")]: ({ time }) => <Ago time={time} />,
           }}
         />
@@ -117,19 +117,19 @@ function Matches({ site, file: { name, hash } }: { readonly site: Site; readonly
       ) : (
         <p>{t("{name} is the file of these records:", { name })}</p>
       )}
-      {found?.matches.map(({ record, isWithheld }) => (
-        <div class="match" key={record.uid}>
+      {found?.matches.map(({ attestation, isWithheld }) => (
+        <div class="match" key={attestation.uid}>
           {isWithheld ? (
-            <a href={`/records/${record.uid}`}>{t("A record that needs its subject’s consent")}</a>
+            <a href={`/attestations/${attestation.uid}`}>{t("A record that needs its subject’s consent")}</a>
           ) : (
             <>
-              <RecordLink record={record} />
-              <Byline record={record} marks={found.marks} />
+              <AttestationLink attestation={attestation} />
+              <Byline attestation={attestation} marks={found.marks} />
             </>
           )}
         </div>
       ))}
-      {found?.hasMore && <a href={`/records?document=${hash}`}>{t("All records of this file")}</a>}
+      {found?.hasMore && <a href={`/attestations?document=${hash}`}>{t("All records of this file")}</a>}
     </div>
   );
 }

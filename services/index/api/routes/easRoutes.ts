@@ -1,6 +1,6 @@
 import * as z from "zod";
-import { recordPageSchema, recordSchema, type IndexedRecord } from "../../../../protocol/api/recordsApi";
-import { RECORD_KINDS, RECORD_LIMITS, tidyText } from "../../../../protocol/records/records";
+import { attestationPageSchema, attestationSchema, type IndexedAttestation } from "../../../../protocol/api/easApi";
+import { ATTESTATION_KINDS, ATTESTATION_LIMITS, tidyText } from "../../../../protocol/eas/attestations";
 import { PAGING, PARAMETER, chainTime, known, paged, route, type Index, type Route } from "../route";
 
 const MAX_WITHHELD = 5;
@@ -14,7 +14,7 @@ async function conditionsOf(index: Index) {
   return {
     certified: `writer in (select issuer from index_certificates where expires_at > ${now})`,
     shown: `(kind in ('trace', 'notice') or kind = 'consent' and ${inForce}
-      or exists (select 1 from index_records where refers_to = it.uid and ${inForce}))`,
+      or exists (select 1 from index_attestations where refers_to = it.uid and ${inForce}))`,
   };
 }
 
@@ -22,29 +22,29 @@ async function conditionsOf(index: Index) {
 async function shownWhere(index: Index, rest: string, parameters: readonly (string | number)[]) {
   const { certified, shown } = await conditionsOf(index);
   const rows = await index.store.query<Record<"key" | "body" | "revoked" | "certified", string>>(
-    `select key, body, revoked, ${certified} as certified from index_records it where ${shown} and ${rest}`,
+    `select key, body, revoked, ${certified} as certified from index_attestations it where ${shown} and ${rest}`,
     parameters,
   );
   return rows.map((row) => {
     const changing = { revoked: Number(row.revoked) || undefined, isCertified: Number(row.certified) === 1 };
-    return { key: row.key, record: { ...(JSON.parse(row.body) as IndexedRecord), ...changing } };
+    return { key: row.key, attestation: { ...(JSON.parse(row.body) as IndexedAttestation), ...changing } };
   });
 }
 
 /** The GET routes of records. */
-export const RECORD_ROUTES: readonly Route[] = [
+export const EAS_ROUTES: readonly Route[] = [
   route({
-    path: "/records",
+    path: "/attestations",
     summary: "Steps by named writers, notices, and credit and identity records that have their subject's consent",
     cost: "live",
     input: {
       kind: z
-        .enum(RECORD_KINDS, `give one of ${RECORD_KINDS.join(", ")}`)
+        .enum(ATTESTATION_KINDS, `give one of ${ATTESTATION_KINDS.join(", ")}`)
         .optional()
         .describe("Default: all but consents."),
       lot: z
         .string()
-        .max(RECORD_LIMITS.lotBytes)
+        .max(ATTESTATION_LIMITS.lotBytes)
         .regex(/^[^\0]+$/, "give a lot's name")
         .transform(tidyText)
         .optional(),
@@ -58,11 +58,11 @@ export const RECORD_ROUTES: readonly Route[] = [
       order: z.enum(["newest", "oldest"], "give newest or oldest").default("newest"),
       ...PAGING,
     },
-    output: recordPageSchema,
+    output: attestationPageSchema,
     async handler(index, { writers, order, before, limit, refersTo, ...columns }) {
       const { certified, shown } = await conditionsOf(index);
       const uids = async (rest: string, ...values: readonly (string | number)[]) =>
-        (await index.store.query<{ uid: string }>(`select uid from index_records it where ${rest}`, values)).map(
+        (await index.store.query<{ uid: string }>(`select uid from index_attestations it where ${rest}`, values)).map(
           ({ uid }) => uid,
         );
       // Asked first: a record that is read meanwhile is then among the rows.
@@ -79,15 +79,15 @@ export const RECORD_ROUTES: readonly Route[] = [
       const { rows, next } = paged(found, limit, ({ key }) => key);
       const lacking = `${where} and kind <> 'consent' and not ${shown} order by key limit ${MAX_WITHHELD}`;
       const withheld = columns.document === undefined ? undefined : await uids(lacking, ...values);
-      return { rows: rows.map(({ record }) => record), next, isSyncing, withheld };
+      return { rows: rows.map(({ attestation }) => attestation), next, isSyncing, withheld };
     },
   }),
   route({
-    path: "/records/:uid",
+    path: "/attestations/:uid",
     summary: "One record, if the list shows it",
     cost: "live",
     input: { uid: PARAMETER.hash },
-    output: recordSchema,
-    handler: async (index, { uid }) => known((await shownWhere(index, "uid = ?", [uid]))[0], "such record").record,
+    output: attestationSchema,
+    handler: async (index, { uid }) => known((await shownWhere(index, "uid = ?", [uid]))[0], "such record").attestation,
   }),
 ];

@@ -2,22 +2,22 @@ import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { ethers } from "hardhat";
 import type { Deployment } from "../../../deploy/deployment";
 import { createEas } from "../../../devnet/externalContracts";
-import { attestedIn } from "../../../protocol/records/eas";
+import { attestedIn } from "../../../protocol/eas/eas";
 import {
-  RECORD_KINDS,
+  ATTESTATION_KINDS,
   encodeAttest,
   encodeRevoke,
-  type RecordContent,
-  type RecordKind,
-} from "../../../protocol/records/records";
-import { RecordReader, type RecordSource } from "../../../sdk/records/recordReader";
+  type AttestationContent,
+  type AttestationKind,
+} from "../../../protocol/eas/attestations";
+import { EasReader, type EasSource } from "../../../sdk/eas/easReader";
 
-export type RecordScene = Awaited<ReturnType<typeof recordScene>>;
+export type EasScene = Awaited<ReturnType<typeof easScene>>;
 
 /** Adds EAS to a deployment, with four accounts by their lowercase addresses. @param kinds Schemas to register. */
-export async function recordScene(
+export async function easScene(
   { record, qscFactory, parameters }: Deployment,
-  kinds: readonly RecordKind[] = RECORD_KINDS,
+  kinds: readonly AttestationKind[] = ATTESTATION_KINDS,
 ) {
   const [farm = "", mill = "", shop = "", stranger = ""] = (await ethers.getSigners())
     .slice(-4)
@@ -29,16 +29,16 @@ export async function recordScene(
     return attestedIn((await sent.wait())?.logs ?? [], eas, from) ?? "";
   };
   const call = (to: string, data: string) => ethers.provider.call({ to, data });
-  const reader = async (list?: RecordSource["list"]) =>
-    new RecordReader({ eas, factory: `${qscFactory.target}`, now: await time.latest(), call, list });
+  const reader = async (list?: EasSource["list"]) =>
+    new EasReader({ eas, factory: `${qscFactory.target}`, now: await time.latest(), call, list });
   for (const kind of kinds) await (await reader()).register(kind, ({ to, data }) => send(stranger, data, to));
-  const write = (from: string, content: RecordContent) => send(from, encodeAttest(content));
+  const write = (from: string, content: AttestationContent) => send(from, encodeAttest(content));
   return {
     ...{ farm, mill, shop, stranger, eas, send, reader, write },
     record: { ...record, external: { EAS: { address: eas, block: 0 } } },
     certifier: qscFactory.connect(await ethers.getSigner(parameters.multisig)),
     step: (from: string, lot: string, subject?: string, refersTo?: string) =>
       write(from, { kind: "trace", text: "Done", lot, subject, refersTo }),
-    revoke: (from: string, kind: RecordKind, uid: string) => send(from, encodeRevoke([{ kind, uid }])),
+    revoke: (from: string, kind: AttestationKind, uid: string) => send(from, encodeRevoke([{ kind, uid }])),
   };
 }

@@ -1,14 +1,14 @@
 import { writeFile } from "node:fs/promises";
 import { hexlify, randomBytes, sha256 } from "ethers";
 import { task } from "hardhat/config";
-import { SCHEMAS, encodeRevoke, needsConsent } from "../../protocol/records/records";
-import { SALTED_ENDING, salted, unsalted } from "../../protocol/records/saltedFile";
+import { SCHEMAS, encodeRevoke, needsConsent } from "../../protocol/eas/attestations";
+import { SALTED_ENDING, salted, unsalted } from "../../protocol/eas/saltedFile";
 import { parseTime, fileAt } from "../parseValues";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
-import { openRecords, recordAt, write } from "./openRecords";
+import { openEas, requireAttestation, write } from "./openEas";
 
 type Args<Name extends string> = CommonArgs & Record<Name, string> & { readonly until?: string };
 
@@ -31,27 +31,27 @@ for (const [kind, description] of [
   ["credit", "a credit record"],
   ["identity", "an identity check"],
 ] as const) {
-  withCommonParams(task(`record:${kind}`, `Writes ${description}, which is shown once its subject consents`))
+  withCommonParams(task(`eas:${kind}`, `Writes ${description}, which is shown once its subject consents`))
     .addParam("subject", "The account that it is about")
     .addParam("file", `The document; a copy with a salt is saved as <file>${SALTED_ENDING}, for the subject`)
     .addOptionalParam("until", UNTIL)
     .setAction(async (args: Args<"subject" | "file">, hre): Promise<string> => {
       const session = await openSession(hre, args);
-      const [reader, subject] = [await openRecords(session), await session.account("subject", args.subject)];
+      const [reader, subject] = [await openEas(session), await session.account("subject", args.subject)];
       const [expires, copy] = [expiryOf(args), await saltedCopy(args.file)];
       const what = `Write ${description} about ${subject}, who needs ${copy}. Both accounts and the kind are public`;
       return write(session, reader, what, { kind, subject, expires, document: sha256(await fileAt("file", copy)) });
     });
 }
 
-withCommonParams(task("record:consent", "Lets sites show a credit or identity record about the sender"))
+withCommonParams(task("eas:consent", "Lets sites show a credit or identity record about the sender"))
   .addParam("uid", "The record's id")
   .addParam("file", "Its salted file; `tail -n +2` prints the original")
   .addOptionalParam("until", UNTIL)
   .setAction(async (args: Args<"uid" | "file">, hre): Promise<string> => {
     const session = await openSession(hre, args);
-    const [reader, { address }] = [await openRecords(session), await session.signer()];
-    const { uid, kind, subject, document, writer } = await recordAt(reader, "uid", args.uid);
+    const [reader, { address }] = [await openEas(session), await session.signer()];
+    const { uid, kind, subject, document, writer } = await requireAttestation(reader, "uid", args.uid);
     if (!needsConsent(kind) || subject !== address.toLowerCase())
       throw new TaskError(`--uid ${uid}: this is no credit or identity record about ${address}`);
     if (sha256(await fileAt("file", args.file)) !== document)
@@ -60,12 +60,12 @@ withCommonParams(task("record:consent", "Lets sites show a credit or identity re
     return write(session, reader, `Let everybody see the ${kind} record of ${writer}`, content);
   });
 
-withCommonParams(task("record:revoke", "Revokes one's own consent, credit record or identity check"))
+withCommonParams(task("eas:revoke", "Revokes one's own consent, credit record or identity check"))
   .addParam("uid", "Its id")
   .setAction(async (args: Args<"uid">, hre): Promise<void> => {
     const session = await openSession(hre, args);
-    const [reader, { address }] = [await openRecords(session), await session.signer()];
-    const { uid, kind, writer, revoked } = await recordAt(reader, "uid", args.uid);
+    const [reader, { address }] = [await openEas(session), await session.signer()];
+    const { uid, kind, writer, revoked } = await requireAttestation(reader, "uid", args.uid);
     if (!SCHEMAS[kind].isRevocable) throw new TaskError(`a ${kind} cannot be revoked: publish a correction`);
     if (writer !== address.toLowerCase())
       throw new TaskError(`only ${writer} can revoke this. To hide a record about you, give your consent's id`);

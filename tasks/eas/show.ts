@@ -1,30 +1,30 @@
 import { sha256 } from "ethers";
 import { task } from "hardhat/config";
-import { appliesFrom, isInForce, stepsOf, type Branch, type WrittenRecord } from "../../protocol/records/records";
-import type { Examined, RecordReader } from "../../sdk/records/recordReader";
+import { appliesFrom, isInForce, stepsOf, type Branch, type EasAttestation } from "../../protocol/eas/attestations";
+import type { Examined, EasReader } from "../../sdk/eas/easReader";
 import { formatTime } from "../explain";
 import { fileAt } from "../parseValues";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withSessionParams, type CommonArgs } from "../taskParams";
-import { openRecords, recordAt } from "./openRecords";
+import { openEas, requireAttestation } from "./openEas";
 
 type ShowArgs = CommonArgs & Record<"uid", string> & Partial<Record<"file" | "site", string>>;
 
-withSessionParams(task("record:show", "Prints a record or its trace from the chain, and checks a file against it"))
+withSessionParams(task("eas:show", "Prints a record or its trace from the chain, and checks a file against it"))
   .addParam("uid", "The id of a record or of a consent")
   .addOptionalParam("file", "Fail unless a printed record is in force and has this file's hash")
   .addOptionalParam("site", "URL of a site, whose index finds later steps, forks and consents")
   .setAction(async (args: ShowArgs, hre): Promise<Examined> => {
     const session = await openSession(hre, args);
-    const reader = await openRecords(session, args.site);
-    const found = await reader.examine((await recordAt(reader, "uid", args.uid)).uid);
+    const reader = await openEas(session, args.site);
+    const found = await reader.examine((await requireAttestation(reader, "uid", args.uid)).uid);
     if (typeof found === "string")
       throw new TaskError(
         "this record does not count: its writer was not named, or it does not fit the record before it",
       );
     if (found.isWithheld) throw new TaskError("no consent of its subject was found: give the consent's id, or --site");
-    const shown = found.trace ?? { steps: [found.record, ...found.consents], forks: [] };
+    const shown = found.trace ?? { steps: [found.attestation, ...found.consents], forks: [] };
     for (const line of await linesOf(reader, shown)) session.say(line);
     if (found.trace && found.listing !== "whole")
       session.say(
@@ -41,7 +41,7 @@ withSessionParams(task("record:show", "Prints a record or its trace from the cha
     return found;
   });
 
-async function linesOf(reader: RecordReader, { steps, forks }: Branch): Promise<readonly string[]> {
+async function linesOf(reader: EasReader, { steps, forks }: Branch): Promise<readonly string[]> {
   const lines: string[] = [];
   for (const step of steps) lines.push(...formatAttestation(step, await reader.isCertified(step.writer)));
   for (const [at, fork] of forks.entries())
@@ -52,9 +52,9 @@ async function linesOf(reader: RecordReader, { steps, forks }: Branch): Promise<
   return lines;
 }
 
-function formatAttestation(record: WrittenRecord, isCertified: boolean): readonly string[] {
-  const { uid, kind, writer, lot, text, subject, document, time, expires, revoked } = record;
-  const times = { written: time, applies: kind === "notice" ? appliesFrom(record) : undefined, expires, revoked };
+function formatAttestation(attestation: EasAttestation, isCertified: boolean): readonly string[] {
+  const { uid, kind, writer, lot, text, subject, document, time, expires, revoked } = attestation;
+  const times = { written: time, applies: kind === "notice" ? appliesFrom(attestation) : undefined, expires, revoked };
   const fields = [
     ...Object.entries({ lot, text, [kind === "trace" ? "next" : "about"]: subject, document }),
     ...Object.entries(times).map(([name, value]) => [name, value && formatTime(BigInt(value))]),
