@@ -45,9 +45,9 @@ interface ISavingsModule {
     /// @param everySeconds Interval between executions.
     /// @param runs Total number of executions.
     /// @param administers True if the call is to the Safe itself or to this module.
-    event PlanScheduled(
+    event TxScheduled(
         ISafe indexed safe,
-        uint64 indexed planId,
+        uint64 indexed txId,
         Call call,
         uint40 dueAt,
         uint32 everySeconds,
@@ -57,12 +57,12 @@ interface ISavingsModule {
     /// @notice Emitted when a scheduled transaction is executed.
     /// @param dueAt Unix time of the next execution, if any remain.
     /// @param runs Number of executions that remain.
-    event PlanRun(ISafe indexed safe, uint64 indexed planId, address indexed runner, uint40 dueAt, uint32 runs);
+    event ScheduledTxExecuted(ISafe indexed safe, uint64 indexed txId, address indexed runner, uint40 dueAt, uint32 runs);
     /// @notice Emitted when one scheduled transaction is cancelled.
-    event PlanCancelled(ISafe indexed safe, uint64 indexed planId, address indexed by);
+    event ScheduledTxCancelled(ISafe indexed safe, uint64 indexed txId, address indexed by);
     /// @notice Emitted when `cancelAll` cancels a Safe's scheduled transactions. If `by` is a recovery partner,
     /// administrative transactions are not cancelled.
-    event PlansCancelled(ISafe indexed safe, address indexed by);
+    event AllScheduledTxsCancelled(ISafe indexed safe, address indexed by);
     /// @notice Emitted when a recovery partner casts or withdraws a vote for a new owner.
     /// @param readyAt Unix time from which `recover` can be called, or 0 if the partners do not all agree.
     event HeirNamed(ISafe indexed safe, address indexed partner, address indexed heir, uint256 readyAt);
@@ -84,11 +84,11 @@ interface ISavingsModule {
     error InvalidRepetition(uint32 runs, uint32 everySeconds);
     /// @notice The transaction was never scheduled, has no executions left, has expired, or was cancelled. This also
     /// applies while the savings key is not an owner of the Safe.
-    error PlanNotOpen(uint64 planId);
+    error ScheduledTxNotOpen(uint64 txId);
     /// @notice The scheduled transaction cannot be executed before the Unix time `dueAt`.
-    error PlanNotDue(uint256 timestamp, uint256 dueAt);
+    error ScheduledTxNotDue(uint256 timestamp, uint256 dueAt);
     /// @notice The supplied call differs from the one that was scheduled.
-    error WrongCall(uint64 planId);
+    error WrongCall(uint64 txId);
     /// @notice The savings key was active too recently. Recovery can start at the Unix time `idleAt`.
     error KeyNotIdle(uint256 timestamp, uint256 idleAt);
     /// @notice The proposed new owner is already an owner, is the Safe itself, or is `address(1)`.
@@ -130,19 +130,19 @@ interface ISavingsModule {
     /// @param notBefore Unix time of the first execution. It is ignored if the delay ends later.
     /// @param everySeconds Interval between executions. It must be at least `MIN_REPEAT_SECONDS` if `runs` is above 1.
     /// @param runs Total number of executions, at least 1.
-    /// @return planId ID of the scheduled transaction. IDs start at 1 for each Safe.
+    /// @return txId ID of the scheduled transaction. IDs start at 1 for each Safe.
     function schedule(
         ISafe safe,
         Call calldata call,
         uint40 notBefore,
         uint32 everySeconds,
         uint32 runs
-    ) external returns (uint64 planId);
+    ) external returns (uint64 txId);
 
     /// @notice Cancels a scheduled transaction. The savings key can cancel any of them. A recovery partner can cancel
     /// any that is not administrative.
-    /// @dev Reverts with `PlanNotOpen` if the transaction is no longer pending.
-    function cancel(ISafe safe, uint64 planId) external;
+    /// @dev Reverts with `ScheduledTxNotOpen` if the transaction is no longer pending.
+    function cancel(ISafe safe, uint64 txId) external;
 
     /// @notice Cancels every scheduled transaction that the caller could cancel with `cancel`. The gas cost does not
     /// depend on their number.
@@ -153,11 +153,11 @@ interface ISavingsModule {
     ///
     /// Each execution must happen within `WINDOW_SECONDS` of its due time. A missed execution is skipped, and later
     /// ones stay scheduled.
-    /// @dev Reverts with `PlanNotOpen`, `PlanNotDue` or `WrongCall` if the transaction cannot be executed. Reverts with
+    /// @dev Reverts with `ScheduledTxNotOpen`, `ScheduledTxNotDue` or `WrongCall` if the transaction cannot be executed. Reverts with
     /// `SafeCallFailed` if the call fails, and with `NotSafeOwner` if it removes the savings key from the Safe's
     /// owners.
-    /// @param call The call exactly as it was emitted in `PlanScheduled`.
-    function run(ISafe safe, uint64 planId, Call calldata call) external;
+    /// @param call The call exactly as it was emitted in `TxScheduled`.
+    function run(ISafe safe, uint64 txId, Call calldata call) external;
 
     /// @notice Votes to replace an inactive savings key with a new owner. Only a recovery partner can call this.
     /// @dev Reverts with `KeyNotIdle` until the Safe's `idleSeconds` have passed since the last check-in.
@@ -174,10 +174,10 @@ interface ISavingsModule {
     /// @return delaySeconds Minimum delay of a scheduled transaction.
     /// @return idleSeconds Time without a check-in after which recovery can start.
     /// @return activeAt Unix time of the last check-in or configuration.
-    /// @return planCount Number of transactions ever scheduled.
+    /// @return txCount Number of transactions ever scheduled.
     function accountOf(
         ISafe safe
-    ) external view returns (address key, uint24 delaySeconds, uint32 idleSeconds, uint40 activeAt, uint64 planCount);
+    ) external view returns (address key, uint24 delaySeconds, uint32 idleSeconds, uint40 activeAt, uint64 txCount);
 
     /// @notice Returns a Safe's daily allowance for a token and the amount left today, both in the token's smallest
     /// unit.
@@ -186,7 +186,7 @@ interface ISavingsModule {
     /// @notice Returns the status of a scheduled transaction, or zeros if it is not pending.
     /// @return dueAt Unix time at which the next execution is due.
     /// @return runs Number of executions that remain, including the next one.
-    function planOf(ISafe safe, uint64 planId) external view returns (uint40 dueAt, uint32 runs);
+    function scheduledTxOf(ISafe safe, uint64 txId) external view returns (uint40 dueAt, uint32 runs);
 
     /// @notice Returns the new owner that a recovery partner has voted for since the last check-in, or the zero
     /// address.

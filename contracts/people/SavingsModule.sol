@@ -10,16 +10,16 @@ import {ISavingsModule} from "./ISavingsModule.sol";
 /// @notice A Safe module that provides daily allowances, scheduled transactions and recovery of a lost key.
 /// `ISavingsModule` documents its functions, and `DESIGN.md` its invariants and limitations.
 contract SavingsModule is ISavingsModule {
-    /// @dev A Safe's settings. Scheduled transactions with an ID up to `voidPlans` are cancelled. Those with an ID up
-    /// to `vetoedPlans` are cancelled unless they are administrative.
+    /// @dev A Safe's settings. Scheduled transactions with an ID up to `voidUpTo` are cancelled. Those with an ID up
+    /// to `vetoedUpTo` are cancelled unless they are administrative.
     struct Account {
         address key;
         uint24 delaySeconds;
         uint32 idleSeconds;
         uint40 activeAt;
-        uint64 planCount;
-        uint64 voidPlans;
-        uint64 vetoedPlans;
+        uint64 txCount;
+        uint64 voidUpTo;
+        uint64 vetoedUpTo;
     }
 
     struct Allowance {
@@ -28,7 +28,7 @@ contract SavingsModule is ISavingsModule {
         uint32 day;
     }
 
-    struct Plan {
+    struct ScheduledTx {
         bytes32 callHash;
         uint40 dueAt;
         uint32 everySeconds;
@@ -57,7 +57,7 @@ contract SavingsModule is ISavingsModule {
 
     mapping(ISafe safe => Account) private _accounts;
     mapping(ISafe safe => mapping(address token => Allowance)) private _allowances;
-    mapping(ISafe safe => mapping(uint64 planId => Plan)) private _plans;
+    mapping(ISafe safe => mapping(uint64 txId => ScheduledTx)) private _scheduledTxs;
     mapping(ISafe safe => mapping(address partner => Vote)) private _votes;
 
     /// @inheritdoc ISavingsModule
@@ -109,7 +109,7 @@ contract SavingsModule is ISavingsModule {
         uint40 notBefore,
         uint32 everySeconds,
         uint32 runs
-    ) external returns (uint64 planId) {
+    ) external returns (uint64 txId) {
         // Check
         Account storage account = _actAsKey(safe);
         bool administers = call.to == address(safe) || call.to == address(this);
@@ -120,43 +120,43 @@ contract SavingsModule is ISavingsModule {
         // Effect
         uint256 earliest = block.timestamp + (administers ? ADMIN_DELAY_SECONDS : account.delaySeconds);
         uint40 dueAt = uint40(Math.max(earliest, notBefore));
-        planId = ++account.planCount;
-        _plans[safe][planId] = Plan(keccak256(abi.encode(call)), dueAt, everySeconds, runs, administers);
-        emit PlanScheduled(safe, planId, call, dueAt, everySeconds, runs, administers);
+        txId = ++account.txCount;
+        _scheduledTxs[safe][txId] = ScheduledTx(keccak256(abi.encode(call)), dueAt, everySeconds, runs, administers);
+        emit TxScheduled(safe, txId, call, dueAt, everySeconds, runs, administers);
     }
 
     /// @inheritdoc ISavingsModule
-    function cancel(ISafe safe, uint64 planId) external {
-        if (!_actAsOwner(safe) && _plans[safe][planId].administers) revert NotSavingsKey(msg.sender);
-        (, uint32 runs) = planOf(safe, planId);
-        if (runs == 0) revert PlanNotOpen(planId);
-        delete _plans[safe][planId];
-        emit PlanCancelled(safe, planId, msg.sender);
+    function cancel(ISafe safe, uint64 txId) external {
+        if (!_actAsOwner(safe) && _scheduledTxs[safe][txId].administers) revert NotSavingsKey(msg.sender);
+        (, uint32 runs) = scheduledTxOf(safe, txId);
+        if (runs == 0) revert ScheduledTxNotOpen(txId);
+        delete _scheduledTxs[safe][txId];
+        emit ScheduledTxCancelled(safe, txId, msg.sender);
     }
 
     /// @inheritdoc ISavingsModule
     function cancelAll(ISafe safe) external {
         Account storage account = _accounts[safe];
-        if (_actAsOwner(safe)) account.voidPlans = account.planCount;
-        else account.vetoedPlans = account.planCount;
-        emit PlansCancelled(safe, msg.sender);
+        if (_actAsOwner(safe)) account.voidUpTo = account.txCount;
+        else account.vetoedUpTo = account.txCount;
+        emit AllScheduledTxsCancelled(safe, msg.sender);
     }
 
     /// @inheritdoc ISavingsModule
-    function run(ISafe safe, uint64 planId, Call calldata call) external {
+    function run(ISafe safe, uint64 txId, Call calldata call) external {
         // Check
-        Plan storage plan = _plans[safe][planId];
-        (uint40 dueAt, uint32 runs) = planOf(safe, planId);
-        if (runs == 0) revert PlanNotOpen(planId);
-        if (block.timestamp < dueAt) revert PlanNotDue(block.timestamp, dueAt);
-        if (keccak256(abi.encode(call)) != plan.callHash) revert WrongCall(planId);
+        ScheduledTx storage scheduledTx = _scheduledTxs[safe][txId];
+        (uint40 dueAt, uint32 runs) = scheduledTxOf(safe, txId);
+        if (runs == 0) revert ScheduledTxNotOpen(txId);
+        if (block.timestamp < dueAt) revert ScheduledTxNotDue(block.timestamp, dueAt);
+        if (keccak256(abi.encode(call)) != scheduledTx.callHash) revert WrongCall(txId);
         // Only the savings key can execute administrative transactions. Otherwise a partner could reorder two owner
         // removals and end up with a threshold that it meets alone.
-        if (plan.administers || msg.sender == _accounts[safe].key) _actAsKey(safe);
+        if (scheduledTx.administers || msg.sender == _accounts[safe].key) _actAsKey(safe);
 
         // Effect
-        (plan.dueAt, plan.runs) = (dueAt + plan.everySeconds, runs - 1);
-        emit PlanRun(safe, planId, msg.sender, plan.dueAt, plan.runs);
+        (scheduledTx.dueAt, scheduledTx.runs) = (dueAt + scheduledTx.everySeconds, runs - 1);
+        emit ScheduledTxExecuted(safe, txId, msg.sender, scheduledTx.dueAt, scheduledTx.runs);
 
         // Interaction: pay the tip first, because the call may disable this module.
         if (call.tip != 0) _call(safe, msg.sender, call.tip, "");
@@ -204,9 +204,9 @@ contract SavingsModule is ISavingsModule {
     /// @inheritdoc ISavingsModule
     function accountOf(
         ISafe safe
-    ) external view returns (address key, uint24 delaySeconds, uint32 idleSeconds, uint40 activeAt, uint64 planCount) {
+    ) external view returns (address key, uint24 delaySeconds, uint32 idleSeconds, uint40 activeAt, uint64 txCount) {
         Account storage account = _accounts[safe];
-        return (account.key, account.delaySeconds, account.idleSeconds, account.activeAt, account.planCount);
+        return (account.key, account.delaySeconds, account.idleSeconds, account.activeAt, account.txCount);
     }
 
     /// @inheritdoc ISavingsModule
@@ -217,17 +217,17 @@ contract SavingsModule is ISavingsModule {
     }
 
     /// @inheritdoc ISavingsModule
-    function planOf(ISafe safe, uint64 planId) public view returns (uint40 dueAt, uint32 runs) {
+    function scheduledTxOf(ISafe safe, uint64 txId) public view returns (uint40 dueAt, uint32 runs) {
         Account storage account = _accounts[safe];
-        Plan storage plan = _plans[safe][planId];
-        bool isVoid = planId <= account.voidPlans || (planId <= account.vetoedPlans && !plan.administers);
-        if (plan.runs == 0 || isVoid || !safe.isOwner(account.key)) return (0, 0);
-        uint256 expiresAt = plan.dueAt + WINDOW_SECONDS;
+        ScheduledTx storage scheduledTx = _scheduledTxs[safe][txId];
+        bool isVoid = txId <= account.voidUpTo || (txId <= account.vetoedUpTo && !scheduledTx.administers);
+        if (scheduledTx.runs == 0 || isVoid || !safe.isOwner(account.key)) return (0, 0);
+        uint256 expiresAt = scheduledTx.dueAt + WINDOW_SECONDS;
         uint256 missed =
-            block.timestamp < expiresAt ? 0 : 1 + (block.timestamp - expiresAt) / Math.max(plan.everySeconds, 1);
-        if (missed >= plan.runs) return (0, 0);
+            block.timestamp < expiresAt ? 0 : 1 + (block.timestamp - expiresAt) / Math.max(scheduledTx.everySeconds, 1);
+        if (missed >= scheduledTx.runs) return (0, 0);
         // No overflow: after a missed run, the next is less than an interval ahead.
-        return (uint40(plan.dueAt + missed * plan.everySeconds), plan.runs - uint32(missed));
+        return (uint40(scheduledTx.dueAt + missed * scheduledTx.everySeconds), scheduledTx.runs - uint32(missed));
     }
 
     /// @inheritdoc ISavingsModule
@@ -248,8 +248,8 @@ contract SavingsModule is ISavingsModule {
     }
 
     function _configure(ISafe safe, address key, uint24 delaySeconds, uint32 idleSeconds) private {
-        uint64 plans = _accounts[safe].planCount;
-        _accounts[safe] = Account(key, delaySeconds, idleSeconds, uint40(block.timestamp), plans, plans, plans);
+        uint64 txCount = _accounts[safe].txCount;
+        _accounts[safe] = Account(key, delaySeconds, idleSeconds, uint40(block.timestamp), txCount, txCount, txCount);
         emit SavingsConfigured(safe, key, delaySeconds, idleSeconds);
     }
 

@@ -11,38 +11,38 @@ export const SAVINGS_MODULE = new ContractAbi<SavingsModuleAbi>([
   "error NotPartner(address account)",
   "error NotSafeOwner(address account)",
   "error NotSavingsKey(address account)",
-  "error PlanNotDue(uint256 timestamp, uint256 dueAt)",
-  "error PlanNotOpen(uint64 planId)",
+  "error ScheduledTxNotDue(uint256 timestamp, uint256 dueAt)",
+  "error ScheduledTxNotOpen(uint64 txId)",
   "error RecoveryNotReady(uint256 timestamp, uint256 readyAt)",
   "error SafeCallFailed(bytes reason)",
-  "error WrongCall(uint64 planId)",
+  "error WrongCall(uint64 txId)",
   "event AllowanceSet(address indexed safe, address indexed token, uint112 perDay)",
   "event AllowanceSpent(address indexed safe, address indexed token, address indexed to, uint112 amount)",
   "event HeirNamed(address indexed safe, address indexed partner, address indexed heir, uint256 readyAt)",
   "event KeyProven(address indexed safe)",
-  "event PlanCancelled(address indexed safe, uint64 indexed planId, address indexed by)",
-  "event PlanRun(address indexed safe, uint64 indexed planId, address indexed runner, uint40 dueAt, uint32 runs)",
-  "event PlanScheduled(address indexed safe, uint64 indexed planId, (address to, uint256 value, bytes data, uint256 tip) call, uint40 dueAt, uint32 everySeconds, uint32 runs, bool administers)",
-  "event PlansCancelled(address indexed safe, address indexed by)",
+  "event ScheduledTxCancelled(address indexed safe, uint64 indexed txId, address indexed by)",
+  "event ScheduledTxExecuted(address indexed safe, uint64 indexed txId, address indexed runner, uint40 dueAt, uint32 runs)",
+  "event TxScheduled(address indexed safe, uint64 indexed txId, (address to, uint256 value, bytes data, uint256 tip) call, uint40 dueAt, uint32 everySeconds, uint32 runs, bool administers)",
+  "event AllScheduledTxsCancelled(address indexed safe, address indexed by)",
   "event SavingsConfigured(address indexed safe, address indexed key, uint24 delaySeconds, uint32 idleSeconds)",
   "function ADMIN_DELAY_SECONDS() view returns (uint256)",
   "function MIN_IDLE_SECONDS() view returns (uint256)",
   "function MIN_REPEAT_SECONDS() view returns (uint256)",
   "function NOTICE_SECONDS() view returns (uint256)",
   "function WINDOW_SECONDS() view returns (uint256)",
-  "function accountOf(address safe) view returns (address key, uint24 delaySeconds, uint32 idleSeconds, uint40 activeAt, uint64 planCount)",
+  "function accountOf(address safe) view returns (address key, uint24 delaySeconds, uint32 idleSeconds, uint40 activeAt, uint64 txCount)",
   "function allowanceOf(address safe, address token) view returns (uint256 perDay, uint256 left)",
-  "function cancel(address safe, uint64 planId)",
+  "function cancel(address safe, uint64 txId)",
   "function cancelAll(address safe)",
   "function configure(address key, uint24 delaySeconds, uint32 idleSeconds)",
   "function nameHeir(address safe, address heir)",
   "function pay(address safe, address token, address to, uint112 amount)",
-  "function planOf(address safe, uint64 planId) view returns (uint40 dueAt, uint32 runs)",
+  "function scheduledTxOf(address safe, uint64 txId) view returns (uint40 dueAt, uint32 runs)",
   "function prove(address safe)",
   "function recover(address safe)",
   "function recoveryOf(address safe) view returns (address heir, uint256 readyAt)",
-  "function run(address safe, uint64 planId, (address to, uint256 value, bytes data, uint256 tip) call)",
-  "function schedule(address safe, (address to, uint256 value, bytes data, uint256 tip) call, uint40 notBefore, uint32 everySeconds, uint32 runs) returns (uint64 planId)",
+  "function run(address safe, uint64 txId, (address to, uint256 value, bytes data, uint256 tip) call)",
+  "function schedule(address safe, (address to, uint256 value, bytes data, uint256 tip) call, uint40 notBefore, uint32 everySeconds, uint32 runs) returns (uint64 txId)",
   "function setAllowance(address token, uint112 perDay)",
   "function voteOf(address safe, address partner) view returns (address heir)",
 ]);
@@ -54,19 +54,19 @@ export interface SavingsModuleAbi {
     MIN_REPEAT_SECONDS: { args: readonly []; outputs: readonly [Integer] };
     NOTICE_SECONDS: { args: readonly []; outputs: readonly [Integer] };
     WINDOW_SECONDS: { args: readonly []; outputs: readonly [Integer] };
-    accountOf: { args: readonly [safe: string]; outputs: readonly [key: string, delaySeconds: Integer, idleSeconds: Integer, activeAt: Integer, planCount: Integer]; named: { key: string; delaySeconds: Integer; idleSeconds: Integer; activeAt: Integer; planCount: Integer } };
+    accountOf: { args: readonly [safe: string]; outputs: readonly [key: string, delaySeconds: Integer, idleSeconds: Integer, activeAt: Integer, txCount: Integer]; named: { key: string; delaySeconds: Integer; idleSeconds: Integer; activeAt: Integer; txCount: Integer } };
     allowanceOf: { args: readonly [safe: string, token: string]; outputs: readonly [perDay: Integer, left: Integer]; named: { perDay: Integer; left: Integer } };
-    cancel: { args: readonly [safe: string, planId: Integer]; outputs: readonly [] };
+    cancel: { args: readonly [safe: string, txId: Integer]; outputs: readonly [] };
     cancelAll: { args: readonly [safe: string]; outputs: readonly [] };
     configure: { args: readonly [key: string, delaySeconds: Integer, idleSeconds: Integer]; outputs: readonly [] };
     nameHeir: { args: readonly [safe: string, heir: string]; outputs: readonly [] };
     pay: { args: readonly [safe: string, token: string, to: string, amount: Integer]; outputs: readonly [] };
-    planOf: { args: readonly [safe: string, planId: Integer]; outputs: readonly [dueAt: Integer, runs: Integer]; named: { dueAt: Integer; runs: Integer } };
+    scheduledTxOf: { args: readonly [safe: string, txId: Integer]; outputs: readonly [dueAt: Integer, runs: Integer]; named: { dueAt: Integer; runs: Integer } };
     prove: { args: readonly [safe: string]; outputs: readonly [] };
     recover: { args: readonly [safe: string]; outputs: readonly [] };
     recoveryOf: { args: readonly [safe: string]; outputs: readonly [heir: string, readyAt: Integer]; named: { heir: string; readyAt: Integer } };
-    run: { args: readonly [safe: string, planId: Integer, call: { to: string; value: Integer; data: Bytes; tip: Integer }]; outputs: readonly [] };
-    schedule: { args: readonly [safe: string, call: { to: string; value: Integer; data: Bytes; tip: Integer }, notBefore: Integer, everySeconds: Integer, runs: Integer]; outputs: readonly [planId: Integer] };
+    run: { args: readonly [safe: string, txId: Integer, call: { to: string; value: Integer; data: Bytes; tip: Integer }]; outputs: readonly [] };
+    schedule: { args: readonly [safe: string, call: { to: string; value: Integer; data: Bytes; tip: Integer }, notBefore: Integer, everySeconds: Integer, runs: Integer]; outputs: readonly [txId: Integer] };
     setAllowance: { args: readonly [token: string, perDay: Integer]; outputs: readonly [] };
     voteOf: { args: readonly [safe: string, partner: string]; outputs: readonly [heir: string] };
   };
@@ -75,10 +75,10 @@ export interface SavingsModuleAbi {
     AllowanceSpent: { safe: string; token: string; to: string; amount: Integer };
     HeirNamed: { safe: string; partner: string; heir: string; readyAt: Integer };
     KeyProven: { safe: string };
-    PlanCancelled: { safe: string; planId: Integer; by: string };
-    PlanRun: { safe: string; planId: Integer; runner: string; dueAt: Integer; runs: Integer };
-    PlanScheduled: { safe: string; planId: Integer; call: { to: string; value: Integer; data: Bytes; tip: Integer }; dueAt: Integer; everySeconds: Integer; runs: Integer; administers: boolean };
-    PlansCancelled: { safe: string; by: string };
+    ScheduledTxCancelled: { safe: string; txId: Integer; by: string };
+    ScheduledTxExecuted: { safe: string; txId: Integer; runner: string; dueAt: Integer; runs: Integer };
+    TxScheduled: { safe: string; txId: Integer; call: { to: string; value: Integer; data: Bytes; tip: Integer }; dueAt: Integer; everySeconds: Integer; runs: Integer; administers: boolean };
+    AllScheduledTxsCancelled: { safe: string; by: string };
     SavingsConfigured: { safe: string; key: string; delaySeconds: Integer; idleSeconds: Integer };
   };
   errors: {
@@ -91,10 +91,10 @@ export interface SavingsModuleAbi {
     NotPartner: readonly [account: string];
     NotSafeOwner: readonly [account: string];
     NotSavingsKey: readonly [account: string];
-    PlanNotDue: readonly [timestamp: Integer, dueAt: Integer];
-    PlanNotOpen: readonly [planId: Integer];
+    ScheduledTxNotDue: readonly [timestamp: Integer, dueAt: Integer];
+    ScheduledTxNotOpen: readonly [txId: Integer];
     RecoveryNotReady: readonly [timestamp: Integer, readyAt: Integer];
     SafeCallFailed: readonly [reason: Bytes];
-    WrongCall: readonly [planId: Integer];
+    WrongCall: readonly [txId: Integer];
   };
 }

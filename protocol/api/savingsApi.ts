@@ -11,10 +11,10 @@ export const saverSchema = z
   .describe("Genuine Safes with the savings module, of which an account is an owner.");
 export type Saver = z.infer<typeof saverSchema>;
 
-export const planSchema = z
+export const scheduledTxSchema = z
   .object({
-    ...{ safe: address, planId: count, administers: z.boolean() },
-    dueAt: time.describe("Unix seconds of the run after the last one that was made. `planOf` leaves out missed ones."),
+    ...{ safe: address, txId: count, administers: z.boolean() },
+    dueAt: time.describe("Unix seconds of the run after the last one that was made. `scheduledTxOf` leaves out missed ones."),
     everySeconds: count,
     call: z
       .object({ to: address, value: amount, data: z.string(), tip: amount })
@@ -22,7 +22,7 @@ export const planSchema = z
       .describe("Absent if its data is longer than 1,024 bytes."),
   })
   .describe("A call that a Safe's key has scheduled, and that is not done, void or lapsed.");
-export type IndexedPlan = z.infer<typeof planSchema>;
+export type IndexedScheduledTx = z.infer<typeof scheduledTxSchema>;
 
-export const openPlansSchema = z.object({ plans: z.array(planSchema), hasMore: z.boolean() });
-export type OpenPlans = z.infer<typeof openPlansSchema>;
+export const openScheduledTxsSchema = z.object({ scheduledTxs: z.array(scheduledTxSchema), hasMore: z.boolean() });
+export type OpenScheduledTxs = z.infer<typeof openScheduledTxsSchema>;

@@ -51,9 +51,9 @@ const TABLES = `
   create table index_savers (owner text, safe text, owns bigint, acted bigint, since text, primary key (owner, safe));
   create index index_savers_owner on index_savers (owner, owns, acted, since);
   create index index_savers_safe on index_savers (safe);
-  create table index_plans (safe text, id bigint, administers bigint, tipped bigint, due bigint, expires_at bigint, body text, primary key (safe, id));
-  create index index_plans_safe on index_plans (safe, administers, id);
-  create index index_plans_lapse on index_plans (expires_at);
+  create table index_scheduled_txs (safe text, id bigint, administers bigint, tipped bigint, due bigint, expires_at bigint, body text, primary key (safe, id));
+  create index index_scheduled_txs_safe on index_scheduled_txs (safe, administers, id);
+  create index index_scheduled_txs_expiry on index_scheduled_txs (expires_at);
   create table index_proposals (id text primary key, key text, support bigint, deadline bigint, eta bigint, expires_at bigint, body text, content text);
   create index index_proposals_key on index_proposals (key);
   create index index_proposals_expiry on index_proposals (expires_at)`;

@@ -1,7 +1,7 @@
 import { formatEther, toQuantity } from "ethers";
 import { SAVINGS_MODULE } from "../../protocol/abi/savingsModule";
 import type { Page } from "../../protocol/api/indexApi";
-import type { IndexedPlan } from "../../protocol/api/savingsApi";
+import type { IndexedScheduledTx } from "../../protocol/api/savingsApi";
 import { RelayerError } from "../../runtime/errors";
 import type { Log } from "../../runtime/log/log";
 import type { Clock, GasMarket, TransactionOutcome, TransactionSender } from "../../runtime/ports";
@@ -26,7 +26,7 @@ export interface KeeperDeps {
   /** Address of `SavingsModule`. */
   readonly module: string;
   /** Returns a page of the index's due plans. */
-  readonly duePlans: (before: string | undefined, signal: AbortSignal) => Promise<Page<IndexedPlan>>;
+  readonly dueScheduledTxs: (before: string | undefined, signal: AbortSignal) => Promise<Page<IndexedScheduledTx>>;
   readonly request: (method: string, params: readonly unknown[], signal: AbortSignal) => Promise<unknown>;
   readonly sender: TransactionSender & GasMarket;
   readonly barred: BarredSafes;
@@ -54,15 +54,15 @@ export class Keeper {
 
   /** Goes through all due plans once. It asks no endpoint while none is due. */
   async round(signal: AbortSignal): Promise<void> {
-    const { duePlans, barred, clock, log } = this.deps;
+    const { dueScheduledTxs, barred, clock, log } = this.deps;
     const [pauses, attempts] = [new Map<string, Pause>(), new Map<string, number>()];
     let before: string | undefined;
     do {
-      const { rows, next } = await duePlans(before, signal);
+      const { rows, next } = await dueScheduledTxs(before, signal);
       before = next;
-      for (const plan of rows) {
-        const { safe, planId, dueAt } = plan;
-        const name = `${safe}:${planId}:${dueAt}`;
+      for (const scheduledTx of rows) {
+        const { safe, txId, dueAt } = scheduledTx;
+        const name = `${safe}:${txId}:${dueAt}`;
         const [pause, count] = [this.pauses.get(name), attempts.get(safe) ?? 0];
         if (pause !== undefined) pauses.set(name, pause);
         if (clock.monotonic() < (pause?.until ?? 0)) continue;
@@ -74,22 +74,22 @@ export class Keeper {
         const ms = Math.min(pause === undefined ? PAUSE_MS.first : 2 * pause.ms, PAUSE_MS.max);
         // Also kept if the round ends early, so that the next one gets further.
         for (const each of [pauses, this.pauses]) each.set(name, { ms, until: clock.monotonic() + ms });
-        const reason = await this.attempt(plan, signal);
-        if (reason !== undefined) log.debug({ safe, planId, reason }, "plan passed over");
+        const reason = await this.attempt(scheduledTx, signal);
+        if (reason !== undefined) log.debug({ safe, txId, reason }, "plan passed over");
       }
     } while (before !== undefined);
     this.pauses = pauses;
   }
 
   /** Runs a plan; returns the reason if it sends nothing. */
-  private async attempt(plan: IndexedPlan, signal: AbortSignal): Promise<string | undefined> {
+  private async attempt(scheduledTx: IndexedScheduledTx, signal: AbortSignal): Promise<string | undefined> {
     const { module: to, request, sender, log } = this.deps;
-    const { safe, planId, call } = plan;
+    const { safe, txId, call } = scheduledTx;
     if (call === undefined) return "the call is not known";
-    if (plan.administers) return "only its key can run it";
+    if (scheduledTx.administers) return "only its key can run it";
     const data = SAVINGS_MODULE.encodeFunctionData("run", [
       safe,
-      planId,
+      txId,
       { ...call, value: BigInt(call.value), tip: BigInt(call.tip) },
     ]);
     const simulated = { from: sender.address, to, data, gas: toQuantity(MAX_GAS) };
@@ -99,27 +99,27 @@ export class Keeper {
     const gasLimit = gasLimitFor(gas);
     const cost = gasLimit * (await sender.prices(signal)).gas;
     if (BigInt(call.tip) < cost) return "the tip does not cover the gas";
-    const dueAt = await this.dueAt(plan, signal);
+    const dueAt = await this.dueAt(scheduledTx, signal);
     if (dueAt === 0n) return "it is no open plan of a Safe";
     await requireGasBalance(this.deps, cost, signal);
-    const outcome = await sender.submit({ key: `run ${safe} ${planId} ${dueAt}`, to, data, gasLimit }, signal);
-    log.info({ safe, planId, hash: outcome.hash, succeeded: outcome.succeeded }, "plan sent");
-    if (await this.hasCheated(plan, dueAt, outcome, signal)) {
+    const outcome = await sender.submit({ key: `run ${safe} ${txId} ${dueAt}`, to, data, gasLimit }, signal);
+    log.info({ safe, txId, hash: outcome.hash, succeeded: outcome.succeeded }, "plan sent");
+    if (await this.hasCheated(scheduledTx, dueAt, outcome, signal)) {
       await this.deps.barred.add(safe);
-      log.warn({ safe, planId, hash: outcome.hash }, "Safe barred: its run has cost more than it paid");
+      log.warn({ safe, txId, hash: outcome.hash }, "Safe barred: its run has cost more than it paid");
     }
     return undefined;
   }
 
   /** True if a run has lost coins, unless somebody else was faster. A call can tell a simulation from a block. */
-  private async hasCheated(plan: IndexedPlan, dueAt: bigint, outcome: TransactionOutcome, signal: AbortSignal) {
+  private async hasCheated(scheduledTx: IndexedScheduledTx, dueAt: bigint, outcome: TransactionOutcome, signal: AbortSignal) {
     const balanceAt = (back: bigint) => this.balance(toQuantity(outcome.blockNumber - back), signal);
     // An endpoint may lack the block for a moment.
     for (let count = 0; count < CHECKS; count++) {
       const [before, after] = await Promise.all([balanceAt(1n), balanceAt(0n)]).catch(() => []);
       if (before !== undefined && after !== undefined) {
         if (outcome.succeeded) return after < before;
-        return outcome.gasUsed > RACE_GAS || (await this.dueAt(plan, signal)) === dueAt;
+        return outcome.gasUsed > RACE_GAS || (await this.dueAt(scheduledTx, signal)) === dueAt;
       }
       await this.deps.clock.sleep(1_000, signal);
     }
@@ -127,15 +127,15 @@ export class Keeper {
   }
 
   /** Returns the time of a plan's next run; 0 unless it is open, and its Safe genuine. */
-  private async dueAt({ safe, planId }: IndexedPlan, signal: AbortSignal): Promise<bigint> {
+  private async dueAt({ safe, txId }: IndexedScheduledTx, signal: AbortSignal): Promise<bigint> {
     const { module, request } = this.deps;
     const chain: SafeReader = {
       code: async (account) => `${await request("eth_getCode", [account, "latest"], signal)}`,
       call: async (to, data) => `${await request("eth_call", [{ to, data }, "latest"], signal)}`,
     };
     if ((await ownersOf(chain, safe, module)) === undefined) return 0n;
-    const response = await chain.call(module, SAVINGS_MODULE.encodeFunctionData("planOf", [safe, planId]));
-    return SAVINGS_MODULE.decodeFunctionResult("planOf", response)[0];
+    const response = await chain.call(module, SAVINGS_MODULE.encodeFunctionData("scheduledTxOf", [safe, txId]));
+    return SAVINGS_MODULE.decodeFunctionResult("scheduledTxOf", response)[0];
   }
 
   private async balance(block: string, signal: AbortSignal): Promise<bigint> {

@@ -1,6 +1,6 @@
 import { Wallet } from "ethers";
 import type { Page } from "../../protocol/api/indexApi";
-import type { IndexedPlan } from "../../protocol/api/savingsApi";
+import type { IndexedScheduledTx } from "../../protocol/api/savingsApi";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { Store } from "../../relayer/store/store";
 import { lockStore } from "../../relayer/store/storeLock";
@@ -80,12 +80,12 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
     if (response.status !== 200) throw new Error(`the index answers ${response.status}: ${text}`);
     return JSON.parse(text) as Result;
   };
-  const duePlans: KeeperDeps["duePlans"] = async (before, signal) => {
+  const dueScheduledTxs: KeeperDeps["dueScheduledTxs"] = async (before, signal) => {
     // The index limits the requests of one address.
     if (before !== undefined) await clock.sleep(INDEX.pageMs, signal);
-    return ask<Page<IndexedPlan>>(`/plans?limit=100${before === undefined ? "" : `&before=${before}`}`, signal);
+    return ask<Page<IndexedScheduledTx>>(`/scheduled-txs?limit=100${before === undefined ? "" : `&before=${before}`}`, signal);
   };
   const access = new ChainAccess(chain);
   const barred = await openBarredSafes(store);
-  return { module, governor, ask, duePlans, request: access.request.bind(access), sender, barred, clock, log };
+  return { module, governor, ask, dueScheduledTxs, request: access.request.bind(access), sender, barred, clock, log };
 }

@@ -3,15 +3,15 @@ import { expect } from "chai";
 import { AbiCoder, TypedDataEncoder, Wallet, keccak256 } from "ethers";
 import { ethers } from "hardhat";
 import { SAVINGS_MODULE } from "../../protocol/abi/savingsModule";
-import type { OpenPlans, Saver } from "../../protocol/api/savingsApi";
+import type { OpenScheduledTxs, Saver } from "../../protocol/api/savingsApi";
 import { SAFE } from "../../protocol/abi/safe";
 import { SAFE_CONTRACTS, SAFE_TX, safeTransaction } from "../../protocol/people/safe";
 import { Site } from "../../web/src/chain/site";
 import { transact, type Holder } from "../../web/src/chain/transact";
 import { typedFields } from "../../web/src/chain/wallet";
 import { jointOf, queryOf, sendJoint, signJoint, type Change } from "../../web/src/savings/joint";
-import { callOf, goingAlone, paying, planText } from "../../web/src/savings/plans";
-import { moduleOf, readWaiting, warningsOf, type Plan } from "../../web/src/savings/savings";
+import { callOf, goingAlone, paying, scheduledTxText } from "../../web/src/savings/scheduledTxs";
+import { moduleOf, readWaiting, warningsOf, type ScheduledTx } from "../../web/src/savings/savings";
 import { codeOf } from "../support/failures";
 import { DAY, ONE, startSavingsScene, type SavingsScene } from "../support/scenes/savingsScene";
 import JUDGED from "../vectors/safeTransaction.json";
@@ -39,7 +39,7 @@ describe("Savings, by the pages' code and the index", () => {
   };
   const pay = async (amount: bigint, token = scene.nativeToken) =>
     transact(ada, await paying(scene.site, await read(), { token, to: FRIEND, amount }));
-  const run = ({ planId, call, administers }: Plan) => act(administers ? ada : eve, "run", planId, call);
+  const run = ({ txId, call, administers }: ScheduledTx) => act(administers ? ada : eve, "run", txId, call);
   const joint = async (query: string) => jointOf(scene.site, await read(), query);
   const saver = ({ address }: Holder, isWanted: (found: Saver) => unknown) =>
     scene.index.until<Saver>(`/savers/${address}`, isWanted);
@@ -60,20 +60,20 @@ describe("Savings, by the pages' code and the index", () => {
     await pay(ONE);
     await pay(9n * ONE);
     await pay(ONE, scene.site.cos);
-    const { plans } = await read();
-    expect(plans.map((plan) => [planText(scene.site, safe, plan), plan.call?.tip === "0"])).to.deep.equal([
+    const { scheduledTxs } = await read();
+    expect(scheduledTxs.map((scheduledTx) => [scheduledTxText(scene.site, safe, scheduledTx), scheduledTx.call?.tip === "0"])).to.deep.equal([
       [`Pay 1 COS to ${FRIEND}`, false],
       [`Pay 9 BNB to ${FRIEND}`, true],
     ]);
     await act(bob, "cancel", 1);
     await time.increase(DAY);
-    await run(plans[0] as Plan);
+    await run(scheduledTxs[0] as ScheduledTx);
     expect([await ethers.provider.getBalance(FRIEND), await scene.home.token.cos.balanceOf(FRIEND)]).to.deep.equal([
       ONE,
       ONE,
     ]);
-    expect(await scene.settle().then(() => scene.index.get(`/savings/${safe}/plans`))).to.deep.equal({
-      plans: [],
+    expect(await scene.settle().then(() => scene.index.get(`/savings/${safe}/scheduled-txs`))).to.deep.equal({
+      scheduledTxs: [],
       hasMore: false,
     });
   });
@@ -82,12 +82,12 @@ describe("Savings, by the pages' code and the index", () => {
     await transact(ada, goingAlone(scene.site, await read())[0]!);
     for (let count = 0; count < 20; count++) await act(ada, "schedule", [FRIEND, 1, "0x", 0], 0, 0, 1);
     const flooded = await read();
-    expect([flooded.plans[0]?.administers, flooded.hasMore]).to.deep.equal([true, true]);
+    expect([flooded.scheduledTxs[0]?.administers, flooded.hasMore]).to.deep.equal([true, true]);
     await act(bob, "cancelAll");
-    expect((await read()).plans.map(({ planId }) => planId)).to.deep.equal([1]);
+    expect((await read()).scheduledTxs.map(({ txId }) => txId)).to.deep.equal([1]);
     await setBalance(ada.address, 0);
     await sendJoint(cy, await joint(await signedBy({ key: eve.address }, ada, bob)));
-    expect(await read()).to.deep.include({ key: eve.address, threshold: 3, plans: [] });
+    expect(await read()).to.deep.include({ key: eve.address, threshold: 3, scheduledTxs: [] });
     await saver(eve, ({ invited }) => invited.length === 1);
     await saver(ada, ({ accepted }) => accepted.length === 0);
   });
@@ -96,18 +96,18 @@ describe("Savings, by the pages' code and the index", () => {
     await act(ada, "schedule", [eve.address, ONE, "0x", 0], 0, DAY, 9);
     await transact(ada, goingAlone(scene.site, await read())[0]!);
     const { server, network } = scene.site;
-    const toldBy = async (plans: OpenPlans["plans"] | null) => {
+    const toldBy = async (scheduledTxs: OpenScheduledTxs["scheduledTxs"] | null) => {
       const fetcher: typeof server.fetcher = async (url, init) =>
-        url.includes("/api/") ? Response.json({ plans, hasMore: false }) : server.fetcher(url, init);
+        url.includes("/api/") ? Response.json({ scheduledTxs, hasMore: false }) : server.fetcher(url, init);
       return (await readWaiting(new Site({ ...server, fetcher }, network, scene.description), safe))!;
     };
     const harmless = { call: { to: FRIEND, value: "1", data: "0x", tip: "0" }, everySeconds: 0, administers: false };
-    const { plans } = await toldBy([1, 2, -1].map((planId) => ({ ...harmless, safe, planId, dueAt: 0 })));
-    expect(plans.map(({ call, everySeconds, administers }) => [call, everySeconds, administers])).to.deep.equal([
+    const { scheduledTxs } = await toldBy([1, 2, -1].map((txId) => ({ ...harmless, safe, txId, dueAt: 0 })));
+    expect(scheduledTxs.map(({ call, everySeconds, administers }) => [call, everySeconds, administers])).to.deep.equal([
       [undefined, DAY, false],
       [undefined, 0, true],
     ]);
-    for (let planId = 3; planId <= 10; planId++) await act(ada, "schedule", [FRIEND, 1, "0x", 0], 0, 0, 1);
+    for (let txId = 3; txId <= 10; txId++) await act(ada, "schedule", [FRIEND, 1, "0x", 0], 0, 0, 1);
     await act(ada, "cancel", 1);
     await act(bob, "cancelAll");
     expect(warningsOf(await toldBy(null), [])).to.deep.equal([]);
@@ -120,8 +120,8 @@ describe("Savings, by the pages' code and the index", () => {
     const takeover = SAFE.encodeFunctionData("removeOwner", [cy.address, bob.address, 1]);
     await act(ada, "schedule", [safe, 0, takeover, 0], 0, 0, 1);
     const warned = warningsOf(await read(), [2]) ?? [];
-    expect(warned.map(({ planId }) => planId)).to.deep.equal([3, 1]);
-    expect(planText(scene.site, safe, warned[0]!)).to.contain("the key alone can take everything");
+    expect(warned.map(({ txId }) => txId)).to.deep.equal([3, 1]);
+    expect(scheduledTxText(scene.site, safe, warned[0]!)).to.contain("the key alone can take everything");
   });
 
   it("count a link's signatures only for what it shows, and only once", async () => {
@@ -144,7 +144,7 @@ describe("Savings, by the pages' code and the index", () => {
 
   it("remove partners after 30 days in one order, in which all who are left must sign", async () => {
     for (const action of goingAlone(scene.site, await read())) await transact(ada, action);
-    const [second, first] = (await read()).plans as [Plan, Plan];
+    const [second, first] = (await read()).scheduledTxs as [ScheduledTx, ScheduledTx];
     await time.increase(30 * DAY);
     expect(await codeOf(run(second))).to.equal("SafeCallFailed");
     await run(first);

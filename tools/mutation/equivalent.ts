@@ -134,8 +134,8 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
   ],
   "people/SavingsModule.sol": [
     [
-      "block.timestamp < expiresAt ? 0 : 1 + (block.timestamp - expiresAt) / Math.max(plan.everySeconds, 1);",
-      "block.timestamp < expiresAt ? 0 : 1 + (block.timestamp - expiresAt) / Math.max(plan.everySeconds, 2);",
+      "block.timestamp < expiresAt ? 0 : 1 + (block.timestamp - expiresAt) / Math.max(scheduledTx.everySeconds, 1);",
+      "block.timestamp < expiresAt ? 0 : 1 + (block.timestamp - expiresAt) / Math.max(scheduledTx.everySeconds, 2);",
       "only a plan of one run has an interval below an hour, and one missed run ends it",
     ],
   ],

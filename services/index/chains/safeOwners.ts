@@ -31,7 +31,7 @@ export async function readSafeOwners(home: ChainSource, store: IndexStore, signa
       const owns = "insert into index_savers values (?, ?, 1, 0, ?) on conflict (owner, safe) do update set owns = 1";
       for (const owner of found[at] ?? []) await inner.query(owns, [owner, safe, unread]);
     }
-    await inner.query("delete from index_plans where expires_at <= ?", [cursor.time]);
+    await inner.query("delete from index_scheduled_txs where expires_at <= ?", [cursor.time]);
   });
   return waiting.length === AT_ONCE;
 }

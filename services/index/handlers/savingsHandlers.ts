@@ -1,5 +1,5 @@
 import type { SavingsModuleAbi } from "../../../protocol/abi/savingsModule";
-import type { IndexedPlan } from "../../../protocol/api/savingsApi";
+import type { IndexedScheduledTx } from "../../../protocol/api/savingsApi";
 import type { Handlers, Occurrence } from "./handler";
 
 /** `WINDOW_SECONDS` of the module. */
@@ -25,49 +25,49 @@ function acted(event: Occurrence<"safe">, caller = ""): void {
   );
 }
 
-const drop = ({ changes, text, number }: Occurrence<"safe" | "planId">): void =>
-  changes.run("delete from index_plans where safe = ? and id = ?", text("safe"), number("planId"));
+const drop = ({ changes, text, number }: Occurrence<"safe" | "txId">): void =>
+  changes.run("delete from index_scheduled_txs where safe = ? and id = ?", text("safe"), number("txId"));
 
 /** Handlers of `SavingsModule`. Any contract can call it as a Safe; `chains/safeOwners.ts` finds the genuine ones. */
 export const SAVINGS_HANDLERS: Handlers<SavingsModuleAbi> = {
   SavingsConfigured({ changes, key, text }) {
     const replace = "on conflict (safe) do update set holder = excluded.holder, unread = excluded.unread";
     changes.run(`insert into index_safes values (?, ?, ?, 0) ${replace}`, text("safe"), text("key"), key);
-    changes.run("delete from index_plans where safe = ?", text("safe"));
+    changes.run("delete from index_scheduled_txs where safe = ?", text("safe"));
   },
   AllowanceSpent: acted,
   KeyProven: acted,
   HeirNamed: (event) => acted(event, event.text("partner")),
-  PlanScheduled(event) {
+  TxScheduled(event) {
     const { changes, args, text, number } = event;
-    const call: IndexedPlan["call"] = args.call.data.length > MAX_DATA_CHARACTERS ? undefined : args.call;
+    const call: IndexedScheduledTx["call"] = args.call.data.length > MAX_DATA_CHARACTERS ? undefined : args.call;
     const [dueAt, everySeconds] = [number("dueAt"), number("everySeconds")];
     changes.run(
-      "insert into index_plans values (?, ?, ?, ?, ?, ?, ?)",
-      ...[text("safe"), number("planId"), Number(args.administers), Number(call !== undefined && call.tip !== "0")],
+      "insert into index_scheduled_txs values (?, ?, ?, ?, ?, ?, ?)",
+      ...[text("safe"), number("txId"), Number(args.administers), Number(call !== undefined && call.tip !== "0")],
       ...[dueAt, expiryOf(dueAt, number("runs"), everySeconds), JSON.stringify({ everySeconds, call })],
     );
     acted(event);
   },
-  PlanRun(event) {
+  ScheduledTxExecuted(event) {
     const { changes, text, number } = event;
     touch(event);
     if (number("runs") === 0) return drop(event);
     changes.run(
-      "update index_plans set due = ? where safe = ? and id = ?",
+      "update index_scheduled_txs set due = ? where safe = ? and id = ?",
       number("dueAt"),
       text("safe"),
-      number("planId"),
+      number("txId"),
     );
   },
-  PlanCancelled(event) {
+  ScheduledTxCancelled(event) {
     acted(event, event.text("by"));
     drop(event);
   },
-  PlansCancelled(event) {
+  AllScheduledTxsCancelled(event) {
     const [safe, by] = [event.text("safe"), event.text("by")];
     const isKey = "exists (select 1 from index_safes where safe = ? and holder = ?)";
     acted(event, by);
-    event.changes.run(`delete from index_plans where safe = ? and (administers = 0 or ${isKey})`, safe, safe, by);
+    event.changes.run(`delete from index_scheduled_txs where safe = ? and (administers = 0 or ${isKey})`, safe, safe, by);
   },
 };

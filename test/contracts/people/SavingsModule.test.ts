@@ -29,7 +29,7 @@ async function planned() {
   const rentAt = (await time.latest()) + DELAY;
   await key.schedule(safe, parting, 0, 0, 1);
   const open = async (...ids: number[]) =>
-    Promise.all(ids.map(async (planId) => (await key.planOf(safe, planId)).runs > 0));
+    Promise.all(ids.map(async (txId) => (await key.scheduledTxOf(safe, txId)).runs > 0));
   return { ...fixture, parting, rentAt, partingAt: (await time.latest()) + MONTH, open };
 }
 
@@ -129,23 +129,23 @@ describe("SavingsModule", () => {
       const { module, safe, admin, rentAt } = await loadFixture(planned);
       const run = (call = RENT) => module.connect(admin).run(safe, 1, call);
       await expect(at(rentAt - 1, run))
-        .to.be.revertedWithCustomError(module, "PlanNotDue")
+        .to.be.revertedWithCustomError(module, "ScheduledTxNotDue")
         .withArgs(rentAt - 1, rentAt);
       await expect(at(rentAt, () => run({ ...RENT, tip: 8n })))
         .to.be.revertedWithCustomError(module, "WrongCall")
         .withArgs(1);
       const ran = await run();
-      await expect(ran).to.emit(module, "PlanRun").withArgs(safe, 1, admin, rentAt, 0);
+      await expect(ran).to.emit(module, "ScheduledTxExecuted").withArgs(safe, 1, admin, rentAt, 0);
       await expect(ran).to.changeEtherBalances([SHOP, admin, safe], [RENT.value, 7, -RENT.value - 7n]);
-      await expect(run()).to.be.revertedWithCustomError(module, "PlanNotOpen").withArgs(1);
+      await expect(run()).to.be.revertedWithCustomError(module, "ScheduledTxNotOpen").withArgs(1);
     });
 
     it("lapses fourteen days after its time", async () => {
       const { module, safe, rentAt } = await loadFixture(planned);
       await time.increaseTo(rentAt + WINDOW - 1);
-      expect(await module.planOf(safe, 1)).to.deep.equal([rentAt, 1]);
+      expect(await module.scheduledTxOf(safe, 1)).to.deep.equal([rentAt, 1]);
       await time.increaseTo(rentAt + WINDOW);
-      expect(await module.planOf(safe, 1)).to.deep.equal([0, 0]);
+      expect(await module.scheduledTxOf(safe, 1)).to.deep.equal([0, 0]);
     });
 
     it("starts later and repeats, without the runs that were missed", async () => {
@@ -153,17 +153,17 @@ describe("SavingsModule", () => {
       const first = since + 3 * DAY;
       expect(await key.schedule.staticCall(safe, RENT, first, MONTH, 5)).to.equal(1);
       await expect(key.schedule(safe, RENT, first, MONTH, 5))
-        .to.emit(module, "PlanScheduled")
+        .to.emit(module, "TxScheduled")
         .withArgs(safe, 1, Object.values(RENT), first, MONTH, 5, false);
       const run = () => key.run(safe, 1, RENT);
       await expect(at(first, run))
-        .to.emit(module, "PlanRun")
+        .to.emit(module, "ScheduledTxExecuted")
         .withArgs(safe, 1, alice, first + MONTH, 4);
-      await expect(run()).to.be.revertedWithCustomError(module, "PlanNotDue");
+      await expect(run()).to.be.revertedWithCustomError(module, "ScheduledTxNotDue");
       await expect(at(first + 3 * MONTH + WINDOW - 1, run))
-        .to.emit(module, "PlanRun")
+        .to.emit(module, "ScheduledTxExecuted")
         .withArgs(safe, 1, alice, first + 4 * MONTH, 1);
-      await expect(at(first + 4 * MONTH + WINDOW, run)).to.be.revertedWithCustomError(module, "PlanNotOpen");
+      await expect(at(first + 4 * MONTH + WINDOW, run)).to.be.revertedWithCustomError(module, "ScheduledTxNotOpen");
     });
 
     it("repeats at most once an hour", async () => {
@@ -175,7 +175,7 @@ describe("SavingsModule", () => {
         await expect(key.schedule(safe, RENT, 0, every, runs))
           .to.be.revertedWithCustomError(module, "InvalidRepetition")
           .withArgs(runs, every);
-      await expect(key.schedule(safe, RENT, 0, HOUR, 2)).to.emit(module, "PlanScheduled");
+      await expect(key.schedule(safe, RENT, 0, HOUR, 2)).to.emit(module, "TxScheduled");
     });
 
     it("waits thirty days and runs once if it calls the Safe or the module", async () => {
@@ -183,7 +183,7 @@ describe("SavingsModule", () => {
       for (const [index, to] of [safe, await module.getAddress()].entries()) {
         const [call, now] = [{ ...RENT, to }, since + 100 * (index + 1)];
         await expect(at(now, () => key.schedule(safe, call, now + DAY, 0, 1)))
-          .to.emit(module, "PlanScheduled")
+          .to.emit(module, "TxScheduled")
           .withArgs(safe, index + 1, Object.values(call), now + MONTH, 0, 1, true);
         await expect(key.schedule(safe, call, 0, MONTH, 2)).to.be.revertedWithCustomError(module, "InvalidRepetition");
       }
@@ -195,7 +195,7 @@ describe("SavingsModule", () => {
       await key.schedule(safe, call, 0, 0, 1);
       await time.increase(DELAY);
       await expect(module.run(safe, 1, call)).to.be.revertedWithCustomError(module, "SafeCallFailed");
-      expect((await module.planOf(safe, 1)).runs).to.equal(1);
+      expect((await module.scheduledTxOf(safe, 1)).runs).to.equal(1);
     });
 
     it("is cancelled by the key; by a partner too, but for the way of thirty days", async () => {
@@ -205,17 +205,17 @@ describe("SavingsModule", () => {
         .to.be.revertedWithCustomError(module, "NotSafeOwner")
         .withArgs(admin);
       await expect(partner.cancel(safe, 2)).to.be.revertedWithCustomError(module, "NotSavingsKey").withArgs(bob);
-      await expect(partner.cancel(safe, 1)).to.emit(module, "PlanCancelled").withArgs(safe, 1, bob);
-      await expect(key.cancel(safe, 1)).to.be.revertedWithCustomError(module, "PlanNotOpen").withArgs(1);
+      await expect(partner.cancel(safe, 1)).to.emit(module, "ScheduledTxCancelled").withArgs(safe, 1, bob);
+      await expect(key.cancel(safe, 1)).to.be.revertedWithCustomError(module, "ScheduledTxNotOpen").withArgs(1);
       expect(await open(1, 2)).to.deep.equal([false, true]);
-      await expect(key.cancel(safe, 2)).to.emit(module, "PlanCancelled").withArgs(safe, 2, alice);
+      await expect(key.cancel(safe, 2)).to.emit(module, "ScheduledTxCancelled").withArgs(safe, 2, alice);
       expect(await open(2)).to.deep.equal([false]);
     });
 
     it("is cancelled with all others by one call, with the same rights", async () => {
       const { module, key, safe, bob, open } = await loadFixture(planned);
       await key.schedule(safe, RENT, 0, 0, 1);
-      await expect(module.connect(bob).cancelAll(safe)).to.emit(module, "PlansCancelled").withArgs(safe, bob);
+      await expect(module.connect(bob).cancelAll(safe)).to.emit(module, "AllScheduledTxsCancelled").withArgs(safe, bob);
       await key.schedule(safe, RENT, 0, 0, 1);
       expect(await open(1, 2, 3, 4)).to.deep.equal([false, true, false, true]);
       await key.cancelAll(safe);
@@ -263,7 +263,7 @@ describe("SavingsModule", () => {
       expect(await open(1, 2)).to.deep.equal([false, false]);
       await module.connect(asSafe).configure(HEIR, DELAY, IDLE);
       expect(await open(1, 2)).to.deep.equal([false, false]);
-      expect([await module.planOf(safe, 1), (await module.accountOf(safe)).planCount]).to.deep.equal([[0n, 0n], 2n]);
+      expect([await module.scheduledTxOf(safe, 1), (await module.accountOf(safe)).txCount]).to.deep.equal([[0n, 0n], 2n]);
     });
   });
 

@@ -6,7 +6,7 @@ import { ethers } from "hardhat";
 import type { SavingsModuleAbi } from "../../../protocol/abi/savingsModule";
 import type { Args, FunctionName } from "../../../protocol/contractAbi";
 import type { Page } from "../../../protocol/api/indexApi";
-import type { IndexedPlan } from "../../../protocol/api/savingsApi";
+import type { IndexedScheduledTx } from "../../../protocol/api/savingsApi";
 import type { Closable } from "../../../runtime/lifecycle";
 import { createLog } from "../../../runtime/log/log";
 import { systemClock } from "../../../runtime/systemClock";
@@ -14,7 +14,7 @@ import { Keeper } from "../../../services/keeper/keeper";
 import type { KeeperConfig } from "../../../services/keeper/keeperConfig";
 import { openKeeper } from "../../../services/keeper/startKeeper";
 import { transact, type Holder } from "../../../web/src/chain/transact";
-import { paying } from "../../../web/src/savings/plans";
+import { paying } from "../../../web/src/savings/scheduledTxs";
 import { moduleOf } from "../../../web/src/savings/savings";
 import { recordFile } from "../../support/recordFile";
 import { DAY, ONE, startSavingsScene, type SavingsScene } from "../../support/scenes/savingsScene";
@@ -76,12 +76,12 @@ describe("The keeper", () => {
     method: Name,
     ...args: Args<SavingsModuleAbi, Name>
   ) => transact(who, { label: method, call: moduleOf(scene.site).call(method, args) });
-  const plan = (who: Holder, safe: string, to: string, value: bigint, tip = ONE / 100n) =>
+  const scheduleTx = (who: Holder, safe: string, to: string, value: bigint, tip = ONE / 100n) =>
     act(who, "schedule", safe, { to, value, data: "0x", tip }, 0, 0, 1);
   async function passDay(due: number): Promise<void> {
     await time.increase(DAY);
     await scene.settle();
-    await scene.index.until<Page<IndexedPlan>>("/plans", ({ rows }) => rows.length === due);
+    await scene.index.until<Page<IndexedScheduledTx>>("/scheduled-txs", ({ rows }) => rows.length === due);
   }
   const sent = () => ethers.provider.getTransactionCount(KEY.address);
   const nativeBalance = (account: string) => ethers.provider.getBalance(account);
@@ -105,10 +105,10 @@ describe("The keeper", () => {
   it("sends nothing that fails, burns gas or tips too little, and gets past a Safe full of such plans", async () => {
     const [honest, hostile] = [await scene.save(scene.ada), await scene.save(scene.eve)];
     await setCode(TRAP, BURNER);
-    await plan(scene.eve, hostile, FRIEND, 1n, 1n);
-    await plan(scene.eve, hostile, TRAP, 0n);
-    for (let count = 0; count < 4; count++) await plan(scene.eve, hostile, FRIEND, 100n * ONE);
-    await plan(scene.ada, honest, FRIEND, ONE);
+    await scheduleTx(scene.eve, hostile, FRIEND, 1n, 1n);
+    await scheduleTx(scene.eve, hostile, TRAP, 0n);
+    for (let count = 0; count < 4; count++) await scheduleTx(scene.eve, hostile, FRIEND, 100n * ONE);
+    await scheduleTx(scene.ada, honest, FRIEND, ONE);
     await passDay(7);
     const keeper = await start();
     const estimates = async (): Promise<number> => {
@@ -122,7 +122,7 @@ describe("The keeper", () => {
   it("bars a Safe for good whose call burns gas after its simulation, but not one that was cancelled just before", async () => {
     const { eve } = scene;
     const safe = await scene.save(eve);
-    for (let count = 0; count < 3; count++) await plan(eve, safe, TRAP, 0n);
+    for (let count = 0; count < 3; count++) await scheduleTx(eve, safe, TRAP, 0n);
     await passDay(3);
     const tricks = [() => act(eve, "cancel", safe, 1), () => setCode(TRAP, BURNER)];
     meanwhile = async () => tricks.shift()?.();

@@ -4,7 +4,7 @@ import type { Site } from "../chain/site";
 import { accountText } from "../names/knownNames";
 import { useCachedQuery } from "../shell/queries";
 import { momentText } from "../ui/text";
-import { planTerms, planText } from "./plans";
+import { scheduledTxTerms, scheduledTxText } from "./scheduledTxs";
 import { readWaiting, warningsOf, type Waiting } from "./savings";
 import { t } from "../ui/language";
 
@@ -27,14 +27,14 @@ export const recoveryText = ({ readyAt }: Waiting): string =>
 export function Banner({ account, safe, known }: BannerProps) {
   const site = currentSite.value as Site;
   const { value: waiting } = useCachedQuery(`waiting in ${safe}`, () => readWaiting(site, safe), { topics: [safe] });
-  const plans = waiting && warningsOf(waiting, known);
-  if (!plans || !waiting.owners.includes(account)) return null;
-  const [[first, ...more], title] = [plans, titleOf(waiting, account)];
+  const scheduledTxs = waiting && warningsOf(waiting, known);
+  if (!scheduledTxs || !waiting.owners.includes(account)) return null;
+  const [[first, ...more], title] = [scheduledTxs, titleOf(waiting, account)];
   return (
     <div class="savings-banner" role="alert">
       <strong>{t("{savings}: something waits.", { savings: title })}</strong>{" "}
       {waiting.votes.length > 0 && `${recoveryText(waiting)} `}
-      {first && `${planText(site, safe, first, accountText)} (${planTerms(site, first)}) `}
+      {first && `${scheduledTxText(site, safe, first, accountText)} (${scheduledTxTerms(site, first)}) `}
       {!first && waiting.hasMore && `${t("More may wait than is listed.")} `}
       <a href={`/wallet/savings/${waiting.safe}`}>
         {more.length > 0 ? t("{count} more", { count: more.length + (waiting.hasMore ? "+" : "") }) : t("Details")}

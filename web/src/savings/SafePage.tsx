@@ -43,7 +43,7 @@ function Safe({ holder, safe }: HolderProps & { readonly safe: string }) {
   const result = useCachedQuery(`savings ${safe} ${address}`, () => read(holder, safe), {
     topics: [safe],
     // No event tells that a plan or a recovery has become due.
-    everyMs: (last) => (last?.savings?.plans.length || last?.savings?.readyAt ? 2 * MINUTE_MS : undefined),
+    everyMs: (last) => (last?.savings?.scheduledTxs.length || last?.savings?.readyAt ? 2 * MINUTE_MS : undefined),
   });
   if (result.value === undefined) return <Pending of={result} source={site.home.name} />;
   const { savings, watched, isAccepted, isLocalOnly } = result.value;
@@ -95,9 +95,9 @@ function Accept({ holder: { address }, savings, count }: SavingsProps & { readon
 }
 
 /** Records the acceptance on the chain. A partner's only call for that ends all payments, so none may wait. */
-function Everywhere({ holder: { site, address }, savings: { safe, key, plans, hasMore } }: SavingsProps) {
+function Everywhere({ holder: { site, address }, savings: { safe, key, scheduledTxs, hasMore } }: SavingsProps) {
   const call = moduleOf(site).call(key === address ? "prove" : "cancelAll", [safe]);
-  const isPossible = key === address || (plans.length === 0 && !hasMore);
+  const isPossible = key === address || (scheduledTxs.length === 0 && !hasMore);
   return (
     <>
       <p>{t("So far only in this browser. On another device, open the link of this page and accept again.")}</p>

@@ -3,19 +3,19 @@ import { Section } from "../ui/parts";
 import { ActionForm } from "../ui/useAction";
 import { recoveryText } from "./Banner";
 import type { SavingsProps } from "./forms";
-import { planTerms, planText } from "./plans";
-import { moduleOf, type Plan } from "./savings";
+import { scheduledTxTerms, scheduledTxText } from "./scheduledTxs";
+import { moduleOf, type ScheduledTx } from "./savings";
 import { note, notesOf } from "./watched";
 import { t } from "../ui/language";
 
 /** The plans and the recovery that wait, each with what the account can do about it. */
 export function WaitingList(props: SavingsProps) {
   const { site, address } = props.holder;
-  const { safe, key, owners, plans, hasMore, votes } = props.savings;
-  if (plans.length + votes.length === 0 && !hasMore) return null;
+  const { safe, key, owners, scheduledTxs, hasMore, votes } = props.savings;
+  if (scheduledTxs.length + votes.length === 0 && !hasMore) return null;
   const isOwner = owners.includes(address);
-  const shown = plans.map(({ planId }) => planId);
-  const isKnown = !hasMore && plans.every(({ call, administers }) => call !== undefined && !administers);
+  const shown = scheduledTxs.map(({ txId }) => txId);
+  const isKnown = !hasMore && scheduledTxs.every(({ call, administers }) => call !== undefined && !administers);
   const cancelAll = {
     label: key === address ? t("Cancel all") : t("Cancel all payments"),
     call: moduleOf(site).call("cancelAll", [safe]),
@@ -24,16 +24,16 @@ export function WaitingList(props: SavingsProps) {
     <Section title={t("Waiting")}>
       <ul class="positions">
         {votes.length > 0 && <Recovery {...props} />}
-        {plans.map((plan) => (
-          <PlanRow key={plan.planId} {...props} plan={plan} />
+        {scheduledTxs.map((scheduledTx) => (
+          <ScheduledTxRow key={scheduledTx.txId} {...props} scheduledTx={scheduledTx} />
         ))}
       </ul>
       {hasMore && <p class="problem">{t("More may wait than is listed.")}</p>}
-      {isOwner && (plans.length > 0 || hasMore) && (
+      {isOwner && (scheduledTxs.length > 0 || hasMore) && (
         <>
           <p>{t("If the holder has not planned this, the key is stolen: cancel all, and replace the key together.")}</p>
           <Send action={cancelAll} />
-          {isKnown && shown.some((planId) => !notesOf(address)[safe.toLowerCase()]?.includes(planId)) && (
+          {isKnown && shown.some((txId) => !notesOf(address)[safe.toLowerCase()]?.includes(txId)) && (
             <ActionForm label={t("These payments are right")} action={async () => note(address, safe, shown)} />
           )}
         </>
@@ -42,14 +42,14 @@ export function WaitingList(props: SavingsProps) {
   );
 }
 
-function PlanRow({ holder: { site, address }, savings, plan }: SavingsProps & { readonly plan: Plan }) {
-  const [{ safe, key, owners, now }, { planId, call, dueAt, administers }] = [savings, plan];
-  const [module, text, terms] = [moduleOf(site), planText(site, safe, plan), planTerms(site, plan)];
+function ScheduledTxRow({ holder: { site, address }, savings, scheduledTx }: SavingsProps & { readonly scheduledTx: ScheduledTx }) {
+  const [{ safe, key, owners, now }, { txId, call, dueAt, administers }] = [savings, scheduledTx];
+  const [module, text, terms] = [moduleOf(site), scheduledTxText(site, safe, scheduledTx), scheduledTxTerms(site, scheduledTx)];
   const mayCancel = address === key || (owners.includes(address) && administers !== true);
-  const cancel = { label: t("Cancel plan {planId}", { planId }), call: module.call("cancel", [safe, planId]) };
+  const cancel = { label: t("Cancel plan {txId}", { txId }), call: module.call("cancel", [safe, txId]) };
   const run = call && {
-    label: t("Run plan {planId}", { planId }),
-    call: module.call("run", [safe, planId, { ...call, value: BigInt(call.value), tip: BigInt(call.tip) }]),
+    label: t("Run plan {txId}", { txId }),
+    call: module.call("run", [safe, txId, { ...call, value: BigInt(call.value), tip: BigInt(call.tip) }]),
   };
   return (
     <li>

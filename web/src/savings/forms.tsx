@@ -14,7 +14,7 @@ import { AmountField, DayField, SelectField, TextField } from "../ui/fields";
 import { amountText, dayText, exactText, parseAmount } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { queryOf, stepsOf, type Change } from "./joint";
-import { ONCE, callOf, goingAlone, paying, type Timing } from "./plans";
+import { ONCE, callOf, goingAlone, paying, type Timing } from "./scheduledTxs";
 import { DAY, RulesForm, durations } from "./RulesForm";
 import { moduleOf, type Holding, type Savings } from "./savings";
 import { requireKeys } from "./setUp";

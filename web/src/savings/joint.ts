@@ -8,7 +8,7 @@ import type { Site, Token } from "../chain/site";
 import { transact, type Holder } from "../chain/transact";
 import { signTyped, typedFields } from "../chain/wallet";
 import { durationText, exactText, ifValid } from "../ui/text";
-import { callOf, type Payment } from "./plans";
+import { callOf, type Payment } from "./scheduledTxs";
 import type { Savings } from "./savings";
 import { t } from "../ui/language";
 

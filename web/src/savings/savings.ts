@@ -1,6 +1,6 @@
 import { AbiCoder, ZeroAddress, getAddress, keccak256, toBeHex } from "ethers";
 import { SAVINGS_MODULE } from "../../../protocol/abi/savingsModule";
-import type { IndexedPlan, OpenPlans } from "../../../protocol/api/savingsApi";
+import type { IndexedScheduledTx, OpenScheduledTxs } from "../../../protocol/api/savingsApi";
 import { SAFE } from "../../../protocol/abi/safe";
 import { ownersOf } from "../../../sdk/chain/safeOwners";
 import { ask } from "../../../sdk/site/server";
@@ -11,15 +11,15 @@ import { balanceOf } from "../chain/spend";
 import { ifValid } from "../ui/text";
 
 /** Newest plans that are asked of the chain, whatever the index says. */
-const NEWEST_PLANS = 8;
+const NEWEST_TXS = 8;
 /** Most plans that are taken from the index. */
-const INDEXED_PLANS = 20;
-/** Slot of the module's `_plans`. No view has a plan's hash. */
-const PLANS_SLOT = 2;
+const INDEXED_TXS = 20;
+/** Slot of the module's `_scheduledTxs`. No view has a plan's hash. */
+const SCHEDULED_TXS_SLOT = 2;
 
 /** An open plan, as the chain has it. Its call is the index's, and absent unless it fits the chain's hash. */
-export interface Plan extends Pick<IndexedPlan, "call">, Partial<Pick<IndexedPlan, "administers" | "everySeconds">> {
-  readonly planId: number;
+export interface ScheduledTx extends Pick<IndexedScheduledTx, "call">, Partial<Pick<IndexedScheduledTx, "administers" | "everySeconds">> {
+  readonly txId: number;
   readonly dueAt: number;
   readonly runs: number;
 }
@@ -35,7 +35,7 @@ export interface Waiting {
   readonly idleSeconds: number;
   readonly activeAt: number;
   /** Those that administer first, then the newest. */
-  readonly plans: readonly Plan[];
+  readonly scheduledTxs: readonly ScheduledTx[];
   /** True if there may be more plans. */
   readonly hasMore: boolean;
   /** The new keys that partners have named. */
@@ -69,15 +69,15 @@ export async function readWaiting(site: Site, address: string): Promise<Waiting 
     code: (account: string) => rpc("eth_getCode", account, "latest"),
     call: (to: string, data: string) => rpc("eth_call", { to, data }, "latest"),
   };
-  const [listed, [key, delay, idle, activeAt, planCount]] = await Promise.all([
+  const [listed, [key, delay, idle, activeAt, txCount]] = await Promise.all([
     ownersOf(chain, safe, module.address),
     module.read("accountOf", [safe]),
   ]);
   const owners = listed?.map((owner) => getAddress(owner));
   if (!owners?.includes(key)) return null;
   const partners = owners.filter((owner) => owner !== key);
-  const [plans, votes, [, readyAt]] = await Promise.all([
-    plansOf(site, safe, Number(planCount)),
+  const [scheduledTxs, votes, [, readyAt]] = await Promise.all([
+    scheduledTxsOf(site, safe, Number(txCount)),
     gather(partners, async (partner) => {
       const heir = await module.read("voteOf", [safe, partner]);
       return heir === ZeroAddress ? [] : [{ partner, heir }];
@@ -85,33 +85,33 @@ export async function readWaiting(site: Site, address: string): Promise<Waiting 
     module.read("recoveryOf", [safe]),
   ]);
   const times = { delaySeconds: Number(delay), idleSeconds: Number(idle), activeAt: Number(activeAt) };
-  return { safe, key, owners, partners, ...times, ...plans, votes, readyAt: Number(readyAt) };
+  return { safe, key, owners, partners, ...times, ...scheduledTxs, votes, readyAt: Number(readyAt) };
 }
 
-async function plansOf(site: Site, safe: string, count: number): Promise<Pick<Waiting, "plans" | "hasMore">> {
-  const { plans: indexed, hasMore } = await ask<OpenPlans>(site.server, `/api/savings/${safe.toLowerCase()}/plans`)
+async function scheduledTxsOf(site: Site, safe: string, count: number): Promise<Pick<Waiting, "scheduledTxs" | "hasMore">> {
+  const { scheduledTxs: indexed, hasMore } = await ask<OpenScheduledTxs>(site.server, `/api/savings/${safe.toLowerCase()}/scheduled-txs`)
     .then((told) => ({
       ...told,
-      plans: told.plans.slice(0, INDEXED_PLANS).filter(({ planId }) => Number.isSafeInteger(planId) && planId > 0),
+      scheduledTxs: told.scheduledTxs.slice(0, INDEXED_TXS).filter(({ txId }) => Number.isSafeInteger(txId) && txId > 0),
     }))
-    .catch((): OpenPlans => ({ plans: [], hasMore: count > NEWEST_PLANS }));
-  const newest = Array.from({ length: Math.min(count, NEWEST_PLANS) }, (_, back) => count - back);
-  const ids = new Set([...indexed.map(({ planId }) => planId), ...newest]);
-  const plans = await gather([...ids], async (planId): Promise<Plan[]> => {
-    const [dueAt, runs] = await moduleOf(site).read("planOf", [safe, planId]);
+    .catch((): OpenScheduledTxs => ({ scheduledTxs: [], hasMore: count > NEWEST_TXS }));
+  const newest = Array.from({ length: Math.min(count, NEWEST_TXS) }, (_, back) => count - back);
+  const ids = new Set([...indexed.map(({ txId }) => txId), ...newest]);
+  const scheduledTxs = await gather([...ids], async (txId): Promise<ScheduledTx[]> => {
+    const [dueAt, runs] = await moduleOf(site).read("scheduledTxOf", [safe, txId]);
     if (runs === 0n) return [];
-    const { call } = indexed.find((plan) => plan.planId === planId) ?? {};
-    return [{ ...(await storedPlan(site, safe, planId, call)), planId, dueAt: Number(dueAt), runs: Number(runs) }];
+    const { call } = indexed.find((scheduledTx) => scheduledTx.txId === txId) ?? {};
+    return [{ ...(await storedScheduledTx(site, safe, txId, call)), txId, dueAt: Number(dueAt), runs: Number(runs) }];
   });
-  return { plans, hasMore };
+  return { scheduledTxs, hasMore };
 }
 
 const hashOf = (types: readonly string[], ...values: unknown[]): string =>
   keccak256(AbiCoder.defaultAbiCoder().encode(types, values));
 
 /** Reads a plan's two words from the module's storage, and keeps the index's call if it is the scheduled one. */
-async function storedPlan({ home, contracts }: Site, safe: string, planId: number, call: Plan["call"]) {
-  const slot = BigInt(hashOf(["uint64", "bytes32"], planId, hashOf(["address", "uint256"], safe, PLANS_SLOT)));
+async function storedScheduledTx({ home, contracts }: Site, safe: string, txId: number, call: ScheduledTx["call"]) {
+  const slot = BigInt(hashOf(["uint64", "bytes32"], txId, hashOf(["address", "uint256"], safe, SCHEDULED_TXS_SLOT)));
   const wordAt = async (at: bigint): Promise<bigint> =>
     BigInt(await home.rpc("eth_getStorageAt", contracts.SavingsModule, toBeHex(slot + at, 32), "latest"));
   const [hash, terms] = await Promise.all([wordAt(0n), wordAt(1n)]);
@@ -124,8 +124,8 @@ async function storedPlan({ home, contracts }: Site, safe: string, planId: numbe
 }
 
 /** Returns the plans to warn of; undefined if nothing waits, or may wait. @param known Payments that were found right. */
-export function warningsOf({ plans, votes, hasMore }: Waiting, known: readonly number[]): readonly Plan[] | undefined {
-  const unknown = plans.filter(({ planId, administers }) => !known.includes(planId) || administers === true);
+export function warningsOf({ scheduledTxs, votes, hasMore }: Waiting, known: readonly number[]): readonly ScheduledTx[] | undefined {
+  const unknown = scheduledTxs.filter(({ txId, administers }) => !known.includes(txId) || administers === true);
   return unknown.length + votes.length > 0 || hasMore ? unknown : undefined;
 }
 

@@ -1,19 +1,19 @@
 import { pageOf } from "../../../../protocol/api/indexApi";
-import { openPlansSchema, planSchema, saverSchema, type IndexedPlan } from "../../../../protocol/api/savingsApi";
+import { openScheduledTxsSchema, scheduledTxSchema, saverSchema, type IndexedScheduledTx } from "../../../../protocol/api/savingsApi";
 import { PAGING, PARAMETER, chainTime, paged, route, type Index, type Route } from "../route";
 
 const MAX_SAFES = 8;
-const MAX_PLANS = 20;
+const MAX_SCHEDULED_TXS = 20;
 
-type PlanRow = Record<"safe" | "body", string> & Record<"id" | "administers" | "due", bigint | number>;
+type ScheduledTxRow = Record<"safe" | "body", string> & Record<"id" | "administers" | "due", bigint | number>;
 
 /** Returns plans that have not lapsed. @param rest A further condition, the order and the limit. */
-async function plansOf(index: Index, rest: string, parameters: readonly (string | number)[]): Promise<IndexedPlan[]> {
-  const text = `select * from index_plans where expires_at > ? and ${rest}`;
-  const rows = await index.store.query<PlanRow>(text, [await chainTime(index), ...parameters]);
+async function scheduledTxsOf(index: Index, rest: string, parameters: readonly (string | number)[]): Promise<IndexedScheduledTx[]> {
+  const text = `select * from index_scheduled_txs where expires_at > ? and ${rest}`;
+  const rows = await index.store.query<ScheduledTxRow>(text, [await chainTime(index), ...parameters]);
   return rows.map(({ safe, id, administers, due, body }) => ({
-    ...{ safe, planId: Number(id), administers: Number(administers) === 1, dueAt: Number(due) },
-    ...(JSON.parse(body) as Pick<IndexedPlan, "everySeconds" | "call">),
+    ...{ safe, txId: Number(id), administers: Number(administers) === 1, dueAt: Number(due) },
+    ...(JSON.parse(body) as Pick<IndexedScheduledTx, "everySeconds" | "call">),
   }));
 }
 
@@ -35,28 +35,28 @@ export const SAVINGS_ROUTES: readonly Route[] = [
     },
   }),
   route({
-    path: "/savings/:safe/plans",
-    summary: `The ${MAX_PLANS} newest open plans of a Safe, those that administer first`,
+    path: "/savings/:safe/scheduled-txs",
+    summary: `The ${MAX_SCHEDULED_TXS} newest open plans of a Safe, those that administer first`,
     cost: "stored",
     input: { safe: PARAMETER.address },
-    output: openPlansSchema,
+    output: openScheduledTxsSchema,
     async handler(index, { safe }) {
-      const found = await plansOf(index, `safe = ? order by administers desc, id desc limit ${MAX_PLANS + 1}`, [safe]);
-      return { plans: found.slice(0, MAX_PLANS), hasMore: found.length > MAX_PLANS };
+      const found = await scheduledTxsOf(index, `safe = ? order by administers desc, id desc limit ${MAX_SCHEDULED_TXS + 1}`, [safe]);
+      return { scheduledTxs: found.slice(0, MAX_SCHEDULED_TXS), hasMore: found.length > MAX_SCHEDULED_TXS };
     },
   }),
   route({
-    path: "/plans",
-    summary: "The due plans of genuine Safes that have a tip, by Safe and number. `before` is `<safe>:<planId>`",
+    path: "/scheduled-txs",
+    summary: "The due plans of genuine Safes that have a tip, by Safe and number. `before` is `<safe>:<txId>`",
     cost: "live",
     input: PAGING,
-    output: pageOf(planSchema),
+    output: pageOf(scheduledTxSchema),
     async handler(index, { before = "", limit }) {
       const [, safe = "", id = 0] = /^(\w+):(\d{1,15})$/.exec(before) ?? [];
-      const isGenuine = "exists (select 1 from index_safes where safe = index_plans.safe and genuine = 1)";
+      const isGenuine = "exists (select 1 from index_safes where safe = index_scheduled_txs.safe and genuine = 1)";
       const rest = `tipped = 1 and due <= ? and (safe, id) > (?, ?) and ${isGenuine} order by safe, id limit ${limit + 1}`;
-      const found = await plansOf(index, rest, [await chainTime(index), safe, Number(id)]);
-      return paged(found, limit, (plan) => `${plan.safe}:${plan.planId}`);
+      const found = await scheduledTxsOf(index, rest, [await chainTime(index), safe, Number(id)]);
+      return paged(found, limit, (scheduledTx) => `${scheduledTx.safe}:${scheduledTx.txId}`);
     },
   }),
 ];

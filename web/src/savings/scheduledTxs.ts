@@ -6,7 +6,7 @@ import { HolderError } from "../chain/holderError";
 import { nativeTokenOf, type Site, type Token } from "../chain/site";
 import type { Action } from "../chain/transact";
 import { amountText, durationText, exactText, ifValid, isSameAddress, momentText, shortHex } from "../ui/text";
-import { moduleOf, type Holding, type Plan, type Savings, type Waiting } from "./savings";
+import { moduleOf, type Holding, type ScheduledTx, type Savings, type Waiting } from "./savings";
 import { t } from "../ui/language";
 
 /** Gas that a tip pays for: twice the limit of a keeper's run, so that it is enough at twice the price. */
@@ -62,7 +62,7 @@ export async function paying(site: Site, savings: Savings, payment: Payment, tim
   };
 }
 
-export const timesOf = ({ dueAt, everySeconds = 0, runs }: Omit<Plan, "planId">): string =>
+export const timesOf = ({ dueAt, everySeconds = 0, runs }: Omit<ScheduledTx, "txId">): string =>
   runs === 1 || everySeconds === 0
     ? momentText(dueAt)
     : t("From {time}, {runs} times, {interval} apart", {
@@ -89,7 +89,7 @@ export function goingAlone(site: Site, { safe, key, owners }: Waiting): readonly
 }
 
 /** Tells what a plan does, by its call alone. @param who Shows an address. */
-export function planText(site: Site, safe: string, { call, administers }: Plan, who = getAddress): string {
+export function scheduledTxText(site: Site, safe: string, { call, administers }: ScheduledTx, who = getAddress): string {
   if (call === undefined && administers !== true) return t("A call whose details the index does not have");
   const [, removed, threshold] = ifValid(() => [...SAFE.decodeFunctionData("removeOwner", call?.data ?? "")]) ?? [];
   if (removed !== undefined && isSameAddress(call?.to, safe))
@@ -113,7 +113,7 @@ export function planText(site: Site, safe: string, { call, administers }: Plan, 
 }
 
 /** Tells a plan's times, and its tip, by which a thief can take coins too. */
-export const planTerms = (site: Site, plan: Plan): string =>
-  plan.call === undefined || plan.call.tip === "0"
-    ? timesOf(plan)
-    : t("{times}. Tip: {tip}", { times: timesOf(plan), tip: exactText(BigInt(plan.call.tip), nativeTokenOf(site.home)) });
+export const scheduledTxTerms = (site: Site, scheduledTx: ScheduledTx): string =>
+  scheduledTx.call === undefined || scheduledTx.call.tip === "0"
+    ? timesOf(scheduledTx)
+    : t("{times}. Tip: {tip}", { times: timesOf(scheduledTx), tip: exactText(BigInt(scheduledTx.call.tip), nativeTokenOf(site.home)) });
