@@ -13,7 +13,7 @@ import {ISafe} from "./ISafe.sol";
 /// administrative, meaning a call to the Safe itself or to this module. If the savings key is inactive for long enough,
 /// all partners together can replace it with a new owner (the "heir").
 ///
-/// Every call by the savings key to `pay`, `prove`, `schedule`, `cancel`, `cancelAll` or `run` counts as a check-in,
+/// Every call by the savings key to `pay`, `checkIn`, `schedule`, `cancel`, `cancelAll` or `run` counts as a check-in,
 /// which restarts the inactivity period and cancels any recovery in progress.
 /// @dev One deployment serves all Safes, and it authenticates callers only by `msg.sender`. It does not check the
 /// Safe's threshold. Source: CPS paper (owner, active and recovery rights; delayed and scheduled transactions).
@@ -37,8 +37,8 @@ interface ISavingsModule {
     event AllowanceSet(ISafe indexed safe, address indexed token, uint112 perDay);
     /// @notice Emitted when the savings key makes a payment from the daily allowance.
     event AllowanceSpent(ISafe indexed safe, address indexed token, address indexed to, uint112 amount);
-    /// @notice Emitted when the savings key checks in by calling `prove`.
-    event KeyProven(ISafe indexed safe);
+    /// @notice Emitted when the savings key checks in by calling `checkIn`.
+    event CheckedIn(ISafe indexed safe);
     /// @notice Emitted when a transaction is scheduled. Only a hash of `call` is stored, so callers of `run` read it
     /// from this event.
     /// @param dueAt Unix time of the first execution.
@@ -65,7 +65,7 @@ interface ISavingsModule {
     event AllScheduledTxsCancelled(ISafe indexed safe, address indexed by);
     /// @notice Emitted when a recovery partner casts or withdraws a vote for a new owner.
     /// @param readyAt Unix time from which `recover` can be called, or 0 if the partners do not all agree.
-    event HeirNamed(ISafe indexed safe, address indexed partner, address indexed heir, uint256 readyAt);
+    event RecoveryVoteCast(ISafe indexed safe, address indexed partner, address indexed newOwner, uint256 readyAt);
 
     /// @notice Only the Safe's savings key can perform this action.
     error NotSavingsKey(address account);
@@ -92,7 +92,7 @@ interface ISavingsModule {
     /// @notice The savings key was active too recently. Recovery can start at the Unix time `idleAt`.
     error KeyNotIdle(uint256 timestamp, uint256 idleAt);
     /// @notice The proposed new owner is already an owner, is the Safe itself, or is `address(1)`.
-    error InvalidHeir(address heir);
+    error InvalidNewOwner(address newOwner);
     /// @notice The notice period lasts until `readyAt` or, if `readyAt` is 0, the partners have not all voted for the
     /// same new owner.
     error RecoveryNotReady(uint256 timestamp, uint256 readyAt);
@@ -121,7 +121,7 @@ interface ISavingsModule {
 
     /// @notice Checks in, which restarts the inactivity period and cancels any recovery in progress. Only the savings
     /// key can call this.
-    function prove(ISafe safe) external;
+    function checkIn(ISafe safe) external;
 
     /// @notice Schedules a one-time or recurring transaction, which can be executed with `run` after the Safe's delay.
     /// A call to the Safe itself or to this module is administrative: it is delayed by `ADMIN_DELAY_SECONDS` and cannot
@@ -161,8 +161,8 @@ interface ISavingsModule {
 
     /// @notice Votes to replace an inactive savings key with a new owner. Only a recovery partner can call this.
     /// @dev Reverts with `KeyNotIdle` until the Safe's `idleSeconds` have passed since the last check-in.
-    /// @param heir The new owner, which must not already own the Safe. Pass the zero address to withdraw the vote.
-    function nameHeir(ISafe safe, address heir) external;
+    /// @param newOwner The new owner, which must not already own the Safe. Pass the zero address to withdraw the vote.
+    function voteForRecovery(ISafe safe, address newOwner) external;
 
     /// @notice Completes a recovery. The new owner that all partners voted for replaces the savings key, both in the
     /// Safe and in this module, and all scheduled transactions are cancelled. Anyone can call this.
@@ -190,12 +190,12 @@ interface ISavingsModule {
 
     /// @notice Returns the new owner that a recovery partner has voted for since the last check-in, or the zero
     /// address.
-    function voteOf(ISafe safe, address partner) external view returns (address heir);
+    function voteOf(ISafe safe, address partner) external view returns (address newOwner);
 
     /// @notice Returns the status of a recovery, or zeros unless all partners have voted for the same new owner.
-    /// @return heir The new owner.
+    /// @return newOwner The new owner.
     /// @return readyAt Unix time from which `recover` can be called, which is `NOTICE_SECONDS` after the last vote.
-    function recoveryOf(ISafe safe) external view returns (address heir, uint256 readyAt);
+    function recoveryOf(ISafe safe) external view returns (address newOwner, uint256 readyAt);
 
     // solhint-disable func-name-mixedcase
     /// @notice Returns the delay in seconds of an administrative transaction, which is a call to the Safe or to this

@@ -37,7 +37,7 @@ contract SavingsModule is ISavingsModule {
     }
 
     struct Vote {
-        address heir;
+        address newOwner;
         uint40 castAt;
     }
 
@@ -97,9 +97,9 @@ contract SavingsModule is ISavingsModule {
     }
 
     /// @inheritdoc ISavingsModule
-    function prove(ISafe safe) external {
+    function checkIn(ISafe safe) external {
         _actAsKey(safe);
-        emit KeyProven(safe);
+        emit CheckedIn(safe);
     }
 
     /// @inheritdoc ISavingsModule
@@ -166,7 +166,7 @@ contract SavingsModule is ISavingsModule {
     }
 
     /// @inheritdoc ISavingsModule
-    function nameHeir(ISafe safe, address heir) external {
+    function voteForRecovery(ISafe safe, address newOwner) external {
         // Check
         Account storage account = _accounts[safe];
         if (msg.sender == account.key || !safe.isOwner(msg.sender) || !safe.isOwner(account.key)) {
@@ -174,18 +174,18 @@ contract SavingsModule is ISavingsModule {
         }
         uint256 idleAt = uint256(account.activeAt) + account.idleSeconds;
         if (block.timestamp < idleAt) revert KeyNotIdle(block.timestamp, idleAt);
-        if (heir == SENTINEL || heir == address(safe) || safe.isOwner(heir)) revert InvalidHeir(heir);
+        if (newOwner == SENTINEL || newOwner == address(safe) || safe.isOwner(newOwner)) revert InvalidNewOwner(newOwner);
 
         // Effect
-        if (voteOf(safe, msg.sender) != heir) _votes[safe][msg.sender] = Vote(heir, uint40(block.timestamp));
+        if (voteOf(safe, msg.sender) != newOwner) _votes[safe][msg.sender] = Vote(newOwner, uint40(block.timestamp));
         (, uint256 readyAt) = recoveryOf(safe);
-        emit HeirNamed(safe, msg.sender, heir, readyAt);
+        emit RecoveryVoteCast(safe, msg.sender, newOwner, readyAt);
     }
 
     /// @inheritdoc ISavingsModule
     function recover(ISafe safe) external {
         // Check
-        (address heir, uint256 readyAt) = recoveryOf(safe);
+        (address newOwner, uint256 readyAt) = recoveryOf(safe);
         if (readyAt == 0 || block.timestamp < readyAt) revert RecoveryNotReady(block.timestamp, readyAt);
         Account memory account = _accounts[safe];
         address[] memory owners = safe.getOwners();
@@ -195,10 +195,10 @@ contract SavingsModule is ISavingsModule {
         }
 
         // Effect
-        _configure(safe, heir, account.delaySeconds, account.idleSeconds);
+        _configure(safe, newOwner, account.delaySeconds, account.idleSeconds);
 
         // Interaction
-        _call(safe, address(safe), 0, abi.encodeCall(ISafe.swapOwner, (previous, account.key, heir)));
+        _call(safe, address(safe), 0, abi.encodeCall(ISafe.swapOwner, (previous, account.key, newOwner)));
     }
 
     /// @inheritdoc ISavingsModule
@@ -231,19 +231,19 @@ contract SavingsModule is ISavingsModule {
     }
 
     /// @inheritdoc ISavingsModule
-    function voteOf(ISafe safe, address partner) public view returns (address heir) {
+    function voteOf(ISafe safe, address partner) public view returns (address newOwner) {
         Vote storage vote = _votes[safe][partner];
-        return vote.castAt > _accounts[safe].activeAt ? vote.heir : address(0);
+        return vote.castAt > _accounts[safe].activeAt ? vote.newOwner : address(0);
     }
 
     /// @inheritdoc ISavingsModule
-    function recoveryOf(ISafe safe) public view returns (address heir, uint256 readyAt) {
+    function recoveryOf(ISafe safe) public view returns (address newOwner, uint256 readyAt) {
         address[] memory owners = safe.getOwners();
         for (uint256 i = 0; i < owners.length; ++i) {
             if (owners[i] == _accounts[safe].key) continue;
             address named = voteOf(safe, owners[i]);
-            if (named == address(0) || (heir != address(0) && named != heir)) return (address(0), 0);
-            (heir, readyAt) = (named, Math.max(readyAt, _votes[safe][owners[i]].castAt + NOTICE_SECONDS));
+            if (named == address(0) || (newOwner != address(0) && named != newOwner)) return (address(0), 0);
+            (newOwner, readyAt) = (named, Math.max(readyAt, _votes[safe][owners[i]].castAt + NOTICE_SECONDS));
         }
     }
 

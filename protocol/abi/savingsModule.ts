@@ -5,7 +5,7 @@ export const SAVINGS_MODULE = new ContractAbi<SavingsModuleAbi>([
   "error AllowanceExceeded(uint256 amount, uint256 left)",
   "error DelayOutOfRange(uint256 delaySeconds, uint256 max)",
   "error IdleTooShort(uint256 idleSeconds, uint256 min)",
-  "error InvalidHeir(address heir)",
+  "error InvalidNewOwner(address newOwner)",
   "error InvalidRepetition(uint32 runs, uint32 everySeconds)",
   "error KeyNotIdle(uint256 timestamp, uint256 idleAt)",
   "error NotPartner(address account)",
@@ -18,8 +18,8 @@ export const SAVINGS_MODULE = new ContractAbi<SavingsModuleAbi>([
   "error WrongCall(uint64 txId)",
   "event AllowanceSet(address indexed safe, address indexed token, uint112 perDay)",
   "event AllowanceSpent(address indexed safe, address indexed token, address indexed to, uint112 amount)",
-  "event HeirNamed(address indexed safe, address indexed partner, address indexed heir, uint256 readyAt)",
-  "event KeyProven(address indexed safe)",
+  "event RecoveryVoteCast(address indexed safe, address indexed partner, address indexed newOwner, uint256 readyAt)",
+  "event CheckedIn(address indexed safe)",
   "event ScheduledTxCancelled(address indexed safe, uint64 indexed txId, address indexed by)",
   "event ScheduledTxExecuted(address indexed safe, uint64 indexed txId, address indexed runner, uint40 dueAt, uint32 runs)",
   "event TxScheduled(address indexed safe, uint64 indexed txId, (address to, uint256 value, bytes data, uint256 tip) call, uint40 dueAt, uint32 everySeconds, uint32 runs, bool administers)",
@@ -35,16 +35,16 @@ export const SAVINGS_MODULE = new ContractAbi<SavingsModuleAbi>([
   "function cancel(address safe, uint64 txId)",
   "function cancelAll(address safe)",
   "function configure(address key, uint24 delaySeconds, uint32 idleSeconds)",
-  "function nameHeir(address safe, address heir)",
+  "function voteForRecovery(address safe, address newOwner)",
   "function pay(address safe, address token, address to, uint112 amount)",
   "function scheduledTxOf(address safe, uint64 txId) view returns (uint40 dueAt, uint32 runs)",
-  "function prove(address safe)",
+  "function checkIn(address safe)",
   "function recover(address safe)",
-  "function recoveryOf(address safe) view returns (address heir, uint256 readyAt)",
+  "function recoveryOf(address safe) view returns (address newOwner, uint256 readyAt)",
   "function run(address safe, uint64 txId, (address to, uint256 value, bytes data, uint256 tip) call)",
   "function schedule(address safe, (address to, uint256 value, bytes data, uint256 tip) call, uint40 notBefore, uint32 everySeconds, uint32 runs) returns (uint64 txId)",
   "function setAllowance(address token, uint112 perDay)",
-  "function voteOf(address safe, address partner) view returns (address heir)",
+  "function voteOf(address safe, address partner) view returns (address newOwner)",
 ]);
 
 export interface SavingsModuleAbi {
@@ -59,22 +59,22 @@ export interface SavingsModuleAbi {
     cancel: { args: readonly [safe: string, txId: Integer]; outputs: readonly [] };
     cancelAll: { args: readonly [safe: string]; outputs: readonly [] };
     configure: { args: readonly [key: string, delaySeconds: Integer, idleSeconds: Integer]; outputs: readonly [] };
-    nameHeir: { args: readonly [safe: string, heir: string]; outputs: readonly [] };
+    voteForRecovery: { args: readonly [safe: string, newOwner: string]; outputs: readonly [] };
     pay: { args: readonly [safe: string, token: string, to: string, amount: Integer]; outputs: readonly [] };
     scheduledTxOf: { args: readonly [safe: string, txId: Integer]; outputs: readonly [dueAt: Integer, runs: Integer]; named: { dueAt: Integer; runs: Integer } };
-    prove: { args: readonly [safe: string]; outputs: readonly [] };
+    checkIn: { args: readonly [safe: string]; outputs: readonly [] };
     recover: { args: readonly [safe: string]; outputs: readonly [] };
-    recoveryOf: { args: readonly [safe: string]; outputs: readonly [heir: string, readyAt: Integer]; named: { heir: string; readyAt: Integer } };
+    recoveryOf: { args: readonly [safe: string]; outputs: readonly [newOwner: string, readyAt: Integer]; named: { newOwner: string; readyAt: Integer } };
     run: { args: readonly [safe: string, txId: Integer, call: { to: string; value: Integer; data: Bytes; tip: Integer }]; outputs: readonly [] };
     schedule: { args: readonly [safe: string, call: { to: string; value: Integer; data: Bytes; tip: Integer }, notBefore: Integer, everySeconds: Integer, runs: Integer]; outputs: readonly [txId: Integer] };
     setAllowance: { args: readonly [token: string, perDay: Integer]; outputs: readonly [] };
-    voteOf: { args: readonly [safe: string, partner: string]; outputs: readonly [heir: string] };
+    voteOf: { args: readonly [safe: string, partner: string]; outputs: readonly [newOwner: string] };
   };
   events: {
     AllowanceSet: { safe: string; token: string; perDay: Integer };
     AllowanceSpent: { safe: string; token: string; to: string; amount: Integer };
-    HeirNamed: { safe: string; partner: string; heir: string; readyAt: Integer };
-    KeyProven: { safe: string };
+    RecoveryVoteCast: { safe: string; partner: string; newOwner: string; readyAt: Integer };
+    CheckedIn: { safe: string };
     ScheduledTxCancelled: { safe: string; txId: Integer; by: string };
     ScheduledTxExecuted: { safe: string; txId: Integer; runner: string; dueAt: Integer; runs: Integer };
     TxScheduled: { safe: string; txId: Integer; call: { to: string; value: Integer; data: Bytes; tip: Integer }; dueAt: Integer; everySeconds: Integer; runs: Integer; administers: boolean };
@@ -85,7 +85,7 @@ export interface SavingsModuleAbi {
     AllowanceExceeded: readonly [amount: Integer, left: Integer];
     DelayOutOfRange: readonly [delaySeconds: Integer, max: Integer];
     IdleTooShort: readonly [idleSeconds: Integer, min: Integer];
-    InvalidHeir: readonly [heir: string];
+    InvalidNewOwner: readonly [newOwner: string];
     InvalidRepetition: readonly [runs: Integer, everySeconds: Integer];
     KeyNotIdle: readonly [timestamp: Integer, idleAt: Integer];
     NotPartner: readonly [account: string];

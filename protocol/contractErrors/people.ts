@@ -21,7 +21,7 @@ export const PEOPLE_ERRORS: ErrorCatalogue = {
   ScheduledTxNotDue: ["the plan still waits", "run it when it is due"],
   WrongCall: ["this is not the call that was scheduled", "take it from the event TxScheduled"],
   KeyNotIdle: ["the holder's key has acted too recently for a recovery", "wait, or replace it with the holder"],
-  InvalidHeir: ["the new key is the Safe or one of its owners", "name a new account of the holder's"],
+  InvalidNewOwner: ["the new key is the Safe or one of its owners", "name a new account of the holder's"],
   RecoveryNotReady: ["a recovery needs all partners to name the same key, and then seven days", "see their votes"],
   SafeCallFailed: ["the Safe's call has failed", "check the Safe's balance, and that the receiver takes the payment"],
   ERC721IncorrectOwner: ["the account does not hold this name", "send it from its holder"],

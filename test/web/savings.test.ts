@@ -155,9 +155,9 @@ describe("Savings, by the pages' code and the index", () => {
 
   it("show a recovery from its first vote to the new key", async () => {
     await time.increase(30 * DAY);
-    await act(bob, "nameHeir", eve.address);
-    expect(await read()).to.deep.include({ votes: [{ partner: bob.address, heir: eve.address }], readyAt: 0 });
-    await act(cy, "nameHeir", eve.address);
+    await act(bob, "voteForRecovery", eve.address);
+    expect(await read()).to.deep.include({ votes: [{ partner: bob.address, newOwner: eve.address }], readyAt: 0 });
+    await act(cy, "voteForRecovery", eve.address);
     await time.increaseTo((await read()).readyAt);
     await act(eve, "recover");
     expect(await read()).to.deep.include({ key: eve.address, votes: [] });
@@ -175,7 +175,7 @@ describe("Savings, by the pages' code and the index", () => {
     await setStorageAt(forged, 0, FRIEND);
     await act(bob, "cancelAll");
     const wanted = JSON.stringify({ accepted: [safe], invited: [named] }).toLowerCase();
-    for (safe of [looped, forged, named]) await act(eve, "prove");
+    for (safe of [looped, forged, named]) await act(eve, "checkIn");
     await saver(bob, (found) => JSON.stringify(found) === wanted);
     for (const each of [looped, forged, FRIEND, bob.address])
       expect(await readWaiting(scene.site, each)).to.equal(null);

@@ -36,8 +36,8 @@ export const SAVINGS_HANDLERS: Handlers<SavingsModuleAbi> = {
     changes.run("delete from index_scheduled_txs where safe = ?", text("safe"));
   },
   AllowanceSpent: acted,
-  KeyProven: acted,
-  HeirNamed: (event) => acted(event, event.text("partner")),
+  CheckedIn: acted,
+  RecoveryVoteCast: (event) => acted(event, event.text("partner")),
   TxScheduled(event) {
     const { changes, args, text, number } = event;
     const call: IndexedScheduledTx["call"] = args.call.data.length > MAX_DATA_CHARACTERS ? undefined : args.call;

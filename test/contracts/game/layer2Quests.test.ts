@@ -78,14 +78,14 @@ describe("a finished session of layer 2", () => {
 
   it("counts a seat for one owner, though its account changes hands", async () => {
     const { bankOf, quests, opening, seatOf, won } = await load(played);
-    const heir = somebody(2).address;
-    await bankOf.post([bob.key, { kind: "ChangeOwner", account: 3, to: bytesOf(heir) }, 1n]);
+    const newOwner = somebody(2).address;
+    await bankOf.post([bob.key, { kind: "ChangeOwner", account: 3, to: bytesOf(newOwner) }, 1n]);
     await bankOf.finalize();
     await quests.recordLayer2Session(won);
     await quests.recordLayer2Session(won);
     await expect(quests.recordLayer2Session(seatOf(1)))
       .to.be.revertedWithCustomError(quests, "SessionNotCounted")
-      .withArgs(opening, heir);
+      .withArgs(opening, newOwner);
   });
 
   it("is not recorded before it is final, while it runs, or for another seat", async () => {

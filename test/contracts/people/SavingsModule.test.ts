@@ -4,7 +4,7 @@ import { ZeroAddress, getAddress, id, parseEther, toBeHex } from "ethers";
 import { ethers } from "hardhat";
 import { DAY, DELAY, IDLE, PER_DAY, deploySavings } from "../../support/contracts/people";
 
-const [HEIR, OTHER, SHOP] = ["heir", "other", "shop"].map((name) => getAddress(id(name).slice(0, 42))) as [
+const [NEW_OWNER, OTHER, SHOP] = ["heir", "other", "shop"].map((name) => getAddress(id(name).slice(0, 42))) as [
   string,
   string,
   string,
@@ -38,7 +38,7 @@ async function agreed() {
   const fixture = await deploySavings();
   const { module, safe, bob, carol } = fixture;
   await time.increase(IDLE);
-  for (const partner of [carol, bob]) await module.connect(partner).nameHeir(safe, HEIR);
+  for (const partner of [carol, bob]) await module.connect(partner).voteForRecovery(safe, NEW_OWNER);
   return { ...fixture, readyAt: (await time.latest()) + NOTICE };
 }
 
@@ -47,9 +47,9 @@ describe("SavingsModule", () => {
     const { module, asSafe, safe, alice, bob, since } = await loadFixture(deploySavings);
     const joint = module.connect(asSafe);
     expect(await module.accountOf(safe)).to.deep.equal([alice.address, DELAY, IDLE, since, 0]);
-    await expect(joint.configure(HEIR, 0, MONTH))
+    await expect(joint.configure(NEW_OWNER, 0, MONTH))
       .to.be.revertedWithCustomError(module, "NotSafeOwner")
-      .withArgs(HEIR);
+      .withArgs(NEW_OWNER);
     await expect(joint.configure(bob, MONTH + 1, MONTH))
       .to.be.revertedWithCustomError(module, "DelayOutOfRange")
       .withArgs(MONTH + 1, MONTH);
@@ -68,11 +68,11 @@ describe("SavingsModule", () => {
     const acts = (by: typeof key) => [
       () => by.pay(safe, ZeroAddress, SHOP, 1),
       () => by.schedule(safe, RENT, 0, 0, 1),
-      () => by.prove(safe),
+      () => by.checkIn(safe),
     ];
     for (const act of acts(module.connect(bob)))
       await expect(act()).to.be.revertedWithCustomError(module, "NotSavingsKey").withArgs(bob);
-    await own.getFunction("swapOwner")(SENTINEL, alice, HEIR);
+    await own.getFunction("swapOwner")(SENTINEL, alice, NEW_OWNER);
     for (const act of [...acts(key), () => key.cancel(safe, 1), () => key.cancelAll(safe)])
       await expect(act()).to.be.revertedWithCustomError(module, "NotSafeOwner").withArgs(alice);
   });
@@ -236,7 +236,7 @@ describe("SavingsModule", () => {
 
     it("administers only in the key's own order, and never removes the key", async () => {
       const { module, key, safe, own, alice, bob, parting } = await loadFixture(planned);
-      const swap = { ...parting, data: own.interface.encodeFunctionData("swapOwner", [SENTINEL, alice.address, HEIR]) };
+      const swap = { ...parting, data: own.interface.encodeFunctionData("swapOwner", [SENTINEL, alice.address, NEW_OWNER]) };
       await key.schedule(safe, swap, 0, 0, 1);
       await time.increase(MONTH);
       await expect(module.connect(bob).run(safe, 2, parting))
@@ -259,9 +259,9 @@ describe("SavingsModule", () => {
 
     it("is void once its key is replaced", async () => {
       const { module, safe, own, asSafe, alice, open } = await loadFixture(planned);
-      await own.getFunction("swapOwner")(SENTINEL, alice, HEIR);
+      await own.getFunction("swapOwner")(SENTINEL, alice, NEW_OWNER);
       expect(await open(1, 2)).to.deep.equal([false, false]);
-      await module.connect(asSafe).configure(HEIR, DELAY, IDLE);
+      await module.connect(asSafe).configure(NEW_OWNER, DELAY, IDLE);
       expect(await open(1, 2)).to.deep.equal([false, false]);
       expect([await module.scheduledTxOf(safe, 1), (await module.accountOf(safe)).txCount]).to.deep.equal([[0n, 0n], 2n]);
     });
@@ -271,55 +271,55 @@ describe("SavingsModule", () => {
     it("begins after the idle time, by a partner, for a new account", async () => {
       const { module, safe, admin, alice, bob, carol, since } = await loadFixture(deploySavings);
       const [partner, idleAt] = [module.connect(bob), since + IDLE];
-      await expect(at(idleAt - 1, () => partner.nameHeir(safe, HEIR)))
+      await expect(at(idleAt - 1, () => partner.voteForRecovery(safe, NEW_OWNER)))
         .to.be.revertedWithCustomError(module, "KeyNotIdle")
         .withArgs(idleAt - 1, idleAt);
-      await expect(at(idleAt, () => partner.nameHeir(safe, HEIR)))
-        .to.emit(module, "HeirNamed")
-        .withArgs(safe, bob, HEIR, 0);
+      await expect(at(idleAt, () => partner.voteForRecovery(safe, NEW_OWNER)))
+        .to.emit(module, "RecoveryVoteCast")
+        .withArgs(safe, bob, NEW_OWNER, 0);
       for (const account of [admin, alice])
-        await expect(module.connect(account).nameHeir(safe, HEIR))
+        await expect(module.connect(account).voteForRecovery(safe, NEW_OWNER))
           .to.be.revertedWithCustomError(module, "NotPartner")
           .withArgs(account);
-      for (const heir of [SENTINEL, safe, carol.address])
-        await expect(partner.nameHeir(safe, heir)).to.be.revertedWithCustomError(module, "InvalidHeir").withArgs(heir);
+      for (const newOwner of [SENTINEL, safe, carol.address])
+        await expect(partner.voteForRecovery(safe, newOwner)).to.be.revertedWithCustomError(module, "InvalidNewOwner").withArgs(newOwner);
     });
 
     it("does not begin while the key is no owner", async () => {
       const { module, safe, own, alice, bob } = await loadFixture(agreed);
       await own.getFunction("swapOwner")(SENTINEL, alice, OTHER);
-      await expect(module.connect(bob).nameHeir(safe, HEIR)).to.be.revertedWithCustomError(module, "NotPartner");
+      await expect(module.connect(bob).voteForRecovery(safe, NEW_OWNER)).to.be.revertedWithCustomError(module, "NotPartner");
     });
 
     it("needs all partners to name the same heir, and each can take its vote back", async () => {
       const { module, safe, bob, carol } = await loadFixture(agreed);
       await time.increase(NOTICE);
       for (const partner of [bob, carol]) {
-        for (const heir of [OTHER, ZeroAddress]) {
-          await module.connect(partner).nameHeir(safe, heir);
+        for (const newOwner of [OTHER, ZeroAddress]) {
+          await module.connect(partner).voteForRecovery(safe, newOwner);
           expect([await module.voteOf(safe, partner), await module.recoveryOf(safe)]).to.deep.equal([
-            heir,
+            newOwner,
             [ZeroAddress, 0n],
           ]);
           await expect(module.recover(safe)).to.be.revertedWithCustomError(module, "RecoveryNotReady");
         }
-        await module.connect(partner).nameHeir(safe, HEIR);
-        expect(await module.recoveryOf(safe)).to.deep.equal([HEIR, (await time.latest()) + NOTICE]);
+        await module.connect(partner).voteForRecovery(safe, NEW_OWNER);
+        expect(await module.recoveryOf(safe)).to.deep.equal([NEW_OWNER, (await time.latest()) + NOTICE]);
       }
     });
 
     it("replaces the key seven days after the last vote, which repeating does not move", async () => {
       const { module, safe, own, bob, carol, readyAt } = await loadFixture(agreed);
-      await expect(module.connect(bob).nameHeir(safe, HEIR))
-        .to.emit(module, "HeirNamed")
-        .withArgs(safe, bob, HEIR, readyAt);
+      await expect(module.connect(bob).voteForRecovery(safe, NEW_OWNER))
+        .to.emit(module, "RecoveryVoteCast")
+        .withArgs(safe, bob, NEW_OWNER, readyAt);
       await expect(at(readyAt - 1, () => module.recover(safe)))
         .to.be.revertedWithCustomError(module, "RecoveryNotReady")
         .withArgs(readyAt - 1, readyAt);
       await expect(at(readyAt, () => module.recover(safe)))
         .to.emit(module, "SavingsConfigured")
-        .withArgs(safe, HEIR, DELAY, IDLE);
-      expect(await own.getFunction("getOwners")()).to.deep.equal([HEIR, bob.address, carol.address]);
+        .withArgs(safe, NEW_OWNER, DELAY, IDLE);
+      expect(await own.getFunction("getOwners")()).to.deep.equal([NEW_OWNER, bob.address, carol.address]);
       expect(await module.recoveryOf(safe)).to.deep.equal([ZeroAddress, 0]);
     });
 
@@ -331,22 +331,22 @@ describe("SavingsModule", () => {
         await time.increase(IDLE);
         for (const partner of owners.toSpliced(place, 1).reverse()) {
           expect(await module.recoveryOf(safe)).to.deep.equal([ZeroAddress, 0]);
-          await module.connect(partner).nameHeir(safe, HEIR);
+          await module.connect(partner).voteForRecovery(safe, NEW_OWNER);
         }
         await time.increase(NOTICE);
         await module.recover(safe);
         expect(await own.getFunction("getOwners")()).to.deep.equal(
-          owners.map(({ address }) => address).with(place, HEIR),
+          owners.map(({ address }) => address).with(place, NEW_OWNER),
         );
       });
 
     it("ends at any act of the key, and at none of a partner", async () => {
       const { module, key, safe, bob, readyAt } = await loadFixture(agreed);
       await module.connect(bob).cancelAll(safe);
-      expect(await module.recoveryOf(safe)).to.deep.equal([HEIR, readyAt]);
-      await expect(key.prove(safe)).to.emit(module, "KeyProven").withArgs(safe);
+      expect(await module.recoveryOf(safe)).to.deep.equal([NEW_OWNER, readyAt]);
+      await expect(key.checkIn(safe)).to.emit(module, "CheckedIn").withArgs(safe);
       for (const act of [
-        () => key.prove(safe),
+        () => key.checkIn(safe),
         () => key.pay(safe, ZeroAddress, SHOP, 1),
         () => key.schedule(safe, RENT, 0, 0, 1),
         () => key.cancelAll(safe),
@@ -364,10 +364,10 @@ describe("SavingsModule", () => {
       const { module, key, safe, bob } = await loadFixture(agreed);
       await ethers.provider.send("evm_setAutomine", [false]);
       try {
-        const vote = await module.connect(bob).nameHeir(safe, OTHER, { gasLimit: 300_000 });
-        await key.prove(safe, { gasLimit: 300_000 });
+        const vote = await module.connect(bob).voteForRecovery(safe, OTHER, { gasLimit: 300_000 });
+        await key.checkIn(safe, { gasLimit: 300_000 });
         await ethers.provider.send("evm_mine");
-        await expect(vote).to.emit(module, "HeirNamed");
+        await expect(vote).to.emit(module, "RecoveryVoteCast");
       } finally {
         await ethers.provider.send("evm_setAutomine", [true]);
       }

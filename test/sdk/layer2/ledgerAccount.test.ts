@@ -157,12 +157,12 @@ describe("LedgerAccount", () => {
 
   it("hands the account to a new owner, without its keys", () =>
     withSequencer(async ({ api, account }) => {
-      const [alice, heir] = [await account(0), await walletSigner(walletOf(9), VENUE)];
+      const [alice, newOwner] = [await account(0), await walletSigner(walletOf(9), VENUE)];
       await alice.grantKey({ key: walletOf(8).address, ...RIGHTS });
-      await alice.changeOwner(heir.address);
+      await alice.changeOwner(newOwner.address);
       expect((await failure(alice.transfer(balanceOf(0), balanceOf(1), 1n, TO_BOB))).code).to.equal("NOT_A_SIGNER");
       expect(await LedgerAccount.of(api, await walletSigner(walletOf(8), VENUE))).to.deep.equal([]);
-      const [inherited] = await LedgerAccount.of(api, heir);
+      const [inherited] = await LedgerAccount.of(api, newOwner);
       await inherited?.transfer(balanceOf(0), balanceOf(1), 5n, TO_BOB);
       expect(await alice.balance(0)).to.include({ amount: FUNDS - 5n });
     }));

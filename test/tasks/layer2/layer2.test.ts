@@ -271,16 +271,16 @@ describe("tasks of layer 2", () => {
     });
 
     it("lists and uses an account that the accounts of strangers hide, and gives it to another owner", async () => {
-      const [owner, heir] = [await address(ERIN), Wallet.createRandom().address];
+      const [owner, newOwner] = [await address(ERIN), Wallet.createRandom().address];
       for (let count = 1n; count <= 40n; count++) await client.deposit(accounts[Number(BOB)]!, 0, count, owner);
       const all = await until(async () => {
         const found = await ask<readonly LedgerHolder[]>("layer2:accounts", ERIN);
         return found.length === 40 ? found : undefined;
       });
       const { index } = all.at(-2)!;
-      expect(await rejected("layer2:change-owner", ERIN, { to: heir })).to.contain("--account");
-      await ask("layer2:change-owner", ERIN, { to: heir, account: `${index}` });
-      expect(await api.account(index)).to.include({ owner: heir.toLowerCase() });
+      expect(await rejected("layer2:change-owner", ERIN, { to: newOwner })).to.contain("--account");
+      await ask("layer2:change-owner", ERIN, { to: newOwner, account: `${index}` });
+      expect(await api.account(index)).to.include({ owner: newOwner.toLowerCase() });
     });
 
     it("lends a staker's quota to a game", async () => {

@@ -96,7 +96,7 @@ function Accept({ holder: { address }, savings, count }: SavingsProps & { readon
 
 /** Records the acceptance on the chain. A partner's only call for that ends all payments, so none may wait. */
 function Everywhere({ holder: { site, address }, savings: { safe, key, scheduledTxs, hasMore } }: SavingsProps) {
-  const call = moduleOf(site).call(key === address ? "prove" : "cancelAll", [safe]);
+  const call = moduleOf(site).call(key === address ? "checkIn" : "cancelAll", [safe]);
   const isPossible = key === address || (scheduledTxs.length === 0 && !hasMore);
   return (
     <>

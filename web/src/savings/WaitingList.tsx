@@ -72,9 +72,9 @@ function Recovery({ holder: { site, address }, savings }: SavingsProps) {
     <li>
       <strong>{recoveryText(savings)}</strong>
       {votes.map((vote) => (
-        <p key={vote.partner + vote.heir}>{t("{partner} names {heir}.", vote)}</p>
+        <p key={vote.partner + vote.newOwner}>{t("{partner} names {newOwner}.", vote)}</p>
       ))}
-      {key === address && <Send action={{ label: t("I still have my key"), call: module.call("prove", [safe]) }} />}
+      {key === address && <Send action={{ label: t("I still have my key"), call: module.call("checkIn", [safe]) }} />}
       {key !== address && readyAt !== 0 && readyAt <= now && (
         <Send action={{ label: t("Let the new key take over"), call: module.call("recover", [safe]) }} />
       )}

@@ -189,7 +189,7 @@ function Alive({ holder: { site }, savings: { safe, activeAt, idleSeconds, now }
         })}
       </p>
       <div class="row">
-        <Send action={{ label: t("Give a sign of life"), call: moduleOf(site).call("prove", [safe]) }} />
+        <Send action={{ label: t("Give a sign of life"), call: moduleOf(site).call("checkIn", [safe]) }} />
         <CalendarButton
           name="savings"
           id={`${safe}-${activeAt}`}
@@ -204,11 +204,11 @@ function Alive({ holder: { site }, savings: { safe, activeAt, idleSeconds, now }
 function Lost(props: SavingsProps) {
   const [{ holder, savings }, [field, newKey]] = [props, useNewKey(props, t("The holder’s new account"))];
   const { safe, activeAt, idleSeconds, now, votes } = savings;
-  const naming = (heir: string) => moduleOf(holder.site).call("nameHeir", [safe, heir]);
+  const naming = (newOwner: string) => moduleOf(holder.site).call("voteForRecovery", [safe, newOwner]);
   const action = async (): Promise<string> => {
-    const [heir, label] = [await newKey(), t("Name the new key")];
-    const effect = t("{partner} names {heir}.", { partner: holder.address, heir });
-    return (await transact(holder, { label, call: naming(heir), terms: { effect } })).label;
+    const [newOwner, label] = [await newKey(), t("Name the new key")];
+    const effect = t("{partner} names {newOwner}.", { partner: holder.address, newOwner });
+    return (await transact(holder, { label, call: naming(newOwner), terms: { effect } })).label;
   };
   return (
     <Folded title={t("The key is lost")}>

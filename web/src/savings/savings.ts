@@ -39,7 +39,7 @@ export interface Waiting {
   /** True if there may be more plans. */
   readonly hasMore: boolean;
   /** The new keys that partners have named. */
-  readonly votes: readonly { readonly partner: string; readonly heir: string }[];
+  readonly votes: readonly { readonly partner: string; readonly newOwner: string }[];
   /** Time from which the new key can take over; 0 unless all partners agree. */
   readonly readyAt: number;
 }
@@ -79,8 +79,8 @@ export async function readWaiting(site: Site, address: string): Promise<Waiting 
   const [scheduledTxs, votes, [, readyAt]] = await Promise.all([
     scheduledTxsOf(site, safe, Number(txCount)),
     gather(partners, async (partner) => {
-      const heir = await module.read("voteOf", [safe, partner]);
-      return heir === ZeroAddress ? [] : [{ partner, heir }];
+      const newOwner = await module.read("voteOf", [safe, partner]);
+      return newOwner === ZeroAddress ? [] : [{ partner, newOwner }];
     }),
     module.read("recoveryOf", [safe]),
   ]);

@@ -87,6 +87,6 @@ export async function setUp(holder: Holder, change: Change): Promise<string> {
   }
   await transact(reviewed, { label, call: { chainId: home.chainId, to: safe, data } });
   // The key's first call makes the index warn it on every device. The savings stand without it, and their page offers it again.
-  await transact(reviewed, { label, call: moduleOf(site).call("prove", [safe]) }).catch(() => undefined);
+  await transact(reviewed, { label, call: moduleOf(site).call("checkIn", [safe]) }).catch(() => undefined);
   return safe;
 }

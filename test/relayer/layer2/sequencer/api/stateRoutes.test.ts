@@ -106,11 +106,11 @@ describe("what the sequencer shows of its state", () => {
   });
 
   it("lists the richest account as its coins come and go, and under its new owner alone", () => {
-    const heir = player(1).address;
-    const lists = () => [VICTIM, heir].map((owner) => index.mainAccountsOf(owner, 1));
+    const newOwner = player(1).address;
+    const lists = () => [VICTIM, newOwner].map((owner) => index.mainAccountsOf(owner, 1));
     change(own.balance - 2, { amount: 1_000n });
     expect(lists()).to.deep.equal([[own.account - 2, 1], []]);
-    change(own.account - 2, { owner: heir });
+    change(own.account - 2, { owner: newOwner });
     expect(lists()).to.deep.equal([[own.account, 1], [own.account - 2]]);
     change(own.balance, { amount: 0n });
     expect(lists()).to.deep.equal([[1], [own.account - 2]]);
