@@ -72,7 +72,7 @@ interface IMutual {
     }
 
     /// @notice Emitted when a club is created.
-    event ClubFounded(uint64 indexed clubId, address indexed founder, IERC20 token, uint96 cap, string name);
+    event ClubCreated(uint64 indexed clubId, address indexed creator, IERC20 token, uint96 cap, string name);
     /// @notice Emitted when `member` votes to invite `account`.
     event AdmissionBacked(uint64 indexed clubId, address indexed member, address indexed account);
     /// @notice Emitted when `member` votes to expel `account`.
@@ -172,7 +172,7 @@ interface IMutual {
     /// @param name A display name of 1 to 64 bytes, which need not be unique.
     /// @param friends The 2 to 63 accounts to invite.
     /// @return clubId The ID of the new club. IDs start at 1.
-    function found(
+    function createClub(
         IERC20 token,
         uint96 cap,
         string calldata name,

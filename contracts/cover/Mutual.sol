@@ -44,7 +44,7 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
     mapping(uint64 claimId => Claim) private _claims;
 
     /// @inheritdoc IMutual
-    function found(
+    function createClub(
         IERC20 token,
         uint96 cap,
         string calldata name,
@@ -57,7 +57,7 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
         clubId = ++clubCount;
         Club storage club = _clubs[clubId];
         (club.token, club.cap, club.name) = (token, cap, name);
-        emit ClubFounded(clubId, msg.sender, token, cap, name);
+        emit ClubCreated(clubId, msg.sender, token, cap, name);
         _takeSeat(clubId);
         for (uint256 i; i < friends.length; ++i) {
             _requireOutsider(clubId, friends[i]);

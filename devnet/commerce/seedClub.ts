@@ -9,13 +9,13 @@ export async function seedClub({ network: { home }, tokens, fund }: Seeding): Pr
   const [{ mutual }, cos] = [home.deployment, tokens.cos.home];
   if (mutual === undefined) return;
   const newcomer = () => Wallet.createRandom(home.provider);
-  const [founder, friends] = [newcomer(), [newcomer(), newcomer()]];
-  for (const { address } of [founder, ...friends]) await fund(address);
-  const founding = await mutual.connect(founder).found(cos, CAP, "Broken gamepads", friends, AMPLE_GAS);
-  const clubId = (await founding.wait())?.logs[0]?.topics[1] as string;
+  const [creator, friends] = [newcomer(), [newcomer(), newcomer()]];
+  for (const { address } of [creator, ...friends]) await fund(address);
+  const creation = await mutual.connect(creator).createClub(cos, CAP, "Broken gamepads", friends, AMPLE_GAS);
+  const clubId = (await creation.wait())?.logs[0]?.topics[1] as string;
   await Promise.all(
-    [founder, ...friends].map(async (member) => {
-      if (member !== founder) await (await mutual.connect(member).join(clubId, AMPLE_GAS)).wait();
+    [creator, ...friends].map(async (member) => {
+      if (member !== creator) await (await mutual.connect(member).join(clubId, AMPLE_GAS)).wait();
       await (await cos.connect(member).approve(mutual, 2n * CAP, AMPLE_GAS)).wait();
       await (await mutual.connect(member).deposit(clubId, 2n * CAP, AMPLE_GAS)).wait();
     }),

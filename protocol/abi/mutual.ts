@@ -28,7 +28,7 @@ export const MUTUAL = new ContractAbi<MutualAbi>([
   "event ClaimSettled(uint64 indexed clubId, address indexed member, uint64 indexed claimId, address token, uint256 amount)",
   "event ClaimShared(uint64 indexed clubId, address indexed member, uint64 indexed claimId, address token, uint96 amount)",
   "event ClaimVoted(uint64 indexed clubId, address indexed member, uint64 indexed claimId, address token, uint96 amount)",
-  "event ClubFounded(uint64 indexed clubId, address indexed founder, address token, uint96 cap, string name)",
+  "event ClubCreated(uint64 indexed clubId, address indexed creator, address token, uint96 cap, string name)",
   "event CoverDeposited(uint64 indexed clubId, address indexed member, address token, uint256 amount)",
   "event CoverWithdrawn(uint64 indexed clubId, address indexed member, address to, address token, uint256 amount)",
   "event ExpulsionBacked(uint64 indexed clubId, address indexed member, address indexed account)",
@@ -43,7 +43,7 @@ export const MUTUAL = new ContractAbi<MutualAbi>([
   "function clubOf(uint64 clubId) view returns ((address token, uint96 cap, string name, address[] seats) club, (uint128 balance, uint40 coveredFrom, uint40 paidAt, uint40 leavesAt, uint8 seat, uint40 invitedUntil, uint40 motionEndsAt, uint64 backers, uint64 claimId)[] members)",
   "function deposit(uint64 clubId, uint256 amount)",
   "function expel(uint64 clubId, address account)",
-  "function found(address token, uint96 cap, string name, address[] friends) returns (uint64 clubId)",
+  "function createClub(address token, uint96 cap, string name, address[] friends) returns (uint64 clubId)",
   "function freeBalanceOf(uint64 clubId, address account) view returns (uint256)",
   "function giveNotice(uint64 clubId)",
   "function join(uint64 clubId)",
@@ -65,7 +65,7 @@ export interface MutualAbi {
     clubOf: { args: readonly [clubId: Integer]; outputs: readonly [club: { token: string; cap: Integer; name: string; seats: readonly string[] }, members: readonly { balance: Integer; coveredFrom: Integer; paidAt: Integer; leavesAt: Integer; seat: Integer; invitedUntil: Integer; motionEndsAt: Integer; backers: Integer; claimId: Integer }[]]; named: { club: { token: string; cap: Integer; name: string; seats: readonly string[] }; members: readonly { balance: Integer; coveredFrom: Integer; paidAt: Integer; leavesAt: Integer; seat: Integer; invitedUntil: Integer; motionEndsAt: Integer; backers: Integer; claimId: Integer }[] } };
     deposit: { args: readonly [clubId: Integer, amount: Integer]; outputs: readonly [] };
     expel: { args: readonly [clubId: Integer, account: string]; outputs: readonly [] };
-    found: { args: readonly [token: string, cap: Integer, name: string, friends: readonly string[]]; outputs: readonly [clubId: Integer] };
+    createClub: { args: readonly [token: string, cap: Integer, name: string, friends: readonly string[]]; outputs: readonly [clubId: Integer] };
     freeBalanceOf: { args: readonly [clubId: Integer, account: string]; outputs: readonly [Integer] };
     giveNotice: { args: readonly [clubId: Integer]; outputs: readonly [] };
     join: { args: readonly [clubId: Integer]; outputs: readonly [] };
@@ -83,7 +83,7 @@ export interface MutualAbi {
     ClaimSettled: { clubId: Integer; member: string; claimId: Integer; token: string; amount: Integer };
     ClaimShared: { clubId: Integer; member: string; claimId: Integer; token: string; amount: Integer };
     ClaimVoted: { clubId: Integer; member: string; claimId: Integer; token: string; amount: Integer };
-    ClubFounded: { clubId: Integer; founder: string; token: string; cap: Integer; name: string };
+    ClubCreated: { clubId: Integer; creator: string; token: string; cap: Integer; name: string };
     CoverDeposited: { clubId: Integer; member: string; token: string; amount: Integer };
     CoverWithdrawn: { clubId: Integer; member: string; to: string; token: string; amount: Integer };
     ExpulsionBacked: { clubId: Integer; member: string; account: string };

@@ -135,10 +135,10 @@ export class Chat {
     // JSON makes six characters of a control character.
     const isTooLong = text.length > CHAT_LIMITS.text || JSON.stringify(text).length > 2 * (CHAT_LIMITS.text + 1);
     if (text.trim() === "" || isTooLong) throw new ChatError("BAD_TEXT");
-    const [founder = "", nonce] = conversation.split("-");
+    const [creator = "", nonce] = conversation.split("-");
     if (nonce === undefined) return this.post([conversation], text, []);
     // Read anew for each message, so that a removed member gets no later one.
-    await this.loadTeams([founder]).finally(this.options.onChange);
+    await this.loadTeams([creator]).finally(this.options.onChange);
     const team = this.teamOf(conversation);
     if (team === undefined) throw new ChatError("NOT_A_MEMBER");
     const others = team.members.filter((key) => key !== this.key && !this.lists.entries.blocked.includes(key));
@@ -215,10 +215,10 @@ export class Chat {
     for (const { event } of await this.query(...lists.map((list) => ({ ...list, authors })))) this.lists.take(event);
   }
 
-  private async loadTeams(founders: readonly string[]): Promise<void> {
-    const found = await this.query({ kinds: [CHAT_KINDS.set], authors: [...founders], "#d": TEAM_SLOTS });
+  private async loadTeams(creators: readonly string[]): Promise<void> {
+    const found = await this.query({ kinds: [CHAT_KINDS.set], authors: [...creators], "#d": TEAM_SLOTS });
     this.lists.takeTeams(
-      founders,
+      creators,
       found.map(({ event }) => event),
     );
   }

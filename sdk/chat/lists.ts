@@ -13,7 +13,7 @@ export type ListName = "friends" | "blocked";
 export interface Team {
   /** The founder's key, a dash, and random digits. */
   readonly id: string;
-  readonly founder: string;
+  readonly creator: string;
   readonly name: string;
   /** Keys, with the founder's. */
   readonly members: readonly string[];
@@ -26,7 +26,7 @@ export class Lists {
   private readonly key: string;
   /** Time of the newest event of each list, and the teams, both by author and slot. */
   private readonly times = new Map<string, number>();
-  private readonly founded = new Map<string, Team>();
+  private readonly teamsBySlot = new Map<string, Team>();
 
   constructor(private readonly secret: Uint8Array) {
     this.key = getPublicKey(secret);
@@ -34,8 +34,8 @@ export class Lists {
 
   /** The teams of this key and of its friends that it is in. */
   get teams(): readonly Team[] {
-    return [...this.founded.values()].filter(
-      ({ id, founder }) => this.trusts(founder) && !this.entries.blocked.includes(id),
+    return [...this.teamsBySlot.values()].filter(
+      ({ id, creator }) => this.trusts(creator) && !this.entries.blocked.includes(id),
     );
   }
 
@@ -56,19 +56,19 @@ export class Lists {
       const entries = [...keysIn(tags), ...(slot === FRIENDS ? [] : valuesOf(tags, "team"))];
       return void (this.entries[slot as ListName] = entries.slice(0, CHAT_LIMITS.entries));
     }
-    const { pubkey: founder, tags } = event;
+    const { pubkey: creator, tags } = event;
     const [, , , sealed = ""] = tags.find(([tag, key]) => tag === "p" && key === this.key) ?? [];
-    const [name, members, nonce] = [this.open(founder, sealed), keysIn(tags), tagOf(event, "nonce") ?? ""];
+    const [name, members, nonce] = [this.open(creator, sealed), keysIn(tags), tagOf(event, "nonce") ?? ""];
     const fits = members.length <= CHAT_LIMITS.members && name.length <= MAX_TEAM_NAME_LENGTH && /^[0-9a-f]{8}$/.test(nonce);
-    if (name !== "" && fits) this.founded.set(place, { id: `${founder}-${nonce}`, founder, name, members });
-    else this.founded.delete(place);
+    if (name !== "" && fits) this.teamsBySlot.set(place, { id: `${creator}-${nonce}`, creator, name, members });
+    else this.teamsBySlot.delete(place);
   }
 
   /** Takes all teams of some founders. A relay does not hand out the team from which this key was removed. */
-  takeTeams(founders: readonly string[], events: readonly NostrEvent[]): void {
+  takeTeams(creators: readonly string[], events: readonly NostrEvent[]): void {
     const places = events.map((event) => `${event.pubkey} ${tagOf(event, "d")}`);
-    for (const [place, { founder }] of this.founded)
-      if (founders.includes(founder) && !places.includes(place)) this.founded.delete(place);
+    for (const [place, { creator }] of this.teamsBySlot)
+      if (creators.includes(creator) && !places.includes(place)) this.teamsBySlot.delete(place);
     for (const event of events) this.take(event);
   }
 
@@ -84,7 +84,7 @@ export class Lists {
 
   /** Returns the event of an own team, new or known; without members it ends. Throws TOO_MANY_TEAMS. */
   teamEvent(name: string, members: readonly string[], id?: string): NostrEvent {
-    const slot = TEAM_SLOTS.find((each) => this.founded.get(`${this.key} ${each}`)?.id === id);
+    const slot = TEAM_SLOTS.find((each) => this.teamsBySlot.get(`${this.key} ${each}`)?.id === id);
     if (slot === undefined) throw new ChatError(id === undefined ? "TOO_MANY_TEAMS" : "NOT_A_MEMBER");
     const nonce = (id ?? crypto.randomUUID()).slice(-8);
     const tags = members.map((member) => ["p", member, "", this.seal(member, name)]);

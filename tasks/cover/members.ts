@@ -9,7 +9,7 @@ import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit, eventIn } from "../transactions/submit";
 import { clubTask, openClub, openMutual, outcomeOf, type ClubArgs } from "./openClub";
 
-withCommonParams(task("cover:found", "Founds a club of mutual cover, and invites friends"))
+withCommonParams(task("cover:create", "Founds a club of mutual cover, and invites friends"))
   .addParam("name", "The club's name, of up to 64 bytes")
   .addParam("cap", "The most that a member pays in any 30 days, such as 12.5")
   .addParam("friends", "2 to 63 names or addresses, separated by commas")
@@ -26,8 +26,8 @@ withCommonParams(task("cover:found", "Founds a club of mutual cover, and invites
     if (cap >= 2n ** 96n) throw new TaskError(`--cap ${args.cap}: give less than ${unit.show(2n ** 96n)}`);
     const friends = await Promise.all(args.friends.split(",").map((each) => session.account("friends", each.trim())));
     const what = `Found a club with a cap of ${unit.show(cap)}, and invite ${friends.join(", ")}`;
-    const receipt = await submit(session, what, call("found", await token.getAddress(), cap, args.name, friends));
-    const { clubId } = eventIn(receipt, mutual, MUTUAL, "ClubFounded");
+    const receipt = await submit(session, what, call("createClub", await token.getAddress(), cap, args.name, friends));
+    const { clubId } = eventIn(receipt, mutual, MUTUAL, "ClubCreated");
     session.say(`This is club ${clubId}. The friends have 14 days for cover:join`);
     return clubId;
   });

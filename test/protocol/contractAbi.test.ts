@@ -105,9 +105,9 @@ export function rejectsWrongEvents(log: { topics: string[]; data: string }, inde
 
 export const rejectsWrongHandlers: readonly Handlers<MutualAbi>[] = [
   // @ts-expect-error The event does not exist.
-  { ClubFound: () => undefined },
+  { ClubCreate: () => undefined },
   // @ts-expect-error Another event has this field.
-  { ClubFounded: ({ text }) => text("claimId") },
+  { ClubCreated: ({ text }) => text("claimId") },
 ];
 
 export function rejectsWrongErrors(revert: ContractRevert, error: HolderError): readonly unknown[] {

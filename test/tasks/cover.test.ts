@@ -15,7 +15,7 @@ describe("The tasks of mutual cover", () => {
     const people = (await ethers.getSigners()).slice(5, 9).map(({ address }) => address);
     const cos = deployment.token!.cos.connect(await signerAs(deployment.token!.ecosystemVault));
     expect(await errorMessageOf(ask("show", 0))).to.contain("no such club");
-    expect(await ask("found", 0, { name: "Bikes", cap: "10", friends: people.slice(1, 3).join() })).to.equal(1);
+    expect(await ask("create", 0, { name: "Bikes", cap: "10", friends: people.slice(1, 3).join() })).to.equal(1);
     expect(await errorMessageOf(ask("join", 3))).to.contain("no invitation");
     for (const from of [0, 1, 2]) {
       await cos.transfer(people[from]!, parseEther("10"));

@@ -12,7 +12,7 @@ describe("The pages of mutual cover", () => {
   it("show an unlisted token by its address, warn before joining and paying, and explain its fee", async () => {
     const home = await loadFixture(deployForHolder);
     const [{ site, holder, reviews }, token] = [holderScene(home), await ethers.deployContract("HostileERC20Mock")];
-    await home.mutual!.connect(token.runner).found(token, 100, "Bait", [holder.address, accountAt(0)]);
+    await home.mutual!.connect(token.runner).createClub(token, 100, "Bait", [holder.address, accountAt(0)]);
     await token.mint(holder.address, 10n ** 20n);
     const club = (await readClub(site, 1n)) as Club;
     expect(club.token.symbol).to.equal(shortHex(`${token.target}`));
@@ -37,7 +37,7 @@ describe("The pages of mutual cover", () => {
   it("read a club whose name is not UTF-8 and whose token is none, and no club that does not exist", async () => {
     const home = await loadFixture(deployForHolder);
     const [{ site }, mutual] = [holderScene(home), home.mutual!];
-    const { to, data } = await mutual.found.populateTransaction(mutual, 1, "zzzzzzzz", [accountAt(0), accountAt(1)]);
+    const { to, data } = await mutual.createClub.populateTransaction(mutual, 1, "zzzzzzzz", [accountAt(0), accountAt(1)]);
     await (
       await ethers.provider.getSigner()
     ).sendTransaction({ to, data: data.replace("7a".repeat(8), "ff".repeat(8)) });

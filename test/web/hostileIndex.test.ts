@@ -46,7 +46,7 @@ describe("The pages, with an index that lies or is silent", () => {
 
     await home
       .mutual!.connect(await ethers.getSigner(records.farm))
-      .found(home.token.cos, 1, "Club", [records.mill, records.shop]);
+      .createClub(home.token.cos, 1, "Club", [records.mill, records.shop]);
     const club = (await readClub(site, 1n)) as Club;
     [told, calls] = [{ rows: many(20).map((account) => ({ args: { account } })) }, 0];
     await readCandidates(site, club);

@@ -44,11 +44,11 @@ async function back(motion: "admit" | "expel", subject: number, ...voters: reado
 }
 
 /** Founds a club in a token, in which the founder has three caps. */
-async function clubIn(token: ERC20, founder: number): Promise<bigint> {
-  await f.by(founder).found(token, CAP, "Other", accountsAt(10, 2));
-  await f.fund(founder, 10n * CAP, token);
+async function clubIn(token: ERC20, creator: number): Promise<bigint> {
+  await f.by(creator).createClub(token, CAP, "Other", accountsAt(10, 2));
+  await f.fund(creator, 10n * CAP, token);
   const clubId = await f.mutual.clubCount();
-  await f.by(founder).deposit(clubId, 3n * CAP);
+  await f.by(creator).deposit(clubId, 3n * CAP);
   return clubId;
 }
 
@@ -215,10 +215,10 @@ describe("Mutual", () => {
 
   describe("membership", () => {
     it("is the founder's alone, until a friend accepts within 14 days", async () => {
-      const founding = await f.by(5).found(f.token, 1, "x", accountsAt(0, 2));
+      const creation = await f.by(5).createClub(f.token, 1, "x", accountsAt(0, 2));
       const until = (await time.latest()) + 14 * DAY;
-      await emits(founding, "ClubFounded", 2, accountAt(5), f.token, 1, "x");
-      await emits(founding, "MemberInvited", 2, accountAt(1), until);
+      await emits(creation, "ClubCreated", 2, accountAt(5), f.token, 1, "x");
+      await emits(creation, "MemberInvited", 2, accountAt(1), until);
       expect((await f.mutual.clubOf(2)).club).to.deep.equal([f.token.target, 1, "x", [accountAt(5)]]);
       await rejected(f.by(5).admit(2, accountAt(1)), "AlreadyInClub", accountAt(1));
       await at(until - 1);
@@ -230,14 +230,14 @@ describe("Mutual", () => {
     });
 
     it("needs a token, a cap, a name, and 2 to 63 different friends", async () => {
-      const [found, two] = [f.by(0).found.staticCall, accountsAt(1, 2)];
-      await rejected(found(accountAt(9), 1, "x", two), "InvalidClubTerms");
-      await rejected(found(f.token, 0, "x", two), "InvalidClubTerms");
-      for (const bytes of [0, 65]) await rejected(found(f.token, 1, "x".repeat(bytes), two), "InvalidClubTerms");
-      for (const count of [1, 64]) await rejected(found(f.token, 1, "x", accountsAt(1, count)), "InvalidClubTerms");
+      const [createClub, two] = [f.by(0).createClub.staticCall, accountsAt(1, 2)];
+      await rejected(createClub(accountAt(9), 1, "x", two), "InvalidClubTerms");
+      await rejected(createClub(f.token, 0, "x", two), "InvalidClubTerms");
+      for (const bytes of [0, 65]) await rejected(createClub(f.token, 1, "x".repeat(bytes), two), "InvalidClubTerms");
+      for (const count of [1, 64]) await rejected(createClub(f.token, 1, "x", accountsAt(1, count)), "InvalidClubTerms");
       for (const again of accountsAt(0, 2))
-        await rejected(found(f.token, 1, "x", [...two, again]), "AlreadyInClub", again);
-      expect(await found(f.token, 1, "x".repeat(64), accountsAt(1, 63))).to.equal(2);
+        await rejected(createClub(f.token, 1, "x", [...two, again]), "AlreadyInClub", again);
+      expect(await createClub(f.token, 1, "x".repeat(64), accountsAt(1, 63))).to.equal(2);
     });
 
     it("gives no say to strangers, or after a notice", async () => {
@@ -371,7 +371,7 @@ describe("Mutual", () => {
   describe("a full club", () => {
     it("refuses a 65th member, and pays the largest cap with the vote of its last seat", async () => {
       const [{ token, by, fund }, cap] = [await deployMutual(65), 2n ** 96n - 1n];
-      await by(0).found(token, cap, "Full", accountsAt(1, 63));
+      await by(0).createClub(token, cap, "Full", accountsAt(1, 63));
       await by(0).admit(1, accountAt(64));
       for (let index = 1; index < 64; index++) await by(index).join(1);
       await rejected(by(64).join(1), "ClubFull");

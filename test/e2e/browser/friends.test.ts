@@ -34,20 +34,20 @@ async function sharePrivately(owner: Page, friend: Page): Promise<void> {
 }
 
 /** Founds a team with the only friend, and asks it and three others in a poll. */
-async function askTeam(founder: Page, friend: Page): Promise<void> {
-  await founder.goto("/friends");
-  await button(founder, "Found a team").click();
-  await founder.getByLabel("Name of the team").fill("Crew");
-  await founder.getByRole("checkbox").check();
-  await button(founder, "Save the team").click();
-  await link(founder, /Crew/).click();
-  const team = founder.url();
-  await link(founder, "Ask the team").click();
-  await founder.getByLabel("Your question").fill("Friday?");
-  await founder.getByLabel("Choices").fill("Yes\nNo");
+async function askTeam(creator: Page, friend: Page): Promise<void> {
+  await creator.goto("/friends");
+  await button(creator, "Found a team").click();
+  await creator.getByLabel("Name of the team").fill("Crew");
+  await creator.getByRole("checkbox").check();
+  await button(creator, "Save the team").click();
+  await link(creator, /Crew/).click();
+  const team = creator.url();
+  await link(creator, "Ask the team").click();
+  await creator.getByLabel("Your question").fill("Friday?");
+  await creator.getByLabel("Choices").fill("Yes\nNo");
   const others = ["1", "2", "3"].map((digit) => `0x${digit.repeat(40)}`).join();
-  await founder.getByLabel("Members").fill((await founder.getByLabel("Members").inputValue()) + others);
-  await pay(button(founder, "Start the poll"));
+  await creator.getByLabel("Members").fill((await creator.getByLabel("Members").inputValue()) + others);
+  await pay(button(creator, "Start the poll"));
   await friend.goto(team);
   await link(friend, "Take part in my secret poll").click(SLOW);
   await button(friend, "Take part").waitFor();

@@ -30,10 +30,10 @@ export async function deployMutual(accounts: number) {
 /** Club 1, whose members are covered and have three caps each; and two accounts that are no members. */
 export async function coveredClub(size: number) {
   const scene = await deployMutual(size + 2);
-  const founding = await scene.by(0).found(scene.token, CAP, "Friends", accountsAt(1, size - 1));
+  const creation = await scene.by(0).createClub(scene.token, CAP, "Friends", accountsAt(1, size - 1));
   for (let index = 0; index < size + 2; index++) await scene.fund(index);
   for (let index = 1; index < size; index++) await scene.by(index).join(1);
   for (let index = 0; index < size; index++) await scene.by(index).deposit(1, 3n * CAP);
   await time.increase(30 * DAY);
-  return { ...scene, founding };
+  return { ...scene, creation };
 }

@@ -6,8 +6,8 @@ import { gasOf, type GasReport } from "../receipts";
 export async function coverGas(): Promise<GasReport> {
   const gas: Record<string, number> = {};
   for (const size of [5, 64]) {
-    const { by, founding } = await coveredClub(size);
-    gas[`coverFound${size}`] = await gasOf(Promise.resolve(founding));
+    const { by, creation } = await coveredClub(size);
+    gas[`coverCreate${size}`] = await gasOf(Promise.resolve(creation));
     gas[`coverAdmit${size}`] = await gasOf(by(0).admit(1, accountAt(size)));
     gas[`coverClaim${size}`] = await gasOf(by(0).openClaim(1, CAP, DOCUMENT));
     gas.coverVote = await gasOf(by(1).vote(1, 1));

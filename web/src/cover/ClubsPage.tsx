@@ -31,7 +31,7 @@ export function ClubsPage() {
         {site && account && (
           <List site={site} account={account} event="MemberInvited" title={t("Invitations to clubs")} />
         )}
-        {site && <List site={site} event="ClubFounded" title={t("Newest clubs")} />}
+        {site && <List site={site} event="ClubCreated" title={t("Newest clubs")} />}
       </div>
     </SiteFrame>
   );
@@ -40,7 +40,7 @@ export function ClubsPage() {
 interface ListProps {
   readonly site: Site;
   readonly title: string;
-  readonly event: "MemberJoined" | "MemberInvited" | "ClubFounded";
+  readonly event: "MemberJoined" | "MemberInvited" | "ClubCreated";
   readonly account?: string;
 }
 

@@ -6,7 +6,7 @@ import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import { SelectField, TextArea, TextField } from "../ui/fields";
 import { t } from "../ui/language";
 import { ActionForm } from "../ui/useAction";
-import { found } from "./acts";
+import { createClub } from "./acts";
 
 export const NewClubPage = () => (
   <HolderFrame title={t("Found a club")} back="/cover" needs="Mutual" Content={NewClub} />
@@ -18,7 +18,7 @@ function NewClub({ holder }: HolderProps) {
   const [name, cap, friends, chosen] = [useSignal(""), useSignal(""), useSignal(""), useSignal(site.cos.address)];
   const action = async (): Promise<void> => {
     const token = site.listedAt(chosen.value) ?? site.cos;
-    const id = await found(holder, token, { name: name.value, cap: cap.value, friends: friends.value });
+    const id = await createClub(holder, token, { name: name.value, cap: cap.value, friends: friends.value });
     route(id === undefined ? "/cover" : `/cover/${id}`, true);
   };
   return (

@@ -59,7 +59,7 @@ export const tokenWarning = (site: Site, { token }: Club): { readonly warning?: 
       };
 
 /** Founds a club from what was typed, and returns its number; undefined if the endpoint does not have the receipt yet. */
-export async function found(
+export async function createClub(
   holder: Holder,
   token: Token,
   typed: Readonly<Record<"name" | "cap" | "friends", string>>,
@@ -67,12 +67,12 @@ export async function found(
   const [{ site }, cap] = [holder, upTo(2n ** 96n - 1n, typed.cap, token)];
   const addresses = await resolveAddresses(site, typed.friends.split(/[\s,，]+/).filter(Boolean));
   const friends = addresses.filter((each) => !isSameAddress(each, holder.address));
-  const call = mutualOf(site).call("found", [token.address, cap, typed.name.trim(), friends]);
+  const call = mutualOf(site).call("createClub", [token.address, cap, typed.name.trim(), friends]);
   const effect = `${t("Invites {count} friends for 14 days.", { count: friends.length })} ${riskOf({ cap, token })}`;
   const entry = await transact(holder, { label: t("Found the club"), call, terms: { effect } }).catch(
     reworded(REJECTIONS),
   );
-  return emittedIn(entry, [call.to], MUTUAL, "ClubFounded")[0]?.args.clubId;
+  return emittedIn(entry, [call.to], MUTUAL, "ClubCreated")[0]?.args.clubId;
 }
 
 export const join = (holder: Holder, club: Club) =>

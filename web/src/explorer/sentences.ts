@@ -262,7 +262,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   AllScheduledTxsCancelled: "{by} cancelled the waiting payments of the savings {safe}",
   RecoveryVoteCast: "{partner} named {newOwner} as the new key of the savings {safe}",
 
-  ClubFounded: "{founder} founded club {clubId}, with a cap of {cap_token}",
+  ClubCreated: "{creator} founded club {clubId}, with a cap of {cap_token}",
   AdmissionBacked: "{member} voted to admit {account} to club {clubId}",
   ExpulsionBacked: "{member} voted to expel {account} from club {clubId}",
   MemberInvited: "Club {clubId} invited {account}",

@@ -119,7 +119,7 @@ function askingPath(chat: ChatProps["chat"], { id, members }: Team): string {
 
 function Membership({ chat, conversation, team, leave }: ConversationProps & { leave(): void }) {
   const block = () => chat.block(conversation).then(leave);
-  if (team !== undefined && team.founder !== chat.key) return <Act label={t("Leave the team")} action={block} />;
+  if (team !== undefined && team.creator !== chat.key) return <Act label={t("Leave the team")} action={block} />;
   return team === undefined ? (
     <>
       <Act label={t("Remove friend")} action={() => chat.dismiss(conversation).then(leave)} />
