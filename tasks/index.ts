@@ -85,7 +85,7 @@ export const TASK_MODULES: readonly string[] = [
   "revenue/withdraw",
   "world/land",
   "world/collect",
-  "mining/programme",
+  "mining/campaign",
   "mining/pay",
   "mining/holdings",
   "name/register",

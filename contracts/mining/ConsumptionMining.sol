@@ -38,7 +38,7 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
 
     /// @inheritdoc IConsumptionMining
     mapping(address payee => mapping(bytes16 bill => uint256)) public paidOf;
-    mapping(IERC20 token => Programme) private _programmes;
+    mapping(IERC20 token => Campaign) private _campaigns;
     mapping(IERC20 token => mapping(address holder => Account)) private _accounts;
     mapping(IERC20 token => mapping(uint256 day => ClosedDay)) private _days;
 
@@ -59,26 +59,26 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
         // Check: COS has no `owner()`, so it cannot be a reward token, and rewards never mix with commissions.
         (bool success, bytes memory owner) = address(token).staticcall(abi.encodeCall(IERC5313.owner, ()));
         if (!success || keccak256(owner) != keccak256(abi.encode(msg.sender))) revert NotTokenOwner(msg.sender);
-        Programme storage programme = _programmes[token];
-        if (programme.operator != address(0)) revert ProgrammeExists(token);
-        if (operator == address(0) || dailyIssue == 0 || ceiling == 0) revert IncompleteProgramme();
+        Campaign storage campaign = _campaigns[token];
+        if (campaign.operator != address(0)) revert CampaignExists(token);
+        if (operator == address(0) || dailyIssue == 0 || ceiling == 0) revert IncompleteCampaign();
 
         // Effect
-        (programme.operator, programme.dailyIssue, programme.ceiling) = (operator, dailyIssue, ceiling);
-        emit ProgrammeCreated(token, operator, dailyIssue, ceiling);
+        (campaign.operator, campaign.dailyIssue, campaign.ceiling) = (operator, dailyIssue, ceiling);
+        emit CampaignCreated(token, operator, dailyIssue, ceiling);
     }
 
     /// @inheritdoc IConsumptionMining
     function fund(IERC20 token, uint128 amount, uint128 reserve) external {
         // Check
-        (Programme storage programme, ) = _settle(token, msg.sender);
-        if (msg.sender != programme.operator) revert NotProgrammeOperator(msg.sender, programme.operator);
+        (Campaign storage campaign, ) = _settle(token, msg.sender);
+        if (msg.sender != campaign.operator) revert NotCampaignOperator(msg.sender, campaign.operator);
 
         // Effect
-        programme.funded += amount + reserve;
-        programme.unmined += amount;
-        programme.reserve += reserve;
-        emit ProgrammeFunded(token, amount, reserve);
+        campaign.funded += amount + reserve;
+        campaign.unmined += amount;
+        campaign.reserve += reserve;
+        emit CampaignFunded(token, amount, reserve);
 
         // Interaction
         _take(token, amount + reserve);
@@ -105,8 +105,8 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
     /// @inheritdoc IConsumptionMining
     function lock(IERC20 token, uint128 amount) external {
         // Effect
-        (Programme storage programme, Account storage account) = _settle(token, msg.sender);
-        programme.locked += amount;
+        (Campaign storage campaign, Account storage account) = _settle(token, msg.sender);
+        campaign.locked += amount;
         account.locked += amount;
         emit MiningTokensLocked(token, msg.sender, amount);
 
@@ -117,11 +117,11 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
     /// @inheritdoc IConsumptionMining
     function unlock(IERC20 token, uint128 amount, bool acceptsFee) external {
         // Check
-        (Programme storage programme, Account storage account) = _settle(token, msg.sender);
+        (Campaign storage campaign, Account storage account) = _settle(token, msg.sender);
         if (amount > account.locked) revert UnlockExceedsLocked(amount, account.locked);
 
         // Effect
-        programme.locked -= amount;
+        campaign.locked -= amount;
         account.locked -= amount;
         emit MiningTokensUnlocked(token, msg.sender, amount);
 
@@ -148,7 +148,7 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
     function settle(
         IERC20 token,
         address holder
-    ) external returns (Programme memory programme, Account memory account) {
+    ) external returns (Campaign memory campaign, Account memory account) {
         return _settle(token, holder);
     }
 
@@ -177,9 +177,9 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
     }
 
     function _addPoints(IERC20 token, address payee, uint96 commission) private {
-        Programme storage programme = _openToday(token);
-        if (programme.unmined == 0) revert NothingToMine(token);
-        programme.points += commission;
+        Campaign storage campaign = _openToday(token);
+        if (campaign.unmined == 0) revert NothingToMine(token);
+        campaign.points += commission;
         _convertPoints(token, msg.sender).points += commission / 2;
         _convertPoints(token, payee).points += commission / 2;
     }
@@ -187,53 +187,53 @@ contract ConsumptionMining is IConsumptionMining, ReentrancyGuardTransient {
     function _settle(
         IERC20 token,
         address holder
-    ) private returns (Programme storage programme, Account storage account) {
-        programme = _openToday(token);
-        if (programme.operator == address(0)) revert UnknownProgramme(token);
-        uint256 from = programme.settledAt;
-        uint256 streamed = (programme.stream * (block.timestamp - from)) / (DAY_SECONDS - (from % DAY_SECONDS));
-        programme.stream -= uint96(streamed);
-        programme.settledAt = uint40(block.timestamp);
-        _share(token, programme, streamed);
+    ) private returns (Campaign storage campaign, Account storage account) {
+        campaign = _openToday(token);
+        if (campaign.operator == address(0)) revert UnknownCampaign(token);
+        uint256 from = campaign.settledAt;
+        uint256 streamed = (campaign.stream * (block.timestamp - from)) / (DAY_SECONDS - (from % DAY_SECONDS));
+        campaign.stream -= uint96(streamed);
+        campaign.settledAt = uint40(block.timestamp);
+        _share(token, campaign, streamed);
 
         account = _convertPoints(token, holder);
-        account.earned += uint128((account.locked * (programme.earnedPerLocked - account.earnedPerLocked)) / SCALE);
-        account.earnedPerLocked = programme.earnedPerLocked;
+        account.earned += uint128((account.locked * (campaign.earnedPerLocked - account.earnedPerLocked)) / SCALE);
+        account.earnedPerLocked = campaign.earnedPerLocked;
     }
 
     /// @dev Closes the campaign's open day and advances to the start of today, unless today is already open. Every
     /// payment that earns points calls this, so only the open day can have points, and any number of inactive days can
     /// be skipped in one step.
-    function _openToday(IERC20 token) private returns (Programme storage programme) {
-        programme = _programmes[token];
-        (uint256 day, uint256 today) = (programme.settledAt / DAY_SECONDS, block.timestamp / DAY_SECONDS);
-        if (day == today) return programme;
-        uint96 next = _closeDay(token, programme, day);
+    function _openToday(IERC20 token) private returns (Campaign storage campaign) {
+        campaign = _campaigns[token];
+        (uint256 day, uint256 today) = (campaign.settledAt / DAY_SECONDS, block.timestamp / DAY_SECONDS);
+        if (day == today) return campaign;
+        uint96 next = _closeDay(token, campaign, day);
         uint96 stream = today == day + 1 ? next : 0;
-        _share(token, programme, programme.stream + next - stream);
-        (programme.settledAt, programme.points, programme.stream) = (uint40(today * DAY_SECONDS), 0, stream);
+        _share(token, campaign, campaign.stream + next - stream);
+        (campaign.settledAt, campaign.points, campaign.stream) = (uint40(today * DAY_SECONDS), 0, stream);
     }
 
     /// @dev Fixes the day's reward total, credits the operator, and returns the COS to stream on the following day.
-    function _closeDay(IERC20 token, Programme storage programme, uint256 day) private returns (uint96) {
-        (uint256 points, uint256 unmined) = (programme.points, programme.unmined);
+    function _closeDay(IERC20 token, Campaign storage campaign, uint256 day) private returns (uint96) {
+        (uint256 points, uint256 unmined) = (campaign.points, campaign.unmined);
         if (points == 0) return 0;
-        uint256 issue = Math.min((points * programme.ceiling) / 1e18, Math.min(programme.dailyIssue, unmined));
-        uint256 released = (programme.reserve * issue) / unmined;
+        uint256 issue = Math.min((points * campaign.ceiling) / 1e18, Math.min(campaign.dailyIssue, unmined));
+        uint256 released = (campaign.reserve * issue) / unmined;
         uint256 operatorShare = (points * OPERATOR_BPS) / BPS;
         _days[token][day] = ClosedDay(uint128(points), uint128(issue));
-        programme.unmined -= uint128(issue);
-        programme.reserve -= uint128(released);
-        Account storage operator = _accounts[token][programme.operator];
+        campaign.unmined -= uint128(issue);
+        campaign.reserve -= uint128(released);
+        Account storage operator = _accounts[token][campaign.operator];
         operator.mined += uint128(released);
         operator.earned += uint128(operatorShare);
         emit MiningDayClosed(token, day, points, issue, released);
         return uint96(points - operatorShare);
     }
 
-    function _share(IERC20 token, Programme storage programme, uint256 streamed) private {
-        if (programme.locked == 0) _accounts[token][programme.operator].earned += uint128(streamed);
-        else programme.earnedPerLocked += (streamed * SCALE) / programme.locked;
+    function _share(IERC20 token, Campaign storage campaign, uint256 streamed) private {
+        if (campaign.locked == 0) _accounts[token][campaign.operator].earned += uint128(streamed);
+        else campaign.earnedPerLocked += (streamed * SCALE) / campaign.locked;
     }
 
     /// @dev Converts an account's points from a past day into reward tokens. `_openToday` must be called first.

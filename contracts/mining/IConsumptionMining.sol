@@ -6,7 +6,7 @@ import {Permit} from "../qsc/libraries/Permits.sol";
 
 /// @title Payment rewards
 /// @notice Processes payments in COS, and optionally rewards both the payer and the payee with another token (the
-/// paper's consumption mining). Each reward token can have one campaign (`Programme`), which the campaign's operator
+/// paper's consumption mining). Each reward token can have one campaign (`Campaign`), which the campaign's operator
 /// funds in advance.
 ///
 /// A payment under a campaign costs the payer a commission on top of the amount. Each wei of commission creates one
@@ -30,7 +30,7 @@ interface IConsumptionMining {
     /// - `locked`: The total tokens that accounts have locked to share the commission stream.
     /// - `earnedPerLocked`: The cumulative wei of COS earned per locked token unit, scaled by 2^128.
     /// - `operator`: The account that funds the campaign and receives 20% of its commission.
-    struct Programme {
+    struct Campaign {
         uint40 settledAt;
         uint96 points;
         uint96 stream;
@@ -61,9 +61,9 @@ interface IConsumptionMining {
     }
 
     /// @notice Emitted when a campaign is created for `token`.
-    event ProgrammeCreated(IERC20 indexed token, address indexed operator, uint256 dailyIssue, uint256 ceiling);
+    event CampaignCreated(IERC20 indexed token, address indexed operator, uint256 dailyIssue, uint256 ceiling);
     /// @notice Emitted when the operator deposits `amount` tokens as rewards and `reserve` tokens for its reserve.
-    event ProgrammeFunded(IERC20 indexed token, uint256 amount, uint256 reserve);
+    event CampaignFunded(IERC20 indexed token, uint256 amount, uint256 reserve);
     /// @notice Emitted when `payee` is paid `amount` wei of COS.
     /// @param bill The payee's invoice ID, or zero for none.
     /// @param token The reward token, or zero for a payment without rewards.
@@ -94,13 +94,13 @@ interface IConsumptionMining {
     /// @notice The token's `owner()` function is missing or does not return the caller.
     error NotTokenOwner(address caller);
     /// @notice The token already has a campaign.
-    error ProgrammeExists(IERC20 token);
+    error CampaignExists(IERC20 token);
     /// @notice The `operator`, `dailyIssue` or `ceiling` of the new campaign is zero.
-    error IncompleteProgramme();
+    error IncompleteCampaign();
     /// @notice The token has no campaign.
-    error UnknownProgramme(IERC20 token);
+    error UnknownCampaign(IERC20 token);
     /// @notice The caller is not the campaign's operator.
-    error NotProgrammeOperator(address caller, address operator);
+    error NotCampaignOperator(address caller, address operator);
     /// @notice The token has no campaign, or its campaign has no rewards left. To pay without rewards and commission,
     /// pass the zero address as the token.
     error NothingToMine(IERC20 token);
@@ -115,8 +115,8 @@ interface IConsumptionMining {
 
     /// @notice Creates the campaign of a reward token. A token can have only one campaign, and its settings cannot be
     /// changed. Only the token's `owner()` can call this. For a bridgeable token (QSC), that is its admin.
-    /// @dev Reverts with `NotTokenOwner` for any other caller, with `ProgrammeExists` if the token has a campaign, and
-    /// with `IncompleteProgramme` if a setting is zero.
+    /// @dev Reverts with `NotTokenOwner` for any other caller, with `CampaignExists` if the token has a campaign, and
+    /// with `IncompleteCampaign` if a setting is zero.
     /// @param operator The account that funds the campaign and receives 20% of its commission.
     /// @param dailyIssue The maximum number of reward tokens for one day.
     /// @param ceiling The maximum number of reward tokens for one COS of commission, for payer and payee together.
@@ -124,8 +124,8 @@ interface IConsumptionMining {
 
     /// @notice Deposits `amount + reserve` tokens into a campaign. Only its operator can call this. The deposit cannot
     /// be taken back, and is paid out only as payments earn rewards.
-    /// @dev All deposits into a campaign together must stay below 2^128. Reverts with `UnknownProgramme` or
-    /// `NotProgrammeOperator` unless the caller operates the campaign, with `NothingToTransfer` if both amounts are
+    /// @dev All deposits into a campaign together must stay below 2^128. Reverts with `UnknownCampaign` or
+    /// `NotCampaignOperator` unless the caller operates the campaign, with `NothingToTransfer` if both amounts are
     /// zero, and with `TokenTookFee` if the token charges a fee.
     /// @param amount The tokens to distribute as rewards, starting with the current day.
     /// @param reserve The tokens to release to the operator in step with the rewards. For example, a day that
@@ -145,7 +145,7 @@ interface IConsumptionMining {
     function payWithPermit(IERC20 token, address payee, uint96 amount, bytes16 bill, Permit calldata permit) external;
 
     /// @notice Pays the caller the reward tokens that it earned on all past days. Rewards never expire.
-    /// @dev Reverts with `UnknownProgramme` if the token has no campaign, and with `NothingToTransfer` if there are no
+    /// @dev Reverts with `UnknownCampaign` if the token has no campaign, and with `NothingToTransfer` if there are no
     /// rewards. Reverts with `TokenTookFee` if the token charges this contract more than the amount, or if the caller
     /// receives less and `acceptsFee` is false.
     /// @param acceptsFee True to accept receiving less because the token charges a transfer fee.
@@ -153,28 +153,28 @@ interface IConsumptionMining {
 
     /// @notice Locks the caller's reward tokens, which immediately start earning a share of the commission stream. The
     /// caller must have approved them to this contract.
-    /// @dev Reverts with `UnknownProgramme` if the token has no campaign, with `NothingToTransfer` if `amount` is zero,
+    /// @dev Reverts with `UnknownCampaign` if the token has no campaign, with `NothingToTransfer` if `amount` is zero,
     /// and with `TokenTookFee` if the token charges a fee.
     function lock(IERC20 token, uint128 amount) external;
 
     /// @notice Returns locked tokens to the caller, with no waiting period.
     /// @dev Reverts with `UnlockExceedsLocked` if the caller has locked less than `amount`, and with
-    /// `NothingToTransfer` if `amount` is zero. Reverts with `UnknownProgramme` or `TokenTookFee` like `claim`.
+    /// `NothingToTransfer` if `amount` is zero. Reverts with `UnknownCampaign` or `TokenTookFee` like `claim`.
     /// @param acceptsFee True to accept receiving less because the token charges a transfer fee.
     function unlock(IERC20 token, uint128 amount, bool acceptsFee) external;
 
     /// @notice Pays the caller the COS that it has earned from a campaign's commission, as operator or by locking
     /// tokens.
-    /// @dev The reward token is never called. Reverts with `UnknownProgramme` if the token has no campaign, and with
+    /// @dev The reward token is never called. Reverts with `UnknownCampaign` if the token has no campaign, and with
     /// `NothingToTransfer` if there is nothing to collect.
     function collect(IERC20 token) external;
 
     /// @notice Updates a campaign and one account to the current time, and returns the state of both. Anyone can call
     /// this, but no transaction is needed: use `eth_call` to read the current values.
-    /// @dev Reverts with `UnknownProgramme` if the token has no campaign.
-    /// @return programme The updated campaign.
+    /// @dev Reverts with `UnknownCampaign` if the token has no campaign.
+    /// @return campaign The updated campaign.
     /// @return account The updated state of `holder`.
-    function settle(IERC20 token, address holder) external returns (Programme memory programme, Account memory account);
+    function settle(IERC20 token, address holder) external returns (Campaign memory campaign, Account memory account);
 
     /// @notice Returns the total COS, in wei, that `payee` has received from all payers for the invoice `bill`.
     function paidOf(address payee, bytes16 bill) external view returns (uint256);

@@ -3,18 +3,18 @@ import { ContractAbi, type Bytes, type Integer } from "../contractAbi";
 
 export const CONSUMPTION_MINING = new ContractAbi<ConsumptionMiningAbi>([
   "constructor(address cos, uint256 commissionBps)",
-  "error IncompleteProgramme()",
+  "error IncompleteCampaign()",
   "error InvalidPayee(address payee)",
   "error MiningCommissionOutOfRange(uint256 bps, uint256 max)",
-  "error NotProgrammeOperator(address caller, address operator)",
+  "error NotCampaignOperator(address caller, address operator)",
   "error NotTokenOwner(address caller)",
   "error NothingToMine(address token)",
   "error NothingToTransfer()",
-  "error ProgrammeExists(address token)",
+  "error CampaignExists(address token)",
   "error ReentrancyGuardReentrantCall()",
   "error SafeERC20FailedOperation(address token)",
   "error TokenTookFee(uint256 balance, uint256 expected)",
-  "error UnknownProgramme(address token)",
+  "error UnknownCampaign(address token)",
   "error UnlockExceedsLocked(uint256 amount, uint256 locked)",
   "event CommissionCollected(address indexed token, address indexed account, uint256 amount)",
   "event MinedClaimed(address indexed token, address indexed account, uint256 amount)",
@@ -22,8 +22,8 @@ export const CONSUMPTION_MINING = new ContractAbi<ConsumptionMiningAbi>([
   "event MiningTokensLocked(address indexed token, address indexed account, uint256 amount)",
   "event MiningTokensUnlocked(address indexed token, address indexed account, uint256 amount)",
   "event PaymentMade(address indexed payer, address indexed payee, bytes16 indexed bill, address token, uint256 amount, uint256 commission)",
-  "event ProgrammeCreated(address indexed token, address indexed operator, uint256 dailyIssue, uint256 ceiling)",
-  "event ProgrammeFunded(address indexed token, uint256 amount, uint256 reserve)",
+  "event CampaignCreated(address indexed token, address indexed operator, uint256 dailyIssue, uint256 ceiling)",
+  "event CampaignFunded(address indexed token, uint256 amount, uint256 reserve)",
   "function COMMISSION_BPS() view returns (uint256)",
   "function COS() view returns (address)",
   "function claim(address token, bool acceptsFee)",
@@ -35,7 +35,7 @@ export const CONSUMPTION_MINING = new ContractAbi<ConsumptionMiningAbi>([
   "function paidOf(address payee, bytes16 bill) view returns (uint256)",
   "function pay(address token, address payee, uint96 amount, bytes16 bill)",
   "function payWithPermit(address token, address payee, uint96 amount, bytes16 bill, (uint256 deadline, uint8 v, bytes32 r, bytes32 s) permit)",
-  "function settle(address token, address holder) returns ((uint40 settledAt, uint96 points, uint96 stream, uint128 unmined, uint128 reserve, uint128 dailyIssue, uint128 ceiling, uint128 funded, uint128 locked, uint256 earnedPerLocked, address operator) programme, (uint32 day, uint96 points, uint128 mined, uint128 locked, uint128 earned, uint256 earnedPerLocked) account)",
+  "function settle(address token, address holder) returns ((uint40 settledAt, uint96 points, uint96 stream, uint128 unmined, uint128 reserve, uint128 dailyIssue, uint128 ceiling, uint128 funded, uint128 locked, uint256 earnedPerLocked, address operator) campaign, (uint32 day, uint96 points, uint128 mined, uint128 locked, uint128 earned, uint256 earnedPerLocked) account)",
   "function unlock(address token, uint128 amount, bool acceptsFee)",
 ]);
 
@@ -52,7 +52,7 @@ export interface ConsumptionMiningAbi {
     paidOf: { args: readonly [payee: string, bill: Bytes]; outputs: readonly [Integer] };
     pay: { args: readonly [token: string, payee: string, amount: Integer, bill: Bytes]; outputs: readonly [] };
     payWithPermit: { args: readonly [token: string, payee: string, amount: Integer, bill: Bytes, permit: { deadline: Integer; v: Integer; r: Bytes; s: Bytes }]; outputs: readonly [] };
-    settle: { args: readonly [token: string, holder: string]; outputs: readonly [programme: { settledAt: Integer; points: Integer; stream: Integer; unmined: Integer; reserve: Integer; dailyIssue: Integer; ceiling: Integer; funded: Integer; locked: Integer; earnedPerLocked: Integer; operator: string }, account: { day: Integer; points: Integer; mined: Integer; locked: Integer; earned: Integer; earnedPerLocked: Integer }]; named: { programme: { settledAt: Integer; points: Integer; stream: Integer; unmined: Integer; reserve: Integer; dailyIssue: Integer; ceiling: Integer; funded: Integer; locked: Integer; earnedPerLocked: Integer; operator: string }; account: { day: Integer; points: Integer; mined: Integer; locked: Integer; earned: Integer; earnedPerLocked: Integer } } };
+    settle: { args: readonly [token: string, holder: string]; outputs: readonly [campaign: { settledAt: Integer; points: Integer; stream: Integer; unmined: Integer; reserve: Integer; dailyIssue: Integer; ceiling: Integer; funded: Integer; locked: Integer; earnedPerLocked: Integer; operator: string }, account: { day: Integer; points: Integer; mined: Integer; locked: Integer; earned: Integer; earnedPerLocked: Integer }]; named: { campaign: { settledAt: Integer; points: Integer; stream: Integer; unmined: Integer; reserve: Integer; dailyIssue: Integer; ceiling: Integer; funded: Integer; locked: Integer; earnedPerLocked: Integer; operator: string }; account: { day: Integer; points: Integer; mined: Integer; locked: Integer; earned: Integer; earnedPerLocked: Integer } } };
     unlock: { args: readonly [token: string, amount: Integer, acceptsFee: boolean]; outputs: readonly [] };
   };
   events: {
@@ -62,22 +62,22 @@ export interface ConsumptionMiningAbi {
     MiningTokensLocked: { token: string; account: string; amount: Integer };
     MiningTokensUnlocked: { token: string; account: string; amount: Integer };
     PaymentMade: { payer: string; payee: string; bill: Bytes; token: string; amount: Integer; commission: Integer };
-    ProgrammeCreated: { token: string; operator: string; dailyIssue: Integer; ceiling: Integer };
-    ProgrammeFunded: { token: string; amount: Integer; reserve: Integer };
+    CampaignCreated: { token: string; operator: string; dailyIssue: Integer; ceiling: Integer };
+    CampaignFunded: { token: string; amount: Integer; reserve: Integer };
   };
   errors: {
-    IncompleteProgramme: readonly [];
+    IncompleteCampaign: readonly [];
     InvalidPayee: readonly [payee: string];
     MiningCommissionOutOfRange: readonly [bps: Integer, max: Integer];
-    NotProgrammeOperator: readonly [caller: string, operator: string];
+    NotCampaignOperator: readonly [caller: string, operator: string];
     NotTokenOwner: readonly [caller: string];
     NothingToMine: readonly [token: string];
     NothingToTransfer: readonly [];
-    ProgrammeExists: readonly [token: string];
+    CampaignExists: readonly [token: string];
     ReentrancyGuardReentrantCall: readonly [];
     SafeERC20FailedOperation: readonly [token: string];
     TokenTookFee: readonly [balance: Integer, expected: Integer];
-    UnknownProgramme: readonly [token: string];
+    UnknownCampaign: readonly [token: string];
     UnlockExceedsLocked: readonly [amount: Integer, locked: Integer];
   };
 }

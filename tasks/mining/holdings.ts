@@ -1,40 +1,40 @@
 import { showCOS } from "../currency";
-import { openProgramme, programmeTask, type ProgrammeArgs } from "./openMining";
+import { openCampaign, campaignTask, type CampaignArgs } from "./openMining";
 
-interface ExitArgs extends ProgrammeArgs {
+interface ExitArgs extends CampaignArgs {
   readonly acceptFee: boolean;
 }
 
 const ACCEPT_FEE = "Take them even if the token keeps a fee of them";
 
-programmeTask("mining:claim", "Takes the tokens of all past days; an operator's released reserve, too")
+campaignTask("mining:claim", "Takes the tokens of all past days; an operator's released reserve, too")
   .addFlag("acceptFee", ACCEPT_FEE)
   .setAction(async (args: ExitArgs, hre): Promise<void> => {
-    const { token, unit, abi, read, send } = await openProgramme(hre, args);
+    const { token, unit, abi, read, send } = await openCampaign(hre, args);
     const { account } = await read();
     await send(`Claim ${unit.show(account.mined)}`, abi.encodeFunctionData("claim", [token, args.acceptFee]));
   });
 
-programmeTask("mining:lock", "Locks tokens for a share of the commission")
+campaignTask("mining:lock", "Locks tokens for a share of the commission")
   .addParam("amount", "Tokens, such as 12.5")
-  .setAction(async (args: ProgrammeArgs & { readonly amount: string }, hre): Promise<void> => {
-    const { token, unit, abi, send } = await openProgramme(hre, args);
+  .setAction(async (args: CampaignArgs & { readonly amount: string }, hre): Promise<void> => {
+    const { token, unit, abi, send } = await openCampaign(hre, args);
     const amount = unit.parse("amount", args.amount);
     await send(`Lock ${unit.show(amount)}`, abi.encodeFunctionData("lock", [token, amount]), amount);
   });
 
-programmeTask("mining:unlock", "Takes locked tokens back, at once")
+campaignTask("mining:unlock", "Takes locked tokens back, at once")
   .addOptionalParam("amount", "Tokens; default: all")
   .addFlag("acceptFee", ACCEPT_FEE)
   .setAction(async (args: ExitArgs & { readonly amount?: string }, hre): Promise<void> => {
-    const { token, unit, abi, read, send } = await openProgramme(hre, args);
+    const { token, unit, abi, read, send } = await openCampaign(hre, args);
     const amount = args.amount === undefined ? (await read()).account.locked : unit.parse("amount", args.amount);
     await send(`Unlock ${unit.show(amount)}`, abi.encodeFunctionData("unlock", [token, amount, args.acceptFee]));
   });
 
-programmeTask("mining:collect", "Takes a locker's or the operator's COS of the commission").setAction(
-  async (args: ProgrammeArgs, hre): Promise<void> => {
-    const { token, abi, read, send } = await openProgramme(hre, args);
+campaignTask("mining:collect", "Takes a locker's or the operator's COS of the commission").setAction(
+  async (args: CampaignArgs, hre): Promise<void> => {
+    const { token, abi, read, send } = await openCampaign(hre, args);
     const { account } = await read();
     await send(`Collect ${showCOS(account.earned)}`, abi.encodeFunctionData("collect", [token]));
   },

@@ -9,11 +9,11 @@ import { withCommonParams, type CommonArgs } from "../taskParams";
 import { allowPayment } from "../transactions/allowance";
 import { submit } from "../transactions/submit";
 
-export interface ProgrammeArgs extends CommonArgs {
+export interface CampaignArgs extends CommonArgs {
   readonly token: string;
 }
 
-export const programmeTask = (name: string, description: string): ConfigurableTaskDefinition =>
+export const campaignTask = (name: string, description: string): ConfigurableTaskDefinition =>
   withCommonParams(task(name, description)).addParam("token", "The mined token: a QSC's symbol, or an address");
 
 export async function openMining(session: Session): Promise<ContractTypes["ConsumptionMining"]> {
@@ -25,7 +25,7 @@ export async function openMining(session: Session): Promise<ContractTypes["Consu
 }
 
 /** Opens the contract and the token of a task about one programme. */
-export async function openProgramme(hre: HardhatRuntimeEnvironment, args: ProgrammeArgs) {
+export async function openCampaign(hre: HardhatRuntimeEnvironment, args: CampaignArgs) {
   const session = await openSession(hre, args);
   const [mining, erc20] = [await openMining(session), await openToken(session, args.token)];
   const [to, token, unit] = [await mining.getAddress(), await erc20.getAddress(), await unitOf(erc20)];

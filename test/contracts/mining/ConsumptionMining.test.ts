@@ -175,24 +175,24 @@ describe("ConsumptionMining", () => {
       await setCode(revertsWithCaller, "0x325f5260205ffd");
       for (const token of [other, cos, dealer, ZeroAddress, revertsWithCaller])
         await rejects(mining.connect(dealer).create(token, dealer, 1, 1), "NotTokenOwner", dealer);
-      await rejects(mining.create(other, ZeroAddress, 1, 1), "IncompleteProgramme");
-      await rejects(mining.create(other, dealer, 0, 2), "IncompleteProgramme");
-      await rejects(mining.create(other, dealer, 2, 0), "IncompleteProgramme");
-      await rejects(mining.lock(other, 1), "UnknownProgramme", other);
+      await rejects(mining.create(other, ZeroAddress, 1, 1), "IncompleteCampaign");
+      await rejects(mining.create(other, dealer, 0, 2), "IncompleteCampaign");
+      await rejects(mining.create(other, dealer, 2, 0), "IncompleteCampaign");
+      await rejects(mining.lock(other, 1), "UnknownCampaign", other);
       await expect(mining.create(other, dealer, 1, 2))
-        .to.emit(mining, "ProgrammeCreated")
+        .to.emit(mining, "CampaignCreated")
         .withArgs(other, dealer, 1, 2);
-      await rejects(mining.create(other, operator, 1, 1), "ProgrammeExists", other);
+      await rejects(mining.create(other, operator, 1, 1), "CampaignExists", other);
     });
 
     it("is funded by its operator alone, below 2^128 in all", async () => {
       const { mining, token, operator, dealer, stateOf, rejects } = await loadFixture(funded);
-      await rejects(mining.connect(dealer).fund(token, 1, 0), "NotProgrammeOperator", dealer, operator);
+      await rejects(mining.connect(dealer).fund(token, 1, 0), "NotCampaignOperator", dealer, operator);
       await rejects(mining.fund(token, 0, 0), "NothingToTransfer");
       await expect(mining.fund(token, whole(5), whole(2)))
-        .to.emit(mining, "ProgrammeFunded")
+        .to.emit(mining, "CampaignFunded")
         .withArgs(token, whole(5), whole(2));
-      const { unmined, reserve } = (await stateOf(operator)).programme;
+      const { unmined, reserve } = (await stateOf(operator)).campaign;
       expect([unmined, reserve, await token.balanceOf(mining)]).to.deep.equal([1_505, 152, 1_657].map(whole));
       await expect(mining.fund(token, 2n ** 128n - whole(1_657), 0)).to.be.revertedWithPanic(0x11);
     });

@@ -278,8 +278,8 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
 
   "EAS.Attested": "{attester} wrote a record",
   "EAS.Revoked": "{attester} revoked a record",
-  ProgrammeCreated: "{operator} operates the mining of {token}, with at most {dailyIssue_token} a day",
-  ProgrammeFunded: "The operator brought {amount_token} to be mined, and a reserve of {reserve_token}",
+  CampaignCreated: "{operator} operates the mining of {token}, with at most {dailyIssue_token} a day",
+  CampaignFunded: "The operator brought {amount_token} to be mined, and a reserve of {reserve_token}",
   PaymentMade: "{payer} paid {amount_cos} to {payee}, and {commission_cos} of commission",
   MiningDayClosed: "A day’s payments mined {issue_token}",
   MinedClaimed: "{account} claimed {amount_token} from mining",

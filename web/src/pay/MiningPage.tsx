@@ -12,10 +12,10 @@ import { claim, collect, lock, maxMined, readMinings, unlock, type Mining } from
 import { PayTabs, WashNote } from "./parts";
 
 export const MiningPage = () => (
-  <HolderFrame title={t("Payments")} back="/wallet" needs="ConsumptionMining" Content={Programmes} />
+  <HolderFrame title={t("Payments")} back="/wallet" needs="ConsumptionMining" Content={Campaigns} />
 );
 
-function Programmes({ holder }: HolderProps) {
+function Campaigns({ holder }: HolderProps) {
   const { site, address } = holder;
   const query = useCachedQuery(`minings ${address}`, () => readMinings(site, address), {
     topics: [address],
@@ -25,7 +25,7 @@ function Programmes({ holder }: HolderProps) {
     <div class="column payments">
       <PayTabs />
       <Age of={query} source={site.home.name} />
-      {query.value?.map((mining) => <Programme key={mining.token.address} holder={holder} mining={mining} />) ?? (
+      {query.value?.map((mining) => <Campaign key={mining.token.address} holder={holder} mining={mining} />) ?? (
         <Skeleton />
       )}
       {query.value &&
@@ -34,13 +34,13 @@ function Programmes({ holder }: HolderProps) {
   );
 }
 
-function Programme({ holder, mining }: HolderProps & { readonly mining: Mining }) {
-  const [{ site, address }, { token, programme, account }, typed] = [holder, mining, useSignal("")];
+function Campaign({ holder, mining }: HolderProps & { readonly mining: Mining }) {
+  const [{ site, address }, { token, campaign, account }, typed] = [holder, mining, useSignal("")];
   const held = useCachedQuery(`lockable ${token.address} ${address}`, () => balanceOf(token, address), {
     topics: [address],
   });
   const [{ symbol }, tokens] = [token, (amount: bigint): string => amountText(amount, token)];
-  const time = momentText((programme.settledAt / DAY_SECONDS + 1n) * DAY_SECONDS);
+  const time = momentText((campaign.settledAt / DAY_SECONDS + 1n) * DAY_SECONDS);
   return (
     <Section title={symbol}>
       <ul class="rows mined">
@@ -48,7 +48,7 @@ function Programme({ holder, mining }: HolderProps & { readonly mining: Mining }
           {account.mined > 0n && <ActionForm look="primary" label={t("Claim")} action={() => claim(holder, mining)} />}
         </Row>
         <Row
-          title={tokens(maxMined(programme, account.points))}
+          title={tokens(maxMined(campaign, account.points))}
           detail={t("Mined today, at most. Yours from {time}.", { time })}
         />
         <Row title={amountText(account.earned, site.cos)} detail={t("Your part of the commission")}>
@@ -56,7 +56,7 @@ function Programme({ holder, mining }: HolderProps & { readonly mining: Mining }
         </Row>
         <Row
           title={tokens(account.locked)}
-          detail={t("Locked by you, of {all} in all", { all: tokens(programme.locked) })}
+          detail={t("Locked by you, of {all} in all", { all: tokens(campaign.locked) })}
         >
           {account.locked > 0n && <ActionForm label={t("Unlock")} action={() => unlock(holder, mining)} />}
         </Row>
@@ -76,13 +76,13 @@ function Programme({ holder, mining }: HolderProps & { readonly mining: Mining }
       </ActionForm>
       <Terms
         of={{
-          [t("Still to stream today")]: amountText(programme.stream, site.cos),
-          [t("Today’s commission")]: amountText(programme.points, site.cos),
-          [t("Most for 1 COS of commission")]: tokens(programme.ceiling),
-          [t("Most in one day")]: tokens(programme.dailyIssue),
-          [t("Left to mine")]: tokens(programme.unmined),
-          [t("The operator’s reserve")]: tokens(programme.reserve),
-          [t("Operator")]: accountText(programme.operator),
+          [t("Still to stream today")]: amountText(campaign.stream, site.cos),
+          [t("Today’s commission")]: amountText(campaign.points, site.cos),
+          [t("Most for 1 COS of commission")]: tokens(campaign.ceiling),
+          [t("Most in one day")]: tokens(campaign.dailyIssue),
+          [t("Left to mine")]: tokens(campaign.unmined),
+          [t("The operator’s reserve")]: tokens(campaign.reserve),
+          [t("Operator")]: accountText(campaign.operator),
         }}
       />
     </Section>

@@ -71,7 +71,7 @@ export async function readCheckout(site: Site, bill: Bill): Promise<Checkout> {
     readMinings(site),
   ]);
   const mining = minings.find(
-    ({ token, programme }) => isSameAddress(token.address, bill.token) && programme.unmined > 0n,
+    ({ token, campaign }) => isSameAddress(token.address, bill.token) && campaign.unmined > 0n,
   );
   return { ...bill, name, paid, commissionBps, mining, likeness: name ? await likenessOf(site, name) : undefined };
 }
@@ -80,7 +80,7 @@ export async function readCheckout(site: Site, bill: Bill): Promise<Checkout> {
 export function quoteOf({ mining, commissionBps }: Checkout, amount: bigint): { commission: bigint; mined?: string } {
   if (mining === undefined) return { commission: 0n };
   const points = (amount * commissionBps) / 20_000n;
-  const max = amountText(maxMined(mining.programme, points, 2n * points), mining.token);
+  const max = amountText(maxMined(mining.campaign, points, 2n * points), mining.token);
   return { commission: 2n * points, mined: max };
 }
 

@@ -13,12 +13,12 @@ import { t } from "../ui/language";
 import { exactText } from "../ui/text";
 
 type Settled = Returned<ConsumptionMiningAbi, "settle">;
-type Programme = Settled["programme"];
+type Campaign = Settled["campaign"];
 
 /** A listed token's programme and one account in it, as `IConsumptionMining` describes them. */
 export interface Mining {
   readonly token: Token;
-  readonly programme: Programme;
+  readonly campaign: Campaign;
   readonly account: Settled["account"];
 }
 
@@ -29,10 +29,10 @@ export const miningOn = ({ home }: Site) =>
 export async function readMinings(site: Site, holder = ZeroAddress): Promise<readonly Mining[]> {
   const read = async (token: Token): Promise<Mining[]> => {
     try {
-      const { programme, account } = await miningOn(site).read("settle", [token.address, holder]);
-      return [{ token, programme, account }];
+      const { campaign, account } = await miningOn(site).read("settle", [token.address, holder]);
+      return [{ token, campaign, account }];
     } catch (error) {
-      if (asReverted(error).code === "UnknownProgramme") return [];
+      if (asReverted(error).code === "UnknownCampaign") return [];
       throw error;
     }
   };
@@ -41,7 +41,7 @@ export async function readMinings(site: Site, holder = ZeroAddress): Promise<rea
 }
 
 /** Returns the tokens that some of today's points give if no more payments come. @param added Points not yet counted. */
-export function maxMined({ points, ceiling, dailyIssue, unmined }: Programme, own: bigint, added = 0n): bigint {
+export function maxMined({ points, ceiling, dailyIssue, unmined }: Campaign, own: bigint, added = 0n): bigint {
   const all = points + added;
   const issue = [(all * ceiling) / 10n ** 18n, dailyIssue, unmined].reduce((a, b) => (a < b ? a : b));
   return all === 0n ? 0n : (own * issue) / all;

@@ -65,7 +65,7 @@ const RULES = {
     payee.points += amount / 200n;
   },
   fund(model, own, amount) {
-    if (own !== model.accounts[0]) return "NotProgrammeOperator";
+    if (own !== model.accounts[0]) return "NotCampaignOperator";
     [model.unmined, model.reserve] = [model.unmined + amount / 30n, model.reserve + amount];
   },
   lock: (_, own, amount) => void (own.locked += amount),
@@ -87,7 +87,7 @@ describe("ConsumptionMining against a model", () => {
     const [random, seen] = [new Random(20_261_228), new Set<string>()];
     let now = BigInt(await time.latest());
     now += DAY - (now % DAY);
-    const programmes = [first, other].map((token) => {
+    const campaigns = [first, other].map((token) => {
       const accounts = [newAccount(), ...everybody.slice(1).map(newAccount)] as const;
       return { token, model: { at: now, unmined: 0n, reserve: 0n, stream: 0n, accounts } as Model };
     });
@@ -96,13 +96,13 @@ describe("ConsumptionMining against a model", () => {
       const toMidnight = DAY - (now % DAY);
       const jumps = [toMidnight, toMidnight + DAY - 1n, toMidnight + DAY, 9n * DAY];
       now += random.below(12) === 0 ? random.pick(jumps) : BigInt(1 + random.below(5_000));
-      const [programme, kind, who, whom] = [
-        random.pick(programmes),
+      const [campaign, kind, who, whom] = [
+        random.pick(campaigns),
         random.pick(KINDS),
         random.below(5),
         random.below(5),
       ];
-      const [{ token }, model, sender] = [programme, structuredClone(programme.model), everybody[who]!];
+      const [{ token }, model, sender] = [campaign, structuredClone(campaign.model), everybody[who]!];
       const own = model.accounts[who]!;
       const some = BigInt(1 + random.below(3_000)) * random.pick([1n, WHOLE + 7n, WHOLE + 7n]);
       const amount = (kind === "unlock" && random.below(3) > 0 && own.locked) || some;
@@ -110,7 +110,7 @@ describe("ConsumptionMining against a model", () => {
       if (kind !== "pay") settle(model, own, now);
       else if (amount >= 200n) passDays(model, now);
       const expected = RULES[kind](model, own, amount, model.accounts[whom]!);
-      if (expected === undefined) programme.model = model;
+      if (expected === undefined) campaign.model = model;
       const args = {
         ...{ pay: [everybody[whom], amount, toBeHex(0, 16)], fund: [amount / 30n, amount] },
         ...{ lock: [amount], unlock: [amount, false], claim: [false], collect: [] },
@@ -120,16 +120,16 @@ describe("ConsumptionMining against a model", () => {
       expect(await errorOf([mining.interface], send), `step ${step}`).to.equal(expected);
       seen.add(`${kind} ${expected}`);
 
-      const view = structuredClone(programme.model);
+      const view = structuredClone(campaign.model);
       const viewed = view.accounts[whom]!;
       settle(view, viewed, now);
       const read = await mining.settle.staticCall(token, everybody[whom]!);
-      for (const key of ["unmined", "reserve", "stream"] as const) expect(read.programme[key], key).to.equal(view[key]);
+      for (const key of ["unmined", "reserve", "stream"] as const) expect(read.campaign[key], key).to.equal(view[key]);
       for (const key of ["points", "mined", "locked", "earned"] as const)
         expect(read.account[key], key).to.equal(viewed[key]);
-      const owed = sum(programmes.map((each) => cosOwed(each.model)));
+      const owed = sum(campaigns.map((each) => cosOwed(each.model)));
       expect((await cos.balanceOf(mining)) - owed).to.be.within(0, 5 * step);
-      expect((await token.balanceOf(mining)) - tokensOwed(programme.model)).to.be.within(0, 5 * step);
+      expect((await token.balanceOf(mining)) - tokensOwed(campaign.model)).to.be.within(0, 5 * step);
     }
     expect(seen.size, [...seen].join()).to.equal(11);
   });
