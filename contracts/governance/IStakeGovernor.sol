@@ -5,16 +5,16 @@ pragma solidity 0.8.30;
 /// @param threshold Voting power that an account needs to make a proposal, in wei of COS. Its staked COS counts, and
 /// for a validator also all COS delegated to it.
 /// @param quorum Voting power that must vote for a proposal or abstain, in wei of COS.
-/// @param waitSeconds Voting delay: the time from a proposal to its snapshot, after which voting begins.
-/// @param voteSeconds Voting period, without extensions.
+/// @param votingDelaySeconds Voting delay: the time from a proposal to its snapshot, after which voting begins.
+/// @param votingPeriodSeconds Voting period, without extensions.
 /// @param extensionSeconds Minimum voting time that remains after a vote changes the outcome. The deadline is extended
 /// when necessary, by at most three times this value in total.
 /// @param delaySeconds Time from queueing to execution. The access manager may require a longer delay for a call.
 struct GovernorRules {
     uint96 threshold;
     uint96 quorum;
-    uint32 waitSeconds;
-    uint32 voteSeconds;
+    uint32 votingDelaySeconds;
+    uint32 votingPeriodSeconds;
     uint32 extensionSeconds;
     uint32 delaySeconds;
 }

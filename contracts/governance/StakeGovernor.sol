@@ -65,8 +65,8 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
 
     uint96 private immutable THRESHOLD;
     uint96 private immutable QUORUM;
-    uint32 private immutable WAIT_SECONDS;
-    uint32 private immutable VOTE_SECONDS;
+    uint32 private immutable VOTING_DELAY_SECONDS;
+    uint32 private immutable VOTING_PERIOD_SECONDS;
     uint32 private immutable EXTENSION_SECONDS;
 
     mapping(uint256 proposalId => Tally) private _tallies;
@@ -78,10 +78,10 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
         VestingFactory vestings,
         GovernorRules memory given
     ) Governor("COS governor") GovernorTimelockAccess(manager, given.delaySeconds) {
-        if (given.voteSeconds == 0 || given.delaySeconds == 0) revert InvalidRules();
+        if (given.votingPeriodSeconds == 0 || given.delaySeconds == 0) revert InvalidRules();
         (COS, PLEDGES, BONDS, VESTINGS) = (bonds.COS(), pledges, bonds, vestings);
         (THRESHOLD, QUORUM) = (given.threshold, given.quorum);
-        (WAIT_SECONDS, VOTE_SECONDS, EXTENSION_SECONDS) = (given.waitSeconds, given.voteSeconds, given.extensionSeconds);
+        (VOTING_DELAY_SECONDS, VOTING_PERIOD_SECONDS, EXTENSION_SECONDS) = (given.votingDelaySeconds, given.votingPeriodSeconds, given.extensionSeconds);
     }
 
     /// @inheritdoc IStakeGovernor
@@ -100,7 +100,7 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
     /// @inheritdoc IStakeGovernor
     function rules() external view returns (GovernorRules memory) {
         uint32 delay = baseDelaySeconds();
-        return GovernorRules(THRESHOLD, QUORUM, WAIT_SECONDS, VOTE_SECONDS, EXTENSION_SECONDS, delay);
+        return GovernorRules(THRESHOLD, QUORUM, VOTING_DELAY_SECONDS, VOTING_PERIOD_SECONDS, EXTENSION_SECONDS, delay);
     }
 
     /// @inheritdoc IStakeGovernor
@@ -168,12 +168,12 @@ contract StakeGovernor is IStakeGovernor, GovernorTimelockAccess {
 
     /// @inheritdoc Governor
     function votingDelay() public view override returns (uint256) {
-        return WAIT_SECONDS;
+        return VOTING_DELAY_SECONDS;
     }
 
     /// @inheritdoc Governor
     function votingPeriod() public view override returns (uint256) {
-        return VOTE_SECONDS;
+        return VOTING_PERIOD_SECONDS;
     }
 
     /// @inheritdoc Governor

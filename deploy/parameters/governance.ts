@@ -7,8 +7,8 @@ import { COS } from "./token";
 export interface GovernorRules {
   readonly threshold: bigint;
   readonly quorum: bigint;
-  readonly waitSeconds: bigint;
-  readonly voteSeconds: bigint;
+  readonly votingDelaySeconds: bigint;
+  readonly votingPeriodSeconds: bigint;
   readonly extensionSeconds: bigint;
   readonly delaySeconds: bigint;
 }
@@ -21,8 +21,8 @@ const MAX_QUORUM = 300n * MILLION;
 export const GOVERNANCE: GovernorRules = {
   threshold: MILLION,
   quorum: 10n * MILLION,
-  waitSeconds: DAY,
-  voteSeconds: 5n * DAY,
+  votingDelaySeconds: DAY,
+  votingPeriodSeconds: 5n * DAY,
   extensionSeconds: DAY,
   delaySeconds: 2n * DAY,
 };
@@ -31,8 +31,8 @@ export const GOVERNANCE: GovernorRules = {
 export const LOCAL_GOVERNANCE: GovernorRules = {
   threshold: GOVERNANCE.threshold / 1_000n,
   quorum: GOVERNANCE.quorum / 1_000n,
-  waitSeconds: 15n,
-  voteSeconds: 3n * MINUTE,
+  votingDelaySeconds: 15n,
+  votingPeriodSeconds: 3n * MINUTE,
   extensionSeconds: 20n,
   delaySeconds: MINUTE,
 };
@@ -50,8 +50,8 @@ export function readGovernance(read: EnvironmentReader): GovernorRules {
     ...GOVERNANCE,
     threshold: threshold * COS,
     quorum: quorum * COS,
-    waitSeconds: wait * DAY,
-    voteSeconds: vote * DAY,
+    votingDelaySeconds: wait * DAY,
+    votingPeriodSeconds: vote * DAY,
     delaySeconds: delay * DAY,
   };
 }

@@ -39,10 +39,10 @@ withCommonParams(task("govern:propose", "Creates a proposal from calls that the 
     if (new Set(calls.map(({ to, data }) => to + data)).size < calls.length)
       throw new TaskError("--calls: has a call twice, which the access manager cannot schedule");
     await requireRoles(governed, calls);
-    const { waitSeconds, voteSeconds, delaySeconds } = await governed.governor.rules();
+    const { votingDelaySeconds, votingPeriodSeconds, delaySeconds } = await governed.governor.rules();
     const [manager, time] = [`${governed.accessManager.target}`, await session.time()];
     for (const { to, data } of calls.filter((call) => call.to !== manager))
-      await requireFuture(session, manager, { to, data }, time + waitSeconds + voteSeconds + delaySeconds);
+      await requireFuture(session, manager, { to, data }, time + votingDelaySeconds + votingPeriodSeconds + delaySeconds);
     return propose(session, governed, calls, args.description);
   });
 

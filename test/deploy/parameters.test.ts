@@ -163,7 +163,7 @@ describe("deployment parameters of a live network", () => {
 
   it("give the governor its default rules, or those of the environment", () => {
     const rules = parameters({ GOVERNOR_RULES: "1:2:3:4:5" }).governance!;
-    const days = { waitSeconds: 3n * 86_400n, voteSeconds: 4n * 86_400n, delaySeconds: 5n * 86_400n };
+    const days = { votingDelaySeconds: 3n * 86_400n, votingPeriodSeconds: 4n * 86_400n, delaySeconds: 5n * 86_400n };
     expect(rules).to.include({ threshold: 10n ** 18n, quorum: 2n * 10n ** 18n, ...days });
     expect(parameters({}).governance).to.include({ quorum: 10n ** 25n });
   });

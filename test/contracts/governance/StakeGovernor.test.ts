@@ -75,7 +75,7 @@ describe("StakeGovernor", () => {
     });
 
     it("need a voting period and an execution delay", async () => {
-      for (const rule of ["voteSeconds", "delaySeconds"]) {
+      for (const rule of ["votingPeriodSeconds", "delaySeconds"]) {
         const deploying = ethers.deployContract("StakeGovernor", [
           ...f.parts,
           { ...GOVERNANCE, [rule]: 0 },

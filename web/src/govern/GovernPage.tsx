@@ -139,8 +139,8 @@ function VotingRules({ site }: SiteProps) {
           [t("To propose")]: amountText(rules.threshold, site.cos),
           [t("Quorum")]: amountText(rules.quorum, site.cos),
           [t("Majority")]: t("More votes for than against"),
-          [t("Before the vote")]: durationText(rules.waitSeconds),
-          [t("The vote")]: durationText(rules.voteSeconds),
+          [t("Before the vote")]: durationText(rules.votingDelaySeconds),
+          [t("The vote")]: durationText(rules.votingPeriodSeconds),
           [t("Before the execution")]: durationText(rules.delaySeconds),
         }}
       />

@@ -62,7 +62,7 @@ describe("A holder who governs", () => {
     await region(page, "What it does").getByText("Set the market’s fee to 1.5 %").waitFor(SLOW);
 
     const id = page.url().split("/").at(-1) ?? "";
-    await passSeconds(rules.waitSeconds + 1n);
+    await passSeconds(rules.votingDelaySeconds + 1n);
     validator.reset();
     await (await governor!.connect(validator).castVote(id, 0, AMPLE_GAS)).wait();
     await region(page, "Your vote").getByText("It has voted “Against”").waitFor(SLOW);
@@ -76,7 +76,7 @@ describe("A holder who governs", () => {
       0n,
     ]);
 
-    await passSeconds(rules.voteSeconds + rules.extensionSeconds);
+    await passSeconds(rules.votingPeriodSeconds + rules.extensionSeconds);
     await until("the keeper's queueing", async () => (await governor!.proposalEta(id)) !== 0n);
     await passSeconds(rules.delaySeconds + 1n);
     await page.getByText("Its calls were made.").waitFor(SLOW);
