@@ -232,7 +232,7 @@ interface IMutual {
     /// @notice Settles a claim by moving the award (`awardOf`) from each payer's balance to the claimant's. This must
     /// happen within 7 days after the voting ends, or the claim expires.
     ///
-    /// Anyone can call this, unless the award exceeds the club's remaining cap (`roomOf`). In that case only the
+    /// Anyone can call this, unless the award exceeds the club's remaining cap (`remainingCap`). In that case only the
     /// claimant can, and each payer pays the remaining cap instead.
     /// @dev Reverts with `ClaimNotOpen` if the claim is settled, expired or unknown, and with `ClaimVotingRuns` during
     /// the voting period. Reverts with `AwardAboveRoom` if only the claimant can settle and the caller is someone else.
@@ -255,7 +255,7 @@ interface IMutual {
 
     /// @notice Returns the club's remaining cap, which is its cap minus the amounts per payer settled in the last 30
     /// days.
-    function roomOf(uint64 clubId) external view returns (uint96);
+    function remainingCap(uint64 clubId) external view returns (uint96);
 
     /// @notice Returns the amount that an account can withdraw. This is the part of its balance above the cap, or the
     /// whole balance once its membership has ended.

@@ -183,7 +183,7 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
         uint256 endsAt = claim.openedAt + VOTING_SECONDS;
         if (_now() < endsAt) revert ClaimVotingRuns(endsAt);
         uint64 clubId = claim.clubId;
-        (uint96 award, uint96 room) = (awardOf(claimId), roomOf(clubId));
+        (uint96 award, uint96 room) = (awardOf(claimId), remainingCap(clubId));
         if (award > room && msg.sender != claim.claimant) revert AwardAboveRoom(award, room);
 
         // Effect
@@ -223,7 +223,7 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
     }
 
     /// @inheritdoc IMutual
-    function roomOf(uint64 clubId) public view returns (uint96) {
+    function remainingCap(uint64 clubId) public view returns (uint96) {
         Checkpoints.Trace208 storage paid = _paid[clubId];
         return _clubs[clubId].cap - uint96(paid.latest() - paid.upperLookup(_now() - CAP_SECONDS));
     }
@@ -273,7 +273,7 @@ contract Mutual is IMutual, ReentrancyGuardTransient {
     }
 
     /// @dev Deducts `perHead` from each payer. This cannot underflow, because each payer had at least the cap when the
-    /// claim was opened, cannot withdraw it, and has since paid at most the cap minus `roomOf`.
+    /// claim was opened, cannot withdraw it, and has since paid at most the cap minus `remainingCap`.
     function _collect(uint64 clubId, uint64 claimId, uint96 perHead) private {
         _paid[clubId].push(_now(), _paid[clubId].latest() + perHead);
         Club memory club = _clubs[clubId];

@@ -314,7 +314,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
     }
 
     /// @inheritdoc IGameAssets
-    function piecesOn(uint256 character) external view returns (uint256) {
+    function equippedCount(uint256 character) external view returns (uint256) {
         return _outfits[character].pieces;
     }
 
@@ -428,7 +428,7 @@ contract GameAssets is IGameAssets, ERC1155Burnable, EIP712, Nonces, Multicall {
     }
 
     function _requireAuthorized(uint256 gameId, address account) private view {
-        if (!REGISTRY.speaksFor(gameId, account)) revert NotAuthorizedForGame(gameId, account);
+        if (!REGISTRY.isDeveloperOrOperator(gameId, account)) revert NotAuthorizedForGame(gameId, account);
     }
 
     /// @dev The registry reverts if the game is retired.

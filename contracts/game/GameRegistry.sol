@@ -148,7 +148,7 @@ contract GameRegistry is IGameRegistry, AccessManaged {
     }
 
     /// @inheritdoc IGameRegistry
-    function speaksFor(uint256 gameId, address account) external view returns (bool) {
+    function isDeveloperOrOperator(uint256 gameId, address account) external view returns (bool) {
         address developer = _games[gameId].developer;
         if (developer == address(0)) return false;
         return account == developer || _operators[gameId][developer][account];

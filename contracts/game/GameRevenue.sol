@@ -34,7 +34,7 @@ contract GameRevenue is IGameRevenue, AccessManaged, ReentrancyGuardTransient {
     /// @inheritdoc IGameRevenue
     function credit(uint256 gameId, address token, uint256 amount) external payable nonReentrant {
         // Check
-        if (!REGISTRY.speaksFor(gameId, msg.sender)) _checkCanCall(msg.sender, msg.data);
+        if (!REGISTRY.isDeveloperOrOperator(gameId, msg.sender)) _checkCanCall(msg.sender, msg.data);
         uint256 value = token == BNB ? amount : 0;
         if (msg.value != value) revert RevenueValueMismatch(msg.value, value);
 

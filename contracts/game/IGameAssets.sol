@@ -296,7 +296,7 @@ interface IGameAssets is IERC1155MetadataURI, IERC2981 {
     function equippedIn(uint256 character, uint8 slot) external view returns (uint256 piece);
 
     /// @notice Returns how many of a character's slots hold equipment.
-    function piecesOn(uint256 character) external view returns (uint256);
+    function equippedCount(uint256 character) external view returns (uint256);
 
     /// @notice Returns true if the holder allows the game to equip and consume the holder's tokens of that game.
     function consents(address holder, uint256 gameId) external view returns (bool);

@@ -145,7 +145,7 @@ interface IGameRegistry {
 
     /// @notice Returns true if `account` is the game's developer or one of its operators. Returns false for an
     /// unknown game.
-    function speaksFor(uint256 gameId, address account) external view returns (bool);
+    function isDeveloperOrOperator(uint256 gameId, address account) external view returns (bool);
 
     /// @notice Returns a game's developer and revenue split. Reverts with `UnknownGame` for an unknown ID.
     function sharesOf(uint256 gameId) external view returns (Shares memory);

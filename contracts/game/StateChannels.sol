@@ -172,7 +172,7 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
         uint256 deadline = _requirePlaying(channel, channelId, state);
         if (block.timestamp > deadline) revert ChannelMoveTooLate(block.timestamp, deadline);
         Participant calldata party = _participant(channel, participant);
-        if (!_speaksFor(msg.sender, party)) revert NotTheParticipant(msg.sender, participant);
+        if (!_isAccountOrSigner(msg.sender, party)) revert NotTheParticipant(msg.sender, participant);
 
         (bool ok, bytes memory next) = GameCall.play(_rulesOf(channel), state.gameState, participant, move);
         if (!ok) revert ChannelMoveRejected(participant);
@@ -427,7 +427,7 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
 
     function _requireAnyParticipant(Channel calldata channel) private view {
         for (uint256 i = 0; i < channel.participants.length; ++i) {
-            if (_speaksFor(msg.sender, channel.participants[i])) return;
+            if (_isAccountOrSigner(msg.sender, channel.participants[i])) return;
         }
         revert NotAParticipant(msg.sender);
     }
@@ -449,7 +449,7 @@ contract StateChannels is IStateChannels, EIP712, Payouts {
         return channel.participants[participant];
     }
 
-    function _speaksFor(address caller, Participant calldata party) private pure returns (bool) {
+    function _isAccountOrSigner(address caller, Participant calldata party) private pure returns (bool) {
         return caller == party.account || caller == party.signer;
     }
 }

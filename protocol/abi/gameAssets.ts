@@ -81,7 +81,7 @@ export const GAME_ASSETS = new ContractAbi<GameAssetsAbi>([
   "function mintBatch(uint256 gameId, address to, uint256[] itemIds, uint256[] amounts) returns (uint256[] firstIds)",
   "function multicall(bytes[] data) returns (bytes[] results)",
   "function nonces(address owner) view returns (uint256)",
-  "function piecesOn(uint256 character) view returns (uint256)",
+  "function equippedCount(uint256 character) view returns (uint256)",
   "function redeem((address to, uint256 itemId, uint256 amount, uint256 nonce, uint256 expiry) voucher, address signer, bytes signature) returns (uint256 firstId)",
   "function royaltyInfo(uint256 id, uint256 salePrice) view returns (address receiver, uint256 amount)",
   "function safeBatchTransferFrom(address from, address to, uint256[] ids, uint256[] values, bytes data)",
@@ -127,7 +127,7 @@ export interface GameAssetsAbi {
     mintBatch: { args: readonly [gameId: Integer, to: string, itemIds: readonly Integer[], amounts: readonly Integer[]]; outputs: readonly [firstIds: readonly Integer[]] };
     multicall: { args: readonly [data: readonly Bytes[]]; outputs: readonly [results: readonly Bytes[]] };
     nonces: { args: readonly [owner: string]; outputs: readonly [Integer] };
-    piecesOn: { args: readonly [character: Integer]; outputs: readonly [Integer] };
+    equippedCount: { args: readonly [character: Integer]; outputs: readonly [Integer] };
     redeem: { args: readonly [voucher: { to: string; itemId: Integer; amount: Integer; nonce: Integer; expiry: Integer }, signer: string, signature: Bytes]; outputs: readonly [firstId: Integer] };
     royaltyInfo: { args: readonly [id: Integer, salePrice: Integer]; outputs: readonly [receiver: string, amount: Integer]; named: { receiver: string; amount: Integer } };
     safeBatchTransferFrom: { args: readonly [from: string, to: string, ids: readonly Integer[], values: readonly Integer[], data: Bytes]; outputs: readonly [] };

@@ -48,7 +48,7 @@ export const GAME_REGISTRY = new ContractAbi<GameRegistryAbi>([
   "function setOperator(uint256 gameId, address operator, bool admitted)",
   "function setShares(uint16 developerBps, uint16 stakersBps, uint16 treasuryBps)",
   "function sharesOf(uint256 gameId) view returns ((address developer, uint16 developerBps, uint16 stakersBps, uint16 treasuryBps))",
-  "function speaksFor(uint256 gameId, address account) view returns (bool)",
+  "function isDeveloperOrOperator(uint256 gameId, address account) view returns (bool)",
 ]);
 
 export interface GameRegistryAbi {
@@ -73,7 +73,7 @@ export interface GameRegistryAbi {
     setOperator: { args: readonly [gameId: Integer, operator: string, admitted: boolean]; outputs: readonly [] };
     setShares: { args: readonly [developerBps: Integer, stakersBps: Integer, treasuryBps: Integer]; outputs: readonly [] };
     sharesOf: { args: readonly [gameId: Integer]; outputs: readonly [{ developer: string; developerBps: Integer; stakersBps: Integer; treasuryBps: Integer }] };
-    speaksFor: { args: readonly [gameId: Integer, account: string]; outputs: readonly [boolean] };
+    isDeveloperOrOperator: { args: readonly [gameId: Integer, account: string]; outputs: readonly [boolean] };
   };
   events: {
     AuthorityUpdated: { authority: string };

@@ -50,7 +50,7 @@ export const MUTUAL = new ContractAbi<MutualAbi>([
   "function memberOf(uint64 clubId, address account) view returns ((uint128 balance, uint40 coveredFrom, uint40 paidAt, uint40 leavesAt, uint8 seat, uint40 invitedUntil, uint40 motionEndsAt, uint64 backers, uint64 claimId))",
   "function openClaim(uint64 clubId, uint96 asked, bytes32 document) returns (uint64 claimId)",
   "function owed(address token) view returns (uint256)",
-  "function roomOf(uint64 clubId) view returns (uint96)",
+  "function remainingCap(uint64 clubId) view returns (uint96)",
   "function settle(uint64 claimId)",
   "function vote(uint64 claimId, uint96 amount)",
   "function withdraw(uint64 clubId, uint256 amount, address to)",
@@ -72,7 +72,7 @@ export interface MutualAbi {
     memberOf: { args: readonly [clubId: Integer, account: string]; outputs: readonly [{ balance: Integer; coveredFrom: Integer; paidAt: Integer; leavesAt: Integer; seat: Integer; invitedUntil: Integer; motionEndsAt: Integer; backers: Integer; claimId: Integer }] };
     openClaim: { args: readonly [clubId: Integer, asked: Integer, document: Bytes]; outputs: readonly [claimId: Integer] };
     owed: { args: readonly [token: string]; outputs: readonly [Integer] };
-    roomOf: { args: readonly [clubId: Integer]; outputs: readonly [Integer] };
+    remainingCap: { args: readonly [clubId: Integer]; outputs: readonly [Integer] };
     settle: { args: readonly [claimId: Integer]; outputs: readonly [] };
     vote: { args: readonly [claimId: Integer, amount: Integer]; outputs: readonly [] };
     withdraw: { args: readonly [clubId: Integer, amount: Integer, to: string]; outputs: readonly [] };

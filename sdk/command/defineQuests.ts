@@ -35,7 +35,7 @@ export async function defineQuests(studio: Studio, gameId: number, quests: GameS
       throw new CommandError(
         `${GAME_FILE}: item ${item} has only ${cap - minted} pieces left for rewards: take a new one`,
       );
-    if (!(await registry.read("speaksFor", [gameId, contract.address])))
+    if (!(await registry.read("isDeveloperOrOperator", [gameId, contract.address])))
       await registry.write(wallet, "setOperator", [gameId, contract.address, true]);
     await contract.write(wallet, "defineQuest", [terms]);
     await waitFor("the quest", isShown);

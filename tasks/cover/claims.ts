@@ -52,7 +52,7 @@ clubTask("cover:settle", "Pays a claim whose voting has ended")
   .setAction(async (args: ClubArgs<"claim">, hre): Promise<bigint> => {
     const session = await openSession(hre, args);
     const { mutual, call, id, unit, claimId, claim } = await openClaim(session, args);
-    const [award, room] = [await mutual.awardOf(claimId), await mutual.roomOf(id)];
+    const [award, room] = [await mutual.awardOf(claimId), await mutual.remainingCap(id)];
     const amount = award > room ? `only ${unit.show(room)} of the voted ${unit.show(award)}` : unit.show(award);
     const receipt = await submit(session, `Settle claim ${claimId} for ${amount} per head`, call("settle", claimId));
     const total = eventIn(receipt, mutual, MUTUAL, "ClaimSettled").amount;

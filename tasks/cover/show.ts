@@ -10,7 +10,7 @@ withSessionParams(task("cover:show", "Prints a club's cap, members, balances and
   .setAction(async (args: ClubArgs, hre): Promise<readonly Standing[]> => {
     const session = await openSession(hre, args);
     const [{ mutual, id, club, members, unit, risk }, now] = [await openClub(session, args.club), await session.time()];
-    session.say(`${risk}. The cap now leaves ${unit.show(await mutual.roomOf(id))} per head`);
+    session.say(`${risk}. The cap now leaves ${unit.show(await mutual.remainingCap(id))} per head`);
     const standings = members.map((member) => standingOf(member, club.cap, now));
     for (const [seat, { balance, coveredFrom, leavesAt, claimId }] of members.entries()) {
       const until = { waiting: coveredFrom, leaving: leavesAt }[standings[seat] as string];

@@ -18,7 +18,7 @@ import { withCommonParams, type BuildArgs } from "../taskParams";
 import { lostEndpoint } from "../signers/noResponse";
 import { findCounterpart, requireCounterpart } from "./counterpart";
 import { formatInboundLimit, parseInbound, withInboundParams, type InboundArgs } from "./inbound";
-import { requireWayOut } from "./wayOut";
+import { simulateRoundTrip } from "./roundTrip";
 
 interface LockboxArgs extends BuildArgs, InboundArgs {
   readonly token: string;
@@ -79,7 +79,7 @@ withInboundParams(
     const isKnown = address === deployment.token?.cos.target || (await session.provider.getCode(plan.address)) !== "0x";
     if (args.untried !== true && !isKnown) {
       const holder = await session.accountOrSender("holder", args.holder);
-      await requireWayOut(session, { token, holder, plan, link, gateway: deployment.gateway });
+      await simulateRoundTrip(session, { token, holder, plan, link, gateway: deployment.gateway });
     }
     const what =
       `Create the lockbox of ${symbol} (${address}) for its counterpart ${counterpart} on chain ${chainId}, for good; that chain ` +

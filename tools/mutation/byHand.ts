@@ -14,7 +14,7 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
     ["GameCall.MAX_STATE_BYTES;", "GameCall.MAX_INPUT_BYTES;"],
   ],
   "game/GameRevenue.sol": [
-    ["if (!REGISTRY.speaksFor(gameId, msg.sender)) ", ""],
+    ["if (!REGISTRY.isDeveloperOrOperator(gameId, msg.sender)) ", ""],
     ["received = token.balanceOf(address(this)) - before;", "received = amount;"],
     ["received = token.balanceOf(address(this)) - before;", "received = token.balanceOf(address(this));"],
     ["bytes32(gameId), token", "bytes32(0), token"],

@@ -155,7 +155,7 @@ describe("Mutual", () => {
       const left = [];
       for (const moment of [first - 1, first, second - 1, second]) {
         await time.increaseTo(moment + 30 * DAY);
-        left.push(await f.mutual.roomOf(1));
+        left.push(await f.mutual.remainingCap(1));
       }
       expect(left).to.deep.equal([0, 60, 60, 100]);
     });

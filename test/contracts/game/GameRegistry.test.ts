@@ -108,7 +108,7 @@ describe("GameRegistry", () => {
       expect(game.developer).to.equal(developer);
       expect(game.rakeBps).to.equal(RAKE_BPS);
       expect(await registry.metadataOf(1)).to.equal("ipfs://scripted");
-      expect(await registry.speaksFor(1, alice)).to.equal(false);
+      expect(await registry.isDeveloperOrOperator(1, alice)).to.equal(false);
     });
   });
 
@@ -223,18 +223,18 @@ describe("GameRegistry", () => {
 
     it("admits an operator and dismisses it", async () => {
       const { registry, developer, alice, bob } = await loadFixture(deployGames);
-      expect(await registry.speaksFor(1, developer)).to.equal(true);
-      expect(await registry.speaksFor(1, alice)).to.equal(false);
+      expect(await registry.isDeveloperOrOperator(1, developer)).to.equal(true);
+      expect(await registry.isDeveloperOrOperator(1, alice)).to.equal(false);
       await expect(registry.connect(developer).setOperator(1, alice, true))
         .to.emit(registry, "OperatorSet")
         .withArgs(1, developer, alice, true);
-      expect(await registry.speaksFor(1, alice)).to.equal(true);
-      expect(await registry.speaksFor(1, bob)).to.equal(false);
-      expect(await registry.speaksFor(2, alice)).to.equal(false);
+      expect(await registry.isDeveloperOrOperator(1, alice)).to.equal(true);
+      expect(await registry.isDeveloperOrOperator(1, bob)).to.equal(false);
+      expect(await registry.isDeveloperOrOperator(2, alice)).to.equal(false);
       await expect(registry.connect(developer).setOperator(1, alice, false))
         .to.emit(registry, "OperatorSet")
         .withArgs(1, developer, alice, false);
-      expect(await registry.speaksFor(1, alice)).to.equal(false);
+      expect(await registry.isDeveloperOrOperator(1, alice)).to.equal(false);
     });
   });
 
@@ -279,7 +279,7 @@ describe("GameRegistry", () => {
       await expect(registry.connect(alice).acceptDeveloper(1)).to.emit(registry, "DeveloperChanged").withArgs(1, alice);
       expect(await registry.offeredDeveloper(1)).to.equal(ZeroAddress);
       expect((await registry.sharesOf(1)).developer).to.equal(alice);
-      expect(await registry.speaksFor(1, developer)).to.equal(false);
+      expect(await registry.isDeveloperOrOperator(1, developer)).to.equal(false);
       await expect(registry.connect(alice).acceptDeveloper(1))
         .to.be.revertedWithCustomError(registry, "NotOfferedDeveloper")
         .withArgs(alice, ZeroAddress);
@@ -299,9 +299,9 @@ describe("GameRegistry", () => {
       await registry.connect(developer).setOperator(1, bob, true);
       await registry.connect(developer).offerDeveloper(1, alice);
       await registry.connect(alice).acceptDeveloper(1);
-      expect(await registry.speaksFor(1, bob)).to.equal(false);
+      expect(await registry.isDeveloperOrOperator(1, bob)).to.equal(false);
       await registry.connect(alice).setOperator(1, bob, true);
-      expect(await registry.speaksFor(1, bob)).to.equal(true);
+      expect(await registry.isDeveloperOrOperator(1, bob)).to.equal(true);
     });
   });
 
@@ -346,7 +346,7 @@ describe("GameRegistry", () => {
           .withArgs(gameId);
       }
     }
-    expect(await registry.speaksFor(0, ZeroAddress)).to.equal(false);
+    expect(await registry.isDeveloperOrOperator(0, ZeroAddress)).to.equal(false);
   });
 
   it("has no balance that anything could take, and no role", async () => {

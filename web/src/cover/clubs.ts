@@ -73,7 +73,7 @@ export async function readClub(site: Site, id: bigint): Promise<Club | null> {
   const mutual = mutualOf(site);
   const [[club, states], room, now] = await Promise.all([
     mutual.read("clubOf", [id]),
-    mutual.read("roomOf", [id]),
+    mutual.read("remainingCap", [id]),
     timeOf(site.home),
   ]);
   const { cap } = club;

@@ -92,7 +92,7 @@ function Actions({ world }: { readonly world: World }) {
           key={lock.item}
           look="primary"
           label={t("Enter with a ticket")}
-          action={async () => (await import("./deeds/door")).enter(world, lock)}
+          action={async () => (await import("./deeds/tokenGate")).enter(world, lock)}
         />
       )}
       {grid && isClaimable(grid, here) && (

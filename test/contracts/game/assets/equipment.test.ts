@@ -226,7 +226,7 @@ describe("GameAssets: what holders and games may do", () => {
       expect(await assets.transferableOf(alice, sword)).to.equal(1n);
       expect(await assets.transferableOf(alice, alicesCrown)).to.equal(0n);
       expect(await assets.transferableOf(alice, alicesHero)).to.equal(0n);
-      expect(await assets.piecesOn(alicesHero)).to.equal(3n);
+      expect(await assets.equippedCount(alicesHero)).to.equal(3n);
       expect(await assets.equippedIn(alicesHero, 255)).to.equal(sword);
       expect(await assets.equippedIn(alicesHero, 7)).to.equal(alicesCrown);
       expect(await assets.equippedIn(alicesHero, 1)).to.equal(0n);
@@ -261,7 +261,7 @@ describe("GameAssets: what holders and games may do", () => {
           .and.to.emit(assets, "MetadataUpdate")
           .withArgs(alicesHero);
         expect(await assets.wornOf(alice, sword)).to.equal(0n);
-        expect(await assets.piecesOn(alicesHero)).to.equal(0n);
+        expect(await assets.equippedCount(alicesHero)).to.equal(0n);
         expect(await assets.equippedIn(alicesHero, SLOT)).to.equal(0n);
         await assets.connect(alice).safeBatchTransferFrom(alice, bob, [alicesHero, sword], [1n, 3n], "0x");
         expect(await assets.balanceOf(bob, sword)).to.equal(3n);

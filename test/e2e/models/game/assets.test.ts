@@ -108,7 +108,7 @@ class Run {
       expectView("wornOf", [holder, id], this.worn(holder, id));
       const free = this.isBound(id) || this.pieces(id) > 0n ? 0n : held - this.worn(holder, id);
       expectView("transferableOf", [holder, id], free);
-      if (this.isCharacter(id)) expectView("piecesOn", [id], this.pieces(id));
+      if (this.isCharacter(id)) expectView("equippedCount", [id], this.pieces(id));
       expect(this.worn(holder, id)).to.be.at.most(held);
     }
     for (const item of this.items) expectView("supplyOf", [item.itemId], item.minted - item.burned);

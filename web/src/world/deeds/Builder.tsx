@@ -9,7 +9,7 @@ import { ActionForm, Failure, useAction } from "../../ui/useAction";
 import { asContentError } from "../models/contentError";
 import { useOwnWorks, type ListedWork } from "../works/works";
 import type { World } from "../world";
-import { lockWith } from "./door";
+import { lockWith } from "./tokenGate";
 import { Draft, fit, tableAt, type Placing } from "./draft";
 import { Palette } from "./Palette";
 

@@ -7,7 +7,7 @@ import { PARCEL, readModels } from "../models/readModels";
 import { pictureOf } from "../view/picture";
 import { chosenBytes, type ListedWork } from "../works/works";
 import type { World } from "../world";
-import { modelOf } from "./door";
+import { modelOf } from "./tokenGate";
 
 interface PaletteProps {
   readonly world: World;

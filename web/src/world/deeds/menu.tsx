@@ -16,7 +16,7 @@ import { readWearable } from "../talk/wearable";
 import { heldItems } from "../works/works";
 import type { World } from "../world";
 import { assetsOf, parcelOn } from "./contracts";
-import { vouch } from "./door";
+import { vouch } from "./tokenGate";
 import { asksOf, parcelName } from "./parcel";
 import { accountText } from "../../names/knownNames";
 

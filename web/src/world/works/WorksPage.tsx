@@ -106,7 +106,7 @@ function Tile({
   const buy = async (): Promise<string> => {
     const pay = (holder: Holder) => buyWork(holder, BigInt(id), name, BigInt(price));
     // A locked work is paid once its key host has answered; any other once its file has come.
-    if (model) await (await import("../deeds/door")).modelOf(undefined, model, pay);
+    if (model) await (await import("../deeds/tokenGate")).modelOf(undefined, model, pay);
     if (!model?.lock) await pay(await requireHolder());
     return t("{name} is yours", { name });
   };

@@ -12,7 +12,7 @@ import { transact, type Holder } from "../../chain/transact";
 import { t } from "../../ui/language";
 import { amountText } from "../../ui/text";
 import { assetsOf, worldOf } from "../deeds/contracts";
-import { lockWith } from "../deeds/door";
+import { lockWith } from "../deeds/tokenGate";
 import { upload } from "../deeds/upload";
 import { UNPLACED, WEARABLE, type Limits } from "../models/readModels";
 

@@ -15,7 +15,7 @@ const TRIAL_GAS = 2n ** 24n;
 /** Smallest units of which a fee of 0.01 % is still one. */
 const VISIBLE_AMOUNT = 10_000n;
 
-export interface WayOut {
+export interface RoundTrip {
   readonly token: ContractTypes["QSC"];
   /** An account with some of the token. It signs nothing. */
   readonly holder: string;
@@ -28,7 +28,7 @@ export interface WayOut {
  * Refuses a token that would not enter a planned lockbox, or not come out of it. One `eth_call` tries both, with the code of
  * `LockboxTrial` in the place of holder and gateway; nothing is sent.
  */
-export async function requireWayOut(session: Session, { token, holder, plan, link, gateway }: WayOut): Promise<void> {
+export async function simulateRoundTrip(session: Session, { token, holder, plan, link, gateway }: RoundTrip): Promise<void> {
   const [unit, held, whole] = [await unitOf(token), await token.balanceOf(holder), 10n ** (await token.decimals())];
   if (held === 0n) {
     throw new TaskError(`--holder: ${holder} has none of the token: name any account that has, for a trial`);
