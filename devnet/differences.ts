@@ -22,7 +22,7 @@ export const LOCAL = {
   /** A published game needs no operator; all visitors have one network address. */
   files: { listsAll: true, requestsPerSecond: 1_000 },
   /** The clock can be moved by years. */
-  index: { requestsPerSecond: 1_000, layer2Days: 36_500 },
+  indexer: { requestsPerSecond: 1_000, layer2Days: 36_500 },
   /** Waiting time: a batch is sealed after five seconds, not fifteen. */
   sequencer: { batch: { ageMs: 5_000 } },
 } as const;

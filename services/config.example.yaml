@@ -77,7 +77,7 @@ sequencer:
   # Addresses of other sites that use it.
   # proxies: []
 
-index:
+indexer:
   # e.g. port: 7483
   # Requests a second from one network address; ten times as many may come at once.
   requestsPerSecond: 20

@@ -20,7 +20,7 @@ export const COMMANDS = {
     layer2: [...HARDHAT, "tools/bench/layer2.ts"],
     relay: [...PLAIN, "tools/bench/relay.ts"],
     "catch-up": [...PLAIN, "tools/bench/catchUp.ts"],
-    index: [...PLAIN, "tools/bench/index.ts"],
+    indexer: [...PLAIN, "tools/bench/indexer.ts"],
     tables: [...PLAIN, "tools/bench/tables.ts"],
     visitors: [...PLAIN, "tools/bench/visitors.ts"],
     idle: [...PLAIN, "tools/bench/idle.ts"],

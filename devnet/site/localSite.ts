@@ -38,7 +38,7 @@ export async function startLocalSite(
   const directory = join(options.directory, "site");
   mkdirSync(join(directory, "airdrops"), { recursive: true });
   writeFileSync(join(directory, "airdrops/local.json"), writeAirdropFile(LOCAL_AIRDROP));
-  const [web, monitor, index, sponsor, files, relay, identity] = await Promise.all(
+  const [web, monitor, indexer, sponsor, files, relay, identity] = await Promise.all(
     Array.from({ length: 7 }, () => freePort()),
   );
   const senderOf = (account: number) => ({ privateKey: (home.account(account).signer as Wallet).privateKey });
@@ -56,7 +56,7 @@ export async function startLocalSite(
       await chainOf(away, LOCAL.chains.names.away),
     ],
     web: { ...LOCAL.web, port: web, airdrops: "airdrops" },
-    index: { ...LOCAL.index, port: index },
+    indexer: { ...LOCAL.indexer, port: indexer },
     files: { ...LOCAL.files, port: files },
     relay: { ...LOCAL.relay, port: relay },
     identity: { ...options.identity, port: identity },

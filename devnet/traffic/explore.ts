@@ -1,5 +1,5 @@
 import { setTimeout as delay } from "node:timers/promises";
-import type { IndexedMessage, Page, WholeMessage } from "../../protocol/api/indexApi";
+import type { IndexedMessage, Page, WholeMessage } from "../../protocol/api/indexerApi";
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { within } from "../../runtime/async/abort";
 import { ask, type Server } from "../../sdk/site/server";

@@ -1077,20 +1077,20 @@ tests:
   - name: ServiceNotReady fires
     interval: 1m
     input_series:
-      - series: site_service_ready{job="relayer",instance="site",service="index"}
+      - series: site_service_ready{job="relayer",instance="site",service="indexer"}
         values: 0+0x240
     alert_rule_test:
       - eval_time: 20m
         alertname: ServiceNotReady
         exp_alerts:
-          - exp_labels: { severity: critical, job: relayer, instance: site, service: index }
+          - exp_labels: { severity: critical, job: relayer, instance: site, service: indexer }
             exp_annotations:
-              summary: "A service of the site does not work: index"
+              summary: "A service of the site does not work: indexer"
               runbook: docs/OPERATING.md#servicenotready
   - name: ServiceNotReady is silent
     interval: 1m
     input_series:
-      - series: site_service_ready{job="relayer",instance="site",service="index"}
+      - series: site_service_ready{job="relayer",instance="site",service="indexer"}
         values: 1+0x240
     alert_rule_test:
       - eval_time: 20m
@@ -1099,20 +1099,20 @@ tests:
   - name: ServiceRestarts fires
     interval: 1m
     input_series:
-      - series: site_service_restarts_total{job="relayer",instance="site",service="index"}
+      - series: site_service_restarts_total{job="relayer",instance="site",service="indexer"}
         values: 0+1x240
     alert_rule_test:
       - eval_time: 20m
         alertname: ServiceRestarts
         exp_alerts:
-          - exp_labels: { severity: warning, job: relayer, instance: site, service: index }
+          - exp_labels: { severity: warning, job: relayer, instance: site, service: indexer }
             exp_annotations:
-              summary: "A service of the site ends again and again: index"
+              summary: "A service of the site ends again and again: indexer"
               runbook: docs/OPERATING.md#servicerestarts
   - name: ServiceRestarts is silent
     interval: 1m
     input_series:
-      - series: site_service_restarts_total{job="relayer",instance="site",service="index"}
+      - series: site_service_restarts_total{job="relayer",instance="site",service="indexer"}
         values: 1+0x240
     alert_rule_test:
       - eval_time: 20m

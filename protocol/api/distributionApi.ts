@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { address, amount, count, time } from "./indexApi";
+import { address, amount, count, time } from "./indexerApi";
 
 /* The index's answer about a token's distribution. Pages import its types only. */
 

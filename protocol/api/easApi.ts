@@ -1,6 +1,6 @@
 import * as z from "zod";
 import { ATTESTATION_KINDS } from "../eas/attestations";
-import { address, hash, pageOf, time } from "./indexApi";
+import { address, hash, pageOf, time } from "./indexerApi";
 
 /* The index's answers about records. Pages import their types only. */
 

@@ -1,6 +1,6 @@
 import type { KnownAbi, KnownEventName } from "../abi/all";
 import type { AbiTypes, EventFields, Integer } from "../contractAbi";
-import type { IndexedEvent } from "./indexApi";
+import type { IndexedEvent } from "./indexerApi";
 
 /** A value as the indexer stores it: integers are decimal strings, and addresses and bytes are lowercase hex. */
 type Indexed<Value> = Value extends Integer | Uint8Array

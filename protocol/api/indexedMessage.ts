@@ -1,6 +1,6 @@
 import type { ResultRecord } from "../crosschain/hashChain";
 import type { Header } from "../crosschain/header";
-import type { IndexedDelivery, SignedHeader, WholeMessage } from "./indexApi";
+import type { IndexedDelivery, SignedHeader, WholeMessage } from "./indexerApi";
 
 /* Converts messages, results and headers from the JSON of the index. */
 

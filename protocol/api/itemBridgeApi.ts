@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { address, amount, hash } from "./indexApi";
+import { address, amount, hash } from "./indexerApi";
 
 /* The index's answers about items on other chains. Pages import their types only. */
 

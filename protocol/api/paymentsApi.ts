@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { address, amount, place } from "./indexApi";
+import { address, amount, place } from "./indexerApi";
 
 /* The index's answers about payments in shops. Pages import their types only. */
 

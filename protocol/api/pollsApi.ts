@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { address, hash } from "./indexApi";
+import { address, hash } from "./indexerApi";
 
 /* The index's answers about secret polls. Pages import their types only. */
 

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { address, amount, count, hash, place, time } from "./indexApi";
+import { address, amount, count, hash, place, time } from "./indexerApi";
 
 /* The index's answers about land, works, files and complaints. Pages import their types only. */
 

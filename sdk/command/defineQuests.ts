@@ -1,6 +1,6 @@
 import type { Integer } from "../../protocol/contractAbi";
 import { GAME_QUESTS } from "../../protocol/abi/gameQuests";
-import type { GameQuests, IndexedQuest } from "../../protocol/api/indexApi";
+import type { GameQuests, IndexedQuest } from "../../protocol/api/indexerApi";
 import { equipmentId } from "../../protocol/game/assetId";
 import { ContractClient } from "../chain/contractClient";
 import { ask } from "../site/server";

@@ -1,5 +1,5 @@
 import { getBytes, hexlify } from "ethers";
-import type { IndexedBatch, IndexedLeaf, Page } from "../../protocol/api/indexApi";
+import type { IndexedBatch, IndexedLeaf, Page } from "../../protocol/api/indexerApi";
 import { RUNNING, decodeLeaf, type Leaf, type LeafOf } from "../../protocol/layer2/ledger/leaves";
 import { SequencerApi, type LedgerHolder, type LedgerSession } from "../layer2/sequencerApi";
 import type { SessionId } from "../layer2/terms";

@@ -14,7 +14,7 @@ import { GameFiles } from "./gameFiles";
 import { Bans, blocked, placeOf } from "./keeping/bans";
 import { Catalog } from "./keeping/catalog";
 import { Peers } from "./keeping/peers";
-import { PAGE_ROWS, type ChainPort, type IndexPort, type Square } from "./keeping/sources";
+import { PAGE_ROWS, type ChainPort, type IndexerPort, type Square } from "./keeping/sources";
 import { Space } from "./keeping/space";
 import { PRIORITY, wantOf } from "./keeping/want";
 import { WorldFiles } from "./keeping/worldFiles";
@@ -28,7 +28,7 @@ const PAUSE_MS = { idle: [MINUTE_MS, 2_000], hinted: [2_000, 250] } as const;
 /** Squares that are read from the index, a second and at once. Further visitors get the catalog's. */
 const LIVE_GRIDS = [10, 100] as const;
 /** Time for which the catalog answers after the index has failed. */
-const INDEX_DOWN_MS = 10_000;
+const INDEXER_DOWN_MS = 10_000;
 /** Failures are warnings from this backoff on: a site's index starts later than its host. */
 const WARN_FROM_MS = 30_000;
 
@@ -36,7 +36,7 @@ export type HostSettings = Omit<FilesConfig, "host" | "port" | "directory" | "s3
 
 export interface HostPorts {
   readonly bucket: Bucket;
-  readonly index: IndexPort;
+  readonly indexer: IndexerPort;
   readonly chain: ChainPort;
   readonly clock: Clock;
   readonly log: Pick<Log, "info" | "warn" | "error">;
@@ -60,7 +60,7 @@ export class Host {
   private readonly notifiers = { hint: new Notifier(), named: new Notifier(), stored: new Notifier() };
   private progress: Pick<HostStatus, "readAt" | "copiedAt" | "missing"> = {};
   private sweptAt = -Infinity;
-  private indexFailedAt = -Infinity;
+  private indexerFailedAt = -Infinity;
 
   private constructor(
     readonly settings: HostSettings,
@@ -224,12 +224,12 @@ export class Host {
   }
 
   private async liveGrid(square: Square): Promise<readonly GridParcel[] | undefined> {
-    const { index, clock } = this.ports;
-    const isDown = clock.monotonic() - this.indexFailedAt < INDEX_DOWN_MS;
+    const { indexer, clock } = this.ports;
+    const isDown = clock.monotonic() - this.indexerFailedAt < INDEXER_DOWN_MS;
     // The index counts long answers as several requests.
     if (this.catalog.isKnown && (isDown || !this.liveGrids.allows("", 1 + square.radius ** 2 / 50))) return undefined;
-    const parcels = await index.grid(square).catch(() => undefined);
-    if (parcels === undefined) this.indexFailedAt = clock.monotonic();
+    const parcels = await indexer.grid(square).catch(() => undefined);
+    if (parcels === undefined) this.indexerFailedAt = clock.monotonic();
     const isNew = (parcel: GridParcel): boolean => {
       const known = this.catalog.parcels.get(placeOf(parcel));
       return known?.isBlocked !== parcel.isBlocked || (!parcel.isBlocked && known.scene?.cid !== parcel.scene?.cid);
@@ -240,7 +240,7 @@ export class Host {
 
   private storedGrid({ x, y, radius }: Square): readonly GridParcel[] {
     if (!this.catalog.isKnown)
-      throw new HttpError(503, "INDEX_UNAVAILABLE", "this host has not reached its index yet: try again");
+      throw new HttpError(503, "INDEXER_UNAVAILABLE", "this host has not reached its index yet: try again");
     const steps = Array.from({ length: 2 * radius + 1 }, (_, at) => at - radius);
     const found = steps.flatMap((south) => steps.map((east) => this.catalog.parcels.get(`${x + east},${y + south}`)));
     return found.filter((parcel): parcel is GridParcel => parcel !== undefined && parcel.id !== "");

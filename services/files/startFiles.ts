@@ -9,7 +9,7 @@ import { systemClock as clock } from "../../runtime/systemClock";
 import type { FilesConfig } from "./filesConfig";
 import { buildFiles } from "./filesServer";
 import { Host } from "./host";
-import { chainAt, indexAt, type Endpoint } from "./keeping/sources";
+import { chainAt, indexerAt, type Endpoint } from "./keeping/sources";
 import type { Bucket } from "./store/bucket";
 import { diskBucket } from "./store/diskBucket";
 import { s3Bucket } from "./store/s3Bucket";
@@ -17,7 +17,7 @@ import { createSeeder } from "./torrent/seeder";
 
 export interface FilesSources {
   /** Origin of the index's API. */
-  readonly index: string;
+  readonly indexer: string;
   readonly endpoint: Endpoint;
   /** Adds further routes before the server listens. */
   readonly extend?: (app: FastifyInstance) => Promise<void>;
@@ -25,8 +25,8 @@ export interface FilesSources {
 
 /** Starts a host of files. Throws CONFIG_INVALID if a port is taken. */
 export async function startFiles(config: FilesConfig, sources: FilesSources, log: Log): Promise<Started> {
-  const [index, chain] = [indexAt(sources.index, config.owner), chainAt(sources.endpoint, log)];
-  const host = await Host.open(config, { bucket: await bucketOf(config, log), index, chain, clock, log });
+  const [indexer, chain] = [indexerAt(sources.indexer, config.owner), chainAt(sources.endpoint, log)];
+  const host = await Host.open(config, { bucket: await bucketOf(config, log), indexer, chain, clock, log });
   const app = buildFiles(host);
   await sources.extend?.(app);
   const address = await listen(app, config, "files.port");

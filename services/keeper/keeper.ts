@@ -1,6 +1,6 @@
 import { formatEther, toQuantity } from "ethers";
 import { SAVINGS_MODULE } from "../../protocol/abi/savingsModule";
-import type { Page } from "../../protocol/api/indexApi";
+import type { Page } from "../../protocol/api/indexerApi";
 import type { IndexedScheduledTx } from "../../protocol/api/savingsApi";
 import { RelayerError } from "../../runtime/errors";
 import type { Log } from "../../runtime/log/log";

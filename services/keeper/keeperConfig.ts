@@ -15,5 +15,5 @@ export interface KeeperConfig extends Listening {
   /** Path of its store. */
   readonly sqlite: string;
   /** URL of the index. */
-  readonly index: string;
+  readonly indexer: string;
 }

@@ -1,5 +1,5 @@
 import { Wallet } from "ethers";
-import type { Page } from "../../protocol/api/indexApi";
+import type { Page } from "../../protocol/api/indexerApi";
 import type { IndexedScheduledTx } from "../../protocol/api/savingsApi";
 import { ChainAccess } from "../../relayer/app/chainAccess";
 import { Store } from "../../relayer/store/store";
@@ -25,7 +25,7 @@ import { ProposalKeeper } from "./proposals";
 const ROUND_MS = 15_000;
 /** The site's web process, which names its visitors' addresses. */
 const LOOPBACK = "127.0.0.1";
-const INDEX = { timeoutMs: 10_000, maxBytes: 1_000_000, pageMs: 200 } as const;
+const INDEXER = { timeoutMs: 10_000, maxBytes: 1_000_000, pageMs: 200 } as const;
 
 /** Starts the keeper, and serves `/health` and the routes of polls. */
 export async function startKeeper(config: KeeperConfig, log: Log): Promise<Started> {
@@ -74,15 +74,15 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
     submit: (call: TransactionCall, signal: AbortSignal) => queue.run("", () => nonces.submit(call, signal)),
   };
   const ask = async <Result>(path: string, signal: AbortSignal): Promise<Result> => {
-    const url = new URL(`/api${path}`, config.index);
-    const response = await httpRequest(url, AbortSignal.any([signal, AbortSignal.timeout(INDEX.timeoutMs)]));
-    const text = await readResponseText(response, INDEX.maxBytes);
+    const url = new URL(`/api${path}`, config.indexer);
+    const response = await httpRequest(url, AbortSignal.any([signal, AbortSignal.timeout(INDEXER.timeoutMs)]));
+    const text = await readResponseText(response, INDEXER.maxBytes);
     if (response.status !== 200) throw new Error(`the index answers ${response.status}: ${text}`);
     return JSON.parse(text) as Result;
   };
   const dueScheduledTxs: KeeperDeps["dueScheduledTxs"] = async (before, signal) => {
     // The index limits the requests of one address.
-    if (before !== undefined) await clock.sleep(INDEX.pageMs, signal);
+    if (before !== undefined) await clock.sleep(INDEXER.pageMs, signal);
     return ask<Page<IndexedScheduledTx>>(`/scheduled-txs?limit=100${before === undefined ? "" : `&before=${before}`}`, signal);
   };
   const access = new ChainAccess(chain);

@@ -3,7 +3,7 @@ import type { FastifyInstance } from "fastify";
 import * as z from "zod";
 import { CHANGES_PATH, MAX_TOPICS, type Change } from "../../protocol/api/siteNetwork";
 import { SocketServer } from "../../runtime/http/socketServer";
-import { IndexFeed } from "./indexFeed";
+import { IndexerFeed } from "./indexerFeed";
 import { SequencerFeed } from "./sequencerFeed";
 import type { WebConfig } from "./webConfig";
 
@@ -18,7 +18,7 @@ const FLUSH_MS = 20;
 const PAUSE_MS = 100;
 
 const topicList = z
-  .array(z.string().regex(/^(index|0x[0-9a-f]{40}|0x[0-9a-f]{64}|table:[1-9]\d{0,9})$/))
+  .array(z.string().regex(/^(indexer|0x[0-9a-f]{40}|0x[0-9a-f]{64}|table:[1-9]\d{0,9})$/))
   .max(MAX_TOPICS);
 
 /**
@@ -27,7 +27,7 @@ const topicList = z
  */
 export function addChangeStream(
   app: FastifyInstance,
-  { index, sequencer, proxies }: Pick<WebConfig, "index" | "sequencer" | "proxies">,
+  { indexer, sequencer, proxies }: Pick<WebConfig, "indexer" | "sequencer" | "proxies">,
 ): void {
   const [topicsOf, pagesOf] = [new Map<number, readonly string[]>(), new Map<string, Set<number>>()];
   const forget = (page: number): void => {
@@ -60,7 +60,7 @@ export function addChangeStream(
     if (wasEmpty && changed.size > 0) setTimeout(flush, FLUSH_MS).unref();
   };
 
-  const [events, leaves] = [new IndexFeed(index, pagesOf), new SequencerFeed(sequencer, pagesOf, tell)];
+  const [events, leaves] = [new IndexerFeed(indexer, pagesOf), new SequencerFeed(sequencer, pagesOf, tell)];
   let ticks = 0;
   const timer = setInterval(() => {
     leaves.subscribe();

@@ -29,7 +29,7 @@ export interface WebConfig extends Readonly<z.output<typeof webSettings>>, Liste
   /** URLs of the other services. */
   readonly sequencer: string;
   readonly sponsor: string;
-  readonly index: string;
+  readonly indexer: string;
   readonly files: string;
   /** Hosts that stand in while `files` does not answer, and what this site refuses of theirs. */
   readonly fallback?: { readonly peers: readonly string[]; readonly denylist: readonly string[] };

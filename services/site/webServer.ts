@@ -63,7 +63,7 @@ function requireWebApp(folder: string): void {
 
 /** Serves the pages and proxies their requests from one address, in a process without keys. Does not listen yet. */
 export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promise<FastifyInstance> {
-  const { pages, sequencer, endpoint, sponsor, index, network, proxies } = config;
+  const { pages, sequencer, endpoint, sponsor, indexer, network, proxies } = config;
   requireWebApp(pages);
   const app = fastify({
     bodyLimit: MAX_BODY_BYTES,
@@ -119,7 +119,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   addChainProxy(app, "/rpc", endpoint, chains);
   for (const [chainId, url] of Object.entries(config.otherChains)) addChainProxy(app, `/rpc/${chainId}`, url, chains);
   addAirdropRoute(app, config.airdrops);
-  const upstreams = { "/rollup": sequencer, "/sponsor": sponsor, "/api": index, "/openapi.json": index };
+  const upstreams = { "/rollup": sequencer, "/sponsor": sponsor, "/api": indexer, "/openapi.json": indexer };
   for (const [prefix, url] of Object.entries(upstreams)) await forward(app, prefix, url, { clock, log });
   if (config.identity !== undefined) await addIdentityProxy(app, config.identity);
   if (config.keeper !== undefined) await forward(app, KEEPER_PATH, config.keeper, { clock, log });

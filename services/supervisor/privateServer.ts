@@ -40,7 +40,7 @@ export async function startPrivateServer(options: object, log: Log): Promise<Sta
   return startFiles(
     { ...config, peers: [...new Set([site, ...config.peers])] },
     {
-      index: site,
+      indexer: site,
       endpoint: { request: (...call) => rpc.request(...call), addressOf: async (name) => addresses[name] },
       extend: async (app) => log.info({ key: addRelay(app, relay, log) }, "key host started"),
     },

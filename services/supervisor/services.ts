@@ -50,24 +50,24 @@ export const SERVICES: Readonly<Record<string, Service>> = {
       return (await import("../keeper/startKeeper")).startKeeper(keeper, log);
     },
   },
-  index: {
+  indexer: {
     description: "index the chains and layer 2, and serve the explorer's API",
-    server: ({ index }) => index,
+    server: ({ indexer }) => indexer,
     ...{ ready: "/ready", hasMetrics: false },
-    start: async (site, log) => (await import("../index/startIndex")).startIndex(site.index, log, systemClock),
+    start: async (site, log) => (await import("../indexer/startIndexer")).startIndexer(site.indexer, log, systemClock),
   },
   files: {
     description: "keep and serve the files of games, parcels, works and accounts",
     server: ({ files }) => files,
     ...{ ready: "/health", hasMetrics: false },
-    async start({ files, index, chains: [home] }, log) {
+    async start({ files, indexer, chains: [home] }, log) {
       const access = new ChainAccess(home);
       const contracts: Readonly<Record<string, { readonly address: string } | undefined>> = home.record.contracts;
       const endpoint = {
         request: access.request.bind(access),
         addressOf: async (name: string) => contracts[name]?.address,
       };
-      return (await import("../files/startFiles")).startFiles(files, { index: urlOf(index), endpoint }, log);
+      return (await import("../files/startFiles")).startFiles(files, { indexer: urlOf(indexer), endpoint }, log);
     },
   },
   relay: {

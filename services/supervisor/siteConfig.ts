@@ -16,7 +16,7 @@ import type { Listening } from "../../runtime/http/listen";
 import { address } from "../../runtime/json";
 import { filesSettings, type FilesConfig } from "../files/filesConfig";
 import { identitySettings, type IdentityConfig } from "../identity/identityConfig";
-import { indexChainOf, indexSettings, type IndexConfig } from "../index/indexConfig";
+import { indexerChainOf, indexerSettings, type IndexerConfig } from "../indexer/indexerConfig";
 import type { KeeperConfig } from "../keeper/keeperConfig";
 import { relaySettings, type MailConfig, type RelayConfig } from "../relay/relayConfig";
 import { BUILT_PAGES, webSettings, type WebConfig } from "../site/webConfig";
@@ -73,7 +73,7 @@ export const siteSchema = z.strictObject({
   web: webSettings.extend({ ...listening, port: port.max(65_527).default(7_480) }).prefault({}),
   monitor: z.strictObject(listening).prefault({}),
   sequencer: z.union([httpUrl, ownSequencer], "give its sender, or the URL of another site's sequencer"),
-  index: indexSettings.extend({ port: listening.port }).prefault({}),
+  indexer: indexerSettings.extend({ port: listening.port }).prefault({}),
   sponsor: sponsorSettings.extend({ sender: sender.unwrap(), port: listening.port, postgres }),
   keeper: z.strictObject({ sender: sender.unwrap(), port: listening.port }).optional(),
   files: filesSettings.extend({ port: listening.port }).prefault({}),
@@ -110,7 +110,7 @@ export interface SiteConfig extends Pick<
   readonly sponsor: Omit<SponsorConfig, "games">;
   /** Undefined without a key. */
   readonly keeper: KeeperConfig | undefined;
-  readonly index: IndexConfig;
+  readonly indexer: IndexerConfig;
   readonly files: FilesConfig;
   readonly relay: RelayConfig & MailConfig & Listening;
   readonly identity: IdentityConfig & Listening;
@@ -141,11 +141,11 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
   const sequencer =
     typeof file.sequencer === "string" ? undefined : relayerOf("sequencer", file.sequencer, place(2, file.sequencer));
   const sequencerUrl = sequencer === undefined ? (file.sequencer as string).replace(/\/+$/, "") : urlOf(sequencer.api);
-  const index: IndexConfig = {
-    ...{ ...file.index, ...place(3, file.index), proxies: [LOOPBACK], peers: file.peers },
-    chains: chains.map((chain, position) => indexChainOf(chain, position, file.chains[position]?.lockboxes)),
-    store: shared ?? { sqlite: join(directory, "index/index.sqlite") },
-    directory: join(directory, "index"),
+  const indexer: IndexerConfig = {
+    ...{ ...file.indexer, ...place(3, file.indexer), proxies: [LOOPBACK], peers: file.peers },
+    chains: chains.map((chain, position) => indexerChainOf(chain, position, file.chains[position]?.lockboxes)),
+    store: shared ?? { sqlite: join(directory, "indexer/indexer.sqlite") },
+    directory: join(directory, "indexer"),
   };
   const sponsor = {
     ...{ ...file.sponsor, stake: file.stake, sequencer: sequencerUrl },
@@ -184,20 +184,20 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     ...(file.keeper && { keeper: urlOf(place(7, file.keeper)) }),
     fallback: { peers: files.peers, denylist: files.denylist },
     ...{ ...file.web, endpoint: endpoint?.[1] as string, otherChains: Object.fromEntries(others) },
-    ...{ sequencer: sequencerUrl, index: urlOf(index), sponsor: urlOf(sponsor.relayer.api), files: urlOf(files) },
+    ...{ sequencer: sequencerUrl, indexer: urlOf(indexer), sponsor: urlOf(sponsor.relayer.api), files: urlOf(files) },
     pages: file.web.pages === undefined ? BUILT_PAGES : resolve(folder, file.web.pages),
     airdrops: file.web.airdrops && resolve(folder, file.web.airdrops),
   };
   return {
     ...{ ...file, path: resolve(path), directory, chains, monitor: place(1, file.monitor) },
-    ...{ rollup: sponsor.relayer.rollup as RollupConfig, sequencer, sponsor, index, files, relay, identity, web },
-    keeper: file.keeper && keeperOf(relayerOf("keeper", file.keeper, place(7, file.keeper)), chains[0], index),
+    ...{ rollup: sponsor.relayer.rollup as RollupConfig, sequencer, sponsor, indexer, files, relay, identity, web },
+    keeper: file.keeper && keeperOf(relayerOf("keeper", file.keeper, place(7, file.keeper)), chains[0], indexer),
   };
 }
 
-function keeperOf({ sender, store, api }: RelayerConfig, chain: SiteChain, index: Listening): KeeperConfig {
+function keeperOf({ sender, store, api }: RelayerConfig, chain: SiteChain, indexer: Listening): KeeperConfig {
   return {
-    ...{ host: api.host, port: api.port, chain, sender: sender as KeySource, index: urlOf(index) },
+    ...{ host: api.host, port: api.port, chain, sender: sender as KeySource, indexer: urlOf(indexer) },
     ...(store as { readonly sqlite: string }),
     module: chain.record.contracts.SavingsModule?.address as string,
     polls: chain.record.contracts.Polls?.address as string,

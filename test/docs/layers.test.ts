@@ -69,7 +69,7 @@ describe("The layers in docs/ARCHITECTURE.md", () => {
     expect(isAllowed("relayer/cli.ts", "../services/cli")).to.equal(false);
     expect(isAllowed("relayer/cassini/a.ts", "../layer2/b")).to.equal(false);
     expect(isAllowed("relayer/cassini/a.ts", "../app/b")).to.equal(false);
-    expect(isAllowed("services/index/a.ts", "../../protocol/b")).to.equal(true);
+    expect(isAllowed("services/indexer/a.ts", "../../protocol/b")).to.equal(true);
   });
 
   it("have no cycle, neither of files nor of folders", () => {

@@ -8,13 +8,13 @@ import { ROLLUP, type RollupAbi } from "../../protocol/abi/rollup";
 import { SAFE } from "../../protocol/abi/safe";
 import { VESTING } from "../../protocol/abi/vesting";
 import { isEvent } from "../../protocol/api/indexedEvents";
-import type { IndexedEvent } from "../../protocol/api/indexApi";
+import type { IndexedEvent } from "../../protocol/api/indexerApi";
 import { fieldsOf, type Views } from "../../protocol/contractAbi";
 import type { ErrorCatalogue } from "../../protocol/contractErrors/explanation";
 import { revertName } from "../../runtime/chain/callResult";
 import type { ContractRevert } from "../../runtime/errors";
 import type { ContractClient } from "../../sdk/chain/contractClient";
-import type { Handlers } from "../../services/index/handlers/handler";
+import type { Handlers } from "../../services/indexer/handlers/handler";
 import type { Contract } from "../../web/src/chain/chain";
 import type { HolderError } from "../../web/src/chain/holderError";
 

@@ -16,7 +16,7 @@ import {
 } from "../support/scenes/deployment";
 import { startLayer2 } from "../support/scenes/layer2";
 import { Operator, epochOf } from "../support/scenes/operators";
-import { runIndex } from "../support/scenes/runningIndex";
+import { runIndexer } from "../support/scenes/runningIndexer";
 import { FakeChain } from "./cassini/support/fakeChain";
 
 type Name = keyof Deployment["record"]["contracts"];
@@ -153,13 +153,13 @@ describe("An idle process", () => {
 
   it("makes at most 3 calls a second as index", async () => {
     const chains = [{ name: "home", record: deployment.record, endpoints: [endpoint.url], finality: "latest" }];
-    const index = await runIndex(chains, { pollMs: 1_000 }, clock);
+    const indexer = await runIndexer(chains, { pollMs: 1_000 }, clock);
     try {
-      while (!(await index.request("/validators")).ok) await clock.advance(1_000);
+      while (!(await indexer.request("/validators")).ok) await clock.advance(1_000);
       expect((await count(1_000)) / POLLS).to.be.within(1, 3);
-      expect(index.warnings).to.deep.equal([]);
+      expect(indexer.warnings).to.deep.equal([]);
     } finally {
-      await index.stop();
+      await indexer.stop();
     }
   });
 });

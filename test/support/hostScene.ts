@@ -34,7 +34,7 @@ export class HostScene {
   listings: Lists["listings"][number][] = [];
   blocked: string[] = [];
   readonly pledges = new Map<string, bigint>();
-  isIndexDead = false;
+  isIndexerDead = false;
   now = 1;
   private readonly closers: (() => unknown)[] = [];
 
@@ -84,11 +84,11 @@ export class HostScene {
 
   private ports(): HostPorts {
     const indexed = async <Value>(value: Value): Promise<Value> =>
-      this.isIndexDead ? Promise.reject(new Error("dead")) : structuredClone(value);
+      this.isIndexerDead ? Promise.reject(new Error("dead")) : structuredClone(value);
     return {
       ...{ bucket: diskBucket(temporaryFolder("host-")), log: LOG },
       clock: { ...systemClock, now: () => this.now, monotonic: () => this.now },
-      index: {
+      indexer: {
         lists: () => indexed({ parcels: this.parcels, works: this.works, listings: this.listings }),
         blocked: () => indexed(this.blocked),
         grid: () => indexed(this.parcels),

@@ -24,7 +24,7 @@ import { codeOf } from "../support/failures";
 import { recordFile } from "../support/recordFile";
 import { parts, testArtifacts } from "../support/scenes/deployment";
 import { deployForHolder, holderScene, signerAs } from "../support/scenes/holderScene";
-import { runIndex } from "../support/scenes/runningIndex";
+import { runIndexer } from "../support/scenes/runningIndexer";
 import { hardhatChain, siteOf } from "../support/scenes/siteFile";
 import { temporaryFolder } from "../support/temporaryFolder";
 
@@ -64,13 +64,13 @@ async function start() {
     ...home.record,
     contracts: Object.fromEntries(followed.map(([name, each]) => [name, { ...each, block }])),
   };
-  const index = await runIndex([{ name: "home", record, endpoints: [endpoint.url], finality: "latest" }]);
-  const settle = async (): Promise<unknown> => index.reached(await ethers.provider.getBlockNumber());
+  const indexer = await runIndexer([{ name: "home", record, endpoints: [endpoint.url], finality: "latest" }]);
+  const settle = async (): Promise<unknown> => indexer.reached(await ethers.provider.getBlockNumber());
   const lies: { edit?: (text: string) => string } = {};
   const fetcher: Site["server"]["fetcher"] = async (url, init) => {
     const [, path] = url.split("/api");
     if (path === undefined) return plain.server.fetcher(url, init);
-    const text = await (await settle().then(() => index.request(path))).text();
+    const text = await (await settle().then(() => indexer.request(path))).text();
     return new Response(lies.edit?.(text) ?? text);
   };
   const tokens = [
@@ -78,7 +78,7 @@ async function start() {
   ];
   const site = new Site({ ...plain.server, fetcher }, plain.network, { ...plain, tokens });
   const governor = home.governor!.connect(validator);
-  return { home, site, holder: { ...holder, site }, reviews, validator, governor, index, endpoint, settle, lies };
+  return { home, site, holder: { ...holder, site }, reviews, validator, governor, indexer, endpoint, settle, lies };
 }
 
 describe("Governance, by the pages' code, the index and the keeper", () => {
@@ -87,13 +87,13 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
   beforeEach(async () => void (scene = await start()));
   afterEach(async () => {
     for (const each of closables.splice(0)) await each.close();
-    await scene.index.stop();
+    await scene.indexer.stop();
     await scene.endpoint.stop();
   });
 
   const call = (name: string, ...values: unknown[]): ProposalCall => callOf(scene.site, actionNamed(name)!, values);
   const due = async (account: string) =>
-    (await scene.settle().then(() => scene.index.get<DueVotes>(`/voters/${account}`))).due;
+    (await scene.settle().then(() => scene.indexer.get<DueVotes>(`/voters/${account}`))).due;
 
   it("have words and fields for each function of the roles that votes can hold, and the value of each parameter", async () => {
     const roles = ROLES.filter(({ id }) => Object.values(HANDOVERS).some((role) => role === id));
@@ -144,7 +144,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
 
   it("simulate a call with the governor's rights", async () => {
     const errorOf = async ({ to, data }: ProposalCall) => {
-      const { succeeds, error } = await scene.index.get<Simulation>(
+      const { succeeds, error } = await scene.indexer.get<Simulation>(
         `/governor/simulation?to=${to}&data=${data}`,
       );
       return succeeds || error;
@@ -170,7 +170,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     await governor.castVote(key.id, 0);
     expect(await due(await validator.getAddress())).to.equal(0);
     expect(await due(STRANGER)).to.equal(0);
-    await scene.index.until<DueVotes>(`/voters/${holder.address}`, (votes) => votes.due === 1);
+    await scene.indexer.until<DueVotes>(`/voters/${holder.address}`, (votes) => votes.due === 1);
     const bonds = [{ validator: await validator.getAddress(), amount: cos(9_000), choice: "against" }];
     expect(await weightOf(site, holder.address, await read())).to.deep.include({
       pledges: cos(2_000),
@@ -193,7 +193,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     });
     const config = {
       ...(given as KeeperConfig),
-      index: scene.index.url,
+      indexer: scene.indexer.url,
       sqlite: join(temporaryFolder("keeper-"), "store.sqlite"),
     };
     const deps = await openKeeper(
@@ -215,7 +215,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     ] as const) {
       await time.increase(seconds);
       const now = await time.latest();
-      await scene.index.until<OpenProposals>("/open-proposals", (open) => open.now >= now);
+      await scene.indexer.until<OpenProposals>("/open-proposals", (open) => open.now >= now);
       await keeper.round(signal);
       expect((await read()).state).to.equal(state);
     }
@@ -234,7 +234,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
   });
 
   it("keep a proposal with votes at the head of a flood, and can cancel one whose description is no text", async () => {
-    const { site, holder, governor, validator, index } = scene;
+    const { site, holder, governor, validator, indexer } = scene;
     const calls = [call("Marketplace.setFee", 1)];
     const key = await propose(holder, calls, "why");
     for (let count = 0; count < 21; count++) {
@@ -244,14 +244,14 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     await time.increase(DELAY);
     await governor.castVote(key.id, 1);
     const now = await time.latest();
-    const { rows, more } = await index.until<OpenProposals>("/open-proposals", (open) => open.now >= now);
+    const { rows, more } = await indexer.until<OpenProposals>("/open-proposals", (open) => open.now >= now);
     expect([rows[0]?.id, more]).to.deep.equal([key.id, 2]);
     const odd = await readProposal(site, { id: `${rows[1]?.id}` });
     const [cancel] = await stepsOf(site, odd, scene.home.parameters.guardian);
     await (await parts()).guardian.sendTransaction({ to: governor, data: `${cancel?.call.data}` });
     expect([odd.content?.description, (await readProposal(site, odd)).state]).to.deep.equal(["", "cancelled"]);
 
-    for (const { id } of (await index.get<OpenProposals>("/proposals?limit=30")).rows)
+    for (const { id } of (await indexer.get<OpenProposals>("/proposals?limit=30")).rows)
       if (id !== odd.id && id !== key.id) await governor.castVote(id, 1);
     await time.increase(2 * VOTE);
     await propose(holder, calls, "after the flood");

@@ -2,7 +2,7 @@ import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { MaxUint256, Wallet, ZeroAddress, id, parseEther, toBeHex } from "ethers";
 import { ethers } from "hardhat";
-import type { Page } from "../../protocol/api/indexApi";
+import type { Page } from "../../protocol/api/indexerApi";
 import type { IndexedPayment } from "../../protocol/api/paymentsApi";
 import { Site } from "../../web/src/chain/site";
 import { newBill, paidOf, parseBill, payBill, quoteOf, readCheckout } from "../../web/src/pay/bill";
@@ -12,7 +12,7 @@ import { startInProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
 import { codeOf } from "../support/failures";
 import { buyName } from "../support/scenes/buyName";
 import { deployForHolder, holderScene, signerAs } from "../support/scenes/holderScene";
-import { runIndex } from "../support/scenes/runningIndex";
+import { runIndexer } from "../support/scenes/runningIndexer";
 
 const SHOP = new Wallet(id("shop")).address;
 const HUNDRED = parseEther("100");
@@ -114,16 +114,16 @@ describe("Paying in a shop", () => {
       contracts: Object.fromEntries(read.map(([name, each]) => [name, { ...each, block }])),
     };
     const endpoint = await startInProcessEndpoint();
-    const index = await runIndex([{ name: "home", record, endpoints: [endpoint.url], finality: "latest" }]);
+    const indexer = await runIndexer([{ name: "home", record, endpoints: [endpoint.url], finality: "latest" }]);
     try {
-      await index.reached(await ethers.provider.getBlockNumber());
+      await indexer.reached(await ethers.provider.getBlockNumber());
       const amounts = async (query: string) =>
-        (await index.get<Page<IndexedPayment>>(`/payments?limit=2&${query}`)).rows.map(({ amount }) => amount);
+        (await indexer.get<Page<IndexedPayment>>(`/payments?limit=2&${query}`)).rows.map(({ amount }) => amount);
       expect(await amounts(`payee=${SHOP}`)).to.deep.equal(["2", "1"]);
       expect(await amounts(`payee=${SHOP}&minAmount=100`)).to.deep.equal([`${HUNDRED}`]);
       expect(await amounts(`payee=${(await actors()).admin.address}`)).to.deep.equal([]);
     } finally {
-      await index.stop();
+      await indexer.stop();
       await endpoint.stop();
     }
   });

@@ -42,7 +42,7 @@ describe("Savings, by the pages' code and the index", () => {
   const run = ({ txId, call, administers }: ScheduledTx) => act(administers ? ada : eve, "run", txId, call);
   const joint = async (query: string) => jointOf(scene.site, await read(), query);
   const saver = ({ address }: Holder, isWanted: (found: Saver) => unknown) =>
-    scene.index.until<Saver>(`/savers/${address}`, isWanted);
+    scene.indexer.until<Saver>(`/savers/${address}`, isWanted);
   async function signedBy(change: Change, ...owners: Holder[]): Promise<string> {
     let query = queryOf(await read(), change);
     for (const owner of owners) query = await signJoint(owner, await joint(query));
@@ -72,7 +72,7 @@ describe("Savings, by the pages' code and the index", () => {
       ONE,
       ONE,
     ]);
-    expect(await scene.settle().then(() => scene.index.get(`/savings/${safe}/scheduled-txs`))).to.deep.equal({
+    expect(await scene.settle().then(() => scene.indexer.get(`/savings/${safe}/scheduled-txs`))).to.deep.equal({
       scheduledTxs: [],
       hasMore: false,
     });

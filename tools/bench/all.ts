@@ -29,7 +29,7 @@ const ROWS = [
   ["layer 2, end to end", "transfers/s", "layer2", "endToEndTps"],
   ["one state channel", "moves/s", "channel", "movesPerSecondOne"],
   ["a move among 1,000 tables: median, p95", "ms", "tables", "moveP50Ms", "moveP95Ms"],
-  ["find one of a million messages, p95", "ms", "index", "p95Ms.message"],
+  ["find one of a million messages, p95", "ms", "indexer", "p95Ms.message"],
   ["the relay of 200 walking visitors", "cores", "visitors", "walking.relayCores"],
 ] as const;
 

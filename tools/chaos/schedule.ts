@@ -157,11 +157,11 @@ function tracksOf(cast: Cast): readonly Track[] {
 }
 
 function siteTracks({ services }: Cast): readonly Track[] {
-  const all = ["index", "sponsor", "keeper", "files"];
+  const all = ["indexer", "sponsor", "keeper", "files"];
   return [
     ...services.map((victim): Track => ({ everyMs: [60_000, 130_000], draw: (random) => down(random, victim) })),
     { everyMs: [90_000, 150_000], fromMs: 10_000, draw: () => ({ kind: "cutUpload", victim: "files", downMs: 0 }) },
-    ...endpointTracks({ all, ofBothChains: ["index"], checkingVotes: ["sponsor"] }),
+    ...endpointTracks({ all, ofBothChains: ["indexer"], checkingVotes: ["sponsor"] }),
   ];
 }
 

@@ -4,7 +4,7 @@ import type { FileId } from "../../../protocol/files/cid";
 import type { Clock } from "../../../runtime/ports";
 import type { Bucket } from "../store/bucket";
 import { placeOf, type Bans } from "./bans";
-import type { ChainPort, IndexPort, Lists, WorkRow } from "./sources";
+import type { ChainPort, IndexerPort, Lists, WorkRow } from "./sources";
 
 const STATE = "state/catalog";
 /** Time by which the index may lag behind what an upload has read from the chain. */
@@ -36,7 +36,7 @@ export class Catalog {
   private readonly patches = new Map<string, { readonly at: number; readonly apply: () => void }>();
 
   constructor(
-    private readonly ports: { readonly index: IndexPort; readonly chain: ChainPort; readonly bucket: Bucket },
+    private readonly ports: { readonly indexer: IndexerPort; readonly chain: ChainPort; readonly bucket: Bucket },
     private readonly bans: Bans,
     private readonly clock: Pick<Clock, "monotonic">,
     private readonly changed: () => void,
@@ -56,7 +56,7 @@ export class Catalog {
   }
 
   async readBlocked(signal: AbortSignal): Promise<void> {
-    const blocked = await this.ports.index.blocked(signal);
+    const blocked = await this.ports.indexer.blocked(signal);
     if (`${blocked}` === `${this.blocked}`) return;
     this.bans.block((this.blocked = blocked));
     this.changed();
@@ -66,7 +66,7 @@ export class Catalog {
   async read(signal: AbortSignal): Promise<void> {
     const began = this.clock.monotonic();
     const pledges = new Map([...this.pledges].map(([account, { wei }]) => [account, wei]));
-    const lists = await this.ports.index.lists(signal, pledges);
+    const lists = await this.ports.indexer.lists(signal, pledges);
     const before = this.text();
     for (const [key, { at }] of this.patches) if (began - at >= LAG_MS) this.patches.delete(key);
     const wasKnown = this.isKnown;

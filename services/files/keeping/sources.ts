@@ -44,7 +44,7 @@ export interface Lists {
 }
 
 /** The index, as far as a host reads it. Each function rejects unless it gets a whole, well-formed answer. */
-export interface IndexPort {
+export interface IndexerPort {
   /** @param pledges Wei by account, of those whose files the host knows. Strangers' files do not push theirs out. */
   lists(signal: AbortSignal, pledges: ReadonlyMap<string, bigint>): Promise<Lists>;
   /** Subjects that are blocked now, as 32 bytes in hex. */
@@ -109,7 +109,7 @@ function sharesOf(pledges: ReadonlyMap<string, bigint>, pages: number): Share[] 
  * Reads an untrusted index, at most `maxPages` of a list.
  * @param owner If a list is longer, this account's part is read by itself.
  */
-export function indexAt(origin: string, owner: string | undefined, maxPages = MAX_PAGES): IndexPort {
+export function indexerAt(origin: string, owner: string | undefined, maxPages = MAX_PAGES): IndexerPort {
   const own: readonly Share[] = owner === undefined ? [] : [[owner, maxPages]];
   async function all<Row>(path: string, row: z.ZodType<Row>, signal: AbortSignal, filter = {}, pages = maxPages) {
     const page = z.object({ rows: z.array(row).max(PAGE_ROWS), next: z.string().max(200).optional() });

@@ -2,7 +2,7 @@ import { randomInt, randomUUID } from "node:crypto";
 import { hashMessage } from "ethers";
 import type { FastifyInstance } from "fastify";
 import * as z from "zod";
-import type { Player } from "../../../protocol/api/indexApi";
+import type { Player } from "../../../protocol/api/indexerApi";
 import { LOBBY_PATH, wishText, type FromLobby, type ToLobby } from "../../../protocol/api/lobby";
 import { FIRST_RATING } from "../../../protocol/game/rating";
 import { MAX_PLAYERS } from "../../../protocol/layer2/transition/seats";
@@ -49,7 +49,7 @@ const message = z.discriminatedUnion("type", [
 ]);
 const query = z.strictObject({ game: z.coerce.number().optional(), room: z.string().optional() });
 
-type Upstreams = Pick<WebConfig, "sequencer" | "index">;
+type Upstreams = Pick<WebConfig, "sequencer" | "indexer">;
 type WishError = Extract<FromLobby, { type: "rejected" }>["error"];
 
 /** Serves `LOBBY_PATH`. */
@@ -124,7 +124,7 @@ async function readChainTime(app: FastifyInstance, source: string, clock: Pick<C
 
 /** Checks that a key of the account has signed a wish, may play its game, and can pay its stake. Throws if the sequencer is silent. */
 async function check(
-  { sequencer, index }: Upstreams,
+  { sequencer, indexer }: Upstreams,
   source: string,
   challenge: string,
   { wish, account, signature }: Extract<ToLobby, { type: "wish" }>,
@@ -142,7 +142,7 @@ async function check(
   if (key.budget < stake || !holder.balances.some(({ asset, amount }) => asset === 0 && amount >= stake))
     return "UNDERFUNDED";
   const { owner } = holder;
-  const player = await ask<Player>({ origin: index, fetcher }, `/api/players/${owner}`).catch(() => undefined);
+  const player = await ask<Player>({ origin: indexer, fetcher }, `/api/players/${owner}`).catch(() => undefined);
   const rating = player?.ratings?.find(({ gameId }) => gameId === wish.gameId)?.rating ?? FIRST_RATING;
   return { wish, owner, source, rating };
 }

@@ -13,7 +13,7 @@ import { createLinkedToken } from "../../../devnet/tokens";
 import { exchange } from "../../../devnet/traffic/traffic";
 import { GATEWAY } from "../../../protocol/abi/gateway";
 import { QSC } from "../../../protocol/abi/qsc";
-import type { IndexedChain, IndexedEvent, Page as Rows, Replay } from "../../../protocol/api/indexApi";
+import type { IndexedChain, IndexedEvent, Page as Rows, Replay } from "../../../protocol/api/indexerApi";
 import { interoperableAddress, messageIdSeq } from "../../../protocol/crosschain/message";
 import { keystoreAddress } from "../../../runtime/config/keystore";
 import { BUILT_PAGES } from "../../../services/site/webConfig";
@@ -374,7 +374,7 @@ describe("The explorer", () => {
     await page.route("**/api/**", (route) => route.fulfill({ status: 429, json: { error: "RATE_LIMITED" } }));
     await page.evaluate("dispatchEvent(new Event('visibilitychange'))");
     await see(page, /The index is overrun. This is what it said \d+ seconds? ago/);
-    await site.site.without("index", async () => {
+    await site.site.without("indexer", async () => {
       await page.unrouteAll();
       await see(page, /The index does not answer. This is what it said/);
       expect(new Set(await page.locator(".card .badge").allInnerTexts())).to.deep.equal(new Set(["balanced"]));

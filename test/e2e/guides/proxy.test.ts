@@ -50,7 +50,7 @@ async function startSite(name: string): Promise<{ readonly app: FastifyInstance;
   const app = await buildWeb(
     {
       ...{ host: "127.0.0.1", port: 0, pages, network: () => ({ state: "starting", name, stake: "1", steps: [] }) },
-      ...{ sequencer: NOWHERE, endpoint: NOWHERE, sponsor: NOWHERE, index: NOWHERE, files: NOWHERE, relay: NOWHERE },
+      ...{ sequencer: NOWHERE, endpoint: NOWHERE, sponsor: NOWHERE, indexer: NOWHERE, files: NOWHERE, relay: NOWHERE },
       ...{ proxies: [], otherChains: {}, callsPerSecond: 20, totalCallsPerSecond: 100 },
     },
     systemClock,

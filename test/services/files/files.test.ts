@@ -46,12 +46,12 @@ describe("The files of games, through a site", () => {
     };
     const world = { sceneAt: ignore, holds: async () => false, workOf: ignore, listingOf: ignore };
     const chain = { ...registry, ...world, pledgeOf: async () => 0n };
-    const index = {
+    const indexer = {
       lists: async () => ({ parcels: [], works: [], listings: [] }),
       blocked: async () => [],
       grid: async () => [],
     };
-    const ports = { bucket: diskBucket(directory), index, chain, clock: systemClock, log: LOG };
+    const ports = { bucket: diskBucket(directory), indexer, chain, clock: systemClock, log: LOG };
     const files = buildFiles(await Host.open({ ...filesSettings.parse({}), proxies: [], ...config }, ports));
     const web = fastify({ forceCloseConnections: true });
     registerErrorHandlers(web, LOG);

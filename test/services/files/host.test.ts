@@ -322,7 +322,7 @@ describe("A host", () => {
       peers: [liar, first.url],
     });
     await first.kill();
-    town.isIndexDead = true;
+    town.isIndexerDead = true;
     const again = await town.start({}, { bucket });
     town.now += 2 * GRACE_MS;
     await codeOf(again.refresh());

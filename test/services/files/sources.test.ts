@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { fileIdOf } from "../../../protocol/files/blocks";
-import { indexAt } from "../../../services/files/keeping/sources";
+import { indexerAt } from "../../../services/files/keeping/sources";
 import { ALICE, BOB, CAROL, signal } from "../../support/hostScene";
 import { listen } from "../../support/endpoints/loopback";
 
@@ -9,7 +9,7 @@ describe("A host's reading of the index", () => {
     const listed = (account: string, count: number) =>
       Array.from({ length: count }, (_, at) => ({ account, ...fileIdOf(Buffer.from(`${at}`)) }));
     const files = [...listed(CAROL, 1_000), ...listed(BOB, 150), ...listed(ALICE, 1)];
-    const index = await listen(({ url = "" }, response) => {
+    const indexer = await listen(({ url = "" }, response) => {
       const { pathname, searchParams } = new URL(url, "http://index");
       const [only, from] = [searchParams.get("account"), Number(searchParams.get("before"))];
       const all = pathname === "/api/files" ? files.filter(({ account }) => account === (only ?? account)) : [];
@@ -17,7 +17,7 @@ describe("A host's reading of the index", () => {
       response.end(JSON.stringify({ rows: all.slice(from, to), next: to < all.length ? `${to}` : undefined }));
     });
     const pledges = new Map(Object.entries({ [CAROL]: 1n, [BOB]: 9n }));
-    const { listings } = await indexAt(index.url, ALICE, 2).lists(signal, pledges).finally(index.stop);
+    const { listings } = await indexerAt(indexer.url, ALICE, 2).lists(signal, pledges).finally(indexer.stop);
     const known = (holder: string) =>
       new Set(listings.flatMap(({ account, cid }) => (account === holder ? [cid] : [])));
     expect([ALICE, BOB, CAROL].map((holder) => known(holder).size)).to.deep.equal([1, 150, 200]);

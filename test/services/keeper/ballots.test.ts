@@ -7,7 +7,7 @@ import { ethers } from "hardhat";
 import type { Args } from "../../../protocol/contractAbi";
 import { memoryTextStore } from "../../../devnet/traffic/newcomer";
 import { POLLS, type PollsAbi } from "../../../protocol/abi/polls";
-import type { Page } from "../../../protocol/api/indexApi";
+import type { Page } from "../../../protocol/api/indexerApi";
 import type { ListedPoll } from "../../../protocol/api/pollsApi";
 import { REGISTRATION_GAS, voteGas } from "../../../protocol/polls/polls";
 import { createHttpApi } from "../../../runtime/http/httpApi";
@@ -160,7 +160,7 @@ describe("The keeper of polls", () => {
     const [member] = voters();
     const list = async (name: string, account = member.holder.address): Promise<readonly string[]> => {
       await scene.settle();
-      const { rows } = await scene.index.get<Page<ListedPoll>>(`/polls?account=${account}&list=${name}&limit=2`);
+      const { rows } = await scene.indexer.get<Page<ListedPoll>>(`/polls?account=${account}&list=${name}&limit=2`);
       return rows.map(({ question }) => question);
     };
     await takePart(member, await read(await createPoll(scene.ada, draft)));

@@ -5,7 +5,7 @@ import { Wallet, id } from "ethers";
 import { ethers } from "hardhat";
 import type { SavingsModuleAbi } from "../../../protocol/abi/savingsModule";
 import type { Args, FunctionName } from "../../../protocol/contractAbi";
-import type { Page } from "../../../protocol/api/indexApi";
+import type { Page } from "../../../protocol/api/indexerApi";
 import type { IndexedScheduledTx } from "../../../protocol/api/savingsApi";
 import type { Closable } from "../../../runtime/lifecycle";
 import { createLog } from "../../../runtime/log/log";
@@ -48,7 +48,7 @@ describe("The keeper", () => {
       keeper: { sender: { privateKey: KEY.privateKey } },
     });
     const sqlite = join(temporaryFolder("keeper-"), "store.sqlite");
-    config = { ...(site.keeper as KeeperConfig), index: scene.index.url, sqlite };
+    config = { ...(site.keeper as KeeperConfig), indexer: scene.indexer.url, sqlite };
   });
   afterEach(() => close().finally(() => scene.stop()));
 
@@ -81,7 +81,7 @@ describe("The keeper", () => {
   async function passDay(due: number): Promise<void> {
     await time.increase(DAY);
     await scene.settle();
-    await scene.index.until<Page<IndexedScheduledTx>>("/scheduled-txs", ({ rows }) => rows.length === due);
+    await scene.indexer.until<Page<IndexedScheduledTx>>("/scheduled-txs", ({ rows }) => rows.length === due);
   }
   const sent = () => ethers.provider.getTransactionCount(KEY.address);
   const nativeBalance = (account: string) => ethers.provider.getBalance(account);

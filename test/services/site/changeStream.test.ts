@@ -21,7 +21,7 @@ describe("The stream of changes", () => {
     await once(upstream, "listening");
     const url = `http://127.0.0.1:${(upstream.address() as AddressInfo).port}`;
     web = fastify();
-    addChangeStream(web, { index: url, sequencer: url, proxies: [] });
+    addChangeStream(web, { indexer: url, sequencer: url, proxies: [] });
     await web.listen({ host: "127.0.0.1", port: 0 });
   });
   afterEach(async () => {
@@ -39,14 +39,14 @@ describe("The stream of changes", () => {
 
   it("tells each page the addresses that events name, also across chunks, and no others", async () => {
     const asked = once(upstream, "request");
-    const [ada, bob] = [await page([ADA]), await page([BOB, "index"])];
+    const [ada, bob] = [await page([ADA]), await page([BOB, "indexer"])];
     const [, stream] = (await asked) as [unknown, ServerResponse];
     stream.write(`data: {"hash":"${BOB}${"0".repeat(24)}","to":"${ADA.slice(0, 20)}`);
-    expect(await bob.next()).to.deep.equal(["index"]);
+    expect(await bob.next()).to.deep.equal(["indexer"]);
     stream.write(`${ADA.slice(20)}"}\n\n`);
     expect(await ada.next()).to.deep.equal([ADA]);
     stream.write("data: {}\n\n");
-    expect(await bob.next()).to.deep.equal(["index"]);
+    expect(await bob.next()).to.deep.equal(["indexer"]);
   });
 
   it("subscribes once for all pages, passes the sequencer's news on, and unsubscribes when they have gone", async () => {
@@ -71,7 +71,7 @@ describe("The stream of changes", () => {
   });
 
   it("disconnects a page with too many topics, or unknown ones", async () => {
-    for (const topics of [Array<string>(MAX_TOPICS + 1).fill("index"), ["all"]])
+    for (const topics of [Array<string>(MAX_TOPICS + 1).fill("indexer"), ["all"]])
       await once((await page(topics)).socket, "close");
   });
 });

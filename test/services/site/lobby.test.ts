@@ -208,7 +208,7 @@ describe("The lobby's socket", () => {
     const [app, nobody] = [fastify({ forceCloseConnections: true }), "http://127.0.0.1:9"];
     addLobby(
       app,
-      { sequencer: nobody, index: nobody, proxies: [] },
+      { sequencer: nobody, indexer: nobody, proxies: [] },
       { ...systemClock, monotonic: () => 100 * performance.now() },
     );
     const socket = new WebSocket(`${(await app.listen({ host: "127.0.0.1", port: 0 })).replace("http", "ws")}/lobby`);
@@ -224,7 +224,7 @@ describe("The lobby's socket", () => {
         const app = fastify({ forceCloseConnections: true });
         app.post("/rpc", async () => ({ result: { timestamp: `${chainTime()}` } }));
         const slowClock = { ...systemClock, now: () => Date.now() - 3_600_000 };
-        addLobby(app, { sequencer: endpoint, index: "http://127.0.0.1:9", proxies: [] }, slowClock);
+        addLobby(app, { sequencer: endpoint, indexer: "http://127.0.0.1:9", proxies: [] }, slowClock);
         const { server, guests } = await enterSite(app, endpoint);
         const { signal } = new AbortController();
         const seeking = guests.map((guest) => findTable({ server, guest, wish: WISH, signal }));
@@ -242,7 +242,7 @@ describe("The lobby's socket", () => {
         app.post("/rpc", async () => ({ result: { timestamp: `${chainTime()}` } }));
         let skippedMs = 0;
         const clock = { ...systemClock, monotonic: () => performance.now() + skippedMs };
-        addLobby(app, { sequencer: endpoint, index: "http://127.0.0.1:9", proxies: [] }, clock);
+        addLobby(app, { sequencer: endpoint, indexer: "http://127.0.0.1:9", proxies: [] }, clock);
         const { server, guests } = await enterSite(app, endpoint);
         const ended = new AbortController();
         let isRequeued = false;
@@ -277,7 +277,7 @@ describe("The lobby's socket", () => {
         const app = fastify({ forceCloseConnections: true });
         let aheadMs = 0;
         const clock = { ...systemClock, now: () => Date.now() + aheadMs };
-        addLobby(app, { sequencer: endpoint, index: "http://127.0.0.1:9", proxies: [] }, clock);
+        addLobby(app, { sequencer: endpoint, indexer: "http://127.0.0.1:9", proxies: [] }, clock);
         const { server, network, guests } = await enterSite(app, endpoint);
         const [ada, bob] = guests;
         const seek = (guest = ada!, stake = "10") =>

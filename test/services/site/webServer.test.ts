@@ -47,7 +47,7 @@ describe("The server of the pages", () => {
     upstream = app;
     config = {
       ...{ host: "127.0.0.1", port: 0, pages: folder, network: () => STARTING },
-      ...{ sequencer: url, endpoint: url, sponsor: url, index: url, files: url, proxies: [] },
+      ...{ sequencer: url, endpoint: url, sponsor: url, indexer: url, files: url, proxies: [] },
       ...{ otherChains: { 5611: url }, callsPerSecond: 3, totalCallsPerSecond: 100 },
     };
     web = await webWith({});

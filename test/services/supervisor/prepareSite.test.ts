@@ -50,7 +50,7 @@ describe("The start of a site", () => {
     const place = async (more = {}) => ({ port: await freePort(), ...more });
     return siteOf({
       chains: [{ ...hardhatChain(record, endpoint.url), ...chain }],
-      ...{ web: await place({ pages: "." }), monitor: await place(), index: await place(), files: await place() },
+      ...{ web: await place({ pages: "." }), monitor: await place(), indexer: await place(), files: await place() },
       relay: await place(),
       identity: await place(),
       sequencer: await place({ sender: { privateKey: SEQUENCER.privateKey } }),
@@ -116,9 +116,9 @@ describe("The start of a site", () => {
 
   it("names a port that is taken, a wrong record and an unfunded key, and sends nothing", async () => {
     const config = await site();
-    const other = createServer().listen(config.index.port, "127.0.0.1");
+    const other = createServer().listen(config.indexer.port, "127.0.0.1");
     await once(other, "listening");
-    expect(await rejection(config).finally(() => other.close())).to.contain("change index.port");
+    expect(await rejection(config).finally(() => other.close())).to.contain("change indexer.port");
 
     const wrong = join(temporaryFolder("record-"), "wrong.json");
     const rollup = `${fixture.deployment.rollup?.rollup.target}`;

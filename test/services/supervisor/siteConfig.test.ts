@@ -31,8 +31,8 @@ describe("A site's file", () => {
     const text = readFileSync("services/config.example.yaml", "utf8");
     const shown = parse(text.replaceAll(/^( *)# (\w+: )/gm, "$1$2")) as Record<string, object>;
     expect(siteSchema.parse(shown)).to.deep.equal(siteSchema.parse(parse(text)));
-    const { web, index, sponsor, monitor } = siteSchema.shape;
-    const shapes = [siteSchema, web.unwrap(), index.unwrap(), sponsor, monitor.unwrap()].map(({ shape }) => shape);
+    const { web, indexer, sponsor, monitor } = siteSchema.shape;
+    const shapes = [siteSchema, web.unwrap(), indexer.unwrap(), sponsor, monitor.unwrap()].map(({ shape }) => shape);
     for (const key of shapes.flatMap(Object.keys))
       expect(text, key).to.match(new RegExp(`^ *(# )?(e\\.g\\. )?${key}:`, "m"));
   });
@@ -44,14 +44,14 @@ describe("A site's file", () => {
         8_001,
         "sequencer 8002",
         "sponsor 8004",
-        "index 8003",
+        "indexer 8003",
         "files 8005",
         "relay 8006",
         "identity 8008",
         "web 8000",
       ],
     ]);
-    const stores = [site.sequencer?.store, site.sponsor.relayer.store, site.index.store];
+    const stores = [site.sequencer?.store, site.sponsor.relayer.store, site.indexer.store];
     expect(stores.map((store) => Object.keys(store ?? {})[0])).to.deep.equal(["sqlite", "postgres", "postgres"]);
   });
 

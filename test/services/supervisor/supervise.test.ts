@@ -11,7 +11,7 @@ describe("A site's supervisor", () => {
     const sleep = async (ms: number): Promise<void> => void (pauses.push(ms) === 7 && end.abort());
     const script = 'console.log("began"); console.error("CONFIG_INVALID: no disk"); process.exitCode = 3';
     const deps = { clock: { now: () => 0, monotonic: () => 0, sleep }, log, write: (line: string) => lines.push(line) };
-    const service = new ServiceProcess("index", ["-e", script], deps);
+    const service = new ServiceProcess("indexer", ["-e", script], deps);
     await service.run(end.signal);
     expect(pauses).to.deep.equal([1_000, 2_000, 4_000, 8_000, 16_000, 30_000, 30_000]);
     expect(lines).to.deep.equal(Array(7).fill("began\n"));

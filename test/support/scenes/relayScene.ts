@@ -35,7 +35,7 @@ export async function startWebBefore(folder: string, relay: string, proxies: str
   writeFileSync(join(folder, "paths.json"), "[]");
   const config = {
     ...{ ...webSettings.parse({}), ...LOOPBACK, pages: folder, relay, proxies, otherChains: {} },
-    ...{ sequencer: NOWHERE, sponsor: NOWHERE, index: NOWHERE, files: NOWHERE, endpoint: NOWHERE },
+    ...{ sequencer: NOWHERE, sponsor: NOWHERE, indexer: NOWHERE, files: NOWHERE, endpoint: NOWHERE },
     network: () => ({ state: "starting", name: "trial", stake: "1", steps: [] }) as const,
   };
   const app = await buildWeb(config, systemClock, log);

@@ -10,7 +10,7 @@ import { readSavings, type Savings } from "../../../web/src/savings/savings";
 import { setUp } from "../../../web/src/savings/setUp";
 import { startInProcessEndpoint } from "../endpoints/inProcessEndpoint";
 import { deployForHolder, holderScene } from "./holderScene";
-import { runIndex } from "./runningIndex";
+import { runIndexer } from "./runningIndexer";
 
 export const DAY = 86_400;
 export const ONE = parseEther("1");
@@ -29,11 +29,11 @@ export async function startSavingsScene() {
   const from = Object.entries({ Gateway, ValidatorRegistry, SavingsModule, Polls });
   const contracts = Object.fromEntries(from.map(([name, each]) => [name, { ...each, block }]));
   const record = { ...home.record, contracts };
-  const index = await runIndex([{ name: "home", record, endpoints: [endpoint.url], finality: "latest" }]);
-  const settle = async (): Promise<unknown> => index.reached(await ethers.provider.getBlockNumber());
+  const indexer = await runIndexer([{ name: "home", record, endpoints: [endpoint.url], finality: "latest" }]);
+  const settle = async (): Promise<unknown> => indexer.reached(await ethers.provider.getBlockNumber());
   const fetcher: Site["server"]["fetcher"] = async (url, init) => {
     const [, path] = url.split("/api");
-    return path === undefined ? plain.server.fetcher(url, init) : settle().then(() => index.request(path));
+    return path === undefined ? plain.server.fetcher(url, init) : settle().then(() => indexer.request(path));
   };
   const tokens = [
     { symbol: "COS", decimals: 18, contracts: [{ chainId: record.chainId, address: plain.cos.address }] },
@@ -49,7 +49,7 @@ export async function startSavingsScene() {
   const [ada, bob, cy, eve] = [await person("holder"), await person("bob"), await person("cy"), await person("eve")];
   const nativeToken = nativeTokenOf(site.home);
   return {
-    ...{ home, site, description, nativeToken, index, endpoint, reviews, settle, ada, bob, cy, eve },
+    ...{ home, site, description, nativeToken, indexer, endpoint, reviews, settle, ada, bob, cy, eve },
     read: async (safe: string) => (await readSavings(site, safe)) as Savings,
     /** Sets up savings of ten coins, with one a day and a day's delay. */
     async save(key: Holder, ...partners: Holder[]): Promise<string> {
@@ -59,7 +59,7 @@ export async function startSavingsScene() {
       return safe;
     },
     async stop(): Promise<void> {
-      await index.stop();
+      await indexer.stop();
       await endpoint.stop();
     },
   };

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { auditIndex } from "../../../tools/chaos/audit/indexed";
+import { auditIndexer } from "../../../tools/chaos/audit/indexed";
 import { Promises } from "../../../tools/chaos/site/promises";
 
 describe("the audit of a site", () => {
@@ -23,7 +23,7 @@ describe("the audit of a site", () => {
   });
 
   it("finds an event that the index lacks, has twice, has invented or has out of order", () => {
-    const found = (indexed: string) => auditIndex({ name: "home", actual: [..."abc"], indexed: [...indexed] }).length;
+    const found = (indexed: string) => auditIndexer({ name: "home", actual: [..."abc"], indexed: [...indexed] }).length;
     expect(["abc", "", "ab", "ac", "abbc", "abcd", "acb"].map(found)).to.deep.equal([0, 1, 1, 1, 1, 1, 1]);
   });
 });

@@ -4,7 +4,7 @@ import { HDNodeWallet, ZeroHash, concat, dataSlice, decodeRlp, encodeRlp, getByt
 import { commandValidators } from "../../../devnet/bsc/roster";
 import { headerHash, type RpcHeader } from "../../../protocol/proofs/blockHeader";
 import { rotationDigest } from "../../../protocol/crosschain/header";
-import type { Evidence, IndexedBatch, IndexedEvent, Page, Replay, WholeMessage } from "../../../protocol/api/indexApi";
+import type { Evidence, IndexedBatch, IndexedEvent, Page, Replay, WholeMessage } from "../../../protocol/api/indexerApi";
 import { BLOB_BYTES, SLOTS_PER_BLOB, encodeBlobs } from "../../../protocol/layer2/batches/blobs";
 import { interoperableAddress } from "../../../protocol/crosschain/message";
 import { HALT_LOOKAHEAD_SECONDS, ROLLUP_SLOT } from "../../../protocol/layer2/rollupStorage";
@@ -38,13 +38,13 @@ import {
   EPOCH_LENGTH,
   addressOf,
   mined,
-  startIndexScene,
-  type IndexScene,
-} from "../../support/scenes/indexScene";
+  startIndexerScene,
+  type IndexerScene,
+} from "../../support/scenes/indexerScene";
 import { player } from "../../support/layer2/ledger";
 import { postPlayedBatches } from "../../support/layer2/playedBatch";
 import { Layer2, bodyOf, commit } from "../../support/layer2/rollup";
-import { runIndex } from "../../support/scenes/runningIndex";
+import { runIndexer } from "../../support/scenes/runningIndexer";
 
 /** Changes that a lying server makes to its answers, in place. */
 interface Lies {
@@ -65,11 +65,11 @@ const CONSISTENT = { kind: "consistent" };
 const PHRASE = "test test test test test test test test test test test junk";
 
 describe("Proofs in the browser", () => {
-  let scene: IndexScene;
+  let scene: IndexerScene;
   let first: string;
   let findings: Finding[];
 
-  function proverOf(lies: Lies = {}, trust = noTrust(), origin = scene.index.url): Prover {
+  function proverOf(lies: Lies = {}, trust = noTrust(), origin = scene.indexer.url): Prover {
     findings = [];
     const chains = [scene.home, scene.away].map(({ chainId, gateway }) => ({
       chainId,
@@ -98,7 +98,7 @@ describe("Proofs in the browser", () => {
   const start = () => findings.find(({ kind }) => kind === "start");
 
   before(async () => {
-    scene = await startIndexScene();
+    scene = await startIndexerScene();
     first = await scene.exchange(CARRIER, 7n);
     await scene.send(scene.home);
     await scene.carry(await scene.send(scene.home, PAYLOAD.revert, [ATTRIBUTE.gasLimit(0x20000n)]), scene.home);
@@ -142,7 +142,7 @@ describe("Proofs in the browser", () => {
     const id = await scene.send(scene.away);
     await scene.settle();
     const waiting = await scene.message(id);
-    const old = await scene.index.get<Evidence>(`/messages/${id}/evidence`);
+    const old = await scene.indexer.get<Evidence>(`/messages/${id}/evidence`);
     await scene.carry(id, scene.away);
     const stale = proverOf({ evidence: (evidence) => Object.assign(evidence, old) });
     const [source, target] = [await proveChain(stale, old.source), await proveChain(stale, old.target)];
@@ -155,7 +155,7 @@ describe("Proofs in the browser", () => {
   });
 
   it("find votes that are invented for a public chain that has none", async () => {
-    const { source } = await scene.index.get<Evidence>(`/messages/${first}/evidence`);
+    const { source } = await scene.indexer.get<Evidence>(`/messages/${first}/evidence`);
     const honest = proverOf();
     const ask: Prover["ask"] = (path, body) => honest.ask(path.replace("/204/", "/31337/"), body);
     const site = { ...honest.site, chains: [{ ...source, chainId: 204 }] };
@@ -165,7 +165,7 @@ describe("Proofs in the browser", () => {
   });
 
   it("trust validators from the first proof on, however late the time in their header is", async () => {
-    const { source } = await scene.index.get<Evidence>(`/messages/${first}/evidence`);
+    const { source } = await scene.indexer.get<Evidence>(`/messages/${first}/evidence`);
     const trust = noTrust();
     const early = Math.floor(Date.now() / 1_000) - 86_400;
     for (const now of [early, early + 3_600]) {
@@ -257,10 +257,10 @@ describe("Proofs in the browser", () => {
   it("prove nothing by an endpoint without eth_getProof", async () => {
     const endpoint = await FaultyEndpoint.before(scene.away.node.url);
     endpoint.set({ kind: "noProofs" });
-    const index = await runIndex([scene.chains[0], { ...scene.chains[1], endpoints: [endpoint.url] }]);
-    await scene.settle(index);
-    const verdict = await proveMessage(proverOf({}, noTrust(), index.url), await scene.message(first));
-    await index.stop();
+    const indexer = await runIndexer([scene.chains[0], { ...scene.chains[1], endpoints: [endpoint.url] }]);
+    await scene.settle(indexer);
+    const verdict = await proveMessage(proverOf({}, noTrust(), indexer.url), await scene.message(first));
+    await indexer.stop();
     await endpoint.stop();
     expect(verdict).to.include({ kind: "unavailable" }).and.property("text").to.contain("eth_getProof");
   });
@@ -367,7 +367,7 @@ describe("Proofs in the browser", () => {
     const last = await scene.lastId(home);
     do await scene.carry(last, home);
     while ((await scene.message(last)).status === "sent");
-    expect((await scene.index.get<Evidence>(`/messages/${first}/evidence`)).leavesAfter).to.have.length(255);
+    expect((await scene.indexer.get<Evidence>(`/messages/${first}/evidence`)).leavesAfter).to.have.length(255);
     for (const id of [first, `${first.slice(0, -3)}100`, `${first.slice(0, -3)}101`])
       expect(await prove(id)).to.deep.equal(CONSISTENT);
   });
@@ -376,7 +376,7 @@ describe("Proofs in the browser", () => {
     let hashes: string[];
     async function replay(hash: string, lies: Lies = {}, trust = noTrust()): Promise<Verdict> {
       await scene.settle();
-      const batch = await scene.index.until<IndexedBatch>(`/batches/${hash}`, ({ execution }) => execution);
+      const batch = await scene.indexer.until<IndexedBatch>(`/batches/${hash}`, ({ execution }) => execution);
       lies.batch?.(batch);
       return replayBatch(proverOf(lies, trust), batch);
     }
@@ -491,13 +491,13 @@ describe("Proofs in the browser", () => {
       it("execute what the index lists, from two blobs with bytes that belong to no segment", async () => {
         expect(await replay(hash)).to.deep.equal(CONSISTENT);
         expect(checked()).to.deep.equal(["Votes", "Batch", "Inputs", "Blobs", "Execution"]);
-        const { index } = scene;
-        const { execution } = await index.get<IndexedBatch>(`/batches/${hash}`);
+        const { indexer } = scene;
+        const { execution } = await indexer.get<IndexedBatch>(`/batches/${hash}`);
         expect(execution).to.include({ inBlobs: true, segments: SLOTS_PER_BLOB + 1, transactions: 2 });
-        const { rows } = await index.get<Page<IndexedEvent>>(`/events?subject=batch:${hash}&name=Transfer`);
+        const { rows } = await indexer.get<Page<IndexedEvent>>(`/events?subject=batch:${hash}&name=Transfer`);
         expect(rows.map(({ args }) => `${args.amount} ${args.result}`)).to.deep.equal(["3 Applied", "2 Applied"]);
-        expect(await index.get("/leaves/4")).to.nested.include({ "fields.amount": "65" });
-        expect((await index.get<Replay>(`/batches/${hash}/replay`)).blobs[1]?.blob).to.have.length.below(1_000);
+        expect(await indexer.get("/leaves/4")).to.nested.include({ "fields.amount": "65" });
+        expect((await indexer.get<Replay>(`/batches/${hash}/replay`)).blobs[1]?.blob).to.have.length.below(1_000);
       });
 
       function forge({ blobs }: Replay): void {
@@ -527,7 +527,7 @@ describe("Proofs in the browser", () => {
         const draft = await layer2.draft([body, body, body], { movesHalt: { from, to: from + 3_600n, before: 0n } });
         const lie = await layer2.postBlobs(Layer2.lie(draft, 1), poster, kzg);
         expect(await replay(lie.hash)).to.deep.equal({ kind: "false batch", segment: 1, isProven: false });
-        expect(await scene.index.get(`/batches/${lie.hash}`)).to.nested.include({
+        expect(await scene.indexer.get(`/batches/${lie.hash}`)).to.nested.include({
           status: "false",
           "execution.falseSegment": 1,
         });

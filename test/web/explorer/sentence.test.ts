@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { TRANSACTIONS } from "../../../protocol/layer2/transactions/transactions";
-import { CONTRACTS } from "../../../services/index/chains/contracts";
+import { CONTRACTS } from "../../../services/indexer/chains/contracts";
 import { SENTENCES } from "../../../web/src/explorer/sentences";
 
 describe("The sentences of events", () => {

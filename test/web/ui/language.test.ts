@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import { CONDITIONS } from "../../../services/index/api/queries/conditions";
+import { CONDITIONS } from "../../../services/indexer/api/queries/conditions";
 import { rich, setLanguage, t } from "../../../web/src/ui/language";
 import { dayText, durationText } from "../../../web/src/ui/text";
 import { SOURCES, findTexts } from "../../support/web/texts";

@@ -2,7 +2,7 @@ import type { RelayerProcess } from "../../../devnet/relayerProcess";
 import type { LinkedToken } from "../../../devnet/tokens";
 import type { Receivers } from "../actors/messenger";
 import type { ChaosNetwork } from "../network";
-import { auditIndex, readIndex } from "./indexed";
+import { auditIndexer, readIndexer } from "./indexed";
 import { auditLane } from "./lane";
 import { auditLedger } from "./ledger";
 import { auditProcesses, type ProcessFacts } from "./processes";
@@ -37,7 +37,7 @@ export async function auditAll(inputs: AuditInputs): Promise<Audit> {
   const { network, tokens, receivers, acknowledged, forger, deaths, suffered, processes } = inputs;
   const { home, away } = network;
   const ledger = await readLedger(network, acknowledged, forger, inputs.tables);
-  const index = await readIndex(network, ledger);
+  const indexer = await readIndexer(network, ledger);
   await Promise.all(processes.map((process) => process.stop()));
   const lanes = [await readLane(home, away, network, receivers), await readLane(away, home, network, receivers)];
   const tokenFacts = await Promise.all(tokens.map(({ token, created }) => readToken(token, created, network)));
@@ -48,7 +48,7 @@ export async function auditAll(inputs: AuditInputs): Promise<Audit> {
     ...lanes.flatMap(auditLane),
     ...tokenFacts.flatMap(auditToken),
     ...auditLedger(ledger),
-    ...index.flatMap(auditIndex),
+    ...indexer.flatMap(auditIndexer),
     ...auditSignatures({ rows, headers, accumulators, falseBatches: [...ledger.forged, ...ledger.provenFalse] }),
     ...auditProcesses({ deaths, errors, open, suffered, falseBatches: ledger.forged.length }),
   ];
@@ -62,7 +62,7 @@ export async function auditAll(inputs: AuditInputs): Promise<Audit> {
       failed: tokenFacts.reduce((sum, { reclaimed }) => sum + reclaimed.length, 0),
       duplicateDeliveries: reverted,
       signatures: rows.length,
-      indexed: index.reduce((sum, { indexed }) => sum + indexed.length, 0),
+      indexed: indexer.reduce((sum, { indexed }) => sum + indexed.length, 0),
       l2: {
         acknowledged: new Set(acknowledged).size,
         transactions,

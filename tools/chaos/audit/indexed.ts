@@ -1,22 +1,22 @@
 import type { LocalChain } from "../../../devnet/network";
 import { until } from "../../../devnet/site/passTime";
-import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
+import type { IndexedEvent, Page } from "../../../protocol/api/indexerApi";
 import { ask } from "../../../sdk/site/server";
-import { CONTRACTS } from "../../../services/index/chains/contracts";
-import { LAYER2 } from "../../../services/index/facts";
+import { CONTRACTS } from "../../../services/indexer/chains/contracts";
+import { LAYER2 } from "../../../services/indexer/facts";
 import type { ChaosNetwork } from "../network";
 import { serverFor } from "../site/visit";
 import type { LedgerFacts } from "./ledger";
 
 /** The events of a chain or of layer 2 in their order: the true ones, and the index's. */
-export interface IndexFacts {
+export interface IndexerFacts {
   readonly name: string;
   readonly actual: readonly string[];
   readonly indexed: readonly string[];
 }
 
 /** Returns the first place at which the index differs. */
-export function auditIndex({ name, actual, indexed }: IndexFacts): readonly string[] {
+export function auditIndexer({ name, actual, indexed }: IndexerFacts): readonly string[] {
   const at = (actual.length > indexed.length ? actual : indexed).findIndex((_, i) => actual[i] !== indexed[i]);
   return at < 0
     ? []
@@ -24,9 +24,9 @@ export function auditIndex({ name, actual, indexed }: IndexFacts): readonly stri
 }
 
 /** Reads all events from the nodes and from the site's API. */
-export async function readIndex(network: ChaosNetwork, { batches }: LedgerFacts): Promise<readonly IndexFacts[]> {
+export async function readIndexer(network: ChaosNetwork, { batches }: LedgerFacts): Promise<readonly IndexerFacts[]> {
   const { home, away, tokens } = network;
-  const ofChain = async ({ name, node, provider, deployment }: LocalChain): Promise<IndexFacts> => {
+  const ofChain = async ({ name, node, provider, deployment }: LocalChain): Promise<IndexerFacts> => {
     const address = [
       ...Object.entries(deployment.record.contracts).flatMap(([key, each]) => (key in CONTRACTS ? each.address : [])),
       ...[tokens.gold, tokens.frost].map((token) => `${(name === "home" ? token.home : token.away).target}`),

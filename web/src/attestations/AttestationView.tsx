@@ -37,7 +37,7 @@ const NOT_SHOWN = {
 /** One record as the chain has it, with its trace or its consent. */
 export function AttestationView({ site, uid }: { readonly site: Site; readonly uid: string }) {
   const query = useCachedQuery(`record ${uid}`, () => readAttestation(site, uid), {
-    topics: ["index", uid],
+    topics: ["indexer", uid],
     everyMs: (found) => (typeof found === "object" && found.listing === "behind" ? SOON_MS : MINUTE_MS),
   });
   const found = query.value;

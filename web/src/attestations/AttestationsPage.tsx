@@ -98,7 +98,7 @@ function Overview({ site }: { readonly site: Site }) {
 
 function Matches({ site, file: { name, hash } }: { readonly site: Site; readonly file: HashedFile }) {
   const query = useCachedQuery(`records of ${hash}`, () => findByFile(site, hash), {
-    topics: ["index"],
+    topics: ["indexer"],
     everyMs: (found) => (found?.isSyncing ? SOON_MS : MINUTE_MS),
   });
   const found = query.value;

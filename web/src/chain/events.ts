@@ -1,6 +1,6 @@
 import type { KnownEventName } from "../../../protocol/abi/all";
 import type { NamedEvent } from "../../../protocol/api/indexedEvents";
-import type { IndexedChain, IndexedEvent, IndexedMessage, Page } from "../../../protocol/api/indexApi";
+import type { IndexedChain, IndexedEvent, IndexedMessage, Page } from "../../../protocol/api/indexerApi";
 import { ask } from "../../../sdk/site/server";
 import { timeOf } from "./chain";
 import type { Site } from "./site";

@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import type { Page } from "../../../protocol/api/indexApi";
+import type { Page } from "../../../protocol/api/indexerApi";
 import type { ComplaintResponse, IndexedComplaint } from "../../../protocol/api/worldApi";
 import { BLOCK_BYTES, fileAt } from "../../../protocol/files/cid";
 import { requireHolder } from "../account/holder";

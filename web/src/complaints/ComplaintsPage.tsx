@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
-import type { Page } from "../../../protocol/api/indexApi";
+import type { Page } from "../../../protocol/api/indexerApi";
 import type { IndexedComplaint } from "../../../protocol/api/worldApi";
 import { parseSubject } from "../../../protocol/world/subject";
 import { requireHolder } from "../account/holder";

@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import type { Roles } from "../../../protocol/api/indexApi";
+import type { Roles } from "../../../protocol/api/indexerApi";
 import type { IndexedComplaint } from "../../../protocol/api/worldApi";
 import { currentHolder } from "../account/holder";
 import { HolderError } from "../chain/holderError";

@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
+import type { IndexedEvent, Page } from "../../../protocol/api/indexerApi";
 import { askLists } from "../chain/events";
 import { currentHolder } from "../account/holder";
 import { SignInButton, SiteFrame } from "../account/HolderFrame";
@@ -43,7 +43,7 @@ function Shown({ site, id }: { readonly site: Site; readonly id: bigint }) {
     return { club, claims, person };
   };
   // No event tells that a time is over.
-  const result = useCachedQuery(key, read, { topics: ["index", holder?.address], everyMs: () => MINUTE_MS });
+  const result = useCachedQuery(key, read, { topics: ["indexer", holder?.address], everyMs: () => MINUTE_MS });
   if (result.value === undefined) return <Pending of={result} />;
   if (result.value === null) return <p>{t("There is no such club on this network.")}</p>;
   const { club, claims, person } = result.value;
@@ -95,7 +95,7 @@ function History({ site, club, me }: ClubProps) {
   const before = kind.value === "club" ? pages.all : pages.money;
   const query = `subject=${kind.value}:${club.id}${before.value}`;
   const result = useCachedQuery(query, () => askLists<Page<IndexedEvent>>(site, `/api/events?${query}`), {
-    topics: ["index", me?.address],
+    topics: ["indexer", me?.address],
     everyMs: () => MINUTE_MS,
   });
   const who = (address: string): string => (isSameAddress(me?.address, address) ? t("you") : accountText(address));

@@ -68,7 +68,7 @@ function List(props: ListProps) {
     return { next, rows: (await Promise.all(ids.map((id) => readRow(props, id).catch(() => bare(id))))).flat() };
   };
   const result = useCachedQuery(query, read, {
-    topics: [account ?? "index"],
+    topics: [account ?? "indexer"],
     everyMs: () => (account ? MINUTE_MS : undefined),
   });
   const page = result.value;

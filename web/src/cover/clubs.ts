@@ -2,7 +2,7 @@ import { type NamedEvent, nameFilter } from "../../../protocol/api/indexedEvents
 import { type EventName, type Returned, fieldsOf } from "../../../protocol/contractAbi";
 import { MUTUAL, type MutualAbi } from "../../../protocol/abi/mutual";
 import { QSC } from "../../../protocol/abi/qsc";
-import type { Page } from "../../../protocol/api/indexApi";
+import type { Page } from "../../../protocol/api/indexerApi";
 import { claimTimes, hasSeat, standingOf, type Member, type Standing } from "../../../protocol/cover/club";
 import { Contract, timeOf } from "../chain/chain";
 import { askLists } from "../chain/events";

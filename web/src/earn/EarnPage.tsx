@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentType } from "preact";
-import type { Revenue, Validators } from "../../../protocol/api/indexApi";
+import type { Revenue, Validators } from "../../../protocol/api/indexerApi";
 import { currentHolder, requireHolder } from "../account/holder";
 import { SiteFrame } from "../account/HolderFrame";
 import { Positions, Send } from "../account/wallets/Positions";

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import type { IndexedEvent, Match } from "../../../protocol/api/indexApi";
+import type { IndexedEvent, Match } from "../../../protocol/api/indexerApi";
 import { amountOf, assetOf, humanize } from "./format";
 import { useKnown } from "./known";
 import { sentenceOf } from "./sentence";

@@ -1,6 +1,6 @@
 import "./explorer.css";
 import type { ComponentChildren, ComponentType } from "preact";
-import type { IndexedChain, Supply } from "../../../protocol/api/indexApi";
+import type { IndexedChain, Supply } from "../../../protocol/api/indexerApi";
 import { useLocation } from "preact-iso/router";
 import { network } from "../shell/networkState";
 import { NoSuchPage } from "../shell/NoSuchPage";

@@ -5,7 +5,7 @@ import { GATEWAY, type GatewayAbi } from "../../../protocol/abi/gateway";
 import { ITEM_LOCKBOX } from "../../../protocol/abi/itemLockbox";
 import { LOCKBOX } from "../../../protocol/abi/lockbox";
 import { decodeDelivery, encodeDelivery } from "../../../protocol/crosschain/delivery";
-import type { DeliveryCall, WholeMessage } from "../../../protocol/api/indexApi";
+import type { DeliveryCall, WholeMessage } from "../../../protocol/api/indexerApi";
 import { packMessage } from "../../../protocol/api/indexedMessage";
 import type { Call } from "../chain/chain";
 import { server } from "../shell/networkState";

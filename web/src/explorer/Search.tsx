@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import type { Match } from "../../../protocol/api/indexApi";
+import type { Match } from "../../../protocol/api/indexerApi";
 import type { HostedGame } from "../../../protocol/api/hostedGames";
 import { useGames, localize } from "../play/games";
 import { useApi } from "../shell/queries";

@@ -1,4 +1,4 @@
-import type { WholeMessage } from "../../../protocol/api/indexApi";
+import type { WholeMessage } from "../../../protocol/api/indexerApi";
 import { readItemTransfer, type ItemTransfer } from "../../../protocol/crosschain/itemTransfer";
 import { readyNetwork } from "../shell/networkState";
 import { isSameAddress } from "../ui/text";

@@ -1,7 +1,7 @@
 import type { KnownEventName } from "../../../protocol/abi/all";
 import { type NamedEvent, nameFilter } from "../../../protocol/api/indexedEvents";
 import { bytesToHex, hexToBytes } from "../../../protocol/hex";
-import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
+import type { IndexedEvent, Page } from "../../../protocol/api/indexerApi";
 import { sharesOf } from "../../../sdk/board/localTable";
 import { RuleBook } from "../../../sdk/rules/ruleBook";
 import { ask, type Server } from "../../../sdk/site/server";

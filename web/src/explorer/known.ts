@@ -1,6 +1,6 @@
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
-import type { IndexedChain, Match, Supply } from "../../../protocol/api/indexApi";
+import type { IndexedChain, Match, Supply } from "../../../protocol/api/indexerApi";
 import { readyNetwork } from "../shell/networkState";
 import type { Unit } from "../ui/text";
 import { chainName, listedToken } from "./format";

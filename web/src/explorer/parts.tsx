@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import type { Match, Place } from "../../../protocol/api/indexApi";
+import type { Match, Place } from "../../../protocol/api/indexerApi";
 import { knownName } from "../names/knownNames";
 import { useApi, type QueryResult } from "../shell/queries";
 import { rich, t, untranslated } from "../ui/language";

@@ -1,4 +1,4 @@
-import type { IndexedEvent } from "../../../protocol/api/indexApi";
+import type { IndexedEvent } from "../../../protocol/api/indexerApi";
 import { shownName } from "../../../protocol/people/shownName";
 import { readyNetwork } from "../shell/networkState";
 import { rich, t } from "../ui/language";

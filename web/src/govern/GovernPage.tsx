@@ -1,6 +1,6 @@
 import { COS_STAKING } from "../../../protocol/abi/cosStaking";
 import type { IndexedProposal, OpenProposals } from "../../../protocol/api/governanceApi";
-import type { Page, Roles } from "../../../protocol/api/indexApi";
+import type { Page, Roles } from "../../../protocol/api/indexerApi";
 import { ask } from "../../../sdk/site/server";
 import { currentHolder } from "../account/holder";
 import { askLists } from "../chain/events";

@@ -1,6 +1,6 @@
 import { type NamedEvent, nameFilter } from "../../../protocol/api/indexedEvents";
 import { VESTING } from "../../../protocol/abi/vesting";
-import type { Page } from "../../../protocol/api/indexApi";
+import type { Page } from "../../../protocol/api/indexerApi";
 import { Send } from "../account/wallets/Positions";
 import { Contract } from "../chain/chain";
 import { askLists } from "../chain/events";

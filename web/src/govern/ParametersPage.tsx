@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { nameFilter } from "../../../protocol/api/indexedEvents";
-import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
+import type { IndexedEvent, Page } from "../../../protocol/api/indexerApi";
 import { ask } from "../../../sdk/site/server";
 import { useCachedQuery } from "../shell/queries";
 import { t } from "../ui/language";

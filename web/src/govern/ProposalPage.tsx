@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { isEvent } from "../../../protocol/api/indexedEvents";
-import type { IndexedEvent, Page } from "../../../protocol/api/indexApi";
+import type { IndexedEvent, Page } from "../../../protocol/api/indexerApi";
 import {
   EXPIRY_SECONDS,
   SUPPORTS,

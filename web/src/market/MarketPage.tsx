@@ -1,6 +1,6 @@
 import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
 import type { HostedGame } from "../../../protocol/api/hostedGames";
-import type { IndexedOrder } from "../../../protocol/api/indexApi";
+import type { IndexedOrder } from "../../../protocol/api/indexerApi";
 import { chainSeconds } from "../../../sdk/site/server";
 import { apiOf } from "../../../sdk/site/siteLedger";
 import { currentHolder, requireHolder } from "../account/holder";

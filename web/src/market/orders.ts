@@ -1,7 +1,7 @@
 import { ZeroAddress, randomBytes, toBigInt } from "ethers";
 import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
 import { MARKETPLACE } from "../../../protocol/abi/marketplace";
-import type { IndexedOrder } from "../../../protocol/api/indexApi";
+import type { IndexedOrder } from "../../../protocol/api/indexerApi";
 import { TOTAL_BPS } from "../../../protocol/game/gameCall";
 import { ORDER_TYPES, SIDE, marketDomain, writeOrderFile, marketOrderOf } from "../../../protocol/game/marketOrder";
 import { after } from "../../../sdk/site/layer1";

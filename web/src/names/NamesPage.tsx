@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import type { Page } from "../../../protocol/api/indexApi";
+import type { Page } from "../../../protocol/api/indexerApi";
 import type { IndexedName } from "../../../protocol/api/namesApi";
 import type { SponsorNames } from "../../../protocol/api/siteNetwork";
 import { labelsOf } from "../../../protocol/people/names";

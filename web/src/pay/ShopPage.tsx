@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
-import type { Page } from "../../../protocol/api/indexApi";
+import type { Page } from "../../../protocol/api/indexerApi";
 import type { IndexedPayment } from "../../../protocol/api/paymentsApi";
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import type { Site } from "../chain/site";

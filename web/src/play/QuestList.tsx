@@ -1,5 +1,5 @@
 import type { HostedGame } from "../../../protocol/api/hostedGames";
-import type { GameQuests, IndexedQuest } from "../../../protocol/api/indexApi";
+import type { GameQuests, IndexedQuest } from "../../../protocol/api/indexerApi";
 import type { QuestProgress } from "../../../protocol/api/siteNetwork";
 import { ask } from "../../../sdk/site/server";
 import { waresOf } from "../market/catalogue";

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { HostedGame } from "../../../protocol/api/hostedGames";
-import type { GameQuests, IndexedQuest } from "../../../protocol/api/indexApi";
+import type { GameQuests, IndexedQuest } from "../../../protocol/api/indexerApi";
 import type { LedgerSession } from "../../../sdk/layer2/sequencerApi";
 import { ask, chainSeconds, type ServerError } from "../../../sdk/site/server";
 import { requireNetwork, server } from "../shell/networkState";

@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import type { Page } from "../../../protocol/api/indexApi";
+import type { Page } from "../../../protocol/api/indexerApi";
 import type { ListedPoll, PollList } from "../../../protocol/api/pollsApi";
 import { HolderFrame, type HolderProps } from "../account/HolderFrame";
 import { askLists } from "../chain/events";

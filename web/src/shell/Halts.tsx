@@ -1,5 +1,5 @@
 import { useErrorBoundary } from "preact/hooks";
-import type { Condition } from "../../../protocol/api/indexApi";
+import type { Condition } from "../../../protocol/api/indexerApi";
 import { t } from "../ui/language";
 import { momentText } from "../ui/text";
 import { useApi } from "./queries";

@@ -10,9 +10,9 @@ export const MINUTE_MS = 61_000;
 export const SOON_MS = 3_000;
 const WITHOUT_STREAM_MS = 15_000;
 /** Least time between two readings: for a change of their own subject, and for any event of the index. */
-const GAP_MS = { own: 500, index: 4_000 } as const;
+const GAP_MS = { own: 500, indexer: 4_000 } as const;
 /** Time after the visitor's last input in which any event of the index is followed, and in which polls stay fast. */
-const ATTENTION_MS = { index: 20_000, polls: 120_000 } as const;
+const ATTENTION_MS = { indexer: 20_000, polls: 120_000 } as const;
 /** Failures that asking again does not end. */
 const LASTING = ["UNKNOWN", "BAD_REQUEST", "NOT_FOUND"];
 
@@ -47,7 +47,7 @@ for (const event of ["pointerdown", "pointermove", "keydown", "wheel"]) {
   const touch = (): void => {
     const idle = idleMs();
     touchedAt = performance.now();
-    if (idle < ATTENTION_MS.index) return;
+    if (idle < ATTENTION_MS.indexer) return;
     if (Math.min(idle, touchedAt) > MINUTE_MS) refreshNetwork().catch(() => undefined);
     void queries.refetchQueries({
       type: "active",
@@ -66,10 +66,10 @@ const waiting = new Set<object>();
 async function reread(queryKey: readonly unknown[], topic: string): Promise<void> {
   const query = queries.getQueryCache().find({ queryKey });
   if (query === undefined || waiting.has(query)) return;
-  if (document.hidden || (topic === "index" && idleMs() > ATTENTION_MS.index)) return void missed.add(query);
+  if (document.hidden || (topic === "indexer" && idleMs() > ATTENTION_MS.indexer)) return void missed.add(query);
   waiting.add(query);
   await query.promise?.catch(() => undefined);
-  const due = query.state.dataUpdatedAt + (topic === "index" ? GAP_MS.index : GAP_MS.own);
+  const due = query.state.dataUpdatedAt + (topic === "indexer" ? GAP_MS.indexer : GAP_MS.own);
   await new Promise((resolve) => setTimeout(resolve, due - Date.now()));
   waiting.delete(query);
   await queries.invalidateQueries({ queryKey, exact: true });
@@ -114,5 +114,5 @@ export function useCachedQuery<Value>(
 /** Reads a path of the index's API. It follows the address or hash in the path, and any event while somebody looks. */
 export function useApi<Value>(path: string, everyMs: Options<Value>["everyMs"] = () => MINUTE_MS): QueryResult<Value> {
   const [subject] = /\b0x[0-9a-f]{40}([0-9a-f]{24})?\b/.exec(path) ?? [];
-  return useCachedQuery(path, () => ask<Value>(server, `/api${path}`), { topics: ["index", subject], everyMs });
+  return useCachedQuery(path, () => ask<Value>(server, `/api${path}`), { topics: ["indexer", subject], everyMs });
 }

@@ -1,4 +1,4 @@
-import type { IndexedEvent } from "../../../protocol/api/indexApi";
+import type { IndexedEvent } from "../../../protocol/api/indexerApi";
 import type { HolderProps } from "../account/HolderFrame";
 import { eventsOf } from "../chain/events";
 import { gainsOf, sentenceOf } from "../explorer/sentence";

@@ -1,4 +1,4 @@
-import type { Certifiers, IndexedBatch } from "../../../../protocol/api/indexApi";
+import type { Certifiers, IndexedBatch } from "../../../../protocol/api/indexerApi";
 import { useApi } from "../../shell/queries";
 import { Events } from "../Events";
 import { List } from "../List";

@@ -1,5 +1,5 @@
 import type { IndexedAllocation, IndexedDistribution } from "../../../../protocol/api/distributionApi";
-import type { Supply } from "../../../../protocol/api/indexApi";
+import type { Supply } from "../../../../protocol/api/indexerApi";
 import { lockedAt } from "../../../../protocol/token/allocation";
 import { t } from "../../ui/language";
 import { Section, Table } from "../../ui/parts";

@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import type { Diagnosis, WholeMessage } from "../../../../protocol/api/indexApi";
+import type { Diagnosis, WholeMessage } from "../../../../protocol/api/indexerApi";
 import { Lazy } from "../../shell/Lazy";
 import { MINUTE_MS, SOON_MS, useApi } from "../../shell/queries";
 import { amountOf, nativeTokenOn } from "../format";

@@ -1,5 +1,5 @@
 import { useLocation } from "preact-iso/router";
-import type { IndexedLane, IndexedMessage } from "../../../../protocol/api/indexApi";
+import type { IndexedLane, IndexedMessage } from "../../../../protocol/api/indexerApi";
 import { useApi } from "../../shell/queries";
 import { amountOf, nativeTokenOn } from "../format";
 import { useKnown } from "../known";

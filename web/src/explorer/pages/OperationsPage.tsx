@@ -1,4 +1,4 @@
-import type { Condition, Validators } from "../../../../protocol/api/indexApi";
+import type { Condition, Validators } from "../../../../protocol/api/indexerApi";
 import { chainName } from "../format";
 import { useKnown } from "../known";
 import { Ago, Status, Read } from "../parts";

@@ -1,4 +1,4 @@
-import type { Roles } from "../../../../protocol/api/indexApi";
+import type { Roles } from "../../../../protocol/api/indexerApi";
 import { useKnown } from "../known";
 import { Address, Ago, Read } from "../parts";
 import { Section, Table, Title } from "../../ui/parts";

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { bytesToHex } from "../../../../protocol/hex";
-import type { IndexedEvent, Page } from "../../../../protocol/api/indexApi";
+import type { IndexedEvent, Page } from "../../../../protocol/api/indexerApi";
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
 import { BoardFrame } from "../../play/board/BoardFrame";
 import { readGame, localize } from "../../play/games";

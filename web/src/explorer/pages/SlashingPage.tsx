@@ -1,4 +1,4 @@
-import type { IndexedSlashing, Statements } from "../../../../protocol/api/indexApi";
+import type { IndexedSlashing, Statements } from "../../../../protocol/api/indexerApi";
 import { useApi } from "../../shell/queries";
 import { COS, amountOf, nativeTokenOn } from "../format";
 import { List } from "../List";

@@ -10,7 +10,7 @@ import type {
   IndexedPosition,
   Match,
   Page,
-} from "../../../../protocol/api/indexApi";
+} from "../../../../protocol/api/indexerApi";
 import { BATCH_MEANINGS } from "./BatchPages";
 import { Distribution } from "./Distribution";
 import { Events, Values } from "../Events";

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import type { Supply } from "../../../../protocol/api/indexApi";
+import type { Supply } from "../../../../protocol/api/indexerApi";
 import { amountOf } from "../format";
 import { useKnown } from "../known";
 import { Status, Link } from "../parts";

@@ -1,5 +1,5 @@
 import { type NamedEvent, nameFilter } from "../../../../protocol/api/indexedEvents";
-import type { Validators } from "../../../../protocol/api/indexApi";
+import type { Validators } from "../../../../protocol/api/indexerApi";
 import { COS, amountOf, nativeTokenOn } from "../format";
 import { List } from "../List";
 import { Address, Ago, Status, Link, Read } from "../parts";

@@ -1,5 +1,5 @@
 import { hexToBytes } from "../../../../protocol/hex";
-import type { Replay } from "../../../../protocol/api/indexApi";
+import type { Replay } from "../../../../protocol/api/indexerApi";
 import { same } from "../../../../protocol/layer2/transition/authority";
 import {
   DATA_MODE,

@@ -8,7 +8,7 @@ import {
   type Evidence,
   type SignedHeader,
   type WholeMessage,
-} from "../../../../protocol/api/indexApi";
+} from "../../../../protocol/api/indexerApi";
 import {
   CHECKPOINT_INTERVAL,
   hasFailed,

@@ -3,7 +3,7 @@ import * as z from "zod";
 import { proveAccount, type ProvenAccount } from "../../../../protocol/proofs/accountProof";
 import { hashesTo, type RpcHeader } from "../../../../protocol/proofs/blockHeader";
 import { isBsc, isLocalChain } from "../../../../protocol/chains";
-import type { Anchor } from "../../../../protocol/api/indexApi";
+import type { Anchor } from "../../../../protocol/api/indexerApi";
 import { InvalidProof } from "../../../../protocol/proofs/merkleTrie";
 import { Lie, Unavailable, check, parsed, type Prover } from "./proof";
 import { votedHeader } from "./votedHeader";

@@ -1,7 +1,7 @@
 import { TypedDataEncoder, keccak256 } from "ethers";
 import { rollupDomain, type RollupTarget } from "../../../../protocol/layer2/batches/certificate";
 import { bytesToHex, hexToBytes, wordToHex } from "../../../../protocol/hex";
-import { batchSchema, replaySchema, type IndexedBatch, type Replay } from "../../../../protocol/api/indexApi";
+import { batchSchema, replaySchema, type IndexedBatch, type Replay } from "../../../../protocol/api/indexerApi";
 import { mappingSlot } from "../../../../protocol/crosschain/laneStorage";
 import { same } from "../../../../protocol/layer2/transition/authority";
 import { DATA_MODE, batchHash, type Batch } from "../../../../protocol/layer2/batches/batch";

@@ -14,7 +14,7 @@ const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 
 /** A prover that reads from the pages' server. */
 export function serverProver({ origin, fetcher }: Server, parts: Pick<Prover, "site" | "trust" | "report">): Prover {
   const fetchWithLongTimeout: Server["fetcher"] = (url, init) => fetcher(url, { ...init, signal: AbortSignal.timeout(REPLAY_MS) });
-  async function askIndex(path: string, body?: object): Promise<unknown> {
+  async function askIndexer(path: string, body?: object): Promise<unknown> {
     for (let attempt = 1; ; attempt++) {
       try {
         return await ask({ origin, fetcher: path.endsWith("/replay") ? fetchWithLongTimeout : fetcher }, `/api${path}`, body);
@@ -26,7 +26,7 @@ export function serverProver({ origin, fetcher }: Server, parts: Pick<Prover, "s
       }
     }
   }
-  return { ...parts, ask: askIndex, pause, now: Date.now() / 1_000 };
+  return { ...parts, ask: askIndexer, pause, now: Date.now() / 1_000 };
 }
 
 function sentenceOf(code: string, body: object | undefined): string {

@@ -1,5 +1,5 @@
 import { rotationDigest, type Target } from "../../../../protocol/crosschain/header";
-import { rotationSchema } from "../../../../protocol/api/indexApi";
+import { rotationSchema } from "../../../../protocol/api/indexerApi";
 import { quorumOf } from "../../../../protocol/crosschain/quorum";
 import { recoverByNoble } from "../../../../sdk/keys/nobleSignatures";
 import { Unavailable, parsed, type Prover, type TrustedSigners } from "./proof";

@@ -4,7 +4,7 @@ import { BSC_RULES, BscFinality } from "../../../../protocol/bsc/finality";
 import { byLaterVotes } from "../../../../sdk/chain/laterVotes";
 import { FinalityError, provesNothing } from "../../../../protocol/bsc/finalityError";
 import { isBsc } from "../../../../protocol/chains";
-import type { Anchor } from "../../../../protocol/api/indexApi";
+import type { Anchor } from "../../../../protocol/api/indexerApi";
 import { Lie, Unavailable, check, isFresh, type Prover } from "./proof";
 import { t } from "../../ui/language";
 

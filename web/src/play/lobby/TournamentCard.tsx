@@ -1,4 +1,4 @@
-import type { Score } from "../../../../protocol/api/indexApi";
+import type { Score } from "../../../../protocol/api/indexerApi";
 import { useApi } from "../../shell/queries";
 import { t } from "../../ui/language";
 import { Row, Section } from "../../ui/parts";

@@ -1,6 +1,6 @@
 import "../play.css";
 import type { GameWithRules } from "../../../../protocol/api/hostedGames";
-import type { Page, Rating } from "../../../../protocol/api/indexApi";
+import type { Page, Rating } from "../../../../protocol/api/indexerApi";
 import { remembered } from "../../account/remembered";
 import { NoSuchPage } from "../../shell/NoSuchPage";
 import { readyNetwork } from "../../shell/networkState";

@@ -1,5 +1,5 @@
 import "../play.css";
-import type { GameResult, Page, Player } from "../../../../protocol/api/indexApi";
+import type { GameResult, Page, Player } from "../../../../protocol/api/indexerApi";
 import { Shelf } from "../../market/Shelf";
 import { knownName } from "../../names/knownNames";
 import { Lazy } from "../../shell/Lazy";

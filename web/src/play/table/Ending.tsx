@@ -1,6 +1,6 @@
 import { useEffect } from "preact/hooks";
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
-import type { GameResult } from "../../../../protocol/api/indexApi";
+import type { GameResult } from "../../../../protocol/api/indexerApi";
 import { rematchOf, type WaitingPlayers } from "../../../../protocol/api/lobby";
 import { ask } from "../../../../sdk/site/server";
 import { money, server } from "../../shell/networkState";

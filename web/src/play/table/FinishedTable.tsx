@@ -1,4 +1,4 @@
-import type { GameResult } from "../../../../protocol/api/indexApi";
+import type { GameResult } from "../../../../protocol/api/indexerApi";
 import { remembered } from "../../account/remembered";
 import { useApi } from "../../shell/queries";
 import { t } from "../../ui/language";

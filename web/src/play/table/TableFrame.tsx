@@ -2,7 +2,7 @@ import "../play.css";
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
 import type { HostedGame } from "../../../../protocol/api/hostedGames";
-import type { Player } from "../../../../protocol/api/indexApi";
+import type { Player } from "../../../../protocol/api/indexerApi";
 import { FIRST_RATING } from "../../../../protocol/game/rating";
 import { ask } from "../../../../sdk/site/server";
 import { money, server } from "../../shell/networkState";

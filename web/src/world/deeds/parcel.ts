@@ -1,4 +1,4 @@
-import type { IndexedOrder } from "../../../../protocol/api/indexApi";
+import type { IndexedOrder } from "../../../../protocol/api/indexerApi";
 import { ask } from "../../../../sdk/site/server";
 import { requireHolder } from "../../account/holder";
 import { HolderError } from "../../chain/holderError";

@@ -3,7 +3,7 @@ import "../../market/market.css";
 import "../world.css";
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
-import type { Page } from "../../../../protocol/api/indexApi";
+import type { Page } from "../../../../protocol/api/indexerApi";
 import type { IndexedWork } from "../../../../protocol/api/worldApi";
 import { fetchFile } from "../../../../sdk/files/fetchFile";
 import { currentHolder, requireHolder } from "../../account/holder";

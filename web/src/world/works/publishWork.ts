@@ -1,6 +1,6 @@
 import { decodeBase64 } from "ethers";
 import { get, update } from "idb-keyval";
-import type { Page } from "../../../../protocol/api/indexApi";
+import type { Page } from "../../../../protocol/api/indexerApi";
 import type { IndexedWork } from "../../../../protocol/api/worldApi";
 import { fileIdOf } from "../../../../protocol/files/blocks";
 import { MAX_BYTES, jsonFile, type Work } from "../../../../protocol/world/scene";

@@ -1,4 +1,4 @@
-import type { Page } from "../../../../protocol/api/indexApi";
+import type { Page } from "../../../../protocol/api/indexerApi";
 import type { IndexedWork } from "../../../../protocol/api/worldApi";
 import { cidIn } from "../../../../protocol/files/cid";
 import { readAssetId } from "../../../../protocol/game/assetId";

@@ -1,0 +1,111 @@
+import type { ServerResponse } from "node:http";
+import type { FastifyInstance } from "fastify";
+import { clientIp } from "../../../runtime/http/clientIp";
+import { closingSignal } from "../../../runtime/http/closingSignal";
+import { HttpError } from "../../../runtime/http/httpError";
+import type { Log } from "../../../runtime/log/log";
+import { repeat } from "../../../runtime/async/loop";
+import { TimeSlices } from "../../../runtime/async/timeSlices";
+import { LAYER2 } from "../facts";
+import { newestEvent } from "./queries/events";
+import type { Indexer } from "./route";
+
+const MAX_STREAMS = { all: 500, perIp: 4 } as const;
+const EVENTS_AT_ONCE = 200;
+/** Pause before the next events of a listener that is behind. */
+const BEHIND_MS = 50;
+/** Proxies close a connection that is silent for long. */
+const HEARTBEAT_MS = 5_000;
+
+/** The limits of clients. A stream pays for its bytes, and waits while its client is in debt. */
+interface Allowance {
+  allows(client: string): boolean;
+  charge(client: string, text: string): void;
+}
+
+interface Listener {
+  readonly client: string;
+  readonly response: ServerResponse;
+  /** Key of the last event that was sent, for each chain. Together they are the id of an event. */
+  readonly keys: string[];
+  wroteAt: number;
+}
+
+/** Adds `GET /api/stream`. Events come from the store, so a listener may go on at any process, after any time. */
+export function addEventStream(app: FastifyInstance, indexer: Indexer, allowance: Allowance, log: Log): void {
+  const { store, config, clock } = indexer;
+  const chains = [...config.chains.map(({ chainId }) => chainId), LAYER2];
+  const listeners = new Set<Listener>();
+  app.get("/api/stream", { exposeHeadRoute: false }, async (request, reply) => {
+    const given = request.headers["last-event-id"]?.toString().split(".");
+    const keys =
+      given ?? (await Promise.all(chains.map(async (chain) => (await newestEvent(store, { chain }))?.key ?? "0")));
+    if (keys.length !== chains.length || !keys.every((key) => /^[0-9a-f]{1,27}$/.test(key))) {
+      throw new HttpError(400, "BAD_REQUEST", "Last-Event-ID: give the id of an event of this stream");
+    }
+    const client = clientIp(request.ip);
+    if (
+      listeners.size >= MAX_STREAMS.all ||
+      [...listeners].filter((each) => each.client === client).length >= MAX_STREAMS.perIp
+    ) {
+      throw new HttpError(429, "RATE_LIMITED", "too many streams are open: close one, or poll /api/events");
+    }
+    const response = reply.hijack().raw;
+    response.writeHead(200, {
+      "content-type": "text/event-stream",
+      "cache-control": "no-store",
+      "access-control-allow-origin": "*",
+    });
+    response.write(`id: ${keys.join(".")}\n\n`);
+    listeners.add({ client, response, keys, wroteAt: clock.monotonic() });
+  });
+  const closing = closingSignal(app);
+  const retryOptions = {
+    clock,
+    maxBackoffMs: 10_000,
+    onError: (error: unknown) => log.warn({ error }, "events not streamed"),
+  };
+  const sending = repeat(
+    async () => clock.sleep((await send(indexer, chains, listeners, allowance)) ? BEHIND_MS : config.pollMs, closing),
+    retryOptions,
+    closing,
+  );
+  app.addHook("onClose", () => sending);
+}
+
+/** Sends each listener its next events; true if one has more to get. A listener that does not read gets nothing more. */
+async function send(
+  { store, clock }: Indexer,
+  chains: readonly number[],
+  listeners: Set<Listener>,
+  allowance: Allowance,
+): Promise<boolean> {
+  const text = `select key, body from indexer_events where chain = ? and key > ? order by key limit ${EVENTS_AT_ONCE}`;
+  // Listeners that are up to date share one query.
+  const last = new Map<number, { readonly after: string; readonly rows: readonly Record<"key" | "body", string>[] }>();
+  const slices = new TimeSlices();
+  let isBehind = false;
+  for (const listener of listeners) {
+    const { response, keys } = listener;
+    if (response.destroyed) listeners.delete(listener);
+    if (response.destroyed || response.writableNeedDrain || !allowance.allows(listener.client)) continue;
+    const write = (lines: string): void => {
+      response.write(lines);
+      allowance.charge(listener.client, lines);
+      listener.wroteAt = clock.monotonic();
+    };
+    for (const [at, chain] of chains.entries()) {
+      const after = keys[at] as string;
+      if (last.get(chain)?.after !== after) last.set(chain, { after, rows: await store.query(text, [chain, after]) });
+      const rows = last.get(chain)?.rows ?? [];
+      isBehind ||= rows.length === EVENTS_AT_ONCE;
+      for (const { key, body } of rows) {
+        keys[at] = key;
+        write(`id: ${keys.join(".")}\ndata: ${body}\n\n`);
+      }
+    }
+    if (clock.monotonic() - listener.wroteAt >= HEARTBEAT_MS) write(":\n\n");
+    await slices.next();
+  }
+  return isBehind;
+}

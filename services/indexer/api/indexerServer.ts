@@ -1,0 +1,176 @@
+import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from "fastify";
+import * as z from "zod";
+import type { Page } from "../../../protocol/api/indexerApi";
+import { clientIp, keepAllHeaders } from "../../../runtime/http/clientIp";
+import { closingSignal } from "../../../runtime/http/closingSignal";
+import { isRetriable } from "../../../runtime/errors";
+import {
+  HttpError,
+  registerErrorHandlers,
+  sendHttpError,
+  notFound,
+  parseRequest,
+  rateLimited,
+} from "../../../runtime/http/httpError";
+import type { Log } from "../../../runtime/log/log";
+import { RateLimit } from "../../../runtime/http/rateLimit";
+import { WITHOUT_SCHEMAS } from "../../../runtime/http/withoutSchemas";
+import { chainReadSchema } from "./chainReads";
+import { csvOf } from "./csv";
+import { addEventStream } from "./eventStream";
+import { isList, openApiOf } from "./openApi";
+import { addOrder } from "./queries/orders";
+import { PARAMETER, chainOf, type Indexer, type Route } from "./route";
+import { ROUTES } from "./routes/routes";
+
+const BURST_SECONDS = 10;
+/** Time by which the index may be behind a final block. */
+const LAG_SECONDS = 60;
+/** Requests that may wait for endpoints and relayers at once. */
+const MAX_REMOTE = { all: 64, perIp: 16 } as const;
+/** Pages of 100 rows in a CSV file. */
+const CSV_PAGES = 10;
+/** Length of an answer that counts as one more request. */
+const CHARACTERS_PER_REQUEST = 50_000;
+
+/** Builds the index's HTTP server; it does not listen yet. */
+export function buildIndexerApi(indexer: Indexer, log: Log): FastifyInstance {
+  const { config, clock } = indexer;
+  const app = fastify({
+    bodyLimit: 4_096,
+    requestTimeout: 10_000,
+    forceCloseConnections: true,
+    trustProxy: [...config.proxies],
+    schemaController: WITHOUT_SCHEMAS,
+  });
+  keepAllHeaders(app.server);
+  const rate = new RateLimit(config.requestsPerSecond, BURST_SECONDS * config.requestsPerSecond, clock);
+  const charge = (client: string, text: string): void => rate.charge(client, text.length / CHARACTERS_PER_REQUEST);
+  registerErrorHandlers(app, log);
+  app.setNotFoundHandler(async (_request, reply) =>
+    sendHttpError(reply, notFound("NOT_FOUND", "no such route: see /openapi.json")),
+  );
+  app.addHook("onRequest", async (request, reply) => {
+    reply.headers({
+      "access-control-allow-origin": "*",
+      "x-content-type-options": "nosniff",
+      "cache-control": "no-cache",
+    });
+    if (request.url === "/health" || rate.allows(clientIp(request.ip))) return;
+    reply.header("retry-after", 1);
+    throw rateLimited();
+  });
+  app.addHook("onSend", async (request, _reply, body) => {
+    if (typeof body === "string") charge(clientIp(request.ip), body);
+  });
+  const dispatcher = new RouteDispatcher(indexer, closingSignal(app), log);
+  for (const route of ROUTES) app.get(`/api${route.path}`, (request, reply) => dispatcher.handler(route, request, reply));
+  app.options("/api/*", async (_request, reply) =>
+    reply.header("access-control-allow-headers", "*").status(204).send(),
+  );
+  app.post("/api/chains/:chainId/rpc", async (request) => {
+    const chain = chainOf(indexer, parseRequest(z.object({ chainId: PARAMETER.whole }), request.params).chainId);
+    const { method, params } = parseRequest(chainReadSchema, request.body);
+    return { result: await dispatcher.remote(request, (signal) => chain.ask(method, params, signal)) };
+  });
+  app.post("/api/orders", (request) => dispatcher.remote(request, (signal) => addOrder(indexer, request.body, signal)));
+  addEventStream(app, indexer, { allows: (client) => rate.allows(client, 0), charge }, log);
+  let description: object | undefined;
+  app.get("/openapi.json", async () => (description ??= openApiOf(ROUTES)));
+  app.get("/health", async () => ({ alive: true }));
+  app.get("/ready", async (_request, reply) => {
+    const reasons = await lagsOf(indexer);
+    return reply.status(reasons.length === 0 ? 200 : 503).send({ ready: reasons.length === 0, reasons });
+  });
+  return app;
+}
+
+/** Names each chain that is not read up to a recent block. */
+async function lagsOf({ config, store, clock }: Indexer): Promise<readonly string[]> {
+  const cursors = await store.factsUnder("cursor");
+  return config.chains.flatMap(({ name, chainId, finalWithinSeconds = Infinity }) => {
+    const cursor = cursors.get(`${chainId}`);
+    if (cursor === undefined) return [`${name} is not read yet`];
+    const age = Math.floor(clock.now() / 1_000) - cursor.time;
+    return age > finalWithinSeconds + LAG_SECONDS ? [`${name} is read up to block ${cursor.block}, ${age} s ago`] : [];
+  });
+}
+
+/** Answers routes, each within the limits of its cost. */
+class RouteDispatcher {
+  private readonly shared = new Map<string, Promise<unknown>>();
+  /** Client of each request that waits for others' servers. */
+  private readonly waiting: string[] = [];
+
+  constructor(
+    private readonly indexer: Indexer,
+    private readonly closing: AbortSignal,
+    private readonly log: Log,
+  ) {}
+
+  async handler(route: Route, request: FastifyRequest, reply: FastifyReply): Promise<unknown> {
+    const given = { ...(request.query as Record<string, unknown>), ...(request.params as Record<string, unknown>) };
+    if (isList(route) && given.format === "csv") return this.csv(route, given, request, reply);
+    const handler = (): Promise<unknown> => route.handler(this.indexer, given, this.closing);
+    if (route.cost === "live") return handler();
+    if (route.cost === "remote") return this.remote(request, handler);
+    if (route.cost === "shared") return Object.keys(given).length === 0 ? this.share(route.path, handler) : handler();
+    const cursors = await this.indexer.store.factsUnder("cursor");
+    const tag = `"${[...cursors].map(([chain, { block, time }]) => `${chain}-${block}-${time}`).join(".")}"`;
+    if (request.headers["if-none-match"] === tag) return reply.header("etag", tag).status(304).send();
+    const body = await handler();
+    return reply.header("etag", tag).send(body);
+  }
+
+  async remote(request: FastifyRequest, ask: (signal: AbortSignal) => Promise<unknown>): Promise<unknown> {
+    const { waiting } = this;
+    const client = clientIp(request.ip);
+    if (
+      waiting.length >= MAX_REMOTE.all ||
+      waiting.filter((each) => each === client).length >= MAX_REMOTE.perIp
+    ) {
+      throw new HttpError(503, "BUSY", "too many requests wait for the chains: try again");
+    }
+    waiting.push(client);
+    try {
+      return await ask(this.closing);
+    } catch (error) {
+      if (!isRetriable(error) && !this.closing.aborted) throw error;
+      // The error names the operator's endpoints.
+      this.log.debug({ error }, "request to a chain failed");
+      throw new HttpError(503, "RPC_UNAVAILABLE", "no endpoint of the chain answers this request: try again");
+    } finally {
+      waiting.splice(waiting.indexOf(client), 1);
+    }
+  }
+
+  private share(path: string, handler: () => Promise<unknown>): Promise<unknown> {
+    const forget = (): void => void setTimeout(() => this.shared.delete(path), this.indexer.config.pollMs).unref();
+    const shared = this.shared.get(path) ?? handler().finally(forget);
+    this.shared.set(path, shared);
+    return shared;
+  }
+
+  private async csv(
+    route: Route,
+    { format: _format, ...given }: Record<string, unknown>,
+    request: FastifyRequest,
+    reply: FastifyReply,
+  ) {
+    const rows: object[] = [];
+    let { before } = given;
+    for (let pages = 0; pages < CSV_PAGES && (pages === 0 || before !== undefined); pages++) {
+      const page = (await route.handler(this.indexer, { ...given, before, limit: "100" }, this.closing)) as Page<object>;
+      rows.push(...page.rows);
+      before = page.next;
+    }
+    if (before !== undefined) {
+      reply.header(
+        "link",
+        `<?${new URLSearchParams({ ...(request.query as object), before: String(before) })}>; rel="next"`,
+      );
+    }
+    reply.header("content-disposition", `attachment; filename="${route.path.split("/").at(-1)}.csv"`);
+    return reply.type("text/csv; charset=utf-8").send(csvOf(rows));
+  }
+}

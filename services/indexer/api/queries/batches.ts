@@ -1,0 +1,53 @@
+import type { NamedEvent } from "../../../../protocol/api/indexedEvents";
+import type { IndexedBatch, IndexedLeaf } from "../../../../protocol/api/indexerApi";
+import { ONLY } from "../../facts";
+import type { IndexerStore } from "../../indexerStore";
+import { eventsNamed } from "./events";
+
+/** Describes the batches of `BatchPosted` events. */
+export async function batchesOf(
+  store: IndexerStore,
+  postings: readonly NamedEvent<"BatchPosted">[],
+): Promise<IndexedBatch[]> {
+  const hashes = postings.map(({ args }) => args.batchHash);
+  // The cursor first: each fraud proof up to it is read below.
+  const cursor = await store.fact("cursor", postings[0]?.chainId ?? "");
+  const [certificates, executions, frauds, rollup] = await Promise.all([
+    store.facts("certified", hashes),
+    store.facts("execution", hashes),
+    store.factsUnder("fraud"),
+    store.fact("rollup", ONLY),
+  ]);
+  return postings.map(({ key, args, block, time, transaction }) => {
+    const [number, hash] = [Number(args.number), args.batchHash];
+    const [certified, execution] = [certificates.get(hash), executions.get(hash)];
+    const finalAt = rollup && time + rollup.challengeSeconds;
+    const statusOf = (): IndexedBatch["status"] => {
+      if ([...frauds].some(([provenAt, first]) => provenAt > key && first <= number)) return "dropped";
+      if (execution?.falseSegment !== undefined) return "false";
+      if (finalAt !== undefined && finalAt <= (cursor?.time ?? 0)) return "final";
+      return certified === undefined ? "posted" : "certified";
+    };
+    return { number, hash, status: statusOf(), posted: { block, time, transaction }, finalAt, certified, execution };
+  });
+}
+
+/** Finds a batch by its hash, or the last one that was posted with a number. */
+export async function findBatch(store: IndexerStore, id: string): Promise<IndexedBatch | undefined> {
+  const [posting] = (await eventsNamed(store, "BatchPosted", { limit: 1 }, `batch:${id}`)).rows;
+  return posting && (await batchesOf(store, [posting]))[0];
+}
+
+/** Reads leaves by a condition, each with its payment on layer 1. */
+export async function leavesWhere(
+  store: IndexerStore,
+  condition: string,
+  values: readonly (string | number)[],
+): Promise<IndexedLeaf[]> {
+  const leaves = await store.bodies<IndexedLeaf>(`select body from indexer_leaves where ${condition}`, values);
+  const claims = await store.facts(
+    "claim",
+    leaves.map(({ index }) => `${index}`),
+  );
+  return leaves.map((leaf) => ({ ...leaf, claimed: claims.get(`${leaf.index}`) }));
+}

@@ -1,0 +1,169 @@
+import { ZeroHash } from "ethers";
+import { BRIDGED_ITEMS } from "../../../../protocol/abi/bridgedItems";
+import { GATEWAY } from "../../../../protocol/abi/gateway";
+import { LOCKBOX } from "../../../../protocol/abi/lockbox";
+import { QSC } from "../../../../protocol/abi/qsc";
+import { CONTRACT_ERRORS } from "../../../../protocol/contractErrors/all";
+import type {
+  DeliveryCall,
+  Diagnosis,
+  IndexedMessage,
+  SignedHeader,
+  WholeMessage,
+} from "../../../../protocol/api/indexerApi";
+import { headerOf, packMessage, recordOf } from "../../../../protocol/api/indexedMessage";
+import { interoperableAddress } from "../../../../protocol/crosschain/message";
+import { quorumProof } from "../../../../protocol/crosschain/quorum";
+import { ContractRevert } from "../../../../runtime/errors";
+import { HttpError } from "../../../../runtime/http/httpError";
+import {
+  DEFAULT_LIMITS,
+  batchesOf,
+  deliveryOf,
+  type Backlog,
+} from "../../../../relayer/cassini/deliverer/deliveryPlan";
+import { toQuantity } from "../../../../runtime/chain/endpoints/quantity";
+import { laneId } from "../../facts";
+import { leavesOf, resultsOf } from "./messages";
+import { chainOf, type Indexer } from "../route";
+import { openLeg, publishedHeader, signaturesOf, type Leg } from "./signatures";
+
+/** Messages in a delivery that a person sends. */
+const MAX_MESSAGES = 32;
+const REASON_CHARACTERS = 200;
+
+type Waiting = Omit<NonNullable<Diagnosis["waiting"]>, "leg"> & { readonly signed?: SignedHeader };
+
+const proofOf = ({ members, signatures }: SignedHeader) =>
+  quorumProof(members, new Map(signatures.map(({ signer, signature }) => [signer, signature])));
+
+/** Finds the first obstacle on a leg. */
+async function obstacleOf(indexer: Indexer, leg: Leg, signal: AbortSignal): Promise<Waiting> {
+  const { store } = indexer;
+  const { from, to } = leg;
+  const [near, far, here, there, accepted] = await Promise.all([
+    store.fact("lane", laneId(from, to)),
+    store.fact("lane", laneId(to, from)),
+    store.fact("cursor", from),
+    store.fact("cursor", to),
+    store.fact("epoch", `${to}:current`),
+  ]);
+  if (!near || !far || !here || !there) return { reason: "NOT_INDEXED", chainId: to };
+  if (far.pausedSince !== undefined) return { reason: "LANE_PAUSED", chainId: to, since: far.pausedSince };
+  if (accepted === undefined || accepted.validUntil < there.time)
+    return { reason: "EPOCH_OVER", chainId: to, since: accepted?.validUntil };
+  // A header names the epoch of its source, so the first one that the target accepts may be later than the message.
+  const shared = await store.fact("epoch", `${from}:${accepted.epoch}`);
+  const block = Math.max(leg.block, shared?.block ?? 0);
+  if (here.block < Math.ceil(block / near.cadence) * near.cadence) return { reason: "HEADER_NOT_DUE", chainId: from };
+  const signed = await publishedHeader(indexer, { ...leg, block }, signal);
+  if (signed === "unavailable") return { reason: "SIGNERS_UNAVAILABLE", chainId: from };
+  if (signed === undefined) return { reason: "SIGNATURES_MISSING", chainId: from };
+  const epoch = Number(signed.header.epoch);
+  if (epoch !== accepted.epoch) return { reason: "EPOCH_BEHIND", chainId: epoch > accepted.epoch ? to : from, signed };
+  return proofOf(signed)
+    ? { reason: "NOT_CARRIED", chainId: to, signed }
+    : { reason: "SIGNATURES_MISSING", chainId: from, signed };
+}
+
+/** Says why a message or its result waits, who signed for it, and whether its recipient would take it. */
+export async function diagnose(indexer: Indexer, message: WholeMessage, signal: AbortSignal): Promise<Diagnosis> {
+  const { status, source, target, deadline, delivered, reclaimable } = message;
+  if (status === "seen") return { waiting: { leg: "message", reason: "NOT_FINAL", chainId: source }, isExpired: false };
+  const leg = openLeg(message);
+  const cursor = await indexer.store.fact("cursor", target);
+  const isOpen = status === "sent" || status === "failed";
+  const [obstacle, revert] = await Promise.all([
+    leg && obstacleOf(indexer, leg, signal),
+    cursor && isOpen ? simulate(indexer, message, signal) : undefined,
+  ]);
+  const lastAttempt = (reclaimable ? delivered?.time : undefined) ?? cursor?.time ?? 0;
+  return {
+    waiting: leg &&
+      obstacle && { leg: leg.leg, reason: obstacle.reason, chainId: obstacle.chainId, since: obstacle.since },
+    isExpired: isOpen && deadline !== 0 && lastAttempt > deadline,
+    revert,
+    signed:
+      (leg?.leg === "message" ? obstacle?.signed : undefined) ??
+      (cursor && (await signaturesOf(indexer, message, signal))),
+  };
+}
+
+/** Calls the recipient as its gateway would; undefined if it accepts, or if no endpoint answers. */
+async function simulate(
+  indexer: Indexer,
+  { id, source, target, sender, recipient, payload, gasLimit }: WholeMessage,
+  signal: AbortSignal,
+) {
+  const chain = chainOf(indexer, target);
+  const data = QSC.encodeFunctionData("receiveMessage", [id, interoperableAddress(BigInt(source), sender), payload]);
+  // A call pays for its transaction and its data too, at most 40 gas a byte.
+  const gas = toQuantity(BigInt(gasLimit + 21_000 + 20 * data.length));
+  try {
+    const response = await chain.ask("eth_call", [{ from: chain.gateway, to: recipient, data, gas }, "latest"], signal);
+    return String(response).startsWith(data.slice(0, 10).padEnd(66, "0"))
+      ? undefined
+      : "it is not a contract that takes messages";
+  } catch (error) {
+    if (error instanceof ContractRevert) return reasonOf(error.data);
+    return /out ?of ?gas/i.test(String(error)) ? "it needs more gas than the message gives it" : undefined;
+  }
+}
+
+function reasonOf(data: string): string {
+  try {
+    const error = QSC.parseError(data) ?? LOCKBOX.parseError(data) ?? BRIDGED_ITEMS.parseError(data);
+    if (error === null) return `it reverts with ${data.slice(0, 10)}`;
+    return (
+      CONTRACT_ERRORS[error.name]?.[0] ??
+      `it reverts with ${error.name}(${error.args.join(", ").slice(0, REASON_CHARACTERS)})`
+    );
+  } catch {
+    return "it reverts without a reason";
+  }
+}
+
+/** Builds the transaction that carries a message or its result, after all that wait before it. */
+export async function deliveryCall(
+  indexer: Indexer,
+  message: IndexedMessage,
+  payout: string,
+  signal: AbortSignal,
+): Promise<DeliveryCall> {
+  const leg = message.status === "seen" ? undefined : openLeg(message);
+  const { reason = "nothing waits", signed } = (leg && (await obstacleOf(indexer, leg, signal))) ?? {};
+  const proof = signed && proofOf(signed);
+  const rejection = (why: string): HttpError =>
+    new HttpError(409, "NOT_DELIVERABLE", `nothing can be delivered now: ${why}`);
+  if (reason !== "NOT_CARRIED" || !leg || !signed || !proof) throw rejection(reason);
+  const header = headerOf(signed.header);
+  const waiting = await backlogOf(indexer, leg, Number(leg.leg === "message" ? header.toSeq : header.ackSeq));
+  const backlog = waiting && { ...waiting, proven: { header, proof, digest: "", quorum: "" } };
+  const batch = backlog && batchesOf(backlog, DEFAULT_LIMITS)[0];
+  if (!backlog || !batch) throw rejection("the signed block is not indexed yet");
+  const data = GATEWAY.encodeFunctionData("deliver", [deliveryOf(backlog, batch, payout)]);
+  return { chainId: leg.to, to: chainOf(indexer, leg.to).gateway, data, ...batch, gas: `${batch.gas}` };
+}
+
+async function backlogOf(
+  { store }: Indexer,
+  { leg, from, to }: Leg,
+  last: number,
+): Promise<Omit<Backlog, "proven"> | undefined> {
+  const { received = 0, acknowledged = 0 } = (await store.fact("lane", laneId(to, from))) ?? {};
+  if (leg === "result") {
+    const { records = [] } = (await resultsOf(store, laneId(to, from), acknowledged + 1, last)) ?? {};
+    const results = records.map((record) => ({ ...recordOf(record), block: BigInt(record.block) }));
+    return records.at(-1)?.last === last ? { accBefore: ZeroHash, leaves: [], messages: [], results } : undefined;
+  }
+  const found = await leavesOf(store, laneId(from, to), received + 1, last);
+  if (found?.leaves.length !== last - received) return undefined;
+  const text = `select body, payload from indexer_messages where lane = ? and seq > ? and seq <= ? order by seq limit ${MAX_MESSAGES}`;
+  const rows = await store.query<Record<"body" | "payload", string>>(text, [laneId(from, to), received, last]);
+  const messages = rows.map(({ body, payload }) => ({ ...(JSON.parse(body) as IndexedMessage), payload }));
+  return {
+    ...found,
+    results: [],
+    messages: messages.map((each) => ({ packed: packMessage(each), block: BigInt(each.sent.block) })),
+  };
+}

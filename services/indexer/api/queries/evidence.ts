@@ -1,0 +1,48 @@
+import type { Anchor, Evidence, IndexedMessage } from "../../../../protocol/api/indexerApi";
+import { CHECKPOINT_INTERVAL } from "../../../../protocol/api/indexedMessage";
+import { MAX_BATCH } from "../../../../protocol/crosschain/message";
+import { quorumOf } from "../../../../protocol/crosschain/quorum";
+import type { ChainSource } from "../../chains/chainSource";
+import { laneId } from "../../facts";
+import { leavesOf, resultsOf } from "./messages";
+import { chainOf, known, type Indexer } from "../route";
+import { signaturesOf } from "./signatures";
+
+/** Blocks after its announcement by which a validator set votes. */
+const HANDOVER_BLOCKS = 200;
+
+/** Names the last indexed block of a chain, and the newest validator set that leads to it. */
+export async function anchorOf({ store, home }: Indexer, chain: ChainSource, signal: AbortSignal): Promise<Anchor> {
+  const { chainId, name, epochLength } = chain.config;
+  const { block } = known(await store.fact("cursor", chainId), `block of ${name} yet`);
+  const anchor = { chainId, name, gateway: chain.gateway, block, hasRegistry: chain === home };
+  if (epochLength === undefined) return anchor;
+  const number = Math.max(0, Math.floor((block - Math.min(HANDOVER_BLOCKS, epochLength)) / epochLength) * epochLength);
+  return { ...anchor, votes: { epochLength, number, hash: (await chain.reader.block(BigInt(number), signal)).hash } };
+}
+
+/** Collects the hashes that lead from a message and its result to values that the gateways store today. */
+export async function evidenceOf(indexer: Indexer, message: IndexedMessage, signal: AbortSignal): Promise<Evidence> {
+  const { seq } = message;
+  const lane = laneId(message.source, message.target);
+  const found = await signaturesOf(indexer, message, signal);
+  const signed = found && found.signatures.length >= quorumOf(found.members.length) ? found : undefined;
+  // Blocks first: what is read after them reaches at least as far.
+  const source = await anchorOf(indexer, chainOf(indexer, message.source), signal);
+  const target = await anchorOf(indexer, chainOf(indexer, message.target), signal);
+  const checkpoint = Math.ceil(seq / CHECKPOINT_INTERVAL) * CHECKPOINT_INTERVAL;
+  const signedUpTo = Number(signed?.header.toSeq ?? 0);
+  const { accBefore, leaves } = known(
+    await leavesOf(indexer.store, lane, seq, Math.max(checkpoint, signedUpTo)),
+    "final block with this message",
+  );
+  const results = await resultsOf(indexer.store, lane, seq, checkpoint + MAX_BATCH - 1);
+  return {
+    ...{ source, target, accBefore, leavesAfter: leaves.slice(1) },
+    signed: seq + leaves.length > signedUpTo ? signed : undefined,
+    results: results && {
+      ...results,
+      records: results.records.map(({ first, last, failures, payout }) => ({ first, last, failures, payout })),
+    },
+  };
+}

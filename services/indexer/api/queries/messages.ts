@@ -1,0 +1,139 @@
+import type { GatewayAbi } from "../../../../protocol/abi/gateway";
+import type { EventName } from "../../../../protocol/contractAbi";
+import type {
+  IndexedDelivery,
+  IndexedLane,
+  IndexedMessage,
+  Page,
+  WholeMessage,
+} from "../../../../protocol/api/indexerApi";
+import { hasFailed, partsOfId } from "../../../../protocol/api/indexedMessage";
+import { laneId, sortable, type LaneEnd } from "../../facts";
+import type { IndexerStore } from "../../indexerStore";
+import { paged, type Indexer, type Paging } from "../route";
+
+const HOURS = 24;
+
+interface MessageRow {
+  readonly key: string;
+  readonly body: string;
+  readonly delivered: string | null;
+  readonly acknowledged: string | null;
+}
+
+const deliveryColumn = (leg: string): string =>
+  `(select body from indexer_deliveries d where d.lane = m.lane and d.leg = '${leg}' and d.seq >= m.seq order by d.seq limit 1)`;
+const COLUMNS = `key, body, ${deliveryColumn("message")} as delivered, ${deliveryColumn("result")} as acknowledged`;
+
+/** Adds the progress to stored messages. It is never stored with them, so chains may be read in any order. */
+async function withProgress(store: IndexerStore, rows: readonly MessageRow[]): Promise<IndexedMessage[]> {
+  const parse = (body: string | null) => (body === null ? undefined : (JSON.parse(body) as IndexedDelivery));
+  const messages = rows.map((row) => ({
+    ...(JSON.parse(row.body) as IndexedMessage),
+    delivered: parse(row.delivered),
+    acknowledged: parse(row.acknowledged),
+  }));
+  const facts = await store.facts(
+    "message",
+    messages.map(({ id }) => id),
+  );
+  return messages.map((stored) => {
+    const message = { ...stored, ...facts.get(stored.id) };
+    return { ...message, status: statusOf(message) };
+  });
+}
+
+function statusOf({
+  seq,
+  acknowledged,
+  delivered = acknowledged,
+  retried,
+  reclaimed,
+}: IndexedMessage): IndexedMessage["status"] {
+  if (reclaimed !== undefined) return "reclaimed";
+  if (retried !== undefined) return "retried";
+  if (delivered === undefined) return "sent";
+  return hasFailed(delivered, seq) ? "failed" : "executed";
+}
+
+/** Lists the messages of an address, of a lane, or all, newest first. */
+export async function messagesOf(
+  store: IndexerStore,
+  {
+    lane,
+    address,
+    before = "~",
+    limit,
+  }: Paging & { readonly lane?: string | undefined; readonly address?: string | undefined },
+): Promise<Page<IndexedMessage>> {
+  const page = `key < ? order by key desc limit ${limit + 1}`;
+  const ofAddress = `key in (select key from indexer_subjects where subject = ? and name = '${"MessageSent" satisfies EventName<GatewayAbi>}' and ${page}) order by key desc`;
+  const [where, ...values] =
+    address !== undefined ? [ofAddress, address] : lane !== undefined ? [`lane = ? and ${page}`, lane] : [page];
+  const found = await store.query<MessageRow>(`select ${COLUMNS} from indexer_messages m where ${where}`, [
+    ...values,
+    before,
+  ]);
+  const { rows, next } = paged(found, limit, ({ key }) => key);
+  return { rows: await withProgress(store, rows), next };
+}
+
+export async function messageAt(store: IndexerStore, lane: string, seq: number): Promise<WholeMessage | undefined> {
+  if (!Number.isSafeInteger(seq)) return undefined;
+  const text = `select ${COLUMNS}, payload from indexer_messages m where lane = ? and seq = ?`;
+  const [row] = await store.query<MessageRow & { readonly payload: string }>(text, [lane, seq]);
+  return row && { ...((await withProgress(store, [row]))[0] as IndexedMessage), payload: row.payload };
+}
+
+/** Finds a message, final or only seen. */
+export async function findMessage({ store, seen }: Indexer, id: string): Promise<WholeMessage | undefined> {
+  const { source, target, seq } = partsOfId(id);
+  const unconfirmed = seen().find((message) => message.id === id);
+  const stored = await messageAt(store, laneId(source, target), seq);
+  return stored?.id === id ? stored : unconfirmed;
+}
+
+/** Leaves of the messages `from` to `to`, and the accumulator before them. */
+export async function leavesOf(store: IndexerStore, lane: string, from: number, to: number) {
+  const text = "select leaf, acc_before from indexer_messages where lane = ? and seq >= ? and seq <= ? order by seq";
+  const rows = await store.query<Record<"leaf" | "acc_before", string>>(text, [lane, from, to]);
+  return rows[0] && { accBefore: rows[0].acc_before, leaves: rows.map(({ leaf }) => leaf) };
+}
+
+/** Deliveries whose last message is one of `from` to `to`, and the accumulator of the results before them. */
+export async function resultsOf(store: IndexerStore, lane: string, from: number, to: number) {
+  const text =
+    "select body, acc_before from indexer_deliveries where lane = ? and leg = 'message' and seq >= ? and seq <= ? order by seq";
+  const rows = await store.query<Record<"body" | "acc_before", string>>(text, [lane, from, to]);
+  return (
+    rows[0] && { accBefore: rows[0].acc_before, records: rows.map(({ body }) => JSON.parse(body) as IndexedDelivery) }
+  );
+}
+
+export async function lanesOf(store: IndexerStore): Promise<IndexedLane[]> {
+  const ends = await store.factsUnder("lane");
+  return Promise.all(
+    [...ends.values()].reverse().map((end) => laneOf(store, end, ends.get(laneId(end.remote, end.chainId)))),
+  );
+}
+
+async function laneOf(store: IndexerStore, near: LaneEnd, far: LaneEnd | undefined): Promise<IndexedLane> {
+  const { chainId: source, remote: target, sent, acknowledged, fee } = near;
+  const lane = laneId(source, target);
+  const time = (await store.fact("cursor", source))?.time ?? 0;
+  const ids = Array.from({ length: HOURS }, (_, at) => `${lane}:${Math.floor(time / 3_600) - HOURS + 1 + at}`);
+  const hours = await store.facts("hour", ids);
+  const [recent] = await store.query<{ seq: bigint }>(
+    "select seq from indexer_messages where lane = ? and key >= ? order by key limit 1",
+    [lane, sortable(time - 59, 9)],
+  );
+  return {
+    ...{ source, target, sent, acknowledged, fee },
+    delivered: Math.max(acknowledged, Math.min(sent, far?.received ?? 0)),
+    pausedSince: near.pausedSince ?? far?.pausedSince,
+    waitingSince: (await messageAt(store, lane, acknowledged + 1))?.sent.time,
+    lastDelivery: far?.lastDelivery,
+    lastMinute: recent === undefined ? 0 : sent - Number(recent.seq) + 1,
+    hours: ids.map((id) => hours.get(id) ?? 0),
+  };
+}

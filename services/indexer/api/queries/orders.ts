@@ -1,0 +1,143 @@
+import { ZeroAddress, recoverAddress, toBeHex } from "ethers";
+import type { ErrorName, EventName } from "../../../../protocol/contractAbi";
+import { MARKETPLACE, type MarketplaceAbi } from "../../../../protocol/abi/marketplace";
+import type { IndexedOrder } from "../../../../protocol/api/indexerApi";
+import { SIDE, orderHash, readOrderFile, marketOrderOf } from "../../../../protocol/game/marketOrder";
+import { ContractRevert } from "../../../../runtime/errors";
+import { HttpError } from "../../../../runtime/http/httpError";
+import { Changes } from "../../changes";
+import type { Facts } from "../../facts";
+import { chainTime, known, type Indexer } from "../route";
+
+/** Orders that are kept for one maker, and shown for one item. */
+export const MAX_ORDERS = { maker: 20, item: 10 } as const;
+/** Pages of an item's orders that one request searches for open ones. */
+const MAX_PAGES = 5;
+/** An order that ends sooner would be shown, and could not be bought. */
+const MIN_SECONDS = 300;
+/** Refusals that last for ever. */
+const ENDS: ReadonlySet<string> = new Set<ErrorName<MarketplaceAbi>>([
+  "OrderExpired",
+  "OrderIsCancelled",
+  "OrderExhausted",
+  "CounterMismatch",
+]);
+/** An account without code or key. */
+const TAKER = "0x000000000000000000000000000000000000dead";
+
+type Stored = Facts["order"];
+
+const idOf = ({ order, hash }: IndexedOrder): string => `${order.id}:${toBeHex(order.unitPrice, 16)}:${hash}`;
+
+/** Stores an order file that can be filled now. Throws BAD_ORDER and TOO_MANY_ORDERS. */
+export async function addOrder(indexer: Indexer, file: unknown, signal: AbortSignal): Promise<{ readonly hash: string }> {
+  const bad = (why: string): HttpError => new HttpError(400, "BAD_ORDER", why);
+  const given = readOrderFile(JSON.stringify(file));
+  if (given === undefined) throw bad("give an order's file, as the task market:list writes it");
+  if (given.order.side !== SIDE.ask || given.order.token !== ZeroAddress) throw bad("only asks for coins are kept");
+  if (given.order.taker !== ZeroAddress) throw bad("only orders that anybody may take are kept");
+  if (given.order.expiry < (await chainTime(indexer)) + MIN_SECONDS) throw bad("it expires too soon");
+  const fields = Object.entries(given.order).map(([name, value]) => [name, `${value}`.toLowerCase()]);
+  const order = { ...Object.fromEntries(fields), side: SIDE.ask } as IndexedOrder["order"];
+  const signed = { hash: orderHash(given.order, venueOf(indexer)), order, signature: given.signature.toLowerCase() };
+  if (!isSignedByKey(signed)) throw bad("its maker's key has not signed it");
+  const checkedAt = await lastChange(indexer, order.maker);
+  const rejection = await rejectionOf(indexer, signed, signal);
+  if (rejection !== undefined) throw bad(`the market would refuse it: ${rejection}`);
+  await ordersBy(indexer, order.maker, signal);
+  await indexer.store.write(async (store) => {
+    const made = await store.factsUnder("made", `${order.maker}:`);
+    if (made.size >= MAX_ORDERS.maker && !made.has(signed.hash))
+      throw new HttpError(409, "TOO_MANY_ORDERS", `a maker has ${MAX_ORDERS.maker} orders here: cancel one`);
+    await change(new Changes(), signed, { ...signed, checkedAt }).write(store);
+  });
+  return { hash: signed.hash };
+}
+
+/** Returns an item's cheapest orders that can be filled. */
+export async function ordersFor(indexer: Indexer, item: string, signal: AbortSignal): Promise<IndexedOrder[]> {
+  const text = `select body from indexer_facts where kind = 'order' and id > ? and id < ? order by id limit ${MAX_ORDERS.item}`;
+  const open: IndexedOrder[] = [];
+  for (let pages = 0, after = `${item}:`; pages < MAX_PAGES && open.length < MAX_ORDERS.item; pages++) {
+    const page = await indexer.store.bodies<Stored>(text, [after, `${item}:~`]);
+    open.push(...(await current(indexer, page, signal)).filter(({ isSuspended }) => !isSuspended).map(shown));
+    if (page.length < MAX_ORDERS.item) break;
+    after = idOf(page.at(-1) as Stored);
+  }
+  return open.slice(0, MAX_ORDERS.item);
+}
+
+export async function ordersBy(indexer: Indexer, maker: string, signal: AbortSignal): Promise<IndexedOrder[]> {
+  const ids = [...(await indexer.store.factsUnder("made", `${maker}:`)).values()];
+  return (await current(indexer, [...(await indexer.store.facts("order", ids)).values()], signal)).map(shown);
+}
+
+/**
+ * Drops the orders that have ended. One that is refused for now is suspended, since its maker must still be able to cancel
+ * it. The chain is asked only after a `lastChange`.
+ */
+async function current(indexer: Indexer, orders: readonly Stored[], signal: AbortSignal): Promise<Stored[]> {
+  const now = await chainTime(indexer);
+  const [changes, kept] = [new Changes(), [] as Stored[]];
+  let isChanged = false;
+  for (const stored of orders) {
+    const checkedAt = await lastChange(indexer, stored.order.maker);
+    const isExpired = BigInt(stored.order.expiry) <= now;
+    if (!isExpired && checkedAt === stored.checkedAt) {
+      kept.push(stored);
+      continue;
+    }
+    const rejection = isExpired ? undefined : await rejectionOf(indexer, stored, signal);
+    const next =
+      isExpired || ENDS.has(rejection ?? "") ? undefined : { ...stored, checkedAt, isSuspended: rejection !== undefined };
+    if (next !== undefined) kept.push(next);
+    isChanged = true;
+    change(changes, stored, next);
+  }
+  if (isChanged) await indexer.store.write((store) => changes.write(store));
+  return kept;
+}
+
+const shown = ({ hash, order, signature }: Stored): IndexedOrder => ({ hash, order, signature });
+
+/** Returns the key of the last event that can end an order: one that names its maker, or a new fee. */
+async function lastChange({ store }: Indexer, maker: string): Promise<string> {
+  const text = `select key from indexer_events where name = '${"FeeSet" satisfies EventName<MarketplaceAbi>}' order by key desc limit 1`;
+  const [[fee], named] = [await store.query<{ key: string }>(text), await store.lastChainEvent(maker)];
+  return fee !== undefined && fee.key > named ? fee.key : named;
+}
+
+/** False for a contract's signature (ERC-1271), which may hold in a simulation alone, or end without an event. */
+function isSignedByKey({ hash, order, signature }: IndexedOrder): boolean {
+  try {
+    return signature.length === 132 && recoverAddress(hash, signature).toLowerCase() === order.maker;
+  } catch {
+    return false;
+  }
+}
+
+function change(changes: Changes, signed: IndexedOrder, stored: Stored | undefined): Changes {
+  // A suspended order is outside its item's range of ids.
+  const id = `${stored?.isSuspended ? "-" : ""}${idOf(signed)}`;
+  for (const each of [idOf(signed), `-${idOf(signed)}`]) changes.set("order", each, each === id ? stored : undefined);
+  changes.set("made", `${signed.order.maker}:${signed.hash}`, stored && id);
+  return changes;
+}
+
+/** Simulates a purchase without its payment, which the market checks last. Returns any other error's name. */
+async function rejectionOf(indexer: Indexer, { order, signature }: IndexedOrder, signal: AbortSignal) {
+  const call = {
+    from: TAKER,
+    to: venueOf(indexer).market,
+    data: MARKETPLACE.encodeFunctionData("fill", [marketOrderOf(order), signature, 1]),
+  };
+  const error = await indexer.home?.ask("eth_call", [call, "latest"], signal).catch((thrown: unknown) => thrown);
+  if (!(error instanceof ContractRevert)) throw error;
+  const name = MARKETPLACE.errorName(error.data);
+  return name === "PaymentMismatch" ? undefined : (name ?? "its maker lacks the piece, or has not approved the market");
+}
+
+function venueOf({ home }: Indexer) {
+  const market = known(home?.config.contracts.Marketplace?.address, "market");
+  return { chainId: BigInt(home?.config.chainId ?? 0), market };
+}

@@ -1,0 +1,92 @@
+import type { Match } from "../../../../protocol/api/indexerApi";
+import { shownName } from "../../../../protocol/people/shownName";
+import { findBatch, leavesWhere } from "./batches";
+import { newestEvent, type EventFilter } from "./events";
+import { findMessage, messageAt } from "./messages";
+import { findName } from "./names";
+import type { Indexer } from "../route";
+
+const MAX_MATCHES = 25;
+const MAX_ADDRESSES = 5;
+/** Kinds by the word that may stand before a number. */
+const KINDS: Readonly<Record<string, Match["kind"]>> = {
+  batch: "batches",
+  table: "tables",
+  message: "messages",
+  game: "sessions",
+  item: "items",
+};
+
+/** Finds addresses that events name by their start. Each query skips all further rows of the last one. */
+async function addressesFrom({ store }: Indexer, start: string): Promise<Match[]> {
+  const found: Match[] = [];
+  const text = "select subject from indexer_subjects where subject > ? order by subject limit 1";
+  while (found.length < MAX_ADDRESSES) {
+    const [row] = await store.query<{ readonly subject: string }>(text, [found.at(-1)?.id ?? start]);
+    if (!row?.subject.startsWith(start)) break;
+    found.push({ kind: "addresses", id: row.subject, label: `Address ${row.subject}` });
+  }
+  return found;
+}
+
+/** Finds all that a text may mean: an address or its start, a hash, a number, or the name of an account, token or contract. */
+export async function search(indexer: Indexer, given: string): Promise<Match[]> {
+  const { store, chains } = indexer;
+  const text = given.toLowerCase();
+  // The link of a table has its leaf and a suffix.
+  const [, table] = /^(?:.*\/table\/)?(\d+)-\w+$/.exec(text) ?? [];
+  if (table !== undefined) return (await search(indexer, table)).filter(({ kind }) => kind === "tables");
+  const [, word = "", number] = /^(batch|table|message|game|item) +#?(\d+)$/.exec(text) ?? [];
+  if (number !== undefined) return (await search(indexer, number)).filter(({ kind }) => kind === KINDS[word]);
+  if (/^0x[0-9a-f]{4,39}$/.test(text)) return addressesFrom(indexer, text);
+  if (/^0x[0-9a-f]{40}$/.test(text)) return [{ kind: "addresses", id: text, label: "Address" }];
+  const found: Match[] = [];
+  const nameOf = (id: number): string =>
+    chains.find(({ config }) => config.chainId === id)?.config.name ?? `chain ${id}`;
+  const byEvent = async (filter: EventFilter, match: Match) => (await newestEvent(store, filter)) && found.push(match);
+  const isHash = /^0x[0-9a-f]{64}$/.test(text);
+  if (isHash) {
+    if (await findMessage(indexer, text)) found.push({ kind: "messages", id: text, label: "Message" });
+    await byEvent({ hash: text }, { kind: "transactions", id: text, label: "Transaction" });
+    await byEvent({ subject: `attestation:${text}` }, { kind: "attestations", id: text, label: "Record" });
+  }
+  if (isHash || /^\d{1,78}$/.test(text)) {
+    const batch = await findBatch(store, text);
+    if (batch) found.push({ kind: "batches", id: text, label: `Batch ${batch.number}` });
+    await byEvent(
+      { subject: `session:${text}` },
+      { kind: "sessions", id: text, label: `Game on layer ${isHash ? 2 : 1}` },
+    );
+    await byEvent({ subject: `item:${BigInt(text)}` }, { kind: "items", id: `${BigInt(text)}`, label: "Item" });
+  }
+  if (/^\d{1,15}$/.test(text)) {
+    for (const [lane, { chainId, remote }] of await store.factsUnder("lane")) {
+      const message = await messageAt(store, lane, Number(text));
+      if (message)
+        found.push({
+          kind: "messages",
+          id: message.id,
+          label: `Message ${text} from ${nameOf(chainId)} to ${nameOf(remote)}`,
+        });
+    }
+    const isTable = await byEvent({ subject: `table:${text}` }, { kind: "tables", id: text, label: `Table ${text}` });
+    const [leaf] = isTable ? [] : await leavesWhere(store, "leaf = ?", [Number(text)]);
+    if (leaf) found.push({ kind: "leaves", id: text, label: `${leaf.kind} ${text} on layer 2` });
+  } else if (!isHash) {
+    for (const { symbol, name, address, chainId } of (await store.factsUnder("token")).values()) {
+      if (`${symbol} ${name}`.toLowerCase().includes(text))
+        found.push({ kind: "addresses", id: address, label: `Token ${symbol} (${name}) on ${nameOf(chainId)}` });
+    }
+    for (const { config } of chains) {
+      for (const [name, { address }] of Object.entries(config.contracts)) {
+        // The vault holds all BNB of layer 2.
+        if (name.toLowerCase().includes(text) || (name === "RollupVault" && /^t?bnb$/.test(text)))
+          found.push({ kind: "addresses", id: address, label: `Contract ${name} on ${config.name}` });
+      }
+    }
+  }
+  // Anybody can buy the name of a token or contract, so accounts come last.
+  const { name = "", holder } = (await findName(indexer, given)) ?? {};
+  if (holder !== undefined) found.push({ kind: "addresses", id: holder, label: `Account ${shownName(name)}` });
+  return found.slice(0, MAX_MATCHES);
+}

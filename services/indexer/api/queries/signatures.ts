@@ -1,0 +1,203 @@
+import { GATEWAY } from "../../../../protocol/abi/gateway";
+import { ROLLUP } from "../../../../protocol/abi/rollup";
+import { quorumOf } from "../../../../protocol/crosschain/quorum";
+import { certificateDigest } from "../../../../protocol/layer2/batches/certificate";
+import { decodeDelivery } from "../../../../protocol/crosschain/delivery";
+import { headerDigest, type Header } from "../../../../protocol/crosschain/header";
+import { bytesToHex, hexToBytes } from "../../../../protocol/hex";
+import type {
+  Certifiers,
+  IndexedBatch,
+  IndexedMessage,
+  SignedHeader,
+  SignedRotation,
+} from "../../../../protocol/api/indexerApi";
+import { within } from "../../../../runtime/async/abort";
+import { toJson } from "../../../../runtime/json";
+import { HttpPeer } from "../../../../relayer/cassini/attestor/httpPeer";
+import { peerRequest } from "../../../../relayer/role/peerRequest";
+import { bytes, fields } from "../../../../runtime/chain/endpoints/quantity";
+import type { ChainSource } from "../../chains/chainSource";
+import { ONLY } from "../../facts";
+import { chainOf, known, type Indexer } from "../route";
+
+/** Time for relayers to answer; a silent one delays a diagnosis this long. */
+const PEER_MS = 2_000;
+/** Headers that are taken from each relayer, and those of all whose signatures are recovered. */
+const HEADERS = { ofPeer: 16, recovered: 3 } as const;
+const MAX_SIGNERS = 21;
+
+/** A message on its way out, or its result on its way home. */
+export interface Leg {
+  readonly leg: "message" | "result";
+  readonly from: number;
+  readonly to: number;
+  readonly seq: number;
+  /** Block of `from` in which it started. */
+  readonly block: number;
+}
+
+const outwardLeg = ({ source, target, seq, sent }: IndexedMessage): Leg => ({
+  leg: "message",
+  from: source,
+  to: target,
+  seq,
+  block: sent.block,
+});
+
+/** The leg that a message is on; undefined once its result is home. */
+export function openLeg(message: IndexedMessage): Leg | undefined {
+  const { source, target, seq, delivered, acknowledged } = message;
+  if (acknowledged !== undefined) return undefined;
+  return delivered === undefined
+    ? outwardLeg(message)
+    : { leg: "result", from: target, to: source, seq, block: delivered.block };
+}
+
+/** Returns the answers of all relayers that answer in time. */
+async function askPeers<Result>(
+  { config, store }: Indexer,
+  ask: (peer: HttpPeer, signal: AbortSignal) => Promise<Result>,
+  signal: AbortSignal,
+): Promise<Result[]> {
+  const validators = config.peers.fromRegistry ? ((await store.fact("validators", ONLY))?.validators ?? []) : [];
+  const registered = validators.filter(({ status }) => status === "active").map(({ endpoint }) => endpoint);
+  const request = peerRequest(config);
+  const peers = [...new Set([...config.peers.static, ...registered])].map(
+    (endpoint) => new HttpPeer(endpoint, request),
+  );
+  const responses = await Promise.allSettled(
+    peers.map((peer) => within(PEER_MS, signal, (limited) => ask(peer, limited))),
+  );
+  return responses.flatMap((response) => (response.status === "fulfilled" ? [response.value] : []));
+}
+
+/** Keeps one signature of each member. */
+export function ofMembers(
+  { crypto }: Indexer,
+  members: readonly string[],
+  digest: string,
+  signatures: readonly string[],
+): SignedHeader["signatures"] {
+  const bySigner = new Map(
+    signatures.map((each) => [
+      bytesToHex(crypto.recover(hexToBytes(digest), hexToBytes(each)) ?? new Uint8Array()),
+      each,
+    ]),
+  );
+  return members.flatMap((signer) => {
+    const signature = bySigner.get(signer);
+    return signature === undefined ? [] : [{ signer, signature }];
+  });
+}
+
+async function signedHeader(
+  indexer: Indexer,
+  { from, to }: Leg,
+  header: Header,
+  signatures: readonly string[],
+): Promise<SignedHeader> {
+  const members = (await indexer.store.fact("epoch", `${from}:${header.epoch}`))?.signers ?? [];
+  const digest = headerDigest(header, { chainId: BigInt(to), gateway: chainOf(indexer, to).gateway });
+  return { header: toJson(header), members, signatures: ofMembers(indexer, members, digest, signatures) };
+}
+
+const covers = ({ leg, from, seq }: Leg, header: Header): boolean =>
+  Number(header.source) === from && (leg === "message" ? header.toSeq : header.ackSeq) >= seq;
+
+/** Finds the header with the most published signatures that carries a leg; "unavailable" if no relayer answers. */
+export async function publishedHeader(
+  indexer: Indexer,
+  leg: Leg,
+  signal: AbortSignal,
+): Promise<SignedHeader | "unavailable" | undefined> {
+  const query = { source: BigInt(leg.from), target: BigInt(leg.to), after: BigInt(leg.block - 1), waitMs: 0 };
+  const responses = await askPeers(indexer, (peer, limited) => peer.attestations(query, limited), signal);
+  if (responses.length === 0) return "unavailable";
+  const groups = new Map<string, { readonly header: Header; readonly byPeer: Map<number, string> }>();
+  for (const [peer, attestations] of responses.entries()) {
+    for (const { header, signature } of attestations
+      .filter((each) => covers(leg, each.header))
+      .slice(0, HEADERS.ofPeer)) {
+      const key = Object.values(header).join();
+      groups.set(key, { header, byPeer: (groups.get(key)?.byPeer ?? new Map<number, string>()).set(peer, signature) });
+    }
+  }
+  const likely = [...groups.values()].sort((a, b) => b.byPeer.size - a.byPeer.size).slice(0, HEADERS.recovered);
+  const signed = await Promise.all(
+    likely.map(({ header, byPeer }) => signedHeader(indexer, leg, header, [...byPeer.values()])),
+  );
+  return signed
+    .filter(({ signatures }) => signatures.length > 0)
+    .sort((a, b) => b.signatures.length - a.signatures.length)[0];
+}
+
+/** Reads the input of a transaction, by the word of one endpoint. */
+export async function inputOf(chain: ChainSource, transaction: string, signal: AbortSignal): Promise<string> {
+  return bytes(
+    fields(await chain.ask("eth_getTransactionByHash", [transaction], signal), "transaction").input,
+    "input",
+  );
+}
+
+const split = (signatures: string): string[] =>
+  (signatures.slice(2).match(/.{128}/g) ?? []).slice(0, MAX_SIGNERS).map((each) => `0x${each}`);
+
+/** Finds the signatures for a message: in its delivery, or else at the relayers. */
+export async function signaturesOf(
+  indexer: Indexer,
+  message: IndexedMessage,
+  signal: AbortSignal,
+): Promise<SignedHeader | undefined> {
+  const leg = outwardLeg(message);
+  const carried = async (transaction: string): Promise<SignedHeader | undefined> => {
+    const input = await inputOf(chainOf(indexer, leg.to), transaction, signal);
+    const { header, signatures } = decodeDelivery(GATEWAY.decodeFunctionData("deliver", input)[0]);
+    const signed = await signedHeader(indexer, leg, header, split(signatures));
+    return covers(leg, header) && signed.signatures.length >= quorumOf(Math.max(1, signed.members.length))
+      ? signed
+      : undefined;
+  };
+  // A contract may have delivered, and nodes forget old transactions.
+  const found =
+    (message.delivered && (await carried(message.delivered.transaction).catch(() => undefined))) ??
+    (await publishedHeader(indexer, leg, signal));
+  return found === "unavailable" ? undefined : found;
+}
+
+/** Recovers the signers of a batch's certificate from its transaction. */
+export async function certifiersOf(
+  indexer: Indexer,
+  { hash, number, certified }: IndexedBatch,
+  signal: AbortSignal,
+): Promise<Certifiers> {
+  const home = known(indexer.home, "rollup");
+  const { chainId, contracts } = home.config;
+  const { epoch, transaction } = known(certified, "certificate of this batch");
+  const members = (await indexer.store.fact("epoch", `${chainId}:${epoch}`))?.signers ?? [];
+  const call = ROLLUP.parseTransaction({ data: await inputOf(home, transaction, signal) });
+  const signatures = known(
+    call?.name === "certify" ? call.args[3] : undefined,
+    "signatures of a certificate that a contract sent",
+  );
+  const target = { chainId: BigInt(chainId), rollup: known(contracts.Rollup, "rollup").address };
+  const digest = certificateDigest({ batchHash: hash, number: BigInt(number), epoch: BigInt(epoch) }, target);
+  return { members, signers: ofMembers(indexer, members, digest, split(signatures)).map(({ signer }) => signer) };
+}
+
+/** Returns an epoch of the registry with the signatures that relayers published for a chain's gateway, unverified. */
+export async function rotationOf(
+  indexer: Indexer,
+  chainId: number,
+  epoch: number,
+  signal: AbortSignal,
+): Promise<SignedRotation> {
+  const authority = (indexer.home ?? chainOf(indexer, chainId)).config.chainId;
+  const { validUntil, signers } = known(await indexer.store.fact("epoch", `${authority}:${epoch}`), `epoch ${epoch}`);
+  const query = { target: BigInt(chainId), afterEpoch: BigInt(epoch - 1) };
+  const responses = await askPeers(indexer, (peer, limited) => peer.rotations(query, limited), signal);
+  const signatures = responses.flatMap(
+    (response) => response.find(({ rotation }) => Number(rotation.epoch) === epoch)?.signature ?? [],
+  );
+  return { epoch, validUntil, signers, signatures };
+}

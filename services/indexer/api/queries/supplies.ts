@@ -1,0 +1,82 @@
+import type { Supply } from "../../../../protocol/api/indexerApi";
+import { partsOfId } from "../../../../protocol/api/indexedMessage";
+import { laneId, type Facts, type Token } from "../../facts";
+import type { IndexerStore } from "../../indexerStore";
+
+/** Largest difference between the clocks of two chains. */
+const SKEW_SECONDS = 60;
+/** Unmatched arrivals that are judged. More occur while one chain is read far ahead of another. */
+const MAX_ARRIVALS = 5_000;
+
+const sum = (amounts: readonly string[]): bigint => amounts.reduce((total, amount) => total + BigInt(amount), 0n);
+
+/**
+ * Balances each token over all chains: issued and locked = supplies + on the way. An amount stops being on the way only
+ * by an arrival with its message id, so a mint without a departure does not balance.
+ */
+export async function suppliesOf(store: IndexerStore): Promise<Supply[]> {
+  // One statement, so that all figures are of the same moment.
+  const rows = await store.query<Record<"kind" | "id" | "body", string>>(
+    `select * from indexer_facts where kind in ('token', 'cursor', 'lane')
+     union all select * from (select * from indexer_facts where kind = 'arrival' limit ${MAX_ARRIVALS}) arrivals`,
+  );
+  const factsOf = <Kind extends keyof Facts>(wanted: Kind) =>
+    new Map(rows.filter(({ kind }) => kind === wanted).map(({ id, body }) => [id, JSON.parse(body) as Facts[Kind]]));
+  const [tokens, cursors, lanes, arrivals] = [factsOf("token"), factsOf("cursor"), factsOf("lane"), factsOf("arrival")];
+  const unread = [...arrivals].filter(([id, { time }]) => {
+    const { source, target, seq } = partsOfId(id);
+    return (
+      seq > (lanes.get(laneId(source, target))?.sent ?? 0) &&
+      (cursors.get(`${source}`)?.time ?? 0) < time + SKEW_SECONDS
+    );
+  });
+  const unreadIds = new Set(unread.map(([id]) => id));
+  const unmatched = [...arrivals].flatMap(([id, arrival]) => (unreadIds.has(id) ? [] : [arrival]));
+  return familiesOf(tokens).map((ids): Supply => {
+    const family = ids.map((id) => tokens.get(id) as Token);
+    const { symbol, name, decimals } = family.find(({ contract }) => contract !== "Lockbox") ?? (family[0] as Token);
+    const total = (part: "backing" | "supply" | "onTheWay"): bigint => sum(family.map((token) => token[part]));
+    const early = sum(unread.flatMap(([, { token, amount }]) => (ids.includes(token) ? [amount] : [])));
+    const excess = total("supply") + total("onTheWay") - early - total("backing");
+    const isWhole =
+      family.every(({ links }) => links.every((link) => tokens.has(link))) &&
+      (excess === 0n || arrivals.size < MAX_ARRIVALS);
+    const forgedAt = unmatched.flatMap(({ token, time }) => (ids.includes(token) ? [time] : []));
+    return {
+      ...{
+        symbol,
+        name,
+        decimals,
+        backing: `${total("backing")}`,
+        onTheWay: `${total("onTheWay")}`,
+        early: `${early}`,
+        excess: `${excess}`,
+      },
+      contracts: family.map(({ chainId, address, contract, backing, supply, pausedSince }) => ({
+        chainId,
+        address,
+        isLockbox: contract === "Lockbox",
+        backing,
+        supply,
+        pausedSince,
+      })),
+      unbalancedSince: isWhole && excess !== 0n && forgedAt.length > 0 ? Math.min(...forgedAt) : undefined,
+      verdict: !isWhole ? "unknown" : excess === 0n ? "balanced" : "unbalanced",
+    };
+  });
+}
+
+/** Groups tokens that are linked to each other. A link from one side alone, which any issuer can make, joins nothing. */
+function familiesOf(tokens: ReadonlyMap<string, Token>): string[][] {
+  const left = new Set([...tokens.keys()].sort());
+  const families: string[][] = [];
+  for (const first of left) {
+    const family = new Set([first]);
+    for (const id of family) {
+      left.delete(id);
+      for (const link of tokens.get(id)?.links ?? []) if (tokens.get(link)?.links.includes(id)) family.add(link);
+    }
+    families.push([...family]);
+  }
+  return families;
+}

@@ -1,0 +1,114 @@
+import * as z from "zod";
+import type { Page, WholeMessage } from "../../../protocol/api/indexerApi";
+import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
+import { HttpError, notFound, parseRequest } from "../../../runtime/http/httpError";
+import type { Clock } from "../../../runtime/ports";
+import type { ChainSource } from "../chains/chainSource";
+import type { IndexerConfig } from "../indexerConfig";
+import type { IndexerStore } from "../indexerStore";
+
+/** Everything that routes answer from. */
+export interface Indexer {
+  readonly config: IndexerConfig;
+  readonly store: IndexerStore;
+  readonly chains: readonly ChainSource[];
+  /** The chain with the validator registry and the rollup. */
+  readonly home: ChainSource | undefined;
+  readonly clock: Clock;
+  readonly crypto: LedgerCrypto;
+  readonly seen: () => readonly WholeMessage[];
+}
+
+interface Definition<Input extends z.ZodRawShape, Output extends z.ZodType> {
+  readonly path: string;
+  readonly summary: string;
+  /**
+   * - `stored`: the answer changes only with the cursors, which are its ETag.
+   * - `live`: it changes at any time.
+   * - `shared`: it takes many queries, so all clients share it for one poll.
+   * - `remote`: it asks endpoints or relayers, so few run at once.
+   */
+  readonly cost: "stored" | "live" | "shared" | "remote";
+  /** Parameters of path and query. */
+  readonly input: Input;
+  readonly output: Output;
+  readonly handler: (
+    indexer: Indexer,
+    input: z.output<z.ZodObject<Input>>,
+    signal: AbortSignal,
+  ) => Promise<z.output<Output>>;
+}
+
+export type Route = Definition<z.ZodRawShape, z.ZodType>;
+
+/** Defines a GET route whose parameters are checked and whose answer has the type of its schema. */
+export function route<Input extends z.ZodRawShape, Output extends z.ZodType>(
+  definition: Definition<Input, Output>,
+): Route {
+  const schema = z.strictObject(definition.input);
+  return {
+    ...definition,
+    handler: async (indexer, given, signal) => definition.handler(indexer, parseRequest(schema, given), signal),
+  };
+}
+
+const matching = (pattern: RegExp, wanted: string) => z.string().regex(pattern, wanted).toLowerCase();
+const whole = z
+  .string()
+  .regex(/^\d{1,15}$/, "give a whole number")
+  .transform(Number);
+
+export const PARAMETER = {
+  whole,
+  hash: matching(/^0x[0-9a-fA-F]{64}$/, "give 0x and 64 hex digits"),
+  address: matching(/^0x[0-9a-fA-F]{40}$/, "give an address"),
+  item: matching(/^[1-9]\d{0,77}$/, "give an item's id, decimal"),
+  lane: matching(/^\d{1,20}-\d{1,20}$/, "give the chain ids of source and target, such as 56-204"),
+  key: matching(/^[0-9a-fA-F]{1,27}$/, "give the key of an event"),
+  batch: matching(/^(\d{1,15}|0x[0-9a-fA-F]{64})$/, "give a batch's number or hash"),
+};
+
+export const PAGING = {
+  before: z
+    .string()
+    .regex(/^[\w:]{1,100}$/, "give the `next` of a page")
+    .optional(),
+  limit: whole.refine((limit) => limit >= 1 && limit <= 100, "give 1 to 100").prefault("25"),
+};
+
+export interface Paging {
+  readonly before?: string | undefined;
+  readonly limit: number;
+}
+
+/** Cuts a page from up to `limit + 1` rows. */
+export function paged<Row>(found: readonly Row[], limit: number, keyOf: (row: Row) => string): Page<Row> {
+  const rows = found.slice(0, limit);
+  return { rows, next: found.length > limit ? keyOf(rows.at(-1) as Row) : undefined };
+}
+
+/** Returns a value; throws a 404 that names `what` if there is none. */
+export function known<Value>(value: Value | undefined, what: string): Value {
+  if (value === undefined) throw notFound("UNKNOWN", `this index knows no ${what}`);
+  return value;
+}
+
+export const chainOf = ({ chains }: Indexer, chainId: number): ChainSource =>
+  known(
+    chains.find(({ config }) => config.chainId === chainId),
+    `chain ${chainId}`,
+  );
+
+/** Returns the time of the home chain's last block that was read; blocks end and orders expire by it. */
+export async function chainTime({ store, home }: Indexer): Promise<number> {
+  return (await store.fact("cursor", home?.config.chainId ?? ""))?.time ?? 0;
+}
+
+/** Refuses filters that no index of the database serves together. */
+export function requireOne(filters: Readonly<Record<string, unknown>>): void {
+  const given = Object.keys(filters).filter((name) => filters[name] !== undefined);
+  if (given.length > 1) throw new HttpError(400, "BAD_REQUEST", `${given.join(", ")}: give only one of these`);
+}
+
+/** Paging of a list whose keys are numbers. */
+export const BY_NUMBER = { ...PAGING, before: whole.prefault("999999999999999") };

@@ -1,0 +1,83 @@
+import * as api from "../../../../protocol/api/indexerApi";
+import { replayId } from "../../facts";
+import { batchesOf, findBatch, leavesWhere } from "../queries/batches";
+import { eventsNamed } from "../queries/events";
+import { anchorOf } from "../queries/evidence";
+import { BY_NUMBER, PAGING, PARAMETER, known, paged, route, type Indexer, type Route } from "../route";
+import { certifiersOf } from "../queries/signatures";
+
+const { whole, address, batch } = PARAMETER;
+
+const batchOf = async ({ store }: Indexer, id: string) => known(await findBatch(store, id), `batch ${id}`);
+
+export const LAYER2_ROUTES: readonly Route[] = [
+  route({
+    path: "/batches",
+    summary: "Batches of layer 2, newest first",
+    cost: "live",
+    input: PAGING,
+    output: api.pageOf(api.batchSchema),
+    async handler({ store }, paging) {
+      const { rows, next } = await eventsNamed(store, "BatchPosted", paging);
+      return { rows: await batchesOf(store, rows), next };
+    },
+  }),
+  route({
+    path: "/batches/:id",
+    summary: "A batch by its number or hash",
+    cost: "live",
+    input: { id: batch },
+    output: api.batchSchema,
+    handler: (indexer, { id }) => batchOf(indexer, id),
+  }),
+  route({
+    path: "/batches/:id/certifiers",
+    summary: "The signers of a batch's certificate",
+    cost: "remote",
+    input: { id: batch },
+    output: api.certifiersSchema,
+    handler: async (indexer, { id }, signal) => certifiersOf(indexer, await batchOf(indexer, id), signal),
+  }),
+  route({
+    path: "/batches/:id/replay",
+    summary: "A recent batch with the leaves that it reads, for executing it again",
+    cost: "remote",
+    input: { id: batch },
+    output: api.replaySchema,
+    async handler(indexer, { id }, signal) {
+      const { posted, hash } = await batchOf(indexer, id);
+      const data = known(
+        await indexer.store.fact("replay", replayId(posted.time, hash)),
+        `data of this batch: it keeps them for ${indexer.config.replayDays} days`,
+      );
+      const home = known(indexer.home, "rollup");
+      return {
+        ...data,
+        anchor: await anchorOf(indexer, home, signal),
+        rollup: known(home.config.contracts.Rollup, "rollup").address,
+      };
+    },
+  }),
+  route({
+    path: "/leaves/:leaf",
+    summary: "An account, balance, item, session or exit of layer 2",
+    cost: "stored",
+    input: { leaf: whole },
+    output: api.leafSchema,
+    handler: async ({ store }, { leaf }) => known((await leavesWhere(store, "leaf = ?", [leaf]))[0], `leaf ${leaf}`),
+  }),
+  route({
+    path: "/addresses/:address/leaves",
+    summary: "Accounts, balances, items and exits of an address on layer 2",
+    cost: "stored",
+    input: { address, ...BY_NUMBER },
+    output: api.pageOf(api.leafSchema),
+    async handler({ store }, { address, before, limit }) {
+      const leaves = await leavesWhere(store, `owner = ? and leaf < ? order by leaf desc limit ${limit + 1}`, [
+        address,
+        before,
+      ]);
+      return paged(leaves, limit, ({ index }) => `${index}`);
+    },
+  }),
+];

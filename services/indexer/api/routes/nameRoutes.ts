@@ -1,0 +1,43 @@
+import * as z from "zod";
+import { pageOf } from "../../../../protocol/api/indexerApi";
+import { indexedNameSchema, shownNamesSchema } from "../../../../protocol/api/namesApi";
+import { findName, shownNames } from "../queries/names";
+import { PAGING, PARAMETER, known, paged, route, type Route } from "../route";
+
+const accounts = z
+  .string()
+  .regex(/^0x[0-9a-fA-F]{40}(,0x[0-9a-fA-F]{40}){0,99}$/, "give 1 to 100 addresses, with commas between them")
+  .toLowerCase();
+
+/** The GET routes of names. */
+export const NAME_ROUTES: readonly Route[] = [
+  route({
+    path: "/names",
+    summary: "The names that up to 100 accounts show",
+    cost: "stored",
+    input: { accounts },
+    output: shownNamesSchema,
+    handler: (indexer, given) => shownNames(indexer, [...new Set(given.accounts.split(","))]),
+  }),
+  route({
+    path: "/names/:name",
+    summary: "A name's holder, and an older name that looks like it",
+    cost: "stored",
+    input: { name: z.string() },
+    output: indexedNameSchema,
+    handler: async (indexer, { name }) => known(await findName(indexer, name), "such name: give one like ada or ada@dice"),
+  }),
+  route({
+    path: "/players/:owner/names",
+    summary: "The names that an account holds",
+    cost: "stored",
+    input: { owner: PARAMETER.address, ...PAGING },
+    output: pageOf(indexedNameSchema),
+    async handler({ store }, { owner, before, limit }) {
+      const found = await store.factsUnder("named", `${owner}:`, before, limit + 1);
+      const { rows: nodes, next } = paged([...found.keys()], limit, (node) => node);
+      const names = await store.facts("name", nodes);
+      return { rows: nodes.flatMap((node) => names.get(node) ?? []), next };
+    },
+  }),
+];

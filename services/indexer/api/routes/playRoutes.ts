@@ -1,0 +1,108 @@
+import * as z from "zod";
+import * as api from "../../../../protocol/api/indexerApi";
+import { sortable, type Facts } from "../../facts";
+import { MIN_OPPONENTS, withoutOpponents } from "../../layer2/results";
+import { descending, valuesOf } from "../queries/factPages";
+import { MAX_ORDERS, ordersBy, ordersFor } from "../queries/orders";
+import { PAGING, PARAMETER, known, route, type Route } from "../route";
+
+const { whole, address } = PARAMETER;
+/** Ratings in a player's answer. Strangers cannot add one: it takes the player's seat. */
+const MAX_GAMES = 100;
+/** A tournament's games that are added up, and its players that are shown. */
+const TOURNAMENT = { games: 5_000, players: 25 } as const;
+const MAX_QUESTS = 20;
+
+/** The GET routes of players, their games and their items. */
+export const PLAY_ROUTES: readonly Route[] = [
+  route({
+    path: "/results/:table",
+    summary: "The result of a table of layer 2, by its name in links",
+    cost: "stored",
+    input: { table: z.string().regex(/^\d{1,10}-\w{1,13}$/, "give the end of a table's link, such as 26-3k9f1") },
+    output: api.resultSchema,
+    handler: async ({ store }, { table }) => known(await store.fact("result", table), `result of table ${table}`),
+  }),
+  route({
+    path: "/players/:address",
+    summary: "A player's ratings, by game",
+    cost: "stored",
+    input: { address },
+    output: api.playerSchema,
+    async handler({ store }, { address }) {
+      const ratings = await store.factsUnder("rating", `${address}:`, undefined, MAX_GAMES);
+      return { ratings: [...ratings.values()].map(withoutOpponents) };
+    },
+  }),
+  route({
+    path: "/players/:address/results",
+    summary: "A player's games on layer 2, newest first",
+    cost: "stored",
+    input: { address, ...PAGING },
+    output: api.pageOf(api.resultSchema),
+    async handler(indexer, { address, ...paging }) {
+      const { rows: tables, next } = valuesOf(await descending(indexer, "played", `${address}:`, paging));
+      const results = await indexer.store.facts("result", tables);
+      return { rows: tables.flatMap((table) => results.get(table) ?? []), next };
+    },
+  }),
+  route({
+    path: "/games/:gameId/ranking",
+    summary: `A game's players with ${MIN_OPPONENTS} different opponents, highest rating first`,
+    cost: "stored",
+    input: { gameId: whole, ...PAGING },
+    output: api.pageOf(api.ratingSchema),
+    handler: async (indexer, { gameId, ...paging }) => valuesOf(await descending(indexer, "rank", `${gameId}:`, paging)),
+  }),
+  route({
+    path: "/games/:gameId/points",
+    summary: `Points of a game's first ${TOURNAMENT.games} free tables that were posted between two Unix seconds, most first`,
+    cost: "remote",
+    input: { gameId: whole, from: whole, until: whole },
+    output: z.array(api.scoreSchema),
+    async handler({ store }, { gameId, from, until }) {
+      const text = `select body from indexer_facts where kind = 'points' and id >= ? and id < ? order by id limit ${TOURNAMENT.games}`;
+      const range = [from, until].map((time) => `${gameId}:${sortable(time, 9)}`);
+      const scores = new Map<string, api.Score>();
+      for (const [owner, gained] of (await store.bodies<Facts["points"]>(text, range)).flatMap((game) =>
+        Object.entries(game),
+      )) {
+        const { points = 0, games = 0 } = scores.get(owner) ?? {};
+        scores.set(owner, { owner, points: points + gained, games: games + 1 });
+      }
+      return [...scores.values()].sort((a, b) => b.points - a.points || a.games - b.games).slice(0, TOURNAMENT.players);
+    },
+  }),
+  route({
+    path: "/games/:gameId/quests",
+    summary: `A game's newest ${MAX_QUESTS} quests, and what a player has got`,
+    cost: "stored",
+    input: { gameId: whole, player: address.optional() },
+    output: api.questsSchema,
+    async handler({ store }, { gameId, player }) {
+      const quests = [...(await store.factsUnder("quest", `${gameId}:`, undefined, MAX_QUESTS)).values()];
+      const rewarded = await store.facts(
+        "rewarded",
+        quests.map(({ id }) => `${id}:${player}`),
+      );
+      const claimed = [...rewarded.keys()].map((id) => Number.parseInt(id));
+      return { quests, claimed, achievements: (await store.fact("achieved", `${gameId}:${player}`)) ?? "0" };
+    },
+  }),
+  route({
+    path: "/items/:id/orders",
+    summary: `The ${MAX_ORDERS.item} cheapest signed orders for an item on layer 1`,
+    cost: "remote",
+    input: { id: PARAMETER.item },
+    output: z.array(api.orderSchema),
+    handler: (indexer, { id }, signal) => ordersFor(indexer, id, signal),
+  }),
+  route({
+    path: "/addresses/:address/orders",
+    summary: "A maker's signed orders",
+    cost: "remote",
+    input: { address },
+    output: z.array(api.orderSchema),
+    handler: (indexer, { address }, signal) => ordersBy(indexer, address, signal),
+  }),
+];

@@ -1,0 +1,192 @@
+import * as z from "zod";
+import { distributionSchema } from "../../../../protocol/api/distributionApi";
+import * as api from "../../../../protocol/api/indexerApi";
+import { LAYER2, ONLY } from "../../facts";
+import { LAYER2_ROUTES } from "./layer2Routes";
+import { MESSAGE_ROUTES } from "./messageRoutes";
+import { findBatch } from "../queries/batches";
+import { conditionsOf } from "../queries/conditions";
+import { eventsOf } from "../queries/events";
+import { descending, valuesOf } from "../queries/factPages";
+import { lanesOf } from "../queries/messages";
+import { rolesOf } from "../queries/roles";
+import { PAYMENT_ROUTES } from "./paymentRoutes";
+import { PLAY_ROUTES } from "./playRoutes";
+import { PAGING, PARAMETER, requireOne, route, type Indexer, type Route } from "../route";
+import { search } from "../queries/search";
+import { rotationOf } from "../queries/signatures";
+import { suppliesOf } from "../queries/supplies";
+import { GOVERNANCE_ROUTES } from "./governanceRoutes";
+import { ITEM_BRIDGE_ROUTES } from "./itemBridgeRoutes";
+import { NAME_ROUTES } from "./nameRoutes";
+import { POLL_ROUTES } from "./pollRoutes";
+import { EAS_ROUTES } from "./easRoutes";
+import { SAVINGS_ROUTES } from "./savingsRoutes";
+import { VALIDATOR_ROUTES } from "./validatorRoutes";
+import { WORLD_ROUTES } from "./worldRoutes";
+
+const { whole, hash, address } = PARAMETER;
+
+const allRoles = ({ store, config }: Indexer) => Promise.all(config.chains.map((chain) => rolesOf(store, chain)));
+
+function chainsOf({ store, config }: Indexer): Promise<api.IndexedChain[]> {
+  return Promise.all(
+    config.chains.map(async ({ chainId, name, contracts }) => ({
+      chainId,
+      name,
+      contracts: Object.fromEntries(Object.entries(contracts).map(([contract, each]) => [contract, each.address])),
+      read: await store.fact("cursor", chainId),
+      epoch: await store.fact("epoch", `${chainId}:current`),
+    })),
+  );
+}
+
+async function operationsOf(indexer: Indexer): Promise<api.Condition[]> {
+  const { store, clock } = indexer;
+  const rollup = await store.fact("rollup", ONLY);
+  const executed = (await store.fact("cursor", LAYER2))?.block ?? 0;
+  return conditionsOf({
+    now: clock.now() / 1_000,
+    chains: await chainsOf(indexer),
+    lanes: await lanesOf(store),
+    supplies: await suppliesOf(store),
+    roles: await allRoles(indexer),
+    facts: {
+      rollup,
+      frozen: await store.fact("frozen", ONLY),
+      halt: await store.fact("halt", ONLY),
+      validators: await store.fact("validators", ONLY),
+      rewards: await store.fact("rewards", ONLY),
+      shortSince: await store.fact("shortSince", ONLY),
+    },
+    nextBatch: await findBatch(store, `${executed + 1}`),
+    latestBatch: await findBatch(store, `${rollup?.latest}`),
+  });
+}
+
+/** The GET routes below `/api`. */
+export const ROUTES: readonly Route[] = [
+  route({
+    path: "/chains",
+    summary: "Chains, their contracts and signers, and how far each is read",
+    cost: "shared",
+    input: {},
+    output: z.array(api.chainSchema),
+    handler: chainsOf,
+  }),
+  route({
+    path: "/chains/:chainId/rotations/:epoch",
+    summary: "A signer set with the signatures that relayers published for a gateway",
+    cost: "remote",
+    input: { chainId: whole, epoch: whole },
+    output: api.rotationSchema,
+    handler: (indexer, { chainId, epoch }, signal) => rotationOf(indexer, chainId, epoch, signal),
+  }),
+  route({
+    path: "/search",
+    summary: "Everything that an address, a hash, a number or a name may mean",
+    cost: "live",
+    input: { q: z.string().trim().min(1).max(100) },
+    output: z.array(api.matchSchema),
+    handler: (indexer, { q }) => search(indexer, q),
+  }),
+  route({
+    path: "/events",
+    summary: "Events of all chains and transactions of layer 2, newest first",
+    cost: "stored",
+    input: {
+      address: address.optional(),
+      subject: z
+        .string()
+        .regex(
+          /^(batch|club|clubmoney|exit|game|item|leaf|proposal|attestation|session|table):(0x)?[0-9a-f]{1,78}$/,
+          "give a kind and an id, such as leaf:7",
+        )
+        .optional(),
+      name: z
+        .string()
+        .regex(/^\w{1,64}$/, "give the name of an event")
+        .optional(),
+      transaction: hash.optional(),
+      chainId: whole.optional(),
+      ...PAGING,
+    },
+    output: api.pageOf(api.eventSchema),
+    handler({ store }, { address, subject, name, transaction, chainId, ...paging }) {
+      requireOne({ address, subject, transaction, chainId });
+      requireOne({ name, transaction, chainId });
+      return eventsOf(store, { subject: subject ?? address, name, hash: transaction, chain: chainId }, paging);
+    },
+  }),
+  route({
+    path: "/addresses/:address/balances",
+    summary: "Tokens of an address on all chains",
+    cost: "stored",
+    input: { address, ...PAGING },
+    output: api.pageOf(api.balanceSchema),
+    handler: async (indexer, query) => valuesOf(await descending(indexer, "balance", `${query.address}:`, query)),
+  }),
+  route({
+    path: "/addresses/:address/positions",
+    summary: "Nodes, pledges and delegations of an address",
+    cost: "stored",
+    input: { address, ...PAGING },
+    output: api.pageOf(api.positionSchema),
+    handler: async (indexer, query) => valuesOf(await descending(indexer, "position", `${query.address}:`, query)),
+  }),
+  route({
+    path: "/tokens",
+    summary: "Tokens, each with its supply over all chains",
+    cost: "shared",
+    input: {},
+    output: z.array(api.supplySchema),
+    handler: ({ store }) => suppliesOf(store),
+  }),
+  route({
+    path: "/tokens/:chainId/:address/distribution",
+    summary: "Allocations with which a token was created on its home chain, and their locks",
+    cost: "stored",
+    input: { chainId: PARAMETER.whole, address },
+    output: distributionSchema,
+    async handler({ store }, query) {
+      const known = await store.fact("distribution", `${query.chainId}:${query.address}`);
+      return { state: known?.state ?? "none", allocations: known?.state === "filled" ? known.allocations : [] };
+    },
+  }),
+  route({
+    path: "/revenue",
+    summary: "Revenue that nodes and pledges have got",
+    cost: "shared",
+    input: {},
+    output: z.array(api.revenueSchema),
+    handler: async ({ store }) => [...(await store.factsUnder("revenue"))].map(([token, amount]) => ({ token, amount })),
+  }),
+  route({
+    path: "/roles",
+    summary: "Roles, their holders and delays, and scheduled calls",
+    cost: "shared",
+    input: {},
+    output: z.array(api.rolesSchema),
+    handler: allRoles,
+  }),
+  route({
+    path: "/operations",
+    summary: "All that is halted, late or low",
+    cost: "shared",
+    input: {},
+    output: z.array(api.conditionSchema),
+    handler: operationsOf,
+  }),
+  ...MESSAGE_ROUTES,
+  ...LAYER2_ROUTES,
+  ...VALIDATOR_ROUTES,
+  ...PLAY_ROUTES,
+  ...SAVINGS_ROUTES,
+  ...EAS_ROUTES,
+  ...PAYMENT_ROUTES,
+  ...POLL_ROUTES,
+  ...GOVERNANCE_ROUTES,
+  ...WORLD_ROUTES,
+  ...ITEM_BRIDGE_ROUTES,
+  ...NAME_ROUTES,
+];

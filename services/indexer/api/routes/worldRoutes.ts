@@ -1,0 +1,134 @@
+import * as z from "zod";
+import { GRID_RADIUS } from "../../../../protocol/api/grid";
+import { pageOf, type Page } from "../../../../protocol/api/indexerApi";
+import * as api from "../../../../protocol/api/worldApi";
+import { ALL, complaintId, parcelId, workId, type Facts } from "../../facts";
+import { ascending, valuesOf } from "../queries/factPages";
+import { shownComplaints, shownParcels, shownWorks } from "../queries/world";
+import { PAGING, PARAMETER, chainTime, known, paged, route, type Indexer, type Paging, type Route } from "../route";
+
+const { whole, address, hash } = PARAMETER;
+const coordinate = z
+  .string()
+  .regex(/^-?\d{1,3}$/, "give a coordinate, such as -3")
+  .transform(Number);
+
+/** Returns a page of facts, newest first: all, or those whose ids stand under `owner` in a fact of the kind `by`. */
+async function newest<Kind extends "work" | "complaint">(
+  { store }: Indexer,
+  kind: Kind,
+  [by, owner]: readonly ["published" | "accused", string | undefined],
+  { before, limit }: Paging,
+): Promise<Page<Facts[Kind]>> {
+  const found = await store.factsUnder(owner ? by : kind, owner ? `${owner}:` : "", before, limit + 1);
+  const { rows: ids, next } = paged([...found.keys()], limit, (id) => id);
+  const facts = await store.facts(kind, ids);
+  return { rows: ids.map((id) => facts.get(id) as Facts[Kind]), next };
+}
+
+/** The GET routes of land, works, listed files and complaints. */
+export const WORLD_ROUTES: readonly Route[] = [
+  route({
+    path: "/parcels",
+    summary: "The claimed parcels in a square around a place",
+    cost: "live",
+    input: {
+      ...{ x: coordinate.prefault("0"), y: coordinate.prefault("0") },
+      radius: whole.refine((radius) => radius <= GRID_RADIUS, `give 0 to ${GRID_RADIUS}`).prefault("2"),
+    },
+    output: z.array(api.parcelSchema),
+    async handler(indexer, { x, y, radius }) {
+      const steps = Array.from({ length: 2 * radius + 1 }, (_, at) => at - radius);
+      const ids = steps.flatMap((south) => steps.map((east) => parcelId(x + east, y + south)));
+      const found = await indexer.store.facts("parcel", ids);
+      return shownParcels(
+        indexer,
+        ids.flatMap((id) => found.get(id) ?? []),
+      );
+    },
+  }),
+  route({
+    path: "/land",
+    summary: "All claimed parcels, from the centre outwards",
+    cost: "live",
+    input: PAGING,
+    output: pageOf(api.parcelSchema),
+    async handler(indexer, paging) {
+      const { rows, next } = valuesOf(await ascending(indexer, "parcel", "", paging));
+      return { rows: await shownParcels(indexer, rows), next };
+    },
+  }),
+  route({
+    path: "/works",
+    summary: "Works, newest first",
+    cost: "stored",
+    input: { maker: address.optional(), ...PAGING },
+    output: pageOf(api.indexedWorkSchema),
+    async handler(indexer, { maker, ...paging }) {
+      const { rows, next } = await newest(indexer, "work", ["published", maker], paging);
+      return { rows: await shownWorks(indexer, rows), next };
+    },
+  }),
+  route({
+    path: "/works/:id",
+    summary: "A work",
+    cost: "stored",
+    input: { id: PARAMETER.item },
+    output: api.indexedWorkSchema,
+    async handler(indexer, { id }) {
+      const work = await indexer.store.fact("work", workId(id));
+      return known((await shownWorks(indexer, work?.id === id ? [work] : []))[0], `work ${id}`);
+    },
+  }),
+  route({
+    path: "/files",
+    summary: "Listed files, in the order of their listing, also blocked ones",
+    cost: "stored",
+    input: { account: address.optional(), ...PAGING },
+    output: pageOf(api.listedFileSchema),
+    handler: async (indexer, { account = ALL, ...paging }) =>
+      valuesOf(await ascending(indexer, "listed", `${account}:`, paging)),
+  }),
+  route({
+    path: "/blocked",
+    summary: "Files, parcels and works that are blocked now. A page before the last may be short, or empty",
+    cost: "stored",
+    input: PAGING,
+    output: pageOf(api.blockedSchema),
+    async handler(indexer, paging) {
+      const [{ rows, next }, now] = [await ascending(indexer, "blocked", "", paging), await chainTime(indexer)];
+      return { rows: rows.flatMap(([subject, until]) => (until > now ? [{ subject, until }] : [])), next };
+    },
+  }),
+  route({
+    path: "/complaints",
+    summary: "Complaints with their rulings, newest first",
+    cost: "stored",
+    input: { subject: hash.optional(), ...PAGING },
+    output: pageOf(api.complaintSchema),
+    async handler(indexer, { subject, ...paging }) {
+      const { rows, next } = await newest(indexer, "complaint", ["accused", subject], paging);
+      return { rows: await shownComplaints(indexer, rows), next };
+    },
+  }),
+  route({
+    path: "/complaints/:id",
+    summary: "A complaint with its ruling",
+    cost: "stored",
+    input: { id: whole },
+    output: api.complaintSchema,
+    async handler(indexer, { id }) {
+      const found = await indexer.store.fact("complaint", complaintId(id));
+      return known((await shownComplaints(indexer, found ? [found] : []))[0], `complaint ${id}`);
+    },
+  }),
+  route({
+    path: "/complaints/:id/responses",
+    summary: "The answers to a complaint, oldest first",
+    cost: "stored",
+    input: { id: whole, ...PAGING },
+    output: pageOf(api.complaintResponseSchema),
+    handler: async (indexer, { id, ...paging }) =>
+      valuesOf(await ascending(indexer, "response", `${complaintId(id)}:`, paging)),
+  }),
+];

@@ -1,0 +1,78 @@
+import type { IndexedEvent } from "../../protocol/api/indexerApi";
+import type { Facts } from "./facts";
+import type { IndexerStore, Rows } from "./indexerStore";
+
+/** Longest argument that is kept, in characters of JSON: strangers choose some lengths. */
+const MAX_CHARACTERS = 8_192;
+const NOBODY = `0x${"0".repeat(40)}`;
+
+/** Computes a fact from its earlier value; undefined is no fact. */
+type Update<Value> = (before: Value | undefined) => Value | undefined;
+
+/** Collects rows and updates of facts, and writes them in few statements. */
+export class Changes {
+  readonly rows: { readonly [Table in Exclude<keyof Rows, "facts">]: Rows[Table][] } = {
+    events: [],
+    subjects: [],
+    messages: [],
+    deliveries: [],
+    leaves: [],
+  };
+  private readonly updates = new Map<keyof Facts, [string, Update<unknown>][]>();
+  private readonly statements: [string, (string | number)[]][] = [];
+
+  /** Runs a statement during `write`, in order with the others. */
+  run(text: string, ...parameters: (string | number)[]): void {
+    this.statements.push([text, parameters]);
+  }
+
+  /** Adds an event that is found by each of `subjects`. */
+  add(event: IndexedEvent, subjects: readonly string[]): void {
+    const { key, chainId, name, transaction } = event;
+    const body = JSON.stringify(event);
+    this.rows.events.push([key, chainId, name, transaction, body.length > MAX_CHARACTERS ? shortened(event) : body]);
+    for (const subject of new Set(subjects)) if (subject !== NOBODY) this.rows.subjects.push([subject, name, key]);
+  }
+
+  /** Updates a fact during `write`, in order with the others of its kind. An update may add rows and updates. */
+  update<Kind extends keyof Facts>(kind: Kind, id: string | number, update: Update<Facts[Kind]>): void {
+    const known = this.updates.get(kind) ?? [];
+    known.push([`${id}`, update as Update<unknown>]);
+    this.updates.set(kind, known);
+  }
+
+  set<Kind extends keyof Facts>(kind: Kind, id: string | number, value: Facts[Kind] | undefined): void {
+    this.update(kind, id, () => value);
+  }
+
+  async write(store: IndexerStore): Promise<void> {
+    // A kind that gets further updates is visited again.
+    for (const [kind, updates] of this.updates) {
+      this.updates.delete(kind);
+      const stored = await store.facts(kind, [...new Set(updates.map(([id]) => id))]);
+      const values = new Map<string, unknown>(stored);
+      for (const [id, update] of updates) values.set(id, update(values.get(id)));
+      const changed = [...values].filter(([id, value]) => value !== stored.get(id));
+      await store.deleteFacts(
+        kind,
+        changed.flatMap(([id, value]) => (value === undefined ? [id] : [])),
+      );
+      const kept = changed.filter(([, value]) => value !== undefined);
+      await store.insert(
+        "facts",
+        kept.map(([id, value]) => [kind, id, JSON.stringify(value)]),
+      );
+    }
+    for (const table of Object.keys(this.rows) as (keyof Changes["rows"])[])
+      await store.insert(table, this.rows[table]);
+    for (const [text, parameters] of this.statements) await store.query(text, parameters);
+  }
+}
+
+function shortened(event: IndexedEvent): string {
+  const args = Object.entries(event.args).map(([name, value]) => {
+    const { length } = JSON.stringify(value ?? null);
+    return [name, length > MAX_CHARACTERS ? `(${length} characters left out)` : value];
+  });
+  return JSON.stringify({ ...event, args: Object.fromEntries(args) });
+}

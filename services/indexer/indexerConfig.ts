@@ -1,0 +1,47 @@
+import * as z from "zod";
+import { BSC_RULES } from "../../protocol/bsc/finality";
+import { isBsc } from "../../protocol/chains";
+import type { ChainConfig, RelayerConfig } from "../../relayer/config/config";
+import type { Deployed } from "../../relayer/config/deploymentRecord";
+import type { Listening } from "../../runtime/http/listen";
+import type { StoreLocation } from "../../runtime/sql/sqlEngine";
+
+/** Schema of the index's own settings, documented in `../config.example.yaml`. */
+export const indexerSettings = z.strictObject({
+  requestsPerSecond: z.number().min(1).default(20),
+  follow: z.boolean("give true or false").default(true),
+  pollMs: z.int().min(10).max(10_000).default(1_000),
+  replayDays: z.int().min(1).default(8),
+  layer2Days: z.int().min(1).default(30),
+});
+
+/** A chain as the index reads it. @param more Lockboxes beside those of the record. */
+export function indexerChainOf(
+  chain: ChainConfig & { readonly record: Deployed },
+  position: number,
+  more: readonly string[] = [],
+) {
+  const { name, endpoints, quorum, finality, logRange, requestTimeoutMs, finalWithinSeconds, votes } = chain;
+  const { chainId, contracts, external, lockboxes } = chain.record;
+  const isVoted = votes !== undefined || isBsc(chain.chainId);
+  return {
+    ...{ name, position, chainId, contracts, endpoints, quorum, finality, logRange, requestTimeoutMs },
+    finalWithinSeconds,
+    external,
+    lockboxes: [...new Set([...lockboxes.map(({ address }) => address), ...more.map((each) => each.toLowerCase())])],
+    /** Blocks between two validator sets; undefined on a chain without votes. */
+    epochLength: isVoted ? (votes?.epochLength ?? BSC_RULES.epochLength) : undefined,
+  };
+}
+
+export type IndexerChainConfig = Readonly<ReturnType<typeof indexerChainOf>>;
+
+/** Configuration of an index. It has no private keys. */
+export interface IndexerConfig extends Readonly<z.output<typeof indexerSettings>>, Listening, Pick<RelayerConfig, "peers"> {
+  /** Reverse proxies whose `X-Forwarded-For` is trusted. */
+  readonly proxies: readonly string[];
+  readonly chains: readonly IndexerChainConfig[];
+  readonly store: StoreLocation;
+  /** Folder for layer 2's re-executed state. */
+  readonly directory: string;
+}

@@ -1,0 +1,174 @@
+import { concat, hexlify, keccak256, toBeHex } from "ethers";
+import { bytesToHex } from "../../../protocol/hex";
+import type { IndexedLeaf, ReplayData } from "../../../protocol/api/indexerApi";
+import { DATA_MODE } from "../../../protocol/layer2/batches/batch";
+import { BatchReplay } from "../../../protocol/layer2/batches/batchReplay";
+import { encodeLeaf } from "../../../protocol/layer2/ledger/leaves";
+import { decodeEntry, type Entry } from "../../../protocol/layer2/transactions/entries";
+import type { ExecutedStep } from "../../../protocol/layer2/batches/segment";
+import { encodeTransaction } from "../../../protocol/layer2/transactions/transactions";
+import { RelayerError } from "../../../runtime/errors";
+import type { Clock } from "../../../runtime/ports";
+import { TimeSlices } from "../../../runtime/async/timeSlices";
+import type { BlobProver } from "../../../relayer/layer2/kzg/blobProver";
+import type { ReadyBatch } from "../../../relayer/layer2/follower/readAhead";
+import type { Replica } from "../../../relayer/layer2/follower/replica/replica";
+import type { RollupReaders } from "../../../relayer/layer2/follower/rollupReaders";
+import { jsonOf } from "../../../relayer/layer2/sequencer/api/leafJson";
+import { Changes } from "../changes";
+import { LAYER2, LAYER2_POSITION, ONLY, eventKey, replayId } from "../facts";
+import type { IndexerConfig } from "../indexerConfig";
+import type { IndexerStore } from "../indexerStore";
+import { describeStep, fieldsOf, ownerOf, resultOf } from "./layer2Events";
+import { recordResults, type Ending } from "./results";
+
+/** Expired events that a batch deletes beyond the number of its own, so that no write takes long. */
+const MORE_DELETED = 10_000;
+/** Owners that are kept for a session, whose seats can be taken and left any number of times. */
+const MAX_SITTERS = 32;
+
+interface RecorderDeps {
+  readonly store: IndexerStore;
+  readonly readers: RollupReaders;
+  readonly blobProver: Pick<BlobProver, "prove">;
+  readonly clock: Pick<Clock, "now">;
+  readonly config: Pick<IndexerConfig, "replayDays" | "layer2Days">;
+}
+
+/**
+ * Executes the batch that follows a replica's state, and stores its transactions, its leaves and what a browser needs
+ * to execute it again. A false batch leaves no transactions and no leaves, so a fraud proof undoes nothing here.
+ */
+export async function recordBatch(
+  deps: RecorderDeps,
+  ready: ReadyBatch,
+  { ledger, at }: Replica,
+  signal: AbortSignal,
+): Promise<void> {
+  const { store, readers, clock, config } = deps;
+  const { batch, hash } = ready.posted;
+  if ((await store.fact("execution", hash)) !== undefined) return;
+  const replay = new BatchReplay(at.batch.state, (index) => ledger.bytes(index));
+  const endings: Ending[] = [];
+  const executed = await execute(readers, replay, ready, endings, signal);
+  for (const index of replay.touched.keys()) ledger.leaf(index);
+  ledger.state();
+  const witness = ledger.witness();
+  ledger.discard();
+  const falseSegment = replay.firstFalse(readers.crypto, witness);
+  const changes = falseSegment === undefined ? executed : new Changes();
+  const time = Number(batch.postedAt);
+  if (falseSegment === undefined) {
+    changes.set("cursor", LAYER2, { block: Number(batch.number), time, at: Math.floor(clock.now() / 1_000) });
+    changes.set("head", ONLY, hash);
+  }
+  changes.set("execution", hash, {
+    ...{
+      poster: bytesToHex(batch.poster),
+      root: bytesToHex(batch.state.root),
+      inBlobs: batch.mode === DATA_MODE.Blobs,
+    },
+    ...{ segments: batch.segments, transactions: changes.rows.events.length, falseSegment },
+  });
+  const posted = await postedData(deps, ready);
+  const data = jsonOf({ batch, parent: at.batch, ...posted, entries: ready.inputs.entries, ...witness });
+  changes.set("replay", replayId(time, hash), data as ReplayData);
+  await store.write(async (inner) => {
+    if ((await inner.fact("execution", hash)) !== undefined) return;
+    if ((await inner.fact("head", ONLY)) !== (at.batch.number === 0n ? undefined : at.hash)) {
+      // Another process has passed a false batch that layer 1 dropped.
+      if (falseSegment !== undefined) return;
+      const message = `batch ${batch.number} does not follow the last indexed one: restart, and if this lasts rebuild the index`;
+      throw new RelayerError("STORE_INCOMPATIBLE", message, { alert: true });
+    }
+    await changes.write(inner);
+    if (falseSegment === undefined) await recordResults(inner, endings);
+    const daysAgo = (days: number): number => Math.max(0, time - days * 86_400);
+    await inner.query("delete from indexer_facts where kind = 'replay' and id < ?", [
+      replayId(daysAgo(config.replayDays), ""),
+    ]);
+    const oldest = eventKey(daysAgo(config.layer2Days), 0, 0, 0);
+    await inner.deleteLayer2Events(oldest, changes.rows.events.length + MORE_DELETED);
+  });
+}
+
+/** Returns a batch's segments, or its blobs. Blobs are kept whole: their commitments also cover bytes of no segment. */
+async function postedData({ blobProver }: RecorderDeps, { posted: { segments, blobs } }: ReadyBatch) {
+  if (blobs === undefined) return { segments, blobs: [] };
+  const sidecars = await Promise.all(blobs.map((blob) => blobProver.prove(blob)));
+  return {
+    segments: [],
+    blobs: sidecars.map(({ blob, commitment, proof }) => ({
+      blob: blob.subarray(0, blob.findLastIndex(Boolean) + 1),
+      commitment,
+      proof,
+    })),
+  };
+}
+
+async function execute(
+  readers: RollupReaders,
+  replay: BatchReplay,
+  { posted, inputs }: ReadyBatch,
+  endings: Ending[],
+  signal: AbortSignal,
+): Promise<Changes> {
+  const { batch, hash } = posted;
+  const { crypto, view } = readers;
+  const { digests } = await readers.domain(signal);
+  const context = {
+    time: batch.time,
+    queueTime: batch.queueTime,
+    queueTo: batch.state.queue,
+    movesHalt: inputs.movesHalt,
+    digests,
+    crypto,
+  };
+  const entries = inputs.entries.map((bytes) => decodeEntry(bytes) as Entry);
+  const changes = new Changes();
+  const [block, time] = [Number(batch.number), Number(batch.postedAt)];
+  /** The shares that the rules have answered last. */
+  let shares: readonly bigint[] = [];
+  const observe = (step: ExecutedStep): void => {
+    const { name, args, subjects } = describeStep(replay, step);
+    const position = changes.rows.events.length;
+    // A transaction has the hash of its receipt; an entry has none, and is named by its place.
+    const parts =
+      "signed" in step
+        ? [encodeTransaction(step.signed.transaction), step.signed.signature ?? "0x"]
+        : [hash, toBeHex(position, 4)];
+    const place = {
+      key: eventKey(time, LAYER2_POSITION, block, position),
+      chainId: LAYER2,
+      block,
+      time,
+      transaction: keccak256(concat(parts)),
+    };
+    changes.add({ ...place, contract: "Layer2", emitter: view.address, name, args }, [...subjects, `batch:${hash}`]);
+    if (args.sitter !== undefined)
+      changes.update("sitters", `${args.sessionId}`, (known = []) =>
+        [...new Set([...known, args.sitter as string])].slice(-MAX_SITTERS),
+      );
+    const result = resultOf(replay, name, args, shares);
+    if (result !== undefined) endings.push({ ...result, time, key: place.key });
+  };
+  const slices = new TimeSlices();
+  for (const segment of posted.segments) {
+    const steps = replay.execute(segment, entries, context, observe);
+    for (let step = steps.next(); step.done !== true;) {
+      const rulesResult = await readers.rules.ofFollower.execute(step.value);
+      if (rulesResult !== undefined && "over" in rulesResult) shares = rulesResult.shareBps;
+      step = steps.next(rulesResult);
+    }
+    await slices.next();
+    signal.throwIfAborted();
+  }
+  for (const index of replay.written) {
+    const leaf = replay.peek(index);
+    const owner = ownerOf(replay, leaf);
+    const content = { fields: fieldsOf(leaf ?? {}), bytes: leaf === undefined ? "0x" : hexlify(encodeLeaf(leaf)) };
+    const body: IndexedLeaf = { index, kind: leaf?.kind ?? "Empty", owner, batch: block, ...content };
+    changes.rows.leaves.push([index, owner ?? "", JSON.stringify(body)]);
+  }
+  return changes;
+}

@@ -1,0 +1,64 @@
+import { join } from "node:path";
+import type { Closable, Work } from "../../../runtime/lifecycle";
+import type { Log } from "../../../runtime/log/log";
+import type { Clock } from "../../../runtime/ports";
+import { KzgThreads } from "../../../relayer/layer2/kzg/kzgThreads";
+import { createLedgerCrypto } from "../../../relayer/layer2/signatures/ledgerCrypto";
+import { ReplicaFile } from "../../../relayer/layer2/follower/replica/replicaFile";
+import type { ReplicaStorage } from "../../../relayer/layer2/follower/replica/replicaStorage";
+import { RollupRunner } from "../../../relayer/layer2/runFollower";
+import { Store } from "../../../relayer/store/store";
+import { recordBatch } from "./batchRecorder";
+import type { ChainSource } from "../chains/chainSource";
+import type { IndexerConfig } from "../indexerConfig";
+import type { IndexerStore } from "../indexerStore";
+
+const CACHE_BYTES = 256_000_000;
+
+/**
+ * Follows a chain's rollup from its first batch on, and records each batch. Returns no work without a rollup.
+ * @param closables Receives what is open, in the order of closing.
+ */
+export async function followLayer2(
+  { config: { chainId, contracts }, reader, gateway }: ChainSource,
+  {
+    config,
+    store,
+    clock,
+    log,
+  }: { readonly config: IndexerConfig; readonly store: IndexerStore; readonly clock: Clock; readonly log: Log },
+  closables: Closable[],
+): Promise<Work[]> {
+  if (contracts.Rollup === undefined) return [];
+  const { directory, pollMs } = config;
+  const rollup = { chainId: BigInt(chainId), rollup: contracts.Rollup.address };
+  const crypto = await createLedgerCrypto();
+  const file = new ReplicaFile({ directory, rollup, clock, crypto, provesFinal: false, cacheBytes: CACHE_BYTES });
+  closables.unshift({ name: "replica", close: () => file.close() });
+  const queue = await Store.open({ sqlite: join(directory, "queue.sqlite") });
+  const blobProver = new KzgThreads(1);
+  closables.unshift({ name: "queue", close: () => queue.close() }, { name: "blobs", close: () => blobProver.close() });
+  const runner: RollupRunner = new RollupRunner({
+    ...{ rollup, gateway, reader, crypto, blobProver, clock, pollMs: 2 * pollMs, store: queue },
+    startBlock: BigInt(contracts.Rollup.block),
+    storage: await notAheadOf(store, file),
+    // A snapshot would skip transactions.
+    peers: () => [],
+    emit: (event) => event.kind === "failed" && log.warn({ part: event.part, error: event.error }, "layer 2 not read"),
+    beforeBatch: (...batch) => recordBatch({ store, blobProver, clock, config, readers: runner.readers }, ...batch),
+  });
+  return [(signal) => runner.run(signal)];
+}
+
+/** Hides a saved state whose batches the store has lost, so that they are executed again. */
+async function notAheadOf(store: IndexerStore, file: ReplicaFile): Promise<ReplicaStorage> {
+  let isAhead = (await store.fact("execution", file.open()?.journal.last.hash ?? "")) === undefined;
+  return {
+    open: () => (isAhead ? undefined : file.open()),
+    clear: () => file.clear(),
+    begin(at) {
+      isAhead = false;
+      return file.begin(at);
+    },
+  };
+}

@@ -1,0 +1,97 @@
+import type { GameResult } from "../../../protocol/api/indexerApi";
+import { FIRST_RATING, ratingsAfter } from "../../../protocol/game/rating";
+import { Changes } from "../changes";
+import { sortable, type Facts } from "../facts";
+import type { IndexerStore } from "../indexerStore";
+
+export const DAY_SECONDS = 86_400;
+/** Rated games of two owners in a day. */
+const DAILY_GAMES = 3;
+/** Different opponents that the leaderboard asks for. */
+export const MIN_OPPONENTS = 10;
+
+/** A game that has ended. */
+export interface Ending extends GameResult {
+  /** Key of its last event. */
+  readonly key: string;
+}
+
+type Standing = Facts["rating"];
+
+const rankId = ({ gameId, rating, owner }: Standing): string =>
+  `${gameId}:${sortable(Math.max(0, rating), 4)}:${owner}`;
+
+/** Two points for the largest share, one if others have it too. */
+const pointsOf = (shares: readonly number[], seat: number): number =>
+  1 + Math.sign((shares[seat] ?? 0) - Math.max(...shares.filter((_, at) => at !== seat)));
+
+/** Stores a batch's results, and rates them in their order. It depends on the batches alone. */
+export async function recordResults(store: IndexerStore, endings: readonly Ending[]): Promise<void> {
+  const [first] = endings;
+  if (first === undefined) return;
+  const day = sortable(Math.floor(first.time / DAY_SECONDS), 6);
+  const pairId = (gameId: number, ...owners: unknown[]): string => [day, gameId, ...owners.sort()].join(":");
+  const standings = await store.facts(
+    "rating",
+    endings.flatMap(({ gameId, seats }) => seats.map((owner) => `${owner}:${gameId}`)),
+  );
+  const pairIds = endings.flatMap(({ gameId, seats }) =>
+    seats.flatMap((one, at) => seats.slice(at + 1).map((other) => pairId(gameId, one, other))),
+  );
+  const [pairs, changes] = [await store.facts("pair", pairIds), new Changes()];
+  const ids = endings.map(({ sessionId }) => sessionId);
+  const sitters = await store.facts("sitters", ids);
+  for (const { key, ...result } of endings) {
+    const { gameId, seats, table } = result;
+    changes.set("result", table, result);
+    changes.set("sitters", result.sessionId, undefined);
+    // Anybody can hand an account, with its lost game, to a stranger.
+    if (seats.some((owner) => sitters.get(result.sessionId)?.includes(owner) === false)) continue;
+    for (const owner of seats) changes.set("played", `${owner}:${key}`, table);
+    if (new Set(seats).size < seats.length) continue;
+    rate(changes, standings, pairs, (...owners) => pairId(gameId, ...owners), { key, ...result });
+  }
+  await changes.write(store);
+  await store.query("delete from indexer_facts where kind = 'pair' and id < ?", [day]);
+}
+
+/** Changes the standings of a game's players, and counts their pairs. */
+function rate(
+  changes: Changes,
+  standings: Map<string, Standing>,
+  pairs: Map<string, number>,
+  pairId: (...owners: unknown[]) => string,
+  { key, gameId, seats, shares, stake }: Ending,
+): void {
+  const counts = (seat: number, other: number): boolean =>
+    (pairs.get(pairId(seats[seat], seats[other])) ?? 0) < DAILY_GAMES;
+  const first = { gameId, rating: FIRST_RATING, games: 0, wins: 0, opponents: [] };
+  const before = seats.map((owner): Standing => standings.get(`${owner}:${gameId}`) ?? { ...first, owner });
+  const ratings = ratingsAfter(
+    before.map(({ rating }) => rating),
+    shares,
+    counts,
+  );
+  if (stake === "0" && seats.every((_, seat) => seat === 0 || counts(0, seat)))
+    changes.set(
+      "points",
+      `${gameId}:${key}`,
+      Object.fromEntries(seats.map((owner, seat) => [owner, pointsOf(shares, seat)])),
+    );
+  for (const [seat, old] of before.entries()) {
+    const others = seats.filter((owner) => owner !== old.owner);
+    const opponents = [...new Set([...old.opponents, ...others])].slice(0, MIN_OPPONENTS);
+    const wins = old.wins + Number(pointsOf(shares, seat) === 2);
+    const standing = { ...old, rating: ratings[seat] as number, games: old.games + 1, wins, opponents };
+    standings.set(`${old.owner}:${gameId}`, standing);
+    changes.set("rating", `${old.owner}:${gameId}`, standing);
+    changes.set("rank", rankId(old), undefined);
+    if (opponents.length === MIN_OPPONENTS) changes.set("rank", rankId(standing), withoutOpponents(standing));
+    for (const id of seats.slice(seat + 1).map((other) => pairId(old.owner, other))) {
+      pairs.set(id, (pairs.get(id) ?? 0) + 1);
+      changes.set("pair", id, pairs.get(id));
+    }
+  }
+}
+
+export const withoutOpponents = ({ opponents: _, ...rating }: Standing): Facts["rank"] => rating;

@@ -1,0 +1,74 @@
+import { id } from "ethers";
+import { listen } from "../../runtime/http/listen";
+import { untilAborted, type Closable, type Started, type Work } from "../../runtime/lifecycle";
+import type { Log } from "../../runtime/log/log";
+import { repeat } from "../../runtime/async/loop";
+import { untilNextPoll } from "../../runtime/async/polls";
+import type { Clock } from "../../runtime/ports";
+import { systemClock } from "../../runtime/systemClock";
+import { createLedgerCrypto } from "../../relayer/layer2/signatures/ledgerCrypto";
+import { buildIndexerApi } from "./api/indexerServer";
+import { readAttestations } from "./chains/attestations";
+import { ChainFollower } from "./chains/chainFollower";
+import { ChainSource } from "./chains/chainSource";
+import { followLayer2 } from "./layer2/followLayer2";
+import { HomeState } from "./chains/homeState";
+import { readSafeOwners } from "./chains/safeOwners";
+import type { IndexerConfig } from "./indexerConfig";
+import { IndexerStore } from "./indexerStore";
+
+const MAX_BACKOFF_POLLS = 10;
+/** Polls of a chain for one of the home chain's computed figures. */
+const POLLS_PER_STATE = 10;
+
+/** Opens an index and serves its API; `parts` follow the chains. */
+export async function startIndexer(config: IndexerConfig, log: Log, clock: Clock = systemClock): Promise<Started> {
+  const { pollMs } = config;
+  const identity = id(
+    JSON.stringify(
+      config.chains.map(({ chainId, contracts, external, lockboxes }) => [chainId, contracts, external, lockboxes]),
+    ),
+  );
+  const chains = config.chains.map((chain) => new ChainSource(chain, { pollMs, clock }));
+  const home = chains.find(({ config: { contracts } }) => contracts.ValidatorRegistry ?? contracts.Rollup);
+  const store = await IndexerStore.open(config.store, identity, (error) =>
+    log.warn({ error }, "store connection failed"),
+  );
+  const closables: Closable[] = [{ name: "store", close: () => store.close() }];
+  const loop = (message: string, everyMs: number, step: (signal: AbortSignal) => Promise<boolean | void>): Work => {
+    const retryOptions = {
+      clock,
+      maxBackoffMs: MAX_BACKOFF_POLLS * pollMs,
+      onError: (error: unknown) => log.warn({ error }, message),
+    };
+    return (signal) =>
+      repeat(
+        async () => void ((await step(signal)) || (await clock.sleep(untilNextPoll(clock, everyMs), signal))),
+        retryOptions,
+        signal,
+      );
+  };
+  try {
+    const gateways = new Map(chains.map((chain) => [chain.config.chainId, chain.gateway]));
+    const followers = config.follow ? chains.map((chain) => new ChainFollower(chain, { store, gateways, clock })) : [];
+    const parts: Work[] = followers.flatMap((follower) => [
+      loop("chain not read", pollMs, (signal) => follower.step(signal)),
+      loop("newest blocks not read", pollMs, (signal) => follower.pollSeen(signal)),
+    ]);
+    if (config.follow && home !== undefined) {
+      const state = new HomeState(home, store);
+      parts.push(loop("validators not read", POLLS_PER_STATE * pollMs, (signal) => state.read(signal)));
+      parts.push(loop("owners of Safes not read", pollMs, (signal) => readSafeOwners(home, store, signal)));
+      parts.push(loop("records not read", pollMs, (signal) => readAttestations(home, { store, clock, log }, signal)));
+      parts.push(...(await followLayer2(home, { config, store, clock, log }, closables)));
+    }
+    const seen = () => followers.flatMap((follower) => follower.seen);
+    const app = buildIndexerApi({ config, store, chains, home, clock, seen, crypto: await createLedgerCrypto() }, log);
+    closables.unshift({ name: "api", close: () => app.close() });
+    const address = await listen(app, config, "indexer.port");
+    return { address, parts: [...parts, untilAborted], closables };
+  } catch (cause) {
+    for (const closable of closables) await closable.close();
+    throw cause;
+  }
+}

@@ -1,0 +1,39 @@
+import { expect } from "chai";
+import type { EASAbi } from "../../../protocol/abi/eas";
+import { createLog } from "../../../runtime/log/log";
+import { readAttestations } from "../../../services/indexer/chains/attestations";
+import type { ChainSource } from "../../../services/indexer/chains/chainSource";
+import { Changes } from "../../../services/indexer/changes";
+import type { OccurrenceOf } from "../../../services/indexer/handlers/handler";
+import { EAS_HANDLERS } from "../../../services/indexer/handlers/easHandlers";
+import { IndexerStore } from "../../../services/indexer/indexerStore";
+
+describe("An attestation whose reading has failed", () => {
+  it("is tried again before a flood of later ones", async () => {
+    const store = await IndexerStore.open({ sqlite: ":memory:" }, "", () => undefined);
+    const [asked, log] = [[] as string[], createLog({ operator: "test", level: "error" }, process.stdout)];
+    const home = {
+      config: { external: { EAS: { address: "" } } },
+      reader: { finalized: async () => undefined },
+      views: () => (_name: string, uid: string) => (asked.push(uid), Promise.reject(new Error("no answer"))),
+    } as unknown as ChainSource;
+    /** Indexes attestations at a second, and reads once. */
+    const step = async (now: number, uids: readonly string[]): Promise<void> => {
+      const changes = new Changes();
+      for (const key of uids)
+        EAS_HANDLERS.Attested?.({ changes, key, now, subjects: [], text: () => key } as unknown as OccurrenceOf<
+          EASAbi,
+          "Attested"
+        >);
+      await changes.write(store);
+      await readAttestations(home, { store, log, clock: { now: () => 1_000 * now } }, new AbortController().signal);
+    };
+    await step(10, ["honest"]);
+    await step(
+      12,
+      Array.from({ length: 40 }, (_, count) => `later ${count}`),
+    );
+    await store.close();
+    expect(asked.slice(0, 2)).to.deep.equal(["honest", "honest"]);
+  });
+});

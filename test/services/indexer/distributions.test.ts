@@ -1,0 +1,68 @@
+import { expect } from "chai";
+import { ethers } from "hardhat";
+import { declaredHoldings, type Holding } from "../../../protocol/token/declaredHoldings";
+import { deployDistributions } from "../../support/contracts/distributions";
+import { LOCAL, paramsOf } from "../../support/contracts/qsc";
+import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
+import { runIndexer, type RunningIndexer } from "../../support/scenes/runningIndexer";
+
+describe("The index of distributions", () => {
+  let scene: Awaited<ReturnType<typeof deployDistributions>>;
+  let [endpoint, indexer] = [] as unknown as [InProcessEndpoint, RunningIndexer];
+  const declare = async (symbol: string, rows = [scene.free, scene.locked]) =>
+    declaredHoldings((await (await scene.distributions.declare(symbol, rows)).wait())!.logs) as [Holding, Holding];
+  async function create(symbol: string, holdings: Holding[]) {
+    await scene.factory.connect(scene.of.alice).createQSC(paramsOf(scene.of, { symbol, holdings }), scene.code);
+    return ethers.getContractAt("QSC", await scene.factory.tokenOf(symbol), scene.of.banker);
+  }
+  async function get(symbol: string): Promise<unknown> {
+    await indexer.reached(await ethers.provider.getBlockNumber());
+    return indexer.get(`/tokens/${LOCAL}/${await scene.factory.addressOf(scene.of.alice, symbol, LOCAL)}/distribution`);
+  }
+
+  before(async () => {
+    scene = await deployDistributions();
+    const block = await ethers.provider.getBlockNumber();
+    const contracts = {
+      Gateway: { address: await scene.factory.GATEWAY(), block },
+      QSCFactory: { address: scene.factory.target, block },
+      Distributions: { address: scene.distributions.target, block },
+    };
+    endpoint = await startInProcessEndpoint();
+    const record = { chainId: Number(LOCAL), contracts };
+    indexer = await runIndexer([{ name: "home", record, endpoints: [endpoint.url], finality: "latest" }]);
+  });
+  after(async () => {
+    await indexer.stop();
+    await endpoint.stop();
+  });
+
+  it("shows the last declaration once the token's creation has filled it, whatever is issued later", async () => {
+    await declare("APP", [scene.locked]);
+    const holdings = await declare("APP");
+    expect(await get("APP")).to.deep.equal({ state: "none", allocations: [] });
+    await (await create("APP", holdings)).issue(scene.of.bob, 1);
+    const allocations = [scene.free, scene.locked].map((row, at) => ({
+      ...row,
+      amount: `${row.amount}`,
+      beneficiary: row.beneficiary.toLowerCase(),
+      holder: holdings[at]!.account.toLowerCase(),
+    }));
+    expect(await get("APP")).to.deep.equal({ state: "filled", allocations });
+  });
+
+  it("shows no locks of an issuer that created the token with other holdings than it declared", async () => {
+    const frauds: Record<string, (locked: Holding) => Holding[]> = {
+      UNLOCKED: (locked) => [{ ...locked, account: scene.locked.beneficiary }],
+      LESS: (locked) => [{ ...locked, amount: 1n }],
+      MORE: (locked) => [locked, { account: scene.of.alice.address, amount: 1n }],
+      LATER: () => [],
+    };
+    for (const [symbol, instead] of Object.entries(frauds)) {
+      const [free, locked] = await declare(symbol);
+      await (await create(symbol, [free, ...instead(locked)])).issue(locked.account, locked.amount);
+    }
+    for (const symbol of Object.keys(frauds))
+      expect(await get(symbol), symbol).to.deep.equal({ state: "broken", allocations: [] });
+  });
+});

@@ -1,0 +1,73 @@
+import { expect } from "chai";
+import { ZeroAddress, ZeroHash, parseEther, toQuantity } from "ethers";
+import { defaultMinGasPrice } from "../../../protocol/chains";
+import { HomeState, type HomeChain } from "../../../services/indexer/chains/homeState";
+import { Changes } from "../../../services/indexer/changes";
+import { ONLY } from "../../../services/indexer/facts";
+import { IndexerStore } from "../../../services/indexer/indexerStore";
+
+const block = { number: 9n, timestamp: 0n, hash: ZeroHash, parentHash: ZeroHash, stateRoot: ZeroHash };
+
+describe("The index's reading of validators", () => {
+  it("follows an event with all calls, attendance with one, and a delivery with none", async () => {
+    const store = await IndexerStore.open({ sqlite: ":memory:" }, "", () => undefined);
+    const asked: string[] = [];
+    const responses = {
+      operatorOf: { status: 0n, signer: "0x", endpoint: "" },
+      poolOf: { bond: 0n, commissionBps: 0n },
+      depositOf: { position: 0n },
+    };
+    const view = async (name: string, ..._args: readonly unknown[]): Promise<never> => {
+      asked.push(name);
+      return ({ ...responses, attendanceOf: { sampled: BigInt(events), missed: 0n } }[name] ?? 0n) as never;
+    };
+    const names = ["ValidatorRegistry", "Delegation", "Liveness", "NodeStaking"];
+    const chain: HomeChain = {
+      config: { chainId: 1, contracts: Object.fromEntries(names.map((name) => [name, { address: name }])) },
+      reader: { finalized: async () => block },
+      ask: () => Promise.reject(new Error("not used without a rollup")),
+      views: () => view,
+    };
+    const state = new HomeState(chain, store);
+    let events = 0;
+    async function callsAfter(contract: string): Promise<readonly string[]> {
+      const changes = new Changes();
+      changes.set("cursor", 1, { block: 9, time: 0, at: 0 });
+      changes.set("operator", "0xa", true);
+      const place = { chainId: 1, block: 9, time: 0, transaction: ZeroHash, emitter: ZeroAddress };
+      changes.add({ key: `${++events}`, ...place, contract, name: "Any", args: {} }, []);
+      await store.write((inner) => changes.write(inner));
+      await state.read(new AbortController().signal);
+      return asked.splice(0);
+    }
+
+    expect(await callsAfter("Gateway")).to.include("operatorOf");
+    expect([await callsAfter("Gateway"), await callsAfter("Liveness")]).to.deep.equal([[], ["attendanceOf"]]);
+    expect((await store.fact("validators", ONLY))?.validators[0]).to.include({ sampled: 3 });
+    expect(await callsAfter("Delegation")).to.include("poolOf");
+    await store.close();
+  });
+});
+
+describe("The index's reading of sequencers", () => {
+  it("calls one poor once it has spent half of the 0.05 tBNB of a launch, and not before", async () => {
+    const store = await IndexerStore.open({ sqlite: ":memory:" }, "", () => undefined);
+    const balances: Record<string, bigint> = { "0xa": parseEther("0.025"), "0xb": parseEther("0.025") - 1n };
+    const changes = new Changes();
+    changes.set("cursor", 97, { block: 9, time: 0, at: 0 });
+    for (const sequencer of Object.keys(balances)) changes.set("sequencer", sequencer, true);
+    await store.write((inner) => changes.write(inner));
+    const view = async (name: string, ..._args: readonly unknown[]) =>
+      (name === "head" ? { number: 1n, queue: 0n, queueLength: 0n } : 0n) as never;
+    const chain: HomeChain = {
+      config: { chainId: 97, contracts: { Rollup: { address: ZeroAddress } } },
+      reader: { finalized: async () => block },
+      ask: async (method, [account]) =>
+        toQuantity(method === "eth_gasPrice" ? defaultMinGasPrice(97n) : balances[`${account}`]!),
+      views: () => view,
+    };
+    await new HomeState(chain, store).read(new AbortController().signal);
+    expect((await store.fact("rollup", ONLY))?.lowBalanceSequencers).to.deep.equal(["0xb"]);
+    await store.close();
+  });
+});

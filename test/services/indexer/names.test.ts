@@ -1,0 +1,60 @@
+import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
+import { expect } from "chai";
+import { ethers } from "hardhat";
+import type { Deployment } from "../../../deploy/deployment";
+import { nodeOf } from "../../../protocol/people/names";
+import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
+import { buyName } from "../../support/scenes/buyName";
+import { deployHome } from "../../support/scenes/deployment";
+import { runIndexer, type RunningIndexer } from "../../support/scenes/runningIndexer";
+
+describe("The index of names", () => {
+  let [deployment, endpoint, indexer] = [] as unknown as [Deployment, InProcessEndpoint, RunningIndexer];
+  let [ada, bob] = ["", ""];
+  const namesAs = async (account: string) => deployment.names!.connect(await ethers.getSigner(account));
+  async function get(path: string): Promise<unknown> {
+    await indexer.reached(await ethers.provider.getBlockNumber());
+    return indexer.get(path);
+  }
+
+  before(async () => {
+    deployment = await loadFixture(deployHome);
+    [ada, bob] = (await ethers.getSigners()).slice(-2).map(({ address }) => address.toLowerCase()) as [string, string];
+    await buyName(deployment, "billy", ada);
+    await buyName(deployment, "bi1ly", bob);
+    await (await namesAs(ada)).give(nodeOf("billy.cos"), "bob", bob, 0, "0x");
+    endpoint = await startInProcessEndpoint();
+    indexer = await runIndexer([
+      { name: "home", record: deployment.record, endpoints: [endpoint.url], finality: "latest" },
+    ]);
+  });
+  after(async () => {
+    await indexer.stop();
+    await endpoint.stop();
+  });
+
+  it("finds a name in any form, and the older one that it looks like", async () => {
+    expect(await get("/names/billy")).to.deep.equal({ name: "billy.cos", holder: ada });
+    expect(await get("/names/bi1ly.cos")).to.deep.equal({ name: "bi1ly.cos", holder: bob, resembles: "billy.cos" });
+    expect(await get("/names/b0b@billy")).to.deep.equal({ name: "b0b.billy.cos", resembles: "bob.billy.cos" });
+    expect(await get("/search?q=Bob@billy")).to.deep.equal([
+      { kind: "addresses", id: bob, label: "Account bob@billy" },
+    ]);
+    expect((await indexer.request("/names/a_b")).status).to.equal(404);
+    expect((await indexer.request(`/names?accounts=${Array(101).fill(ada).join()}`)).status).to.equal(400);
+  });
+
+  it("shows a name only while its holder has chosen it and holds it", async () => {
+    const shown = () => get(`/names?accounts=${ada},${bob}`);
+    expect(await shown()).to.deep.equal({});
+    await (await namesAs(ada)).setPrimary(nodeOf("billy.cos"));
+    await (await namesAs(bob)).setPrimary(nodeOf("bob.billy.cos"));
+    expect(await shown()).to.deep.equal({ [ada]: "billy.cos", [bob]: "bob.billy.cos" });
+    await (await namesAs(ada)).transferFrom(ada, bob, nodeOf("billy.cos"));
+    expect(await shown()).to.deep.equal({ [bob]: "bob.billy.cos" });
+    expect(await get(`/players/${ada}/names`)).to.deep.equal({ rows: [] });
+    expect(await get(`/players/${bob}/names`))
+      .to.have.property("rows")
+      .with.lengthOf(3);
+  });
+});

@@ -1,0 +1,147 @@
+import { expect } from "chai";
+import { ZeroHash, id, type ParamType } from "ethers";
+import { ContractAbi } from "../../../protocol/contractAbi";
+import type { IndexedBatch, IndexedLane } from "../../../protocol/api/indexerApi";
+import { conditionsOf, type Overview } from "../../../services/indexer/api/queries/conditions";
+import { csvOf } from "../../../services/indexer/api/csv";
+import { CONTRACTS } from "../../../services/indexer/chains/contracts";
+import { decodeAnyLog } from "../../../services/indexer/chains/decodeLog";
+import { LAYER2, LAYER2_POSITION, eventKey } from "../../../services/indexer/facts";
+import { IndexerStore } from "../../../services/indexer/indexerStore";
+
+describe("The index's decoder", () => {
+  let count = 0;
+  const sampleOf = (types: readonly ParamType[]): Record<string, unknown> =>
+    Object.fromEntries(types.map((type) => [type.name, sample(type)]));
+  function sample(type: ParamType): unknown {
+    const word = id(`${count++}`);
+    if (type.isTuple()) return sampleOf(type.components);
+    if (type.isArray())
+      return Array.from({ length: type.arrayLength < 0 ? count % 4 : type.arrayLength }, () =>
+        sample(type.arrayChildren),
+      );
+    const size = Number(/\d+/.exec(type.type)?.[0] ?? count % 33);
+    if (type.type.startsWith("bytes")) return word.slice(0, 2 + 2 * size);
+    if (type.type.includes("int"))
+      return `${BigInt[type.type.startsWith("u") ? "asUintN" : "asIntN"](size, BigInt(word))}`;
+    return { address: word.slice(0, 42), bool: count % 2 === 0, string: `é${word}` }[type.type];
+  }
+
+  it("reads what ethers writes, for every event of every contract", () => {
+    const rare = new ContractAbi(["event Rare(int8[2] a, (uint8 b, bool c)[2] d, string[2] e, bytes4 indexed f)"]);
+    for (const abi of [rare, ...Object.values(CONTRACTS).map((contract) => contract.abi)]) {
+      abi.dynamic.forEachEvent((event) => {
+        const args = sampleOf(event.inputs);
+        expect(decodeAnyLog(abi, abi.dynamic.encodeEventLog(event, Object.values(args)))).to.deep.include({
+          name: event.name,
+          args,
+        });
+      });
+    }
+  });
+
+  it("reads a text that is not UTF-8, and refuses a log that is cut short", () => {
+    const abi = new ContractAbi(["event Named(string name)"]);
+    const { topics, data } = abi.dynamic.encodeEventLog("Named", ["zz"]);
+    expect(decodeAnyLog(abi, { topics, data: data.replace("7a7a", "ff7a") })?.args).to.deep.equal({ name: "\ufffdz" });
+    expect(() => decodeAnyLog(abi, { topics, data: data.slice(0, 66) })).to.throw(RangeError);
+  });
+});
+
+describe("The index's files", () => {
+  it("quote cells of CSV, and disarm formulas", () => {
+    expect(csvOf([{ args: { uri: "x;=1+1;" } }])).not.to.contain(";");
+    expect(csvOf([{ a: "=1+1", b: { c: 'x,"y"' } }, { d: 1 }])).to.equal(`a,b.c,d\r\n'=1+1,"x,""y""",\r\n,,1\r\n`);
+  });
+});
+
+describe("The index's store", () => {
+  it("deletes layer 2's oldest events with their subjects, a bounded number at a time", async () => {
+    const store = await IndexerStore.open({ sqlite: ":memory:" }, "", () => undefined);
+    const keys = [eventKey(1, 0, 1, 0), ...[1, 2, 3, 4].map((time) => eventKey(time, LAYER2_POSITION, time, 0))];
+    await store.insert(
+      "events",
+      keys.map((key, at) => [key, at === 0 ? 56 : LAYER2, "", "", ""]),
+    );
+    await store.insert(
+      "subjects",
+      keys.map((key) => ["leaf:1", "", key]),
+    );
+    for (const firstRetained of [3, 4]) {
+      await store.deleteLayer2Events(eventKey(4, 0, 0, 0), 2);
+      for (const table of ["indexer_events", "indexer_subjects"]) {
+        const rows = await store.query<{ key: string }>(`select key from ${table} order by key`);
+        expect(rows.map(({ key }) => key)).to.deep.equal([keys[0], ...keys.slice(firstRetained)]);
+      }
+    }
+    await store.close();
+  });
+});
+
+describe("The conditions of operations", () => {
+  const now = 1_800_000_000;
+  const long = now - 3_600;
+  const chain = { chainId: 1, name: "one", contracts: {}, read: { block: 1, time: now, at: now } };
+  const lane: IndexedLane = {
+    source: 1,
+    target: 2,
+    sent: 5,
+    delivered: 4,
+    acknowledged: 4,
+    fee: "0",
+    waitingSince: now - 5,
+    lastMinute: 0,
+    hours: [],
+  };
+  const rollup = { time: now, challengeSeconds: 604_800, latest: 3, queuedSince: now - 5, lowBalanceSequencers: [] };
+  const batch: IndexedBatch = {
+    number: 3,
+    hash: ZeroHash,
+    status: "posted",
+    posted: { block: 1, time: long, transaction: ZeroHash },
+  };
+  const well: Overview = {
+    now,
+    chains: [chain],
+    lanes: [lane],
+    supplies: [],
+    roles: [],
+    facts: { rollup, halt: { from: long, to: now } },
+  };
+  const cases: Record<string, Partial<Overview>> = {
+    INDEXER_BEHIND: { chains: [{ ...chain, read: { ...chain.read, at: long } }] },
+    CHAIN_BEHIND: { chains: [{ ...chain, read: { ...chain.read, time: long } }] },
+    EPOCH_ENDING: { chains: [{ ...chain, epoch: { epoch: 1, block: 1, signers: [], validUntil: long + 86_400 } }] },
+    LANE_PAUSED: {
+      lanes: [
+        { ...lane, pausedSince: long },
+        { ...lane, source: 2, target: 1, pausedSince: long },
+      ],
+    },
+    "LANE_LATE,LANE_FILLING": { lanes: [{ ...lane, waitingSince: long, sent: 2_000 }] },
+    LAYER2_FROZEN: { facts: { rollup: { ...rollup, queuedSince: long }, frozen: long } },
+    MOVES_HALTED: { facts: { rollup, halt: { from: long, to: now + 1 } } },
+    "QUEUE_LATE,SEQUENCER_BALANCE_LOW": {
+      facts: { rollup: { ...rollup, queuedSince: long, lowBalanceSequencers: ["0x"] }, shortSince: { "0x": long } },
+    },
+    BATCHES_BEHIND: { nextBatch: batch },
+    CERTIFICATE_LATE: { latestBatch: batch },
+    "SIGNERS_FEW,REWARDS_ENDING": {
+      facts: {
+        validators: { time: now, validators: [], spreads: [] },
+        rewards: { a: long + 14 * 86_400, b: 2 * now },
+        shortSince: { signers: long },
+      },
+    },
+  };
+
+  it("are none while all is well", () => expect(conditionsOf(well)).to.deep.equal([]));
+
+  for (const [codes, change] of Object.entries(cases)) {
+    it(`name ${codes}, and since when`, () => {
+      const found = conditionsOf({ ...well, ...change });
+      expect(found.map(({ code }) => code).join()).to.equal(codes);
+      expect(found.map(({ since }) => since)).to.deep.equal(found.map(() => long));
+    });
+  }
+});

@@ -1,0 +1,86 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "chai";
+import { ZeroHash } from "ethers";
+import type { IndexedChain } from "../../../protocol/api/indexerApi";
+import { createLog } from "../../../runtime/log/log";
+import type { Clock } from "../../../runtime/ports";
+import { ROUTES } from "../../../services/indexer/api/routes/routes";
+import { indexerChainOf, indexerSettings, type IndexerConfig } from "../../../services/indexer/indexerConfig";
+import { startIndexer } from "../../../services/indexer/startIndexer";
+import { siteChainOf, siteChainSchema } from "../../../services/supervisor/siteConfig";
+import { temporaryFolder } from "../temporaryFolder";
+import { until as pollUntil } from "./operators";
+
+const POLL_MS = 50;
+
+export interface ChainSettings extends Readonly<Record<string, unknown>> {
+  readonly name: string;
+  /** Content of the deployment's record. */
+  readonly record: object;
+}
+
+export type RunningIndexer = Awaited<ReturnType<typeof runIndexer>>;
+
+/** Runs an index in this process. Each answer that a test reads is checked against the route's published schema. */
+export async function runIndexer(chains: readonly ChainSettings[], settings: object = {}, clock?: Clock) {
+  const folder = temporaryFolder("index-");
+  const given = chains.map(({ record, epochLength, ...chain }, at) => {
+    writeFileSync(join(folder, `${chain.name}.json`), JSON.stringify(record));
+    const votes = epochLength === undefined ? undefined : { epochLength, trustedBlock: ZeroHash };
+    const parsed = siteChainSchema.parse({ ...chain, votes, deployment: `${chain.name}.json` });
+    return indexerChainOf(siteChainOf(parsed, at, folder), at, parsed.lockboxes);
+  });
+  const config: IndexerConfig = {
+    ...indexerSettings.parse({ pollMs: POLL_MS, requestsPerSecond: 10_000 }),
+    ...{ host: "127.0.0.1", port: 0, proxies: [], peers: { static: [], fromRegistry: false }, chains: given },
+    ...{ store: { sqlite: join(folder, "indexer.sqlite") }, directory: folder, ...settings },
+  };
+  const warnings: string[] = [];
+  const log = createLog({ operator: "indexer", level: "warn" }, { write: (line) => void warnings.push(line) });
+  const { address: url, parts, closables } = await startIndexer(config, log, clock);
+  const end = new AbortController();
+  const working = Promise.all(parts.map((part) => part(end.signal)));
+  const request = (path: string, init?: RequestInit): Promise<Response> => fetch(`${url}/api${path}`, init);
+  async function get<Value>(path: string): Promise<Value> {
+    const response = await request(path);
+    const body: unknown = await response.json();
+    expect(response.status, `${path}: ${JSON.stringify(body)} ${warnings.at(-1)}`).to.equal(200);
+    const route = ROUTES.find((each) => new RegExp(`^${each.path.replace(/:\w+/g, "[^/]+")}(\\?|$)`).test(path));
+    expect(route?.output.parse(body), path).to.deep.equal(body);
+    return body as Value;
+  }
+  /** Polls a path until its answer is wanted. */
+  async function until<Value>(path: string, isWanted: (value: Value) => unknown): Promise<Value> {
+    let body: unknown;
+    const hasResponded = async (): Promise<boolean> => {
+      const response = await request(path);
+      body = await response.json();
+      return response.ok && Boolean(isWanted(body as Value));
+    };
+    await pollUntil(hasResponded, () => `${path} stays ${JSON.stringify(body)}: ${warnings.at(-1)}`);
+    return get(path);
+  }
+  /**
+   * Waits until each chain is read up to its block. It waits for one advance of the index at a time, so it fails only
+   * if the index stalls, and not because there are many blocks to read.
+   */
+  async function reached(...blocks: number[]): Promise<IndexedChain[]> {
+    const missing = (all: readonly IndexedChain[]): number =>
+      all.reduce((sum, { read }, at) => sum + Math.max(0, (blocks[at] ?? -1) - (read?.block ?? -1)), 0);
+    for (let before = Number.POSITIVE_INFINITY; ;) {
+      const all = await until<IndexedChain[]>("/chains", (now) => missing(now) < before);
+      before = missing(all);
+      if (before === 0) return all;
+    }
+  }
+  return {
+    ...{ url, warnings, request, get, until, reached },
+    async stop(): Promise<void> {
+      if (end.signal.aborted) return;
+      end.abort();
+      await working;
+      for (const closable of closables) await closable.close();
+    },
+  };
+}

@@ -1,9 +1,0 @@
-import { runIndex, type ChainSettings } from "../../../test/support/scenes/runningIndex";
-import { useFastKeccak } from "../../../runtime/fastKeccak";
-
-// Runs an index in a process of its own, and sends its URL to the parent. The argument has chains and settings as JSON.
-
-const [chains, settings] = JSON.parse(process.argv[2] ?? "") as [ChainSettings[], object];
-void useFastKeccak()
-  .then(() => runIndex(chains, settings))
-  .then(({ url }) => process.send?.(url));
