@@ -1,5 +1,5 @@
 import type { IndexedEvent } from "../../protocol/api/indexerApi";
-import type { Facts } from "./facts";
+import type { Entities } from "./entities";
 import type { IndexerStore, Rows } from "./indexerStore";
 
 /** Longest argument that is kept, in characters of JSON: strangers choose some lengths. */
@@ -11,14 +11,14 @@ type Update<Value> = (before: Value | undefined) => Value | undefined;
 
 /** Collects rows and updates of facts, and writes them in few statements. */
 export class Changes {
-  readonly rows: { readonly [Table in Exclude<keyof Rows, "facts">]: Rows[Table][] } = {
+  readonly rows: { readonly [Table in Exclude<keyof Rows, "entities">]: Rows[Table][] } = {
     events: [],
     subjects: [],
     messages: [],
     deliveries: [],
     leaves: [],
   };
-  private readonly updates = new Map<keyof Facts, [string, Update<unknown>][]>();
+  private readonly updates = new Map<keyof Entities, [string, Update<unknown>][]>();
   private readonly statements: [string, (string | number)[]][] = [];
 
   /** Runs a statement during `write`, in order with the others. */
@@ -35,13 +35,13 @@ export class Changes {
   }
 
   /** Updates a fact during `write`, in order with the others of its kind. An update may add rows and updates. */
-  update<Kind extends keyof Facts>(kind: Kind, id: string | number, update: Update<Facts[Kind]>): void {
+  update<Kind extends keyof Entities>(kind: Kind, id: string | number, update: Update<Entities[Kind]>): void {
     const known = this.updates.get(kind) ?? [];
     known.push([`${id}`, update as Update<unknown>]);
     this.updates.set(kind, known);
   }
 
-  set<Kind extends keyof Facts>(kind: Kind, id: string | number, value: Facts[Kind] | undefined): void {
+  set<Kind extends keyof Entities>(kind: Kind, id: string | number, value: Entities[Kind] | undefined): void {
     this.update(kind, id, () => value);
   }
 
@@ -49,17 +49,17 @@ export class Changes {
     // A kind that gets further updates is visited again.
     for (const [kind, updates] of this.updates) {
       this.updates.delete(kind);
-      const stored = await store.facts(kind, [...new Set(updates.map(([id]) => id))]);
+      const stored = await store.entities(kind, [...new Set(updates.map(([id]) => id))]);
       const values = new Map<string, unknown>(stored);
       for (const [id, update] of updates) values.set(id, update(values.get(id)));
       const changed = [...values].filter(([id, value]) => value !== stored.get(id));
-      await store.deleteFacts(
+      await store.deleteEntities(
         kind,
         changed.flatMap(([id, value]) => (value === undefined ? [id] : [])),
       );
       const kept = changed.filter(([, value]) => value !== undefined);
       await store.insert(
-        "facts",
+        "entities",
         kept.map(([id, value]) => [kind, id, JSON.stringify(value)]),
       );
     }

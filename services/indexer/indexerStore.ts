@@ -4,7 +4,7 @@ import { unusableFile } from "../../runtime/files/unusableFile";
 import { openEngine } from "../../runtime/sql/openEngine";
 import { sqliteFiles } from "../../runtime/sql/sqlite";
 import type { SqlEngine, StoreLocation } from "../../runtime/sql/sqlEngine";
-import { LAYER2, LAYER2_POSITION, sortable, type Facts } from "./facts";
+import { LAYER2, LAYER2_POSITION, sortable, type Entities } from "./entities";
 
 /** Version of tables and facts. An index is rebuilt, never migrated. */
 const VERSION = 9;
@@ -17,7 +17,7 @@ const OF_LAYER2 = `substr(key, 10, 2) = '${sortable(LAYER2_POSITION, 2)}'`;
 
 /** Columns are what queries search by; `body` is JSON. */
 const TABLES = `
-  create table indexer_facts (kind text, id text, body text, primary key (kind, id));
+  create table indexer_entities (kind text, id text, body text, primary key (kind, id));
   create table indexer_events (key text primary key, chain bigint, name text, hash text, body text);
   create index indexer_events_chain on indexer_events (chain, key);
   create index indexer_events_name on indexer_events (name, key);
@@ -59,7 +59,7 @@ const TABLES = `
   create index indexer_proposals_expiry on indexer_proposals (expires_at)`;
 
 export interface Rows {
-  facts: [kind: string, id: string, body: string];
+  entities: [kind: string, id: string, body: string];
   events: [key: string, chain: number, name: string, hash: string, body: string];
   subjects: [subject: string, name: string, key: string];
   messages: [key: string, lane: string, seq: number, leaf: string, accBefore: string, body: string, payload: string];
@@ -68,7 +68,7 @@ export interface Rows {
 }
 
 const REPLACES: Partial<Record<keyof Rows, string>> = {
-  facts: "on conflict (kind, id) do update set body = excluded.body",
+  entities: "on conflict (kind, id) do update set body = excluded.body",
   leaves: "on conflict (leaf) do update set owner = excluded.owner, body = excluded.body",
 };
 
@@ -136,47 +136,47 @@ export class IndexerStore {
     }
   }
 
-  async fact<Kind extends keyof Facts>(kind: Kind, id: Parameter): Promise<Facts[Kind] | undefined> {
-    return (await this.facts(kind, [`${id}`])).get(`${id}`);
+  async entity<Kind extends keyof Entities>(kind: Kind, id: Parameter): Promise<Entities[Kind] | undefined> {
+    return (await this.entities(kind, [`${id}`])).get(`${id}`);
   }
 
-  async facts<Kind extends keyof Facts>(kind: Kind, ids: readonly string[]): Promise<Map<string, Facts[Kind]>> {
-    const found = new Map<string, Facts[Kind]>();
+  async entities<Kind extends keyof Entities>(kind: Kind, ids: readonly string[]): Promise<Map<string, Entities[Kind]>> {
+    const found = new Map<string, Entities[Kind]>();
     for (const some of chunksOf(ids, ROWS_AT_ONCE)) {
-      for (const [id, value] of await this.factsWhere(kind, `id in ${marks(some)}`, some)) found.set(id, value);
+      for (const [id, value] of await this.entitiesWhere(kind, `id in ${marks(some)}`, some)) found.set(id, value);
     }
     return found;
   }
 
   /** Returns the facts whose ids begin with `prefix`, by the rest of their ids, descending from `before`. */
-  async factsUnder<Kind extends keyof Facts>(
+  async entitiesUnder<Kind extends keyof Entities>(
     kind: Kind,
     prefix = "",
     before = "~",
     limit = 2 ** 31,
-  ): Promise<Map<string, Facts[Kind]>> {
-    const found = await this.factsWhere(kind, `id >= ? and id < ? order by id desc limit ${limit}`, [
+  ): Promise<Map<string, Entities[Kind]>> {
+    const found = await this.entitiesWhere(kind, `id >= ? and id < ? order by id desc limit ${limit}`, [
       prefix,
       prefix + before,
     ]);
     return new Map(found.map(([id, value]) => [id.slice(prefix.length), value]));
   }
 
-  /** Like `factsUnder`, but ascending from `after`. */
-  async factsAfter<Kind extends keyof Facts>(
+  /** Like `entitiesUnder`, but ascending from `after`. */
+  async entitiesAfter<Kind extends keyof Entities>(
     kind: Kind,
     prefix: string,
     after: string,
     limit: number,
-  ): Promise<Map<string, Facts[Kind]>> {
+  ): Promise<Map<string, Entities[Kind]>> {
     const range = [prefix + after, `${prefix}~`];
-    const found = await this.factsWhere(kind, `id > ? and id < ? order by id limit ${limit}`, range);
+    const found = await this.entitiesWhere(kind, `id > ? and id < ? order by id limit ${limit}`, range);
     return new Map(found.map(([id, value]) => [id.slice(prefix.length), value]));
   }
 
-  async deleteFacts(kind: keyof Facts, ids: readonly string[]): Promise<void> {
+  async deleteEntities(kind: keyof Entities, ids: readonly string[]): Promise<void> {
     for (const some of chunksOf(ids, ROWS_AT_ONCE)) {
-      await this.query(`delete from indexer_facts where kind = ? and id in ${marks(some)}`, [kind, ...some]);
+      await this.query(`delete from indexer_entities where kind = ? and id in ${marks(some)}`, [kind, ...some]);
     }
   }
 
@@ -201,10 +201,10 @@ export class IndexerStore {
     return this.engine.close();
   }
 
-  private async factsWhere<Kind extends keyof Facts>(kind: Kind, condition: string, parameters: readonly Parameter[]) {
-    const text = `select id, body from indexer_facts where kind = ? and ${condition}`;
+  private async entitiesWhere<Kind extends keyof Entities>(kind: Kind, condition: string, parameters: readonly Parameter[]) {
+    const text = `select id, body from indexer_entities where kind = ? and ${condition}`;
     const rows = await this.query<{ id: string; body: string }>(text, [kind, ...parameters]);
-    return rows.map(({ id, body }) => [id, JSON.parse(body) as Facts[Kind]] as const);
+    return rows.map(({ id, body }) => [id, JSON.parse(body) as Entities[Kind]] as const);
   }
 
   private async prepare(identity: string): Promise<void> {

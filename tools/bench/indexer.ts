@@ -7,7 +7,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { endWithParent } from "../../devnet/endWithParent";
 import type { IndexedChain, WholeMessage } from "../../protocol/api/indexerApi";
 import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
-import { eventKey } from "../../services/indexer/facts";
+import { eventKey } from "../../services/indexer/entities";
 import {
   GATEWAY_ADDRESS,
   PER_BLOCK,

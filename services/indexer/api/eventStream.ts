@@ -6,7 +6,7 @@ import { HttpError } from "../../../runtime/http/httpError";
 import type { Log } from "../../../runtime/log/log";
 import { repeat } from "../../../runtime/async/loop";
 import { TimeSlices } from "../../../runtime/async/timeSlices";
-import { LAYER2 } from "../facts";
+import { LAYER2 } from "../entities";
 import { newestEvent } from "./queries/events";
 import type { Indexer } from "./route";
 

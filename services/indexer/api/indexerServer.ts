@@ -87,7 +87,7 @@ export function buildIndexerApi(indexer: Indexer, log: Log): FastifyInstance {
 
 /** Names each chain that is not read up to a recent block. */
 async function lagsOf({ config, store, clock }: Indexer): Promise<readonly string[]> {
-  const cursors = await store.factsUnder("cursor");
+  const cursors = await store.entitiesUnder("cursor");
   return config.chains.flatMap(({ name, chainId, finalWithinSeconds = Infinity }) => {
     const cursor = cursors.get(`${chainId}`);
     if (cursor === undefined) return [`${name} is not read yet`];
@@ -115,7 +115,7 @@ class RouteDispatcher {
     if (route.cost === "live") return handler();
     if (route.cost === "remote") return this.remote(request, handler);
     if (route.cost === "shared") return Object.keys(given).length === 0 ? this.share(route.path, handler) : handler();
-    const cursors = await this.indexer.store.factsUnder("cursor");
+    const cursors = await this.indexer.store.entitiesUnder("cursor");
     const tag = `"${[...cursors].map(([chain, { block, time }]) => `${chain}-${block}-${time}`).join(".")}"`;
     if (request.headers["if-none-match"] === tag) return reply.header("etag", tag).status(304).send();
     const body = await handler();

@@ -101,7 +101,7 @@ export const chainOf = ({ chains }: Indexer, chainId: number): ChainSource =>
 
 /** Returns the time of the home chain's last block that was read; blocks end and orders expire by it. */
 export async function chainTime({ store, home }: Indexer): Promise<number> {
-  return (await store.fact("cursor", home?.config.chainId ?? ""))?.time ?? 0;
+  return (await store.entity("cursor", home?.config.chainId ?? ""))?.time ?? 0;
 }
 
 /** Refuses filters that no index of the database serves together. */

@@ -12,7 +12,7 @@ import { Changes } from "../changes";
 import { CONTRACTS, subjectsOf } from "./contracts";
 import { decodeLog, decodeAnyLog } from "./decodeLog";
 import { Swaps } from "./swaps";
-import { eventKey } from "../facts";
+import { eventKey } from "../entities";
 import { type Occurrence, dispatch } from "../handlers/handler";
 import { chunksOf, type IndexerStore } from "../indexerStore";
 import { messageOf } from "../handlers/laneHandlers";
@@ -47,7 +47,7 @@ export class ChainFollower {
     const { store } = this.deps;
     const { chainId, contracts } = this.chain.config;
     const final = await this.chain.reader.finalized(signal);
-    const cursor = await store.fact("cursor", chainId);
+    const cursor = await store.entity("cursor", chainId);
     const from = BigInt(
       cursor === undefined ? Math.min(...Object.values(contracts).map(({ block }) => block)) : cursor.block + 1,
     );
@@ -57,7 +57,7 @@ export class ChainFollower {
     changes.set("cursor", chainId, { ...reached, at: this.now() });
     await store.write(async (inner) => {
       // Another process may have stored these blocks meanwhile.
-      if ((await inner.fact("cursor", chainId))?.block === cursor?.block) await changes.write(inner);
+      if ((await inner.entity("cursor", chainId))?.block === cursor?.block) await changes.write(inner);
     });
     this.isCurrent = reached.block >= final.number;
     return !this.isCurrent;
@@ -65,7 +65,7 @@ export class ChainFollower {
 
   /** Replaces the seen messages, so that a reorg removes them. */
   async pollSeen(signal: AbortSignal): Promise<void> {
-    const cursor = await this.deps.store.fact("cursor", this.chain.config.chainId);
+    const cursor = await this.deps.store.entity("cursor", this.chain.config.chainId);
     if (cursor === undefined || !this.isCurrent || (await this.chain.reader.isQuiet(signal)))
       return void (this.seen = []);
     const filter = { address: this.chain.gateway, topics: [MESSAGE_SENT] };
@@ -97,7 +97,7 @@ export class ChainFollower {
 
   private async read(from: bigint, final: VerifiedBlock, changes: Changes, signal: AbortSignal) {
     const { chainId, contracts, lockboxes } = this.chain.config;
-    const tokens = await this.deps.store.factsUnder("token", `${chainId}:`);
+    const tokens = await this.deps.store.entitiesUnder("token", `${chainId}:`);
     const names = new Map([
       ...Object.entries(contracts)
         .filter(([name]) => name in CONTRACTS)

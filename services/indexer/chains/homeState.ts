@@ -9,7 +9,7 @@ import { OPERATOR_STATUS, operatorView } from "../../../relayer/cassini/operator
 import { quantity } from "../../../runtime/chain/endpoints/quantity";
 import type { ChainSource } from "./chainSource";
 import { Changes } from "../changes";
-import { MIN_SIGNERS, ONLY, countActive, type RollupState } from "../facts";
+import { MIN_SIGNERS, ONLY, countActive, type RollupState } from "../entities";
 import type { IndexerStore } from "../indexerStore";
 
 /** Gas that a sequencer should be able to pay for: about fifty full batches. `site init` funds twice that or more. */
@@ -53,7 +53,7 @@ export class HomeState {
     // Operators and sequencers are known from events.
     const events = await store.query<Record<"key" | "body", string>>(NEW_EVENTS, [chainId, this.stakes?.event ?? ""]);
     const sources = events.map(({ body }) => (JSON.parse(body) as IndexedEvent).contract);
-    const cursor = await store.fact("cursor", chainId);
+    const cursor = await store.entity("cursor", chainId);
     if (cursor === undefined) return;
     const block = await chain.reader.finalized(signal);
     // Another process of this store has read further.
@@ -98,7 +98,7 @@ async function readStakes(context: ReadContext, changes: Changes): Promise<numbe
 
 /** Renews the attendance of the stored validators. */
 async function readAttendance(context: ReadContext, changes: Changes): Promise<void> {
-  const known = await context.store.fact("validators", ONLY);
+  const known = await context.store.entity("validators", ONLY);
   if (known === undefined) return;
   const renewed = known.validators.map(async (each) => ({ ...each, ...(await attendanceOf(context, each.operator)) }));
   changes.set("validators", ONLY, { ...known, validators: await Promise.all(renewed) });
@@ -118,7 +118,7 @@ async function validatorsOf(context: ReadContext): Promise<IndexedValidator[]> {
   const delegation = chain.views(DELEGATION, Delegation.address, block, signal);
   const nodes = chain.views(NODE_STAKING, NodeStaking.address, block, signal);
   const found: IndexedValidator[] = [];
-  for (const operator of (await store.factsUnder("operator")).keys()) {
+  for (const operator of (await store.entitiesUnder("operator")).keys()) {
     const [{ status, signer, endpoint }, { bond, commissionBps }, attendance, deposit] = await Promise.all([
       registry("operatorOf", operator).then(operatorView),
       delegation("poolOf", operator),
@@ -142,7 +142,7 @@ async function rollupOf({ chain, store, block, signal }: ReadContext): Promise<R
   const oldest = head.queue < head.queueLength ? await rollup("entryOf", head.queue) : undefined;
   const reserve = SEQUENCER_RESERVE_GAS * quantity(await chain.ask("eth_gasPrice", [], signal), "gas price");
   const lowBalanceSequencers: string[] = [];
-  for (const sequencer of (await store.factsUnder("sequencer")).keys()) {
+  for (const sequencer of (await store.entitiesUnder("sequencer")).keys()) {
     const balance = quantity(await chain.ask("eth_getBalance", [sequencer, "latest"], signal), "balance");
     if (balance < reserve) lowBalanceSequencers.push(sequencer);
   }
@@ -159,7 +159,7 @@ async function spreadsOf(store: IndexerStore, validators: readonly IndexedValida
   const active = validators.filter(({ status }) => status === "active");
   const hosts = active.map(({ endpoint }) => (URL.canParse(endpoint) ? new URL(endpoint).hostname : ""));
   const nodes = async (kind: string): Promise<bigint[]> =>
-    [...(await store.factsUnder("nodes", `${kind}:`)).values()].map(BigInt);
+    [...(await store.entitiesUnder("nodes", `${kind}:`)).values()].map(BigInt);
   return [
     spreadOf(
       "Seats of signers, by operator",

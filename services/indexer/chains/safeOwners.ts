@@ -15,7 +15,7 @@ export async function readSafeOwners(home: ChainSource, store: IndexerStore, sig
   );
   if (module === undefined || waiting.length === 0) return false;
   const block = await home.reader.finalized(signal);
-  const cursor = await store.fact("cursor", home.config.chainId);
+  const cursor = await store.entity("cursor", home.config.chainId);
   // Another process may have stored later blocks.
   if (cursor === undefined || block.number < cursor.block) return false;
   const chain: SafeReader = {

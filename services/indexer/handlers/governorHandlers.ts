@@ -5,7 +5,7 @@ import {
   descriptionText,
   contentOf,
 } from "../../../protocol/governance/proposal";
-import { plus } from "../facts";
+import { plus } from "../entities";
 import type { Handlers, Occurrence } from "./handler";
 
 const TITLE_CHARACTERS = 120;

@@ -1,7 +1,7 @@
 import { ZeroAddress, toBeHex } from "ethers";
 import type { BridgedItemsAbi } from "../../../protocol/abi/bridgedItems";
 import type { ItemLockboxAbi } from "../../../protocol/abi/itemLockbox";
-import { plus } from "../facts";
+import { plus } from "../entities";
 import type { Handlers, Occurrence } from "./handler";
 
 function move({ changes, chainId, text }: Occurrence<"from" | "to">, id: string, value: bigint): void {

@@ -9,7 +9,7 @@ import { ATTRIBUTES } from "../../../protocol/abi/attributes";
 import { packMessage, partsOfId, recordOf } from "../../../protocol/api/indexedMessage";
 import { RelayerError } from "../../../runtime/errors";
 import { opposite } from "../../../relayer/cassini/lane";
-import { laneId, plus, type LaneEnd } from "../facts";
+import { laneId, plus, type LaneEnd } from "../entities";
 import type { Handlers, Occurrence } from "./handler";
 
 /** Wei in a unit of a lane's prices. */

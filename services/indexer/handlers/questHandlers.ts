@@ -1,5 +1,5 @@
 import type { GameQuestsAbi } from "../../../protocol/abi/gameQuests";
-import { sortable } from "../facts";
+import { sortable } from "../entities";
 import type { Handlers, Occurrence } from "./handler";
 
 const questId = (gameId: unknown, quest: number): string => `${gameId}:${sortable(quest, 10)}`;

@@ -1,5 +1,5 @@
 import type { AccessManagerAbi } from "../../../protocol/abi/accessManager";
-import type { Role } from "../facts";
+import type { Role } from "../entities";
 import type { Handlers, Occurrence } from "./handler";
 
 const BUILT_IN: Readonly<Record<string, string>> = { 0: "ADMIN", [`${2n ** 64n - 1n}`]: "PUBLIC" };

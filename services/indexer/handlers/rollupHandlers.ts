@@ -1,6 +1,6 @@
 import type { RollupAbi } from "../../../protocol/abi/rollup";
 import type { RollupVaultAbi } from "../../../protocol/abi/rollupVault";
-import { ONLY } from "../facts";
+import { ONLY } from "../entities";
 import type { Handlers, Occurrence } from "./handler";
 
 const claim = ({ changes, text, place }: Occurrence<"leaf">): void => changes.set("claim", text("leaf"), place);

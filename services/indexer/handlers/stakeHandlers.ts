@@ -5,7 +5,7 @@ import type { RevenueSplitterAbi } from "../../../protocol/abi/revenueSplitter";
 import type { ValidatorRegistryAbi } from "../../../protocol/abi/validatorRegistry";
 import type { IndexedPosition } from "../../../protocol/api/indexerApi";
 import type { Changes } from "../changes";
-import { plus } from "../facts";
+import { plus } from "../entities";
 import { countVotes } from "./governorHandlers";
 import type { Handlers, Occurrence } from "./handler";
 

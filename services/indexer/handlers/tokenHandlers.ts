@@ -4,7 +4,7 @@ import type { LockboxAbi } from "../../../protocol/abi/lockbox";
 import type { QSCAbi } from "../../../protocol/abi/qsc";
 import { parseInteroperableAddress } from "../../../protocol/crosschain/message";
 import type { Changes } from "../changes";
-import { plus, type Movement, type Token } from "../facts";
+import { plus, type Movement, type Token } from "../entities";
 import { matchAllocation } from "./distributionHandlers";
 import type { Handlers, Occurrence } from "./handler";
 

@@ -5,7 +5,7 @@ import type { WorldAbi } from "../../../protocol/abi/world";
 import { MAX_URI_CHARACTERS } from "../../../protocol/api/worldApi";
 import { fileAt } from "../../../protocol/files/cid";
 import type { Changes } from "../changes";
-import { ALL, complaintId, parcelId, plus, workId, type Facts } from "../facts";
+import { ALL, complaintId, parcelId, plus, workId, type Entities } from "../entities";
 import type { Handlers, Occurrence } from "./handler";
 
 const SERIAL_BITS = 128;
@@ -63,13 +63,13 @@ function close({ changes, number, place }: Occurrence<"complaintId">, how: Pick<
   const closed = { ...place, ...how };
   changes.update("complaint", complaintId(number("complaintId")), (open) => open && { ...open, closed });
 }
-type Closed = NonNullable<Facts["complaint"]["closed"]>;
+type Closed = NonNullable<Entities["complaint"]["closed"]>;
 
 /** Handlers of `Files`. */
 export const FILES_HANDLERS: Handlers<FilesAbi> = {
   FileKept({ changes, key, text, number }) {
     const [account, digest, size] = [text("account"), text("digest"), number("size")];
-    const list = (at: string, file: Facts["listed"] | undefined): void => {
+    const list = (at: string, file: Entities["listed"] | undefined): void => {
       for (const scope of [ALL, account]) changes.set("listed", `${scope}:${at}`, file);
     };
     changes.update("listing", `${account}:${digest}`, (before) => {

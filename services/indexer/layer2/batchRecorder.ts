@@ -16,7 +16,7 @@ import type { Replica } from "../../../relayer/layer2/follower/replica/replica";
 import type { RollupReaders } from "../../../relayer/layer2/follower/rollupReaders";
 import { jsonOf } from "../../../relayer/layer2/sequencer/api/leafJson";
 import { Changes } from "../changes";
-import { LAYER2, LAYER2_POSITION, ONLY, eventKey, replayId } from "../facts";
+import { LAYER2, LAYER2_POSITION, ONLY, eventKey, replayId } from "../entities";
 import type { IndexerConfig } from "../indexerConfig";
 import type { IndexerStore } from "../indexerStore";
 import { describeStep, fieldsOf, ownerOf, resultOf } from "./layer2Events";
@@ -47,7 +47,7 @@ export async function recordBatch(
 ): Promise<void> {
   const { store, readers, clock, config } = deps;
   const { batch, hash } = ready.posted;
-  if ((await store.fact("execution", hash)) !== undefined) return;
+  if ((await store.entity("execution", hash)) !== undefined) return;
   const replay = new BatchReplay(at.batch.state, (index) => ledger.bytes(index));
   const endings: Ending[] = [];
   const executed = await execute(readers, replay, ready, endings, signal);
@@ -74,8 +74,8 @@ export async function recordBatch(
   const data = jsonOf({ batch, parent: at.batch, ...posted, entries: ready.inputs.entries, ...witness });
   changes.set("replay", replayId(time, hash), data as ReplayData);
   await store.write(async (inner) => {
-    if ((await inner.fact("execution", hash)) !== undefined) return;
-    if ((await inner.fact("head", ONLY)) !== (at.batch.number === 0n ? undefined : at.hash)) {
+    if ((await inner.entity("execution", hash)) !== undefined) return;
+    if ((await inner.entity("head", ONLY)) !== (at.batch.number === 0n ? undefined : at.hash)) {
       // Another process has passed a false batch that layer 1 dropped.
       if (falseSegment !== undefined) return;
       const message = `batch ${batch.number} does not follow the last indexed one: restart, and if this lasts rebuild the index`;
@@ -84,7 +84,7 @@ export async function recordBatch(
     await changes.write(inner);
     if (falseSegment === undefined) await recordResults(inner, endings);
     const daysAgo = (days: number): number => Math.max(0, time - days * 86_400);
-    await inner.query("delete from indexer_facts where kind = 'replay' and id < ?", [
+    await inner.query("delete from indexer_entities where kind = 'replay' and id < ?", [
       replayId(daysAgo(config.replayDays), ""),
     ]);
     const oldest = eventKey(daysAgo(config.layer2Days), 0, 0, 0);

@@ -52,7 +52,7 @@ export async function followLayer2(
 
 /** Hides a saved state whose batches the store has lost, so that they are executed again. */
 async function notAheadOf(store: IndexerStore, file: ReplicaFile): Promise<ReplicaStorage> {
-  let isAhead = (await store.fact("execution", file.open()?.journal.last.hash ?? "")) === undefined;
+  let isAhead = (await store.entity("execution", file.open()?.journal.last.hash ?? "")) === undefined;
   return {
     open: () => (isAhead ? undefined : file.open()),
     clear: () => file.clear(),

@@ -1,7 +1,7 @@
 import type { GameResult } from "../../../protocol/api/indexerApi";
 import { FIRST_RATING, ratingsAfter } from "../../../protocol/game/rating";
 import { Changes } from "../changes";
-import { sortable, type Facts } from "../facts";
+import { sortable, type Entities } from "../entities";
 import type { IndexerStore } from "../indexerStore";
 
 export const DAY_SECONDS = 86_400;
@@ -16,7 +16,7 @@ export interface Ending extends GameResult {
   readonly key: string;
 }
 
-type Standing = Facts["rating"];
+type Standing = Entities["rating"];
 
 const rankId = ({ gameId, rating, owner }: Standing): string =>
   `${gameId}:${sortable(Math.max(0, rating), 4)}:${owner}`;
@@ -31,16 +31,16 @@ export async function recordResults(store: IndexerStore, endings: readonly Endin
   if (first === undefined) return;
   const day = sortable(Math.floor(first.time / DAY_SECONDS), 6);
   const pairId = (gameId: number, ...owners: unknown[]): string => [day, gameId, ...owners.sort()].join(":");
-  const standings = await store.facts(
+  const standings = await store.entities(
     "rating",
     endings.flatMap(({ gameId, seats }) => seats.map((owner) => `${owner}:${gameId}`)),
   );
   const pairIds = endings.flatMap(({ gameId, seats }) =>
     seats.flatMap((one, at) => seats.slice(at + 1).map((other) => pairId(gameId, one, other))),
   );
-  const [pairs, changes] = [await store.facts("pair", pairIds), new Changes()];
+  const [pairs, changes] = [await store.entities("pair", pairIds), new Changes()];
   const ids = endings.map(({ sessionId }) => sessionId);
-  const sitters = await store.facts("sitters", ids);
+  const sitters = await store.entities("sitters", ids);
   for (const { key, ...result } of endings) {
     const { gameId, seats, table } = result;
     changes.set("result", table, result);
@@ -52,7 +52,7 @@ export async function recordResults(store: IndexerStore, endings: readonly Endin
     rate(changes, standings, pairs, (...owners) => pairId(gameId, ...owners), { key, ...result });
   }
   await changes.write(store);
-  await store.query("delete from indexer_facts where kind = 'pair' and id < ?", [day]);
+  await store.query("delete from indexer_entities where kind = 'pair' and id < ?", [day]);
 }
 
 /** Changes the standings of a game's players, and counts their pairs. */
@@ -94,4 +94,4 @@ function rate(
   }
 }
 
-export const withoutOpponents = ({ opponents: _, ...rating }: Standing): Facts["rank"] => rating;
+export const withoutOpponents = ({ opponents: _, ...rating }: Standing): Entities["rank"] => rating;

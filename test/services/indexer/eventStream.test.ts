@@ -3,7 +3,7 @@ import { createLog } from "../../../runtime/log/log";
 import { systemClock } from "../../../runtime/systemClock";
 import { buildIndexerApi } from "../../../services/indexer/api/indexerServer";
 import { Changes } from "../../../services/indexer/changes";
-import { LAYER2, eventKey } from "../../../services/indexer/facts";
+import { LAYER2, eventKey } from "../../../services/indexer/entities";
 import type { IndexerConfig } from "../../../services/indexer/indexerConfig";
 import { IndexerStore } from "../../../services/indexer/indexerStore";
 import { crypto } from "../../support/layer2/ledger";

@@ -3,7 +3,7 @@ import { ZeroAddress, ZeroHash, parseEther, toQuantity } from "ethers";
 import { defaultMinGasPrice } from "../../../protocol/chains";
 import { HomeState, type HomeChain } from "../../../services/indexer/chains/homeState";
 import { Changes } from "../../../services/indexer/changes";
-import { ONLY } from "../../../services/indexer/facts";
+import { ONLY } from "../../../services/indexer/entities";
 import { IndexerStore } from "../../../services/indexer/indexerStore";
 
 const block = { number: 9n, timestamp: 0n, hash: ZeroHash, parentHash: ZeroHash, stateRoot: ZeroHash };
@@ -43,7 +43,7 @@ describe("The index's reading of validators", () => {
 
     expect(await callsAfter("Gateway")).to.include("operatorOf");
     expect([await callsAfter("Gateway"), await callsAfter("Liveness")]).to.deep.equal([[], ["attendanceOf"]]);
-    expect((await store.fact("validators", ONLY))?.validators[0]).to.include({ sampled: 3 });
+    expect((await store.entity("validators", ONLY))?.validators[0]).to.include({ sampled: 3 });
     expect(await callsAfter("Delegation")).to.include("poolOf");
     await store.close();
   });
@@ -67,7 +67,7 @@ describe("The index's reading of sequencers", () => {
       views: () => view,
     };
     await new HomeState(chain, store).read(new AbortController().signal);
-    expect((await store.fact("rollup", ONLY))?.lowBalanceSequencers).to.deep.equal(["0xb"]);
+    expect((await store.entity("rollup", ONLY))?.lowBalanceSequencers).to.deep.equal(["0xb"]);
     await store.close();
   });
 });

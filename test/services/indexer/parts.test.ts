@@ -6,7 +6,7 @@ import { conditionsOf, type Overview } from "../../../services/indexer/api/queri
 import { csvOf } from "../../../services/indexer/api/csv";
 import { CONTRACTS } from "../../../services/indexer/chains/contracts";
 import { decodeAnyLog } from "../../../services/indexer/chains/decodeLog";
-import { LAYER2, LAYER2_POSITION, eventKey } from "../../../services/indexer/facts";
+import { LAYER2, LAYER2_POSITION, eventKey } from "../../../services/indexer/entities";
 import { IndexerStore } from "../../../services/indexer/indexerStore";
 
 describe("The index's decoder", () => {
@@ -106,7 +106,7 @@ describe("The conditions of operations", () => {
     lanes: [lane],
     supplies: [],
     roles: [],
-    facts: { rollup, halt: { from: long, to: now } },
+    entities: { rollup, halt: { from: long, to: now } },
   };
   const cases: Record<string, Partial<Overview>> = {
     INDEXER_BEHIND: { chains: [{ ...chain, read: { ...chain.read, at: long } }] },
@@ -119,15 +119,15 @@ describe("The conditions of operations", () => {
       ],
     },
     "LANE_LATE,LANE_FILLING": { lanes: [{ ...lane, waitingSince: long, sent: 2_000 }] },
-    LAYER2_FROZEN: { facts: { rollup: { ...rollup, queuedSince: long }, frozen: long } },
-    MOVES_HALTED: { facts: { rollup, halt: { from: long, to: now + 1 } } },
+    LAYER2_FROZEN: { entities: { rollup: { ...rollup, queuedSince: long }, frozen: long } },
+    MOVES_HALTED: { entities: { rollup, halt: { from: long, to: now + 1 } } },
     "QUEUE_LATE,SEQUENCER_BALANCE_LOW": {
-      facts: { rollup: { ...rollup, queuedSince: long, lowBalanceSequencers: ["0x"] }, shortSince: { "0x": long } },
+      entities: { rollup: { ...rollup, queuedSince: long, lowBalanceSequencers: ["0x"] }, shortSince: { "0x": long } },
     },
     BATCHES_BEHIND: { nextBatch: batch },
     CERTIFICATE_LATE: { latestBatch: batch },
     "SIGNERS_FEW,REWARDS_ENDING": {
-      facts: {
+      entities: {
         validators: { time: now, validators: [], spreads: [] },
         rewards: { a: long + 14 * 86_400, b: 2 * now },
         shortSince: { signers: long },

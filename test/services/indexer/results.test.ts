@@ -18,7 +18,7 @@ describe("Ratings", () => {
     ...{ shares: [10_000, 0], stake: "0", paid: ["0", "0"], asset: 0, moveSeconds: 60, state: "0x" },
   });
   const ratings = async (...owners: string[]) =>
-    Promise.all(owners.map(async (owner) => (await store.fact("rating", `${owner}:1`))?.rating));
+    Promise.all(owners.map(async (owner) => (await store.entity("rating", `${owner}:1`))?.rating));
 
   it("are 1,516 and 1,484 after a first game, and unchanged by a game against oneself", async () => {
     await recordResults(store, [win("a", "b"), win("c", "c")]);
@@ -44,7 +44,7 @@ describe("Ratings", () => {
       Array.from({ length: 5 }, () => win("a", "b")),
     );
     for (let game = 0; game < 5; game++) await recordResults(store, [win("c", "d")]);
-    expect([...(await store.factsUnder("points")).values()].filter(({ a }) => a === 2)).to.have.lengthOf(3);
+    expect([...(await store.entitiesUnder("points")).values()].filter(({ a }) => a === 2)).to.have.lengthOf(3);
     expect(await ratings("a", "c")).to.deep.equal([1_544, 1_544]);
     await recordResults(store, [win("b", "a", DAY_SECONDS)]);
     expect(await ratings("a")).to.deep.equal([1_524]);
@@ -52,7 +52,7 @@ describe("Ratings", () => {
 
   it("rank a player once, from the tenth different opponent on", async () => {
     const ranked = async () =>
-      [...(await store.factsUnder("rank", "1:")).values()].map(({ owner, games }) => [owner, games]);
+      [...(await store.entitiesUnder("rank", "1:")).values()].map(({ owner, games }) => [owner, games]);
     await recordResults(
       store,
       [..."bcdefghijj"].map((loser) => win("a", loser)),

@@ -3,7 +3,7 @@ import { until } from "../../../devnet/site/passTime";
 import type { IndexedEvent, Page } from "../../../protocol/api/indexerApi";
 import { ask } from "../../../sdk/site/server";
 import { CONTRACTS } from "../../../services/indexer/chains/contracts";
-import { LAYER2 } from "../../../services/indexer/facts";
+import { LAYER2 } from "../../../services/indexer/entities";
 import type { ChaosNetwork } from "../network";
 import { serverFor } from "../site/visit";
 import type { LedgerFacts } from "./ledger";

@@ -1,6 +1,6 @@
 import type { NamedEvent } from "../../../../protocol/api/indexedEvents";
 import type { IndexedBatch, IndexedLeaf } from "../../../../protocol/api/indexerApi";
-import { ONLY } from "../../facts";
+import { ONLY } from "../../entities";
 import type { IndexerStore } from "../../indexerStore";
 import { eventsNamed } from "./events";
 
@@ -11,12 +11,12 @@ export async function batchesOf(
 ): Promise<IndexedBatch[]> {
   const hashes = postings.map(({ args }) => args.batchHash);
   // The cursor first: each fraud proof up to it is read below.
-  const cursor = await store.fact("cursor", postings[0]?.chainId ?? "");
+  const cursor = await store.entity("cursor", postings[0]?.chainId ?? "");
   const [certificates, executions, frauds, rollup] = await Promise.all([
-    store.facts("certified", hashes),
-    store.facts("execution", hashes),
-    store.factsUnder("fraud"),
-    store.fact("rollup", ONLY),
+    store.entities("certified", hashes),
+    store.entities("execution", hashes),
+    store.entitiesUnder("fraud"),
+    store.entity("rollup", ONLY),
   ]);
   return postings.map(({ key, args, block, time, transaction }) => {
     const [number, hash] = [Number(args.number), args.batchHash];
@@ -45,7 +45,7 @@ export async function leavesWhere(
   values: readonly (string | number)[],
 ): Promise<IndexedLeaf[]> {
   const leaves = await store.bodies<IndexedLeaf>(`select body from indexer_leaves where ${condition}`, values);
-  const claims = await store.facts(
+  const claims = await store.entities(
     "claim",
     leaves.map(({ index }) => `${index}`),
   );

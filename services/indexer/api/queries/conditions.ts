@@ -6,7 +6,7 @@ import type {
   Roles,
   Supply,
 } from "../../../../protocol/api/indexerApi";
-import { MIN_SIGNERS, countActive, type Facts } from "../../facts";
+import { MIN_SIGNERS, countActive, type Entities } from "../../entities";
 
 const MINUTE = 60;
 const DAY = 86_400;
@@ -68,8 +68,8 @@ export interface Overview {
   readonly lanes: readonly IndexedLane[];
   readonly supplies: readonly Supply[];
   readonly roles: readonly Roles[];
-  readonly facts: {
-    readonly [Kind in "rollup" | "frozen" | "halt" | "validators" | "rewards" | "shortSince"]?: Facts[Kind] | undefined;
+  readonly entities: {
+    readonly [Kind in "rollup" | "frozen" | "halt" | "validators" | "rewards" | "shortSince"]?: Entities[Kind] | undefined;
   };
   /** The first batch that this index has not found true. */
   readonly nextBatch?: IndexedBatch | undefined;
@@ -129,7 +129,7 @@ function* ofLanes({ chains, lanes }: Overview): Found {
   }
 }
 
-function* ofLayer2({ facts: { rollup, frozen, halt, shortSince }, nextBatch, latestBatch }: Overview): Found {
+function* ofLayer2({ entities: { rollup, frozen, halt, shortSince }, nextBatch, latestBatch }: Overview): Found {
   if (rollup === undefined) return;
   const { time, queuedSince, lowBalanceSequencers } = rollup;
   const isLate = ({ posted }: IndexedBatch): boolean => time - posted.time > LATE.batch;
@@ -150,7 +150,7 @@ function* ofLayer2({ facts: { rollup, frozen, halt, shortSince }, nextBatch, lat
     yield ["SEQUENCER_BALANCE_LOW", `The sequencer ${sequencer} has few coins for gas`, shortSince?.[sequencer]];
 }
 
-function* ofStakes({ facts: { validators, rewards = {}, shortSince } }: Overview): Found {
+function* ofStakes({ entities: { validators, rewards = {}, shortSince } }: Overview): Found {
   if (validators === undefined) return;
   const active = countActive(validators.validators);
   if (active < MIN_SIGNERS) yield ["SIGNERS_FEW", `Only ${active} validators are active`, shortSince?.signers];

@@ -23,7 +23,7 @@ import {
   type Backlog,
 } from "../../../../relayer/cassini/deliverer/deliveryPlan";
 import { toQuantity } from "../../../../runtime/chain/endpoints/quantity";
-import { laneId } from "../../facts";
+import { laneId } from "../../entities";
 import { leavesOf, resultsOf } from "./messages";
 import { chainOf, type Indexer } from "../route";
 import { openLeg, publishedHeader, signaturesOf, type Leg } from "./signatures";
@@ -42,18 +42,18 @@ async function obstacleOf(indexer: Indexer, leg: Leg, signal: AbortSignal): Prom
   const { store } = indexer;
   const { from, to } = leg;
   const [near, far, here, there, accepted] = await Promise.all([
-    store.fact("lane", laneId(from, to)),
-    store.fact("lane", laneId(to, from)),
-    store.fact("cursor", from),
-    store.fact("cursor", to),
-    store.fact("epoch", `${to}:current`),
+    store.entity("lane", laneId(from, to)),
+    store.entity("lane", laneId(to, from)),
+    store.entity("cursor", from),
+    store.entity("cursor", to),
+    store.entity("epoch", `${to}:current`),
   ]);
   if (!near || !far || !here || !there) return { reason: "NOT_INDEXED", chainId: to };
   if (far.pausedSince !== undefined) return { reason: "LANE_PAUSED", chainId: to, since: far.pausedSince };
   if (accepted === undefined || accepted.validUntil < there.time)
     return { reason: "EPOCH_OVER", chainId: to, since: accepted?.validUntil };
   // A header names the epoch of its source, so the first one that the target accepts may be later than the message.
-  const shared = await store.fact("epoch", `${from}:${accepted.epoch}`);
+  const shared = await store.entity("epoch", `${from}:${accepted.epoch}`);
   const block = Math.max(leg.block, shared?.block ?? 0);
   if (here.block < Math.ceil(block / near.cadence) * near.cadence) return { reason: "HEADER_NOT_DUE", chainId: from };
   const signed = await publishedHeader(indexer, { ...leg, block }, signal);
@@ -71,7 +71,7 @@ export async function diagnose(indexer: Indexer, message: WholeMessage, signal: 
   const { status, source, target, deadline, delivered, reclaimable } = message;
   if (status === "seen") return { waiting: { leg: "message", reason: "NOT_FINAL", chainId: source }, isExpired: false };
   const leg = openLeg(message);
-  const cursor = await indexer.store.fact("cursor", target);
+  const cursor = await indexer.store.entity("cursor", target);
   const isOpen = status === "sent" || status === "failed";
   const [obstacle, revert] = await Promise.all([
     leg && obstacleOf(indexer, leg, signal),
@@ -150,7 +150,7 @@ async function backlogOf(
   { leg, from, to }: Leg,
   last: number,
 ): Promise<Omit<Backlog, "proven"> | undefined> {
-  const { received = 0, acknowledged = 0 } = (await store.fact("lane", laneId(to, from))) ?? {};
+  const { received = 0, acknowledged = 0 } = (await store.entity("lane", laneId(to, from))) ?? {};
   if (leg === "result") {
     const { records = [] } = (await resultsOf(store, laneId(to, from), acknowledged + 1, last)) ?? {};
     const results = records.map((record) => ({ ...recordOf(record), block: BigInt(record.block) }));

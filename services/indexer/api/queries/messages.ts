@@ -8,7 +8,7 @@ import type {
   WholeMessage,
 } from "../../../../protocol/api/indexerApi";
 import { hasFailed, partsOfId } from "../../../../protocol/api/indexedMessage";
-import { laneId, sortable, type LaneEnd } from "../../facts";
+import { laneId, sortable, type LaneEnd } from "../../entities";
 import type { IndexerStore } from "../../indexerStore";
 import { paged, type Indexer, type Paging } from "../route";
 
@@ -33,12 +33,12 @@ async function withProgress(store: IndexerStore, rows: readonly MessageRow[]): P
     delivered: parse(row.delivered),
     acknowledged: parse(row.acknowledged),
   }));
-  const facts = await store.facts(
+  const entities = await store.entities(
     "message",
     messages.map(({ id }) => id),
   );
   return messages.map((stored) => {
-    const message = { ...stored, ...facts.get(stored.id) };
+    const message = { ...stored, ...entities.get(stored.id) };
     return { ...message, status: statusOf(message) };
   });
 }
@@ -111,7 +111,7 @@ export async function resultsOf(store: IndexerStore, lane: string, from: number,
 }
 
 export async function lanesOf(store: IndexerStore): Promise<IndexedLane[]> {
-  const ends = await store.factsUnder("lane");
+  const ends = await store.entitiesUnder("lane");
   return Promise.all(
     [...ends.values()].reverse().map((end) => laneOf(store, end, ends.get(laneId(end.remote, end.chainId)))),
   );
@@ -120,9 +120,9 @@ export async function lanesOf(store: IndexerStore): Promise<IndexedLane[]> {
 async function laneOf(store: IndexerStore, near: LaneEnd, far: LaneEnd | undefined): Promise<IndexedLane> {
   const { chainId: source, remote: target, sent, acknowledged, fee } = near;
   const lane = laneId(source, target);
-  const time = (await store.fact("cursor", source))?.time ?? 0;
+  const time = (await store.entity("cursor", source))?.time ?? 0;
   const ids = Array.from({ length: HOURS }, (_, at) => `${lane}:${Math.floor(time / 3_600) - HOURS + 1 + at}`);
-  const hours = await store.facts("hour", ids);
+  const hours = await store.entities("hour", ids);
   const [recent] = await store.query<{ seq: bigint }>(
     "select seq from indexer_messages where lane = ? and key >= ? order by key limit 1",
     [lane, sortable(time - 59, 9)],

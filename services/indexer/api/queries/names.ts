@@ -4,8 +4,8 @@ import type { Indexer } from "../route";
 
 /** Returns the names that accounts have chosen and still hold. */
 export async function shownNames({ store }: Indexer, accounts: readonly string[]): Promise<ShownNames> {
-  const primaries = await store.facts("primary", accounts);
-  const names = await store.facts("name", [...primaries.values()]);
+  const primaries = await store.entities("primary", accounts);
+  const names = await store.entities("name", [...primaries.values()]);
   const shown = [...primaries].flatMap(([account, node]) => {
     const found = names.get(node);
     return found?.holder === account ? [[account, found.name] as const] : [];
@@ -17,6 +17,6 @@ export async function shownNames({ store }: Indexer, accounts: readonly string[]
 export async function findName({ store }: Indexer, text: string): Promise<IndexedName | undefined> {
   const name = ensName(text);
   if (name === undefined) return undefined;
-  const [found, oldest] = [await store.fact("name", nodeOf(name)), await store.fact("outline", outlineOf(name))];
+  const [found, oldest] = [await store.entity("name", nodeOf(name)), await store.entity("outline", outlineOf(name))];
   return { name, holder: found?.holder, resembles: oldest === name ? undefined : oldest };
 }

@@ -6,7 +6,7 @@ import { SIDE, orderHash, readOrderFile, marketOrderOf } from "../../../../proto
 import { ContractRevert } from "../../../../runtime/errors";
 import { HttpError } from "../../../../runtime/http/httpError";
 import { Changes } from "../../changes";
-import type { Facts } from "../../facts";
+import type { Entities } from "../../entities";
 import { chainTime, known, type Indexer } from "../route";
 
 /** Orders that are kept for one maker, and shown for one item. */
@@ -25,7 +25,7 @@ const ENDS: ReadonlySet<string> = new Set<ErrorName<MarketplaceAbi>>([
 /** An account without code or key. */
 const TAKER = "0x000000000000000000000000000000000000dead";
 
-type Stored = Facts["order"];
+type Stored = Entities["order"];
 
 const idOf = ({ order, hash }: IndexedOrder): string => `${order.id}:${toBeHex(order.unitPrice, 16)}:${hash}`;
 
@@ -46,7 +46,7 @@ export async function addOrder(indexer: Indexer, file: unknown, signal: AbortSig
   if (rejection !== undefined) throw bad(`the market would refuse it: ${rejection}`);
   await ordersBy(indexer, order.maker, signal);
   await indexer.store.write(async (store) => {
-    const made = await store.factsUnder("made", `${order.maker}:`);
+    const made = await store.entitiesUnder("made", `${order.maker}:`);
     if (made.size >= MAX_ORDERS.maker && !made.has(signed.hash))
       throw new HttpError(409, "TOO_MANY_ORDERS", `a maker has ${MAX_ORDERS.maker} orders here: cancel one`);
     await change(new Changes(), signed, { ...signed, checkedAt }).write(store);
@@ -56,7 +56,7 @@ export async function addOrder(indexer: Indexer, file: unknown, signal: AbortSig
 
 /** Returns an item's cheapest orders that can be filled. */
 export async function ordersFor(indexer: Indexer, item: string, signal: AbortSignal): Promise<IndexedOrder[]> {
-  const text = `select body from indexer_facts where kind = 'order' and id > ? and id < ? order by id limit ${MAX_ORDERS.item}`;
+  const text = `select body from indexer_entities where kind = 'order' and id > ? and id < ? order by id limit ${MAX_ORDERS.item}`;
   const open: IndexedOrder[] = [];
   for (let pages = 0, after = `${item}:`; pages < MAX_PAGES && open.length < MAX_ORDERS.item; pages++) {
     const page = await indexer.store.bodies<Stored>(text, [after, `${item}:~`]);
@@ -68,8 +68,8 @@ export async function ordersFor(indexer: Indexer, item: string, signal: AbortSig
 }
 
 export async function ordersBy(indexer: Indexer, maker: string, signal: AbortSignal): Promise<IndexedOrder[]> {
-  const ids = [...(await indexer.store.factsUnder("made", `${maker}:`)).values()];
-  return (await current(indexer, [...(await indexer.store.facts("order", ids)).values()], signal)).map(shown);
+  const ids = [...(await indexer.store.entitiesUnder("made", `${maker}:`)).values()];
+  return (await current(indexer, [...(await indexer.store.entities("order", ids)).values()], signal)).map(shown);
 }
 
 /**

@@ -10,10 +10,10 @@ const EXPIRY_SECONDS = 7 * 86_400;
 export async function rolesOf(store: IndexerStore, { chainId, contracts }: IndexerChainConfig): Promise<Roles> {
   const prefix = `${chainId}:`;
   const [roles, permissions, scheduled, cursor] = await Promise.all([
-    store.factsUnder("role", prefix),
-    store.factsUnder("permission", prefix),
-    store.factsUnder("scheduled", prefix),
-    store.fact("cursor", chainId),
+    store.entitiesUnder("role", prefix),
+    store.entitiesUnder("permission", prefix),
+    store.entitiesUnder("scheduled", prefix),
+    store.entity("cursor", chainId),
   ]);
   const nameOf = (target = "", selector = ""): string => {
     const [contract = target] = Object.entries(contracts).find(([, { address }]) => address === target) ?? [];

@@ -60,7 +60,7 @@ export async function search(indexer: Indexer, given: string): Promise<Match[]> 
     await byEvent({ subject: `item:${BigInt(text)}` }, { kind: "items", id: `${BigInt(text)}`, label: "Item" });
   }
   if (/^\d{1,15}$/.test(text)) {
-    for (const [lane, { chainId, remote }] of await store.factsUnder("lane")) {
+    for (const [lane, { chainId, remote }] of await store.entitiesUnder("lane")) {
       const message = await messageAt(store, lane, Number(text));
       if (message)
         found.push({
@@ -73,7 +73,7 @@ export async function search(indexer: Indexer, given: string): Promise<Match[]> 
     const [leaf] = isTable ? [] : await leavesWhere(store, "leaf = ?", [Number(text)]);
     if (leaf) found.push({ kind: "leaves", id: text, label: `${leaf.kind} ${text} on layer 2` });
   } else if (!isHash) {
-    for (const { symbol, name, address, chainId } of (await store.factsUnder("token")).values()) {
+    for (const { symbol, name, address, chainId } of (await store.entitiesUnder("token")).values()) {
       if (`${symbol} ${name}`.toLowerCase().includes(text))
         found.push({ kind: "addresses", id: address, label: `Token ${symbol} (${name}) on ${nameOf(chainId)}` });
     }

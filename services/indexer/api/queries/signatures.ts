@@ -18,7 +18,7 @@ import { HttpPeer } from "../../../../relayer/cassini/attestor/httpPeer";
 import { peerRequest } from "../../../../relayer/role/peerRequest";
 import { bytes, fields } from "../../../../runtime/chain/endpoints/quantity";
 import type { ChainSource } from "../../chains/chainSource";
-import { ONLY } from "../../facts";
+import { ONLY } from "../../entities";
 import { chainOf, known, type Indexer } from "../route";
 
 /** Time for relayers to answer; a silent one delays a diagnosis this long. */
@@ -60,7 +60,7 @@ async function askPeers<Result>(
   ask: (peer: HttpPeer, signal: AbortSignal) => Promise<Result>,
   signal: AbortSignal,
 ): Promise<Result[]> {
-  const validators = config.peers.fromRegistry ? ((await store.fact("validators", ONLY))?.validators ?? []) : [];
+  const validators = config.peers.fromRegistry ? ((await store.entity("validators", ONLY))?.validators ?? []) : [];
   const registered = validators.filter(({ status }) => status === "active").map(({ endpoint }) => endpoint);
   const request = peerRequest(config);
   const peers = [...new Set([...config.peers.static, ...registered])].map(
@@ -97,7 +97,7 @@ async function signedHeader(
   header: Header,
   signatures: readonly string[],
 ): Promise<SignedHeader> {
-  const members = (await indexer.store.fact("epoch", `${from}:${header.epoch}`))?.signers ?? [];
+  const members = (await indexer.store.entity("epoch", `${from}:${header.epoch}`))?.signers ?? [];
   const digest = headerDigest(header, { chainId: BigInt(to), gateway: chainOf(indexer, to).gateway });
   return { header: toJson(header), members, signatures: ofMembers(indexer, members, digest, signatures) };
 }
@@ -174,7 +174,7 @@ export async function certifiersOf(
   const home = known(indexer.home, "rollup");
   const { chainId, contracts } = home.config;
   const { epoch, transaction } = known(certified, "certificate of this batch");
-  const members = (await indexer.store.fact("epoch", `${chainId}:${epoch}`))?.signers ?? [];
+  const members = (await indexer.store.entity("epoch", `${chainId}:${epoch}`))?.signers ?? [];
   const call = ROLLUP.parseTransaction({ data: await inputOf(home, transaction, signal) });
   const signatures = known(
     call?.name === "certify" ? call.args[3] : undefined,
@@ -193,7 +193,7 @@ export async function rotationOf(
   signal: AbortSignal,
 ): Promise<SignedRotation> {
   const authority = (indexer.home ?? chainOf(indexer, chainId)).config.chainId;
-  const { validUntil, signers } = known(await indexer.store.fact("epoch", `${authority}:${epoch}`), `epoch ${epoch}`);
+  const { validUntil, signers } = known(await indexer.store.entity("epoch", `${authority}:${epoch}`), `epoch ${epoch}`);
   const query = { target: BigInt(chainId), afterEpoch: BigInt(epoch - 1) };
   const responses = await askPeers(indexer, (peer, limited) => peer.rotations(query, limited), signal);
   const signatures = responses.flatMap(

@@ -1,6 +1,6 @@
 import type { Supply } from "../../../../protocol/api/indexerApi";
 import { partsOfId } from "../../../../protocol/api/indexedMessage";
-import { laneId, type Facts, type Token } from "../../facts";
+import { laneId, type Entities, type Token } from "../../entities";
 import type { IndexerStore } from "../../indexerStore";
 
 /** Largest difference between the clocks of two chains. */
@@ -17,12 +17,12 @@ const sum = (amounts: readonly string[]): bigint => amounts.reduce((total, amoun
 export async function suppliesOf(store: IndexerStore): Promise<Supply[]> {
   // One statement, so that all figures are of the same moment.
   const rows = await store.query<Record<"kind" | "id" | "body", string>>(
-    `select * from indexer_facts where kind in ('token', 'cursor', 'lane')
-     union all select * from (select * from indexer_facts where kind = 'arrival' limit ${MAX_ARRIVALS}) arrivals`,
+    `select * from indexer_entities where kind in ('token', 'cursor', 'lane')
+     union all select * from (select * from indexer_entities where kind = 'arrival' limit ${MAX_ARRIVALS}) arrivals`,
   );
-  const factsOf = <Kind extends keyof Facts>(wanted: Kind) =>
-    new Map(rows.filter(({ kind }) => kind === wanted).map(({ id, body }) => [id, JSON.parse(body) as Facts[Kind]]));
-  const [tokens, cursors, lanes, arrivals] = [factsOf("token"), factsOf("cursor"), factsOf("lane"), factsOf("arrival")];
+  const entitiesOf = <Kind extends keyof Entities>(wanted: Kind) =>
+    new Map(rows.filter(({ kind }) => kind === wanted).map(({ id, body }) => [id, JSON.parse(body) as Entities[Kind]]));
+  const [tokens, cursors, lanes, arrivals] = [entitiesOf("token"), entitiesOf("cursor"), entitiesOf("lane"), entitiesOf("arrival")];
   const unread = [...arrivals].filter(([id, { time }]) => {
     const { source, target, seq } = partsOfId(id);
     return (

@@ -1,7 +1,7 @@
 import { toBeHex } from "ethers";
 import type { IndexedComplaint, IndexedParcel, IndexedWork } from "../../../../protocol/api/worldApi";
 import { cidIn, digestOf } from "../../../../protocol/files/cid";
-import { workId, type Facts } from "../../facts";
+import { workId, type Entities } from "../../entities";
 import { chunksOf } from "../../indexerStore";
 import { chainTime, type Indexer } from "../route";
 
@@ -10,7 +10,7 @@ const PARCELS_AT_ONCE = 100;
 
 /** Returns the end of the block of each subject that is blocked now. */
 async function blocksOf(indexer: Indexer, subjects: readonly string[]): Promise<ReadonlyMap<string, number>> {
-  const [ends, now] = [await indexer.store.facts("blocked", subjects), await chainTime(indexer)];
+  const [ends, now] = [await indexer.store.entities("blocked", subjects), await chainTime(indexer)];
   return new Map([...ends].filter(([, until]) => until > now));
 }
 
@@ -21,16 +21,16 @@ const subjectsOf = (id: string, cid: string | undefined): string[] => [
 ];
 
 /** Returns the ids of the parcels whose holders have a stored ask that has not ended. */
-async function forSale(indexer: Indexer, parcels: readonly Facts["parcel"][]): Promise<ReadonlySet<string>> {
+async function forSale(indexer: Indexer, parcels: readonly Entities["parcel"][]): Promise<ReadonlySet<string>> {
   const holders = new Map(parcels.map(({ id, holder }) => [id, holder]));
-  const asks: Facts["order"]["order"][] = [];
+  const asks: Entities["order"]["order"][] = [];
   for (const ids of chunksOf([...holders.keys()], PARCELS_AT_ONCE)) {
     const ranges = ids.map(() => "(kind = 'order' and id > ? and id < ?)").join(" or ");
     const bounds = ids.flatMap((id) => [`${id}:`, `${id}:~`]);
-    const found = await indexer.store.bodies<Facts["order"]>(`select body from indexer_facts where ${ranges}`, bounds);
+    const found = await indexer.store.bodies<Entities["order"]>(`select body from indexer_entities where ${ranges}`, bounds);
     asks.push(...found.map(({ order }) => order).filter(({ id, maker }) => holders.get(id) === maker));
   }
-  const counters = await indexer.store.facts("counter", [...new Set(asks.map(({ maker }) => maker))]);
+  const counters = await indexer.store.entities("counter", [...new Set(asks.map(({ maker }) => maker))]);
   const now = await chainTime(indexer);
   const open = asks.filter(
     ({ maker, counter, expiry }) => BigInt(expiry) > now && BigInt(counter) >= BigInt(counters.get(maker) ?? 0),
@@ -38,7 +38,7 @@ async function forSale(indexer: Indexer, parcels: readonly Facts["parcel"][]): P
   return new Set(open.map(({ id }) => id));
 }
 
-export async function shownParcels(indexer: Indexer, parcels: readonly Facts["parcel"][]): Promise<IndexedParcel[]> {
+export async function shownParcels(indexer: Indexer, parcels: readonly Entities["parcel"][]): Promise<IndexedParcel[]> {
   const subjects = parcels.map(({ id, scene }) => subjectsOf(id, scene?.cid));
   const [blocked, offered] = [await blocksOf(indexer, subjects.flat()), await forSale(indexer, parcels)];
   return parcels.map(({ scene, ...parcel }, at) => {
@@ -48,7 +48,7 @@ export async function shownParcels(indexer: Indexer, parcels: readonly Facts["pa
   });
 }
 
-export async function shownWorks(indexer: Indexer, works: readonly Facts["work"][]): Promise<IndexedWork[]> {
+export async function shownWorks(indexer: Indexer, works: readonly Entities["work"][]): Promise<IndexedWork[]> {
   const subjects = works.map(({ id, uri }) => subjectsOf(id, cidIn(uri)));
   const blocked = await blocksOf(indexer, subjects.flat());
   return works.map((work, at) => ({ ...work, isBlocked: subjects[at]?.some((each) => blocked.has(each)) === true }));
@@ -56,12 +56,12 @@ export async function shownWorks(indexer: Indexer, works: readonly Facts["work"]
 
 export async function shownComplaints(
   indexer: Indexer,
-  complaints: readonly Facts["complaint"][],
+  complaints: readonly Entities["complaint"][],
 ): Promise<IndexedComplaint[]> {
   const subjects = complaints.map(({ subject }) => subject);
   const ids = subjects.map((subject) => `${BigInt(subject)}`);
   const blocked = await blocksOf(indexer, subjects);
-  const [land, works] = [await indexer.store.facts("land", ids), await indexer.store.facts("work", ids.map(workId))];
+  const [land, works] = [await indexer.store.entities("land", ids), await indexer.store.entities("work", ids.map(workId))];
   return complaints.map((complaint) => {
     const id = `${BigInt(complaint.subject)}`;
     const about = { parcel: land.get(id), isWork: works.get(workId(id))?.id === id };

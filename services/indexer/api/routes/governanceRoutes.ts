@@ -31,14 +31,14 @@ async function openProposals(indexer: Indexer): Promise<api.OpenProposals> {
 }
 
 async function dueVotes(indexer: Indexer, account: string): Promise<api.DueVotes> {
-  const voter = await indexer.store.fact("voter", account);
+  const voter = await indexer.store.entity("voter", account);
   if (voter === undefined) return { due: 0 };
   const now = await chainTime(indexer);
   // Neither ended proposals nor newer ones that still wait push out a running one.
   const running = `expires_at > 0 and deadline >= ? order by support desc, key limit ${MAX_OPEN}`;
   const rows = (await rowsOf(indexer, running, now)).map(proposalOf);
   const idOf = ({ id }: api.IndexedProposal): string => `${id}:${account}`;
-  const voted = await indexer.store.facts("voted", rows.map(idOf));
+  const voted = await indexer.store.entities("voted", rows.map(idOf));
   const own = rows.filter((row) => voter.since <= row.snapshot && !voted.has(idOf(row)));
   const waits = own.map(({ snapshot, deadline }) => (now <= snapshot ? snapshot : deadline) + 1 - now);
   const due = own.filter(({ snapshot }) => snapshot < now).length;

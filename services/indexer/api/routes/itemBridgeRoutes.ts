@@ -12,8 +12,8 @@ export const ITEM_BRIDGE_ROUTES: readonly Route[] = [
     input: { account: PARAMETER.address },
     output: bridgedItemsSchema,
     async handler({ store }, { account }) {
-      const held = [...(await store.factsAfter("bridged", `${account}:`, "", MAX_ROWS + 1)).values()];
-      const sent = [...(await store.factsUnder("sentItem", `${account}:`, "~", MAX_ROWS)).values()];
+      const held = [...(await store.entitiesAfter("bridged", `${account}:`, "", MAX_ROWS + 1)).values()];
+      const sent = [...(await store.entitiesUnder("sentItem", `${account}:`, "~", MAX_ROWS)).values()];
       return { held: held.slice(0, MAX_ROWS), sent, isComplete: held.length <= MAX_ROWS };
     },
   }),

@@ -1,5 +1,5 @@
 import * as api from "../../../../protocol/api/indexerApi";
-import { replayId } from "../../facts";
+import { replayId } from "../../entities";
 import { batchesOf, findBatch, leavesWhere } from "../queries/batches";
 import { eventsNamed } from "../queries/events";
 import { anchorOf } from "../queries/evidence";
@@ -47,7 +47,7 @@ export const LAYER2_ROUTES: readonly Route[] = [
     async handler(indexer, { id }, signal) {
       const { posted, hash } = await batchOf(indexer, id);
       const data = known(
-        await indexer.store.fact("replay", replayId(posted.time, hash)),
+        await indexer.store.entity("replay", replayId(posted.time, hash)),
         `data of this batch: it keeps them for ${indexer.config.replayDays} days`,
       );
       const home = known(indexer.home, "rollup");

@@ -34,9 +34,9 @@ export const NAME_ROUTES: readonly Route[] = [
     input: { owner: PARAMETER.address, ...PAGING },
     output: pageOf(indexedNameSchema),
     async handler({ store }, { owner, before, limit }) {
-      const found = await store.factsUnder("named", `${owner}:`, before, limit + 1);
+      const found = await store.entitiesUnder("named", `${owner}:`, before, limit + 1);
       const { rows: nodes, next } = paged([...found.keys()], limit, (node) => node);
-      const names = await store.facts("name", nodes);
+      const names = await store.entities("name", nodes);
       return { rows: nodes.flatMap((node) => names.get(node) ?? []), next };
     },
   }),

@@ -1,8 +1,8 @@
 import * as z from "zod";
 import * as api from "../../../../protocol/api/indexerApi";
-import { sortable, type Facts } from "../../facts";
+import { sortable, type Entities } from "../../entities";
 import { MIN_OPPONENTS, withoutOpponents } from "../../layer2/results";
-import { descending, valuesOf } from "../queries/factPages";
+import { descending, valuesOf } from "../queries/entityPages";
 import { MAX_ORDERS, ordersBy, ordersFor } from "../queries/orders";
 import { PAGING, PARAMETER, known, route, type Route } from "../route";
 
@@ -21,7 +21,7 @@ export const PLAY_ROUTES: readonly Route[] = [
     cost: "stored",
     input: { table: z.string().regex(/^\d{1,10}-\w{1,13}$/, "give the end of a table's link, such as 26-3k9f1") },
     output: api.resultSchema,
-    handler: async ({ store }, { table }) => known(await store.fact("result", table), `result of table ${table}`),
+    handler: async ({ store }, { table }) => known(await store.entity("result", table), `result of table ${table}`),
   }),
   route({
     path: "/players/:address",
@@ -30,7 +30,7 @@ export const PLAY_ROUTES: readonly Route[] = [
     input: { address },
     output: api.playerSchema,
     async handler({ store }, { address }) {
-      const ratings = await store.factsUnder("rating", `${address}:`, undefined, MAX_GAMES);
+      const ratings = await store.entitiesUnder("rating", `${address}:`, undefined, MAX_GAMES);
       return { ratings: [...ratings.values()].map(withoutOpponents) };
     },
   }),
@@ -42,7 +42,7 @@ export const PLAY_ROUTES: readonly Route[] = [
     output: api.pageOf(api.resultSchema),
     async handler(indexer, { address, ...paging }) {
       const { rows: tables, next } = valuesOf(await descending(indexer, "played", `${address}:`, paging));
-      const results = await indexer.store.facts("result", tables);
+      const results = await indexer.store.entities("result", tables);
       return { rows: tables.flatMap((table) => results.get(table) ?? []), next };
     },
   }),
@@ -61,10 +61,10 @@ export const PLAY_ROUTES: readonly Route[] = [
     input: { gameId: whole, from: whole, until: whole },
     output: z.array(api.scoreSchema),
     async handler({ store }, { gameId, from, until }) {
-      const text = `select body from indexer_facts where kind = 'points' and id >= ? and id < ? order by id limit ${TOURNAMENT.games}`;
+      const text = `select body from indexer_entities where kind = 'points' and id >= ? and id < ? order by id limit ${TOURNAMENT.games}`;
       const range = [from, until].map((time) => `${gameId}:${sortable(time, 9)}`);
       const scores = new Map<string, api.Score>();
-      for (const [owner, gained] of (await store.bodies<Facts["points"]>(text, range)).flatMap((game) =>
+      for (const [owner, gained] of (await store.bodies<Entities["points"]>(text, range)).flatMap((game) =>
         Object.entries(game),
       )) {
         const { points = 0, games = 0 } = scores.get(owner) ?? {};
@@ -80,13 +80,13 @@ export const PLAY_ROUTES: readonly Route[] = [
     input: { gameId: whole, player: address.optional() },
     output: api.questsSchema,
     async handler({ store }, { gameId, player }) {
-      const quests = [...(await store.factsUnder("quest", `${gameId}:`, undefined, MAX_QUESTS)).values()];
-      const rewarded = await store.facts(
+      const quests = [...(await store.entitiesUnder("quest", `${gameId}:`, undefined, MAX_QUESTS)).values()];
+      const rewarded = await store.entities(
         "rewarded",
         quests.map(({ id }) => `${id}:${player}`),
       );
       const claimed = [...rewarded.keys()].map((id) => Number.parseInt(id));
-      return { quests, claimed, achievements: (await store.fact("achieved", `${gameId}:${player}`)) ?? "0" };
+      return { quests, claimed, achievements: (await store.entity("achieved", `${gameId}:${player}`)) ?? "0" };
     },
   }),
   route({

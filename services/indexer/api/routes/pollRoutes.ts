@@ -20,7 +20,7 @@ export const POLL_ROUTES: readonly Route[] = [
         [account, list === "own" ? 0 : await chainTime(indexer), before],
       );
       const { rows, next } = paged(found, limit, ({ key }) => key);
-      const questions = await indexer.store.facts(
+      const questions = await indexer.store.entities(
         "question",
         rows.map(({ poll }) => poll),
       );

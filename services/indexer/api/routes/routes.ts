@@ -1,13 +1,13 @@
 import * as z from "zod";
 import { distributionSchema } from "../../../../protocol/api/distributionApi";
 import * as api from "../../../../protocol/api/indexerApi";
-import { LAYER2, ONLY } from "../../facts";
+import { LAYER2, ONLY } from "../../entities";
 import { LAYER2_ROUTES } from "./layer2Routes";
 import { MESSAGE_ROUTES } from "./messageRoutes";
 import { findBatch } from "../queries/batches";
 import { conditionsOf } from "../queries/conditions";
 import { eventsOf } from "../queries/events";
-import { descending, valuesOf } from "../queries/factPages";
+import { descending, valuesOf } from "../queries/entityPages";
 import { lanesOf } from "../queries/messages";
 import { rolesOf } from "../queries/roles";
 import { PAYMENT_ROUTES } from "./paymentRoutes";
@@ -35,29 +35,29 @@ function chainsOf({ store, config }: Indexer): Promise<api.IndexedChain[]> {
       chainId,
       name,
       contracts: Object.fromEntries(Object.entries(contracts).map(([contract, each]) => [contract, each.address])),
-      read: await store.fact("cursor", chainId),
-      epoch: await store.fact("epoch", `${chainId}:current`),
+      read: await store.entity("cursor", chainId),
+      epoch: await store.entity("epoch", `${chainId}:current`),
     })),
   );
 }
 
 async function operationsOf(indexer: Indexer): Promise<api.Condition[]> {
   const { store, clock } = indexer;
-  const rollup = await store.fact("rollup", ONLY);
-  const executed = (await store.fact("cursor", LAYER2))?.block ?? 0;
+  const rollup = await store.entity("rollup", ONLY);
+  const executed = (await store.entity("cursor", LAYER2))?.block ?? 0;
   return conditionsOf({
     now: clock.now() / 1_000,
     chains: await chainsOf(indexer),
     lanes: await lanesOf(store),
     supplies: await suppliesOf(store),
     roles: await allRoles(indexer),
-    facts: {
+    entities: {
       rollup,
-      frozen: await store.fact("frozen", ONLY),
-      halt: await store.fact("halt", ONLY),
-      validators: await store.fact("validators", ONLY),
-      rewards: await store.fact("rewards", ONLY),
-      shortSince: await store.fact("shortSince", ONLY),
+      frozen: await store.entity("frozen", ONLY),
+      halt: await store.entity("halt", ONLY),
+      validators: await store.entity("validators", ONLY),
+      rewards: await store.entity("rewards", ONLY),
+      shortSince: await store.entity("shortSince", ONLY),
     },
     nextBatch: await findBatch(store, `${executed + 1}`),
     latestBatch: await findBatch(store, `${rollup?.latest}`),
@@ -149,7 +149,7 @@ export const ROUTES: readonly Route[] = [
     input: { chainId: PARAMETER.whole, address },
     output: distributionSchema,
     async handler({ store }, query) {
-      const known = await store.fact("distribution", `${query.chainId}:${query.address}`);
+      const known = await store.entity("distribution", `${query.chainId}:${query.address}`);
       return { state: known?.state ?? "none", allocations: known?.state === "filled" ? known.allocations : [] };
     },
   }),
@@ -159,7 +159,7 @@ export const ROUTES: readonly Route[] = [
     cost: "shared",
     input: {},
     output: z.array(api.revenueSchema),
-    handler: async ({ store }) => [...(await store.factsUnder("revenue"))].map(([token, amount]) => ({ token, amount })),
+    handler: async ({ store }) => [...(await store.entitiesUnder("revenue"))].map(([token, amount]) => ({ token, amount })),
   }),
   route({
     path: "/roles",

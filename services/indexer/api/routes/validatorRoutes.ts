@@ -1,5 +1,5 @@
 import * as api from "../../../../protocol/api/indexerApi";
-import { ONLY } from "../../facts";
+import { ONLY } from "../../entities";
 import { eventsNamed } from "../queries/events";
 import { PAGING, PARAMETER, known, route, type Indexer, type Route } from "../route";
 import { findSlashing, slashingOf, statementsOf } from "../queries/slashings";
@@ -15,7 +15,7 @@ export const VALIDATOR_ROUTES: readonly Route[] = [
     cost: "live",
     input: {},
     output: api.validatorsSchema,
-    handler: async ({ store }) => known(await store.fact("validators", ONLY), "validators yet"),
+    handler: async ({ store }) => known(await store.entity("validators", ONLY), "validators yet"),
   }),
   route({
     path: "/slashings",

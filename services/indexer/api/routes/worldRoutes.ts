@@ -2,8 +2,8 @@ import * as z from "zod";
 import { GRID_RADIUS } from "../../../../protocol/api/grid";
 import { pageOf, type Page } from "../../../../protocol/api/indexerApi";
 import * as api from "../../../../protocol/api/worldApi";
-import { ALL, complaintId, parcelId, workId, type Facts } from "../../facts";
-import { ascending, valuesOf } from "../queries/factPages";
+import { ALL, complaintId, parcelId, workId, type Entities } from "../../entities";
+import { ascending, valuesOf } from "../queries/entityPages";
 import { shownComplaints, shownParcels, shownWorks } from "../queries/world";
 import { PAGING, PARAMETER, chainTime, known, paged, route, type Indexer, type Paging, type Route } from "../route";
 
@@ -19,11 +19,11 @@ async function newest<Kind extends "work" | "complaint">(
   kind: Kind,
   [by, owner]: readonly ["published" | "accused", string | undefined],
   { before, limit }: Paging,
-): Promise<Page<Facts[Kind]>> {
-  const found = await store.factsUnder(owner ? by : kind, owner ? `${owner}:` : "", before, limit + 1);
+): Promise<Page<Entities[Kind]>> {
+  const found = await store.entitiesUnder(owner ? by : kind, owner ? `${owner}:` : "", before, limit + 1);
   const { rows: ids, next } = paged([...found.keys()], limit, (id) => id);
-  const facts = await store.facts(kind, ids);
-  return { rows: ids.map((id) => facts.get(id) as Facts[Kind]), next };
+  const entities = await store.entities(kind, ids);
+  return { rows: ids.map((id) => entities.get(id) as Entities[Kind]), next };
 }
 
 /** The GET routes of land, works, listed files and complaints. */
@@ -40,7 +40,7 @@ export const WORLD_ROUTES: readonly Route[] = [
     async handler(indexer, { x, y, radius }) {
       const steps = Array.from({ length: 2 * radius + 1 }, (_, at) => at - radius);
       const ids = steps.flatMap((south) => steps.map((east) => parcelId(x + east, y + south)));
-      const found = await indexer.store.facts("parcel", ids);
+      const found = await indexer.store.entities("parcel", ids);
       return shownParcels(
         indexer,
         ids.flatMap((id) => found.get(id) ?? []),
@@ -76,7 +76,7 @@ export const WORLD_ROUTES: readonly Route[] = [
     input: { id: PARAMETER.item },
     output: api.indexedWorkSchema,
     async handler(indexer, { id }) {
-      const work = await indexer.store.fact("work", workId(id));
+      const work = await indexer.store.entity("work", workId(id));
       return known((await shownWorks(indexer, work?.id === id ? [work] : []))[0], `work ${id}`);
     },
   }),
@@ -118,7 +118,7 @@ export const WORLD_ROUTES: readonly Route[] = [
     input: { id: whole },
     output: api.complaintSchema,
     async handler(indexer, { id }) {
-      const found = await indexer.store.fact("complaint", complaintId(id));
+      const found = await indexer.store.entity("complaint", complaintId(id));
       return known((await shownComplaints(indexer, found ? [found] : []))[0], `complaint ${id}`);
     },
   }),

@@ -1,26 +1,26 @@
 import type { Page } from "../../../../protocol/api/indexerApi";
-import type { Facts } from "../../facts";
+import type { Entities } from "../../entities";
 import { paged, type Indexer, type Paging } from "../route";
 
 /** Returns a page of the facts under a prefix, descending by their ids. */
-export async function descending<Kind extends keyof Facts>(
+export async function descending<Kind extends keyof Entities>(
   { store }: Indexer,
   kind: Kind,
   prefix: string,
   paging: Paging,
 ) {
-  const found = await store.factsUnder(kind, prefix, paging.before, paging.limit + 1);
+  const found = await store.entitiesUnder(kind, prefix, paging.before, paging.limit + 1);
   return paged([...found], paging.limit, ([id]) => id);
 }
 
 /** Returns a page of the facts under a prefix, ascending by their ids. */
-export async function ascending<Kind extends keyof Facts>(
+export async function ascending<Kind extends keyof Entities>(
   { store }: Indexer,
   kind: Kind,
   prefix: string,
   paging: Paging,
 ) {
-  const found = await store.factsAfter(kind, prefix, paging.before ?? "", paging.limit + 1);
+  const found = await store.entitiesAfter(kind, prefix, paging.before ?? "", paging.limit + 1);
   return paged([...found], paging.limit, ([id]) => id);
 }
 

@@ -88,7 +88,7 @@ export interface RollupState {
 }
 
 /** Values that the index keeps by kind and id. */
-export interface Facts {
+export interface Entities {
   /** By chain id. */
   cursor: Cursor;
   /** By {@link laneId}. */
