@@ -48,7 +48,7 @@ export async function runNetwork({ once, name, front, onReady }: RunOptions, sig
       say(`${reason}: compiling the contracts`);
       await compileContracts();
     });
-  const { network, pages, tokens, stockShop, seedTown, giveDomain, seedGovernance, seedCommerce, stop } =
+  const { network, webApp, tokens, stockShop, seedTown, giveDomain, seedGovernance, seedCommerce, stop } =
     await startPlayground({
       directory: resolve(DATA, name),
       artifacts,
@@ -57,7 +57,7 @@ export async function runNetwork({ once, name, front, onReady }: RunOptions, sig
     });
   try {
     onReady();
-    if (once) await runOnce(network, pages, tokens, signal);
+    if (once) await runOnce(network, webApp, tokens, signal);
     else {
       const commerce = (Object.keys(COMMERCE_SEEDS) as CommerceSeed[]).map(seedCommerce);
       for (const work of [
@@ -66,12 +66,12 @@ export async function runNetwork({ once, name, front, onReady }: RunOptions, sig
         giveDomain(),
         seedGovernance(),
         ...commerce,
-        playAsPrograms(pages, signal),
+        playAsPrograms(webApp, signal),
       ])
         work.catch(
           (error: unknown) => signal.aborted || say(`some examples or the programs have failed: ${String(error)}`),
         );
-      await runLive(network, pages, tokens, signal);
+      await runLive(network, webApp, tokens, signal);
     }
   } finally {
     await stop();
@@ -79,17 +79,17 @@ export async function runNetwork({ once, name, front, onReady }: RunOptions, sig
 }
 
 /** Runs one round: an exchange, a failing one, and one back; then checks each figure of the summary. */
-async function runOnce(network: LocalNetwork, pages: Front, tokens: LocalTokens, signal: AbortSignal): Promise<void> {
+async function runOnce(network: LocalNetwork, webApp: Front, tokens: LocalTokens, signal: AbortSignal): Promise<void> {
   const { home, away } = network;
   const exchanges: Exchange[] = [];
   const observer = new Observer(network, exchanges);
   const supplies = await SupplyObserver.start(network, [tokens.gold, tokens.frost]);
   // Runs beside the messages, because the challenge window takes longest.
-  const layer2 = playOnLayer2(network, pages.url, say, signal);
+  const layer2 = playOnLayer2(network, webApp.url, say, signal);
   layer2.catch(() => undefined);
-  await playAsGuests(pages.url);
+  await playAsGuests(webApp.url);
   say("pages: two guests have played a game");
-  const web = { firstByteMs: Math.round(pages.respondedAt - performance.timeOrigin), games: 1 };
+  const web = { firstByteMs: Math.round(webApp.respondedAt - performance.timeOrigin), games: 1 };
   const settled = (): boolean => exchanges.every(({ status }) => status === "acknowledged" || status === "failed");
 
   for (let count = 0; count < ROUND.fromHome; count++) {
@@ -112,12 +112,12 @@ async function runOnce(network: LocalNetwork, pages: Front, tokens: LocalTokens,
 
   const supply = await supplies.poll();
   const explored = await findAndProve(
-    pages.url,
+    webApp.url,
     exchanges.map(({ sendId }) => sendId),
     signal,
   );
   say(`explorer: ${explored.messages} messages found through the API, and the first one proven`);
-  const held = await holdAsNewcomer(pages.url, layer2);
+  const held = await holdAsNewcomer(webApp.url, layer2);
   say("pages: a newcomer has pledged, delegated and bridged, and has taken everything out two years later");
   const l2 = await layer2;
   const summary = { ...summarize(exchanges, observer.deliveries), l2, web: { ...web, ...explored, ...held } };
@@ -139,7 +139,7 @@ async function runOnce(network: LocalNetwork, pages: Front, tokens: LocalTokens,
 }
 
 /** Runs traffic and a live view until Ctrl-C. */
-async function runLive(network: LocalNetwork, pages: Front, tokens: LocalTokens, signal: AbortSignal): Promise<void> {
+async function runLive(network: LocalNetwork, webApp: Front, tokens: LocalTokens, signal: AbortSignal): Promise<void> {
   const { home, away } = network;
   const exchanges: Exchange[] = [];
   const observer = new Observer(network, exchanges);
@@ -167,13 +167,13 @@ async function runLive(network: LocalNetwork, pages: Front, tokens: LocalTokens,
     }
   };
   const game = async (): Promise<void> => {
-    await playOnLayer2(network, pages.url, (line) => (activity = line.replace("layer 2: ", "")), signal);
+    await playOnLayer2(network, webApp.url, (line) => (activity = line.replace("layer 2: ", "")), signal);
   };
   const show = async (): Promise<void> => {
     await observer.poll();
     const { lines } = await supplies.poll();
     const stand = [await standOf(network), activity];
-    const view = await renderView(network, pages.url, exchanges, observer.deliveries, lines, stand);
+    const view = await renderView(network, webApp.url, exchanges, observer.deliveries, lines, stand);
     process.stdout.write(process.stdout.isTTY ? onScreen(view, process.stdout.columns) : `${view}\n\n`);
   };
   void Promise.all([repeat(traffic, TRAFFIC_MS), repeat(game, TRAFFIC_MS), repeat(show, VIEW_MS)]);

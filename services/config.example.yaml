@@ -52,7 +52,7 @@ web:
   # IP addresses or ranges (172.16.0.0/12) of the reverse proxies in front of it. Without them all players share one address's limits.
   proxies: [127.0.0.1]
   # Folder of the built web app. The default is dist/web, which `npm run site` builds and a release archive contains.
-  # e.g. pages: dist/web
+  # e.g. appDirectory: dist/web
   # Calls to the chains per second and visitor; twenty times as many may come at once.
   # callsPerSecond: 20
   # The same for all visitors together. Half of them are kept for visitors who use at most a tenth of their own limit.

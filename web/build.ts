@@ -26,7 +26,7 @@ const CHUNKS = [
   { name: "three", test: /node_modules.three./ },
 ];
 
-async function buildPages(): Promise<void> {
+async function buildWebApp(): Promise<void> {
   // Vite is an ES module. This file is none.
   const { build } = await import("vite");
   const [samples, world] = [packSamples(), packWorld()];
@@ -106,7 +106,7 @@ async function compress(): Promise<void> {
   await Promise.all(writing);
 }
 
-buildPages().catch((error: unknown) => {
+buildWebApp().catch((error: unknown) => {
   console.error(error);
   process.exitCode = 1;
 });

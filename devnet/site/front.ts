@@ -6,8 +6,8 @@ import { parseEther } from "ethers";
 import type { Network, ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { createLog } from "../../runtime/log/log";
 import { systemClock } from "../../runtime/systemClock";
-import { webSettings } from "../../services/site/webConfig";
-import { buildWeb } from "../../services/site/webServer";
+import { webSettings } from "../../services/web/webConfig";
+import { buildWeb } from "../../services/web/webServer";
 import { ensureBuilt } from "../../tools/build/targets.cjs";
 import { LOCAL } from "../differences";
 import { freePort } from "../nodes/nodes";
@@ -42,13 +42,13 @@ export interface Front {
 
 /** Builds the web app if it is stale, and listens. @param port 0 for any free one. */
 export async function startFront(port = PORT): Promise<Front> {
-  const [chosen, pages] = await Promise.all([freePort(port), ensureBuilt("web")]);
+  const [chosen, appDirectory] = await Promise.all([freePort(port), ensureBuilt("web")]);
   const steps = STEPS.map((name) => ({ name, done: false }));
   let network: Network = { state: "starting", name: NAME, stake: `${parseEther(`${LOCAL.stake}`)}`, steps };
   let opened: { readonly site: string; readonly controls: Controls } | undefined;
   const own = await buildWeb(
     {
-      ...{ ...webSettings.parse({}), host: "", port: 0, pages, network: () => network },
+      ...{ ...webSettings.parse({}), host: "", port: 0, appDirectory, network: () => network },
       ...{ sequencer: NOWHERE, sponsor: NOWHERE, indexer: NOWHERE, files: NOWHERE, endpoint: NOWHERE, otherChains: {} },
     },
     systemClock,

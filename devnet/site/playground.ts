@@ -36,7 +36,7 @@ export interface PlaygroundOptions extends Pick<
 /** A local network with a site. */
 export interface Playground {
   readonly network: LocalNetwork;
-  readonly pages: Front;
+  readonly webApp: Front;
   readonly site: LocalSite;
   readonly tokens: LocalTokens;
   /** Offers the samples' items, once, as `cos-gamenet items` does. */
@@ -55,8 +55,8 @@ export interface Playground {
 /** Serves the pages, then starts the network and its site behind them; the pages show the progress. */
 export async function startPlayground({ artifacts, front, ...given }: PlaygroundOptions): Promise<Playground> {
   const { onProgress } = given;
-  const pages = front ?? (await startFront(0));
-  const stops = [() => pages.stop()];
+  const webApp = front ?? (await startFront(0));
+  const stops = [() => webApp.stop()];
   const stop = async (): Promise<void> => {
     for (const one of stops.splice(0).reverse()) await one();
   };
@@ -74,11 +74,11 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
     onProgress(
       "tokens: COS and GOLD on both chains; FROST, whose counterpart away is paused, so that an exchange fails there",
     );
-    pages.done("the contracts");
-    const standIn = (name: ProviderName) => startStandIn(name, pages.url, given.directory);
+    webApp.done("the contracts");
+    const standIn = (name: ProviderName) => startStandIn(name, webApp.url, given.directory);
     const [google, apple] = [await standIn("google"), await standIn("apple")];
     stops.push(google.stop, apple.stop);
-    const identity = { origin: pages.url, google: google.settings, apple: apple.settings };
+    const identity = { origin: webApp.url, google: google.settings, apple: apple.settings };
     const starting = startLocalSite(deployed, tokens, { ...options, identity });
     stops.push(async () => (await starting.catch(() => undefined))?.stop());
     const site = await starting;
@@ -88,27 +88,27 @@ export async function startPlayground({ artifacts, front, ...given }: Playground
     const [network] = await Promise.all([deployed.start(), site.ready()]);
     const [gifts, seeding] = [new Mutex(), new Mutex()];
     const fund = (address: string): Promise<void> => gifts.runExclusive(() => giveTestFunds(network, tokens, address));
-    await pages.open(site.url, {
+    await webApp.open(site.url, {
       giveTestFunds: fund,
-      passDays: (days) => passTime(network, days * 86_400, pages.moved),
+      passDays: (days) => passTime(network, days * 86_400, webApp.moved),
     });
-    onProgress(`${pages.url}: ready for players`);
+    onProgress(`${webApp.url}: ready for players`);
     const sponsor = await network.home.account(ACCOUNTS.sponsor).getAddress();
     let [stocked, seeded, bought]: (Promise<void> | undefined)[] = [];
     const seeds: Partial<Record<CommerceSeed, Promise<void>>> = {};
-    const town = (): Promise<void> => (seeded ??= seedTown(pages.url));
+    const town = (): Promise<void> => (seeded ??= seedTown(webApp.url));
     return {
       network,
-      pages,
+      webApp,
       site,
       tokens,
       stop,
-      stockShop: () => (stocked ??= stockHeist(pages.url, shopkeeper.privateKey)),
+      stockShop: () => (stocked ??= stockHeist(webApp.url, shopkeeper.privateKey)),
       seedTown: town,
       seedGovernance: (pass) => seedGovernance(network, resolve(given.directory, "home.json"), fund, pass),
       seedCommerce: (name) =>
         (seeds[name] ??= seeding.runExclusive(() => COMMERCE_SEEDS[name]({ network, tokens, fund, seedTown: town }))),
-      giveDomain: () => (bought ??= giveDomain(pages.url, sponsor)),
+      giveDomain: () => (bought ??= giveDomain(webApp.url, sponsor)),
     };
   } catch (error) {
     await stop();

@@ -123,10 +123,10 @@ export async function playAsGuests(origin: string): Promise<readonly string[]> {
 }
 
 /** Gives opponents to people who wait alone at a sample game, and takes their rematches, until `signal`. */
-export async function playAsPrograms(pages: Pick<Front, "url" | "markProgram">, signal: AbortSignal): Promise<void> {
-  const server = serverAt(pages.url);
+export async function playAsPrograms(webApp: Pick<Front, "url" | "markProgram">, signal: AbortSignal): Promise<void> {
+  const server = serverAt(webApp.url);
   const [network, idle] = [await networkOf(server), Array.from({ length: PROGRAMS }, () => new Program(server))];
-  for (const { address } of idle) pages.markProgram(address);
+  for (const { address } of idle) webApp.markProgram(address);
   /** Terms for which programs are on their way, and until when. */
   const taken = new Map<string, number>();
   const keepPlaying = async (program: Program, first: Wish): Promise<void> => {

@@ -21,7 +21,7 @@ export function onScreen(view: string, columns: number): string {
 /** Renders the live view as text: chains, lanes, deliveries, the last exchanges. */
 export async function renderView(
   network: LocalNetwork,
-  pages: string,
+  webApp: string,
   exchanges: readonly Exchange[],
   deliveries: readonly ObservedDelivery[],
   supplies: readonly string[],
@@ -29,7 +29,7 @@ export async function renderView(
 ): Promise<string> {
   const { home, away, relayers, sequencerUrl, environment } = network;
   const lines = [
-    `Open ${pages} to play: in this browser, and in a private window as somebody else`,
+    `Open ${webApp} to play: in this browser, and in a private window as somebody else`,
     "",
     "COS GameNet · two local chains, four relayers with a quorum of two thirds, layer 2",
     "",

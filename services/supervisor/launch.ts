@@ -18,7 +18,7 @@ import { configError } from "../../runtime/config/settings";
 import { RelayerError } from "../../runtime/errors";
 import { NonceSender } from "../../runtime/sender/sender";
 import { systemClock as clock } from "../../runtime/systemClock";
-import { samplesIn } from "../site/gameRoutes";
+import { samplesIn } from "../web/gameRoutes";
 import { PURPOSES } from "../sponsor/budget";
 import type { SiteConfig } from "./siteConfig";
 import { findGames, registryOf, siteFacts } from "./siteFacts";
@@ -123,7 +123,7 @@ async function register(
   const codes = games.map((game) => SAMPLE_RULES[game]);
   await Promise.all(codes.filter((code) => !needsGameId(code)).map(deploy));
   for (const game of games) {
-    const sample = samplesIn(site.web.pages).find(({ contract }) => contract === game);
+    const sample = samplesIn(site.web.appDirectory).find(({ contract }) => contract === game);
     const uri = sample === undefined ? "" : `ipfs://${sample.cid}`;
     let id = 0n;
     await send(async () => {

@@ -89,7 +89,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     ...{ ready: "/health", hasMetrics: false },
     async start(site, log, signal) {
       const network = await describeNetwork(site, await siteFacts(site, signal), signal);
-      return (await import("../site/startWeb")).startWeb({ ...site.web, network: () => network }, log);
+      return (await import("../web/startWeb")).startWeb({ ...site.web, network: () => network }, log);
     },
   },
 };

@@ -19,7 +19,7 @@ import { identitySettings, type IdentityConfig } from "../identity/identityConfi
 import { indexerChainOf, indexerSettings, type IndexerConfig } from "../indexer/indexerConfig";
 import type { KeeperConfig } from "../keeper/keeperConfig";
 import { relaySettings, type MailConfig, type RelayConfig } from "../relay/relayConfig";
-import { BUILT_PAGES, webSettings, type WebConfig } from "../site/webConfig";
+import { WEB_APP_DIRECTORY, webSettings, type WebConfig } from "../web/webConfig";
 import { sponsorSettings, type SponsorConfig } from "../sponsor/sponsorConfig";
 
 const LOOPBACK = "127.0.0.1";
@@ -185,7 +185,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     fallback: { peers: files.peers, denylist: files.denylist },
     ...{ ...file.web, endpoint: endpoint?.[1] as string, otherChains: Object.fromEntries(others) },
     ...{ sequencer: sequencerUrl, indexer: urlOf(indexer), sponsor: urlOf(sponsor.relayer.api), files: urlOf(files) },
-    pages: file.web.pages === undefined ? BUILT_PAGES : resolve(folder, file.web.pages),
+    appDirectory: file.web.appDirectory === undefined ? WEB_APP_DIRECTORY : resolve(folder, file.web.appDirectory),
     airdrops: file.web.airdrops && resolve(folder, file.web.airdrops),
   };
   return {

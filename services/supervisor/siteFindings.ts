@@ -27,8 +27,8 @@ export function machineFindings(site: SiteConfig): Promise<readonly Finding[]> {
         isOwn(server) ? tryPort(server) : fail(`another service has port ${server.port}`),
       ),
     ),
-    find("web", "has the pages", "run npm run build, or correct web.pages", async () =>
-      existsSync(join(site.web.pages, PAGE_PATHS_FILE)) ? site.web.pages : fail(`${site.web.pages} has no built pages`),
+    find("web", "has the pages", "run npm run build, or correct web.appDirectory", async () =>
+      existsSync(join(site.web.appDirectory, PAGE_PATHS_FILE)) ? site.web.appDirectory : fail(`${site.web.appDirectory} has no built pages`),
     ),
     find("web", "can name its chains to wallets", "complete the file", async () =>
       listedChains(site)

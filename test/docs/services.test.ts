@@ -6,7 +6,7 @@ import { siteSchema } from "../../services/supervisor/siteConfig";
 
 const NAMES = Object.keys(SERVICES);
 /** The folders that are not named after their service. */
-const FOLDERS: Readonly<Record<string, string>> = { sequencer: "relayer/layer2/sequencer", web: "services/site" };
+const FOLDERS: Readonly<Record<string, string>> = { sequencer: "relayer/layer2/sequencer", web: "services/web" };
 const TABLES = {
   "docs/THREAT_MODEL.md": "Services",
   "docs/KNOWN_ISSUES.md": "Services",

@@ -14,7 +14,7 @@ import { buildFiles } from "../../services/files/filesServer";
 import { Host, type HostPorts, type HostSettings } from "../../services/files/host";
 import type { Lists, WorkRow } from "../../services/files/keeping/sources";
 import { diskBucket } from "../../services/files/store/diskBucket";
-import { addFileRoutes } from "../../services/site/fileRoutes";
+import { addFileRoutes } from "../../services/web/fileRoutes";
 import { temporaryFolder } from "./temporaryFolder";
 import { listen } from "./endpoints/loopback";
 
@@ -64,7 +64,7 @@ export class HostScene {
     const [app, web] = [buildFiles(host), fastify({ forceCloseConnections: true })];
     const files = await app.listen({ host: "127.0.0.1", port: 0 });
     registerErrorHandlers(web, LOG);
-    await addFileRoutes(web, { pages: temporaryFolder("pages-"), files, fallback: settings });
+    await addFileRoutes(web, { appDirectory: temporaryFolder("pages-"), files, fallback: settings });
     const url = await web.listen({ host: "127.0.0.1", port: 0 });
     this.closers.push(() => Promise.all([web.close(), app.close()]));
     const status = async (file: Uint8Array) =>

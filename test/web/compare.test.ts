@@ -4,8 +4,8 @@ import { gzipSync } from "node:zlib";
 import { expect } from "chai";
 import { createLog } from "../../runtime/log/log";
 import { systemClock } from "../../runtime/systemClock";
-import { webSettings } from "../../services/site/webConfig";
-import { buildWeb } from "../../services/site/webServer";
+import { webSettings } from "../../services/web/webConfig";
+import { buildWeb } from "../../services/web/webServer";
 import { differencesOf } from "../../web/compare";
 import { temporaryFolder } from "../support/temporaryFolder";
 
@@ -23,7 +23,7 @@ describe("The comparison of a site with a build", () => {
     const nowhere = "http://127.0.0.1:9";
     const web = await buildWeb(
       {
-        ...{ ...webSettings.parse({}), host: "", port: 0, pages: pagesOf({ ...BUILD, ...changes }) },
+        ...{ ...webSettings.parse({}), host: "", port: 0, appDirectory: pagesOf({ ...BUILD, ...changes }) },
         ...{ sequencer: nowhere, sponsor: nowhere, indexer: nowhere, files: nowhere, endpoint: nowhere, otherChains: {} },
         network: () => ({ state: "starting", name: "", stake: "0", steps: [] }),
       },

@@ -2,7 +2,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { clientIp } from "../../../runtime/http/clientIp";
 import { HttpError } from "../../../runtime/http/httpError";
 import { MAX_REQUEST_BYTES } from "../sequencer/api/requestMessages";
-import { allowPages } from "../sequencer/api/allowPages";
+import { enableCors } from "../sequencer/api/cors";
 
 /** A request costs one unit, and one more for each of these in its body. */
 const UNIT_BYTES = 4_096;
@@ -47,7 +47,7 @@ export function forwardRequests(
     if (response.contentType !== undefined) reply.type(response.contentType);
     return reply.status(response.status).send(response.body);
   };
-  allowPages(api);
+  enableCors(api);
   void api.register(async (own) => {
     own.removeAllContentTypeParsers();
     own.addContentTypeParser("*", { parseAs: "buffer" }, (_request, body, done) => done(null, body));

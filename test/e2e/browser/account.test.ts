@@ -21,7 +21,7 @@ describe("An account", () => {
 
   before(async () => {
     browser = await startBrowser();
-    origin = (await playground()).pages.url;
+    origin = (await playground()).webApp.url;
   });
   afterEach(async () => {
     for (const person of people.splice(0)) await person.leave();

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import type { Frame, Page } from "playwright-core";
-import { BUILT_PAGES } from "../../../services/site/webConfig";
+import { WEB_APP_DIRECTORY } from "../../../services/web/webConfig";
 
 const AXE = readFileSync(require.resolve("axe-core/axe.min.js"), "utf8");
 /** Script that runs in the page and returns axe's violations. Axe takes long to describe the elements that pass, unless it is told not to. */
@@ -51,6 +51,6 @@ export async function scriptsOf(page: Page): Promise<ReadonlyMap<string, number>
   const paths = await page.evaluate<string[]>(
     "performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname)",
   );
-  const weigh = (path: string): number => readFileSync(join(BUILT_PAGES, `${path}.gz`)).length / 1_024;
+  const weigh = (path: string): number => readFileSync(join(WEB_APP_DIRECTORY, `${path}.gz`)).length / 1_024;
   return new Map(paths.filter((path) => path.endsWith(".js")).map((path) => [path, weigh(path)]));
 }

@@ -29,7 +29,7 @@ describe("The budgets of a phone that is signed in", () => {
   before(async () => {
     browser = await startBrowser();
     const local = await playground();
-    person = await newPerson(browser, local.pages.url, "phone");
+    person = await newPerson(browser, local.webApp.url, "phone");
     await local.stockShop();
     await useWallet(person.page);
   });

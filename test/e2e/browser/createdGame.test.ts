@@ -33,7 +33,7 @@ describe("A game that is made with the packed SDK", () => {
     writeFileSync(join(folder, file), change(readFileSync(join(folder, file), "utf8")));
 
   before(async () => {
-    [browser, site] = [await startBrowser(), (await playground()).pages.url];
+    [browser, site] = [await startBrowser(), (await playground()).webApp.url];
     folder = createGame(openStudio(), "last-stone");
     people = [await newPerson(browser, site, "phone"), await newPerson(browser, site)];
   });

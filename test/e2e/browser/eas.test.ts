@@ -42,9 +42,9 @@ describe("Three firms", () => {
   let [millAddress, shopAddress] = ["", ""];
 
   before(async () => {
-    const { pages } = await playground();
+    const { webApp } = await playground();
     browser = await startBrowser();
-    people = await Promise.all([0, 1, 2, 3].map(() => newPerson(browser, pages.url, "phone")));
+    people = await Promise.all([0, 1, 2, 3].map(() => newPerson(browser, webApp.url, "phone")));
     [farm, mill, shop, buyer] = people.map(({ page }) => page) as [Page, Page, Page, Page];
     [millAddress, shopAddress] = await Promise.all([useWallet(mill), useWallet(shop), useWallet(farm)]);
   });

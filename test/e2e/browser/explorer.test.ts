@@ -16,7 +16,7 @@ import { QSC } from "../../../protocol/abi/qsc";
 import type { IndexedChain, IndexedEvent, Page as Rows, Replay } from "../../../protocol/api/indexerApi";
 import { interoperableAddress, messageIdSeq } from "../../../protocol/crosschain/message";
 import { keystoreAddress } from "../../../runtime/config/keystore";
-import { BUILT_PAGES } from "../../../services/site/webConfig";
+import { WEB_APP_DIRECTORY } from "../../../services/web/webConfig";
 import { ROLE_DESCRIPTIONS } from "../../../web/src/explorer/roleDescriptions";
 import { SHIFT, expectAccessible, picture } from "./audit";
 import { button, pay, region, see, useWallet, whileWatching } from "./holder";
@@ -55,7 +55,7 @@ describe("The explorer", () => {
 
   async function newest(name: string, fits = (_args: IndexedEvent["args"]) => true): Promise<IndexedEvent> {
     for (;;) {
-      const { rows } = (await (await fetch(`${site.pages.url}/api/events?name=${name}`)).json()) as Rows<IndexedEvent>;
+      const { rows } = (await (await fetch(`${site.webApp.url}/api/events?name=${name}`)).json()) as Rows<IndexedEvent>;
       const found = rows.find(({ args }) => fits(args));
       if (found !== undefined) return found;
       await delay(250);
@@ -75,7 +75,7 @@ describe("The explorer", () => {
       lifeSeconds: 720_000,
       invited: [],
     };
-    const ticTacToe = await ticTacToeAt(site.pages.url);
+    const ticTacToe = await ticTacToeAt(site.webApp.url);
     await mined(engine.connect(bob).createGame(ticTacToe, terms));
     session = `${await engine.sessionCount()}`;
     await mined(engine.connect(other).joinGame(session));
@@ -99,7 +99,7 @@ describe("The explorer", () => {
   async function prove(label: string) {
     const started = page.waitForEvent("worker");
     await button(page, label).click();
-    const script = readFileSync(join(BUILT_PAGES, new URL((await started).url()).pathname));
+    const script = readFileSync(join(WEB_APP_DIRECTORY, new URL((await started).url()).pathname));
     const outcome = page.locator("[data-verdict]");
     const [text, ms, kB] = [
       await outcome.innerText(),
@@ -123,7 +123,7 @@ describe("The explorer", () => {
     await mined(manager().schedule(away.deployment.gateway, unpause(), 0));
     arrived = await sendGold();
     // The lobby gives players ten seconds to sit down, so nothing else keeps this process busy meanwhile.
-    const guests = await playAsGuests(site.pages.url);
+    const guests = await playAsGuests(site.webApp.url);
     await Promise.all([playOnLayer1(), createLinkedToken(site.network, "MARK", MARKUP)]);
     for (let count = 0; count < 5; count++) await sendGold();
     settled = await newest("SessionSettle", ({ seats }) => (seats as string[]).some((seat) => guests.includes(seat)));
@@ -131,13 +131,13 @@ describe("The explorer", () => {
     await exchange(site.tokens.gold, away, home, site.network);
   });
   beforeEach(async () => {
-    ({ page } = person = await newPerson(browser, site.pages.url));
+    ({ page } = person = await newPerson(browser, site.webApp.url));
   });
   afterEach(() => person.leave());
   after(() => browser.close());
 
   it("opens on a slow phone with 42 kB of script, 170 kB in all, and 32 requests", async () => {
-    const phone = await newPerson(browser, site.pages.url, "phone");
+    const phone = await newPerson(browser, site.webApp.url, "phone");
     const session = await phone.context.newCDPSession(phone.page);
     await session.send("Emulation.setCPUThrottlingRate", { rate: 4 });
     await session.send("Network.emulateNetworkConditions", SLOW_NETWORK);
@@ -230,8 +230,8 @@ describe("The explorer", () => {
 
   for (const device of ["desktop", "phone"] as const) {
     it(`shows each page to everybody on a ${device}, without jumps, and markup as text`, async () => {
-      const visitor = await newPerson(browser, site.pages.url, device);
-      const pages = {
+      const visitor = await newPerson(browser, site.webApp.url, device);
+      const webApp = {
         "": arrivedTitle(),
         [`/messages/${arrived}`]: "by 3 of 4",
         "/batches": /^Batch \d/,
@@ -247,7 +247,7 @@ describe("The explorer", () => {
         "/operations": "has paused FROST on away",
       };
       const faults: string[] = [];
-      for (const [path, text] of Object.entries(pages)) {
+      for (const [path, text] of Object.entries(webApp)) {
         expect((await visitor.page.goto(`/explorer${path}`))?.status()).to.equal(200);
         await see(visitor.page, text);
         await expectAccessible(visitor.page).catch((error: { actual: string[] }) =>

@@ -8,8 +8,8 @@ import { playground } from "./playground";
 
 describe("The page Files", () => {
   it("leads to a pledge, then uploads, serves and drops a file", async () => {
-    const [browser, { pages }] = [await startBrowser(), await playground()];
-    const [{ page, leave }, buffer] = [await newPerson(browser, pages.url, "phone"), Buffer.alloc(3e6, "alert(1);")];
+    const [browser, { webApp }] = [await startBrowser(), await playground()];
+    const [{ page, leave }, buffer] = [await newPerson(browser, webApp.url, "phone"), Buffer.alloc(3e6, "alert(1);")];
     try {
       await useWallet(page);
       await page.goto("/files");
@@ -23,7 +23,7 @@ describe("The page Files", () => {
       await see(page, fileIdOf(buffer).cid);
       const [download] = await Promise.all([page.waitForEvent("download"), link(page, "Download").click()]);
       expect(buffer.equals(readFileSync(await download.path()))).to.equal(true);
-      expect(await link(page, "Magnet link").getAttribute("href")).to.include(encodeURIComponent(pages.url));
+      expect(await link(page, "Magnet link").getAttribute("href")).to.include(encodeURIComponent(webApp.url));
       await audit(page, "files");
       await page.reload();
       await act(button(page, "Drop the file"));

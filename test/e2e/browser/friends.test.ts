@@ -60,7 +60,7 @@ describe("A guest and the owner of a wallet", () => {
 
   it("befriend each other by name, chat, play, share a private file, and ask their team", async () => {
     const {
-      pages: { url },
+      webApp: { url },
       giveDomain,
     } = await playground();
     const people = [await newPerson(browser, url), await newPerson(browser, url, "phone")] as const;
@@ -116,7 +116,7 @@ describe("A guest and the owner of a wallet", () => {
   });
 
   it("load at most 40 kB more for a conversation than for a game", async () => {
-    const { page, leave } = await newPerson(browser, (await playground()).pages.url);
+    const { page, leave } = await newPerson(browser, (await playground()).webApp.url);
     await page.goto("/play/tic-tac-toe");
     await button(page, "Play now").waitFor();
     const known = await scriptsOf(page);

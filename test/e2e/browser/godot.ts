@@ -34,8 +34,8 @@ async function playUntil(godot: string, url: string, pattern: RegExp): Promise<s
 
 /** Entry point of `npm run godot`: a real Godot 4 plays Heist against a browser, and is killed after its first commitment. */
 async function main(godot = process.env.GODOT ?? "godot"): Promise<void> {
-  const [browser, { pages }] = await Promise.all([startBrowser(), playground()]);
-  const [{ page: owner }, { page }] = [await newPerson(browser, pages.url), await newPerson(browser, pages.url)];
+  const [browser, { webApp }] = await Promise.all([startBrowser(), playground()]);
+  const [{ page: owner }, { page }] = [await newPerson(browser, webApp.url), await newPerson(browser, webApp.url)];
   const grant = async (link: string): Promise<void> => {
     await owner.goto(link);
     await button(owner, "Sign in").click();
@@ -44,7 +44,7 @@ async function main(godot = process.env.GODOT ?? "godot"): Promise<void> {
   };
   const say = (line: string): void => void (line.includes("/grant") && grant(line.slice(line.indexOf("http"))));
   const { signal } = new AbortController();
-  const url = await bridge({ site: pages.url, game: "heist", data: temporaryFolder("bridge-"), port: 0, say, signal });
+  const url = await bridge({ site: webApp.url, game: "heist", data: temporaryFolder("bridge-"), port: 0, say, signal });
   await chooseTable(page, "heist", true);
   await pressAsPlayer(page, "Play now", false);
   await playUntil(godot, url, /^committed/);

@@ -34,7 +34,7 @@ describe("A hostile board at a table with stakes", () => {
     await Promise.all([once(server.listen(0, "127.0.0.1"), "listening"), once(stun.bind(0, "127.0.0.1"), "listening")]);
     foreign = `127.0.0.1:${(server.address() as AddressInfo).port}`;
     attack = `attack("${foreign}", "127.0.0.1:${stun.address().port}")`;
-    const [site, key] = [(await playground()).pages.url, Wallet.createRandom().privateKey];
+    const [site, key] = [(await playground()).webApp.url, Wallet.createRandom().privateKey];
     copyFileSync(join(__dirname, "hostileBoard.html"), join(folder, "board.html"));
     copyFileSync(join(__dirname, "../../../sdk/template/picture.png"), join(folder, "picture.png"));
     writeFileSync(

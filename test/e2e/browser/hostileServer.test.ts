@@ -5,8 +5,8 @@ import type { Browser, Page } from "playwright-core";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { createLog } from "../../../runtime/log/log";
 import { systemClock } from "../../../runtime/systemClock";
-import { webSettings } from "../../../services/site/webConfig";
-import { buildWeb } from "../../../services/site/webServer";
+import { webSettings } from "../../../services/web/webConfig";
+import { buildWeb } from "../../../services/web/webServer";
 import { ensureBuilt } from "../../../tools/build/targets.cjs";
 import { startBrowser } from "./person";
 
@@ -30,7 +30,7 @@ describe("A hostile sequencer, index or sponsor", () => {
     );
     const url = await upstream.listen({ host: "127.0.0.1", port: 0 });
     const config = {
-      ...{ ...webSettings.parse({}), host: "", port: 0, pages: await ensureBuilt("web"), network: () => NETWORK },
+      ...{ ...webSettings.parse({}), host: "", port: 0, appDirectory: await ensureBuilt("web"), network: () => NETWORK },
       ...{ sequencer: url, indexer: url, files: url, sponsor: url, endpoint: url, otherChains: {} },
     };
     web = await buildWeb(config, systemClock, createLog({ operator: "test", level: "silent" }, process.stdout));

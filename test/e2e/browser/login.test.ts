@@ -13,7 +13,7 @@ describe("One login", () => {
   let [site, ada]: [string?, Person?] = [];
 
   before(async () => {
-    site = (await playground()).pages.url;
+    site = (await playground()).webApp.url;
     [browser, example] = await Promise.all([startBrowser(), serveExample(site)]);
   });
 

@@ -15,8 +15,8 @@ describe("Names", () => {
 
   before(async () => {
     browser = await startBrowser();
-    const { pages, giveDomain } = await playground();
-    [guest, holder] = [await newPerson(browser, pages.url, "phone"), await newPerson(browser, pages.url, "phone")];
+    const { webApp, giveDomain } = await playground();
+    [guest, holder] = [await newPerson(browser, webApp.url, "phone"), await newPerson(browser, webApp.url, "phone")];
     await Promise.all([giveDomain(), useWallet(holder.page)]);
   });
   after(() => Promise.all([guest.leave(), holder.leave()]).finally(() => browser.close()));

@@ -13,7 +13,7 @@ describe("The pages", () => {
 
   before(async () => {
     browser = await startBrowser();
-    origin = (await playground()).pages.url;
+    origin = (await playground()).webApp.url;
   });
 
   after(() => browser.close());

@@ -22,9 +22,9 @@ const WITH_GPU = `{
 /** Entry point of `npm run pictures`: takes the documents' pictures of players and holders. */
 async function main(): Promise<void> {
   mkdirSync(FOLDER, { recursive: true });
-  const [browser, { pages, seedTown, stop }] = await Promise.all([startBrowser(WEBGL), playground()]);
+  const [browser, { webApp, seedTown, stop }] = await Promise.all([startBrowser(WEBGL), playground()]);
   const person = (device: keyof typeof DEVICES, colorScheme: "light" | "dark") =>
-    newPerson(browser, pages.url, device, "prf", colorScheme);
+    newPerson(browser, webApp.url, device, "prf", colorScheme);
   const [desktop, phone] = [await person("desktop", "light"), await person("phone", "dark")];
   const [evening, morning] = [await person("desktop", "dark"), await person("phone", "light")];
   const take = async ({ page }: typeof desktop, name: string): Promise<void> => {

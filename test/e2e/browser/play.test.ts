@@ -34,8 +34,8 @@ describe("Two people without a wallet", () => {
 
   before(async () => {
     [browser, local] = await Promise.all([startBrowser(), playground()]);
-    ada = await newPerson(browser, local.pages.url, "desktop");
-    bob = await newPerson(browser, local.pages.url, "phone");
+    ada = await newPerson(browser, local.webApp.url, "desktop");
+    bob = await newPerson(browser, local.webApp.url, "phone");
   });
 
   after(() => browser.close());
@@ -53,7 +53,7 @@ describe("Two people without a wallet", () => {
     await see(bob.page, "You are invited: 0.1 BNB, 2 players");
     await follow(bob.page, link);
     const [first, second] = await bySeats(ada.page, bob.page);
-    const [spectator, table] = [await newPerson(browser, local.pages.url), first.url()];
+    const [spectator, table] = [await newPerson(browser, local.webApp.url), first.url()];
     await spectator.page.goto(table);
     const session = `/rollup/sessions/${/table\/(\d+)/.exec(table)?.[1]}`;
     const running: unknown = await (await first.request.get(session)).json();
@@ -216,7 +216,7 @@ describe("Two people without a wallet", () => {
     }
     await button(region(page, "On Home"), "End the offer of 0.003 BNB").waitFor();
     await audit(page, "market-phone");
-    const buyer = await newPerson(browser, local.pages.url);
+    const buyer = await newPerson(browser, local.webApp.url);
     await useWallet(buyer.page);
     await buyer.page.goto("/market");
     await act(button(buyer.page, "Buy on Home for 0.003 BNB"));

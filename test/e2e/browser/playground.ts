@@ -51,12 +51,12 @@ async function replace(previous: Promise<Playground> | undefined): Promise<Playg
 
 /** Moves the clocks of both chains and of the pages. */
 export async function passSeconds(seconds: number | bigint): Promise<void> {
-  const { network, pages } = await playgroundForTimeTravel();
+  const { network, webApp } = await playgroundForTimeTravel();
   for (const { node } of [network.away, network.home]) {
     await node.rpc("evm_increaseTime", [Number(seconds)]);
     await node.rpc("evm_mine");
   }
-  pages.moved(Number(seconds));
+  webApp.moved(Number(seconds));
 }
 
 /** Prints the latest warnings and errors of each process of the network, whose logs are deleted after the run. */

@@ -32,15 +32,15 @@ function voterOn(site: Site): Voter {
 
 describe("Five people", () => {
   it("vote in secret, and no member but the creator needs coins", async () => {
-    const [browser, { pages }] = [await startBrowser(), await playground()];
+    const [browser, { webApp }] = [await startBrowser(), await playground()];
     try {
-      const server = { origin: pages.url, fetcher: fetch };
+      const server = { origin: webApp.url, fetcher: fetch };
       const network = await ask<ReadyNetwork>(server, "/network");
       const site = new Site(server, network, network.holders as HolderNetwork);
       const others = [voterOn(site), voterOn(site), voterOn(site)];
       const people = [
-        await newPerson(browser, pages.url, "phone"),
-        await newPerson(browser, pages.url, "phone"),
+        await newPerson(browser, webApp.url, "phone"),
+        await newPerson(browser, webApp.url, "phone"),
       ] as const;
       const [{ page: creator }, { page: guest }] = people;
       await guest.goto("/polls");

@@ -10,9 +10,9 @@ const unfold = (page: Page, title: string): Promise<void> => page.locator("summa
 
 describe("Savings", () => {
   it("warn the partner of a thief's payment, and get a new key from holder and partner", async () => {
-    const [browser, { pages }] = [await startBrowser(), await playground()];
+    const [browser, { webApp }] = [await startBrowser(), await playground()];
     try {
-      const people = [await newPerson(browser, pages.url, "phone"), await newPerson(browser, pages.url, "phone")];
+      const people = [await newPerson(browser, webApp.url, "phone"), await newPerson(browser, webApp.url, "phone")];
       const [holder, partner] = people.map(({ page }) => page) as [Page, Page];
       const [thief, newKey] = [Wallet.createRandom().address, Wallet.createRandom().address];
       await useWallet(holder);

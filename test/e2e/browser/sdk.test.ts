@@ -18,10 +18,10 @@ describe("The SDK in a page of a studio's own", () => {
   after(() => browser.close());
 
   it("plays on layer 2, keeps records and asks a watchtower, in the browser itself", async () => {
-    const { network, pages } = await playground();
+    const { network, webApp } = await playground();
     const { home, relayers } = network;
     const secrets = [Wallet.createRandom(), Wallet.createRandom()] as const;
-    await requestFunds({ origin: pages.url, fetcher: fetch }, secrets[0].address);
+    await requestFunds({ origin: webApp.url, fetcher: fetch }, secrets[0].address);
     const { outputFiles } = await build({
       entryPoints: [join(__dirname, "studioPage.ts")],
       ...{ bundle: true, write: false, format: "iife", platform: "browser", target: "es2022", logLevel: "silent" },

@@ -8,9 +8,9 @@ import { playground } from "./playground";
 
 describe("A holder of BNB", () => {
   it("swaps it for GOLD and bridges that; a site without a router has no such page", async () => {
-    const [browser, { pages, tokens, seedCommerce }] = [await startBrowser(), await playground()];
+    const [browser, { webApp, tokens, seedCommerce }] = [await startBrowser(), await playground()];
     try {
-      const person = await newPerson(browser, pages.url, "phone");
+      const person = await newPerson(browser, webApp.url, "phone");
       const { page } = person;
       const [account] = await Promise.all([useWallet(page), seedCommerce("pools")]);
       const choose = (name: string, label: string) =>
@@ -40,7 +40,7 @@ describe("A holder of BNB", () => {
       await button(page, "将 BNB 兑换为 COS").waitFor();
       await picture(page, "swap-zh");
       await page.evaluate('localStorage.removeItem("language")');
-      const network = (await (await fetch(`${pages.url}/network`)).json()) as ReadyNetwork;
+      const network = (await (await fetch(`${webApp.url}/network`)).json()) as ReadyNetwork;
       const chains = network.holders?.chains.map((chain) => ({ ...chain, optional: {} }));
       await page.route("**/network", (route) =>
         route.fulfill({ json: { ...network, holders: { ...network.holders, chains } } }),

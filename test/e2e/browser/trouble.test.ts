@@ -19,7 +19,7 @@ describe("A player in trouble", () => {
   after(() => browser.close());
 
   const someone = async (passkeys: Passkeys = "prf"): Promise<Person> => {
-    const person = await newPerson(browser, local.pages.url, people.length % 2 === 0 ? "phone" : "desktop", passkeys);
+    const person = await newPerson(browser, local.webApp.url, people.length % 2 === 0 ? "phone" : "desktop", passkeys);
     people.push(person);
     return person;
   };

@@ -74,7 +74,7 @@ describe("A holder with an installed wallet", () => {
     const { base, perGas, perByte } = await gateway.laneFees(away.node.chainId);
     resetFee = await scheduleFees({ base, perGas, perByte });
 
-    person = await newPerson(browser, local.pages.url);
+    person = await newPerson(browser, local.webApp.url);
     page = person.page;
     await new InstalledWallet(person.context, local.network).install(MARKUP);
     wallet = await new InstalledWallet(person.context, local.network).install("Second");
@@ -344,7 +344,7 @@ describe("A holder with an installed wallet", () => {
   });
 
   it("pays for a passkey's account on a site without a faucet, and gets its coins and items at last", async () => {
-    const guest = await newPerson(browser, local.pages.url, "phone");
+    const guest = await newPerson(browser, local.webApp.url, "phone");
     const { page: own, context } = guest;
     Object.assign(await new InstalledWallet(context, local.network).install("Second"), { key: wallet.key });
     await context.route("**/network", async (route) =>

@@ -70,9 +70,9 @@ async function fill(page: Page, from: string, to: string, amount: string, receiv
 
 describe("An item", () => {
   it("goes to the other chain and comes back, and is reclaimed from a receiver that refuses it", async () => {
-    const [browser, { pages, network }] = [await startBrowser(), await playground()];
+    const [browser, { webApp, network }] = [await startBrowser(), await playground()];
     try {
-      const { page, leave } = await newPerson(browser, pages.url, "phone");
+      const { page, leave } = await newPerson(browser, webApp.url, "phone");
       const [holder, stranger] = await Promise.all([useWallet(page), newAccountOn(network.away)]);
       const id = await giveItems(network.home, holder);
       const send = await fill(page, "Home", "Away", "2");

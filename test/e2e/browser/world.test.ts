@@ -8,7 +8,7 @@ import type { Playground } from "../../../devnet/site/playground";
 import { startPrivateHost } from "../../../devnet/site/privateHost";
 import { TREASURE } from "../../../devnet/town/townPlan";
 import { fileIdOf } from "../../../protocol/files/blocks";
-import { BUILT_PAGES } from "../../../services/site/webConfig";
+import { WEB_APP_DIRECTORY } from "../../../services/web/webConfig";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { stack } from "../../support/world/models";
 import { PlainHost } from "../../support/world/plainHost";
@@ -35,9 +35,9 @@ describe("The world", () => {
     [browser, local] = await Promise.all([startBrowser(WEBGL), playground()]);
     await local.seedTown();
     // The grid follows the chain a moment later. A page that finds no building near loads the relay's code at once.
-    const grid = async () => (await fetch(`${local.pages.url}/grid?x=0&y=0&radius=2`)).text();
+    const grid = async () => (await fetch(`${local.webApp.url}/grid?x=0&y=0&radius=2`)).text();
     await until("the town's buildings", async () => (await grid()).includes('"scene"'));
-    people = [await newPerson(browser, local.pages.url), await newPerson(browser, local.pages.url, "phone")];
+    people = [await newPerson(browser, local.webApp.url), await newPerson(browser, local.webApp.url, "phone")];
     [ada, bob] = [people[0].page, people[1].page];
     for (const page of [ada, bob]) await page.addInitScript(COUNT_DRAWING);
   });
@@ -54,7 +54,7 @@ describe("The world", () => {
       "performance.getEntriesByType('resource').map(({ name }) => new URL(name).pathname)",
     );
     const sizes = ["/index.html", ...paths.filter((path) => /\.(js|css)$/.test(path))].map(
-      (path) => readFileSync(join(BUILT_PAGES, `${path}.gz`)).length,
+      (path) => readFileSync(join(WEB_APP_DIRECTORY, `${path}.gz`)).length,
     );
     const kB = sizes.reduce((sum, bytes) => sum + bytes) / 1_024;
     console.log(`      ${kB.toFixed(1)} kB gz of page, script and style`);
@@ -81,7 +81,7 @@ describe("The world", () => {
       await pay(button(ada, "Publish"));
       await see(region(ada, "Your works"), name);
     }
-    expect((await fetch(`${local.pages.url}/files/${fileIdOf(TREASURE).cid}`)).status).to.equal(404);
+    expect((await fetch(`${local.webApp.url}/files/${fileIdOf(TREASURE).cid}`)).status).to.equal(404);
     for (const name of ["Ada’s gold", "Top hat"]) {
       await bob.goto("/world/works");
       await act(button(region(bob, "For sale").locator("li", { hasText: name }), /^Buy for/));
@@ -175,10 +175,10 @@ describe("The world", () => {
 
   it("still stands on a second host when the first is killed, seen from a folder past a lying host", async () => {
     const folder = temporaryFolder("second-");
-    const [second, liar] = await Promise.all([startPrivateHost(local.pages.url, folder), PlainHost.start()]);
+    const [second, liar] = await Promise.all([startPrivateHost(local.webApp.url, folder), PlainHost.start()]);
     const page = await (await browser.newContext(DEVICES.phone)).newPage();
     try {
-      writeFileSync(join(folder, "world.html"), await (await fetch(`${local.pages.url}/world.html`)).text());
+      writeFileSync(join(folder, "world.html"), await (await fetch(`${local.webApp.url}/world.html`)).text());
       const grid = (await (await fetch(`${second.url}/grid?x=0&y=0&radius=2`)).json()) as { scene: { cid: string } }[];
       for (const { scene } of grid) liar.blocks.set(scene.cid, Buffer.from('{"name":"A lie","models":[],"tables":[]}'));
       await local.site.without("files", async () => {
@@ -188,7 +188,7 @@ describe("The world", () => {
           (response) => void (response.ok() && response.url().startsWith(`${second.url}/ipfs/`) && found.add(response.url())),
         );
         await page.goto(
-          `${pathToFileURL(join(folder, "world.html"))}#hosts=${liar.origin},${local.pages.url},${second.url}&at=0,0`,
+          `${pathToFileURL(join(folder, "world.html"))}#hosts=${liar.origin},${local.webApp.url},${second.url}&at=0,0`,
         );
         await until("every scene", async () =>
           grid.every(({ scene }) => [...found].some((url) => url.includes(scene.cid))),

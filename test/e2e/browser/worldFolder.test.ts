@@ -26,7 +26,7 @@ describe("world.html in a folder, on a stranger's host", () => {
   const errors: string[] = [];
 
   before(async () => {
-    const response = await fetch(`${(await playground()).pages.url}/world.html`);
+    const response = await fetch(`${(await playground()).webApp.url}/world.html`);
     expect(response.headers.get("content-disposition")).to.equal("attachment");
     writeFileSync(file, await response.text());
     [browser, host] = await Promise.all([startBrowser(WEBGL), PlainHost.start()]);

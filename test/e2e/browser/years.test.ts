@@ -44,7 +44,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
 
   before(async () => {
     [browser, local] = await Promise.all([startBrowser(), playgroundForTimeTravel({ mustBeIntact: true })]);
-    person = await newPerson(browser, local.pages.url, "phone");
+    person = await newPerson(browser, local.webApp.url, "phone");
     page = person.page;
   });
 
@@ -143,7 +143,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
     await act(button(page, "Withdraw 1 BNB"));
     expect((await provider.getBalance(address)) - before > parseEther("0.999")).to.equal(true);
     await sendAcross(await fillBridge(page, "GOLD: Away → Home", "40"));
-    const friend = await newPerson(browser, local.pages.url);
+    const friend = await newPerson(browser, local.webApp.url);
     const [first, second] = await meet(friend.page, page, "tic-tac-toe");
     await mark(first, 4);
     await turn(second);
@@ -159,7 +159,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
       [8, "Claim 500 COS"],
       [ACCOUNTS.multisig, /^Release/],
     ] as const) {
-      const other = await newPerson(browser, local.pages.url, "phone");
+      const other = await newPerson(browser, local.webApp.url, "phone");
       const key = accountOf(index);
       Object.assign(await new InstalledWallet(other.context, local.network).install("Own"), { key });
       await other.page.goto("/earn");
@@ -225,8 +225,8 @@ describe("A complaint", () => {
       const { home } = local.network;
       const { cid } = fileIdOf(Buffer.from("a stolen model"));
       const [plaintiff, arbiter] = [
-        await newPerson(browser, local.pages.url, "phone"),
-        await newPerson(browser, local.pages.url),
+        await newPerson(browser, local.webApp.url, "phone"),
+        await newPerson(browser, local.webApp.url),
       ];
       const { page } = plaintiff;
       await useWallet(page);

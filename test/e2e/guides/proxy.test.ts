@@ -10,7 +10,7 @@ import { until } from "../../../devnet/site/passTime";
 import { PAGE_PATHS_FILE } from "../../../protocol/api/siteNetwork";
 import { createLog } from "../../../runtime/log/log";
 import { systemClock } from "../../../runtime/systemClock";
-import { buildWeb } from "../../../services/site/webServer";
+import { buildWeb } from "../../../services/web/webServer";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 const CADDYFILE = resolve(__dirname, "../../../ops/Caddyfile");
@@ -44,12 +44,12 @@ const HOSTILE_REQUESTS: Readonly<Record<string, HostileRequest>> = {
 
 /** Starts a site's real web server, with extra routes that stand in for bugs that nobody has found yet. */
 async function startSite(name: string): Promise<{ readonly app: FastifyInstance; readonly host: string }> {
-  const pages = temporaryFolder("pages-");
-  mkdirSync(join(pages, "assets"));
-  writeFileSync(join(pages, PAGE_PATHS_FILE), "[]");
+  const appDirectory = temporaryFolder("pages-");
+  mkdirSync(join(appDirectory, "assets"));
+  writeFileSync(join(appDirectory, PAGE_PATHS_FILE), "[]");
   const app = await buildWeb(
     {
-      ...{ host: "127.0.0.1", port: 0, pages, network: () => ({ state: "starting", name, stake: "1", steps: [] }) },
+      ...{ host: "127.0.0.1", port: 0, appDirectory, network: () => ({ state: "starting", name, stake: "1", steps: [] }) },
       ...{ sequencer: NOWHERE, endpoint: NOWHERE, sponsor: NOWHERE, indexer: NOWHERE, files: NOWHERE, relay: NOWHERE },
       ...{ proxies: [], otherChains: {}, callsPerSecond: 20, totalCallsPerSecond: 100 },
     },

@@ -11,7 +11,7 @@ import { filesSettings, type FilesConfig } from "../../../services/files/filesCo
 import { buildFiles } from "../../../services/files/filesServer";
 import { Host } from "../../../services/files/host";
 import { diskBucket } from "../../../services/files/store/diskBucket";
-import { addGameRoutes } from "../../../services/site/gameRoutes";
+import { addGameRoutes } from "../../../services/web/gameRoutes";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 const PICTURE = readFileSync(join(__dirname, "../../../sdk/template/picture.png"));
@@ -56,7 +56,7 @@ describe("The files of games, through a site", () => {
     const web = fastify({ forceCloseConnections: true });
     registerErrorHandlers(web, LOG);
     const network = () => ({ state: "starting", name: "", stake: "1", steps: [] }) as const;
-    await addGameRoutes(web, { pages: directory, files: await files.listen({ host: "127.0.0.1", port: 0 }), network });
+    await addGameRoutes(web, { appDirectory: directory, files: await files.listen({ host: "127.0.0.1", port: 0 }), network });
     origin = await web.listen({ host: "127.0.0.1", port: 0 });
     servers.push(web, files);
   }

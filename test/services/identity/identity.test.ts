@@ -25,7 +25,7 @@ import { ask } from "../../../sdk/site/server";
 import { identitySettings } from "../../../services/identity/identityConfig";
 import { Records, openTables, sweep, type IdentityTables } from "../../../services/identity/records";
 import { startIdentity } from "../../../services/identity/startIdentity";
-import { addIdentityProxy } from "../../../services/site/identityProxy";
+import { addIdentityProxy } from "../../../services/web/identityProxy";
 import { startPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
 

@@ -10,8 +10,8 @@ import { joinRelay } from "../../../sdk/relay/visit";
 import type { Holdings } from "../../../services/relay/holdings";
 import { relaySettings, type RelayConfig } from "../../../services/relay/relayConfig";
 import { addRelay } from "../../../services/relay/startRelay";
-import { webSettings } from "../../../services/site/webConfig";
-import { buildWeb } from "../../../services/site/webServer";
+import { webSettings } from "../../../services/web/webConfig";
+import { buildWeb } from "../../../services/web/webServer";
 
 export const REALM = { chainId: 97, assets: `0x${"a5".repeat(20)}` } as const;
 const NOWHERE = "http://127.0.0.1:9";
@@ -34,7 +34,7 @@ export async function startWebBefore(folder: string, relay: string, proxies: str
   mkdirSync(join(folder, "assets"), { recursive: true });
   writeFileSync(join(folder, "paths.json"), "[]");
   const config = {
-    ...{ ...webSettings.parse({}), ...LOOPBACK, pages: folder, relay, proxies, otherChains: {} },
+    ...{ ...webSettings.parse({}), ...LOOPBACK, appDirectory: folder, relay, proxies, otherChains: {} },
     ...{ sequencer: NOWHERE, sponsor: NOWHERE, indexer: NOWHERE, files: NOWHERE, endpoint: NOWHERE },
     network: () => ({ state: "starting", name: "trial", stake: "1", steps: [] }) as const,
   };

@@ -2,7 +2,7 @@ import type { FastifyInstance } from "fastify";
 import { rollupDomain } from "../../../../protocol/layer2/batches/certificate";
 import type { DataRoute } from "../../../config/config";
 import type { Sequencer } from "../sequencer";
-import { allowPages } from "./allowPages";
+import { enableCors } from "./cors";
 import { batchRoutes, type ChainArchive } from "./batchRoutes";
 import { jsonOf } from "./leafJson";
 import { loanRoutes } from "./loanRoutes";
@@ -27,7 +27,7 @@ export function addRollupRoutes(api: FastifyInstance, deps: RollupApiDeps, rate:
   api.addContentTypeParser("application/octet-stream", { parseAs: "buffer" }, (_request, body, done) =>
     done(null, body),
   );
-  allowPages(api);
+  enableCors(api);
 
   api.get("/rollup", async () => {
     const { engine } = stateOf(sequencer);

@@ -20,7 +20,7 @@ describe("A holder who governs", () => {
 
   before(async () => {
     [browser, local] = await Promise.all([startBrowser(), playgroundForTimeTravel()]);
-    ({ page } = person = await newPerson(browser, local.pages.url, "phone"));
+    ({ page } = person = await newPerson(browser, local.webApp.url, "phone"));
     await Promise.all([local.seedGovernance(passSeconds), useWallet(page)]);
   });
   after(() => person.leave().finally(() => browser.close()));

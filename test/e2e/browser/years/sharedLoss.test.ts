@@ -52,7 +52,7 @@ describe("Five friends with mutual cover", () => {
 
   before(async () => {
     [browser, local] = await Promise.all([startBrowser(), playgroundForTimeTravel()]);
-    const person = () => newPerson(browser, local.pages.url, "phone");
+    const person = () => newPerson(browser, local.webApp.url, "phone");
     people = await Promise.all([person(), person()]);
   });
   after(() => Promise.all(people.map((person) => person.leave())).finally(() => browser.close()));

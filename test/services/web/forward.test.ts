@@ -3,7 +3,7 @@ import { get, type RequestListener } from "node:http";
 import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
 import { createLog } from "../../../runtime/log/log";
-import { forward } from "../../../services/site/forward";
+import { forward } from "../../../services/web/forward";
 import { listen, type Listening } from "../../support/endpoints/loopback";
 
 const JSON_TYPE = { "content-type": "application/json" };

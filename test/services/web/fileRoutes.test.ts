@@ -3,14 +3,14 @@ import { request } from "node:http";
 import { createServer, type AddressInfo, type Socket } from "node:net";
 import { expect } from "chai";
 import fastify from "fastify";
-import { addFileRoutes } from "../../../services/site/fileRoutes";
+import { addFileRoutes } from "../../../services/web/fileRoutes";
 
 describe("An upload through the site", () => {
   it("smuggles no request in another's name into the service, by a body without a length", async () => {
     const [service, app] = [createServer().listen(0, "127.0.0.1"), fastify({ forceCloseConnections: true })];
     await once(service, "listening");
     try {
-      await addFileRoutes(app, { pages: "", files: `http://127.0.0.1:${(service.address() as AddressInfo).port}` });
+      await addFileRoutes(app, { appDirectory: "", files: `http://127.0.0.1:${(service.address() as AddressInfo).port}` });
       const origin = await app.listen({ host: "127.0.0.1", port: 0 });
       request(`${origin}/files/bafkqaaa`, { method: "PUT", headers: { "transfer-encoding": "chunked" } })
         .on("error", () => undefined)

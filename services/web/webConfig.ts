@@ -5,12 +5,12 @@ import { trustedProxies } from "../../runtime/config/trustedProxies";
 import type { Listening } from "../../runtime/http/listen";
 
 /** Folder of the built web app, both in a checkout and in a release archive. */
-export const BUILT_PAGES = resolve(__dirname, "../../dist/web");
+export const WEB_APP_DIRECTORY = resolve(__dirname, "../../dist/web");
 
 /** Schema of the web process's own settings, documented in `../config.example.yaml`. */
 export const webSettings = z.strictObject({
   proxies: trustedProxies,
-  pages: z.string().min(1).optional(),
+  appDirectory: z.string().min(1).optional(),
   callsPerSecond: z.int("give a whole number").min(3, "give at least 3").default(20),
   totalCallsPerSecond: z.int("give a whole number").min(6, "give at least 6").default(100),
   passkeyDomain: z
@@ -23,7 +23,7 @@ export const webSettings = z.strictObject({
 /** Configuration of the web process. It has no private keys. */
 export interface WebConfig extends Readonly<z.output<typeof webSettings>>, Listening {
   /** Folder of the built pages. */
-  readonly pages: string;
+  readonly appDirectory: string;
   /** Returns the answer to `GET /network`. */
   readonly network: () => Network;
   /** URLs of the other services. */

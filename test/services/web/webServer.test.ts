@@ -7,9 +7,9 @@ import fastify, { type FastifyInstance } from "fastify";
 import { airdropFile, writeAirdropFile } from "../../../protocol/token/airdropList";
 import { trustedProxies } from "../../../runtime/config/trustedProxies";
 import { createLog } from "../../../runtime/log/log";
-import { buildWeb } from "../../../services/site/webServer";
+import { buildWeb } from "../../../services/web/webServer";
 import { startCannedEndpoint } from "../../support/endpoints/cannedEndpoint";
-import type { WebConfig } from "../../../services/site/webConfig";
+import type { WebConfig } from "../../../services/web/webConfig";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 const STARTING = { state: "starting", name: "trial", stake: "1", steps: [] } as const;
@@ -46,7 +46,7 @@ describe("The server of the pages", () => {
     const { app, url } = await echo();
     upstream = app;
     config = {
-      ...{ host: "127.0.0.1", port: 0, pages: folder, network: () => STARTING },
+      ...{ host: "127.0.0.1", port: 0, appDirectory: folder, network: () => STARTING },
       ...{ sequencer: url, endpoint: url, sponsor: url, indexer: url, files: url, proxies: [] },
       ...{ otherChains: { 5611: url }, callsPerSecond: 3, totalCallsPerSecond: 100 },
     };

@@ -5,7 +5,7 @@ import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
 import { WebSocket, WebSocketServer } from "ws";
 import { CHANGES_PATH, MAX_TOPICS } from "../../../protocol/api/siteNetwork";
-import { addChangeStream } from "../../../services/site/changeStream";
+import { addChangeStream } from "../../../services/web/changeStream";
 
 const [ADA, BOB] = ["a", "b"].map((digit) => `0x${digit.repeat(40)}`) as [string, string];
 

@@ -12,8 +12,8 @@ import { enter, keyOwner, memoryKeyStore } from "../../../sdk/site/guest";
 import { findTable } from "../../../sdk/site/lobby";
 import type { Server } from "../../../sdk/site/server";
 import { waitsOn } from "../../../sdk/site/tableTerms";
-import { Lobby, type Wisher } from "../../../services/site/lobby/lobby";
-import { addLobby } from "../../../services/site/lobby/lobbySocket";
+import { Lobby, type Wisher } from "../../../services/web/lobby/lobby";
+import { addLobby } from "../../../services/web/lobby/lobbySocket";
 import { now as chainTime } from "../../support/layer2/sequencer";
 import { VENUE, walletOf, withScene } from "../../support/scenes/layer2Scene";
 

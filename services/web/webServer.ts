@@ -57,14 +57,14 @@ const HEADERS = {
 
 function requireWebApp(folder: string): void {
   if (existsSync(join(folder, PAGE_PATHS_FILE))) return;
-  const message = `web.pages: ${folder} does not contain the web app. Correct web.pages, or in a clone run "npm run build".`;
+  const message = `web.appDirectory: ${folder} does not contain the web app. Correct web.appDirectory, or in a clone run "npm run build".`;
   throw new RelayerError("CONFIG_INVALID", message);
 }
 
 /** Serves the pages and proxies their requests from one address, in a process without keys. Does not listen yet. */
 export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promise<FastifyInstance> {
-  const { pages, sequencer, endpoint, sponsor, indexer, network, proxies } = config;
-  requireWebApp(pages);
+  const { appDirectory, sequencer, endpoint, sponsor, indexer, network, proxies } = config;
+  requireWebApp(appDirectory);
   const app = fastify({
     bodyLimit: MAX_BODY_BYTES,
     forceCloseConnections: true,
@@ -91,7 +91,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
 
   // Looked up per request: a new build may replace the pages at any time.
   await app.register(fastifyStatic, {
-    root: join(pages, "assets"),
+    root: join(appDirectory, "assets"),
     prefix: "/assets/",
     index: false,
     preCompressed: true,
@@ -100,8 +100,8 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
     maxAge: YEAR_MS,
   });
   const show = (reply: FastifyReply, file: string): FastifyReply =>
-    reply.sendFile(file, pages, { immutable: false, maxAge: 0 });
-  const paths = JSON.parse(readFileSync(join(pages, PAGE_PATHS_FILE), "utf8")) as readonly string[];
+    reply.sendFile(file, appDirectory, { immutable: false, maxAge: 0 });
+  const paths = JSON.parse(readFileSync(join(appDirectory, PAGE_PATHS_FILE), "utf8")) as readonly string[];
   for (const path of new Set(paths.flatMap((each) => [each, each.replace(/\/?$/, "/")])))
     app.get(path, async (_request, reply) => show(reply, "index.html"));
   for (const file of ["icon.svg", "manifest.webmanifest", "licences.txt"])

@@ -3,8 +3,8 @@ import { expect } from "chai";
 import fastify, { type FastifyInstance } from "fastify";
 import { registerErrorHandlers } from "../../../runtime/http/httpError";
 import { createLog } from "../../../runtime/log/log";
-import { CallLimits } from "../../../services/site/callLimits";
-import { addChainProxy } from "../../../services/site/chainProxy";
+import { CallLimits } from "../../../services/web/callLimits";
+import { addChainProxy } from "../../../services/web/chainProxy";
 
 interface Call {
   readonly id: unknown;

@@ -38,12 +38,12 @@ export const filesUnavailable = (): HttpError =>
  */
 export async function addFileRoutes(
   outer: FastifyInstance,
-  { pages, files, fallback }: Pick<WebConfig, "pages" | "files" | "fallback">,
+  { appDirectory, files, fallback }: Pick<WebConfig, "appDirectory" | "files" | "fallback">,
 ): Promise<void> {
   const [origins, bans] = [fallback?.peers ?? [], new Bans(fallback?.denylist ?? [])];
   const serve = (headers: object) => async (request: FastifyRequest, reply: FastifyReply) => {
     const { cid } = parseRequest(named, request.params);
-    const built = join(pages, "files", cid);
+    const built = join(appDirectory, "files", cid);
     if ((headers === BLOCK && isRoot(cid)) || !existsSync(built)) return pass(request, reply, files, headers);
     const isZipped = acceptsGzip(request) && existsSync(`${built}.gz`);
     reply.headers({

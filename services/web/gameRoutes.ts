@@ -12,19 +12,19 @@ import { addFileRoutes, filesUnavailable } from "./fileRoutes";
 import type { WebConfig } from "./webConfig";
 
 /** Reads the sample games of built pages. */
-export function samplesIn(pages: string): readonly Sample[] {
-  const file = join(pages, SAMPLES_FILE);
+export function samplesIn(appDirectory: string): readonly Sample[] {
+  const file = join(appDirectory, SAMPLES_FILE);
   return existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as Sample[]) : [];
 }
 
 /** Serves games and their files: the samples from the built pages, and all others from the service `files`. */
 export async function addGameRoutes(
   app: FastifyInstance,
-  config: Pick<WebConfig, "pages" | "files" | "network" | "fallback">,
+  config: Pick<WebConfig, "appDirectory" | "files" | "network" | "fallback">,
 ): Promise<void> {
   const samples = (): readonly GameWithRules[] => {
     const network = config.network();
-    return samplesIn(config.pages).map(({ contract, ...sample }) => {
+    return samplesIn(config.appDirectory).map(({ contract, ...sample }) => {
       const id = (network.state === "ready" ? network.games[contract] : undefined) ?? 0;
       const code = id === 0 ? SAMPLE_RULES[contract] : withGameId(SAMPLE_RULES[contract], id);
       return { ...sample, id, isListed: true, code, callGas: SAMPLE_CALL_GAS[contract] };
