@@ -18,7 +18,7 @@ export const LOCAL = {
   /** All visitors have one network address, here and in the next three. */
   sponsor: { gift: 1, dailyGifts: 2_000, dailyGas: 100, maxAdvance: 1_000, ipPercent: 100 },
   web: { callsPerSecond: 1_000, totalCallsPerSecond: 2_000 },
-  relay: { connectionsPerIp: 250 },
+  nostr: { connectionsPerIp: 250 },
   /** A published game needs no operator; all visitors have one network address. */
   files: { listsAll: true, requestsPerSecond: 1_000 },
   /** The clock can be moved by years. */

@@ -137,7 +137,7 @@ files:
   # An S3-compatible bucket in the place of the disk, which several sites can share. Keep it private: the service sets the headers.
   # e.g. s3: { url: https://s3.example/bucket, region: us-east-1, accessKeyId: site, secretFile: keys/s3.secret }
 
-relay:
+nostr:
   # e.g. port: 7486
   # Most visitors of the world; most connections, with those of chat; and most from one network address.
   visitors: 250
@@ -150,7 +150,7 @@ relay:
   # names: []
   # Other sites, such as https://play.example, on whose relays the key host answers too.
   # joins: []
-  # Secret key of the key host, made at the first start; default: relay/host.key in the directory. Back it up: without it no file
+  # Secret key of the key host, made at the first start; default: nostr/host.key in the directory. Back it up: without it no file
   # that was locked for this site opens again. Sites behind one balancer need the same one.
   # e.g. keyFile: keys/host.key
 

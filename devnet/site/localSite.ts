@@ -38,7 +38,7 @@ export async function startLocalSite(
   const directory = join(options.directory, "site");
   mkdirSync(join(directory, "airdrops"), { recursive: true });
   writeFileSync(join(directory, "airdrops/local.json"), writeAirdropFile(LOCAL_AIRDROP));
-  const [web, monitor, indexer, sponsor, files, relay, identity] = await Promise.all(
+  const [web, monitor, indexer, sponsor, files, nostr, identity] = await Promise.all(
     Array.from({ length: 7 }, () => freePort()),
   );
   const senderOf = (account: number) => ({ privateKey: (home.account(account).signer as Wallet).privateKey });
@@ -58,7 +58,7 @@ export async function startLocalSite(
     web: { ...LOCAL.web, port: web, airdrops: "airdrops" },
     indexer: { ...LOCAL.indexer, port: indexer },
     files: { ...LOCAL.files, port: files },
-    relay: { ...LOCAL.relay, port: relay },
+    nostr: { ...LOCAL.nostr, port: nostr },
     identity: { ...options.identity, port: identity },
     sequencer: { ...LOCAL.sequencer, port: options.sitePort, sender: senderOf(ACCOUNTS.sequencer) },
     keeper: { port: await freePort(), sender: senderOf(ACCOUNTS.keeper) },

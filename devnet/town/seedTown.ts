@@ -8,8 +8,8 @@ import { digestOf } from "../../protocol/files/cid";
 import { jsonFile, type Work } from "../../protocol/world/scene";
 import { waitFor, withStudio, type Studio } from "../../sdk/command/studio";
 import { uploadFiles } from "../../sdk/files/uploadFiles";
-import { lockFile } from "../../sdk/relay/lock";
-import { relayInfo } from "../../sdk/relay/relayInfo";
+import { lockFile } from "../../sdk/nostr/lock";
+import { relayInfo } from "../../sdk/nostr/relayInfo";
 import { CROWN, TOP_HAT, TREASURE, townPlan } from "./townPlan";
 
 /** Enough for each call. An estimate would fail while the call before it is not mined. */

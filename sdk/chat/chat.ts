@@ -1,7 +1,7 @@
 import { finalizeEvent, getPublicKey, verifyEvent } from "nostr-tools/pure";
 import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, TEAM_SLOTS, bindingData } from "../../protocol/people/chat";
 import type { ChatRealm, FriendState } from "../../protocol/people/chat";
-import type { LinkHandlers } from "../relay/relayLink";
+import type { LinkHandlers } from "../nostr/relayLink";
 import { ChatError } from "./chatError";
 import { ChatLink, NEWEST, type Found, type Query } from "./chatLink";
 import { Lists, MAX_TEAM_NAME_LENGTH, type ListName, type Team } from "./lists";

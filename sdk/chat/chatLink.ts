@@ -1,8 +1,8 @@
 import type { Filter } from "nostr-tools/filter";
 import * as z from "zod/mini";
 import { CHAT_KINDS, type FriendState } from "../../protocol/people/chat";
-import { eventSchema, hex32, parseJson, type NostrEvent } from "../../protocol/world/relay";
-import { RESPONSE_TIMEOUT_MS, RelayLink, type LinkHandlers } from "../relay/relayLink";
+import { eventSchema, hex32, parseJson, type NostrEvent } from "../../protocol/world/nostr";
+import { RESPONSE_TIMEOUT_MS, RelayLink, type LinkHandlers } from "../nostr/relayLink";
 import { ChatError } from "./chatError";
 
 /** Most events that are taken as the answer to one query. */

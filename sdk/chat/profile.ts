@@ -1,7 +1,7 @@
 import { CHAT_KINDS, bindingData, type ChatRealm } from "../../protocol/people/chat";
-import type { NostrEvent } from "../../protocol/world/relay";
+import type { NostrEvent } from "../../protocol/world/nostr";
 import { recoverByNoble } from "../keys/nobleSignatures";
-import { typedDigest } from "../relay/typedDigest";
+import { typedDigest } from "../nostr/typedDigest";
 
 /** Returns the value of the `i` tag (NIP-39) by which a profile names an account. */
 export const identityOf = (account: string): string => `ethereum:${account.toLowerCase()}`;

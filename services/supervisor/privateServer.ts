@@ -10,8 +10,8 @@ import type { Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import { filesSettings, hostOrigin } from "../files/filesConfig";
 import { startFiles } from "../files/startFiles";
-import { relaySettings } from "../relay/relayConfig";
-import { addRelay } from "../relay/startRelay";
+import { nostrSettings } from "../nostr/nostrConfig";
+import { addNostrRelay } from "../nostr/startNostrRelay";
 
 const READ_MS = 10_000;
 
@@ -32,8 +32,8 @@ export async function startPrivateServer(options: object, log: Log): Promise<Sta
   const { site, ...config } = parseSettings(optionsSchema, JSON.stringify(options));
   const { chainId, holders } = await networkOf(site, config.directory);
   const rpc = new RpcClient(`${site}/rpc`, READ_MS);
-  const relay = {
-    ...{ ...relaySettings.parse({ joins: [site] }), keyFile: join(config.directory, "host.key"), chainId },
+  const nostr = {
+    ...{ ...nostrSettings.parse({ joins: [site] }), keyFile: join(config.directory, "host.key"), chainId },
     ...{ proxies: config.proxies, assets: holders.contracts.GameAssets, endpoint: `${site}/rpc`, sequencer: site },
   };
   const addresses: Readonly<Record<string, string>> = holders.contracts;
@@ -42,7 +42,7 @@ export async function startPrivateServer(options: object, log: Log): Promise<Sta
     {
       indexer: site,
       endpoint: { request: (...call) => rpc.request(...call), addressOf: async (name) => addresses[name] },
-      extend: async (app) => log.info({ key: addRelay(app, relay, log) }, "key host started"),
+      extend: async (app) => log.info({ key: addNostrRelay(app, nostr, log) }, "key host started"),
     },
     log,
   );

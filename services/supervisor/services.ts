@@ -70,12 +70,12 @@ export const SERVICES: Readonly<Record<string, Service>> = {
       return (await import("../files/startFiles")).startFiles(files, { indexer: urlOf(indexer), endpoint }, log);
     },
   },
-  relay: {
+  nostr: {
     description:
       "keep friends' messages, let the world's visitors meet, and give locked files' keys to the holders of tickets",
-    server: ({ relay }) => relay,
+    server: ({ nostr }) => nostr,
     ...{ ready: "/health", hasMetrics: false },
-    start: async (site, log) => (await import("../relay/startRelay")).startRelay(site.relay, log),
+    start: async (site, log) => (await import("../nostr/startNostrRelay")).startNostrRelay(site.nostr, log),
   },
   identity: {
     description: "log players in to games at other origins, as an OpenID provider",

@@ -18,7 +18,7 @@ import { filesSettings, type FilesConfig } from "../files/filesConfig";
 import { identitySettings, type IdentityConfig } from "../identity/identityConfig";
 import { indexerChainOf, indexerSettings, type IndexerConfig } from "../indexer/indexerConfig";
 import type { KeeperConfig } from "../keeper/keeperConfig";
-import { relaySettings, type MailConfig, type RelayConfig } from "../relay/relayConfig";
+import { nostrSettings, type StorageConfig, type NostrConfig } from "../nostr/nostrConfig";
 import { WEB_APP_DIRECTORY, webSettings, type WebConfig } from "../web/webConfig";
 import { sponsorSettings, type SponsorConfig } from "../sponsor/sponsorConfig";
 
@@ -77,7 +77,7 @@ export const siteSchema = z.strictObject({
   sponsor: sponsorSettings.extend({ sender: sender.unwrap(), port: listening.port, postgres }),
   keeper: z.strictObject({ sender: sender.unwrap(), port: listening.port }).optional(),
   files: filesSettings.extend({ port: listening.port }).prefault({}),
-  relay: relaySettings.extend({ port: listening.port }).prefault({}),
+  nostr: nostrSettings.extend({ port: listening.port }).prefault({}),
   identity: identitySettings.extend({ port: listening.port }).prefault({}),
   pollMs: rollup.unwrap().shape.pollMs,
   peers: peers.unwrap().default({ static: [], fromRegistry: true }),
@@ -112,7 +112,7 @@ export interface SiteConfig extends Pick<
   readonly keeper: KeeperConfig | undefined;
   readonly indexer: IndexerConfig;
   readonly files: FilesConfig;
-  readonly relay: RelayConfig & MailConfig & Listening;
+  readonly nostr: NostrConfig & StorageConfig & Listening;
   readonly identity: IdentityConfig & Listening;
   /** Highest stake, in wei, at which pages reveal a secret without a certificate. */
   readonly certifiedAbove: bigint;
@@ -167,20 +167,20 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
   const [endpoint, ...others] = chains.map(({ chainId, endpoints }, at) => {
     return [`${chainId}`, file.chains[at]?.visitorEndpoint ?? (endpoints[0]?.url as string)] as const;
   });
-  const relay = {
-    ...{ ...file.relay, ...place(6, file.relay), proxies: [LOOPBACK], sequencer: sequencerUrl },
+  const nostr = {
+    ...{ ...file.nostr, ...place(6, file.nostr), proxies: [LOOPBACK], sequencer: sequencerUrl },
     ...{ chainId: Number(chains[0].chainId), endpoint: endpoint?.[1] as string },
     assets: chains[0].record.contracts.GameAssets?.address as string,
-    keyFile: resolve(folder, file.relay.keyFile ?? join(directory, "relay/host.key")),
+    keyFile: resolve(folder, file.nostr.keyFile ?? join(directory, "nostr/host.key")),
     rollup: (sponsor.relayer.rollup as RollupConfig).address,
-    store: shared ?? { sqlite: join(directory, "relay/chat.sqlite") },
+    store: shared ?? { sqlite: join(directory, "nostr/chat.sqlite") },
   };
   const identity = {
     ...{ ...identityOf(file, folder), ...place(8, file.identity), proxies: [LOOPBACK], files: urlOf(files) },
-    ...{ chainId: relay.chainId, store: shared ?? { sqlite: join(directory, "identity/identity.sqlite") } },
+    ...{ chainId: nostr.chainId, store: shared ?? { sqlite: join(directory, "identity/identity.sqlite") } },
   };
   const web = {
-    ...{ relay: urlOf(relay), identity: urlOf(identity) },
+    ...{ nostr: urlOf(nostr), identity: urlOf(identity) },
     ...(file.keeper && { keeper: urlOf(place(7, file.keeper)) }),
     fallback: { peers: files.peers, denylist: files.denylist },
     ...{ ...file.web, endpoint: endpoint?.[1] as string, otherChains: Object.fromEntries(others) },
@@ -190,7 +190,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
   };
   return {
     ...{ ...file, path: resolve(path), directory, chains, monitor: place(1, file.monitor) },
-    ...{ rollup: sponsor.relayer.rollup as RollupConfig, sequencer, sponsor, indexer, files, relay, identity, web },
+    ...{ rollup: sponsor.relayer.rollup as RollupConfig, sequencer, sponsor, indexer, files, nostr, identity, web },
     keeper: file.keeper && keeperOf(relayerOf("keeper", file.keeper, place(7, file.keeper)), chains[0], indexer),
   };
 }

@@ -34,7 +34,7 @@ export interface WebConfig extends Readonly<z.output<typeof webSettings>>, Liste
   /** Hosts that stand in while `files` does not answer, and what this site refuses of theirs. */
   readonly fallback?: { readonly peers: readonly string[]; readonly denylist: readonly string[] };
   /** Absent: no relay is served. */
-  readonly relay?: string;
+  readonly nostr?: string;
   /** Absent: no login is served. */
   readonly identity?: string;
   /** Absent: no votes of secret polls are sent. */

@@ -6,7 +6,7 @@ import { PAGE_PATHS_FILE, WORLD_FILE } from "../../protocol/api/siteNetwork";
 import { uploadMs } from "../../protocol/api/hostApi";
 import { MAX_FILE_BYTES } from "../../protocol/files/cid";
 import { KEEPER_PATH } from "../../protocol/polls/polls";
-import { RELAY_PATH } from "../../protocol/world/relay";
+import { NOSTR_PATH } from "../../protocol/world/nostr";
 import { keepAllHeaders } from "../../runtime/http/clientIp";
 import { registerErrorHandlers, sendHttpError, notFound } from "../../runtime/http/httpError";
 import { RelayerError } from "../../runtime/errors";
@@ -19,7 +19,7 @@ import { addChangeStream } from "./changeStream";
 import { addChainProxy } from "./chainProxy";
 import { forward } from "./forward";
 import { addIdentityProxy } from "./identityProxy";
-import { addRelayTunnel } from "./relayTunnel";
+import { addNostrTunnel } from "./nostrTunnel";
 import type { WebConfig } from "./webConfig";
 import { addGameRoutes } from "./gameRoutes";
 import { addLobby } from "./lobby/lobbySocket";
@@ -123,9 +123,9 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   for (const [prefix, url] of Object.entries(upstreams)) await forward(app, prefix, url, { clock, log });
   if (config.identity !== undefined) await addIdentityProxy(app, config.identity);
   if (config.keeper !== undefined) await forward(app, KEEPER_PATH, config.keeper, { clock, log });
-  if (config.relay !== undefined) {
-    addRelayTunnel(app, config.relay, proxies);
-    await forward(app, RELAY_PATH, config.relay, { clock, log });
+  if (config.nostr !== undefined) {
+    addNostrTunnel(app, config.nostr, proxies);
+    await forward(app, NOSTR_PATH, config.nostr, { clock, log });
   }
   return app;
 }

@@ -6,9 +6,9 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { generateSecretKey } from "nostr-tools/pure";
 import { WebSocket } from "ws";
-import { SIGHT } from "../../protocol/world/relay";
-import { RelayLink } from "../../sdk/relay/relayLink";
-import { startTestRelay, startWebBefore } from "../../test/support/scenes/relayScene";
+import { SIGHT } from "../../protocol/world/nostr";
+import { RelayLink } from "../../sdk/nostr/relayLink";
+import { startTestRelay, startWebBefore } from "../../test/support/scenes/nostrScene";
 import { record } from "./record";
 
 // `npm run bench -- visitors`: the CPU of the relay, and of the web process before it, while a crowd walks on one spot.

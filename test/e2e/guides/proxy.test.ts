@@ -27,7 +27,7 @@ interface HostileRequest {
 
 const HOSTILE_REQUESTS: Readonly<Record<string, HostileRequest>> = {
   "a WebSocket at a path that has none": { method: "GET", path: "/x", headers: WEBSOCKET, status: 404 },
-  "a WebSocket to a relay that is down": { method: "GET", path: "/relay", headers: WEBSOCKET, status: 502 },
+  "a WebSocket to a relay that is down": { method: "GET", path: "/nostr", headers: WEBSOCKET, status: 502 },
   "a WebSocket without a key": { method: "GET", path: "/lobby", headers: WEBSOCKET, status: 400 },
   "an upgrade to an unknown protocol": {
     ...{ method: "POST", path: "/health", status: 404 },
@@ -50,7 +50,7 @@ async function startSite(name: string): Promise<{ readonly app: FastifyInstance;
   const app = await buildWeb(
     {
       ...{ host: "127.0.0.1", port: 0, appDirectory, network: () => ({ state: "starting", name, stake: "1", steps: [] }) },
-      ...{ sequencer: NOWHERE, endpoint: NOWHERE, sponsor: NOWHERE, indexer: NOWHERE, files: NOWHERE, relay: NOWHERE },
+      ...{ sequencer: NOWHERE, endpoint: NOWHERE, sponsor: NOWHERE, indexer: NOWHERE, files: NOWHERE, nostr: NOWHERE },
       ...{ proxies: [], otherChains: {}, callsPerSecond: 20, totalCallsPerSecond: 100 },
     },
     systemClock,

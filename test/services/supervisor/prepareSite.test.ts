@@ -51,7 +51,7 @@ describe("The start of a site", () => {
     return siteOf({
       chains: [{ ...hardhatChain(record, endpoint.url), ...chain }],
       ...{ web: await place({ appDirectory: "." }), monitor: await place(), indexer: await place(), files: await place() },
-      relay: await place(),
+      nostr: await place(),
       identity: await place(),
       sequencer: await place({ sender: { privateKey: SEQUENCER.privateKey } }),
       sponsor: await place({ sender: { privateKey: sponsor.privateKey } }),

@@ -46,7 +46,7 @@ describe("A site's file", () => {
         "sponsor 8004",
         "indexer 8003",
         "files 8005",
-        "relay 8006",
+        "nostr 8006",
         "identity 8008",
         "web 8000",
       ],

@@ -10,9 +10,9 @@ import { systemClock } from "../../../runtime/systemClock";
 import { Chat, type SignBinding } from "../../../sdk/chat/chat";
 import { chatSecretOf } from "../../../sdk/chat/chatKey";
 import { ChatLink } from "../../../sdk/chat/chatLink";
-import { openMail } from "../../../services/relay/mail/openMail";
-import { relaySettings } from "../../../services/relay/relayConfig";
-import { addRelay } from "../../../services/relay/startRelay";
+import { openEventStorage } from "../../../services/nostr/storage/openEventStorage";
+import { nostrSettings } from "../../../services/nostr/nostrConfig";
+import { addNostrRelay } from "../../../services/nostr/startNostrRelay";
 
 const CHAT_REALM = { chainId: 97, rollup: `0x${"b6".repeat(20)}` } as const;
 const NOWHERE = "http://127.0.0.1:9";
@@ -22,14 +22,14 @@ const connect = (url: string) => new WebSocket(url);
 /** Starts a relay with stored events. Its limits refill only when `time.monotonic` is moved. */
 export async function startChatRelay(folder: string, store: StoreLocation = { sqlite: join(folder, "chat.sqlite") }) {
   const config = {
-    ...{ ...relaySettings.parse({ connectionsPerIp: 100 }), ...CHAT_REALM, assets: CHAT_REALM.rollup, store },
+    ...{ ...nostrSettings.parse({ connectionsPerIp: 100 }), ...CHAT_REALM, assets: CHAT_REALM.rollup, store },
     ...{ keyFile: join(folder, "host.key"), proxies: [], endpoint: NOWHERE, sequencer: NOWHERE },
   };
   const [time, withoutAccount] = [{ monotonic: 0 }, new Set<string>()];
   const clock = { ...systemClock, now: Date.now, monotonic: () => time.monotonic };
   const hasAccount = async (address: string) => !withoutAccount.has(address);
-  const [app, stored] = [createHttpApi([], log), await openMail(config, log, { clock, hasAccount })];
-  addRelay(app, config, log, { mail: stored.mail });
+  const [app, stored] = [createHttpApi([], log), await openEventStorage(config, log, { clock, hasAccount })];
+  addNostrRelay(app, config, log, { storage: stored.storage });
   const origin = await app.listen({ host: "127.0.0.1", port: 0 });
   return { origin, time, withoutAccount, close: () => app.close().then(stored.close) };
 }

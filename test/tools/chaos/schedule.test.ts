@@ -18,7 +18,7 @@ type OfKind<Kind, One = Disturbance> = One extends { readonly kind: infer Own }
     : never
   : never;
 
-const SERVICES = ["sponsor", "indexer", "keeper", "files", "relay", "identity", "web"];
+const SERVICES = ["sponsor", "indexer", "keeper", "files", "nostr", "identity", "web"];
 const CAST = { relayers: ["one", "two", "three", "four"], sequencer: "sequencer", services: SERVICES };
 const LENGTH_MS = 600_000;
 

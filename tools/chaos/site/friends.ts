@@ -1,6 +1,6 @@
 import { CHAT_LIMITS } from "../../../protocol/people/chat";
 import { orAborted } from "../../../runtime/async/abort";
-import { relayInfo } from "../../../sdk/relay/relayInfo";
+import { relayInfo } from "../../../sdk/nostr/relayInfo";
 import { requestFunds } from "../../../sdk/site/sponsor";
 import { openChat } from "../../../test/support/scenes/chatScene";
 import { serverFor, type Step, type Visit } from "./visit";
@@ -14,7 +14,7 @@ export async function friends({ network, promises, signal }: Visit): Promise<Ste
   const keyHost = async () => (await relayInfo(origin)).keyHost;
   promises.add("key", "of the relay", await keyHost(), keyHost);
   const open = async (ownerKey?: string) => {
-    const device = await orAborted(openChat(origin, ownerKey, site.relay), AbortSignal.timeout(CONNECT_MS));
+    const device = await orAborted(openChat(origin, ownerKey, site.nostr), AbortSignal.timeout(CONNECT_MS));
     signal.addEventListener("abort", device.close);
     return device;
   };

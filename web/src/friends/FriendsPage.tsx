@@ -147,7 +147,7 @@ function Export() {
       <summary>{t("Use another Nostr app")}</summary>
       <p>{t("Whoever has your chat key reads your messages and writes as you. It cannot move coins.")}</p>
       <p>
-        <code>{`${location.origin.replace("http", "ws")}/relay`}</code>
+        <code>{`${location.origin.replace("http", "ws")}/nostr`}</code>
       </p>
       {nsec.value ? <code translate={false}>{nsec.value}</code> : <Act label={t("Show my chat key")} action={show} />}
     </details>

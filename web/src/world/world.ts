@@ -1,6 +1,6 @@
 import { computed, signal } from "@preact/signals";
 import * as v from "valibot";
-import type { Pose } from "../../../protocol/world/relay";
+import type { Pose } from "../../../protocol/world/nostr";
 import { PITCH_METRES, whole, type Scene } from "../../../protocol/world/scene";
 import { i18n, t } from "../ui/language";
 import { askHosts, cellAt, isPlaza, keyOf, type Cell } from "./land/grid";

@@ -1,9 +1,9 @@
 import type { Lock, Model } from "../../../../protocol/world/scene";
 import { fetchFile } from "../../../../sdk/files/fetchFile";
-import { lockFile, unlockFile } from "../../../../sdk/relay/lock";
-import { RelayError } from "../../../../sdk/relay/relayError";
-import { relayInfo } from "../../../../sdk/relay/relayInfo";
-import { joinRelay, type Visit } from "../../../../sdk/relay/visit";
+import { lockFile, unlockFile } from "../../../../sdk/nostr/lock";
+import { RelayError } from "../../../../sdk/nostr/relayError";
+import { relayInfo } from "../../../../sdk/nostr/relayInfo";
+import { joinRelay, type Visit } from "../../../../sdk/nostr/visit";
 import { requireHolder } from "../../account/holder";
 import { HolderError } from "../../chain/holderError";
 import type { Holder } from "../../chain/transact";

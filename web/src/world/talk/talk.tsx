@@ -1,8 +1,8 @@
 import { effect, signal, type ReadonlySignal } from "@preact/signals";
-import type { Pose } from "../../../../protocol/world/relay";
-import { relayInfo, wornUri } from "../../../../sdk/relay/relayInfo";
-import type { Visitor } from "../../../../sdk/relay/sight";
-import { joinRelay, type Visit } from "../../../../sdk/relay/visit";
+import type { Pose } from "../../../../protocol/world/nostr";
+import { relayInfo, wornUri } from "../../../../sdk/nostr/relayInfo";
+import type { Visitor } from "../../../../sdk/nostr/sight";
+import { joinRelay, type Visit } from "../../../../sdk/nostr/visit";
 import { t } from "../../ui/language";
 import type { Land } from "../land/land";
 import type { Part } from "../models/readModels";

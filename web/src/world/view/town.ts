@@ -1,5 +1,5 @@
 import { Plane, Raycaster, Vector3, type Vector2 } from "three";
-import type { Pose } from "../../../../protocol/world/relay";
+import type { Pose } from "../../../../protocol/world/nostr";
 import { PITCH_METRES } from "../../../../protocol/world/scene";
 import { cellAt, isPlaza, keyOf, type Cell } from "../land/grid";
 import type { Content } from "../land/land";

@@ -4,7 +4,7 @@ import type { Page } from "../../../../protocol/api/indexerApi";
 import type { IndexedWork } from "../../../../protocol/api/worldApi";
 import { fileIdOf } from "../../../../protocol/files/blocks";
 import { MAX_BYTES, jsonFile, type Work } from "../../../../protocol/world/scene";
-import { LOCK_BYTES } from "../../../../sdk/relay/lock";
+import { LOCK_BYTES } from "../../../../sdk/nostr/lock";
 import { ask } from "../../../../sdk/site/server";
 import { HolderError, mayHaveGone } from "../../chain/holderError";
 import { asReverted } from "../../chain/reverted";

@@ -2,16 +2,16 @@ import { linkSync, mkdirSync, readFileSync, rmSync, writeFileSync, existsSync } 
 import { dirname } from "node:path";
 import { LRUCache } from "lru-cache";
 import { generateSecretKey } from "nostr-tools/pure";
-import { KINDS, parseJson, questionSchema, type KeyResponse, type Question } from "../../protocol/world/relay";
+import { KINDS, parseJson, questionSchema, type KeyResponse, type Question } from "../../protocol/world/nostr";
 import { configError } from "../../runtime/config/settings";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
-import { openHeader } from "../../sdk/relay/lock";
-import { RelayLink, type LinkHandlers } from "../../sdk/relay/relayLink";
-import { vouchesFor } from "../../sdk/relay/voucher";
+import { openHeader } from "../../sdk/nostr/lock";
+import { RelayLink, type LinkHandlers } from "../../sdk/nostr/relayLink";
+import { vouchesFor } from "../../sdk/nostr/voucher";
 import type { Holdings } from "./holdings";
-import type { RelayConfig } from "./relayConfig";
+import type { NostrConfig } from "./nostrConfig";
 
 const CACHE_SIZE = 10_000;
 /** Time for which a holder is not looked up again: a parcel may have many locked files. */
@@ -25,7 +25,7 @@ export class KeyHost {
 
   constructor(
     private readonly secret: Uint8Array,
-    private readonly realm: Pick<RelayConfig, "chainId" | "assets">,
+    private readonly realm: Pick<NostrConfig, "chainId" | "assets">,
     private readonly deps: { readonly holdings: Holdings; readonly clock: Clock; readonly log: Log },
   ) {
     this.warnings = new RateLimit(0.1, 1, deps.clock);
@@ -76,10 +76,10 @@ export function loadHostKey(path: string): Uint8Array {
     if (!existsSync(path)) makeHostKey(path);
     text = readFileSync(path, "utf8").trim();
   } catch (cause) {
-    throw configError([`relay.keyFile: ${path} cannot be read or made: check its folder's permissions`], cause);
+    throw configError([`nostr.keyFile: ${path} cannot be read or made: check its folder's permissions`], cause);
   }
   if (/^[0-9a-f]{64}$/.test(text)) return Buffer.from(text, "hex");
-  throw configError([`relay.keyFile: ${path} must hold 64 hex digits: restore it, since locked files need this key`]);
+  throw configError([`nostr.keyFile: ${path} must hold 64 hex digits: restore it, since locked files need this key`]);
 }
 
 /** The file appears whole, and never replaces the one that another process has made meanwhile. */

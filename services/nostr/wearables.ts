@@ -1,7 +1,7 @@
 import type { FastifyInstance } from "fastify";
 import { LRUCache } from "lru-cache";
 import * as z from "zod";
-import { RELAY_PATH } from "../../protocol/world/relay";
+import { NOSTR_PATH } from "../../protocol/world/nostr";
 import { clientIp } from "../../runtime/http/clientIp";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
 import { RateLimit } from "../../runtime/http/rateLimit";
@@ -18,7 +18,7 @@ const params = z.strictObject({
   item: z.string().regex(/^[1-9]\d{0,76}$/, "give an item's id, decimal"),
 });
 
-/** `GET /relay/wearables/:account/:item`: `{ uri }` of the item's metadata, which is null unless the account holds it. */
+/** `GET /nostr/wearables/:account/:item`: `{ uri }` of the item's metadata, which is null unless the account holds it. */
 export function addWearables(app: FastifyInstance, holdings: Holdings, perIp: number, clock: Clock): void {
   const uris = new LRUCache<string, Promise<string | null>>(CACHE_OPTIONS);
   const ipLimit = new RateLimit(perIp / 8, 6 * perIp, clock);
@@ -27,7 +27,7 @@ export function addWearables(app: FastifyInstance, holdings: Holdings, perIp: nu
     const uri = (await holdings.holds(account, item)) ? await holdings.uriOf(item) : null;
     return uri !== null && uri.length <= MAX_URI_LENGTH ? uri : null;
   };
-  app.get(`${RELAY_PATH}/wearables/:account/:item`, async (request, reply) => {
+  app.get(`${NOSTR_PATH}/wearables/:account/:item`, async (request, reply) => {
     reply.header("access-control-allow-origin", "*");
     const { account, item } = parseRequest(params, request.params);
     const claim = `${account.toLowerCase()} ${item}`;

@@ -4,15 +4,15 @@ import { expect } from "chai";
 import { Wallet } from "ethers";
 import { WebSocket } from "ws";
 import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
-import { MAX_CHAT_LENGTH, VOUCHER_SECONDS, visitData } from "../../../protocol/world/relay";
+import { MAX_CHAT_LENGTH, VOUCHER_SECONDS, visitData } from "../../../protocol/world/nostr";
 import { createHttpApi } from "../../../runtime/http/httpApi";
-import { LOCK_BYTES, lockFile, unlockFile } from "../../../sdk/relay/lock";
-import { relayInfo, wornUri } from "../../../sdk/relay/relayInfo";
-import type { Visit } from "../../../sdk/relay/visit";
-import { vouchesFor } from "../../../sdk/relay/voucher";
-import { holdingsAt } from "../../../services/relay/holdings";
-import { loadHostKey } from "../../../services/relay/keyHost";
-import { REALM, recordedVisit, startTestRelay, startWebBefore } from "../../support/scenes/relayScene";
+import { LOCK_BYTES, lockFile, unlockFile } from "../../../sdk/nostr/lock";
+import { relayInfo, wornUri } from "../../../sdk/nostr/relayInfo";
+import type { Visit } from "../../../sdk/nostr/visit";
+import { vouchesFor } from "../../../sdk/nostr/voucher";
+import { holdingsAt } from "../../../services/nostr/holdings";
+import { loadHostKey } from "../../../services/nostr/keyHost";
+import { REALM, recordedVisit, startTestRelay, startWebBefore } from "../../support/scenes/nostrScene";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 const [holder, stranger] = ["11", "22"].map((byte) => new Wallet(`0x${byte.repeat(32)}`)) as [Wallet, Wallet];
@@ -163,12 +163,12 @@ describe("A visit of the world", () => {
     expect(await wornUri(origin, holder.address, "7")).to.equal("ipfs://7");
     expect(await wornUri(origin, stranger.address, "7")).to.equal(undefined);
     for (const path of ["", `/wearables/${holder.address}/7`, "/wearables/1/2"])
-      expect((await fetch(`${origin}/relay${path}`)).headers.get("access-control-allow-origin")).to.equal("*");
+      expect((await fetch(`${origin}/nostr${path}`)).headers.get("access-control-allow-origin")).to.equal("*");
   });
 
   it("is one of eight connections of its address, and sends at most 2 KiB a frame", async () => {
     const open = async (address: string) => {
-      const socket = keep(new WebSocket(`${origin}/relay`, { headers: { "x-forwarded-for": address } }));
+      const socket = keep(new WebSocket(`${origin}/nostr`, { headers: { "x-forwarded-for": address } }));
       const [first] = (await Promise.race([once(socket, "message"), once(socket, "close")])) as unknown[];
       return { socket, isTaken: typeof first !== "number" };
     };

@@ -5,11 +5,11 @@ import { WebSocket } from "ws";
 import { createHttpApi } from "../../../runtime/http/httpApi";
 import { createLog } from "../../../runtime/log/log";
 import { systemClock } from "../../../runtime/systemClock";
-import type { Visitor } from "../../../sdk/relay/sight";
-import { joinRelay } from "../../../sdk/relay/visit";
-import type { Holdings } from "../../../services/relay/holdings";
-import { relaySettings, type RelayConfig } from "../../../services/relay/relayConfig";
-import { addRelay } from "../../../services/relay/startRelay";
+import type { Visitor } from "../../../sdk/nostr/sight";
+import { joinRelay } from "../../../sdk/nostr/visit";
+import type { Holdings } from "../../../services/nostr/holdings";
+import { nostrSettings, type NostrConfig } from "../../../services/nostr/nostrConfig";
+import { addNostrRelay } from "../../../services/nostr/startNostrRelay";
 import { webSettings } from "../../../services/web/webConfig";
 import { buildWeb } from "../../../services/web/webServer";
 
@@ -19,22 +19,22 @@ const LOOPBACK = { host: "127.0.0.1", port: 0 };
 const log = createLog({ operator: "test", level: "silent" }, process.stdout);
 
 /** Starts a relay with its key host, whose key lies in `folder`. */
-export async function startTestRelay(folder: string, given: Partial<RelayConfig> = {}, holdings?: Holdings) {
+export async function startTestRelay(folder: string, given: Partial<NostrConfig> = {}, holdings?: Holdings) {
   const config = {
-    ...{ ...relaySettings.parse({}), ...REALM, keyFile: join(folder, "host.key"), proxies: [LOOPBACK.host] },
+    ...{ ...nostrSettings.parse({}), ...REALM, keyFile: join(folder, "host.key"), proxies: [LOOPBACK.host] },
     ...{ endpoint: NOWHERE, sequencer: NOWHERE, ...given },
   };
   const app = createHttpApi(config.proxies, log);
-  const keyHost = addRelay(app, config, log, holdings && { holdings });
+  const keyHost = addNostrRelay(app, config, log, holdings && { holdings });
   return { keyHost, origin: await app.listen(LOOPBACK), close: () => app.close() };
 }
 
 /** Starts a site's web process in front of a relay. */
-export async function startWebBefore(folder: string, relay: string, proxies: string[]) {
+export async function startWebBefore(folder: string, nostr: string, proxies: string[]) {
   mkdirSync(join(folder, "assets"), { recursive: true });
   writeFileSync(join(folder, "paths.json"), "[]");
   const config = {
-    ...{ ...webSettings.parse({}), ...LOOPBACK, appDirectory: folder, relay, proxies, otherChains: {} },
+    ...{ ...webSettings.parse({}), ...LOOPBACK, appDirectory: folder, nostr, proxies, otherChains: {} },
     ...{ sequencer: NOWHERE, sponsor: NOWHERE, indexer: NOWHERE, files: NOWHERE, endpoint: NOWHERE },
     network: () => ({ state: "starting", name: "trial", stake: "1", steps: [] }) as const,
   };

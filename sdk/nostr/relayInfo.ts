@@ -1,28 +1,28 @@
 import * as z from "zod/mini";
-import { RELAY_PATH, parseJson, relayInfoSchema } from "../../protocol/world/relay";
+import { NOSTR_PATH, parseJson, relayInfoSchema } from "../../protocol/world/nostr";
 import { readAtMost } from "../files/fetchFile";
 import { RelayError } from "./relayError";
 
 const MAX_BYTES = 4_096;
 const wornSchema = z.object({ uri: z.nullable(z.string()) });
 
-/** Returns a relay's own key host, and the chain and `GameAssets` that it reads. Throws RELAY_UNAVAILABLE. */
+/** Returns a relay's own key host, and the chain and `GameAssets` that it reads. Throws NOSTR_RELAY_UNAVAILABLE. */
 export async function relayInfo(origin: string): Promise<{ keyHost: string; chainId: number; assets: string }> {
   const { self: keyHost, ...realm } = await read(origin, "", relayInfoSchema);
   return { keyHost, ...realm };
 }
 
-/** Returns the URI of an item's metadata; undefined unless the account holds the item. Throws RELAY_UNAVAILABLE. */
+/** Returns the URI of an item's metadata; undefined unless the account holds the item. Throws NOSTR_RELAY_UNAVAILABLE. */
 export async function wornUri(origin: string, account: string, item: string): Promise<string | undefined> {
   return (await read(origin, `/wearables/${account}/${item}`, wornSchema)).uri ?? undefined;
 }
 
 async function read<Value>(origin: string, path: string, schema: z.ZodMiniType<Value>): Promise<Value> {
-  const url = new URL(RELAY_PATH + path, origin).href;
+  const url = new URL(NOSTR_PATH + path, origin).href;
   const bytes = await readAtMost(url, MAX_BYTES, {}).catch((cause: unknown): never => {
-    throw new RelayError("RELAY_UNAVAILABLE", { cause });
+    throw new RelayError("NOSTR_RELAY_UNAVAILABLE", { cause });
   });
   const value = bytes instanceof Uint8Array ? parseJson(schema, new TextDecoder().decode(bytes)) : undefined;
-  if (value === undefined) throw new RelayError("RELAY_UNAVAILABLE");
+  if (value === undefined) throw new RelayError("NOSTR_RELAY_UNAVAILABLE");
   return value;
 }

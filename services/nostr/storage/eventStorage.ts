@@ -2,12 +2,12 @@ import { matchFilter } from "nostr-tools/filter";
 import { verifyEvent } from "nostr-tools/pure";
 import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, friendMark, isTeam, valuesOf } from "../../../protocol/people/chat";
 import type { ChatRealm, FriendState } from "../../../protocol/people/chat";
-import { hex32, tagOf, type NostrEvent } from "../../../protocol/world/relay";
+import { hex32, tagOf, type NostrEvent } from "../../../protocol/world/nostr";
 import { RateLimit } from "../../../runtime/http/rateLimit";
 import type { Clock } from "../../../runtime/ports";
 import type { SqlNotifier } from "../../../runtime/sql/sqlEngine";
 import { accountOf } from "../../../sdk/chat/profile";
-import { countKeys, type MailFilter, type MailStore, type Stored } from "./mailStore";
+import { countKeys, type EventFilter, type EventStore, type Stored } from "./eventStore";
 
 const { profile, wrap, relays, blocked, set } = CHAT_KINDS;
 export const STORED_KINDS: readonly number[] = [profile, wrap, relays, blocked, set];
@@ -30,12 +30,12 @@ const REJECTIONS = {
 export interface Reader {
   readonly key: string;
   readonly source: string;
-  readonly subscriptions: ReadonlyMap<string, readonly MailFilter[]>;
+  readonly subscriptions: ReadonlyMap<string, readonly EventFilter[]>;
   send(text: string): void;
 }
 
-export interface MailDeps {
-  readonly store: MailStore;
+export interface EventStorageDeps {
+  readonly store: EventStore;
   readonly realm: ChatRealm;
   readonly connectionsPerIp: number;
   readonly clock: Pick<Clock, "monotonic" | "now">;
@@ -46,7 +46,7 @@ export interface MailDeps {
 }
 
 /** The stored part of a relay: it checks writes, hands events to their readers, and tells friends who is online. */
-export class Mail {
+export class EventStorage {
   private readonly readersOf = new Map<string, Set<Reader>>();
   /** The keys that each connection watches, with the state that it was last told. */
   private readonly watched = new Map<Reader, Map<string, FriendState | undefined>>();
@@ -58,7 +58,7 @@ export class Mail {
 
   /** @param last Number of the last event that was stored before this process started. */
   constructor(
-    private readonly deps: MailDeps,
+    private readonly deps: EventStorageDeps,
     private last: number,
   ) {
     const [{ clock, connectionsPerIp: share }, { perMinute, members }] = [deps, CHAT_LIMITS];
@@ -108,7 +108,7 @@ export class Mail {
   }
 
   /** Sends the stored events of a new subscription, of the kinds that it names. Returns the reason for a refusal, if any. */
-  async read(reader: Reader, subscription: string, filters: readonly MailFilter[]): Promise<string | undefined> {
+  async read(reader: Reader, subscription: string, filters: readonly EventFilter[]): Promise<string | undefined> {
     const lookups = filters.flatMap((filter) =>
       STORED_KINDS.filter((kind) => filter.limit !== 0 && filter.kinds?.includes(kind)).map((kind) => ({
         kind,
@@ -215,7 +215,7 @@ export class Mail {
   }
 }
 
-function hand(reader: Reader, subscription: string, { before }: MailFilter, { event, number }: Stored): void {
+function hand(reader: Reader, subscription: string, { before }: EventFilter, { event, number }: Stored): void {
   reader.send(JSON.stringify(["EVENT", subscription, event, ...(before === undefined ? [] : [number])]));
 }
 

@@ -1,8 +1,8 @@
 import { decrypt, encrypt, getConversationKey } from "nostr-tools/nip44";
 import { finalizeEvent, getPublicKey, verifyEvent } from "nostr-tools/pure";
 import * as z from "zod/mini";
-import { KINDS, RELAY_PATH, eventSchema, nearSchema, parseJson, tagOf } from "../../protocol/world/relay";
-import type { NostrEvent } from "../../protocol/world/relay";
+import { KINDS, NOSTR_PATH, eventSchema, nearSchema, parseJson, tagOf } from "../../protocol/world/nostr";
+import type { NostrEvent } from "../../protocol/world/nostr";
 import type { SocketLike } from "../transport/webSocketTransport";
 import { allowance } from "./allowance";
 
@@ -60,7 +60,7 @@ export class RelayLink {
     private readonly handlers: LinkHandlers,
   ) {
     this.key = getPublicKey(secret);
-    this.url = new URL(RELAY_PATH, origin).href.replace("http", "ws");
+    this.url = new URL(NOSTR_PATH, origin).href.replace("http", "ws");
     this.open();
   }
 

@@ -2,7 +2,7 @@ import { createHmac, randomBytes } from "node:crypto";
 import { sql, type ExpressionBuilder, type Kysely } from "kysely";
 import type { Filter } from "nostr-tools/filter";
 import { CHAT_KINDS, CHAT_LIMITS, FRIENDS, friendMark, valuesOf } from "../../../protocol/people/chat";
-import { tagOf, type NostrEvent } from "../../../protocol/world/relay";
+import { tagOf, type NostrEvent } from "../../../protocol/world/nostr";
 import { subscriberOf } from "../../../runtime/http/clientIp";
 import type { Clock } from "../../../runtime/ports";
 import { createMissing } from "../../../runtime/sql/openEngine";
@@ -34,29 +34,29 @@ interface Row {
   json: string;
 }
 
-export interface MailTables {
-  relay_events: Row;
+export interface EventTables {
+  nostr_events: Row;
   /** The last number. A write locks this row, so numbers are committed in their order. */
-  relay_count: { id: bigint; number: bigint };
+  nostr_count: { id: bigint; number: bigint };
 }
 
 const SCHEMA = [
-  `create table if not exists relay_events (number bigint primary key, id text not null unique, kind bigint not null,
+  `create table if not exists nostr_events (number bigint primary key, id text not null unique, kind bigint not null,
     owner text not null, sender text not null, network text not null, slot text not null, marks text not null,
     created_at bigint not null, received_at bigint not null, bytes bigint not null, json text not null)`,
-  "create index if not exists relay_events_by_owner on relay_events (owner, kind, number)",
-  "create index if not exists relay_events_by_time on relay_events (owner, kind, created_at)",
+  "create index if not exists nostr_events_by_owner on nostr_events (owner, kind, number)",
+  "create index if not exists nostr_events_by_time on nostr_events (owner, kind, created_at)",
   // Only a profile's slot is unique. Every message has an empty slot, and every list of friends has the same one, so an
   // index that included them would let a single query read them all.
-  "drop index if exists relay_events_by_slot",
-  `create index if not exists relay_profiles_by_slot on relay_events (slot) where kind = ${CHAT_KINDS.profile}`,
-  "create table if not exists relay_count (id bigint primary key, number bigint not null)",
-  "insert into relay_count values (0, 0) on conflict do nothing",
+  "drop index if exists nostr_events_by_slot",
+  `create index if not exists nostr_profiles_by_slot on nostr_events (slot) where kind = ${CHAT_KINDS.profile}`,
+  "create table if not exists nostr_count (id bigint primary key, number bigint not null)",
+  "insert into nostr_count values (0, 0) on conflict do nothing",
 ];
 
-type Db = Kysely<MailTables>;
+type Db = Kysely<EventTables>;
 /** A filter of NIP-01; with `before` it goes by the order of arrival. */
-export type MailFilter = Filter & { readonly before?: number };
+export type EventFilter = Filter & { readonly before?: number };
 
 export interface Stored {
   readonly number: number;
@@ -69,7 +69,7 @@ const [PROFILE, WRAP, SET] = [BigInt(CHAT_KINDS.profile), BigInt(CHAT_KINDS.wrap
 const IS_PROFILE = sql<boolean>`kind = ${sql.lit(CHAT_KINDS.profile)}`;
 
 /** The relay's stored events. It decides what is kept, and who may read it. */
-export class MailStore {
+export class EventStore {
   /** Key of the networks' hashes. It is never stored, so the database tells no address. */
   private readonly salt = randomBytes(32);
 
@@ -78,23 +78,23 @@ export class MailStore {
     private readonly clock: Pick<Clock, "now">,
   ) {}
 
-  static async open(engine: SqlEngine<MailTables>, clock: Pick<Clock, "now">): Promise<MailStore> {
+  static async open(engine: SqlEngine<EventTables>, clock: Pick<Clock, "now">): Promise<EventStore> {
     await createMissing(engine, SCHEMA);
-    return new MailStore(engine.db, clock);
+    return new EventStore(engine.db, clock);
   }
 
   async lastNumber(): Promise<number> {
-    return Number((await this.db.selectFrom("relay_count").select("number").executeTakeFirstOrThrow()).number);
+    return Number((await this.db.selectFrom("nostr_count").select("number").executeTakeFirstOrThrow()).number);
   }
 
   /** Returns the next events after a number, whoever may read them. */
   async after(number: number): Promise<readonly Stored[]> {
-    const rows = this.db.selectFrom("relay_events").select(["number", "json"]).where("number", ">", BigInt(number));
+    const rows = this.db.selectFrom("nostr_events").select(["number", "json"]).where("number", ">", BigInt(number));
     return (await rows.orderBy("number").limit(MAX_ROWS).execute()).map(storedOf);
   }
 
   async hasProfile(key: string): Promise<boolean> {
-    const rows = this.db.selectFrom("relay_events").select("id").where("owner", "=", key).where("kind", "=", PROFILE);
+    const rows = this.db.selectFrom("nostr_events").select("id").where("owner", "=", key).where("kind", "=", PROFILE);
     return (await rows.executeTakeFirst()) !== undefined;
   }
 
@@ -109,7 +109,7 @@ export class MailStore {
    * The query first selects its candidates through a single index, and only then applies the other conditions. The
    * candidates are materialized, so no filter can make the database choose an index that matches more rows.
    */
-  async find(reader: string, kind: number, filter: MailFilter): Promise<readonly Stored[]> {
+  async find(reader: string, kind: number, filter: EventFilter): Promise<readonly Stored[]> {
     const { before, since, until, ids, authors, limit = MAX_ROWS } = filter;
     const slots = slotsOf(kind, filter);
     if (limit <= 0 || [ids, authors, slots].some((list) => list?.length === 0)) return [];
@@ -138,7 +138,7 @@ export class MailStore {
     const found = await rows.orderBy(orderOf(filter), "desc").limit(Math.min(limit, MAX_ROWS)).execute();
     if (found.length === 0) return [];
     const numbers = found.map(({ number }) => number);
-    const events = this.db.selectFrom("relay_events").select(["number", "json"]).where("number", "in", numbers);
+    const events = this.db.selectFrom("nostr_events").select(["number", "json"]).where("number", "in", numbers);
     const stored = (await events.execute()).sort((a, b) => numbers.indexOf(a.number) - numbers.indexOf(b.number));
     return stored.map(storedOf);
   }
@@ -147,11 +147,11 @@ export class MailStore {
    * Selects the rows that `find` examines: one for each id or account in the filter, the events of one kind for each
    * author (at most eleven sets), or one page of the reader's messages.
    */
-  private candidates(reader: string, kind: number, filter: MailFilter) {
+  private candidates(reader: string, kind: number, filter: EventFilter) {
     const { before, since, until, ids, authors, limit = MAX_ROWS } = filter;
     const slots = slotsOf(kind, filter);
     const all = this.db
-      .selectFrom("relay_events")
+      .selectFrom("nostr_events")
       .select(["number", "kind", "owner", "slot", "marks", "created_at", "received_at"]);
     if (ids !== undefined) return all.where("id", "in", ids);
     if (kind === CHAT_KINDS.profile && slots !== undefined) return all.where(IS_PROFILE).where("slot", "in", slots);
@@ -182,14 +182,14 @@ export class MailStore {
       ...{ created_at: BigInt(event.created_at), received_at: BigInt(this.clock.now()) },
     };
     return this.db.transaction().execute(async (tx) => {
-      const counted = tx.updateTable("relay_count").set((it) => ({ number: it("number", "+", 1n) }));
+      const counted = tx.updateTable("nostr_count").set((it) => ({ number: it("number", "+", 1n) }));
       const { number } = await counted.returning("number").executeTakeFirstOrThrow();
-      if (await tx.selectFrom("relay_events").select("id").where("id", "=", row.id).executeTakeFirst()) return "known";
+      if (await tx.selectFrom("nostr_events").select("id").where("id", "=", row.id).executeTakeFirst()) return "known";
       const outdated = await (row.kind === WRAP ? this.crowdedOut(tx, row) : replacedBy(tx, row));
       if (typeof outdated === "string") return outdated;
-      if (outdated.length > 0) await tx.deleteFrom("relay_events").where("number", "in", outdated).execute();
+      if (outdated.length > 0) await tx.deleteFrom("nostr_events").where("number", "in", outdated).execute();
       await tx
-        .insertInto("relay_events")
+        .insertInto("nostr_events")
         .values({ ...row, number })
         .execute();
       return "stored";
@@ -198,10 +198,10 @@ export class MailStore {
 
   /** Deletes what has expired; then, until the rest fits into `maxBytes`, that of the networks that have stored most. */
   async sweep(maxBytes: number): Promise<void> {
-    const expiring = this.db.deleteFrom("relay_events").where(canExpire);
+    const expiring = this.db.deleteFrom("nostr_events").where(canExpire);
     await expiring.where("received_at", "<=", this.expiry()).execute();
     const networks = await this.db
-      .selectFrom("relay_events")
+      .selectFrom("nostr_events")
       .select(["network", sql<bigint>`cast(sum(bytes) as bigint)`.as("sum")])
       .where(canExpire)
       .groupBy("network")
@@ -224,7 +224,7 @@ export class MailStore {
     const marks = (await marksOf(tx, [owner])).get(owner) ?? "";
     const isFriend = (key: string): boolean => key === owner || marks.includes(friendMark(owner, key));
     const existing = await tx
-      .selectFrom("relay_events")
+      .selectFrom("nostr_events")
       .select(["number", "sender", "network"])
       .where((is) => is.and({ owner, kind: WRAP }).and("received_at", ">", this.expiry()))
       .orderBy("number")
@@ -243,11 +243,11 @@ export class MailStore {
   }
 }
 
-const slotsOf = (kind: number, filter: MailFilter) => filter[kind === CHAT_KINDS.profile ? "#i" : "#d"];
-const orderOf = ({ before }: MailFilter) => (before === undefined ? "created_at" : "number");
+const slotsOf = (kind: number, filter: EventFilter) => filter[kind === CHAT_KINDS.profile ? "#i" : "#d"];
+const orderOf = ({ before }: EventFilter) => (before === undefined ? "created_at" : "number");
 
 /** Counts the values in a filter's lists, except its kinds. Each adds work to a query, even if it matches nothing. */
-export const countKeys = (filter: MailFilter): number =>
+export const countKeys = (filter: EventFilter): number =>
   Object.entries(filter).reduce(
     (sum, [name, list]) => sum + (name !== "kinds" && Array.isArray(list) ? list.length : 0),
     0,
@@ -259,15 +259,15 @@ const storedOf = ({ number, json }: Pick<Row, "number" | "json">): Stored => ({
 });
 
 /** Matches the rows that expire: messages, and the lists of a key that has lost its profile. */
-const canExpire = (is: ExpressionBuilder<MailTables, "relay_events">) =>
+const canExpire = (is: ExpressionBuilder<EventTables, "nostr_events">) =>
   is("kind", "=", WRAP).or(
-    sql<boolean>`not exists (select 1 from relay_events as profile
-      where profile.owner = relay_events.owner and profile.kind = ${PROFILE})`,
+    sql<boolean>`not exists (select 1 from nostr_events as profile
+      where profile.owner = nostr_events.owner and profile.kind = ${PROFILE})`,
   );
 
 async function marksOf(db: Db, keys: readonly string[]): Promise<ReadonlyMap<string, string>> {
   if (keys.length === 0) return new Map();
-  const rows = db.selectFrom("relay_events").select(["owner", "marks"]).where("owner", "in", keys);
+  const rows = db.selectFrom("nostr_events").select(["owner", "marks"]).where("owner", "in", keys);
   const found = await rows.where("kind", "=", SET).where("slot", "=", FRIENDS).execute();
   return new Map(found.map(({ owner, marks }) => [owner, marks]));
 }
@@ -276,7 +276,7 @@ async function marksOf(db: Db, keys: readonly string[]): Promise<ReadonlyMap<str
 async function replacedBy(tx: Db, row: Omit<Row, "number">): Promise<bigint[] | "old"> {
   const { kind, owner, slot, created_at, received_at } = row;
   const earlier = await tx
-    .selectFrom("relay_events")
+    .selectFrom("nostr_events")
     .select(["number", "owner", "created_at"])
     .where((is) =>
       kind === PROFILE
@@ -287,7 +287,7 @@ async function replacedBy(tx: Db, row: Omit<Row, "number">): Promise<bigint[] | 
   if (earlier.some((each) => each.created_at >= created_at)) return "old";
   // The lists of a replaced key wait as long as a message, in case it comes back.
   for (const other of earlier.filter((each) => each.owner !== owner)) {
-    const lists = tx.updateTable("relay_events").where("owner", "=", other.owner).where("kind", "!=", WRAP);
+    const lists = tx.updateTable("nostr_events").where("owner", "=", other.owner).where("kind", "!=", WRAP);
     await lists.set({ received_at }).execute();
   }
   return earlier.map(({ number }) => number);

@@ -6,7 +6,7 @@ import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 const count = z.int("give a whole number").min(1).max(1_000);
 
 /** Schema of the service's own settings, documented in `../config.example.yaml`. */
-export const relaySettings = z.strictObject({
+export const nostrSettings = z.strictObject({
   connections: z.int("give a whole number").min(1).max(10_000).default(2_000),
   visitors: count.default(250),
   connectionsPerIp: count.default(8),
@@ -16,7 +16,7 @@ export const relaySettings = z.strictObject({
   keyFile: z.string().min(1).optional(),
 });
 
-export interface RelayConfig extends Readonly<z.output<typeof relaySettings>> {
+export interface NostrConfig extends Readonly<z.output<typeof nostrSettings>> {
   /** File of the key host's secret key; made if it is missing. */
   readonly keyFile: string;
   /** Trusted reverse proxies. */
@@ -31,6 +31,6 @@ export interface RelayConfig extends Readonly<z.output<typeof relaySettings>> {
 }
 
 /** The configuration of a relay that also stores events, as a site's does. */
-export interface MailConfig extends ChatRealm, Pick<RelayConfig, "connectionsPerIp" | "messageMegabytes"> {
+export interface StorageConfig extends ChatRealm, Pick<NostrConfig, "connectionsPerIp" | "messageMegabytes"> {
   readonly store: StoreLocation;
 }

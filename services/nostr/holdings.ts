@@ -2,7 +2,7 @@ import type { Views } from "../../protocol/contractAbi";
 import { GAME_ASSETS, type GameAssetsAbi } from "../../protocol/abi/gameAssets";
 import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
-import type { RelayConfig } from "./relayConfig";
+import type { NostrConfig } from "./nostrConfig";
 
 const TIMEOUT_MS = 4_000;
 const MAX_RESPONSE_BYTES = 524_288;
@@ -16,7 +16,7 @@ export interface Holdings {
   uriOf(item: bigint): Promise<string>;
 }
 
-export function holdingsAt(config: Pick<RelayConfig, "assets" | "endpoint" | "sequencer">): Holdings {
+export function holdingsAt(config: Pick<NostrConfig, "assets" | "endpoint" | "sequencer">): Holdings {
   const sequencer = new SequencerApi(config.sequencer, read);
   const view: Views<GameAssetsAbi> = async (name, ...args) => {
     const call = { to: config.assets, data: GAME_ASSETS.encodeFunctionData(name, args) };
@@ -49,7 +49,7 @@ export function holdingsAt(config: Pick<RelayConfig, "assets" | "endpoint" | "se
 }
 
 /** Returns a function that is true if an address has an account on layer 2. It rejects if the sequencer does not answer. */
-export function accountsAt(config: Pick<RelayConfig, "sequencer">): (address: string) => Promise<boolean> {
+export function accountsAt(config: Pick<NostrConfig, "sequencer">): (address: string) => Promise<boolean> {
   const sequencer = new SequencerApi(config.sequencer, read);
   return async (address) => (await sequencer.accountsOf(address)).length > 0;
 }

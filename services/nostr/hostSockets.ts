@@ -1,13 +1,13 @@
 import { EventEmitter } from "node:events";
 import { WebSocket } from "ws";
-import { MAX_RELAY_FRAME_BYTES } from "../../sdk/relay/relayLink";
+import { MAX_RELAY_FRAME_BYTES } from "../../sdk/nostr/relayLink";
 import type { SocketLike } from "../../sdk/transport/webSocketTransport";
-import { hostNameOf, type Relay } from "./relay";
+import { hostNameOf, type NostrRelay } from "./relay";
 
 const PING_MS = 30_000;
 
 /** Connects to the relay of this process. It takes none of the visitors' places. */
-export function ownSocket(relay: Relay, url: string): SocketLike {
+export function ownSocket(relay: NostrRelay, url: string): SocketLike {
   const events = new EventEmitter();
   const send = (data: string) => void setImmediate(() => events.emit("message", { data }));
   const connection = relay.accept({ source: "own", names: [hostNameOf(url)], send, drop: () => events.emit("close") });

@@ -2,7 +2,7 @@ import * as z from "zod/mini";
 
 /* The world's additions to Nostr: presence, the kinds of its events, and an account's voucher for a visit. */
 
-export const RELAY_PATH = "/relay";
+export const NOSTR_PATH = "/nostr";
 /** Longest frame of a client, in bytes. */
 export const MAX_FRAME_BYTES = 2_048;
 /** Longest line of chat, in UTF-16 units. Encrypted and signed, it fits into a frame in any script. */

@@ -9,7 +9,7 @@ import type { ChatError } from "../../../sdk/chat/chatError";
 import { chatSecretOf } from "../../../sdk/chat/chatKey";
 import { openMessage, wrapper } from "../../../sdk/chat/messages";
 import { TableTalk } from "../../../sdk/chat/tableTalk";
-import { MailStore, type MailTables } from "../../../services/relay/mail/mailStore";
+import { EventStore, type EventTables } from "../../../services/nostr/storage/eventStore";
 import { openChat, rawLink, startChatRelay } from "../../support/scenes/chatScene";
 import { startPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
@@ -82,14 +82,14 @@ describe("Friends and chat", function () {
   });
 
   it("keeps a friend's message and a stranger's only one through a flood", async () => {
-    const engine = keep(openSqlite<MailTables>(join(temporaryFolder("mail-"), "chat.sqlite")));
+    const engine = keep(openSqlite<EventTables>(join(temporaryFolder("mail-"), "chat.sqlite")));
     let [now, count] = [0, 0];
-    const store = await MailStore.open(engine, { now: () => now });
+    const store = await EventStore.open(engine, { now: () => now });
     const ann = await player();
     const write = (from: string, source = from) =>
       store.write({ key: from, source }, { ...vector.wrap, id: `${count++}`, tags: [["p", ann.key]], content: from });
     const kept = async (from: string) =>
-      (await engine.db.selectFrom("relay_events").select("id").where("sender", "=", from).execute()).length;
+      (await engine.db.selectFrom("nostr_events").select("id").where("sender", "=", from).execute()).length;
     await store.write({ key: ann.key, source: "home" }, ann.chat.lists.listEvent("friends", [vector.from]));
     for (const from of [vector.from, vector.from, "honest"]) await write(from);
     for (let sent = 0; sent < 110; sent++) await write("flood");

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from "fastify";
 import { CHAT_LIMITS } from "../../protocol/people/chat";
-import { MAX_FRAME_BYTES, RELAY_PATH } from "../../protocol/world/relay";
+import { MAX_FRAME_BYTES, NOSTR_PATH } from "../../protocol/world/nostr";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { listen, type Listening } from "../../runtime/http/listen";
 import { SocketServer } from "../../runtime/http/socketServer";
@@ -11,27 +11,27 @@ import { systemClock } from "../../runtime/systemClock";
 import { accountsAt, holdingsAt, type Holdings } from "./holdings";
 import { ownSocket, remoteSocket } from "./hostSockets";
 import { KeyHost, loadHostKey } from "./keyHost";
-import type { Mail } from "./mail/mail";
-import { MAX_SUBSCRIPTIONS, Relay, hostNameOf } from "./relay";
-import type { MailConfig, RelayConfig } from "./relayConfig";
+import type { EventStorage } from "./storage/eventStorage";
+import { MAX_SUBSCRIPTIONS, NostrRelay, hostNameOf } from "./relay";
+import type { StorageConfig, NostrConfig } from "./nostrConfig";
 import { addWearables } from "./wearables";
 
 /** Unsent bytes after which a visitor is disconnected: half a minute of a crowd. */
 const MAX_BUFFERED = 262_144;
 
 /** Runs relay, stored events and key host on a port of their own. Throws CONFIG_INVALID. */
-export async function startRelay(config: RelayConfig & MailConfig & Listening, log: Log): Promise<Started> {
+export async function startNostrRelay(config: NostrConfig & StorageConfig & Listening, log: Log): Promise<Started> {
   const app = createHttpApi(config.proxies, log);
   app.get("/health", async () => ({ alive: true }));
-  const { openMail } = await import("./mail/openMail");
-  const { mail, close } = await openMail(config, log, { clock: systemClock, hasAccount: accountsAt(config) });
+  const { openEventStorage } = await import("./storage/openEventStorage");
+  const { storage, close } = await openEventStorage(config, log, { clock: systemClock, hasAccount: accountsAt(config) });
   const closables = [
-    { name: "relay", close: () => app.close() },
+    { name: "nostr", close: () => app.close() },
     { name: "stored events", close },
   ];
   try {
-    addRelay(app, config, log, { mail });
-    const address = await listen(app, config, "relay.port");
+    addNostrRelay(app, config, log, { storage });
+    const address = await listen(app, config, "nostr.port");
     return { address, parts: [untilAborted], closables };
   } catch (error) {
     for (const part of closables) await part.close();
@@ -39,40 +39,40 @@ export async function startRelay(config: RelayConfig & MailConfig & Listening, l
   }
 }
 
-/** Adds `/relay` to a server, and runs the key host until that closes. Returns its public key. Throws CONFIG_INVALID. */
-export function addRelay(
+/** Adds `/nostr` to a server, and runs the key host until that closes. Returns its public key. Throws CONFIG_INVALID. */
+export function addNostrRelay(
   app: FastifyInstance,
-  config: RelayConfig,
+  config: NostrConfig,
   log: Log,
   {
     clock = systemClock,
     holdings = holdingsAt(config),
-    mail,
-  }: { clock?: Clock; holdings?: Holdings; mail?: Mail } = {},
+    storage,
+  }: { clock?: Clock; holdings?: Holdings; storage?: EventStorage } = {},
 ): string {
   const host = new KeyHost(loadHostKey(config.keyFile), config, { holdings, clock, log });
-  const relay = new Relay(config.connectionsPerIp, clock, { visitors: config.visitors, mail });
-  const maxBytes = mail === undefined ? MAX_FRAME_BYTES : CHAT_LIMITS.bytes;
+  const relay = new NostrRelay(config.connectionsPerIp, clock, { visitors: config.visitors, storage });
+  const maxBytes = storage === undefined ? MAX_FRAME_BYTES : CHAT_LIMITS.bytes;
   const sockets = serveSockets(app, relay, config, maxBytes);
   const own = host.join("http://localhost", (url) => ownSocket(relay, url));
   const parts = [sockets, own, ...config.joins.map((origin) => host.join(origin, remoteSocket))];
   app.addHook("preClose", async () => parts.forEach((part) => part.close()));
 
   const information = {
-    ...{ name: "COS GameNet", self: own.key, supported_nips: [1, 11, 42, ...(mail ? [17, 51, 59] : [])] },
+    ...{ name: "COS GameNet", self: own.key, supported_nips: [1, 11, 42, ...(storage ? [17, 51, 59] : [])] },
     limitation: { max_message_length: maxBytes, max_subscriptions: MAX_SUBSCRIPTIONS, auth_required: true },
     ...{ chainId: config.chainId, assets: config.assets },
   };
   const open = Object.fromEntries(["origin", "headers", "methods"].map((it) => [`access-control-allow-${it}`, "*"]));
-  app.get(RELAY_PATH, async (_request, reply) => reply.headers(open).type("application/nostr+json").send(information));
+  app.get(NOSTR_PATH, async (_request, reply) => reply.headers(open).type("application/nostr+json").send(information));
   addWearables(app, holdings, config.connectionsPerIp, clock);
   return own.key;
 }
 
-function serveSockets(app: FastifyInstance, relay: Relay, config: RelayConfig, maxBytes: number): SocketServer {
-  const connections = new Map<number, ReturnType<Relay["accept"]>>();
+function serveSockets(app: FastifyInstance, relay: NostrRelay, config: NostrConfig, maxBytes: number): SocketServer {
+  const connections = new Map<number, ReturnType<NostrRelay["accept"]>>();
   const settings = {
-    ...{ path: RELAY_PATH, maxBytes, proxies: config.proxies, maxBuffered: MAX_BUFFERED },
+    ...{ path: NOSTR_PATH, maxBytes, proxies: config.proxies, maxBuffered: MAX_BUFFERED },
     ...{ maxConnections: config.connections, maxPerIp: config.connectionsPerIp },
   };
   const sockets: SocketServer = new SocketServer(app.server, settings, {

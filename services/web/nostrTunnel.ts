@@ -2,26 +2,26 @@ import { request } from "node:http";
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { FastifyInstance } from "fastify";
-import { RELAY_PATH } from "../../protocol/world/relay";
+import { NOSTR_PATH } from "../../protocol/world/nostr";
 import { onUpgrade, rejectUpgrade } from "../../runtime/http/socketServer";
 
 const HANDSHAKE_MS = 5_000;
 const PASSED = ["host", "sec-websocket-key", "sec-websocket-version"];
 
 /**
- * Passes the WebSockets of `/relay` on, with the client's address. The relay limits them. The handshake's answer is
+ * Passes the WebSockets of `/nostr` on, with the client's address. The relay limits them. The handshake's answer is
  * built anew; after it only bytes are copied, which no browser takes for a page.
  */
-export function addRelayTunnel(app: FastifyInstance, relay: string, proxies: readonly string[]): void {
+export function addNostrTunnel(app: FastifyInstance, nostr: string, proxies: readonly string[]): void {
   const open = new Set<Duplex>();
-  onUpgrade(app.server, RELAY_PATH, proxies, (asked, socket, head, address) => {
+  onUpgrade(app.server, NOSTR_PATH, proxies, (asked, socket, head, address) => {
     const headers = {
       ...Object.fromEntries(Object.entries(asked.headers).filter(([name]) => PASSED.includes(name))),
       ...{ connection: "upgrade", upgrade: "websocket", "x-forwarded-for": address },
     };
     const end = (): void => void socket.destroy();
     const reject = (): void => rejectUpgrade(socket, 502);
-    const sent = request(relay, { path: RELAY_PATH, headers, agent: false, timeout: HANDSHAKE_MS }, reject);
+    const sent = request(nostr, { path: NOSTR_PATH, headers, agent: false, timeout: HANDSHAKE_MS }, reject);
     sent.on("error", reject).on("timeout", reject).end();
     open.add(socket.on("error", end).once("close", () => (open.delete(socket), sent.destroy())));
     sent.on("upgrade", (response, upstream: Socket, first) => {

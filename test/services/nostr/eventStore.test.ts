@@ -11,8 +11,8 @@ import {
 import { CHAT_KINDS, FRIENDS, TEAM_SLOTS } from "../../../protocol/people/chat";
 import { openEngine } from "../../../runtime/sql/openEngine";
 import type { SqlEngine } from "../../../runtime/sql/sqlEngine";
-import { Mail, STORED_KINDS } from "../../../services/relay/mail/mail";
-import { MailStore, type MailFilter, type MailTables } from "../../../services/relay/mail/mailStore";
+import { EventStorage, STORED_KINDS } from "../../../services/nostr/storage/eventStorage";
+import { EventStore, type EventFilter, type EventTables } from "../../../services/nostr/storage/eventStore";
 import { startPostgres, type LocalPostgres } from "../../support/store/postgres";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
@@ -26,20 +26,20 @@ const AUTHORS = Array.from({ length: 20 }, (_, player) => `key${player}`);
 const MAX_ROWS_READ = 100;
 
 /** Values for each field of a filter. The tests try every combination of them, with and without each field. */
-const FIELDS: readonly (readonly MailFilter[])[] = [
+const FIELDS: readonly (readonly EventFilter[])[] = [
   [{ authors: AUTHORS }],
   [{ ids: ["", "0-5", "1059-7"] }],
   [{ "#d": [""] }, { "#d": [FRIENDS, ...TEAM_SLOTS] }, { "#i": [""] }, { "#i": ["account5"], "#d": [""] }],
   [{ since: 2 ** 40 }, { since: 0, until: 5 }],
   [{ before: 2 ** 40 }],
 ];
-const FILTERS = FIELDS.reduce<readonly MailFilter[]>(
+const FILTERS = FIELDS.reduce<readonly EventFilter[]>(
   (filters, values) => filters.flatMap((filter) => [filter, ...values.map((value) => ({ ...filter, ...value }))]),
   [{}],
 );
 
 /** Steps of a SQLite plan that use a unique key, or that stay within one owner's events of one kind. */
-const NARROW_STEP = /^SEARCH .*(\((id|number)=\?\)|\(owner=\? AND kind=\?.*\)|relay_profiles_by_slot \(slot=\?\))$/;
+const NARROW_STEP = /^SEARCH .*(\((id|number)=\?\)|\(owner=\? AND kind=\?.*\)|nostr_profiles_by_slot \(slot=\?\))$/;
 
 interface PostgresPlan {
   readonly "Relation Name"?: string;
@@ -52,11 +52,11 @@ interface PostgresPlan {
 function rowsRead(plan: PostgresPlan): number {
   const own = (plan["Actual Rows"] + (plan["Rows Removed by Filter"] ?? 0)) * plan["Actual Loops"];
   const below = (plan.Plans ?? []).reduce((sum, child) => sum + rowsRead(child), 0);
-  return below + (plan["Relation Name"] === "relay_events" ? own : 0);
+  return below + (plan["Relation Name"] === "nostr_events" ? own : 0);
 }
 
 /** Fails unless the database runs a query without reading rows that have nothing to do with it. */
-async function expectBounded({ db, kind }: SqlEngine<MailTables>, query: CompiledQuery, title: string): Promise<void> {
+async function expectBounded({ db, kind }: SqlEngine<EventTables>, query: CompiledQuery, title: string): Promise<void> {
   const explain = async <Row>(prefix: string) =>
     (await db.executeQuery<Row>(CompiledQuery.raw(`${prefix} ${query.sql}`, [...query.parameters]))).rows;
   if (kind === "postgres") {
@@ -65,13 +65,13 @@ async function expectBounded({ db, kind }: SqlEngine<MailTables>, query: Compile
     return;
   }
   const steps = (await explain<{ detail: string }>("explain query plan")).map(({ detail }) => detail);
-  const reads = steps.filter((step) => step.includes("relay_events"));
+  const reads = steps.filter((step) => step.includes("nostr_events"));
   expect(reads, title).not.to.have.lengthOf(0);
   for (const step of reads) expect(step, title).to.match(NARROW_STEP);
 }
 
 /** Inserts a profile, three lists, a team and some messages for each player. */
-async function fill({ db }: SqlEngine<MailTables>): Promise<void> {
+async function fill({ db }: SqlEngine<EventTables>): Promise<void> {
   const player = `'key' || (i % ${PLAYERS})`;
   const groups = [
     [CHAT_KINDS.profile, PLAYERS, player, "'account' || i"],
@@ -82,18 +82,18 @@ async function fill({ db }: SqlEngine<MailTables>): Promise<void> {
   ] as const;
   for (const [at, [kind, count, owner, slot]] of groups.entries()) {
     const insert = `with recursive n(i) as (select 0 union all select i + 1 from n where i + 1 < ${count})
-      insert into relay_events select ${at * 100_000} + i, '${kind}-' || i, ${kind}, ${owner}, '', '', ${slot}, '', i,
+      insert into nostr_events select ${at * 100_000} + i, '${kind}-' || i, ${kind}, ${owner}, '', '', ${slot}, '', i,
       ${NOW_MS}, 1000, '{"id":"${kind}-' || i || '","content":"${"x".repeat(500)}"}' from n`;
     await sql.raw(insert).execute(db);
   }
-  await db.updateTable("relay_count").set({ number: 1_000_000n }).execute();
+  await db.updateTable("nostr_count").set({ number: 1_000_000n }).execute();
 }
 
 for (const database of ["sqlite", "postgres"] as const) {
   describe(`The relay's stored events, in ${database}`, () => {
     let postgres: LocalPostgres | undefined;
-    let engine: SqlEngine<MailTables>;
-    let store: MailStore;
+    let engine: SqlEngine<EventTables>;
+    let store: EventStore;
     const selects: CompiledQuery[] = [];
 
     before(async () => {
@@ -101,12 +101,12 @@ for (const database of ["sqlite", "postgres"] as const) {
       const location = postgres
         ? { postgres: await postgres.createDatabase("chat") }
         : { sqlite: join(temporaryFolder("chat-"), "chat.sqlite") };
-      engine = openEngine<MailTables>(location, () => undefined);
+      engine = openEngine<EventTables>(location, () => undefined);
       const clock = { now: () => NOW_MS };
-      await MailStore.open(engine, clock);
+      await EventStore.open(engine, clock);
       await fill(engine);
       // A database of version 1.0.0 has this index.
-      await sql`create index if not exists relay_events_by_slot on relay_events (slot)`.execute(engine.db);
+      await sql`create index if not exists nostr_events_by_slot on nostr_events (slot)`.execute(engine.db);
       const compiler = postgres ? new PostgresQueryCompiler() : new SqliteQueryCompiler();
       const recorder: KyselyPlugin = {
         transformQuery({ node, queryId }) {
@@ -115,7 +115,7 @@ for (const database of ["sqlite", "postgres"] as const) {
         },
         transformResult: async ({ result }) => result,
       };
-      store = await MailStore.open({ ...engine, db: engine.db.withPlugin(recorder) }, clock);
+      store = await EventStore.open({ ...engine, db: engine.db.withPlugin(recorder) }, clock);
       // PostgreSQL collects statistics by itself, but only after a while.
       if (postgres) await sql`analyze`.execute(engine.db);
     });
@@ -154,22 +154,22 @@ for (const database of ["sqlite", "postgres"] as const) {
       }
     });
 
-    const newMail = (): Mail => {
+    const newStorage = (): EventStorage => {
       const clock = { now: () => NOW_MS, monotonic: () => 0 };
       const deps = { store, clock, realm: { chainId: 1, rollup: "" }, connectionsPerIp: 1 };
-      return new Mail({ ...deps, hasAccount: async () => true, onError: () => undefined }, 0);
+      return new EventStorage({ ...deps, hasAccount: async () => true, onError: () => undefined }, 0);
     };
     const names = (count: number): string[] => Array.from({ length: count }, (_, at) => `nobody${at}`);
 
     for (const field of ["ids", "authors", "#i", "#d", "#p"] as const) {
       it(`counts the values of a filter's ${field} against the read limit, even if they match nothing`, async () => {
-        const mail = newMail();
+        const storage = newStorage();
         const lastRejection = async (keys: number) => {
           const reader = { key: READER, source: `${keys}`, subscriptions: new Map(), send: () => undefined };
-          const filter: MailFilter = { kinds: [CHAT_KINDS.set] };
+          const filter: EventFilter = { kinds: [CHAT_KINDS.set] };
           filter[field] = names(keys);
-          for (let request = 0; request < 20; request++) await mail.read(reader, "a", [filter]);
-          return mail.read(reader, "a", [filter]);
+          for (let request = 0; request < 20; request++) await storage.read(reader, "a", [filter]);
+          return storage.read(reader, "a", [filter]);
         };
         expect(await lastRejection(1)).to.equal(undefined);
         expect(await lastRejection(240)).to.match(/^rate-limited/);
@@ -177,12 +177,12 @@ for (const database of ["sqlite", "postgres"] as const) {
     }
 
     it("stops looking up friends for an address that has used up its read limit", async () => {
-      const mail = newMail();
+      const storage = newStorage();
       let replies = 0;
       const reader = { key: READER, source: "flood", subscriptions: new Map(), send: () => void replies++ };
       const repliesToLookup = async (): Promise<number> => {
         const before = replies;
-        await mail.watch(reader, names(100));
+        await storage.watch(reader, names(100));
         return replies - before;
       };
       expect(await repliesToLookup()).to.be.greaterThan(0);
@@ -191,7 +191,7 @@ for (const database of ["sqlite", "postgres"] as const) {
     });
 
     it("returns the newest matching events, and none that the reader may not read", async () => {
-      const find = async (kind: number, filter: MailFilter) =>
+      const find = async (kind: number, filter: EventFilter) =>
         (await store.find(READER, kind, filter)).map(({ event }) => event.id);
       const { profile, wrap, set, blocked } = CHAT_KINDS;
       expect(await find(wrap, { until: 5, limit: 2 })).to.deep.equal(["1059-5", "1059-4"]);

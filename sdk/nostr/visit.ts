@@ -1,7 +1,7 @@
 import { generateSecretKey } from "nostr-tools/pure";
-import { KINDS, MAX_CHAT_LENGTH, MAX_POSE, SIGHT, VOUCHER_SECONDS } from "../../protocol/world/relay";
-import { keyResponseSchema, cardSchema, parseJson, tagOf, visitData } from "../../protocol/world/relay";
-import type { KeyResponse, NostrEvent, Pose, Question, Voucher } from "../../protocol/world/relay";
+import { KINDS, MAX_CHAT_LENGTH, MAX_POSE, SIGHT, VOUCHER_SECONDS } from "../../protocol/world/nostr";
+import { keyResponseSchema, cardSchema, parseJson, tagOf, visitData } from "../../protocol/world/nostr";
+import type { KeyResponse, NostrEvent, Pose, Question, Voucher } from "../../protocol/world/nostr";
 import type { Lock } from "../../protocol/world/scene";
 import { headerOf } from "./lock";
 import { RelayError } from "./relayError";
@@ -90,7 +90,7 @@ export class Visit {
 
   /**
    * Lets an account sign that this visit's key speaks for it for a day, unless it has. Nothing is published until
-   * `show`. Throws RELAY_UNAVAILABLE, and the errors of `sign`.
+   * `show`. Throws NOSTR_RELAY_UNAVAILABLE, and the errors of `sign`.
    */
   async vouch(account: string, sign: (data: ReturnType<typeof visitData>) => Promise<string>): Promise<void> {
     if (this.account === account.toLowerCase()) return;

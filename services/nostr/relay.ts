@@ -12,11 +12,11 @@ import {
   parseJson,
   poseSchema,
   tagOf,
-} from "../../protocol/world/relay";
-import type { NostrEvent } from "../../protocol/world/relay";
+} from "../../protocol/world/nostr";
+import type { NostrEvent } from "../../protocol/world/nostr";
 import { RateLimit } from "../../runtime/http/rateLimit";
 import type { Clock } from "../../runtime/ports";
-import { STORED_KINDS, type Mail, type Reader } from "./mail/mail";
+import { STORED_KINDS, type EventStorage, type Reader } from "./storage/eventStorage";
 import { Figure, Presence } from "./presence";
 
 export const MAX_SUBSCRIPTIONS = 4;
@@ -67,10 +67,10 @@ interface Client extends Peer {
   isDropped?: true;
 }
 
-/** A Nostr relay (NIP-01, NIP-42) that hands ephemeral events to their recipients, with presence. Only with `mail` it stores events. */
-export class Relay {
+/** A Nostr relay (NIP-01, NIP-42) that hands ephemeral events to their recipients, with presence. Only with `storage` it stores events. */
+export class NostrRelay {
   private readonly presence: Presence;
-  private readonly mail: Mail | undefined;
+  private readonly storage: EventStorage | undefined;
   private readonly clientsOf = new Map<string, Set<Client>>();
   private readonly limits: Readonly<Record<"frames" | "events" | "pairs" | "proofs", RateLimit>>;
   private count = 0;
@@ -78,9 +78,9 @@ export class Relay {
   constructor(
     connectionsPerIp: number,
     clock: Pick<Clock, "monotonic">,
-    { visitors, mail }: { readonly visitors?: number; readonly mail?: Mail | undefined } = {},
+    { visitors, storage }: { readonly visitors?: number; readonly storage?: EventStorage | undefined } = {},
   ) {
-    [this.presence, this.mail] = [new Presence(visitors), mail];
+    [this.presence, this.storage] = [new Presence(visitors), storage];
     this.limits = {
       frames: new RateLimit(40, 400, clock),
       // Five lines to all in sight at once, then one in two seconds.
@@ -103,7 +103,7 @@ export class Relay {
         clearTimeout(timer);
         if (client.figure === undefined) return;
         const { key } = client.figure;
-        this.mail?.leave(client.reader as Reader);
+        this.storage?.leave(client.reader as Reader);
         this.presence.leave(client.figure);
         this.clientsOf.get(key)?.delete(client);
         if (this.clientsOf.get(key)?.size === 0) this.clientsOf.delete(key);
@@ -119,20 +119,20 @@ export class Relay {
     if (!mayBeLong && Buffer.byteLength(text) > MAX_FRAME_BYTES) return drop(client);
     if (!isReply && !this.limits.frames.allows(`${client.number}`)) return drop(client);
     if (frame === undefined) return tell(client, "NOTICE", "invalid: this is no frame of NIP-01, NIP-42 or presence");
-    const [{ mail }, { reader }] = [this, client];
-    if (isStored && mail && reader)
-      return mail.write(reader, frame[1]).then((rejection) => tell(client, "OK", frame[1].id, !rejection, rejection ?? ""));
+    const [{ storage }, { reader }] = [this, client];
+    if (isStored && storage && reader)
+      return storage.write(reader, frame[1]).then((rejection) => tell(client, "OK", frame[1].id, !rejection, rejection ?? ""));
     if (frame[0] === "AUTH" || frame[0] === "EVENT") {
       const rejection = frame[0] === "AUTH" ? this.prove(client, frame[1]) : this.deliver(client, frame[1], isReply);
       return tell(client, "OK", frame[1].id, rejection === undefined, rejection ?? "");
     }
-    if (frame[0] === "REQ") return subscribe(client, frame[1], frame.slice(2) as Filter[], mail);
+    if (frame[0] === "REQ") return subscribe(client, frame[1], frame.slice(2) as Filter[], storage);
     if (frame[0] === "CLOSE") return void client.subscriptions.delete(frame[1]);
     if (client.figure === undefined) return tell(client, "NOTICE", UNPROVED);
     if (frame[0] === "POSE") return void (this.presence.move(client.figure, frame[1]) || drop(client));
     if (frame[0] === "FRIENDS") {
       this.limits.frames.charge(`${client.number}`, 9);
-      return mail?.watch(reader as Reader, frame[1]);
+      return storage?.watch(reader as Reader, frame[1]);
     }
     // Each viewer checks a new card's signature.
     this.limits.frames.charge(`${client.number}`, 19);
@@ -146,7 +146,7 @@ export class Relay {
     if (challenge === undefined || event.kind !== KINDS.auth || tagOf(event, "challenge") !== challenge)
       return "invalid: answer this connection's challenge, once";
     if (!client.names.includes(hostNameOf(tagOf(event, "relay") ?? "")))
-      return "invalid: the event names another relay; an operator lists this one's names in relay.names";
+      return "invalid: the event names another relay; an operator lists this one's names in nostr.names";
     if (!this.limits.proofs.allows(client.source)) return "rate-limited: too many connections from one address: wait";
     if (!verifyEvent(event)) return "invalid: the signature is wrong";
     client.figure = new Figure(client.number, event.pubkey, client.send);
@@ -157,7 +157,7 @@ export class Relay {
       subscriptions: client.subscriptions,
       send: client.send,
     };
-    this.mail?.join(client.reader);
+    this.storage?.join(client.reader);
     return undefined;
   }
 
@@ -198,13 +198,13 @@ function drop(client: Client): void {
   client.drop();
 }
 
-function subscribe(client: Client, subscription: string, filters: Filter[], mail?: Mail): void | Promise<void> {
+function subscribe(client: Client, subscription: string, filters: Filter[], storage?: EventStorage): void | Promise<void> {
   if (client.reader === undefined) return tell(client, "CLOSED", subscription, UNPROVED);
   if (!client.subscriptions.has(subscription) && client.subscriptions.size >= MAX_SUBSCRIPTIONS)
     return tell(client, "CLOSED", subscription, "restricted: too many subscriptions: close one");
   client.subscriptions.set(subscription, filters);
-  if (mail === undefined) return tell(client, "EOSE", subscription);
-  return mail.read(client.reader, subscription, filters).then((rejection) => {
+  if (storage === undefined) return tell(client, "EOSE", subscription);
+  return storage.read(client.reader, subscription, filters).then((rejection) => {
     if (rejection === undefined) return tell(client, "EOSE", subscription);
     client.subscriptions.delete(subscription);
     tell(client, "CLOSED", subscription, rejection);

@@ -2,14 +2,14 @@ import { EventEmitter, once } from "node:events";
 import { expect } from "chai";
 import { decrypt, getConversationKey } from "nostr-tools/nip44";
 import { finalizeEvent, generateSecretKey, getPublicKey } from "nostr-tools/pure";
-import { KINDS } from "../../../protocol/world/relay";
-import { Figure, Presence } from "../../../services/relay/presence";
-import { Relay } from "../../../services/relay/relay";
+import { KINDS } from "../../../protocol/world/nostr";
+import { Figure, Presence } from "../../../services/nostr/presence";
+import { NostrRelay } from "../../../services/nostr/relay";
 import vector from "../../vectors/rustNostr.json";
 
 describe("The relay", () => {
-  let relay: Relay;
-  beforeEach(() => (relay = new Relay(8, { monotonic: () => 0 })));
+  let relay: NostrRelay;
+  beforeEach(() => (relay = new NostrRelay(8, { monotonic: () => 0 })));
 
   function connect(source = "one", names = ["play.example"]) {
     const secret = generateSecretKey();
@@ -21,7 +21,7 @@ describe("The relay", () => {
     const sign = (kind: number, tags: object) =>
       finalizeEvent({ kind, tags: Object.entries(tags), content: "", created_at: 1 }, secret);
     const proof = (tags = {}) =>
-      sign(KINDS.auth, { relay: "wss://play.example/relay", challenge: got[0]?.[1], ...tags });
+      sign(KINDS.auth, { relay: "wss://play.example/nostr", challenge: got[0]?.[1], ...tags });
     return { key: getPublicKey(secret), got, state, ask, sign, proof };
   }
 
@@ -40,7 +40,7 @@ describe("The relay", () => {
       (thief: typeof victim) => ({ ...thief.proof(), pubkey: victim.key }),
       () => victim.proof(),
       // The victim has signed this challenge for a relay that passed it on.
-      ({ got }: typeof victim) => victim.proof({ challenge: got[0]?.[1], relay: "wss://hostile.example/relay" }),
+      ({ got }: typeof victim) => victim.proof({ challenge: got[0]?.[1], relay: "wss://hostile.example/nostr" }),
     ];
     for (const proof of proofs) {
       const thief = connect();
