@@ -126,7 +126,7 @@ files:
   maxBytes: 2000000000
   # Account whose parcels, works and listed files stay for good.
   # e.g. owner: "0x1111111111111111111111111111111111111111"
-  # Hosts to copy from; they also stand in while this one is down. Both lists are published at /host.
+  # Hosts to copy from; they also stand in while this one is down. Both lists are published at /file-server.
   # peers: []
   # CIDs, parcels as "3,-2", and ids of works that this host deletes and refuses.
   # denylist: []
@@ -150,9 +150,9 @@ nostr:
   # names: []
   # Other sites, such as https://play.example, on whose relays the key host answers too.
   # joins: []
-  # Secret key of the key host, made at the first start; default: nostr/host.key in the directory. Back it up: without it no file
+  # Secret key of the key host, made at the first start; default: nostr/key-server.key in the directory. Back it up: without it no file
   # that was locked for this site opens again. Sites behind one balancer need the same one.
-  # e.g. keyFile: keys/host.key
+  # e.g. keyFile: keys/key-server.key
 
 # One login for all games (identity/README.md). It needs no setting, and makes its secrets at the first start.
 identity:

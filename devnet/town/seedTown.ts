@@ -61,7 +61,7 @@ async function build({ server: { origin }, network, wallet, provider, contracts 
     await uploadFiles(origin, files, { work: ids.at(-1) as string });
   }
 
-  const lock = { item: ids[0] as string, keyHost: (await relayInfo(origin)).keyHost };
+  const lock = { item: ids[0] as string, keyServer: (await relayInfo(origin)).keyServer };
   const treasure = await lockFile(TREASURE, lock);
   const parcels = [];
   for (const { x, y, scene, files } of townPlan(Object.values(network.games), { ...fileIdOf(treasure), lock })) {

@@ -24,7 +24,7 @@ const lock = v.object({
   /** Id of the ticket in `GameAssets`, decimal. */
   item: v.pipe(v.string(), v.regex(/^[1-9]\d{0,76}$/)),
   /** Nostr public key of the host that gives the file's key to the ticket's holders. */
-  keyHost: v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)),
+  keyServer: v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/)),
 });
 export type Lock = v.InferOutput<typeof lock>;
 

@@ -9,7 +9,7 @@ export const FILE_HEADERS = {
 } as const;
 
 /** Headers of a host's other answers, errors too. Any page may read them and upload: nothing needs a login. */
-export const HOST_HEADERS = {
+export const FILE_SERVER_HEADERS = {
   "x-content-type-options": "nosniff",
   "content-security-policy": FILE_HEADERS["content-security-policy"],
   "cache-control": "no-store",

@@ -7,7 +7,7 @@ const [BLOCK_MS, BYTES_PER_MS] = [10_000, 20];
 /** Enough for the root of the largest file. */
 const ROOT_BYTES = 8_192;
 
-export interface Hosts {
+export interface FileServers {
   /** Origins without a path, in the order in which they are asked. */
   readonly origins: readonly string[];
   readonly signal?: AbortSignal;
@@ -19,13 +19,13 @@ export interface Hosts {
  * none gives it, `FILE_MISSING` if none gives it, `WRONG_SIZE` if it has another size or layout. A block that is longer than its size
  * is not read to its end, so it counts as missing.
  */
-export async function fetchFile(hosts: Hosts, { cid, size }: FileId): Promise<Uint8Array> {
+export async function fetchFile(servers: FileServers, { cid, size }: FileId): Promise<Uint8Array> {
   const wrong = new ServerError("WRONG_SIZE");
   if (isRoot(cid) !== size > BLOCK_BYTES) throw wrong;
   let leaves: readonly FileId[] = [{ cid, size }];
-  const origins = [...hosts.origins];
+  const origins = [...servers.origins];
   if (isRoot(cid)) {
-    const root = await fromAny(origins, hosts, cid, ROOT_BYTES);
+    const root = await fromAny(origins, servers, cid, ROOT_BYTES);
     leaves = leavesOf(root).map((leaf, at) => ({ cid: leaf, size: Math.min(BLOCK_BYTES, size - at * BLOCK_BYTES) }));
     const isRaw = leaves.every((leaf) => leaf.cid.startsWith("bafkrei"));
     if (!isRaw || leaves.length !== Math.ceil(size / BLOCK_BYTES) || bytesToHex(rootOf(leaves)) !== bytesToHex(root))
@@ -33,7 +33,7 @@ export async function fetchFile(hosts: Hosts, { cid, size }: FileId): Promise<Ui
   }
   const file = new Uint8Array(size);
   for (const [at, leaf] of leaves.entries()) {
-    const block = await fromAny(origins, hosts, leaf.cid, leaf.size);
+    const block = await fromAny(origins, servers, leaf.cid, leaf.size);
     if (block.length !== leaf.size) throw wrong;
     file.set(block, at * BLOCK_BYTES);
   }
@@ -41,24 +41,24 @@ export async function fetchFile(hosts: Hosts, { cid, size }: FileId): Promise<Ui
 }
 
 /** Downloads a file of one block whose size nothing names, such as an item's metadata. Throws as `fetchFile`. */
-export const fetchBlock = (hosts: Hosts, cid: string, maxBytes: number): Promise<Uint8Array> =>
-  fromAny([...hosts.origins], hosts, cid, maxBytes);
+export const fetchBlock = (servers: FileServers, cid: string, maxBytes: number): Promise<Uint8Array> =>
+  fromAny([...servers.origins], servers, cid, maxBytes);
 
 const sha256 = async (bytes: Uint8Array): Promise<string> =>
   bytesToHex(new Uint8Array(await crypto.subtle.digest("SHA-256", bytes as Uint8Array<ArrayBuffer>)));
 
 /** Moves the host that answers to the front of `origins`, so that a silent one costs its time once for a file. */
-async function fromAny(origins: string[], hosts: Hosts, cid: string, max: number): Promise<Uint8Array> {
+async function fromAny(origins: string[], servers: FileServers, cid: string, max: number): Promise<Uint8Array> {
   let code = "FILE_MISSING";
   for (const [at, origin] of origins.entries()) {
-    hosts.signal?.throwIfAborted();
-    const response = await readAtMost(`${origin}/ipfs/${cid}?format=raw`, max, hosts).catch(() => undefined);
+    servers.signal?.throwIfAborted();
+    const response = await readAtMost(`${origin}/ipfs/${cid}?format=raw`, max, servers).catch(() => undefined);
     if (response === 410) code = "BLOCKED";
     if (!(response instanceof Uint8Array) || (await sha256(response)) !== digestOf(cid)) continue;
     origins.unshift(...origins.splice(at, 1));
     return response;
   }
-  hosts.signal?.throwIfAborted();
+  servers.signal?.throwIfAborted();
   throw new ServerError(code);
 }
 
@@ -66,7 +66,7 @@ async function fromAny(origins: string[], hosts: Hosts, cid: string, max: number
 export async function readAtMost(
   url: string,
   max: number,
-  { signal, blockMs = BLOCK_MS }: Omit<Hosts, "origins">,
+  { signal, blockMs = BLOCK_MS }: Omit<FileServers, "origins">,
 ): Promise<Uint8Array | number | undefined> {
   const ended = new AbortController();
   const end = (): void => ended.abort();

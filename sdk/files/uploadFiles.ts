@@ -1,4 +1,4 @@
-import { queryOf, uploadMs, type NamedBy } from "../../protocol/api/hostApi";
+import { queryOf, uploadMs, type NamedBy } from "../../protocol/api/fileServerApi";
 import { fileIdOf } from "../../protocol/files/blocks";
 import { pause } from "../chain/pause";
 import { ServerError } from "../site/server";

@@ -11,10 +11,10 @@ const [HEADER_BYTES, NONCE_BYTES, TAG_BYTES] = [329, 12, 16];
 export const LOCK_BYTES = HEADER_BYTES + NONCE_BYTES + TAG_BYTES;
 
 /** Encrypts a file by AES-256-GCM with a new key, which only the lock's key host can read. Asks no server. */
-export async function lockFile(bytes: Uint8Array, { item, keyHost }: Lock): Promise<Uint8Array> {
+export async function lockFile(bytes: Uint8Array, { item, keyServer }: Lock): Promise<Uint8Array> {
   const key = bytesToHex(crypto.getRandomValues(new Uint8Array(32))).slice(2);
   const sealer = generateSecretKey();
-  const sealed = encrypt(wordToHex(BigInt(item)).slice(2) + key, getConversationKey(sealer, keyHost));
+  const sealed = encrypt(wordToHex(BigInt(item)).slice(2) + key, getConversationKey(sealer, keyServer));
   const file = new Uint8Array(LOCK_BYTES + bytes.length);
   file.set(new TextEncoder().encode(`LOCK1${getPublicKey(sealer)}${sealed}`));
   file.set(crypto.getRandomValues(new Uint8Array(NONCE_BYTES)), HEADER_BYTES);

@@ -1,6 +1,6 @@
 const MESSAGES = {
   NOSTR_RELAY_UNAVAILABLE: "the relay does not answer: try again, or choose another host",
-  HOST_UNAVAILABLE: "the key host does not answer on this relay: try again later",
+  KEY_SERVER_UNAVAILABLE: "the key host does not answer on this relay: try again later",
   RPC_UNAVAILABLE: "the key host cannot read who holds the ticket: try again",
   NOT_VOUCHED: "no account vouches for this visit on the key host's chain: sign again, and check this device's clock",
   NOT_HELD: "the account does not hold the ticket: get one, then try again",

@@ -7,9 +7,9 @@ const MAX_BYTES = 4_096;
 const wornSchema = z.object({ uri: z.nullable(z.string()) });
 
 /** Returns a relay's own key host, and the chain and `GameAssets` that it reads. Throws NOSTR_RELAY_UNAVAILABLE. */
-export async function relayInfo(origin: string): Promise<{ keyHost: string; chainId: number; assets: string }> {
-  const { self: keyHost, ...realm } = await read(origin, "", relayInfoSchema);
-  return { keyHost, ...realm };
+export async function relayInfo(origin: string): Promise<{ keyServer: string; chainId: number; assets: string }> {
+  const { self: keyServer, ...realm } = await read(origin, "", relayInfoSchema);
+  return { keyServer, ...realm };
 }
 
 /** Returns the URI of an item's metadata; undefined unless the account holds the item. Throws NOSTR_RELAY_UNAVAILABLE. */

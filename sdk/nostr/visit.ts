@@ -107,11 +107,11 @@ export class Visit {
   }
 
   /** Asks the lock's key host for the key of a locked file, for `unlockFile`. Throws RelayError. */
-  async keyOf({ item, keyHost }: Lock, file: Uint8Array): Promise<string> {
+  async keyOf({ item, keyServer }: Lock, file: Uint8Array): Promise<string> {
     const { voucher } = this;
     if (voucher === undefined) throw new RelayError("NOT_VOUCHED");
-    const response = await this.ask(keyHost, { header: headerOf(file), item, voucher });
-    if (response?.key === undefined) throw new RelayError(response?.error ?? "HOST_UNAVAILABLE");
+    const response = await this.ask(keyServer, { header: headerOf(file), item, voucher });
+    if (response?.key === undefined) throw new RelayError(response?.error ?? "KEY_SERVER_UNAVAILABLE");
     return response.key;
   }
 
@@ -158,10 +158,10 @@ export class Visit {
   }
 
   /** Returns a key host's answer; undefined if none comes. */
-  private async ask(keyHost: string, question: Question): Promise<KeyResponse | undefined> {
-    const event = this.link.seal(KINDS.question, keyHost, JSON.stringify(question));
+  private async ask(keyServer: string, question: Question): Promise<KeyResponse | undefined> {
+    const event = this.link.seal(KINDS.question, keyServer, JSON.stringify(question));
     if (event === undefined) return undefined;
-    const response = new Promise<KeyResponse | undefined>((resolve) => this.questions.set(keyHost + event.id, resolve));
+    const response = new Promise<KeyResponse | undefined>((resolve) => this.questions.set(keyServer + event.id, resolve));
     let timer: ReturnType<typeof setTimeout> | undefined;
     try {
       for (let attempt = 0; attempt < ATTEMPTS && !this.isClosed; attempt++) {
@@ -177,7 +177,7 @@ export class Visit {
       return undefined;
     } finally {
       clearTimeout(timer);
-      this.questions.delete(keyHost + event.id);
+      this.questions.delete(keyServer + event.id);
     }
   }
 }

@@ -8,7 +8,7 @@ const ORIGIN = "give an origin without path or password, such as https://play.ex
 const DENIED = 'give a CID, a parcel as "3,-2", or the id of a work, in quotes';
 
 /** Schema of a host's origin. It is published, so it has no password. */
-export const hostOrigin = z
+export const serverOrigin = z
   .string()
   .regex(/^https?:\/\/[^/@?#]+\/?$/, ORIGIN)
   .refine((value) => URL.canParse(value), ORIGIN)
@@ -25,7 +25,7 @@ export const filesSettings = z.strictObject({
   listsAll: z.boolean().default(false),
   maxBytes: z.int("give a whole number").min(0).default(2_000_000_000),
   owner: address.transform((value) => value.toLowerCase()).optional(),
-  peers: z.array(hostOrigin).max(16).default([]),
+  peers: z.array(serverOrigin).max(16).default([]),
   denylist: z
     .array(z.string(DENIED).regex(new RegExp(`${CID.source}|^(0|-?[1-9]\\d*),(0|-?[1-9]\\d*)$|^[1-9]\\d*$`), DENIED))
     .default([]),

@@ -7,8 +7,8 @@ import type { Closable, Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import { systemClock as clock } from "../../runtime/systemClock";
 import type { FilesConfig } from "./filesConfig";
-import { buildFiles } from "./filesServer";
-import { Host } from "./host";
+import { buildFiles } from "./filesApi";
+import { FileServer } from "./fileServer";
 import { chainAt, indexerAt, type Endpoint } from "./keeping/sources";
 import type { Bucket } from "./store/bucket";
 import { diskBucket } from "./store/diskBucket";
@@ -26,21 +26,21 @@ export interface FilesSources {
 /** Starts a host of files. Throws CONFIG_INVALID if a port is taken. */
 export async function startFiles(config: FilesConfig, sources: FilesSources, log: Log): Promise<Started> {
   const [indexer, chain] = [indexerAt(sources.indexer, config.owner), chainAt(sources.endpoint, log)];
-  const host = await Host.open(config, { bucket: await bucketOf(config, log), indexer, chain, clock, log });
-  const app = buildFiles(host);
+  const fileServer = await FileServer.open(config, { bucket: await bucketOf(config, log), indexer, chain, clock, log });
+  const app = buildFiles(fileServer);
   await sources.extend?.(app);
   const address = await listen(app, config, "files.port");
-  const seeder = await startSeeder(host).catch(async (error: unknown): Promise<never> => {
+  const seeder = await startSeeder(fileServer).catch(async (error: unknown): Promise<never> => {
     await app.close();
     throw error;
   });
-  return { address, parts: host.loops(), closables: [{ name: "files", close: () => app.close() }, ...seeder] };
+  return { address, parts: fileServer.loops(), closables: [{ name: "files", close: () => app.close() }, ...seeder] };
 }
 
-async function startSeeder(host: Host): Promise<readonly Closable[]> {
-  const { seeding } = host.settings;
+async function startSeeder(fileServer: FileServer): Promise<readonly Closable[]> {
+  const { seeding } = fileServer.settings;
   if (seeding === undefined) return [];
-  const { server, close } = createSeeder(host);
+  const { server, close } = createSeeder(fileServer);
   await once(server.listen(seeding.port, seeding.host), "listening").catch((cause: unknown): never => {
     throw configError([`files.seeding: ${seeding.host}:${seeding.port} cannot be opened: choose another port`], cause);
   });

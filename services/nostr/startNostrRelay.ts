@@ -9,8 +9,8 @@ import type { Log } from "../../runtime/log/log";
 import type { Clock } from "../../runtime/ports";
 import { systemClock } from "../../runtime/systemClock";
 import { accountsAt, holdingsAt, type Holdings } from "./holdings";
-import { ownSocket, remoteSocket } from "./hostSockets";
-import { KeyHost, loadHostKey } from "./keyHost";
+import { ownSocket, remoteSocket } from "./keyServerSockets";
+import { KeyServer, loadKeyServerKey } from "./keyServer";
 import type { EventStorage } from "./storage/eventStorage";
 import { MAX_SUBSCRIPTIONS, NostrRelay, hostNameOf } from "./relay";
 import type { StorageConfig, NostrConfig } from "./nostrConfig";
@@ -50,12 +50,12 @@ export function addNostrRelay(
     storage,
   }: { clock?: Clock; holdings?: Holdings; storage?: EventStorage } = {},
 ): string {
-  const host = new KeyHost(loadHostKey(config.keyFile), config, { holdings, clock, log });
+  const keyServer = new KeyServer(loadKeyServerKey(config.keyFile), config, { holdings, clock, log });
   const relay = new NostrRelay(config.connectionsPerIp, clock, { visitors: config.visitors, storage });
   const maxBytes = storage === undefined ? MAX_FRAME_BYTES : CHAT_LIMITS.bytes;
   const sockets = serveSockets(app, relay, config, maxBytes);
-  const own = host.join("http://localhost", (url) => ownSocket(relay, url));
-  const parts = [sockets, own, ...config.joins.map((origin) => host.join(origin, remoteSocket))];
+  const own = keyServer.join("http://localhost", (url) => ownSocket(relay, url));
+  const parts = [sockets, own, ...config.joins.map((origin) => keyServer.join(origin, remoteSocket))];
   app.addHook("preClose", async () => parts.forEach((part) => part.close()));
 
   const information = {

@@ -8,7 +8,7 @@ import { readResponseText, httpRequest } from "../../runtime/http/httpRequest";
 import { address } from "../../runtime/json";
 import type { Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
-import { filesSettings, hostOrigin } from "../files/filesConfig";
+import { filesSettings, serverOrigin } from "../files/filesConfig";
 import { startFiles } from "../files/startFiles";
 import { nostrSettings } from "../nostr/nostrConfig";
 import { addNostrRelay } from "../nostr/startNostrRelay";
@@ -16,7 +16,7 @@ import { addNostrRelay } from "../nostr/startNostrRelay";
 const READ_MS = 10_000;
 
 const optionsSchema = filesSettings.extend({
-  ...{ site: hostOrigin, directory: z.string(), host: z.string(), proxies: trustedProxies },
+  ...{ site: serverOrigin, directory: z.string(), host: z.string(), proxies: trustedProxies },
   seeding: z
     .string()
     .transform((text) => ({ address: text.split(":")[0] ?? "", port: Number(text.split(":")[1]) }))
@@ -33,7 +33,7 @@ export async function startPrivateServer(options: object, log: Log): Promise<Sta
   const { chainId, holders } = await networkOf(site, config.directory);
   const rpc = new RpcClient(`${site}/rpc`, READ_MS);
   const nostr = {
-    ...{ ...nostrSettings.parse({ joins: [site] }), keyFile: join(config.directory, "host.key"), chainId },
+    ...{ ...nostrSettings.parse({ joins: [site] }), keyFile: join(config.directory, "key-server.key"), chainId },
     ...{ proxies: config.proxies, assets: holders.contracts.GameAssets, endpoint: `${site}/rpc`, sequencer: site },
   };
   const addresses: Readonly<Record<string, string>> = holders.contracts;

@@ -171,7 +171,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     ...{ ...file.nostr, ...place(6, file.nostr), proxies: [LOOPBACK], sequencer: sequencerUrl },
     ...{ chainId: Number(chains[0].chainId), endpoint: endpoint?.[1] as string },
     assets: chains[0].record.contracts.GameAssets?.address as string,
-    keyFile: resolve(folder, file.nostr.keyFile ?? join(directory, "nostr/host.key")),
+    keyFile: resolve(folder, file.nostr.keyFile ?? join(directory, "nostr/key-server.key")),
     rollup: (sponsor.relayer.rollup as RollupConfig).address,
     store: shared ?? { sqlite: join(directory, "nostr/chat.sqlite") },
   };

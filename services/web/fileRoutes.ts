@@ -8,10 +8,10 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import * as z from "zod";
 import { BLOCK_BYTES, CID, isRoot } from "../../protocol/files/cid";
 import { BOARD_HEADERS } from "../../protocol/game/tableProtocol";
-import { FILE_HEADERS, HOST_HEADERS } from "../../runtime/http/fileHeaders";
+import { FILE_HEADERS, FILE_SERVER_HEADERS } from "../../runtime/http/fileHeaders";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
 import { fetchBlock } from "../../sdk/files/fetchFile";
-import { squareQuery } from "../files/filesServer";
+import { squareQuery } from "../files/filesApi";
 import { Bans } from "../files/keeping/bans";
 import { gridAt } from "../files/keeping/sources";
 import { acceptsGzip } from "./forward";
@@ -73,7 +73,7 @@ export async function addFileRoutes(
     throw filesUnavailable();
   };
   await outer.register(async (app) => {
-    app.addHook("onRequest", async (_request, reply) => void reply.headers(HOST_HEADERS));
+    app.addHook("onRequest", async (_request, reply) => void reply.headers(FILE_SERVER_HEADERS));
     // Unread: the service decides by the headers if it wants the body.
     app.removeAllContentTypeParsers();
     app.addContentTypeParser("*", (_request, _body, done) => done(null));
@@ -83,7 +83,7 @@ export async function addFileRoutes(
     app.get("/boards/:cid", serve({ ...BOARD_HEADERS, "content-disposition": "inline" }));
     app.get("/ipfs/:cid", (request, reply) => serve(BLOCK)(request, reply).catch(() => blockOfPeers(request, reply)));
     app.get("/grid", (request, reply) => pass(request, reply, files, JSON_RESPONSE).catch(() => gridOfPeers(request)));
-    for (const path of ["/host", "/files/:cid/hosts"]) app.get(path, forward(JSON_RESPONSE));
+    for (const path of ["/file-server", "/files/:cid/servers"]) app.get(path, forward(JSON_RESPONSE));
     app.get("/torrents/:cid", forward({ ...CHANGING, "content-type": "application/x-bittorrent" }));
     app.get("/announce", forward(CHANGING));
   });

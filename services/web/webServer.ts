@@ -3,7 +3,7 @@ import { join } from "node:path";
 import fastifyStatic from "@fastify/static";
 import fastify, { type FastifyInstance, type FastifyReply } from "fastify";
 import { PAGE_PATHS_FILE, WORLD_FILE } from "../../protocol/api/siteNetwork";
-import { uploadMs } from "../../protocol/api/hostApi";
+import { uploadMs } from "../../protocol/api/fileServerApi";
 import { MAX_FILE_BYTES } from "../../protocol/files/cid";
 import { KEEPER_PATH } from "../../protocol/polls/polls";
 import { NOSTR_PATH } from "../../protocol/world/nostr";

@@ -98,9 +98,9 @@ export class Peers {
     };
     if ((await this.space.requireRoom(want, want.size).catch(rejected)) === false) return false;
     for (const peer of this.order) {
-      const hosts = { origins: [peer], signal, blockMs: this.settings.blockMs };
+      const servers = { origins: [peer], signal, blockMs: this.settings.blockMs };
       const bytes = await this.ask(peer, unavailable, () =>
-        want.isLimit ? fetchBlock(hosts, want.cid, want.size) : fetchFile(hosts, want),
+        want.isLimit ? fetchBlock(servers, want.cid, want.size) : fetchFile(servers, want),
       );
       if (bytes === undefined) continue;
       this.order = [peer, ...this.order.filter((other) => other !== peer)];

@@ -1,4 +1,4 @@
-import { spaceOf } from "../../../protocol/api/hostApi";
+import { spaceOf } from "../../../protocol/api/fileServerApi";
 import { blocksOf } from "../../../protocol/files/blocks";
 import { HttpError } from "../../../runtime/http/httpError";
 import type { Clock } from "../../../runtime/ports";

@@ -1,4 +1,4 @@
-import type { NamedBy } from "../../../protocol/api/hostApi";
+import type { NamedBy } from "../../../protocol/api/fileServerApi";
 import type { FileId } from "../../../protocol/files/cid";
 import { HttpError } from "../../../runtime/http/httpError";
 

@@ -1,7 +1,7 @@
 import { LRUCache } from "lru-cache";
 import type { GenericSchema } from "valibot";
 import type { GridParcel } from "../../../protocol/api/grid";
-import { spaceFor, spaceOf, type NamedBy } from "../../../protocol/api/hostApi";
+import { spaceFor, spaceOf, type NamedBy } from "../../../protocol/api/fileServerApi";
 import type { FileId } from "../../../protocol/files/cid";
 import { EDGE, MAX_BYTES, parseFile, sceneSchema, workSchema, type Scene } from "../../../protocol/world/scene";
 import { HttpError } from "../../../runtime/http/httpError";

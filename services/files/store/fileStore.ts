@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { spaceOf } from "../../../protocol/api/hostApi";
+import { spaceOf } from "../../../protocol/api/fileServerApi";
 import { digestOf, isRoot, leavesOf, type Block, type FileId } from "../../../protocol/files/cid";
 import { notFound, type HttpError } from "../../../runtime/http/httpError";
 import type { Clock } from "../../../runtime/ports";

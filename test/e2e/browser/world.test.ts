@@ -5,13 +5,13 @@ import { expect } from "chai";
 import type { Browser, Page } from "playwright-core";
 import { until } from "../../../devnet/site/passTime";
 import type { Playground } from "../../../devnet/site/playground";
-import { startPrivateHost } from "../../../devnet/site/privateHost";
+import { startPrivateServer } from "../../../devnet/site/startPrivateServer";
 import { TREASURE } from "../../../devnet/town/townPlan";
 import { fileIdOf } from "../../../protocol/files/blocks";
 import { WEB_APP_DIRECTORY } from "../../../services/web/webConfig";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { stack } from "../../support/world/models";
-import { PlainHost } from "../../support/world/plainHost";
+import { StaticFileServer } from "../../support/world/staticFileServer";
 import { audit, picture } from "./audit";
 import { act, button, confirm, link, pay, region, see, useWallet } from "./holder";
 import { DEVICES, newPerson, startBrowser, type Person } from "./person";
@@ -175,7 +175,7 @@ describe("The world", () => {
 
   it("still stands on a second host when the first is killed, seen from a folder past a lying host", async () => {
     const folder = temporaryFolder("second-");
-    const [second, liar] = await Promise.all([startPrivateHost(local.webApp.url, folder), PlainHost.start()]);
+    const [second, liar] = await Promise.all([startPrivateServer(local.webApp.url, folder), StaticFileServer.start()]);
     const page = await (await browser.newContext(DEVICES.phone)).newPage();
     try {
       writeFileSync(join(folder, "world.html"), await (await fetch(`${local.webApp.url}/world.html`)).text());
@@ -188,7 +188,7 @@ describe("The world", () => {
           (response) => void (response.ok() && response.url().startsWith(`${second.url}/ipfs/`) && found.add(response.url())),
         );
         await page.goto(
-          `${pathToFileURL(join(folder, "world.html"))}#hosts=${liar.origin},${local.webApp.url},${second.url}&at=0,0`,
+          `${pathToFileURL(join(folder, "world.html"))}#servers=${liar.origin},${local.webApp.url},${second.url}&at=0,0`,
         );
         await until("every scene", async () =>
           grid.every(({ scene }) => [...found].some((url) => url.includes(scene.cid))),

@@ -7,7 +7,7 @@ import { until } from "../../../devnet/site/passTime";
 import { around } from "../../../web/src/world/land/grid";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { png, stack } from "../../support/world/models";
-import { PlainHost } from "../../support/world/plainHost";
+import { StaticFileServer } from "../../support/world/staticFileServer";
 import { expectAccessible } from "./audit";
 import { button, see } from "./holder";
 import { DEVICES, startBrowser } from "./person";
@@ -22,14 +22,14 @@ const TRIANGLES = 1_000;
 
 describe("world.html in a folder, on a stranger's host", () => {
   const file = join(temporaryFolder("world-"), "world.html");
-  let [browser, host, page] = [] as unknown as [Browser, PlainHost, Page];
+  let [browser, host, page] = [] as unknown as [Browser, StaticFileServer, Page];
   const errors: string[] = [];
 
   before(async () => {
     const response = await fetch(`${(await playground()).webApp.url}/world.html`);
     expect(response.headers.get("content-disposition")).to.equal("attachment");
     writeFileSync(file, await response.text());
-    [browser, host] = await Promise.all([startBrowser(WEBGL), PlainHost.start()]);
+    [browser, host] = await Promise.all([startBrowser(WEBGL), StaticFileServer.start()]);
     // A model of its own for each parcel, so that nothing is shared.
     for (const [at, { x, y }] of around({ x: 50, y: 50 }, 10).entries())
       host.build(x, y, [host.keep(stack({ count: TRIANGLES, size: 0.05 + at / 1e5, image: png(64) }))]);
@@ -44,7 +44,7 @@ describe("world.html in a folder, on a stranger's host", () => {
     page = await (await browser.newContext(DEVICES.phone)).newPage();
     page.on("pageerror", ({ message }) => errors.push(message));
     await page.addInitScript(COUNT_DRAWING + script);
-    await page.goto(`${pathToFileURL(file)}#hosts=${host.origin}&at=${at}`);
+    await page.goto(`${pathToFileURL(file)}#servers=${host.origin}&at=${at}`);
   }
 
   it("has as much memory after 100 parcels as after 25, and draws nothing at rest", async () => {

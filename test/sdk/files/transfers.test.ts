@@ -4,12 +4,12 @@ import { blocksOf, fileIdOf } from "../../../protocol/files/blocks";
 import { BLOCK_BYTES } from "../../../protocol/files/cid";
 import { fetchFile } from "../../../sdk/files/fetchFile";
 import { uploadFiles } from "../../../sdk/files/uploadFiles";
-import { HostScene, codeOf } from "../../support/hostScene";
+import { FileServerScene, codeOf } from "../../support/fileServerScene";
 
 const [SMALL, LARGE] = [Buffer.from("small"), Buffer.alloc(BLOCK_BYTES + 9, "abcdefg")];
 
 describe("Transfers of files", () => {
-  const scene = new HostScene();
+  const scene = new FileServerScene();
   after(() => scene.stop());
   const blocks = new Map([SMALL, LARGE].flatMap(blocksOf).map(({ cid, bytes }) => [`/ipfs/${cid}?format=raw`, bytes]));
   const honest = () => scene.serve(({ url }, response) => response.end(blocks.get(`${url}`)));

@@ -8,8 +8,8 @@ import { BOARD_HEADERS } from "../../../protocol/game/tableProtocol";
 import { registerErrorHandlers } from "../../../runtime/http/httpError";
 import { systemClock } from "../../../runtime/systemClock";
 import { filesSettings, type FilesConfig } from "../../../services/files/filesConfig";
-import { buildFiles } from "../../../services/files/filesServer";
-import { Host } from "../../../services/files/host";
+import { buildFiles } from "../../../services/files/filesApi";
+import { FileServer } from "../../../services/files/fileServer";
 import { diskBucket } from "../../../services/files/store/diskBucket";
 import { addGameRoutes } from "../../../services/web/gameRoutes";
 import { temporaryFolder } from "../../support/temporaryFolder";
@@ -52,7 +52,7 @@ describe("The files of games, through a site", () => {
       grid: async () => [],
     };
     const ports = { bucket: diskBucket(directory), indexer, chain, clock: systemClock, log: LOG };
-    const files = buildFiles(await Host.open({ ...filesSettings.parse({}), proxies: [], ...config }, ports));
+    const files = buildFiles(await FileServer.open({ ...filesSettings.parse({}), proxies: [], ...config }, ports));
     const web = fastify({ forceCloseConnections: true });
     registerErrorHandlers(web, LOG);
     const network = () => ({ state: "starting", name: "", stake: "1", steps: [] }) as const;

@@ -7,16 +7,16 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { freePort } from "../../../devnet/nodes/nodes";
-import type { FileHosts } from "../../../protocol/api/hostApi";
+import type { FileAvailability } from "../../../protocol/api/fileServerApi";
 import { fileIdOf } from "../../../protocol/files/blocks";
 import { createSeeder } from "../../../services/files/torrent/seeder";
-import { BOB, HostScene, signal } from "../../support/hostScene";
+import { BOB, FileServerScene, signal } from "../../support/fileServerScene";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 // Lets aria2 and Kubo download a file through a site, on loopback. It needs `aria2c`, `ipfs` and `openssl`.
 
 const FILE = Buffer.alloc(2_500_000, "abcdefg");
-const [{ cid }, folder, town] = [fileIdOf(FILE), temporaryFolder("judges-"), new HostScene()];
+const [{ cid }, folder, town] = [fileIdOf(FILE), temporaryFolder("judges-"), new FileServerScene()];
 const env = { ...process.env, IPFS_PATH: join(folder, "ipfs"), IPFS_TELEMETRY: "off" };
 const run = async (program: string, line: string): Promise<Buffer> =>
   (
@@ -96,7 +96,7 @@ async function main(): Promise<void> {
   await byAria2("web-seed", `${url}/torrents/${cid}`);
   const seeder = createSeeder(host);
   await once(seeder.server.listen(seeding.port, seeding.host), "listening");
-  const { magnet } = (await (await fetch(`${url}/files/${cid}/hosts`)).json()) as FileHosts;
+  const { magnet } = (await (await fetch(`${url}/files/${cid}/servers`)).json()) as FileAvailability;
   console.log(magnet);
   await byAria2("magnet-link", `${magnet}`).finally(() => seeder.close());
   await byKubo(url);

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { fileIdOf } from "../../../protocol/files/blocks";
 import { indexerAt } from "../../../services/files/keeping/sources";
-import { ALICE, BOB, CAROL, signal } from "../../support/hostScene";
+import { ALICE, BOB, CAROL, signal } from "../../support/fileServerScene";
 import { listen } from "../../support/endpoints/loopback";
 
 describe("A host's reading of the index", () => {

@@ -2,19 +2,19 @@ import { once } from "node:events";
 import { connect, type AddressInfo } from "node:net";
 import { buffer } from "node:stream/consumers";
 import { expect } from "chai";
-import type { FileHosts } from "../../../protocol/api/hostApi";
+import type { FileAvailability } from "../../../protocol/api/fileServerApi";
 import { digestOf } from "../../../protocol/files/cid";
 import { createSeeder } from "../../../services/files/torrent/seeder";
 import { PIECE_BYTES } from "../../../services/files/torrent/torrents";
-import { BOB, HostScene, signal } from "../../support/hostScene";
+import { BOB, FileServerScene, signal } from "../../support/fileServerScene";
 import { cid, fill, infoHash, size } from "../../vectors/torrent.json";
 
 const FILE = Buffer.alloc(size, fill);
 const hex = (...parts: string[]): Buffer => Buffer.from(parts.join(""), "hex");
 
 describe("A host's torrents", () => {
-  const town = new HostScene();
-  let started: Awaited<ReturnType<HostScene["start"]>>;
+  const town = new FileServerScene();
+  let started: Awaited<ReturnType<FileServerScene["start"]>>;
   before(async () => {
     started = await town.start({ seeding: { address: "203.0.113.7", port: 6_881, host: "127.0.0.1" } });
     town.list(BOB, FILE);
@@ -25,7 +25,7 @@ describe("A host's torrents", () => {
 
   it("have the info hash that aria2 has verified, the site as web seed, and a tracker that names the host alone", async () => {
     const read = async (path: string) => Buffer.from(await (await fetch(started.url + path)).arrayBuffer());
-    const { magnet } = JSON.parse(`${await read(`/files/${cid}/hosts`)}`) as FileHosts;
+    const { magnet } = JSON.parse(`${await read(`/files/${cid}/servers`)}`) as FileAvailability;
     expect(magnet).to.include(`xt=urn:btih:${infoHash}&`);
     expect(`${await read(`/torrents/${cid}`)}`).to.include(`${started.url}/files/${cid}`);
     expect((await read("/announce?info_hash=%b9%ff&port=1")).toString("latin1")).to.equal(

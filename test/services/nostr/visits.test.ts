@@ -11,7 +11,7 @@ import { relayInfo, wornUri } from "../../../sdk/nostr/relayInfo";
 import type { Visit } from "../../../sdk/nostr/visit";
 import { vouchesFor } from "../../../sdk/nostr/voucher";
 import { holdingsAt } from "../../../services/nostr/holdings";
-import { loadHostKey } from "../../../services/nostr/keyHost";
+import { loadKeyServerKey } from "../../../services/nostr/keyServer";
 import { REALM, recordedVisit, startTestRelay, startWebBefore } from "../../support/scenes/nostrScene";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
@@ -29,7 +29,7 @@ const codeOf = (failing: Promise<unknown>) => failing.then(String, ({ code }: { 
 describe("A visit of the world", () => {
   const started: { close(): unknown }[] = [];
   const keep = <Part extends { close(): unknown }>(part: Part): Part => (started.unshift(part), part);
-  let [origin, keyHost] = ["", ""];
+  let [origin, keyServer] = ["", ""];
 
   async function pair() {
     const [ann, bob] = [keep(recordedVisit(origin)), keep(recordedVisit(origin))];
@@ -41,7 +41,7 @@ describe("A visit of the world", () => {
 
   beforeEach(async () => {
     const relay = keep(await startTestRelay(temporaryFolder("relay-"), {}, holdings));
-    keyHost = relay.keyHost;
+    keyServer = relay.keyServer;
     ({ origin } = keep(await startWebBefore(temporaryFolder("pages-"), relay.origin, ["127.0.0.1"])));
   });
 
@@ -116,29 +116,29 @@ describe("A visit of the world", () => {
   });
 
   it("gets a locked file's key with the ticket, and neither without it nor by the holder's signature", async () => {
-    expect(await relayInfo(origin)).to.deep.equal({ keyHost, ...REALM });
-    const file = await lockFile(CONTENT, { item: "7", keyHost });
+    expect(await relayInfo(origin)).to.deep.equal({ keyServer, ...REALM });
+    const file = await lockFile(CONTENT, { item: "7", keyServer });
     expect(file).to.have.length(CONTENT.length + LOCK_BYTES);
     const [ann, bob] = await pair();
     let copied = "";
     await ann.visit.vouch(holder.address, async ({ domain, types, message }) => {
       return (copied = await holder.signTypedData(domain, types, message));
     });
-    const key = await ann.visit.keyOf({ item: "7", keyHost }, file);
+    const key = await ann.visit.keyOf({ item: "7", keyServer }, file);
     expect(await unlockFile(file, key)).to.deep.equal(CONTENT);
     const damaged = file.map((byte, at) => (at === file.length - 1 ? byte ^ 1 : byte));
     expect(await codeOf(unlockFile(damaged, key))).to.equal("BAD_LOCK");
 
     await bob.visit.vouch(holder.address, async () => copied);
-    expect(await codeOf(bob.visit.keyOf({ item: "7", keyHost }, file))).to.equal("NOT_VOUCHED");
+    expect(await codeOf(bob.visit.keyOf({ item: "7", keyServer }, file))).to.equal("NOT_VOUCHED");
     await vouch(bob.visit, stranger);
-    expect(await codeOf(bob.visit.keyOf({ item: "7", keyHost }, file))).to.equal("NOT_HELD");
-    const moreExpensive = await lockFile(CONTENT, { item: "8", keyHost });
-    expect(await codeOf(ann.visit.keyOf({ item: "8", keyHost }, moreExpensive))).to.equal("NOT_HELD");
+    expect(await codeOf(bob.visit.keyOf({ item: "7", keyServer }, file))).to.equal("NOT_HELD");
+    const moreExpensive = await lockFile(CONTENT, { item: "8", keyServer });
+    expect(await codeOf(ann.visit.keyOf({ item: "8", keyServer }, moreExpensive))).to.equal("NOT_HELD");
     // A scene that names another ticket than the sealed one sells none.
-    expect(await codeOf(bob.visit.keyOf({ item: "7", keyHost }, moreExpensive))).to.equal("BAD_LOCK");
-    const foreign = await lockFile(CONTENT, { item: "7", keyHost: bob.visit.key });
-    expect(await codeOf(ann.visit.keyOf({ item: "7", keyHost }, foreign))).to.equal("BAD_LOCK");
+    expect(await codeOf(bob.visit.keyOf({ item: "7", keyServer }, moreExpensive))).to.equal("BAD_LOCK");
+    const foreign = await lockFile(CONTENT, { item: "7", keyServer: bob.visit.key });
+    expect(await codeOf(ann.visit.keyOf({ item: "7", keyServer }, foreign))).to.equal("BAD_LOCK");
   });
 
   it("reaches a key host that has joined from home, under its lasting key", async () => {
@@ -147,14 +147,14 @@ describe("A visit of the world", () => {
     await first.close();
     const { visit } = keep(recordedVisit(origin));
     await vouch(visit, stranger);
-    const file = await lockFile(CONTENT, { item: "7", keyHost });
-    const isUnavailable = async (keyHost: string) =>
-      (await codeOf(visit.keyOf({ item: "7", keyHost }, file))) === "HOST_UNAVAILABLE";
-    expect([await isUnavailable(first.keyHost), await isUnavailable("no key")]).to.deep.equal([true, true]);
+    const file = await lockFile(CONTENT, { item: "7", keyServer });
+    const isUnavailable = async (keyServer: string) =>
+      (await codeOf(visit.keyOf({ item: "7", keyServer }, file))) === "KEY_SERVER_UNAVAILABLE";
+    expect([await isUnavailable(first.keyServer), await isUnavailable("no key")]).to.deep.equal([true, true]);
     keep(await startTestRelay(folder, { joins: [origin] }));
-    while (await isUnavailable(first.keyHost));
-    expect(readFileSync(`${folder}/host.key`, "utf8")).to.have.length(65);
-    expect(() => loadHostKey(__filename))
+    while (await isUnavailable(first.keyServer));
+    expect(readFileSync(`${folder}/key-server.key`, "utf8")).to.have.length(65);
+    expect(() => loadKeyServerKey(__filename))
       .to.throw()
       .with.property("code", "CONFIG_INVALID");
   });

@@ -14,7 +14,7 @@ describe("An upload through the site", () => {
       const origin = await app.listen({ host: "127.0.0.1", port: 0 });
       request(`${origin}/files/bafkqaaa`, { method: "PUT", headers: { "transfer-encoding": "chunked" } })
         .on("error", () => undefined)
-        .end("GET /host HTTP/1.1\r\nhost: files\r\nx-forwarded-for: 203.0.113.7\r\n\r\n");
+        .end("GET /file-server HTTP/1.1\r\nhost: files\r\nx-forwarded-for: 203.0.113.7\r\n\r\n");
       const [socket] = (await once(service, "connection")) as [Socket];
       let received = "";
       socket.on("data", (chunk) => (received += chunk)).once("data", () => socket.end());

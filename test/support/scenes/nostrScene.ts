@@ -21,12 +21,12 @@ const log = createLog({ operator: "test", level: "silent" }, process.stdout);
 /** Starts a relay with its key host, whose key lies in `folder`. */
 export async function startTestRelay(folder: string, given: Partial<NostrConfig> = {}, holdings?: Holdings) {
   const config = {
-    ...{ ...nostrSettings.parse({}), ...REALM, keyFile: join(folder, "host.key"), proxies: [LOOPBACK.host] },
+    ...{ ...nostrSettings.parse({}), ...REALM, keyFile: join(folder, "key-server.key"), proxies: [LOOPBACK.host] },
     ...{ endpoint: NOWHERE, sequencer: NOWHERE, ...given },
   };
   const app = createHttpApi(config.proxies, log);
-  const keyHost = addNostrRelay(app, config, log, holdings && { holdings });
-  return { keyHost, origin: await app.listen(LOOPBACK), close: () => app.close() };
+  const keyServer = addNostrRelay(app, config, log, holdings && { holdings });
+  return { keyServer, origin: await app.listen(LOOPBACK), close: () => app.close() };
 }
 
 /** Starts a site's web process in front of a relay. */

@@ -5,12 +5,12 @@ import { around, isClaimable, parseCell } from "../../../web/src/world/land/grid
 import { Land } from "../../../web/src/world/land/land";
 import { KIT } from "../../../web/src/world/models/kit";
 import { stack } from "../../support/world/models";
-import { PlainHost } from "../../support/world/plainHost";
+import { StaticFileServer } from "../../support/world/staticFileServer";
 
 describe("Land", () => {
-  let host: PlainHost;
+  let host: StaticFileServer;
   let land: Land;
-  beforeEach(async () => (host = await PlainHost.start()));
+  beforeEach(async () => (host = await StaticFileServer.start()));
   afterEach(() => {
     land?.close();
     host.stop();
@@ -58,7 +58,7 @@ describe("Land", () => {
 
   it("downloads no locked model, and shows it once it is opened", async () => {
     const locked = fileIdOf(Buffer.from("sealed"));
-    host.build(1, 0, [{ ...locked, lock: { item: "7", keyHost: "ab".repeat(32) } }]);
+    host.build(1, 0, [{ ...locked, lock: { item: "7", keyServer: "ab".repeat(32) } }]);
     land = new Land([host.origin], { x: 1, y: 0 });
     await until(() => land.contents.value.get("1,0")?.locked?.length === 1);
     land.given.set(`${locked.cid} ${locked.size}`, KIT.oak);

@@ -11,8 +11,8 @@ const CONNECT_MS = 60_000;
 /** Ann writes to Bob. Each message that the relay took reaches his open page and a new device, once. Its key stays. */
 export async function friends({ network, promises, signal }: Visit): Promise<Step> {
   const { origin, site } = network;
-  const keyHost = async () => (await relayInfo(origin)).keyHost;
-  promises.add("key", "of the relay", await keyHost(), keyHost);
+  const keyServer = async () => (await relayInfo(origin)).keyServer;
+  promises.add("key", "of the relay", await keyServer(), keyServer);
   const open = async (ownerKey?: string) => {
     const device = await orAborted(openChat(origin, ownerKey, site.nostr), AbortSignal.timeout(CONNECT_MS));
     signal.addEventListener("abort", device.close);

@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import type { FileHosts } from "../../../protocol/api/hostApi";
+import type { FileAvailability } from "../../../protocol/api/fileServerApi";
 import type { FileId } from "../../../protocol/files/cid";
 import { PRIVATE_MARK, isPrivate } from "../../../sdk/files/privateFile";
 import { ServerError, ask } from "../../../sdk/site/server";
@@ -84,7 +84,7 @@ function Listed(props: HolderProps & { readonly file: Storage["files"][number]; 
       <p class="muted">{sizeText(size)}</p>
       {isBeyond && <p class="problem">{t("Your pledge does not cover it. Hosts delete it within seven days.")}</p>}
       {props.isOpen || isAsked.value ? (
-        <Hosts holder={props.holder} file={{ cid, size }} />
+        <FileServers holder={props.holder} file={{ cid, size }} />
       ) : (
         <button onClick={() => (isAsked.value = true)}>{t("Show its hosts")}</button>
       )}
@@ -116,9 +116,9 @@ function Private({ holder, file }: FileProps) {
   );
 }
 
-function Hosts({ holder, file }: FileProps) {
+function FileServers({ holder, file }: FileProps) {
   const { cid } = file;
-  const query = useCachedQuery(`hosts ${cid}`, () => ask<FileHosts>(server, `/files/${cid}/hosts`));
+  const query = useCachedQuery(`hosts ${cid}`, () => ask<FileAvailability>(server, `/files/${cid}/servers`));
   if (query.failure === "BLOCKED") return <p class="problem">{t("This file is blocked here.")}</p>;
   if (query.value === undefined) return <Pending of={query} />;
   const { isHere, peers, magnet } = query.value;

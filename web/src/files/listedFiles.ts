@@ -1,6 +1,6 @@
 import { COS_STAKING } from "../../../protocol/abi/cosStaking";
 import { FILES } from "../../../protocol/abi/files";
-import { spaceFor, spaceOf } from "../../../protocol/api/hostApi";
+import { spaceFor, spaceOf } from "../../../protocol/api/fileServerApi";
 import type { Page } from "../../../protocol/api/indexerApi";
 import { fileIdOf } from "../../../protocol/files/blocks";
 import { MAX_FILE_BYTES, digestOf, type FileId } from "../../../protocol/files/cid";

@@ -6,7 +6,7 @@ import { keyOf, parseCell } from "./land/grid";
 import { World } from "./world";
 import { WorldView } from "./WorldView";
 
-/* The page of `world.html#hosts=https://one,https://other&at=x,y`. It visits and talks: passkeys need a domain. */
+/* The page of `world.html#servers=https://one,https://other&at=x,y`. It visits and talks: passkeys need a domain. */
 
 /** No stream tells a folder's page of changes. */
 const REFRESH_MS = 61_000;
@@ -19,13 +19,13 @@ function originsIn(text: string): readonly string[] {
     : [];
 }
 
-function HostForm() {
+function FileServerForm() {
   const [typed, isWrong] = [useSignal(""), useSignal(false)];
   const submit = (event: Event): void => {
     event.preventDefault();
     const origins = originsIn(typed.value);
     isWrong.value = origins.length === 0;
-    if (!isWrong.value) location.hash = `hosts=${origins.join()}`;
+    if (!isWrong.value) location.hash = `servers=${origins.join()}`;
   };
   return (
     <main>
@@ -67,8 +67,8 @@ function FolderPage({ world }: { readonly world: World }) {
 }
 
 const settings = new URLSearchParams(location.hash.slice(1));
-const origins = originsIn(settings.get("hosts") ?? "");
+const origins = originsIn(settings.get("servers") ?? "");
 const world = origins.length > 0 ? new World(origins, parseCell(settings.get("at"))) : undefined;
 if (world) setInterval(() => document.hidden || world.land.refresh(), REFRESH_MS);
 addEventListener("hashchange", () => location.reload());
-render(world ? <FolderPage world={world} /> : <HostForm />, document.body);
+render(world ? <FolderPage world={world} /> : <FileServerForm />, document.body);

@@ -3,7 +3,7 @@ import * as v from "valibot";
 import type { Pose } from "../../../protocol/world/nostr";
 import { PITCH_METRES, whole, type Scene } from "../../../protocol/world/scene";
 import { i18n, t } from "../ui/language";
-import { askHosts, cellAt, isPlaza, keyOf, type Cell } from "./land/grid";
+import { askFileServers, cellAt, isPlaza, keyOf, type Cell } from "./land/grid";
 import { Land, type Content } from "./land/land";
 import { ContentError } from "./models/contentError";
 import type { Talk } from "./talk/talk";
@@ -93,7 +93,7 @@ export class World {
   }
 
   async readGames(): Promise<void> {
-    const games = await askHosts(this.land.origins, "/games", GAMES_BYTES, gamesSchema);
+    const games = await askFileServers(this.land.origins, "/games", GAMES_BYTES, gamesSchema);
     if (games === undefined) return;
     this.hasGames = true;
     const names = games.map(({ id, manifest }) => [id, (manifest.translations[i18n.locale] ?? manifest).name] as const);

@@ -45,7 +45,7 @@ export const vouch = (visit: Visit, holder: Holder): Promise<void> =>
 
 /** Encrypts a model for the holders of an item, with this site's key host. */
 export async function lockWith(item: string, plain: Uint8Array): Promise<{ bytes: Uint8Array; lock: Lock }> {
-  const lock = { item, keyHost: (await relayInfo(server.origin).catch(throwExplained)).keyHost };
+  const lock = { item, keyServer: (await relayInfo(server.origin).catch(throwExplained)).keyServer };
   return { bytes: await lockFile(plain, lock), lock };
 }
 

@@ -1,4 +1,4 @@
-import type { NamedBy } from "../../../../protocol/api/hostApi";
+import type { NamedBy } from "../../../../protocol/api/fileServerApi";
 import { uploadFiles } from "../../../../sdk/files/uploadFiles";
 import type { ServerError } from "../../../../sdk/site/server";
 import { HolderError, dynamicCode } from "../../chain/holderError";

@@ -59,7 +59,7 @@ const gridSchema = v.array(
 );
 
 /** Reads a path from the first host whose answer fits the schema; undefined if there is none. */
-export async function askHosts<Value>(
+export async function askFileServers<Value>(
   origins: readonly string[],
   path: string,
   max: number,
@@ -81,6 +81,6 @@ export async function askHosts<Value>(
 /** Reads a square of the grid; undefined if no host answers. It is a host's word. */
 export async function readGrid(origins: readonly string[], { x, y }: Cell, radius: number): Promise<Grid | undefined> {
   const max = PARCEL_BYTES * (2 * radius + 1) ** 2;
-  const parcels = await askHosts(origins, `/grid?x=${x}&y=${y}&radius=${radius}`, max, gridSchema);
+  const parcels = await askFileServers(origins, `/grid?x=${x}&y=${y}&radius=${radius}`, max, gridSchema);
   return parcels && new Map(parcels.map((parcel) => [keyOf(parcel), parcel]));
 }

@@ -8,12 +8,12 @@ import { BLOCK_BYTES, digestOf } from "../../../protocol/files/cid";
 import { MAX_BYTES, jsonFile } from "../../../protocol/world/scene";
 import { fetchFile } from "../../../sdk/files/fetchFile";
 import { Allowance } from "../../../services/files/allowance";
-import { buildFiles } from "../../../services/files/filesServer";
+import { buildFiles } from "../../../services/files/filesApi";
 import { GRACE_MS } from "../../../services/files/keeping/space";
 import { full, type Bucket } from "../../../services/files/store/bucket";
 import { diskBucket } from "../../../services/files/store/diskBucket";
 import { FileStore } from "../../../services/files/store/fileStore";
-import { ALICE, BOB, CAROL, HostScene, codeOf, signal } from "../../support/hostScene";
+import { ALICE, BOB, CAROL, FileServerScene, codeOf, signal } from "../../support/fileServerScene";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
 const fileOf = (fill: string, size = 10_000): Buffer => Buffer.alloc(size, fill);
@@ -22,8 +22,8 @@ const LARGE = fileOf("abcdefg", 2 * BLOCK_BYTES + 1);
 const at = (x: number) => ({ parcel: [x, 0] }) as const;
 
 describe("A host", () => {
-  let town = new HostScene();
-  beforeEach(() => void (town = new HostScene()));
+  let town = new FileServerScene();
+  beforeEach(() => void (town = new FileServerScene()));
   afterEach(() => town.stop());
 
   it("takes what a parcel, a work or an account names, before the index knows of it", async () => {
@@ -230,7 +230,7 @@ describe("A host", () => {
       [undefined, false, true],
       [undefined, false, true],
     ]);
-    expect(await (await fetch(`${url}/host`)).json()).to.deep.include({ denylist: ["3,0"] });
+    expect(await (await fetch(`${url}/file-server`)).json()).to.deep.include({ denylist: ["3,0"] });
   });
 
   it("makes room on a disk that is full before its limit, and serves no file whose writing broke off", async () => {
@@ -317,7 +317,7 @@ describe("A host", () => {
     const second = await town.start({ peers: [liar, first.url] }, { bucket });
     await second.refresh();
     await second.host.exchange(signal);
-    expect(await (await fetch(`${second.url}/files/${fileIdOf(ONE).cid}/hosts`)).json()).to.deep.include({
+    expect(await (await fetch(`${second.url}/files/${fileIdOf(ONE).cid}/servers`)).json()).to.deep.include({
       isHere: true,
       peers: [liar, first.url],
     });

@@ -2,7 +2,7 @@ import type { RequestListener } from "node:http";
 import { parseEther } from "ethers";
 import fastify from "fastify";
 import type { GridParcel } from "../../protocol/api/grid";
-import type { NamedBy } from "../../protocol/api/hostApi";
+import type { NamedBy } from "../../protocol/api/fileServerApi";
 import { fileIdOf } from "../../protocol/files/blocks";
 import type { FileId } from "../../protocol/files/cid";
 import { jsonFile } from "../../protocol/world/scene";
@@ -10,8 +10,8 @@ import { registerErrorHandlers } from "../../runtime/http/httpError";
 import { systemClock } from "../../runtime/systemClock";
 import { uploadFiles } from "../../sdk/files/uploadFiles";
 import { filesSettings } from "../../services/files/filesConfig";
-import { buildFiles } from "../../services/files/filesServer";
-import { Host, type HostPorts, type HostSettings } from "../../services/files/host";
+import { buildFiles } from "../../services/files/filesApi";
+import { FileServer, type FileServerPorts, type FileServerSettings } from "../../services/files/fileServer";
 import type { Lists, WorkRow } from "../../services/files/keeping/sources";
 import { diskBucket } from "../../services/files/store/diskBucket";
 import { addFileRoutes } from "../../services/web/fileRoutes";
@@ -28,7 +28,7 @@ export const codeOf = (done: Promise<unknown>): Promise<string> =>
   done.then(() => "OK").catch(({ code }: { code: string }) => code);
 
 /** Hosts behind sites, over a chain and an index that are lists, and a clock that is a number. */
-export class HostScene {
+export class FileServerScene {
   parcels: GridParcel[] = [];
   works: WorkRow[] = [];
   listings: Lists["listings"][number][] = [];
@@ -58,9 +58,9 @@ export class HostScene {
     return url;
   }
 
-  async start(given: Partial<HostSettings> = {}, ports: Partial<HostPorts> = {}) {
+  async start(given: Partial<FileServerSettings> = {}, ports: Partial<FileServerPorts> = {}) {
     const settings = { ...filesSettings.parse({}), proxies: ["127.0.0.1"], ...given };
-    const host = await Host.open(settings, { ...this.ports(), ...ports });
+    const host = await FileServer.open(settings, { ...this.ports(), ...ports });
     const [app, web] = [buildFiles(host), fastify({ forceCloseConnections: true })];
     const files = await app.listen({ host: "127.0.0.1", port: 0 });
     registerErrorHandlers(web, LOG);
@@ -82,7 +82,7 @@ export class HostScene {
     for (const close of this.closers.splice(0)) await close();
   }
 
-  private ports(): HostPorts {
+  private ports(): FileServerPorts {
     const indexed = async <Value>(value: Value): Promise<Value> =>
       this.isIndexerDead ? Promise.reject(new Error("dead")) : structuredClone(value);
     return {

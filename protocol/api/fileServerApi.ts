@@ -21,8 +21,8 @@ export const spaceOf = (size: number): number => Math.max(size, 4_096);
 /** Returns the most bytes that hosts keep for a pledge in wei: 1 MiB for each COS. */
 export const spaceFor = (pledge: bigint): number => Number((pledge * BigInt(BLOCK_BYTES)) / 10n ** 18n);
 
-/** A host's answer to `GET /files/:cid/hosts`. */
-export interface FileHosts {
+/** A host's answer to `GET /files/:cid/servers`. */
+export interface FileAvailability {
   readonly isHere: boolean;
   /** Origins of the host's peers that say that they serve it. */
   readonly peers: readonly string[];
@@ -30,8 +30,8 @@ export interface FileHosts {
   readonly magnet?: string | undefined;
 }
 
-/** A host's answer to `GET /host`. Times are Unix milliseconds. */
-export interface HostStatus {
+/** A host's answer to `GET /file-server`. Times are Unix milliseconds. */
+export interface FileServerStatus {
   readonly peers: readonly string[];
   /** CIDs, parcels as `x,y`, and ids of works that its operator refuses. */
   readonly denylist: readonly string[];

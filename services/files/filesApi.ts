@@ -3,14 +3,14 @@ import { Readable } from "node:stream";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import * as z from "zod";
 import { GRID_RADIUS } from "../../protocol/api/grid";
-import { uploadMs, type FileHosts, type NamedBy } from "../../protocol/api/hostApi";
+import { uploadMs, type FileAvailability, type NamedBy } from "../../protocol/api/fileServerApi";
 import { CID, MAX_FILE_BYTES } from "../../protocol/files/cid";
 import { EDGE } from "../../protocol/world/scene";
 import { clientIp } from "../../runtime/http/clientIp";
-import { FILE_HEADERS, HOST_HEADERS } from "../../runtime/http/fileHeaders";
+import { FILE_HEADERS, FILE_SERVER_HEADERS } from "../../runtime/http/fileHeaders";
 import { createHttpApi } from "../../runtime/http/httpApi";
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
-import type { Host } from "./host";
+import type { FileServer } from "./fileServer";
 import { missing } from "./store/fileStore";
 import { announcement, magnetLink, torrentFile, type Torrent } from "./torrent/torrents";
 
@@ -61,12 +61,12 @@ const clientOf = ({ ip }: FastifyRequest): string => clientIp(ip);
 const originOf = ({ protocol, host }: FastifyRequest): string => `${protocol}://${host}`;
 
 /** Builds a host's server; `README.md` lists its routes. */
-export function buildFiles(host: Host): FastifyInstance {
-  const [app, { games, allowance }] = [createHttpApi(host.settings.proxies, host.ports.log), host];
+export function buildFiles(fileServer: FileServer): FastifyInstance {
+  const [app, { games, allowance }] = [createHttpApi(fileServer.settings.proxies, fileServer.ports.log), fileServer];
   [app.server.requestTimeout, app.server.timeout] = [uploadMs(MAX_FILE_BYTES), IDLE_TIMEOUT_MS];
   app.addHook("onRequest", async (request, reply) => {
     const { url, method } = request;
-    reply.headers(HOST_HEADERS);
+    reply.headers(FILE_SERVER_HEADERS);
     if (url !== "/health") allowance.require(clientOf(request), method === "PUT" ? EXPENSIVE_REQUEST_COST : 1);
     if (method === "OPTIONS") return reply.status(204).send();
   });
@@ -74,11 +74,11 @@ export function buildFiles(host: Host): FastifyInstance {
   app.addContentTypeParser("*", (_request, _body, done) => done(null));
 
   app.get("/health", async () => ({ alive: true }));
-  app.get("/host", async () => host.status());
+  app.get("/file-server", async () => fileServer.status());
   app.get("/games", () => games.listed());
   app.get("/games/:game", (request) => games.game(parseRequest(z.object({ game: gameId }), request.params).game));
   app.get("/grid", async (request) => {
-    const parcels = await host.grid(parseRequest(squareQuery, request.query));
+    const parcels = await fileServer.grid(parseRequest(squareQuery, request.query));
     allowance.charge(clientOf(request), parcels.length * PARCEL_BYTES);
     return parcels;
   });
@@ -87,12 +87,12 @@ export function buildFiles(host: Host): FastifyInstance {
     const size = Number(request.headers["content-length"]);
     if (!(size > 0 && size <= MAX_FILE_BYTES))
       throw new HttpError(size > 0 ? 413 : 400, "BAD_REQUEST", "give the header content-length, from 1 byte to 64 MiB");
-    const accept = await host.admit({ cid, size }, Object.keys(given).length === 0 ? undefined : (given as NamedBy));
+    const accept = await fileServer.admit({ cid, size }, Object.keys(given).length === 0 ? undefined : (given as NamedBy));
     await allowance.uploading(clientOf(request), size, async () => accept(await bodyOf(request.raw, size)));
     return { stored: cid };
   });
-  addDownloads(app, host);
-  addTorrents(app, host);
+  addDownloads(app, fileServer);
+  addTorrents(app, fileServer);
   return app;
 }
 
@@ -109,7 +109,7 @@ async function bodyOf(request: IncomingMessage, size: number): Promise<Buffer> {
   }
 }
 
-function addDownloads(app: FastifyInstance, { store, bans, allowance }: Host): void {
+function addDownloads(app: FastifyInstance, { store, bans, allowance }: FileServer): void {
   app.get<Named>("/files/:cid", async (request, reply) => {
     const { cid } = request.params;
     bans.require(cid);
@@ -134,7 +134,7 @@ function addDownloads(app: FastifyInstance, { store, bans, allowance }: Host): v
   });
 }
 
-function addTorrents(app: FastifyInstance, { torrents, peers, bans, allowance, settings }: Host): void {
+function addTorrents(app: FastifyInstance, { torrents, peers, bans, allowance, settings }: FileServer): void {
   const torrentOf = async (request: FastifyRequest, cid: string): Promise<Torrent | undefined> => {
     bans.require(cid);
     const [wasComputed, torrent] = [torrents.isComputed(cid), await torrents.of(cid)];
@@ -153,7 +153,7 @@ function addTorrents(app: FastifyInstance, { torrents, peers, bans, allowance, s
   app.get("/announce", (_request, reply) =>
     download(reply, "application/octet-stream").send(announcement(settings.seeding)),
   );
-  app.get("/files/:cid/hosts", async (request): Promise<FileHosts> => {
+  app.get("/files/:cid/servers", async (request): Promise<FileAvailability> => {
     const { cid } = parseRequest(named, request.params);
     allowance.require(clientOf(request), EXPENSIVE_REQUEST_COST);
     const [torrent, serving] = [await torrentOf(request, cid), await peers.serving(cid)];

@@ -18,7 +18,7 @@ const CACHE_SIZE = 10_000;
 const HELD_MS = 30_000;
 
 /** Gives the keys of locked files to the holders of their tickets. Its only state is its secret key. */
-export class KeyHost {
+export class KeyServer {
   private readonly responded = new LRUCache<string, true>({ max: CACHE_SIZE });
   private readonly holders = new LRUCache<string, Promise<boolean>>({ max: CACHE_SIZE, ttl: HELD_MS });
   private readonly warnings: RateLimit;
@@ -70,10 +70,10 @@ export class KeyHost {
 }
 
 /** Reads the key host's secret key, and makes it first if its file is missing. Throws CONFIG_INVALID. */
-export function loadHostKey(path: string): Uint8Array {
+export function loadKeyServerKey(path: string): Uint8Array {
   let text: string;
   try {
-    if (!existsSync(path)) makeHostKey(path);
+    if (!existsSync(path)) makeKeyServerKey(path);
     text = readFileSync(path, "utf8").trim();
   } catch (cause) {
     throw configError([`nostr.keyFile: ${path} cannot be read or made: check its folder's permissions`], cause);
@@ -83,7 +83,7 @@ export function loadHostKey(path: string): Uint8Array {
 }
 
 /** The file appears whole, and never replaces the one that another process has made meanwhile. */
-function makeHostKey(path: string): void {
+function makeKeyServerKey(path: string): void {
   const secret = Buffer.from(generateSecretKey()).toString("hex");
   const draft = `${path}.${crypto.randomUUID()}`;
   mkdirSync(dirname(path), { recursive: true });

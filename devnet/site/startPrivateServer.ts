@@ -1,13 +1,13 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import type { HostStatus } from "../../protocol/api/hostApi";
+import type { FileServerStatus } from "../../protocol/api/fileServerApi";
 import { builtProgram } from "../../tools/build/targets.cjs";
 import { endWithParent } from "../endWithParent";
 import { freePort } from "../nodes/nodes";
 import { until } from "./passTime";
 
 /** Runs `npm run site -- private`; resolves when it has asked the site for each file that the index names. */
-export async function startPrivateHost(site: string, directory: string, owner?: string) {
+export async function startPrivateServer(site: string, directory: string, owner?: string) {
   const port = await freePort();
   const options = ["--site", site, "--directory", directory, "--port", `${port}`, ...(owner ? ["--owner", owner] : [])];
   const child = spawn(process.execPath, [await builtProgram("site"), "private", ...options], {
@@ -16,7 +16,7 @@ export async function startPrivateHost(site: string, directory: string, owner?: 
   });
   endWithParent(child);
   const [url, exited] = [`http://127.0.0.1:${port}`, once(child, "exit")];
-  const status = async () => (await (await fetch(`${url}/host`)).json()) as HostStatus;
+  const status = async () => (await (await fetch(`${url}/file-server`)).json()) as FileServerStatus;
   await until("the private host", async () => (await status().catch(() => undefined))?.copiedAt !== undefined);
   return { url, status, stop: () => Promise.all([child.kill("SIGKILL"), exited]) };
 }

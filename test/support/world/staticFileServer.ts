@@ -7,7 +7,7 @@ import { type FileId } from "../../../protocol/files/cid";
 import { jsonFile, type Scene } from "../../../protocol/world/scene";
 
 /** A host that serves whatever it is given, as a stranger's may. */
-export class PlainHost {
+export class StaticFileServer {
   readonly blocks = new Map<string, Uint8Array>();
   readonly parcels = new Map<string, GridParcel>();
   readonly asked: string[] = [];
@@ -23,8 +23,8 @@ export class PlainHost {
     response.writeHead(body === undefined ? 404 : 200, { "access-control-allow-origin": "*" }).end(body);
   });
 
-  static async start(): Promise<PlainHost> {
-    const host = new PlainHost();
+  static async start(): Promise<StaticFileServer> {
+    const host = new StaticFileServer();
     await once(host.server.listen(0, "127.0.0.1"), "listening");
     return host;
   }

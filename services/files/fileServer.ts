@@ -1,5 +1,5 @@
 import type { GridParcel } from "../../protocol/api/grid";
-import type { HostStatus, NamedBy } from "../../protocol/api/hostApi";
+import type { FileServerStatus, NamedBy } from "../../protocol/api/fileServerApi";
 import type { FileId } from "../../protocol/files/cid";
 import { Notifier } from "../../runtime/async/notifier";
 import { repeat } from "../../runtime/async/loop";
@@ -32,9 +32,9 @@ const INDEXER_DOWN_MS = 10_000;
 /** Failures are warnings from this backoff on: a site's index starts later than its host. */
 const WARN_FROM_MS = 30_000;
 
-export type HostSettings = Omit<FilesConfig, "host" | "port" | "directory" | "s3">;
+export type FileServerSettings = Omit<FilesConfig, "host" | "port" | "directory" | "s3">;
 
-export interface HostPorts {
+export interface FileServerPorts {
   readonly bucket: Bucket;
   readonly indexer: IndexerPort;
   readonly chain: ChainPort;
@@ -45,7 +45,7 @@ export interface HostPorts {
 }
 
 /** A host of files, without its servers: it knows what the chain names, and keeps as much of that as fits. */
-export class Host {
+export class FileServer {
   readonly store: FileStore;
   readonly bans: Bans;
   readonly games: GameFiles;
@@ -58,13 +58,13 @@ export class Host {
   private readonly liveGrids: RateLimit;
   /** Ring when the catalog seems old, and when there may be new files to copy or to seed. */
   private readonly notifiers = { hint: new Notifier(), named: new Notifier(), stored: new Notifier() };
-  private progress: Pick<HostStatus, "readAt" | "copiedAt" | "missing"> = {};
+  private progress: Pick<FileServerStatus, "readAt" | "copiedAt" | "missing"> = {};
   private sweptAt = -Infinity;
   private indexerFailedAt = -Infinity;
 
   private constructor(
-    readonly settings: HostSettings,
-    readonly ports: HostPorts,
+    readonly settings: FileServerSettings,
+    readonly ports: FileServerPorts,
   ) {
     const { bucket, chain, clock, log, blockMs = 10_000 } = ports;
     const changed = (): void => {
@@ -87,14 +87,14 @@ export class Host {
   }
 
   /** Opens a host with the state in its bucket. A wrong key of the bucket stops the start, not the first upload. */
-  static async open(settings: HostSettings, ports: HostPorts): Promise<Host> {
-    const host = new Host(settings, ports);
-    await host.store.used();
-    await host.catalog.open();
-    return host;
+  static async open(settings: FileServerSettings, ports: FileServerPorts): Promise<FileServer> {
+    const fileServer = new FileServer(settings, ports);
+    await fileServer.store.used();
+    await fileServer.catalog.open();
+    return fileServer;
   }
 
-  status(): HostStatus {
+  status(): FileServerStatus {
     return { peers: this.settings.peers, denylist: this.settings.denylist, ...this.progress };
   }
 
