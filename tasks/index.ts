@@ -95,7 +95,7 @@ export const TASK_MODULES: readonly string[] = [
   "eas/publish",
   "eas/personal",
   "eas/show",
-  "files/keep",
+  "files/pin",
   "files/complaints",
   "layer2/deposit",
   "layer2/sale",

@@ -64,14 +64,14 @@ contract Files is IFiles, AccessManaged {
     }
 
     /// @inheritdoc IFiles
-    function keep(bytes32 digest, uint32 size) external {
+    function pin(bytes32 digest, uint32 size) external {
         // Check
         if (size > MAX_FILE_BYTES) revert FileTooLarge(size, MAX_FILE_BYTES);
         if (size != 0 && STAKING.stakedOf(msg.sender) == 0) revert NothingPledged(msg.sender);
 
         // Effect
         sizeOf[msg.sender][digest] = size;
-        emit FileKept(msg.sender, digest, size);
+        emit FilePinned(msg.sender, digest, size);
     }
 
     /// @inheritdoc IFiles

@@ -21,7 +21,7 @@ import {IRevenueSplitter} from "../staking/IRevenueSplitter.sol";
 interface IFiles {
     /// @notice Emitted when an account pins or unpins a file.
     /// @param size The file's size in bytes, or 0 if the file was unpinned.
-    event FileKept(address indexed account, bytes32 indexed digest, uint32 size);
+    event FilePinned(address indexed account, bytes32 indexed digest, uint32 size);
     /// @notice Emitted when a complaint is filed.
     event Complained(uint256 indexed complaintId, bytes32 indexed subject, address indexed plaintiff, string reason);
     /// @notice Emitted when an account responds to an open complaint.
@@ -53,7 +53,7 @@ interface IFiles {
     /// without a stake. The contract does not verify the size.
     /// @param digest The SHA-256 digest of the file's only block, or of its root block if it has several.
     /// @param size The file's size in bytes, at most `MAX_FILE_BYTES`.
-    function keep(bytes32 digest, uint32 size) external;
+    function pin(bytes32 digest, uint32 size) external;
 
     /// @notice Files a complaint and collects `COMPLAINT_FEE` in COS, which the caller must have approved. Anyone can
     /// call this. Filing a complaint does not block the subject. To appeal against a block, file a new complaint

@@ -19,7 +19,7 @@ export const FILES = new ContractAbi<FilesAbi>([
   "event ComplaintResponded(uint256 indexed complaintId, address indexed account, string response)",
   "event ComplaintExpired(uint256 indexed complaintId)",
   "event ComplaintRuled(uint256 indexed complaintId, bytes32 indexed subject, bool upheld, uint64 until)",
-  "event FileKept(address indexed account, bytes32 indexed digest, uint32 size)",
+  "event FilePinned(address indexed account, bytes32 indexed digest, uint32 size)",
   "function RESPONSE_SECONDS() view returns (uint256)",
   "function COMPLAINT_FEE() view returns (uint256)",
   "function COS() view returns (address)",
@@ -35,7 +35,7 @@ export const FILES = new ContractAbi<FilesAbi>([
   "function complaintCount() view returns (uint256)",
   "function complaintOf(uint256 complaintId) view returns (bytes32 subject, address plaintiff, uint64 openedAt)",
   "function isConsumingScheduledOp() view returns (bytes4)",
-  "function keep(bytes32 digest, uint32 size)",
+  "function pin(bytes32 digest, uint32 size)",
   "function expireComplaint(uint256 complaintId)",
   "function rule(uint256 complaintId, bool upheld, uint64 until)",
   "function setAuthority(address newAuthority)",
@@ -59,7 +59,7 @@ export interface FilesAbi {
     complaintCount: { args: readonly []; outputs: readonly [Integer] };
     complaintOf: { args: readonly [complaintId: Integer]; outputs: readonly [subject: Bytes, plaintiff: string, openedAt: Integer]; named: { subject: Bytes; plaintiff: string; openedAt: Integer } };
     isConsumingScheduledOp: { args: readonly []; outputs: readonly [Bytes] };
-    keep: { args: readonly [digest: Bytes, size: Integer]; outputs: readonly [] };
+    pin: { args: readonly [digest: Bytes, size: Integer]; outputs: readonly [] };
     expireComplaint: { args: readonly [complaintId: Integer]; outputs: readonly [] };
     rule: { args: readonly [complaintId: Integer, upheld: boolean, until: Integer]; outputs: readonly [] };
     setAuthority: { args: readonly [newAuthority: string]; outputs: readonly [] };
@@ -71,7 +71,7 @@ export interface FilesAbi {
     ComplaintResponded: { complaintId: Integer; account: string; response: string };
     ComplaintExpired: { complaintId: Integer };
     ComplaintRuled: { complaintId: Integer; subject: Bytes; upheld: boolean; until: Integer };
-    FileKept: { account: string; digest: Bytes; size: Integer };
+    FilePinned: { account: string; digest: Bytes; size: Integer };
   };
   errors: {
     AccessManagedInvalidAuthority: readonly [authority: string];

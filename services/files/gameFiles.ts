@@ -4,8 +4,8 @@ import { cidIn, type FileId } from "../../protocol/files/cid";
 import { MAX_BYTES, isPicture, manifestSchema, picturesOf, type Manifest } from "../../protocol/game/manifest";
 import { notFound } from "../../runtime/http/httpError";
 import type { FilesConfig } from "./filesConfig";
-import type { ChainPort } from "./keeping/sources";
-import { PRIORITY, wantOf, wrongBytes, type Want } from "./keeping/want";
+import type { ChainPort } from "./pinning/sources";
+import { PRIORITY, wantOf, wrongBytes, type Want } from "./pinning/want";
 import type { FileStore } from "./store/fileStore";
 
 /** Time for which a game's `uri` is believed. */

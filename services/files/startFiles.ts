@@ -9,7 +9,7 @@ import { systemClock as clock } from "../../runtime/systemClock";
 import type { FilesConfig } from "./filesConfig";
 import { buildFiles } from "./filesApi";
 import { FileServer } from "./fileServer";
-import { chainAt, indexerAt, type Endpoint } from "./keeping/sources";
+import { chainAt, indexerAt, type Endpoint } from "./pinning/sources";
 import type { Bucket } from "./store/bucket";
 import { diskBucket } from "./store/diskBucket";
 import { s3Bucket } from "./store/s3Bucket";

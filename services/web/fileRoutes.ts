@@ -12,8 +12,8 @@ import { FILE_HEADERS, FILE_SERVER_HEADERS } from "../../runtime/http/fileHeader
 import { HttpError, parseRequest } from "../../runtime/http/httpError";
 import { fetchBlock } from "../../sdk/files/fetchFile";
 import { squareQuery } from "../files/filesApi";
-import { Bans } from "../files/keeping/bans";
-import { gridAt } from "../files/keeping/sources";
+import { Bans } from "../files/pinning/bans";
+import { gridAt } from "../files/pinning/sources";
 import { acceptsGzip } from "./forward";
 import type { WebConfig } from "./webConfig";
 

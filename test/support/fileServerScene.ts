@@ -12,7 +12,7 @@ import { uploadFiles } from "../../sdk/files/uploadFiles";
 import { filesSettings } from "../../services/files/filesConfig";
 import { buildFiles } from "../../services/files/filesApi";
 import { FileServer, type FileServerPorts, type FileServerSettings } from "../../services/files/fileServer";
-import type { Lists, WorkRow } from "../../services/files/keeping/sources";
+import type { Lists, WorkRow } from "../../services/files/pinning/sources";
 import { diskBucket } from "../../services/files/store/diskBucket";
 import { addFileRoutes } from "../../services/web/fileRoutes";
 import { temporaryFolder } from "./temporaryFolder";

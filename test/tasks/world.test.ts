@@ -56,12 +56,12 @@ describe("The tasks of the world", () => {
 
   it("list a file against a pledge, and drop it", async () => {
     const [file, size] = [written(SCENE), () => fixture.deployment.files!.sizeOf(account, sha256(SCENE))];
-    expect(await errorMessageOf(ask("files:keep", { file }))).to.contain("Nothing pledged");
+    expect(await errorMessageOf(ask("files:pin", { file }))).to.contain("Nothing pledged");
     await ask("cos:pledge", { amount: "100", term: "open" });
-    expect(await errorMessageOf(ask("files:keep", { file: written("") }))).to.contain("has 0 bytes");
-    const { cid } = await ask<FileId>("files:keep", { file });
+    expect(await errorMessageOf(ask("files:pin", { file: written("") }))).to.contain("has 0 bytes");
+    const { cid } = await ask<FileId>("files:pin", { file });
     expect(await size()).to.equal(SCENE.length);
-    await ask("files:keep", { drop: cid });
+    await ask("files:pin", { unpin: cid });
     expect(await size()).to.equal(0n);
   });
 

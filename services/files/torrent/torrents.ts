@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { LRUCache } from "lru-cache";
 import type { FileId } from "../../../protocol/files/cid";
-import type { Bans } from "../keeping/bans";
+import type { Bans } from "../pinning/bans";
 import type { FileStore } from "../store/fileStore";
 
 /** A quarter of a leaf. */

@@ -67,7 +67,7 @@ type Closed = NonNullable<Entities["complaint"]["closed"]>;
 
 /** Handlers of `Files`. */
 export const FILES_HANDLERS: Handlers<FilesAbi> = {
-  FileKept({ changes, key, text, number }) {
+  FilePinned({ changes, key, text, number }) {
     const [account, digest, size] = [text("account"), text("digest"), number("size")];
     const list = (at: string, file: Entities["listed"] | undefined): void => {
       for (const scope of [ALL, account]) changes.set("listed", `${scope}:${at}`, file);

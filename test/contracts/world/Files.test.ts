@@ -14,7 +14,7 @@ async function complained() {
   const fixture = await deployWorld();
   const { files, staking, alice, bob } = fixture;
   await pledgeCOS(staking, alice, 0, MINIMUM);
-  await files.connect(alice).keep(DIGEST, 5);
+  await files.connect(alice).pin(DIGEST, 5);
   await files.connect(bob).complain(DIGEST, "It is mine.");
   return { ...fixture, openedAt: BigInt(await time.latest()) };
 }
@@ -24,14 +24,14 @@ const loaded = () => loadFixture(complained);
 describe("Files", () => {
   it("lists a file of at most 64 MiB for an account with a pledge, and drops one for any account", async () => {
     const { files, alice, bob } = await loaded();
-    await expect(files.connect(alice).keep(DIGEST, MAX)).to.emit(files, "FileKept").withArgs(alice, DIGEST, MAX);
-    await expect(files.connect(alice).keep(DIGEST, MAX + 1))
+    await expect(files.connect(alice).pin(DIGEST, MAX)).to.emit(files, "FilePinned").withArgs(alice, DIGEST, MAX);
+    await expect(files.connect(alice).pin(DIGEST, MAX + 1))
       .to.be.revertedWithCustomError(files, "FileTooLarge")
       .withArgs(MAX + 1, MAX);
-    await expect(files.connect(bob).keep(DIGEST, 1))
+    await expect(files.connect(bob).pin(DIGEST, 1))
       .to.be.revertedWithCustomError(files, "NothingPledged")
       .withArgs(bob);
-    await expect(files.connect(bob).keep(DIGEST, 0)).to.emit(files, "FileKept").withArgs(bob, DIGEST, 0);
+    await expect(files.connect(bob).pin(DIGEST, 0)).to.emit(files, "FilePinned").withArgs(bob, DIGEST, 0);
     expect([await files.sizeOf(alice, DIGEST), await files.sizeOf(bob, DIGEST)]).to.deep.equal([MAX, 0]);
   });
 
@@ -76,7 +76,7 @@ describe("Files", () => {
 
     it("blocks its subject and returns its fee if it is upheld, also after the file was dropped", async () => {
       const { files, cos, staking, alice, bob } = await loaded();
-      await files.connect(alice).keep(DIGEST, 0);
+      await files.connect(alice).pin(DIGEST, 0);
       await time.increase(7n * DAY);
       const sent = await files.rule(1, true, UNTIL);
       await expect(sent).to.emit(files, "ComplaintRuled").withArgs(1, DIGEST, true, UNTIL);

@@ -32,7 +32,7 @@ describe("world.html in a folder, on a stranger's host", () => {
     [browser, host] = await Promise.all([startBrowser(WEBGL), StaticFileServer.start()]);
     // A model of its own for each parcel, so that nothing is shared.
     for (const [at, { x, y }] of around({ x: 50, y: 50 }, 10).entries())
-      host.build(x, y, [host.keep(stack({ count: TRIANGLES, size: 0.05 + at / 1e5, image: png(64) }))]);
+      host.build(x, y, [host.pin(stack({ count: TRIANGLES, size: 0.05 + at / 1e5, image: png(64) }))]);
   });
   afterEach(async () => {
     await page.context().close();
@@ -121,7 +121,7 @@ describe("world.html in a folder, on a stranger's host", () => {
   });
 
   it("shows the map without WebGL, and says why a parcel is empty", async () => {
-    host.build(51, 50, [host.keep(stack({ count: 10_000, size: 16 }))], { isForSale: true });
+    host.build(51, 50, [host.pin(stack({ count: 10_000, size: 16 }))], { isForSale: true });
     await visit("50,50", "HTMLCanvasElement.prototype.getContext = () => null;");
     await button(page, "Place 51 50 For sale · 51, 50").click();
     await see(page, "This parcel is empty. The models have more than 8,000 m² of surface.");

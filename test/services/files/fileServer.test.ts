@@ -9,7 +9,7 @@ import { MAX_BYTES, jsonFile } from "../../../protocol/world/scene";
 import { fetchFile } from "../../../sdk/files/fetchFile";
 import { Allowance } from "../../../services/files/allowance";
 import { buildFiles } from "../../../services/files/filesApi";
-import { GRACE_MS } from "../../../services/files/keeping/space";
+import { GRACE_MS } from "../../../services/files/pinning/space";
 import { full, type Bucket } from "../../../services/files/store/bucket";
 import { diskBucket } from "../../../services/files/store/diskBucket";
 import { FileStore } from "../../../services/files/store/fileStore";

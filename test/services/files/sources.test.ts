@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { fileIdOf } from "../../../protocol/files/blocks";
-import { indexerAt } from "../../../services/files/keeping/sources";
+import { indexerAt } from "../../../services/files/pinning/sources";
 import { ALICE, BOB, CAROL, signal } from "../../support/fileServerScene";
 import { listen } from "../../support/endpoints/loopback";
 

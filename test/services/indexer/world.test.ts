@@ -153,7 +153,7 @@ describe("The index of the world", () => {
       [ada, ONE, 2 ** 21],
       [ada, TWO, 0],
     ] as const;
-    for (const [account, digest, size] of kept) await files.connect(account).keep(digest, size);
+    for (const [account, digest, size] of kept) await files.connect(account).pin(digest, size);
     const own = [fileAt(THREE, 4), fileAt(ONE, 2 ** 21)].map((file) => ({ account: lower(ada), ...file }));
     expect(await all("/files")).to.deep.equal([{ account: lower(bob), ...fileAt(ONE, 2) }, ...own]);
     expect(await all(`/files?account=${ada.address}`)).to.deep.equal(own);

@@ -33,7 +33,7 @@ export class StaticFileServer {
     return `http://127.0.0.1:${(this.server.address() as AddressInfo).port}`;
   }
 
-  keep(file: Uint8Array): FileId {
+  pin(file: Uint8Array): FileId {
     for (const { cid, bytes } of blocksOf(file)) this.blocks.set(cid, bytes);
     return fileIdOf(file);
   }
@@ -47,7 +47,7 @@ export class StaticFileServer {
   ): void {
     const placed = models.map((model) => ({ at: [0, 0, 0], turn: 0, ...model })) as Scene["models"];
     const name = `Place ${x} ${y}`;
-    const scene = this.keep(jsonFile({ name, models: placed, tables: [] }));
+    const scene = this.pin(jsonFile({ name, models: placed, tables: [] }));
     this.parcels.set(`${x},${y}`, { x, y, id: "1", scene, name, isBlocked: false, isForSale: false, ...more });
   }
 

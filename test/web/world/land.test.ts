@@ -25,11 +25,11 @@ describe("Land", () => {
     new Promise((resolve) => effect(() => void (holds() && resolve())));
 
   it("leaves each bad parcel empty with its reason, and its neighbours whole", async () => {
-    const oak = host.keep(KIT.oak);
+    const oak = host.pin(KIT.oak);
     host.build(0, 1, [{ ...oak, size: oak.size + 1 }]);
-    host.build(1, 0, [host.keep(stack({ size: 100 }))]);
+    host.build(1, 0, [host.pin(stack({ size: 100 }))]);
     host.build(-1, 0, [fileIdOf(KIT.pond)]);
-    host.build(0, -1, [oak], { scene: host.keep(Buffer.from("<script>")) });
+    host.build(0, -1, [oak], { scene: host.pin(Buffer.from("<script>")) });
     host.build(1, 1, [oak], { isBlocked: true });
     host.build(1, -1, [{ ...oak, size: 2 ** 22 }, oak]);
     host.build(2, 2, [oak]);
@@ -40,12 +40,12 @@ describe("Land", () => {
       ...{ "1,1": "BLOCKED", "1,-1": "BYTES", "2,2": true },
     });
     // A builder uploads after its transaction.
-    host.keep(KIT.pond);
+    host.pin(KIT.pond);
     await until(() => states()["-1,0"] === true);
   });
 
   it("loads the 5 × 5 nearest parcels, the nearest first and a shared model once, and frees the others", async () => {
-    const oak = host.keep(KIT.oak);
+    const oak = host.pin(KIT.oak);
     for (const { x, y } of around({ x: 20, y: 0 }, 8)) host.build(x, y, [oak]);
     land = new Land([host.origin], { x: 20, y: 0 });
     await until(() => land.contents.value.size === 25);

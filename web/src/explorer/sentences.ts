@@ -246,7 +246,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   ParcelBuilt: "{holder} built on the parcel at {x}, {y}",
   WorkPriced: "{maker} priced a work at {price_cos}",
   WorkBought: "{buyer} bought a work for {price_cos}",
-  FileKept: "{account} listed or dropped a file",
+  FilePinned: "{account} listed or dropped a file",
   Complained: "{plaintiff} opened complaint {complaintId}",
   ComplaintResponded: "{account} answered complaint {complaintId}",
   ComplaintRuled: "The arbiter ruled on complaint {complaintId}",

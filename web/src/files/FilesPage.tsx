@@ -11,7 +11,7 @@ import { CheckField, FileField } from "../ui/fields";
 import { t } from "../ui/language";
 import { Age, Empty, Pending, Section } from "../ui/parts";
 import { ActionForm } from "../ui/useAction";
-import { dropFile, keepFile, readStorage, sizeText, type Storage } from "./listedFiles";
+import { unpinFile, pinFile, readStorage, sizeText, type Storage } from "./listedFiles";
 import "./files.css";
 
 /** Newest files whose hosts are asked for at once. */
@@ -57,7 +57,7 @@ function Upload({ holder, storage }: HolderProps & { readonly storage: Storage }
   const action = async (): Promise<string> => {
     if (chosen.value === undefined) throw new HolderError("BAD_FILE", t("Choose a file of 1 byte to 64 MiB."));
     const file = isSecret.value ? await (await privateFiles()).encrypted(holder, chosen.value) : chosen.value;
-    await keepFile(holder, file, storage);
+    await pinFile(holder, file, storage);
     return t("Upload");
   };
   const [used, space] = [sizeText(storage.used), sizeText(storage.space)];
@@ -77,7 +77,7 @@ function Upload({ holder, storage }: HolderProps & { readonly storage: Storage }
 
 function Listed(props: HolderProps & { readonly file: Storage["files"][number]; readonly isOpen: boolean }) {
   const [{ cid, size, isBeyond }, isAsked] = [props.file, useSignal(false)];
-  const drop = () => dropFile(props.holder, cid).then(() => t("Drop the file"));
+  const unpin = () => unpinFile(props.holder, cid).then(() => t("Drop the file"));
   return (
     <li>
       <code>{cid}</code>
@@ -91,7 +91,7 @@ function Listed(props: HolderProps & { readonly file: Storage["files"][number]; 
       <p class="links">
         <a href={`/complaints?subject=${cid}`}>{t("Complain")}</a>
       </p>
-      <ActionForm label={t("Drop the file")} action={drop} />
+      <ActionForm label={t("Drop the file")} action={unpin} />
     </li>
   );
 }

@@ -43,22 +43,22 @@ export async function readStorage({ site, address }: Holder): Promise<Storage> {
 }
 
 /** Lists a file, unless the account has, and uploads it. Throws HolderError. */
-export async function keepFile(holder: Holder, file: File, { space, used }: Storage): Promise<void> {
+export async function pinFile(holder: Holder, file: File, { space, used }: Storage): Promise<void> {
   const [{ site, address }, { size }] = [holder, file];
   if (size === 0 || size > MAX_FILE_BYTES) throw new HolderError("BAD_FILE", t("Choose a file of 1 byte to 64 MiB."));
   const bytes = new Uint8Array(await file.arrayBuffer());
   const [{ cid }, contract] = [fileIdOf(bytes), site.contract("Files", FILES)];
   if (Number(await contract.read("sizeOf", [address, digestOf(cid)])) !== size) {
     if (used + spaceOf(size) > space) throw new HolderError("OVER_PLEDGE", rejectionOf("OVER_PLEDGE"));
-    await transact(holder, { label: t("List a file"), call: contract.call("keep", [digestOf(cid), size]) });
+    await transact(holder, { label: t("List a file"), call: contract.call("pin", [digestOf(cid), size]) });
   }
   await uploadFiles(site.server.origin, [bytes], { account: address }).catch((cause: ServerError): never => {
     throw new HolderError(dynamicCode(cause.code), rejectionOf(cause.code), { cause });
   });
 }
 
-export async function dropFile(holder: Holder, cid: string): Promise<void> {
-  const call = holder.site.contract("Files", FILES).call("keep", [digestOf(cid), 0]);
+export async function unpinFile(holder: Holder, cid: string): Promise<void> {
+  const call = holder.site.contract("Files", FILES).call("pin", [digestOf(cid), 0]);
   await transact(holder, { label: t("Drop the file"), call });
 }
 

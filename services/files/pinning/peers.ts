@@ -104,7 +104,7 @@ export class Peers {
       );
       if (bytes === undefined) continue;
       this.order = [peer, ...this.order.filter((other) => other !== peer)];
-      return (await this.space.keep(want, bytes).catch(rejected)) !== false;
+      return (await this.space.pin(want, bytes).catch(rejected)) !== false;
     }
     return false;
   }

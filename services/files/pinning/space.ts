@@ -65,7 +65,7 @@ export class Space {
   }
 
   /** Stores a file, and evicts worse ones for it. Throws WRONG_BYTES and FULL. */
-  async keep(want: Want, bytes: Uint8Array): Promise<void> {
+  async pin(want: Want, bytes: Uint8Array): Promise<void> {
     const blocks = blocksOf(bytes);
     if (blocks.at(-1)?.cid !== want.cid) throw wrongBytes("these bytes have another CID");
     const sizes = new Map(blocks.map((block) => [block.cid, spaceOf(block.bytes.length)]));
@@ -78,7 +78,7 @@ export class Space {
       await this.store.delete(victims);
     };
     const write = async (): Promise<void> => {
-      if (want.priority === PRIORITY.own) await this.pin(want.cid);
+      if (want.priority === PRIORITY.own) await this.markOwn(want.cid);
       // Anybody can upload a public file again, and a plan walks through all files.
       if (lacking() === 0 && ((await this.current()).priorities.get(want.cid) ?? Infinity) <= want.priority) return;
       await this.store.put(blocks.filter(({ cid }) => !this.store.sizes.has(cid))).finally(() => this.replan());
@@ -109,7 +109,7 @@ export class Space {
       await this.store.delete(victims);
       const aged = isKnown ? await this.age([...this.store.sizes.keys()].filter((cid) => !priorities.has(cid))) : 0;
       if (condemned.length + victims.length + aged > 0) this.replan();
-      for (const { cid, priority } of present) if (priority === PRIORITY.own) await this.pin(cid);
+      for (const { cid, priority } of present) if (priority === PRIORITY.own) await this.markOwn(cid);
     });
   }
 
@@ -125,7 +125,7 @@ export class Space {
     return ended.length;
   }
 
-  private async pin(cid: string): Promise<void> {
+  private async markOwn(cid: string): Promise<void> {
     if (!this.own.has(cid)) await this.store.bucket.put(`own/${cid}`, new Uint8Array());
     this.own.add(cid);
   }

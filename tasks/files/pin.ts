@@ -7,26 +7,26 @@ import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 import { openWorld, readBytes, sayUpload } from "../world/openWorld";
 
-interface KeepArgs extends CommonArgs {
+interface PinArgs extends CommonArgs {
   readonly file?: string;
-  readonly drop?: string;
+  readonly unpin?: string;
 }
 
-async function fileOf({ file, drop }: KeepArgs): Promise<FileId> {
-  if ((file === undefined) === (drop === undefined)) throw new TaskError("name --file to list, or --drop");
+async function fileOf({ file, unpin }: PinArgs): Promise<FileId> {
+  if ((file === undefined) === (unpin === undefined)) throw new TaskError("name --file to list, or --unpin");
   if (file !== undefined) return fileIdOf(await readBytes("file", file, MAX_FILE_BYTES));
-  if (drop === undefined || !CID.test(drop)) throw new TaskError(`--drop ${drop}: not a CID such as bafkrei…`);
-  return { cid: drop, size: 0 };
+  if (unpin === undefined || !CID.test(unpin)) throw new TaskError(`--unpin ${unpin}: not a CID such as bafkrei…`);
+  return { cid: unpin, size: 0 };
 }
 
-withCommonParams(task("files:keep", "Lists a file for hosts to keep, against the account's pledge, or drops one"))
+withCommonParams(task("files:pin", "Lists a file for hosts to keep, against the account's pledge, or drops one"))
   .addOptionalParam("file", "The file to list")
-  .addOptionalParam("drop", "CID of a file to drop")
-  .setAction(async (args: KeepArgs, hre): Promise<FileId> => {
+  .addOptionalParam("unpin", "CID of a file to drop")
+  .setAction(async (args: PinArgs, hre): Promise<FileId> => {
     const session = await openSession(hre, args);
     const { files } = await openWorld(session);
     const { cid, size } = await fileOf(args);
-    const data = files.interface.encodeFunctionData("keep", [digestOf(cid), size]);
+    const data = files.interface.encodeFunctionData("pin", [digestOf(cid), size]);
     const what = size === 0 ? `Drop ${cid}` : `List ${cid}, ${size} bytes`;
     await submit(session, what, { to: await files.getAddress(), data });
     if (args.file !== undefined) sayUpload(session, args.file, cid);
