@@ -38,7 +38,7 @@ export interface OperatorRegistration {
   /** Account that receives payments; the operator's own by default. */
   readonly payout?: string;
   /** URL of its attestation endpoint. */
-  readonly endpoint: string;
+  readonly publicUrl: string;
   /** Its core node; it pledges a new one by default. */
   readonly position?: bigint;
   readonly commission?: CommissionTerms;
@@ -52,7 +52,7 @@ export async function registerOperator(
   if (validatorRegistry === undefined || nodeStaking === undefined) {
     throw new DeploymentError("operators register on the home chain: this one has no validator registry");
   }
-  const { operator, attester, endpoint, commission = DEFAULT_COMMISSION } = registration;
+  const { operator, attester, publicUrl, commission = DEFAULT_COMMISSION } = registration;
   const account = await operator.getAddress();
   const position = registration.position ?? (await pledgeCoreNode(nodeStaking, operator));
   const terms = {
@@ -60,7 +60,7 @@ export async function registerOperator(
     signer: attester.address,
     payout: registration.payout ?? account,
     ...commission,
-    endpoint,
+    publicUrl,
     consent: await consentOf(validatorRegistry, account, attester),
   };
   const { register } = validatorRegistry.connect(operator);

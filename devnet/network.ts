@@ -241,7 +241,7 @@ async function deployBoth(
   if (registry === undefined) throw new Error("the home chain has no validator registry");
   await Promise.all([
     ...operators.map(({ index, attester, url }) =>
-      registerOperator(homeDeployment, { operator: home.account(index), attester, endpoint: url }),
+      registerOperator(homeDeployment, { operator: home.account(index), attester, publicUrl: url }),
     ),
     ...[home, away].map((node) => fundSenders(node.account(ACCOUNTS.deployer), operators)),
   ]);
@@ -331,7 +331,7 @@ export async function chainFile(
   return {
     name: local.name,
     deployment: recordOf(directory, local),
-    endpoints: endpointsOf === undefined ? [local.node.url] : await endpointsOf(process, local),
+    rpcUrls: endpointsOf === undefined ? [local.node.url] : await endpointsOf(process, local),
     ...(local.votes !== undefined && { votes: local.votes }),
     pollMs,
     maxGasPriceGwei: LOCAL.chains.maxGasPriceGwei,
@@ -355,10 +355,10 @@ async function configure(
   const isShared = postgres !== undefined && operator.index === ACCOUNTS.operators;
   const common = {
     operator: operator.name,
-    chains: isResponsive ? chains.map((chain) => ({ ...chain, endpoints: [NOWHERE] })) : chains,
+    chains: isResponsive ? chains.map((chain) => ({ ...chain, rpcUrls: [NOWHERE] })) : chains,
     ...(options.sitePort === undefined && { rollup: rollupFile(options) }),
     store: isShared ? { postgres } : { sqlite: "relayer.sqlite" },
-    api: { host: "127.0.0.1", port: Number(new URL(place.url).port), publicEndpoint: operator.url },
+    api: { host: "127.0.0.1", port: Number(new URL(place.url).port), publicUrl: operator.url },
   };
   if (isResponsive) return stringify(common);
   // With a site, as in the file that `relayer init` writes.

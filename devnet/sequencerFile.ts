@@ -21,7 +21,7 @@ export function sequencerFile({ chain, rollup, sponsored, privateKey, port, peer
     rollup: { ...rollup, sequencer: { directory: "log", ...LOCAL.sequencer, quotas: { sponsored } } },
     sender: { privateKey },
     store: { sqlite: "sequencer.sqlite" },
-    api: { host: "127.0.0.1", port, publicEndpoint: `http://127.0.0.1:${port}`, proxies: ["127.0.0.1"] },
+    api: { host: "127.0.0.1", port, publicUrl: `http://127.0.0.1:${port}`, proxies: ["127.0.0.1"] },
     peers: { static: peers },
   };
 }

@@ -142,8 +142,8 @@ function keysCommand(): Command {
 
 function initCommand(): Command {
   return withInitOptions(withConfig(new Command("init")), 7_400)
-    .requiredOption("--endpoint <url>", "public URL of this relayer")
-    .action(async (options: InitOptions & { readonly endpoint: string }) => {
+    .requiredOption("--public-url <url>", "public URL of this relayer")
+    .action(async (options: InitOptions & { readonly publicUrl: string }) => {
       const { initRelayer } = await import("./app/init/initRelayer");
       (await initRelayer(options, new AbortController().signal)).forEach(out);
     });

@@ -39,7 +39,7 @@ chains:
     # They must serve eth_getProof and eth_getLogs (relayer doctor checks that). For BSC, these two say they do, with a key of
     # your own; BNB Chain's public ones (bnbchain.org, defibit.io, ninicoin.io: one operator) reject eth_getLogs. Replace
     # placeholders in < > and names ending in .example, or the relayer does not start. Local chains accept plain URLs.
-    endpoints:
+    rpcUrls:
       - url: https://nd-123-456-789.p2pify.com/<key>
         operator: chainstack
         # own: false
@@ -76,7 +76,7 @@ chains:
     # payout: "0x…"
   - name: games
     deployment: deploy/deployments/custom.json
-    endpoints:
+    rpcUrls:
       - { url: https://rpc.games.example, operator: games-foundation }
       - { url: https://games.provider.example, operator: provider }
     maxGasPriceGwei: 0.5
@@ -162,11 +162,11 @@ sender:
 store:
   sqlite: data/relayer.sqlite
 
-# Address of the HTTP server for attestations, health and metrics; publicEndpoint is its public URL.
+# Address of the HTTP server for attestations, health and metrics; publicUrl is its public URL.
 api:
   host: 0.0.0.0
   port: 7400
-  publicEndpoint: https://relayer.example.org
+  publicUrl: https://relayer.example.org
   # In a process without roles: accepts states of channels for the watchtower of another process on the same database.
   # channels: false
   # IP addresses or ranges of reverse proxies in front of this process, such as Caddy.
@@ -174,7 +174,7 @@ api:
   # proxies: [10.0.0.2]
 
 # Attestation endpoints of other operators: a list, or those announced in the registry, or both.
-# An announced one with a private address is asked only if `static` or api.publicEndpoint names its host.
+# An announced one with a private address is asked only if `static` or api.publicUrl names its host.
 peers:
   # static: [https://relayer.other.example]
   fromRegistry: true

@@ -261,7 +261,7 @@ export interface SignedCertificate extends Certificate {
 
 /** Attestations served by another operator. */
 export interface AttestationPeer {
-  readonly endpoint: string;
+  readonly publicUrl: string;
   /**
    * Attestations of headers from `source` to `target` with `sourceBlock` above `after`, oldest first; waits up to
    * `waitMs` for one. Returns those of one signer, so that `sourceBlock` works as a cursor: `signer`, or the peer

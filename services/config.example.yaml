@@ -9,10 +9,10 @@
 chains:
   - name: bsc
     deployment: deploy/deployments/bscTestnet.json
-    endpoints: [https://rpc.one.example]
+    rpcUrls: [https://rpc.one.example]
     votes: { trustedBlock: "0xcccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccccc" }
     # Endpoint for the calls of pages, so that visitors cannot use up the plan that the sequencer needs; default: the first one.
-    # e.g. visitorEndpoint: https://rpc.two.example
+    # e.g. visitorRpcUrl: https://rpc.two.example
     # Name, symbol of the coin and a public endpoint, for wallets. BSC and its testnet need none of them.
     # e.g. title: opBNB
     # e.g. nativeSymbol: BNB

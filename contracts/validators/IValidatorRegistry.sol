@@ -60,7 +60,7 @@ enum Absence {
 /// @param maxCommissionBps The highest commission that the operator can ever set, in basis points.
 /// @param maxChangeBps The largest single change of the commission, in basis points.
 /// @param commissionBps The initial commission, in basis points. See `IDelegation.open` for the commission limits.
-/// @param endpoint The public URL that serves the operator's attestations, 1 to 256 bytes long.
+/// @param publicUrl The public URL that serves the operator's attestations, 1 to 256 bytes long.
 /// @param consent A 64-byte EIP-2098 signature by `signer` over `signerClaimDigest(operator, signer)`.
 struct Registration {
     uint256 position;
@@ -69,7 +69,7 @@ struct Registration {
     uint16 maxCommissionBps;
     uint16 maxChangeBps;
     uint16 commissionBps;
-    string endpoint;
+    string publicUrl;
     bytes consent;
 }
 
@@ -79,14 +79,14 @@ struct Registration {
 /// @param inactiveSince The Unix time at which it last became inactive, or 0 if it never did.
 /// @param signer Its current signing key, which is in the next published set if the operator is `Active`.
 /// @param payout The account that receives its payments.
-/// @param endpoint The public URL that serves its attestations.
+/// @param publicUrl The public URL that serves its attestations.
 struct Operator {
     OperatorStatus status;
     Absence absence;
     uint64 inactiveSince;
     address signer;
     address payout;
-    string endpoint;
+    string publicUrl;
 }
 
 /// @notice A registered signing key. A key belongs to one operator permanently, even after it is replaced.
@@ -134,7 +134,7 @@ enum Offence {
 /// Source: QOS paper (validators), COS paper (core nodes, admission).
 interface IValidatorRegistry is IAdmission {
     /// @notice Emitted when an operator registers with the core node `position` as collateral.
-    /// @dev It is followed by `SignerChanged`, `PayoutSet` and `EndpointSet`, and then by `StatusSet` for a genesis
+    /// @dev It is followed by `SignerChanged`, `PayoutSet` and `PublicUrlSet`, and then by `StatusSet` for a genesis
     /// operator or `AdmissionProposed` for any other.
     event OperatorRegistered(address indexed operator, uint256 position);
     /// @notice Emitted when an operator sets or replaces its signing key.
@@ -142,7 +142,7 @@ interface IValidatorRegistry is IAdmission {
     /// @notice Emitted when an operator sets the account that receives its payments.
     event PayoutSet(address indexed operator, address payout);
     /// @notice Emitted when an operator sets the public URL that serves its attestations.
-    event EndpointSet(address indexed operator, string endpoint);
+    event PublicUrlSet(address indexed operator, string publicUrl);
     /// @notice Emitted when a registered operator's status changes.
     /// @param absence The reason for its current or most recent inactivity. It is not reset when the operator returns.
     event StatusSet(address indexed operator, OperatorStatus status, Absence absence);
@@ -197,7 +197,7 @@ interface IValidatorRegistry is IAdmission {
     /// @notice The payout account is the zero address.
     error ZeroPayout();
     /// @notice The public URL is empty or longer than `max` bytes.
-    error EndpointLengthOutOfRange(uint256 length, uint256 min, uint256 max);
+    error PublicUrlLengthOutOfRange(uint256 length, uint256 min, uint256 max);
     /// @notice The guardian jailed a member less than a day ago, and must wait until `earliest`.
     error JailTooEarly(uint256 timestamp, uint256 earliest);
     /// @notice The operator has been inactive for 8 hours or more, and can no longer return.
@@ -225,7 +225,7 @@ interface IValidatorRegistry is IAdmission {
     /// genesis operator (one that was listed at deployment) becomes a member immediately. Any other operator becomes a
     /// candidate with an open admission proposal.
     /// @dev An account can register only once, and a second attempt reverts with `WrongOperatorStatus`. The details are
-    /// validated as in `setSigner`, `setPayout` and `setEndpoint`. Errors of `INodeStaking.bind` and `IDelegation.open`
+    /// validated as in `setSigner`, `setPayout` and `setPublicUrl`. Errors of `INodeStaking.bind` and `IDelegation.open`
     /// are passed on.
     function register(Registration calldata registration) external;
 
@@ -244,8 +244,8 @@ interface IValidatorRegistry is IAdmission {
 
     /// @notice Sets the public URL that serves the calling operator's attestations.
     /// @dev Reverts with `NotRegistered` if the caller is unregistered, closed or slashed, and with
-    /// `EndpointLengthOutOfRange` unless the URL is 1 to 256 bytes long.
-    function setEndpoint(string calldata endpoint) external;
+    /// `PublicUrlLengthOutOfRange` unless the URL is 1 to 256 bytes long.
+    function setPublicUrl(string calldata publicUrl) external;
 
     /// @notice Leaves the validator set. A member becomes inactive, and can then return with `unjail` or be closed with
     /// `close`. A candidate is closed immediately.

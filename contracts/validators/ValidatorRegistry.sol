@@ -58,7 +58,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     /// @notice The share of a validator's delegated COS that is slashed for missed signatures, in basis points.
     uint256 public constant MISSED_BPS = 1;
     /// @notice The maximum length of an operator's public URL, in bytes.
-    uint256 public constant MAX_ENDPOINT_BYTES = 256;
+    uint256 public constant MAX_PUBLIC_URL_BYTES = 256;
     bytes32 private constant CLAIM_TYPEHASH = keccak256("SignerClaim(address operator,address signer)");
 
     /// @inheritdoc IValidatorRegistry
@@ -132,7 +132,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         emit OperatorRegistered(msg.sender, registration.position);
         _setSigner(registration.signer, registration.consent);
         _setPayout(registration.payout);
-        _setEndpoint(registration.endpoint);
+        _setPublicUrl(registration.publicUrl);
         if (NODES.isGenesisOperator(msg.sender)) _enter(msg.sender);
         else _open(msg.sender);
 
@@ -159,9 +159,9 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     }
 
     /// @inheritdoc IValidatorRegistry
-    function setEndpoint(string calldata endpoint) external {
+    function setPublicUrl(string calldata publicUrl) external {
         _requirePresent(msg.sender);
-        _setEndpoint(endpoint);
+        _setPublicUrl(publicUrl);
     }
 
     /// @inheritdoc IValidatorRegistry
@@ -406,13 +406,13 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         emit PayoutSet(msg.sender, payout);
     }
 
-    function _setEndpoint(string calldata endpoint) private {
-        uint256 length = bytes(endpoint).length;
-        if (length == 0 || length > MAX_ENDPOINT_BYTES) {
-            revert EndpointLengthOutOfRange(length, 1, MAX_ENDPOINT_BYTES);
+    function _setPublicUrl(string calldata publicUrl) private {
+        uint256 length = bytes(publicUrl).length;
+        if (length == 0 || length > MAX_PUBLIC_URL_BYTES) {
+            revert PublicUrlLengthOutOfRange(length, 1, MAX_PUBLIC_URL_BYTES);
         }
-        _operators[msg.sender].endpoint = endpoint;
-        emit EndpointSet(msg.sender, endpoint);
+        _operators[msg.sender].publicUrl = publicUrl;
+        emit PublicUrlSet(msg.sender, publicUrl);
     }
 
     function _setStatus(address account, OperatorStatus status) private {

@@ -49,7 +49,7 @@ export async function startFront(port = PORT): Promise<Front> {
   const own = await buildWeb(
     {
       ...{ ...webSettings.parse({}), host: "", port: 0, appDirectory, network: () => network },
-      ...{ sequencer: NOWHERE, sponsor: NOWHERE, indexer: NOWHERE, files: NOWHERE, endpoint: NOWHERE, otherChains: {} },
+      ...{ sequencer: NOWHERE, sponsor: NOWHERE, indexer: NOWHERE, files: NOWHERE, rpcUrl: NOWHERE, otherChains: {} },
     },
     systemClock,
     createLog({ operator: "front", level: "silent" }, process.stdout),

@@ -9,7 +9,7 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "error AdmissionShareOutOfRange(uint256 bps, uint256 min, uint256 max)",
   "error AlreadySet(address account)",
   "error CloseTooEarly(uint256 timestamp, uint256 earliest)",
-  "error EndpointLengthOutOfRange(uint256 length, uint256 min, uint256 max)",
+  "error PublicUrlLengthOutOfRange(uint256 length, uint256 min, uint256 max)",
   "error FailedDeployment()",
   "error InvalidShortString()",
   "error JailTooEarly(uint256 timestamp, uint256 earliest)",
@@ -41,7 +41,7 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "event AdmissionVoted(address indexed candidate, address indexed voter)",
   "event AuthorityUpdated(address authority)",
   "event EIP712DomainChanged()",
-  "event EndpointSet(address indexed operator, string endpoint)",
+  "event PublicUrlSet(address indexed operator, string publicUrl)",
   "event EpochPublished(uint64 indexed epoch, uint64 validUntil, bytes32 setHash)",
   "event LivenessSet(address indexed liveness)",
   "event OperatorRegistered(address indexed operator, uint256 position)",
@@ -56,7 +56,7 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function DELEGATION() view returns (address)",
   "function GATEWAY() view returns (address)",
   "function JAIL_INTERVAL_SECONDS() view returns (uint64)",
-  "function MAX_ENDPOINT_BYTES() view returns (uint256)",
+  "function MAX_PUBLIC_URL_BYTES() view returns (uint256)",
   "function MAX_SEATS() view returns (uint256)",
   "function MIN_ELECTORATE() view returns (uint256)",
   "function MIN_INTERVAL() view returns (uint64)",
@@ -86,7 +86,7 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function liveness() view returns (address)",
   "function members() view returns (uint256)",
   "function nextToSeat() view returns (address operator)",
-  "function operatorOf(address account) view returns ((uint8 status, uint8 absence, uint64 inactiveSince, address signer, address payout, string endpoint))",
+  "function operatorOf(address account) view returns ((uint8 status, uint8 absence, uint64 inactiveSince, address signer, address payout, string publicUrl))",
   "function operators() view returns (address[])",
   "function pauseDue() view returns (bool)",
   "function pauseLanes()",
@@ -95,10 +95,10 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function propose()",
   "function publishEpoch() returns (uint64 epoch)",
   "function publishableFrom() view returns (uint256)",
-  "function register((uint256 position, address signer, address payout, uint16 maxCommissionBps, uint16 maxChangeBps, uint16 commissionBps, string endpoint, bytes consent) registration)",
+  "function register((uint256 position, address signer, address payout, uint16 maxCommissionBps, uint16 maxChangeBps, uint16 commissionBps, string publicUrl, bytes consent) registration)",
   "function revoke()",
   "function setAuthority(address newAuthority)",
-  "function setEndpoint(string endpoint)",
+  "function setPublicUrl(string publicUrl)",
   "function setLiveness(address account)",
   "function setPayout(address payout)",
   "function setSigner(address signer, bytes consent)",
@@ -117,7 +117,7 @@ export interface ValidatorRegistryAbi {
     DELEGATION: { args: readonly []; outputs: readonly [string] };
     GATEWAY: { args: readonly []; outputs: readonly [string] };
     JAIL_INTERVAL_SECONDS: { args: readonly []; outputs: readonly [Integer] };
-    MAX_ENDPOINT_BYTES: { args: readonly []; outputs: readonly [Integer] };
+    MAX_PUBLIC_URL_BYTES: { args: readonly []; outputs: readonly [Integer] };
     MAX_SEATS: { args: readonly []; outputs: readonly [Integer] };
     MIN_ELECTORATE: { args: readonly []; outputs: readonly [Integer] };
     MIN_INTERVAL: { args: readonly []; outputs: readonly [Integer] };
@@ -147,7 +147,7 @@ export interface ValidatorRegistryAbi {
     liveness: { args: readonly []; outputs: readonly [string] };
     members: { args: readonly []; outputs: readonly [Integer] };
     nextToSeat: { args: readonly []; outputs: readonly [operator: string] };
-    operatorOf: { args: readonly [account: string]; outputs: readonly [{ status: Integer; absence: Integer; inactiveSince: Integer; signer: string; payout: string; endpoint: string }] };
+    operatorOf: { args: readonly [account: string]; outputs: readonly [{ status: Integer; absence: Integer; inactiveSince: Integer; signer: string; payout: string; publicUrl: string }] };
     operators: { args: readonly []; outputs: readonly [readonly string[]] };
     pauseDue: { args: readonly []; outputs: readonly [boolean] };
     pauseLanes: { args: readonly []; outputs: readonly [] };
@@ -156,10 +156,10 @@ export interface ValidatorRegistryAbi {
     propose: { args: readonly []; outputs: readonly [] };
     publishEpoch: { args: readonly []; outputs: readonly [epoch: Integer] };
     publishableFrom: { args: readonly []; outputs: readonly [Integer] };
-    register: { args: readonly [registration: { position: Integer; signer: string; payout: string; maxCommissionBps: Integer; maxChangeBps: Integer; commissionBps: Integer; endpoint: string; consent: Bytes }]; outputs: readonly [] };
+    register: { args: readonly [registration: { position: Integer; signer: string; payout: string; maxCommissionBps: Integer; maxChangeBps: Integer; commissionBps: Integer; publicUrl: string; consent: Bytes }]; outputs: readonly [] };
     revoke: { args: readonly []; outputs: readonly [] };
     setAuthority: { args: readonly [newAuthority: string]; outputs: readonly [] };
-    setEndpoint: { args: readonly [endpoint: string]; outputs: readonly [] };
+    setPublicUrl: { args: readonly [publicUrl: string]; outputs: readonly [] };
     setLiveness: { args: readonly [account: string]; outputs: readonly [] };
     setPayout: { args: readonly [payout: string]; outputs: readonly [] };
     setSigner: { args: readonly [signer: string, consent: Bytes]; outputs: readonly [] };
@@ -177,7 +177,7 @@ export interface ValidatorRegistryAbi {
     AdmissionVoted: { candidate: string; voter: string };
     AuthorityUpdated: { authority: string };
     EIP712DomainChanged: Record<never, never>;
-    EndpointSet: { operator: string; endpoint: string };
+    PublicUrlSet: { operator: string; publicUrl: string };
     EpochPublished: { epoch: Integer; validUntil: Integer; setHash: Bytes };
     LivenessSet: { liveness: string };
     OperatorRegistered: { operator: string; position: Integer };
@@ -196,7 +196,7 @@ export interface ValidatorRegistryAbi {
     AdmissionShareOutOfRange: readonly [bps: Integer, min: Integer, max: Integer];
     AlreadySet: readonly [account: string];
     CloseTooEarly: readonly [timestamp: Integer, earliest: Integer];
-    EndpointLengthOutOfRange: readonly [length: Integer, min: Integer, max: Integer];
+    PublicUrlLengthOutOfRange: readonly [length: Integer, min: Integer, max: Integer];
     FailedDeployment: readonly [];
     InvalidShortString: readonly [];
     JailTooEarly: readonly [timestamp: Integer, earliest: Integer];

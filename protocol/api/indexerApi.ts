@@ -278,7 +278,7 @@ export type Supply = z.infer<typeof supplySchema>;
 const validator = z.object({
   operator: address,
   signer: address,
-  endpoint: z.string(),
+  publicUrl: z.string(),
   status: z.string(),
   deposit: amount,
   bond: amount,

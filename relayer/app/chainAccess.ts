@@ -102,16 +102,16 @@ export class ChainAccess {
   }
 
   /** Endpoints that active operators registered. */
-  async announcedEndpoints(signal: AbortSignal): Promise<readonly string[]> {
+  async announcedUrls(signal: AbortSignal): Promise<readonly string[]> {
     const { registry } = this.config;
     if (registry === undefined) return [];
     const operators = await this.view(VALIDATOR_REGISTRY, registry, "operators", [], signal);
     const found = await Promise.all(
       operators.map(async (operator) => {
         const response = await this.view(VALIDATOR_REGISTRY, registry, "operatorOf", [operator], signal);
-        const { status, endpoint } = operatorView(response);
-        return status === OPERATOR_STATUS.active && /^https?:\/\//.test(endpoint) && URL.canParse(endpoint)
-          ? [endpoint]
+        const { status, publicUrl } = operatorView(response);
+        return status === OPERATOR_STATUS.active && /^https?:\/\//.test(publicUrl) && URL.canParse(publicUrl)
+          ? [publicUrl]
           : [];
       }),
     );

@@ -52,7 +52,7 @@ export function resolveConfig(file: ConfigFile, directory: string, environment: 
     signer: keyOf(given.signer, environment.RELAYER_SIGNER_PASSWORD_FILE, directory),
     sender: keyOf(given.sender, environment.RELAYER_SENDER_PASSWORD_FILE, directory),
     store: storeOf(given.store, environment.DATABASE_URL, directory),
-    api: { ...given.api, publicEndpoint: given.api.publicEndpoint },
+    api: { ...given.api, publicUrl: given.api.publicUrl },
     peers: given.peers,
     logLevel: given.logLevel,
   });
@@ -60,8 +60,8 @@ export function resolveConfig(file: ConfigFile, directory: string, environment: 
 
 /** Completes a chain by its record and by the defaults of its id. */
 export function chainFrom(given: ConfigDocument["chains"][number]): ChainConfig {
-  const { minGasPriceGwei, maxGasPriceGwei, maxBlobGasPriceGwei, finalWithinSeconds, contracts, ...rest } = given;
-  const endpoints = given.endpoints.map(endpointOf);
+  const { minGasPriceGwei, maxGasPriceGwei, maxBlobGasPriceGwei, finalWithinSeconds, contracts, rpcUrls, ...rest } = given;
+  const endpoints = rpcUrls.map(endpointOf);
   return {
     ...rest,
     finalWithinSeconds: finalWithinSeconds ?? usualFinality(given.chainId),

@@ -48,7 +48,7 @@ export interface MonitorDeps {
   readonly readiness: Pick<Readiness, "succeeded" | "failed" | "report">;
   readonly store: Pick<Store, "check" | "transactions">;
   readonly clock: Clock;
-  readonly onPeers: (endpoints: readonly string[]) => void;
+  readonly onPeers: (peerUrls: readonly string[]) => void;
 }
 
 /** Watches the chains of a process, and tells whether its store, chains and roles work. */
@@ -70,7 +70,7 @@ export function startMonitor(
     ...{ config: seen, readiness },
     access: new Map(config.chains.map((chain) => [chain.chainId, new ChainAccess(chain, readers.get(chain.chainId))])),
     sender: [...senders.values()][0]?.address,
-    onPeers: (endpoints: readonly string[]) => peers.announce(endpoints),
+    onPeers: (peerUrls: readonly string[]) => peers.announce(peerUrls),
   };
   return { readiness: () => readiness.report(), run: (signal) => monitor(deps, signal) };
 }
@@ -161,7 +161,7 @@ async function pollEpoch(
 
 async function pollPeers({ config, access, onPeers }: MonitorDeps, signal: AbortSignal): Promise<void> {
   if (!config.peers.fromRegistry) return;
-  const found = await Promise.all([...access.values()].map((chain) => chain.announcedEndpoints(signal)));
+  const found = await Promise.all([...access.values()].map((chain) => chain.announcedUrls(signal)));
   onPeers(found.flat());
 }
 

@@ -30,8 +30,8 @@ export async function quorumReserve(
     signers.map(async (signer) => {
       if (signer === own) return [];
       const { operator } = await view("keyOf", signer);
-      const { endpoint } = operatorView(await view("operatorOf", operator));
-      return (await respondsOk(peerRequest(config), endpoint, "ready", signal)) ? [] : [operator];
+      const { publicUrl } = operatorView(await view("operatorOf", operator));
+      return (await respondsOk(peerRequest(config), publicUrl, "ready", signal)) ? [] : [operator];
     }),
   );
   const absent = found.flat();

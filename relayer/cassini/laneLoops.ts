@@ -74,16 +74,16 @@ export class LaneLoops {
     const { signal, deps, options } = this.run;
     const running = new Map<string, { readonly stop: AbortController; readonly done: Promise<void> }>();
     while (!signal.aborted) {
-      const announced = new Map(deps.peers().map((peer) => [peer.endpoint, peer]));
-      for (const [endpoint, { stop }] of running) {
-        if (announced.has(endpoint)) continue;
+      const announced = new Map(deps.peers().map((peer) => [peer.publicUrl, peer]));
+      for (const [publicUrl, { stop }] of running) {
+        if (announced.has(publicUrl)) continue;
         stop.abort();
-        running.delete(endpoint);
+        running.delete(publicUrl);
       }
-      for (const [endpoint, peer] of announced) {
-        if (running.has(endpoint)) continue;
+      for (const [publicUrl, peer] of announced) {
+        if (running.has(publicUrl)) continue;
         const stop = new AbortController();
-        running.set(endpoint, { stop, done: this.collectFrom(peer, AbortSignal.any([signal, stop.signal])) });
+        running.set(publicUrl, { stop, done: this.collectFrom(peer, AbortSignal.any([signal, stop.signal])) });
       }
       await deps.clock.sleep(options.rotationMs, signal).catch(() => undefined);
     }
@@ -97,7 +97,7 @@ export class LaneLoops {
       ...{ store, sets: run.sets, emit, clock, target: target.reader },
       onCollected: () => this.deliverable.notify(),
     });
-    return run.loop("collector", (signal) => collector.step(signal), { lane, peer: peer.endpoint }, until);
+    return run.loop("collector", (signal) => collector.step(signal), { lane, peer: peer.publicUrl }, until);
   }
 
   private deliver(sender: TransactionSender): Promise<void> {

@@ -15,15 +15,15 @@ export const OPERATOR_STATUS = {
 export interface OperatorView {
   readonly status: bigint;
   readonly signer: string;
-  readonly endpoint: string;
+  readonly publicUrl: string;
 }
 
 /** Reads an answer of `operatorOf`. A candidate may register an endpoint that is not UTF-8, for which ethers throws: it is dropped. */
 export function operatorView(view: Returned<ValidatorRegistryAbi, "operatorOf">): OperatorView {
   const { status, signer } = view;
   try {
-    return { status, signer, endpoint: view.endpoint };
+    return { status, signer, publicUrl: view.publicUrl };
   } catch {
-    return { status, signer, endpoint: "" };
+    return { status, signer, publicUrl: "" };
   }
 }

@@ -25,7 +25,7 @@ function depsOf(context: Context): CassiniDeps {
   const home = config.chains.find(({ registry }) => registry !== undefined);
   return {
     ...{ store, lanes: config.lanes, chains: chainsOf(context), clock },
-    peers: peers.madeBy((endpoint, request) => new HttpPeer(endpoint, request)),
+    peers: peers.madeBy((publicUrl, request) => new HttpPeer(publicUrl, request)),
     ...(config.roles.attestor && signer !== undefined && { signer }),
     ...(home?.registry !== undefined && {
       authority: {

@@ -118,7 +118,7 @@ export interface RelayerConfig {
   readonly api: {
     readonly host: string;
     readonly port: number;
-    readonly publicEndpoint: string | undefined;
+    readonly publicUrl: string | undefined;
     /** True if a process without roles accepts channel states for another process's watchtower. */
     readonly channels: boolean;
     /** Reverse proxies whose `X-Forwarded-For` is trusted. */

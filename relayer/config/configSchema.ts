@@ -59,7 +59,7 @@ const key = z.union([keystore, rawKey], "give either keystore (with passwordFile
 const chain = z.strictObject({
   name: chainName,
   deployment: z.string("give the record that the deployment wrote, such as deploy/deployments/bsc.json").min(1),
-  endpoints: z.array(endpoint).min(1, "give at least one RPC endpoint"),
+  rpcUrls: z.array(endpoint).min(1, "give at least one RPC endpoint"),
   quorum: z.int("give how many operators must agree").positive("give how many operators must agree").optional(),
   finality: z.enum(["finalized", "safe", "latest"], "give finalized, safe or latest").default("finalized"),
   votes: z
@@ -170,7 +170,7 @@ export const documentSchema = z.strictObject({
     .strictObject({
       host: z.string().min(1).default("127.0.0.1"),
       port: port.default(7_400),
-      publicEndpoint: httpUrl.optional(),
+      publicUrl: httpUrl.optional(),
       channels: z.boolean("give true or false").default(false),
       proxies: trustedProxies,
     })

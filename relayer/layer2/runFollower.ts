@@ -153,9 +153,9 @@ export class RollupRunner {
     const { node, certifier, epochs, collectors } = running;
     const { rollup, store, emit } = this.deps;
     const asked = this.deps.peers().map(async (peer) => {
-      const known = collectors.get(peer.endpoint);
+      const known = collectors.get(peer.publicUrl);
       const collector = known ?? new CertificateCollector(rollup, peer, { node, certifier, epochs, store, emit });
-      collectors.set(peer.endpoint, collector);
+      collectors.set(peer.publicUrl, collector);
       await collector.step(signal);
     });
     for (const { reason } of (await Promise.allSettled(asked)).filter((each) => each.status === "rejected")) {

@@ -95,7 +95,7 @@ export class StartingState {
       readonly open: (limited: AbortSignal) => Promise<AsyncIterable<Uint8Array>>;
     }[] = [
       ...((await snapshots?.paths()) ?? []).map((path) => ({ name: path, open: async () => createReadStream(path) })),
-      ...peers().map((peer) => ({ name: peer.endpoint, open: (limited: AbortSignal) => peer.snapshot(limited) })),
+      ...peers().map((peer) => ({ name: peer.publicUrl, open: (limited: AbortSignal) => peer.snapshot(limited) })),
     ];
     for (const { name, open } of sources) {
       try {

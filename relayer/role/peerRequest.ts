@@ -7,15 +7,15 @@ import type { ChainConfig, RelayerConfig } from "../config/config";
 export const PEER_TIMEOUT_MS = 5_000;
 
 /** URL of a route at an operator's endpoint, which may have a path of its own. */
-export const peerUrl = (endpoint: string, route: string): URL =>
-  new URL(route, endpoint.endsWith("/") ? endpoint : `${endpoint}/`);
+export const peerUrl = (baseUrl: string, route: string): URL =>
+  new URL(route, baseUrl.endsWith("/") ? baseUrl : `${baseUrl}/`);
 
 /** Sends a GET to a peer. */
 export type PeerRequest = typeof publicRequest;
 
 /** The settings that name hosts. */
 export interface PeerSettings extends Pick<RelayerConfig, "peers"> {
-  readonly api?: Pick<RelayerConfig["api"], "publicEndpoint">;
+  readonly api?: Pick<RelayerConfig["api"], "publicUrl">;
   readonly chains: readonly { readonly chainId: bigint | number; readonly endpoints: ChainConfig["endpoints"] }[];
 }
 
@@ -26,19 +26,19 @@ export interface PeerSettings extends Pick<RelayerConfig, "peers"> {
 export function peerRequest({ peers, api, chains }: PeerSettings, more: readonly string[] = []): PeerRequest {
   const isTrial = chains.every(({ chainId }) => isTestChain(BigInt(chainId)));
   const nodes = isTrial ? chains.flatMap(({ endpoints }) => endpoints.map(({ url }) => url)) : [];
-  const named = [peers.static, more, api?.publicEndpoint ?? [], nodes].flat().map((url) => new URL(url).hostname);
+  const named = [peers.static, more, api?.publicUrl ?? [], nodes].flat().map((url) => new URL(url).hostname);
   return (url, signal) => (named.includes(url.hostname) ? httpRequest : publicRequest)(url, signal);
 }
 
 /** Asks an operator's endpoint in the same way as the roles do; rejects with the reason unless it answers 200. */
 export function requireOk(
   request: PeerRequest,
-  endpoint: string,
+  baseUrl: string,
   route: "health" | "ready",
   signal: AbortSignal,
 ): Promise<void> {
   return within(PEER_TIMEOUT_MS, signal, async (limited) => {
-    const { status, body } = await request(peerUrl(endpoint, route), limited);
+    const { status, body } = await request(peerUrl(baseUrl, route), limited);
     body.destroy();
     if (status !== 200) throw new Error(`HTTP status ${status}`);
   });

@@ -16,7 +16,7 @@ export type AddIssue = (path: readonly (string | number)[], message: string) => 
 
 interface GivenChain {
   readonly chainId: bigint;
-  readonly endpoints: readonly GivenEndpoint[];
+  readonly rpcUrls: readonly GivenEndpoint[];
   readonly quorum?: number | undefined;
   readonly votes?: unknown;
 }
@@ -36,11 +36,11 @@ const PLACEHOLDER = /<|^https?:\/\/([^/:]+\.)?(example|example\.(com|net|org))([
 
 /** Reports endpoints that are placeholders, can never agree, or would have to be trusted alone. */
 export function validateEndpoints(chain: GivenChain, addIssue: AddIssue): void {
-  const endpoints = chain.endpoints.map(endpointOf);
+  const endpoints = chain.rpcUrls.map(endpointOf);
   if (endpoints.length === 0) return;
   const [operators, quorum] = [countOperators(endpoints), chain.quorum ?? majorityOf(endpoints)];
   if (new Set(endpoints.map(({ url }) => url)).size !== endpoints.length) {
-    addIssue(["endpoints"], "an endpoint is listed twice: remove one");
+    addIssue(["rpcUrls"], "an endpoint is listed twice: remove one");
   }
   if (quorum > operators) {
     addIssue(["quorum"], `${quorum} of ${operators} operators can never agree: lower it or add endpoints of others`);
@@ -48,7 +48,7 @@ export function validateEndpoints(chain: GivenChain, addIssue: AddIssue): void {
   if (isLocalChain(chain.chainId)) return;
   endpoints.forEach(({ url }, index) => {
     if (!PLACEHOLDER.test(url)) return;
-    addIssue(["endpoints", index], "this is a placeholder: name an endpoint that serves eth_getProof and eth_getLogs");
+    addIssue(["rpcUrls", index], "this is a placeholder: name an endpoint that serves eth_getProof and eth_getLogs");
   });
   if (chain.votes === undefined) requireIndependentEndpoints(chain, quorum, addIssue);
 }
@@ -57,12 +57,12 @@ export function validateEndpoints(chain: GivenChain, addIssue: AddIssue): void {
  * Reports a set of endpoints in which one operator could forge what this relayer signs. On a live chain without
  * verified votes, their agreement is the only evidence.
  */
-function requireIndependentEndpoints({ chainId, endpoints }: GivenChain, quorum: number, addIssue: AddIssue): void {
+function requireIndependentEndpoints({ chainId, rpcUrls }: GivenChain, quorum: number, addIssue: AddIssue): void {
   const byHost = new Map<string, string>();
-  endpoints.forEach((given, index) => {
+  rpcUrls.forEach((given, index) => {
     if (typeof given === "string") {
       addIssue(
-        ["endpoints", index],
+        ["rpcUrls", index],
         "name its operator: { url: <URL>, operator: <name> }, with own: true for your own node",
       );
       return;
@@ -70,16 +70,16 @@ function requireIndependentEndpoints({ chainId, endpoints }: GivenChain, quorum:
     const { host } = new URL(given.url);
     const known = byHost.get(host) ?? given.operator;
     if (known !== given.operator)
-      addIssue(["endpoints", index], `${host} is listed under ${known} too: one host has one operator`);
+      addIssue(["rpcUrls", index], `${host} is listed under ${known} too: one host has one operator`);
     byHost.set(host, known);
   });
-  const named = endpoints.filter((given) => typeof given !== "string");
-  if (named.length < endpoints.length || quorum >= 2 || named.every(({ own }) => own)) return;
+  const named = rpcUrls.filter((given) => typeof given !== "string");
+  if (named.length < rpcUrls.length || quorum >= 2 || named.every(({ own }) => own)) return;
   if (countOperators(named) > 1) {
     addIssue(["quorum"], "one operator alone could forge what is signed: require 2 to agree, or use only your own nodes");
     return;
   }
   const remedy = "add an endpoint of another operator, or your own node with own: true";
   const orVotes = isBsc(chainId) ? "; or give votes.trustedBlock, with which no endpoint is trusted" : "";
-  addIssue(["endpoints"], `${named[0]?.operator} alone could forge what is signed: ${remedy}${orVotes}`);
+  addIssue(["rpcUrls"], `${named[0]?.operator} alone could forge what is signed: ${remedy}${orVotes}`);
 }

@@ -47,15 +47,15 @@ export class Layer2 {
    * Connects to a rollup and its sequencer.
    *
    * @param rollup The address of the `Rollup` contract. Take it from the deployment file, never from the sequencer.
-   * @param endpoint The URL of the sequencer, such as `https://layer2.example`.
+   * @param baseUrl The URL of the sequencer, such as `https://layer2.example`.
    * @param provider An ethers provider for layer 1.
    * @param fetcher The function that sends HTTP requests, usually the global `fetch`.
    * @throws `ROLLUP_MISMATCH` if the sequencer serves a different rollup or chain.
    */
-  static async connect(rollup: string, endpoint: string, provider: Provider, fetcher: Fetch): Promise<Layer2> {
+  static async connect(rollup: string, baseUrl: string, provider: Provider, fetcher: Fetch): Promise<Layer2> {
     const vault = await new ContractClient(rollup, ROLLUP, provider).read("vault", []);
     const { chainId } = await provider.getNetwork();
-    const sequencer = new SequencerApi(endpoint, fetcher, provider);
+    const sequencer = new SequencerApi(baseUrl, fetcher, provider);
     const served = await sequencer.info();
     if (served.rollup !== rollup.toLowerCase() || served.chainId !== chainId) {
       throw new SdkError("ROLLUP_MISMATCH", { context: { rollup, chainId, served } });

@@ -255,11 +255,11 @@ export class SequencerApi {
   /**
    * Creates a client. `Layer2.connect` does this for you, and also checks which rollup the sequencer serves.
    *
-   * @param endpoint The URL of the sequencer, such as `https://layer2.example`.
+   * @param baseUrl The URL of the sequencer, such as `https://layer2.example`.
    * @param fetcher The function that sends HTTP requests, usually the global `fetch`.
    */
   constructor(
-    private readonly endpoint: string,
+    private readonly baseUrl: string,
     private readonly fetcher: Fetch,
     /**
      * Resolves names that are passed in place of addresses, both here and in any `LedgerAccount` that uses this client.
@@ -491,9 +491,9 @@ export class SequencerApi {
 
   private async send(method: "GET" | "POST", path: string, body?: string): Promise<FetchResponse> {
     try {
-      return await request(this.fetcher, `${this.endpoint}${path}`, method, body);
+      return await request(this.fetcher, `${this.baseUrl}${path}`, method, body);
     } catch (cause) {
-      throw new SdkError("SEQUENCER_UNAVAILABLE", { context: { endpoint: this.endpoint, path }, cause });
+      throw new SdkError("SEQUENCER_UNAVAILABLE", { context: { baseUrl: this.baseUrl, path }, cause });
     }
   }
 }

@@ -16,12 +16,12 @@ export interface Holdings {
   uriOf(item: bigint): Promise<string>;
 }
 
-export function holdingsAt(config: Pick<NostrConfig, "assets" | "endpoint" | "sequencer">): Holdings {
+export function holdingsAt(config: Pick<NostrConfig, "assets" | "rpcUrl" | "sequencer">): Holdings {
   const sequencer = new SequencerApi(config.sequencer, read);
   const view: Views<GameAssetsAbi> = async (name, ...args) => {
     const call = { to: config.assets, data: GAME_ASSETS.encodeFunctionData(name, args) };
     const body = JSON.stringify({ jsonrpc: "2.0", id: 1, method: "eth_call", params: [call, "latest"] });
-    const { result } = JSON.parse(await (await read(config.endpoint, { body })).text()) as { result: string };
+    const { result } = JSON.parse(await (await read(config.rpcUrl, { body })).text()) as { result: string };
     return GAME_ASSETS.decodeReturned(name, result);
   };
   const onLayer2 = async (owner: string, item: bigint): Promise<boolean> => {

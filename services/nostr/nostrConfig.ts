@@ -25,7 +25,7 @@ export interface NostrConfig extends Readonly<z.output<typeof nostrSettings>> {
   /** Address of `GameAssets`. */
   readonly assets: string;
   /** URL of an RPC endpoint of layer 1, such as a site's `/rpc`. */
-  readonly endpoint: string;
+  readonly rpcUrl: string;
   /** URL below which `/rollup` is served: a sequencer's or a site's. */
   readonly sequencer: string;
 }

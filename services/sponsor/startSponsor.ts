@@ -122,7 +122,7 @@ async function openFollower(context: Context, reader: Reader, sender: LeasedSend
     ...{ rollup, startBlock, pollMs, clock, crypto, reader, store, storage, blobProver },
     gateway: chainOf(config, chainId).gateway,
     emit: rollupObserver({ ...context, chainId }),
-    peers: peers.madeBy((endpoint, request) => new NodePeer(endpoint, request)),
+    peers: peers.madeBy((publicUrl, request) => new NodePeer(publicUrl, request)),
     challenger: { sender, payout: sender.address, freezes: false },
   });
 }

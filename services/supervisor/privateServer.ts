@@ -34,7 +34,7 @@ export async function startPrivateServer(options: object, log: Log): Promise<Sta
   const rpc = new RpcClient(`${site}/rpc`, READ_MS);
   const nostr = {
     ...{ ...nostrSettings.parse({ joins: [site] }), keyFile: join(config.directory, "key-server.key"), chainId },
-    ...{ proxies: config.proxies, assets: holders.contracts.GameAssets, endpoint: `${site}/rpc`, sequencer: site },
+    ...{ proxies: config.proxies, assets: holders.contracts.GameAssets, rpcUrl: `${site}/rpc`, sequencer: site },
   };
   const addresses: Readonly<Record<string, string>> = holders.contracts;
   return startFiles(

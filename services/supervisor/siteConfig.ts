@@ -50,7 +50,7 @@ const tournament = z
 
 export const siteChainSchema = chains.element.extend({
   ...{ title: label.optional(), nativeSymbol: label.optional(), walletRpc: httpUrl.optional() },
-  visitorEndpoint: httpUrl.optional(),
+  visitorRpcUrl: httpUrl.optional(),
   lockboxes: z.array(address).default([]),
 });
 
@@ -164,12 +164,12 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     ...{ ...file.files, ...place(5, file.files), s3 },
     ...{ proxies: [LOOPBACK], directory: join(directory, "files") },
   };
-  const [endpoint, ...others] = chains.map(({ chainId, endpoints }, at) => {
-    return [`${chainId}`, file.chains[at]?.visitorEndpoint ?? (endpoints[0]?.url as string)] as const;
+  const [rpcUrl, ...others] = chains.map(({ chainId, endpoints }, at) => {
+    return [`${chainId}`, file.chains[at]?.visitorRpcUrl ?? (endpoints[0]?.url as string)] as const;
   });
   const nostr = {
     ...{ ...file.nostr, ...place(6, file.nostr), proxies: [LOOPBACK], sequencer: sequencerUrl },
-    ...{ chainId: Number(chains[0].chainId), endpoint: endpoint?.[1] as string },
+    ...{ chainId: Number(chains[0].chainId), rpcUrl: rpcUrl?.[1] as string },
     assets: chains[0].record.contracts.GameAssets?.address as string,
     keyFile: resolve(folder, file.nostr.keyFile ?? join(directory, "nostr/key-server.key")),
     rollup: (sponsor.relayer.rollup as RollupConfig).address,
@@ -183,7 +183,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
     ...{ nostr: urlOf(nostr), identity: urlOf(identity) },
     ...(file.keeper && { keeper: urlOf(place(7, file.keeper)) }),
     fallback: { peers: files.peers, denylist: files.denylist },
-    ...{ ...file.web, endpoint: endpoint?.[1] as string, otherChains: Object.fromEntries(others) },
+    ...{ ...file.web, rpcUrl: rpcUrl?.[1] as string, otherChains: Object.fromEntries(others) },
     ...{ sequencer: sequencerUrl, indexer: urlOf(indexer), sponsor: urlOf(sponsor.relayer.api), files: urlOf(files) },
     appDirectory: file.web.appDirectory === undefined ? WEB_APP_DIRECTORY : resolve(folder, file.web.appDirectory),
     airdrops: file.web.airdrops && resolve(folder, file.web.airdrops),

@@ -55,10 +55,10 @@ const outcomes = z.array(outcome.extend({ id: z.unknown() }));
 export function addChainProxy(
   app: FastifyInstance,
   path: string,
-  endpoint: string,
+  rpcUrl: string,
   { limits, clock, log }: { readonly limits: CallLimits; readonly clock: Clock; readonly log: Log },
 ): void {
-  const redactor = new EndpointRedactor(endpoint);
+  const redactor = new EndpointRedactor(rpcUrl);
   const cache = new ResponseCache(clock);
   const fail = (reason: string): never => {
     log.warn({ path, reason }, "the endpoint of a chain does not answer");
@@ -70,7 +70,7 @@ export function addChainProxy(
   const ask = async (calls: readonly Call[]): Promise<readonly Outcome[]> => {
     const numbered = calls.map((each, id) => ({ ...each, id }));
     const body = JSON.stringify(calls.length === 1 ? numbered[0] : numbered);
-    const response = await httpRequest(new URL(endpoint), AbortSignal.timeout(TIMEOUT_MS), body).catch(lost);
+    const response = await httpRequest(new URL(rpcUrl), AbortSignal.timeout(TIMEOUT_MS), body).catch(lost);
     const text = await readResponseText(response, MAX_RESPONSE_BYTES).catch(lost);
     if (response.status !== 200) return fail(`HTTP status ${response.status}: ${redactor.first(text)}`);
     return outcomesIn(redactor.whole(text), calls.length) ?? fail(`the answer is not JSON-RPC: ${redactor.first(text)}`);

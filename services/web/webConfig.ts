@@ -40,7 +40,7 @@ export interface WebConfig extends Readonly<z.output<typeof webSettings>>, Liste
   /** Absent: no votes of secret polls are sent. */
   readonly keeper?: string;
   /** URL of an RPC endpoint of layer 1. */
-  readonly endpoint: string;
+  readonly rpcUrl: string;
   /** URLs of the other chains' endpoints, by chain id. */
   readonly otherChains: Readonly<Record<string, string>>;
 }

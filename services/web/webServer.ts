@@ -63,7 +63,7 @@ function requireWebApp(folder: string): void {
 
 /** Serves the pages and proxies their requests from one address, in a process without keys. Does not listen yet. */
 export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promise<FastifyInstance> {
-  const { appDirectory, sequencer, endpoint, sponsor, indexer, network, proxies } = config;
+  const { appDirectory, sequencer, rpcUrl, sponsor, indexer, network, proxies } = config;
   requireWebApp(appDirectory);
   const app = fastify({
     bodyLimit: MAX_BODY_BYTES,
@@ -116,7 +116,7 @@ export async function buildWeb(config: WebConfig, clock: Clock, log: Log): Promi
   addLobby(app, config, clock);
   await addGameRoutes(app, config);
   const chains = { limits: new CallLimits(config, clock), clock, log };
-  addChainProxy(app, "/rpc", endpoint, chains);
+  addChainProxy(app, "/rpc", rpcUrl, chains);
   for (const [chainId, url] of Object.entries(config.otherChains)) addChainProxy(app, `/rpc/${chainId}`, url, chains);
   addAirdropRoute(app, config.airdrops);
   const upstreams = { "/rollup": sequencer, "/sponsor": sponsor, "/api": indexer, "/openapi.json": indexer };

@@ -79,14 +79,14 @@ export async function openRollup(session: Session): Promise<RollupContracts> {
 /** Refuses a sequencer of another rollup. */
 export async function openLayer2(session: Session, args: SequencerArgs): Promise<Layer2> {
   const contracts = await openRollup(session);
-  const endpoint = sequencerUrl(args);
-  if (endpoint === undefined) throw new TaskError("name the sequencer's URL: --sequencer, or SEQUENCER_URL");
-  const sequencer = new SequencerApi(endpoint, fetch);
+  const baseUrl = sequencerUrl(args);
+  if (baseUrl === undefined) throw new TaskError("name the sequencer's URL: --sequencer, or SEQUENCER_URL");
+  const sequencer = new SequencerApi(baseUrl, fetch);
   const { chainId, rollup } = await onLayer2(() => sequencer.info());
   const own = (await contracts.rollup.getAddress()).toLowerCase();
   if (chainId !== session.chainId || rollup !== own) {
     throw new TaskError(
-      `${endpoint} is of the rollup ${rollup} on chain ${chainId}, not of ${own} on ${session.chainId}`,
+      `${baseUrl} is of the rollup ${rollup} on chain ${chainId}, not of ${own} on ${session.chainId}`,
     );
   }
   return { contracts, sequencer };

@@ -5,7 +5,7 @@ import { TaskError } from "../taskError";
 interface Told {
   readonly error?: string;
   readonly message?: string;
-  readonly endpoint?: string;
+  readonly baseUrl?: string;
   readonly hash?: string;
   readonly signed?: string;
   readonly nonce?: bigint;
@@ -29,9 +29,9 @@ function howToForce({ code, context }: SdkError): string {
 }
 
 function formatSdkError(rejection: SdkError): string {
-  const { error, message, endpoint, hash } = rejection.context as Told;
+  const { error, message, baseUrl, hash } = rejection.context as Told;
   if (rejection.code === "SEQUENCER_UNAVAILABLE") {
-    const unavailable = `no sequencer answers at ${endpoint}: is it running, and is that its URL?`;
+    const unavailable = `no sequencer answers at ${baseUrl}: is it running, and is that its URL?`;
     // It may have been taken: who signs again pays twice.
     return hash === undefined ? unavailable : `${unavailable} It may have taken ${hash} before: look before you run this again`;
   }

@@ -12,7 +12,7 @@ import { withCommonParams, type CommonArgs } from "../taskParams";
 import { submit } from "../transactions/submit";
 
 interface RotateArgs extends CommonArgs {
-  readonly endpoints?: string;
+  readonly peerUrls?: string;
 }
 
 export interface RotationDone {
@@ -29,12 +29,12 @@ withCommonParams(
     "Installs the next signer set: published at home, elsewhere signed by a quorum of the current one",
   ),
 )
-  .addOptionalParam("endpoints", "URLs of attestors, separated by commas; not needed on the home chain")
+  .addOptionalParam("peerUrls", "URLs of attestors, separated by commas; not needed on the home chain")
   .setAction(async (args: RotateArgs, hre): Promise<RotationDone> => {
     const session = await openSession(hre, args);
     const deployment = await openDeployment(session);
     return deployment.validatorRegistry === undefined
-      ? rotate(session, deployment, args.endpoints)
+      ? rotate(session, deployment, args.peerUrls)
       : publish(session, deployment, deployment.validatorRegistry);
   });
 
@@ -57,12 +57,12 @@ async function publish(
 async function rotate(session: Session, { gateway }: DeployedContracts, list?: string): Promise<RotationDone> {
   if (list === undefined) {
     throw new TaskError(
-      "--endpoints is missing: name the attestors' URLs, as the registry on the home chain lists them",
+      "--peer-urls is missing: name the attestors' URLs, as the registry on the home chain lists them",
     );
   }
-  const endpoints = list.split(",").map((endpoint) => endpoint.trim().replace(/\/$/, ""));
-  for (const endpoint of endpoints) {
-    if (!/^https?:\/\//.test(endpoint)) throw new TaskError(`--endpoints: "${endpoint}" is not an http URL`);
+  const peerUrls = list.split(",").map((peerUrl) => peerUrl.trim().replace(/\/$/, ""));
+  for (const peerUrl of peerUrls) {
+    if (!/^https?:\/\//.test(peerUrl)) throw new TaskError(`--peer-urls: "${peerUrl}" is not an http URL`);
   }
   const target = { chainId: session.chainId, gateway: await gateway.getAddress() };
   const current = await gateway.currentEpoch();
@@ -70,12 +70,12 @@ async function rotate(session: Session, { gateway }: DeployedContracts, list?: s
 
   const bySigner = new Map<string, { readonly rotation: Rotation; readonly signatures: Map<string, string> }>();
   const unavailable: string[] = [];
-  for (const endpoint of endpoints) {
+  for (const peerUrl of peerUrls) {
     let responses: readonly RotationAttestation[];
     try {
-      responses = await ask(endpoint, target.chainId, current);
+      responses = await ask(peerUrl, target.chainId, current);
     } catch (error) {
-      unavailable.push(`${endpoint} (${error instanceof Error ? error.message : String(error)})`);
+      unavailable.push(`${peerUrl} (${error instanceof Error ? error.message : String(error)})`);
       continue;
     }
     for (const { rotation, signature } of responses) {
@@ -105,12 +105,12 @@ async function rotate(session: Session, { gateway }: DeployedContracts, list?: s
   const best = Math.max(0, ...candidates.map(({ signatures }) => signatures.size));
   throw new TaskError(
     `no rotation after epoch ${current} has a quorum: ${best} of ${quorumOf(set.length)} signatures from ` +
-      `${endpoints.length} endpoints${unavailable.length === 0 ? "" : `; no answer from ${unavailable.join(", ")}`}`,
+      `${peerUrls.length} endpoints${unavailable.length === 0 ? "" : `; no answer from ${unavailable.join(", ")}`}`,
   );
 }
 
-async function ask(endpoint: string, target: bigint, afterEpoch: bigint): Promise<readonly RotationAttestation[]> {
-  const response = await fetch(`${endpoint}/rotations?target=${target}&afterEpoch=${afterEpoch}`, {
+async function ask(peerUrl: string, target: bigint, afterEpoch: bigint): Promise<readonly RotationAttestation[]> {
+  const response = await fetch(`${peerUrl}/rotations?target=${target}&afterEpoch=${afterEpoch}`, {
     signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
   });
   if (!response.ok) throw new Error(`HTTP ${response.status}`);

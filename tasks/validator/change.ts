@@ -8,28 +8,28 @@ import { submitAll, type PlannedCall } from "../transactions/submit";
 import { openRegistry } from "./registry";
 
 interface ChangeArgs extends CommonArgs {
-  readonly endpoint?: string;
+  readonly publicUrl?: string;
   readonly payout?: string;
 }
 
 withCommonParams(task("validator:change", "Changes the endpoint or the payout account of the validator that sends"))
-  .addOptionalParam("endpoint", "URL at which its relayer answers with attestations")
+  .addOptionalParam("publicUrl", "URL at which its relayer answers with attestations")
   .addOptionalParam("payout", "Where it is paid")
-  .setAction(async (args: ChangeArgs, hre): Promise<{ readonly endpoint: string; readonly payout: string }> => {
+  .setAction(async (args: ChangeArgs, hre): Promise<{ readonly publicUrl: string; readonly payout: string }> => {
     const session = await openSession(hre, args);
     const { registry, address } = await openRegistry(session);
-    if (args.endpoint === undefined && args.payout === undefined) {
-      throw new TaskError("name what changes: --endpoint, --payout, or both");
+    if (args.publicUrl === undefined && args.payout === undefined) {
+      throw new TaskError("name what changes: --public-url, --payout, or both");
     }
-    const endpoint = args.endpoint === undefined ? undefined : parseUrl("endpoint", args.endpoint);
+    const publicUrl = args.publicUrl === undefined ? undefined : parseUrl("public-url", args.publicUrl);
     const payout = args.payout === undefined ? undefined : await session.account("payout", args.payout);
     const { address: operator } = await session.signer();
     const before = await registry.operatorOf(operator);
     const calls: PlannedCall[] = [];
-    if (endpoint !== undefined) {
-      const data = registry.interface.encodeFunctionData("setEndpoint", [endpoint]);
+    if (publicUrl !== undefined) {
+      const data = registry.interface.encodeFunctionData("setPublicUrl", [publicUrl]);
       calls.push({
-        what: `Announce ${endpoint} in place of ${operatorView(before).endpoint}`,
+        what: `Announce ${publicUrl} in place of ${operatorView(before).publicUrl}`,
         call: { to: address, data },
       });
     }
@@ -40,5 +40,5 @@ withCommonParams(task("validator:change", "Changes the endpoint or the payout ac
     await submitAll(session, calls);
     session.say("  the next epoch has it");
     const after = await registry.operatorOf(operator);
-    return { endpoint: operatorView(after).endpoint, payout: after.payout };
+    return { publicUrl: operatorView(after).publicUrl, payout: after.payout };
   });

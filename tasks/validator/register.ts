@@ -10,7 +10,7 @@ import { keyWithConsent, openRegistry, STATUS, STATUS_LABELS, withKeyParams, typ
 
 interface RegisterArgs extends CommonArgs, KeyArgs {
   readonly position?: string;
-  readonly endpoint: string;
+  readonly publicUrl: string;
   readonly payout?: string;
   readonly commission: string;
   readonly maxCommission: string;
@@ -26,7 +26,7 @@ withKeyParams(
   ),
 )
   .addOptionalParam("position", "Number of its core node; default: the one that it has, or a new one")
-  .addParam("endpoint", "URL at which its relayer answers with attestations")
+  .addParam("publicUrl", "URL at which its relayer answers with attestations")
   .addOptionalParam("payout", "Where it is paid; default: the account that sends")
   .addOptionalParam("commission", "Percent of the rewards that it keeps", "5")
   .addOptionalParam("maxCommission", "The most that this can ever be, in percent", "20")
@@ -45,7 +45,7 @@ withKeyParams(
       maxCommissionBps: parseBps("max-commission", args.maxCommission),
       maxChangeBps: parseBps("max-change", args.maxChange),
       commissionBps: parseBps("commission", args.commission),
-      endpoint: parseUrl("endpoint", args.endpoint),
+      publicUrl: parseUrl("public-url", args.publicUrl),
     };
     // Last, so that no coin is locked for a command that cannot be read.
     const position =

@@ -64,8 +64,8 @@ async function show(session: Session, validators: Validators, account: string): 
   session.say(
     `  commission ${Number(found.commissionBps) / 100} %, missed ${found.missed} of the last 10,000 (jailed above 3,000)`,
   );
-  const endpoint = operatorView(operator).endpoint.replaceAll("\n", "?");
-  session.say(`  signs with ${found.signer}, answers at ${endpoint}`);
+  const publicUrl = operatorView(operator).publicUrl.replaceAll("\n", "?");
+  session.say(`  signs with ${found.signer}, answers at ${publicUrl}`);
   return found;
 }
 

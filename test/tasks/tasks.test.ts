@@ -419,19 +419,19 @@ describe("tasks", () => {
     it("collects a quorum of signatures and rotates a business chain", async () => {
       const { file, deployment } = await loadFixture(business);
       await time.increase(30);
-      const endpoints = await serve(deployment, await nextRotation(), 3);
-      const done = await run<{ epoch: bigint }>(file, "qcp:rotate", { endpoints });
+      const peerUrls = await serve(deployment, await nextRotation(), 3);
+      const done = await run<{ epoch: bigint }>(file, "qcp:rotate", { peerUrls });
       expect(done.epoch).to.equal(2n);
       expect(await deployment.gateway.currentEpoch()).to.equal(2n);
     });
 
     it("refuses too few signatures, silent endpoints and no endpoints", async () => {
       const { file, deployment } = await loadFixture(business);
-      const endpoints = await serve(deployment, await nextRotation(), 2);
-      const few = await errorMessageOf(run(file, "qcp:rotate", { endpoints: `${endpoints},http://127.0.0.1:1` }));
+      const peerUrls = await serve(deployment, await nextRotation(), 2);
+      const few = await errorMessageOf(run(file, "qcp:rotate", { peerUrls: `${peerUrls},http://127.0.0.1:1` }));
       expect(few).to.contain("2 of 3 signatures").and.contain("no answer from http://127.0.0.1:1");
-      expect(await errorMessageOf(run(file, "qcp:rotate", {}))).to.contain("--endpoints is missing");
-      expect(await errorMessageOf(run(file, "qcp:rotate", { endpoints: "localhost" }))).to.contain("not an http URL");
+      expect(await errorMessageOf(run(file, "qcp:rotate", {}))).to.contain("--peer-urls is missing");
+      expect(await errorMessageOf(run(file, "qcp:rotate", { peerUrls: "localhost" }))).to.contain("not an http URL");
     });
   });
 

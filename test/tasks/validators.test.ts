@@ -52,7 +52,7 @@ async function registration({ deployment, candidate, position }: ValidatorsFixtu
   return {
     from: String(CANDIDATE),
     position: String(position),
-    endpoint: "https://relayer.example",
+    publicUrl: "https://relayer.example",
     signer: key.address,
     consent,
     commission: "7.5",
@@ -86,7 +86,7 @@ describe("tasks of validators", () => {
       const nodes = fixture.deployment.nodeStaking!;
       const { address, args } = await newcomer(fixture, 13);
       const [last, before] = [await nodes.lastPosition(), await nodes.totalPrincipal()];
-      await errorMessageOf(run(fixture.file, "validator:register", { ...args, endpoint: "relayer" }));
+      await errorMessageOf(run(fixture.file, "validator:register", { ...args, publicUrl: "relayer" }));
       expect(await nodes.totalPrincipal()).to.equal(before);
       await errorMessageOf(run(fixture.file, "validator:register", { ...args, commission: "21" }));
       expect(await run(fixture.file, "validator:register", args)).to.deep.equal({ status: "candidate" });
@@ -149,7 +149,7 @@ describe("tasks of validators", () => {
       expect(await words({ position: "one" })).to.contain("--position one: not a whole number");
       expect(await words({ commission: "21" })).to.contain("the commission is above the pool's maximum");
       expect(await words({ maxCommission: "all" })).to.contain("--max-commission all: not a percentage");
-      expect(await words({ endpoint: "relayer" })).to.contain("--endpoint relayer: not a URL");
+      expect(await words({ publicUrl: "relayer" })).to.contain("--public-url relayer: not a URL");
       expect(await words({ signer: undefined })).to.contain("name the signing key");
       expect(await words({ consent: undefined })).to.contain("signs the digest 0x");
       expect(await words({ from: String(FIRST) })).to.contain("is active: an account registers once");
@@ -238,26 +238,26 @@ describe("tasks of validators", () => {
       const change = (args: Readonly<Record<string, unknown>>) =>
         run(fixture.file, "validator:change", { from: String(FIRST), ...args });
       const before = await fixture.deployment.validatorRegistry!.operatorOf(await operator(0));
-      const endpoint = "https://moved.example";
-      expect(await change({ endpoint })).to.deep.equal({ endpoint, payout: before.payout });
-      const both = { endpoint: "https://again.example", payout: fixture.candidate };
+      const publicUrl = "https://moved.example";
+      expect(await change({ publicUrl })).to.deep.equal({ publicUrl, payout: before.payout });
+      const both = { publicUrl: "https://again.example", payout: fixture.candidate };
       expect(await change(both)).to.deep.equal(both);
-      const { signer, endpoint: known } = await fixture.deployment.validatorRegistry!.operatorOf(await operator(0));
-      expect([signer, known]).to.deep.equal([before.signer, both.endpoint]);
+      const { signer, publicUrl: known } = await fixture.deployment.validatorRegistry!.operatorOf(await operator(0));
+      expect([signer, known]).to.deep.equal([before.signer, both.publicUrl]);
 
-      const half = { endpoint: "https://third.example", payout: ZeroAddress };
+      const half = { publicUrl: "https://third.example", payout: ZeroAddress };
       expect(await errorMessageOf(change(half))).to.contain("nothing was sent");
-      expect((await fixture.deployment.validatorRegistry!.operatorOf(await operator(0))).endpoint).to.equal(known);
+      expect((await fixture.deployment.validatorRegistry!.operatorOf(await operator(0))).publicUrl).to.equal(known);
     });
 
     it("refuses bad input in words", async () => {
       const fixture = await loadFixture(running);
       const words = (args: Readonly<Record<string, unknown>>): Promise<string> =>
         errorMessageOf(run(fixture.file, "validator:change", { from: String(FIRST), ...args }));
-      expect(await words({})).to.contain("name what changes: --endpoint, --payout, or both");
-      expect(await words({ endpoint: "relayer.example" })).to.contain("--endpoint relayer.example: not a URL");
+      expect(await words({})).to.contain("name what changes: --public-url, --payout, or both");
+      expect(await words({ publicUrl: "relayer.example" })).to.contain("--public-url relayer.example: not a URL");
       expect(await words({ payout: "0x1" })).to.contain("--payout 0x1: not an address");
-      expect(await words({ from: String(CANDIDATE), endpoint: "https://me.example" })).to.contain(fixture.candidate);
+      expect(await words({ from: String(CANDIDATE), publicUrl: "https://me.example" })).to.contain(fixture.candidate);
     });
   });
 
@@ -275,11 +275,11 @@ describe("tasks of validators", () => {
       const fixture = await loadFixture(registered);
       const [first, second] = (await parts()).operators;
       await announceBytes(fixture.deployment, first!, Uint8Array.of(0xff));
-      await fixture.deployment.validatorRegistry!.connect(second).setEndpoint("a\n\x1b[2Jb");
+      await fixture.deployment.validatorRegistry!.connect(second).setPublicUrl("a\n\x1b[2Jb");
       const { lines } = await recordingSay(() => run<object>(fixture.file, "validator:status", { quiet: false }));
       const endpoints = lines.flatMap((line) => line.split("answers at ").slice(1));
       expect(endpoints).to.have.lengthOf(5).and.include.members(["", "a??[2Jb"]);
-      await run(fixture.file, "validator:change", { from: String(FIRST), endpoint: "https://me.example" });
+      await run(fixture.file, "validator:change", { from: String(FIRST), publicUrl: "https://me.example" });
     });
 
     it("shows one, in each status", async () => {

@@ -24,7 +24,7 @@ describe("The comparison of a site with a build", () => {
     const web = await buildWeb(
       {
         ...{ ...webSettings.parse({}), host: "", port: 0, appDirectory: pagesOf({ ...BUILD, ...changes }) },
-        ...{ sequencer: nowhere, sponsor: nowhere, indexer: nowhere, files: nowhere, endpoint: nowhere, otherChains: {} },
+        ...{ sequencer: nowhere, sponsor: nowhere, indexer: nowhere, files: nowhere, rpcUrl: nowhere, otherChains: {} },
         network: () => ({ state: "starting", name: "", stake: "0", steps: [] }),
       },
       systemClock,

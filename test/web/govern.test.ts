@@ -64,7 +64,7 @@ async function start() {
     ...home.record,
     contracts: Object.fromEntries(followed.map(([name, each]) => [name, { ...each, block }])),
   };
-  const indexer = await runIndexer([{ name: "home", record, endpoints: [endpoint.url], finality: "latest" }]);
+  const indexer = await runIndexer([{ name: "home", record, rpcUrls: [endpoint.url], finality: "latest" }]);
   const settle = async (): Promise<unknown> => indexer.reached(await ethers.provider.getBlockNumber());
   const lies: { edit?: (text: string) => string } = {};
   const fetcher: Site["server"]["fetcher"] = async (url, init) => {

@@ -114,7 +114,7 @@ describe("Paying in a shop", () => {
       contracts: Object.fromEntries(read.map(([name, each]) => [name, { ...each, block }])),
     };
     const endpoint = await startInProcessEndpoint();
-    const indexer = await runIndexer([{ name: "home", record, endpoints: [endpoint.url], finality: "latest" }]);
+    const indexer = await runIndexer([{ name: "home", record, rpcUrls: [endpoint.url], finality: "latest" }]);
     try {
       await indexer.reached(await ethers.provider.getBlockNumber());
       const amounts = async (query: string) =>

@@ -32,11 +32,11 @@ function storeFinding({ store }: RelayerConfig): Promise<Finding> {
   );
 }
 
-function publicEndpointFinding(endpoint: string, signal: AbortSignal): Promise<Finding> {
-  const remedy = "start the relayer, and let api.publicEndpoint lead to it from outside";
+function publicUrlFinding(publicUrl: string, signal: AbortSignal): Promise<Finding> {
+  const remedy = "start the relayer, and let api.publicUrl lead to it from outside";
   return find("api", "is reachable at its public endpoint", remedy, async () => {
-    await requireOk(httpRequest, endpoint, "health", signal);
-    return endpoint;
+    await requireOk(httpRequest, publicUrl, "health", signal);
+    return publicUrl;
   });
 }
 
@@ -68,7 +68,7 @@ async function operatorFindings(config: RelayerConfig, signal: AbortSignal): Pro
           ...registrationFindings(
             new ChainAccess(home),
             home.registry,
-            { signer: own, publicEndpoint: api.publicEndpoint },
+            { signer: own, publicUrl: api.publicUrl },
             signal,
           ),
           reserveFinding(config, new ChainAccess(home), home.registry, own, signal),
@@ -100,7 +100,7 @@ export async function diagnose(
   const contracts = config.chains.flatMap((chain) => contractFindings(chain, config.store, signal));
   const lanes = config.lanes.map((lane) => laneFinding(lane, config, signal));
   const remote = await Promise.all([...endpoints, ...contracts, ...lanes, ...layer2Findings(config, signal)]);
-  const { publicEndpoint } = config.api;
+  const { publicUrl } = config.api;
   return [
     ...first,
     ...configured.chains.flatMap(trustFindings),
@@ -109,7 +109,7 @@ export async function diagnose(
     ...(await operatorFindings(config, signal)),
     await storeFinding(config),
     ...(await Promise.all(diskSpaceFindings(config))),
-    ...(publicEndpoint === undefined ? [] : [await publicEndpointFinding(publicEndpoint, signal)]),
+    ...(publicUrl === undefined ? [] : [await publicUrlFinding(publicUrl, signal)]),
   ];
 }
 

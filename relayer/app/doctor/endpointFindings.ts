@@ -24,7 +24,7 @@ const subjectOf = (chain: ChainConfig, rpc: RpcClient): string => `${chain.name}
 
 export function chainIdFinding(chain: ChainConfig, url: string, signal: AbortSignal): Promise<Finding> {
   const rpc = new RpcClient(url, chain.requestTimeoutMs);
-  const remedy = `if it answers, correct chains[${chain.name}].endpoints or its deployment; if not, it is slow or down: try again, or replace it; checks that need this endpoint follow after that`;
+  const remedy = `if it answers, correct chains[${chain.name}].rpcUrls or its deployment; if not, it is slow or down: try again, or replace it; checks that need this endpoint follow after that`;
   return find(subjectOf(chain, rpc), "answers with the right chain id", remedy, async () => {
     const chainId = BigInt((await rpc.request("eth_chainId", [], signal)) as string);
     return chainId === chain.chainId ? `chain ${chainId}` : fail(`chain ${chainId}, the record is of ${chain.chainId}`);

@@ -16,11 +16,11 @@ export function peersFinding(
   return find("peers", "answer in sufficient number", remedy, async () => {
     const { peers, api } = config;
     const announced = peers.fromRegistry
-      ? (await Promise.all([...access.values()].map((chain) => chain.announcedEndpoints(signal)))).flat()
+      ? (await Promise.all([...access.values()].map((chain) => chain.announcedUrls(signal)))).flat()
       : [];
-    const wanted = [...new Set([...peers.static, ...announced])].filter((endpoint) => endpoint !== api.publicEndpoint);
+    const wanted = [...new Set([...peers.static, ...announced])].filter((publicUrl) => publicUrl !== api.publicUrl);
     const responses = await Promise.all(
-      wanted.map((endpoint) => respondsOk(peerRequest(config), endpoint, "health", signal)),
+      wanted.map((publicUrl) => respondsOk(peerRequest(config), publicUrl, "health", signal)),
     );
     const unavailable = wanted.filter((_, index) => responses[index] !== true).map(withoutCredentials);
     const sets = await Promise.all([...access.values()].map((chain) => chain.currentEpoch(signal)));

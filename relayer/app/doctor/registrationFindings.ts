@@ -15,15 +15,15 @@ const REMEDIES: Readonly<Record<string, string>> = {
 export function registrationFindings(
   access: ChainAccess,
   registry: string,
-  own: { readonly signer: string; readonly publicEndpoint: string | undefined },
+  own: { readonly signer: string; readonly publicUrl: string | undefined },
   signal: AbortSignal,
 ): Promise<Finding>[] {
   const subject = `${access.config.name} registry`;
   const view = access.views(VALIDATOR_REGISTRY, registry, signal);
   const operator = (async (): Promise<OperatorView & { readonly account: string }> => {
     for (const account of await view("operators")) {
-      const { status, signer, endpoint } = operatorView(await view("operatorOf", account));
-      if (signer === own.signer) return { account, status, signer, endpoint };
+      const { status, signer, publicUrl } = operatorView(await view("operatorOf", account));
+      if (signer === own.signer) return { account, status, signer, publicUrl };
     }
     return fail(`no operator signs with ${own.signer}`);
   })();
@@ -44,14 +44,14 @@ export function registrationFindings(
     find(
       subject,
       "announces the public endpoint",
-      "set both to the same URL: api.publicEndpoint here, the registry's by validator:change; peers collect signatures there",
+      "set both to the same URL: api.publicUrl here, the registry's by validator:change; peers collect signatures there",
       async () => {
-        const { endpoint } = await operator;
-        if (own.publicEndpoint === undefined)
-          return fail(`it announces ${endpoint}, and api.publicEndpoint is missing`);
-        return sameUrl(endpoint, own.publicEndpoint)
-          ? endpoint
-          : fail(`it announces ${endpoint}, configured is ${own.publicEndpoint}`);
+        const { publicUrl } = await operator;
+        if (own.publicUrl === undefined)
+          return fail(`it announces ${publicUrl}, and api.publicUrl is missing`);
+        return sameUrl(publicUrl, own.publicUrl)
+          ? publicUrl
+          : fail(`it announces ${publicUrl}, configured is ${own.publicUrl}`);
       },
     ),
   ];

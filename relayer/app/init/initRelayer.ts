@@ -8,14 +8,14 @@ import { gasMoney, initialize, shown, taskOptions, type Initializer } from "./in
 /** Gas that covers an owner's pledge and registration. */
 const REGISTRATION_GAS = 1_500_000n;
 
-/** `relayer init`: see {@link initialize}. `endpoint` is the public URL of this relayer. */
+/** `relayer init`: see {@link initialize}. `publicUrl` is the public URL of this relayer. */
 export async function initRelayer(
-  options: InitOptions & { readonly endpoint: string },
+  options: InitOptions & { readonly publicUrl: string },
   signal: AbortSignal,
 ): Promise<readonly string[]> {
-  const { endpoint, port, config } = options;
-  if (!httpUrl.safeParse(endpoint).success) {
-    throw configError(["--endpoint: give the public URL of this relayer, at which the others collect its signatures"]);
+  const { publicUrl, port, config } = options;
+  if (!httpUrl.safeParse(publicUrl).success) {
+    throw configError(["--public-url: give the public URL of this relayer, at which the others collect its signatures"]);
   }
   const prepare: Initializer["prepare"] = async ({ access, contracts, keyOf }) => {
     const staking = contracts.NodeStaking?.address as string;
@@ -24,7 +24,7 @@ export async function initRelayer(
     const register = [
       `KEYSTORE=${shown(owner.keystore)}`,
       ...(owner.passwordFile === undefined ? [] : [`KEYSTORE_PASSWORD_FILE=${shown(owner.passwordFile)}`]),
-      `npx hardhat validator:register ${taskOptions(options)} --endpoint ${endpoint} --keystore ${shown(signer.keystore)}`,
+      `npx hardhat validator:register ${taskOptions(options)} --public-url ${publicUrl} --keystore ${shown(signer.keystore)}`,
       ...(signer.passwordFile === undefined ? [] : [`--password-file ${shown(signer.passwordFile)}`]),
     ];
     const pledge = price + access.config.maxGasPrice * REGISTRATION_GAS;
@@ -32,7 +32,7 @@ export async function initRelayer(
       settings: {
         ...{ operator: "operator", send: true, roles: { attestor: true, deliverer: true } },
         ...{ signer: signer.source, sender: sender.source, store: { sqlite: "data/relayer.sqlite" } },
-        api: { host: "127.0.0.1", port, publicEndpoint: endpoint },
+        api: { host: "127.0.0.1", port, publicUrl },
         peers: { fromRegistry: true },
       },
       funds: [

@@ -76,7 +76,7 @@ export async function initialize(
   }
   const chainWith = (trustedBlock: string) => ({
     ...{ name: "bsc", deployment: relative(folder, deployment) },
-    ...{ endpoints: rpc, votes: { trustedBlock } },
+    ...{ rpcUrls: rpc, votes: { trustedBlock } },
   });
   const draft = { operator: name, chains: [chainWith(`0x${"0".repeat(64)}`)] };
   const chain = parseConfig(stringify(draft), folder).chains[0] as ChainConfig;

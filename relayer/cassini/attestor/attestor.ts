@@ -121,18 +121,18 @@ export class Attestor {
     const needed = quorumOf(signers.length) - (signers.includes(signer.address) ? 1 : 0);
     const from = (await store.attestations.lastBlockOf(this.lane, signer.address)) ?? 0n;
     for (;;) {
-      const open = peers().filter((peer) => !this.responded.has(peer.endpoint));
+      const open = peers().filter((peer) => !this.responded.has(peer.publicUrl));
       await Promise.all(
         open.map(async (peer) => {
           try {
             await within(RECOVERY_ROUND_MS, signal, (limited) => this.adoptFrom(peer, from, limited));
-            this.responded.add(peer.endpoint);
+            this.responded.add(peer.publicUrl);
           } catch (error) {
             emit({
               kind: "failed",
               part: "attestor",
               lane: this.lane,
-              peer: peer.endpoint,
+              peer: peer.publicUrl,
               error,
               retryInMs: RECOVERY_PAUSE_MS,
             });
@@ -156,7 +156,7 @@ export class Attestor {
     const { sourceChainId: source, targetChainId: target } = this.lane;
     const { address } = this.deps.signer;
     for (;;) {
-      const after = this.heardTo.get(peer.endpoint) ?? from;
+      const after = this.heardTo.get(peer.publicUrl) ?? from;
       const page = await peer.attestations({ source, target, after, signer: address, waitMs: 0 }, signal);
       if (page.length === 0) return;
       const own = page.filter(
@@ -168,7 +168,7 @@ export class Attestor {
       const last = own.at(-1);
       if (last === undefined) throw new Error("the peer's answer holds no signature that was asked for");
       for (const attestation of own) await this.adopt(attestation);
-      this.heardTo.set(peer.endpoint, last.header.sourceBlock);
+      this.heardTo.set(peer.publicUrl, last.header.sourceBlock);
     }
   }
 

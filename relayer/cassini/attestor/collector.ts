@@ -67,7 +67,7 @@ export class Collector {
     const moved = newest > this.after;
     if (moved) this.after = newest;
     if (signatures > 0) {
-      emit({ kind: "collected", lane: this.lane, peer: this.peer.endpoint, signatures, newest });
+      emit({ kind: "collected", lane: this.lane, peer: this.peer.publicUrl, signatures, newest });
       this.deps.onCollected();
     }
     if (!moved) throw new Error("the peer's answer holds nothing that was asked for");
@@ -96,7 +96,7 @@ export class Collector {
     for (const attestation of page) {
       const { header } = attestation;
       const misbehaved = (reason: "wrong_lane" | "wrong_signature"): void =>
-        emit({ kind: "peer_misbehaved", lane: this.lane, peer: this.peer.endpoint, reason });
+        emit({ kind: "peer_misbehaved", lane: this.lane, peer: this.peer.publicUrl, reason });
       if (
         header.source !== this.lane.sourceChainId ||
         attestation.target.chainId !== target.chainId ||

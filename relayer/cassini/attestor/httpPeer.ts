@@ -17,7 +17,7 @@ type Query = Readonly<Record<string, bigint | number | string | undefined>>;
 export class HttpPeer implements AttestationPeer {
   /** @param request The default reaches any host: give `peerRequest` for an endpoint of the registry. */
   constructor(
-    readonly endpoint: string,
+    readonly publicUrl: string,
     private readonly request: PeerRequest = httpRequest,
   ) {}
 
@@ -37,7 +37,7 @@ export class HttpPeer implements AttestationPeer {
   }
 
   private async get(path: string, query: Query, waitMs: number, signal: AbortSignal): Promise<unknown> {
-    const url = peerUrl(this.endpoint, path);
+    const url = peerUrl(this.publicUrl, path);
     for (const [name, value] of Object.entries(query)) {
       if (value !== undefined) url.searchParams.set(name, value.toString());
     }
@@ -52,7 +52,7 @@ export class HttpPeer implements AttestationPeer {
       if (signal.aborted) throw signal.reason;
       throw new RelayerError("ENDPOINT_UNAVAILABLE", "a peer did not answer", {
         retriable: true,
-        context: { peer: this.endpoint, path },
+        context: { peer: this.publicUrl, path },
         cause: error,
       });
     }

@@ -117,7 +117,7 @@ export class RotationRelay {
             valid.map((attestation) => ({ ...attestation, target: this.target })),
           );
         } catch (error) {
-          emit({ kind: "failed", part: "rotation deliverer", peer: peer.endpoint, error, retryInMs: 0 });
+          emit({ kind: "failed", part: "rotation deliverer", peer: peer.publicUrl, error, retryInMs: 0 });
         }
       }),
     );

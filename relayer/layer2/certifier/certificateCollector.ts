@@ -10,7 +10,7 @@ import type { Follower } from "../follower/follower";
 
 /** Another operator that serves its own certificates. */
 export interface CertificatePeer {
-  readonly endpoint: string;
+  readonly publicUrl: string;
   certificates(query: { readonly after: bigint }, signal: AbortSignal): Promise<readonly SignedCertificate[]>;
 }
 
@@ -50,7 +50,7 @@ export class CertificateCollector {
     await store.rollup.collect(this.rollup, fresh);
     this.known = known;
     if (fresh.length > 0) {
-      emit({ kind: "certificates_collected", peer: this.peer.endpoint, signatures: fresh.length });
+      emit({ kind: "certificates_collected", peer: this.peer.publicUrl, signatures: fresh.length });
     }
   }
 
@@ -64,7 +64,7 @@ export class CertificateCollector {
     const batch = replica.find(certificate.batchHash);
     if (at === undefined || batch === undefined) return false;
     const misbehaved = (reason: string): false => {
-      emit({ kind: "peer_misbehaved", peer: this.peer.endpoint, reason });
+      emit({ kind: "peer_misbehaved", peer: this.peer.publicUrl, reason });
       return false;
     };
     if (batch.batch.number !== certificate.number) return misbehaved("wrong number");

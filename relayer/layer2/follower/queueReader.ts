@@ -12,7 +12,7 @@ import { wordToHex } from "../../../protocol/hex";
 
 /** Another node, for entries whose logs no endpoint has any more. */
 export interface EntryPeer {
-  readonly endpoint: string;
+  readonly publicUrl: string;
   entries(
     query: { readonly from: bigint; readonly limit: number },
     signal: AbortSignal,

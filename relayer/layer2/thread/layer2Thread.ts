@@ -59,7 +59,7 @@ export class Layer2Thread {
     const exited = new Promise<number>((resolve) => worker.once("exit", resolve));
     const ended = exited.then((code) => link.end(failure ?? new Error(`exit code ${code}`)));
     const started: Started = (this.started = { worker, link, ended, isOpen: false });
-    this.context.peers.watch((endpoints) => link.tell("announce", endpoints));
+    this.context.peers.watch((peerUrls) => link.tell("announce", peerUrls));
     try {
       await link.ask("open", signal);
       started.isOpen = true;

@@ -54,7 +54,7 @@ export async function openRoles(
   const runner = new RollupRunner({
     ...{ rollup, gateway: chain.gateway, startBlock, pollMs, clock, crypto },
     ...{ reader, store, storage, blobProver, recovery: ofFollower, emit: ports.emitRollup },
-    peers: peers.madeBy((endpoint, request) => new NodePeer(endpoint, request), config.peers),
+    peers: peers.madeBy((publicUrl, request) => new NodePeer(publicUrl, request), config.peers),
     ...(snapshots && { snapshots }),
     ...(roles.certifier && signer && { certifier: { signer, ...(sender && { sender }) } }),
     ...(roles.challenger && sender && { challenger: { sender, payout: payout ?? sender.address, freezes } }),

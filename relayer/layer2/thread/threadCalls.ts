@@ -65,7 +65,7 @@ export type ThreadCalls = {
   readonly check: (signal: AbortSignal) => Promise<void>;
   readonly progress: (signal: AbortSignal) => RollupProgress | undefined;
   /** Replaces the peers that the registry names. */
-  readonly announce: (endpoints: readonly string[]) => void;
+  readonly announce: (peerUrls: readonly string[]) => void;
   /** This and the next two are for a sequencer only. */
   readonly request: (request: ForwardedRequest) => Promise<ForwardedResponse>;
   readonly socketMessage: SocketHandler["received"];

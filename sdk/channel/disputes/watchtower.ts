@@ -15,11 +15,11 @@ export class Watchtower {
   /**
    * Creates a client.
    *
-   * @param endpoint The URL of the watchtower, such as `https://tower.example`.
+   * @param baseUrl The URL of the watchtower, such as `https://tower.example`.
    * @param fetcher The function that sends HTTP requests, usually the global `fetch`.
    */
   constructor(
-    private readonly endpoint: string,
+    private readonly baseUrl: string,
     private readonly fetcher: Fetch,
   ) {}
 
@@ -51,9 +51,9 @@ export class Watchtower {
 
   private async ask(method: "GET" | "POST", path: string, body?: string): Promise<FetchResponse> {
     try {
-      return await request(this.fetcher, `${this.endpoint}${path}`, method, body);
+      return await request(this.fetcher, `${this.baseUrl}${path}`, method, body);
     } catch (cause) {
-      throw new SdkError("WATCHTOWER_UNAVAILABLE", { context: { endpoint: this.endpoint }, cause });
+      throw new SdkError("WATCHTOWER_UNAVAILABLE", { context: { baseUrl: this.baseUrl }, cause });
     }
   }
 }

@@ -119,14 +119,14 @@ async function validatorsOf(context: ReadContext): Promise<IndexedValidator[]> {
   const nodes = chain.views(NODE_STAKING, NodeStaking.address, block, signal);
   const found: IndexedValidator[] = [];
   for (const operator of (await store.entitiesUnder("operator")).keys()) {
-    const [{ status, signer, endpoint }, { bond, commissionBps }, attendance, deposit] = await Promise.all([
+    const [{ status, signer, publicUrl }, { bond, commissionBps }, attendance, deposit] = await Promise.all([
       registry("operatorOf", operator).then(operatorView),
       delegation("poolOf", operator),
       attendanceOf(context, operator),
       nodes("depositOf", operator).then(({ position }) => (position === 0n ? 0n : nodes("principalOf", position))),
     ]);
     found.push({
-      ...{ operator, signer: signer.toLowerCase(), endpoint, deposit: `${deposit}`, bond: `${bond}` },
+      ...{ operator, signer: signer.toLowerCase(), publicUrl, deposit: `${deposit}`, bond: `${bond}` },
       ...{ commissionBps: Number(commissionBps), ...attendance },
       status: Object.entries(OPERATOR_STATUS).find(([, value]) => value === status)?.[0] ?? "none",
     });
@@ -157,7 +157,7 @@ async function rollupOf({ chain, store, block, signal }: ReadContext): Promise<R
 
 async function spreadsOf(store: IndexerStore, validators: readonly IndexedValidator[]): Promise<Spread[]> {
   const active = validators.filter(({ status }) => status === "active");
-  const hosts = active.map(({ endpoint }) => (URL.canParse(endpoint) ? new URL(endpoint).hostname : ""));
+  const hosts = active.map(({ publicUrl }) => (URL.canParse(publicUrl) ? new URL(publicUrl).hostname : ""));
   const nodes = async (kind: string): Promise<bigint[]> =>
     [...(await store.entitiesUnder("nodes", `${kind}:`)).values()].map(BigInt);
   return [

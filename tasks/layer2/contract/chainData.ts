@@ -19,11 +19,11 @@ const load = createRequire(__filename);
 
 /** Parameters that say where a task reads the chain. */
 export interface ChainDataArgs {
-  readonly endpoints?: string;
+  readonly rpcUrls?: string;
   readonly node?: string;
 }
 
-export const ENDPOINTS_HELP = "URLs to read the chain from, of which most must agree; default: the network's";
+export const RPC_URLS_HELP = "URLs to read the chain from, of which most must agree; default: the network's";
 export const NODE_HELP = "A rollup node to begin with the final state of; default: at the beginning";
 
 const POLL_MS = 500;
@@ -44,7 +44,7 @@ export async function withChainData<Result>(
   const { systemClock } = load("../../../runtime/systemClock") as typeof systemClockModule;
   const { chainId, live } = session;
   const rollup = (await contracts.rollup.getAddress()).toLowerCase();
-  const endpoints = endpointsOf(session, args.endpoints);
+  const endpoints = endpointsOf(session, args.rpcUrls);
   const peers = args.node === undefined ? [] : [new NodePeer(parseUrl("node", args.node))];
   const { gateway } = await openDeployment(session);
   const record = await loadRecord(session);
@@ -79,9 +79,9 @@ export async function withChainData<Result>(
 function endpointsOf({ hre, network }: Session, given: string | undefined): readonly string[] {
   if (given !== undefined) {
     // One that is named twice is still one.
-    return [...new Set(given.split(",").map((url) => parseUrl("endpoints", url.trim())))];
+    return [...new Set(given.split(",").map((url) => parseUrl("rpc-urls", url.trim())))];
   }
   const { config } = hre.network;
   if ("url" in config && config.url !== undefined) return [config.url];
-  throw new TaskError(`the network ${network} has no endpoint to read it from: name some by --endpoints`);
+  throw new TaskError(`the network ${network} has no endpoint to read it from: name some by --rpc-urls`);
 }

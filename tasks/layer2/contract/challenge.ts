@@ -9,7 +9,7 @@ import { TaskError } from "../../taskError";
 import { withExplainedErrors, openSession, type Session } from "../../session";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
 import { submit } from "../../transactions/submit";
-import { ENDPOINTS_HELP, NODE_HELP, withChainData, type ChainDataArgs } from "./chainData";
+import { RPC_URLS_HELP, NODE_HELP, withChainData, type ChainDataArgs } from "./chainData";
 import type { Reexecuted } from "./reexecution";
 import type * as reexecutionModule from "./reexecution";
 import type * as signerSenderModule from "./signerSender";
@@ -46,7 +46,7 @@ withCommonParams(
   task("layer2:challenge", "Re-executes layer 2 from chain data alone, and proves a batch false that is false"),
 )
   .addOptionalParam("batch", "Up to this batch; default: every one that can still be challenged")
-  .addOptionalParam("endpoints", ENDPOINTS_HELP)
+  .addOptionalParam("rpcUrls", RPC_URLS_HELP)
   .addOptionalParam("node", NODE_HELP)
   .addOptionalParam("to", "Where the reward goes; default: the account that sends")
   .addFlag("dryRun", "Send nothing: only say which batch is false")

@@ -7,7 +7,7 @@ import { openRollup } from "../layer2";
 import { TaskError } from "../../taskError";
 import { withExplainedErrors, openSession, type Session } from "../../session";
 import { withCommonParams, type CommonArgs } from "../../taskParams";
-import { ENDPOINTS_HELP, NODE_HELP, withChainData, type ChainDataArgs } from "./chainData";
+import { RPC_URLS_HELP, NODE_HELP, withChainData, type ChainDataArgs } from "./chainData";
 import type * as reexecutionModule from "./reexecution";
 import type * as escapePaymentsModule from "./escapePayments";
 
@@ -33,7 +33,7 @@ withCommonParams(
 )
   .addOptionalParam("account", "Whose leaves are paid, from whoever sends; default: those of the account that sends")
   .addFlag("all", "Pay everybody, and the earnings of games and markets")
-  .addOptionalParam("endpoints", ENDPOINTS_HELP)
+  .addOptionalParam("rpcUrls", RPC_URLS_HELP)
   .addOptionalParam("node", NODE_HELP)
   .addFlag("dryRun", "Send nothing: only say what would be paid")
   .setAction(async (args: EscapeArgs, hre): Promise<Escaped> => {

@@ -66,10 +66,10 @@ withCommonParams(task("layer2:status", "Shows where layer 2 stands: launch, batc
       if (leavingAt !== 0n) say(`    leaving; its bond is free ${formatTime(leavingAt + window)}`);
     }
 
-    const endpoint = sequencerUrl(args);
-    if (endpoint !== undefined) {
-      const info = await onLayer2(() => new SequencerApi(endpoint, fetch).info());
-      say(`Sequencer ${endpoint}: ${info.pending.transactions} transactions in batch ${info.pending.batch}`);
+    const baseUrl = sequencerUrl(args);
+    if (baseUrl !== undefined) {
+      const info = await onLayer2(() => new SequencerApi(baseUrl, fetch).info());
+      say(`Sequencer ${baseUrl}: ${info.pending.transactions} transactions in batch ${info.pending.batch}`);
       say(`  posted ${info.posted}, certified ${info.certified}, final ${info.final}; data in ${info.mode}`);
     }
     const { number, postedAt, frozen } = head;

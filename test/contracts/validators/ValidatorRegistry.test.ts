@@ -10,7 +10,7 @@ import {
   ABSENCE,
   ADMISSION_BPS,
   DAY,
-  ENDPOINT,
+  PUBLIC_URL,
   INTERVAL,
   RENEW_AFTER,
   SEATS,
@@ -197,8 +197,8 @@ describe("ValidatorRegistry", () => {
     for (const length of [0, 257]) {
       it(`reverts when the endpoint has ${length} bytes`, async () => {
         const { registry, call } = await setup();
-        await expect(call({ endpoint: "a".repeat(length) }))
-          .to.be.revertedWithCustomError(registry, "EndpointLengthOutOfRange")
+        await expect(call({ publicUrl: "a".repeat(length) }))
+          .to.be.revertedWithCustomError(registry, "PublicUrlLengthOutOfRange")
           .withArgs(length, 1, 256);
       });
     }
@@ -238,12 +238,12 @@ describe("ValidatorRegistry", () => {
 
     it("makes a genesis operator a member, with its key, its node and its bond", async () => {
       const { registry, nodes, delegation, member, call } = await setup();
-      const endpoint = "a".repeat(256);
-      const sent = call({ endpoint });
+      const publicUrl = "a".repeat(256);
+      const sent = call({ publicUrl });
       await expect(sent).to.emit(registry, "OperatorRegistered").withArgs(member.address, member.position);
       await expect(sent).to.emit(registry, "SignerChanged").withArgs(member.address, member.key.address);
       await expect(sent).to.emit(registry, "PayoutSet").withArgs(member.address, member.payout);
-      await expect(sent).to.emit(registry, "EndpointSet").withArgs(member.address, endpoint);
+      await expect(sent).to.emit(registry, "PublicUrlSet").withArgs(member.address, publicUrl);
       await expect(sent).to.emit(registry, "StatusSet").withArgs(member.address, STATUS.active, ABSENCE.none);
       await expect(sent).to.not.emit(registry, "AdmissionProposed");
       expect(await registry.operatorOf(member.address)).to.deep.equal([
@@ -252,7 +252,7 @@ describe("ValidatorRegistry", () => {
         0n,
         member.key.address,
         member.payout,
-        endpoint,
+        publicUrl,
       ]);
       expect(await registry.keyOf(member.key.address)).to.deep.equal([member.address, 1n]);
       expect(await registry.operators()).to.deep.equal([member.address]);
@@ -289,7 +289,7 @@ describe("ValidatorRegistry", () => {
     });
   });
 
-  describe("setSigner, setPayout, setEndpoint", () => {
+  describe("setSigner, setPayout, setPublicUrl", () => {
     it("reverts when the caller is not registered, closed or slashed", async () => {
       const { registry, slashing, members, others } = await loadFixture(deployPublished);
       const [never, closed, slashed] = [others[0]!, members[0]!, members[1]!];
@@ -306,7 +306,7 @@ describe("ValidatorRegistry", () => {
         for (const attempt of [
           () => as.setSigner(fresh("key").address, "0x"),
           () => as.setPayout(member.address),
-          () => as.setEndpoint(ENDPOINT),
+          () => as.setPublicUrl(PUBLIC_URL),
         ]) {
           await expect(attempt())
             .to.be.revertedWithCustomError(registry, "NotRegistered")
@@ -408,12 +408,12 @@ describe("ValidatorRegistry", () => {
       const member = members[0]!;
       const as = registry.connect(member.account);
       await expect(as.setPayout(ZeroAddress)).to.be.revertedWithCustomError(registry, "ZeroPayout");
-      await expect(as.setEndpoint("")).to.be.revertedWithCustomError(registry, "EndpointLengthOutOfRange");
+      await expect(as.setPublicUrl("")).to.be.revertedWithCustomError(registry, "PublicUrlLengthOutOfRange");
       const payout = await stranger.getAddress();
       await expect(as.setPayout(payout)).to.emit(registry, "PayoutSet").withArgs(member.address, payout);
-      await expect(as.setEndpoint("http://a")).to.emit(registry, "EndpointSet").withArgs(member.address, "http://a");
+      await expect(as.setPublicUrl("http://a")).to.emit(registry, "PublicUrlSet").withArgs(member.address, "http://a");
       const record = await registry.operatorOf(member.address);
-      expect([record.payout, record.endpoint]).to.deep.equal([payout, "http://a"]);
+      expect([record.payout, record.publicUrl]).to.deep.equal([payout, "http://a"]);
     });
   });
 

@@ -133,7 +133,7 @@ describe("The commands of docs/launch.md, on the rehearsal's chain", function ()
     );
     const operators = [1, 2, 3, 4].map(async (number) => {
       const PORT = await freePort();
-      return { OP: `operator-${number}`, PORT, ENDPOINT: `http://127.0.0.1:${PORT}` };
+      return { OP: `operator-${number}`, PORT, PUBLIC_URL: `http://127.0.0.1:${PORT}` };
     });
     for (const line of commands) {
       const command = line + (ASKS.test(line) ? " --yes" : line.includes("site -- init") ? ` --port ${first}` : "");

@@ -31,7 +31,7 @@ describe("The commands of docs/operator.md, on the rehearsal's chain alone", () 
 
   const terminal = (script: string): Terminal => {
     const { url } = chain.endpoint;
-    const names = `NETWORK=bscTestnet RPC=${url} ENDPOINT=http://127.0.0.1:${port}`;
+    const names = `NETWORK=bscTestnet RPC=${url} PUBLIC_URL=http://127.0.0.1:${port}`;
     return new Terminal(folder, `export BSC_TESTNET_RPC=${url} BSC_TESTNET_DEPLOYMENT=${record}; ${names}\n${script}`);
   };
   async function run(script: string, expected = 0): Promise<string> {
@@ -84,9 +84,9 @@ describe("The commands of docs/operator.md, on the rehearsal's chain alone", () 
     ];
     await run(`${values.join(" ")} npx hardhat deploy --network bscTestnet --no-compile --yes`);
     contracts = await connectContracts((await fileRecorder(record).load())!, provider, buildArtifacts());
-    const endpoint = "http://127.0.0.1:9";
+    const publicUrl = "http://127.0.0.1:9";
     await Promise.all(
-      others.map((operator) => registerOperator(contracts, { operator, attester: wallet(operator.address), endpoint })),
+      others.map((operator) => registerOperator(contracts, { operator, attester: wallet(operator.address), publicUrl })),
     );
   }
 

@@ -50,7 +50,7 @@ async function startSite(name: string): Promise<{ readonly app: FastifyInstance;
   const app = await buildWeb(
     {
       ...{ host: "127.0.0.1", port: 0, appDirectory, network: () => ({ state: "starting", name, stake: "1", steps: [] }) },
-      ...{ sequencer: NOWHERE, endpoint: NOWHERE, sponsor: NOWHERE, indexer: NOWHERE, files: NOWHERE, nostr: NOWHERE },
+      ...{ sequencer: NOWHERE, rpcUrl: NOWHERE, sponsor: NOWHERE, indexer: NOWHERE, files: NOWHERE, nostr: NOWHERE },
       ...{ proxies: [], otherChains: {}, callsPerSecond: 20, totalCallsPerSecond: 100 },
     },
     systemClock,

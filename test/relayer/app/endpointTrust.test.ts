@@ -8,8 +8,8 @@ const ENDPOINTS = ["one", "two"].map((operator) => ({ url: `https://rpc.${operat
 
 function trustOf({ chainId = 9_700, ...chain }: Readonly<Record<string, unknown>>): string | undefined {
   const chains = [
-    { name: "first", deployment: recordFile(chainId as number), endpoints: ENDPOINTS, ...chain },
-    { name: "second", deployment: recordFile(31_337), endpoints: ["http://127.0.0.1:8545"] },
+    { name: "first", deployment: recordFile(chainId as number), rpcUrls: ENDPOINTS, ...chain },
+    { name: "second", deployment: recordFile(31_337), rpcUrls: ["http://127.0.0.1:8545"] },
   ];
   const config = parseConfig(stringify({ operator: "one", chains, lanes: [["first", "second"]] }), "/");
   return endpointTrust(config.chains[0]!);
@@ -19,7 +19,7 @@ describe("whom a relayer believes about a chain", () => {
   it("are the operators of its endpoints, or their number that must agree", () => {
     expect(trustOf({})).to.equal("endpoints, 2 operators of which must agree (one, two)");
     const own = [{ ...ENDPOINTS[0], own: true }];
-    expect(trustOf({ endpoints: own })).to.equal("own nodes alone (one)");
+    expect(trustOf({ rpcUrls: own })).to.equal("own nodes alone (one)");
   });
 
   it("is nobody where that is proven, and on a local chain", () => {

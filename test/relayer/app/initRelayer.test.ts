@@ -44,7 +44,7 @@ describe("relayer init", () => {
   }
 
   async function init(change: Partial<InitOptions> = {}): Promise<string> {
-    const given = { network: "bscTestnet", deployment: recordFile(97, HOME), endpoint: "https://relayer.one.net" };
+    const given = { network: "bscTestnet", deployment: recordFile(97, HOME), publicUrl: "https://relayer.one.net" };
     const options: InitOptions = { ...given, port: 7_400, rpc: [await rpc()], config, ...change };
     return (await initRelayer(options, new AbortController().signal)).join("\n");
   }
@@ -93,7 +93,7 @@ describe("relayer init", () => {
     expect(await rejected({ deployment: recordFile(56, HOME) })).to.equal("--rpc");
     const liar = await rpc({ eth_getBlockByNumber: { hash: id("another block") } });
     expect(await rejected({ rpc: [liar, await rpc()] })).to.equal("--rpc");
-    expect(await rejected({ endpoint: "relayer.one.net" })).to.equal("--endpoint");
+    expect(await rejected({ publicUrl: "relayer.one.net" })).to.equal("--public-url");
     expect(readdirSync(folder)).to.deep.equal([]);
   });
 });

@@ -30,8 +30,8 @@ function spoiled(change: (text: string) => string): string {
 const minimal = (): Document => ({
   operator: "one",
   chains: [
-    { name: "left", deployment: LEFT, endpoints: ["http://127.0.0.1:8545"] },
-    { name: "right", deployment: RIGHT, endpoints: ["http://127.0.0.1:8546"] },
+    { name: "left", deployment: LEFT, rpcUrls: ["http://127.0.0.1:8545"] },
+    { name: "right", deployment: RIGHT, rpcUrls: ["http://127.0.0.1:8546"] },
   ],
   lanes: [["left", "right"]],
 });
@@ -52,7 +52,7 @@ const NAMED = [
 
 /** Makes the first chain a live network, with these endpoints. */
 const live = (document: Document, endpoints: readonly unknown[] = NAMED, change: Record<string, unknown> = {}): void =>
-  void Object.assign(document.chains[0]!, { deployment: recordFile(9_700), endpoints, ...change });
+  void Object.assign(document.chains[0]!, { deployment: recordFile(9_700), rpcUrls: endpoints, ...change });
 
 /** Changes a document that has everything a watchtower needs. */
 const watch = (document: Document, change: Record<string, unknown>): void => {
@@ -112,18 +112,18 @@ describe("relayer configuration", () => {
     ["send", (document) => follow(document, { send: false })],
     ["chains", (document) => Object.assign(document, { chains: "none" })],
     ["chains.0.endpoint", (document) => (document.chains[0]!.endpoint = "http://127.0.0.1")],
-    ["chains.0.endpoints", (document) => (document.chains[0]!.endpoints = [])],
-    ["chains.0.endpoints.0", (document) => (document.chains[0]!.endpoints = ["ws://127.0.0.1"])],
-    ["chains.0.endpoints", (document) => (document.chains[0]!.endpoints = ["http://a.b", "http://a.b"])],
+    ["chains.0.rpcUrls", (document) => (document.chains[0]!.rpcUrls = [])],
+    ["chains.0.rpcUrls.0", (document) => (document.chains[0]!.rpcUrls = ["ws://127.0.0.1"])],
+    ["chains.0.rpcUrls", (document) => (document.chains[0]!.rpcUrls = ["http://a.b", "http://a.b"])],
     ["chains.0.quorum", (document) => (document.chains[0]!.quorum = 2)],
-    ["chains.0.endpoints.0", (document) => live(document, ["https://rpc.one.net", NAMED[1]])],
-    ["chains.0.endpoints.0.operator", (document) => live(document, [{ url: "https://rpc.one.net" }, NAMED[1]])],
-    ["chains.0.endpoints.0.operator", (document) => live(document, [{ ...NAMED[0], operator: "One Ltd" }, NAMED[1]])],
-    ["chains.0.endpoints", (document) => live(document, [NAMED[0]])],
-    ["chains.0.endpoints", (document) => live(document, [NAMED[0], { ...NAMED[1], operator: "one" }])],
-    ["chains.0.endpoints.1", (document) => live(document, [NAMED[0], { ...NAMED[1], url: "https://rpc.one.net/b" }])],
-    ["chains.0.endpoints.0", (document) => live(document, [{ ...NAMED[0], url: "https://a.example/b" }, NAMED[1]])],
-    ["chains.0.endpoints.1", (document) => live(document, [NAMED[0], { ...NAMED[1], url: "https://c.net/<key>" }])],
+    ["chains.0.rpcUrls.0", (document) => live(document, ["https://rpc.one.net", NAMED[1]])],
+    ["chains.0.rpcUrls.0.operator", (document) => live(document, [{ url: "https://rpc.one.net" }, NAMED[1]])],
+    ["chains.0.rpcUrls.0.operator", (document) => live(document, [{ ...NAMED[0], operator: "One Ltd" }, NAMED[1]])],
+    ["chains.0.rpcUrls", (document) => live(document, [NAMED[0]])],
+    ["chains.0.rpcUrls", (document) => live(document, [NAMED[0], { ...NAMED[1], operator: "one" }])],
+    ["chains.0.rpcUrls.1", (document) => live(document, [NAMED[0], { ...NAMED[1], url: "https://rpc.one.net/b" }])],
+    ["chains.0.rpcUrls.0", (document) => live(document, [{ ...NAMED[0], url: "https://a.example/b" }, NAMED[1]])],
+    ["chains.0.rpcUrls.1", (document) => live(document, [NAMED[0], { ...NAMED[1], url: "https://c.net/<key>" }])],
     ["chains.0.quorum", (document) => live(document, NAMED, { quorum: 1 })],
     ["chains.0.quorum", (document) => live(document, [...NAMED, { ...NAMED[1], url: "http://c.d" }], { quorum: 3 })],
     ["chains.0.quorum", (document) => live(document, [NAMED[0], { ...NAMED[1], own: true }], { quorum: 1 })],
@@ -201,7 +201,7 @@ describe("relayer configuration", () => {
   for (const chainId of [56, 97, 1, 31336, 31400]) {
     it(`refuses a raw key where a chain has id ${chainId}`, () => {
       const document: Document = { ...minimal(), signer: { privateKey: KEY }, sender: { privateKey: KEY } };
-      Object.assign(document.chains[1]!, { deployment: recordFile(chainId), endpoints: NAMED });
+      Object.assign(document.chains[1]!, { deployment: recordFile(chainId), rpcUrls: NAMED });
       const keys = rejection(() => parsed(document)).map((problem) => problem.split(": ")[0]);
       expect(keys).to.deep.equal(["signer.privateKey", "sender.privateKey"]);
     });
@@ -235,7 +235,7 @@ describe("relayer configuration", () => {
   });
 
   it("takes the chain id, addresses and first blocks from a record beside the file", () => {
-    const chains = [{ name: "home", deployment: "record.json", endpoints: ["http://127.0.0.1:8545"] }];
+    const chains = [{ name: "home", deployment: "record.json", rpcUrls: ["http://127.0.0.1:8545"] }];
     expect(parseConfig(stringify({ operator: "one", chains }), dirname(HOME)).chains[0]).to.deep.include({
       ...{ chainId: 31337n, gateway: addressOf("aa"), startBlock: 5n },
       ...{ registry: addressOf("01"), liveness: addressOf("02"), stateChannels: addressOf("cc") },
@@ -327,7 +327,7 @@ describe("relayer configuration", () => {
 
   it("makes both directions of a pair and a majority of the endpoints", () => {
     const document = minimal();
-    document.chains[0]!.endpoints = ["http://a.b", "http://c.d", "http://e.f", "http://g.h"];
+    document.chains[0]!.rpcUrls = ["http://a.b", "http://c.d", "http://e.f", "http://g.h"];
     const config = parsed(document);
     expect(config.chains[0]?.quorum).to.equal(3);
     expect(config.lanes.map((lane) => [lane.sourceChainId, lane.targetChainId])).to.deep.equal([
@@ -350,7 +350,7 @@ describe("relayer configuration", () => {
     const third = { url: "https://other.two.net", operator: "two" };
     live(document, [...NAMED, third]);
     expect(parsed(document).chains[0]).to.deep.include({
-      endpoints: [...NAMED, third].map((each) => ({ ...each, own: false })),
+      rpcUrls: [...NAMED, third].map((each) => ({ ...each, own: false })),
       quorum: 2,
     });
   });

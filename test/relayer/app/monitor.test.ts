@@ -51,7 +51,7 @@ describe("the relayer's monitor", () => {
       lane,
       balance: () => Promise.resolve(7n * GWEI),
       currentEpoch: () => Promise.resolve({ epoch: 3n, validUntil: 4_000n, signers: [] }),
-      announcedEndpoints: () => Promise.resolve([]),
+      announcedUrls: () => Promise.resolve([]),
     } as unknown as ChainAccess;
     const reader = {
       finalized: () =>

@@ -42,13 +42,13 @@ describe("the reserve of a quorum, in doctor and status", () => {
     const folder = temporaryFolder("reserve-");
     writeFileSync(join(folder, "home.json"), JSON.stringify(deployment.record));
     const { privateKey, address } = attesters()[0]!;
-    const chains = [{ name: "home", deployment: "home.json", endpoints: [endpoint.url], finality: "latest" }];
+    const chains = [{ name: "home", deployment: "home.json", rpcUrls: [endpoint.url], finality: "latest" }];
     const file = { operator: "one", roles: { attestor: true }, chains, signer: { privateKey }, api: { port: 0 } };
     const config = parseConfig(stringify(file), folder);
     const findings = await diagnose(config, { prompt: undefined, warn: () => undefined }, signal);
     const lines = await describeStatus(config, store, { signer: address, sender: undefined }, signal);
     return {
-      peers: await new ChainAccess(config.chains[0]!).announcedEndpoints(signal),
+      peers: await new ChainAccess(config.chains[0]!).announcedUrls(signal),
       finding: findings.find(({ subject }) => subject === "quorum"),
       needs: lines.filter((line) => line.startsWith("! the quorum")),
     };

@@ -8,7 +8,7 @@ import { twoChains } from "./twoChains";
 
 describe("a relayer process without roles", () => {
   const start = (endpoint: string, folder: string, port = 0): Promise<Relayer> => {
-    const config = twoChains(() => ({ endpoints: [endpoint] }), { api: { port } }, folder);
+    const config = twoChains(() => ({ rpcUrls: [endpoint] }), { api: { port } }, folder);
     return startRelayer(config, createLog({ operator: "one", level: "silent" }, process.stdout), undefined);
   };
 

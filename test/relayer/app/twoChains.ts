@@ -8,7 +8,7 @@ export function twoChains(chain: (number: number) => object, change: object = {}
   const chains = [1, 2].map((number) => ({
     name: `chain-${number}`,
     deployment: recordFile(31_336 + number),
-    endpoints: [`http://127.0.0.1:${number}`],
+    rpcUrls: [`http://127.0.0.1:${number}`],
     ...chain(number),
   }));
   return parseConfig(stringify({ operator: "one", chains, lanes: [["chain-1", "chain-2"]], ...change }), directory);

@@ -49,7 +49,7 @@ describe("runCassini over two model chains", () => {
   async function start(
     operator: Operator,
     options: Partial<CassiniOptions> = {},
-    others: readonly AttestationPeer[] = peers.filter(({ endpoint }) => endpoint !== operator.name),
+    others: readonly AttestationPeer[] = peers.filter(({ publicUrl }) => publicUrl !== operator.name),
   ): Promise<void> {
     const authority = { chainId: 31337n, gateway: here.gateway };
     await operator.start({ lanes: LANES, chains: chainsOf(operator.name), peers: () => others, authority }, options);
@@ -264,7 +264,7 @@ describe("runCassini over two model chains", () => {
     await untilTrue(() => alice.count("recovering") > 1);
     expect(alice.events.find(({ kind }) => kind === "recovering")).to.deep.include({ responded: 0, needed: 2 });
     expect(alice.count("signed")).to.equal(0);
-    for (const peer of peers) if ([bob.name, carol.name].includes(peer.endpoint)) peer.down = false;
+    for (const peer of peers) if ([bob.name, carol.name].includes(peer.publicUrl)) peer.down = false;
     await untilTrue(() => alice.count("signed") > 0);
   });
 
@@ -302,8 +302,8 @@ describe("runCassini over two model chains", () => {
     const [alice] = operators as [Operator];
     here.send();
     here.settle();
-    const ofAlice = (endpoint: string, response: AttestationPeer["attestations"]): AttestationPeer => ({
-      endpoint,
+    const ofAlice = (publicUrl: string, response: AttestationPeer["attestations"]): AttestationPeer => ({
+      publicUrl,
       attestations: async (query, signal) => (query.signer === undefined ? [] : response(query, signal)),
       rotations: async () => [],
     });
@@ -429,11 +429,11 @@ describe("runCassini over two model chains", () => {
   });
 
   function peerThatSays(
-    endpoint: string,
+    publicUrl: string,
     say: () => Awaited<ReturnType<AttestationPeer["attestations"]>>,
   ): AttestationPeer {
     return {
-      endpoint,
+      publicUrl,
       attestations: async (query) =>
         query.signer === undefined && query.source === THERE.sourceChainId
           ? say().filter(({ header }) => header.sourceBlock > query.after)

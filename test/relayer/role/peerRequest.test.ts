@@ -11,7 +11,7 @@ import { isPublicIp, publicLookup } from "../../../runtime/http/publicIp";
 
 describe("A request to a URL that a validator has registered", () => {
   const { signal } = new AbortController();
-  const NONE = { peers: { static: [], fromRegistry: true }, api: { publicEndpoint: undefined }, chains: [] };
+  const NONE = { peers: { static: [], fromRegistry: true }, api: { publicUrl: undefined }, chains: [] };
   let requests = 0;
   const server = createServer((_, reply) => reply.end(`${++requests}`));
   before(() => once(server.listen(0, "127.0.0.1"), "listening"));
@@ -27,7 +27,7 @@ describe("A request to a URL that a validator has registered", () => {
       );
 
   it("reaches this machine in no spelling, nor by a name whose connection is open", async () => {
-    expect(await outcome("localhost", { api: { publicEndpoint: "http://localhost:1" } })).to.equal("reached");
+    expect(await outcome("localhost", { api: { publicUrl: "http://localhost:1" } })).to.equal("reached");
     for (const host of ["localhost", "127.0.0.1", "2130706433", "0x7f.1", "0.0.0.0", "[::1]", "[::ffff:127.0.0.1]"])
       expect(await outcome(host), host).to.equal("PrivateIpError");
   });

@@ -29,8 +29,8 @@ class Denying extends SequencerApi {
 }
 
 /** Returns the lying sequencer, a way to make player 0's client of it, and a way to open tables. */
-async function deceived({ endpoint, account, game }: Scene) {
-  const [liar, signer] = [new Denying(endpoint, fetch), await walletSigner(walletOf(0), VENUE)];
+async function deceived({ baseUrl, account, game }: Scene) {
+  const [liar, signer] = [new Denying(baseUrl, fetch), await walletSigner(walletOf(0), VENUE)];
   const terms = { ...TERMS, game, startBy: now() + 3_600n };
   const open = async (number: number) => (await (await account(number)).openSession(balanceOf(number), terms)).session;
   return { liar, terms, open, client: () => new LedgerAccount(liar, accountOf(0), signer) };

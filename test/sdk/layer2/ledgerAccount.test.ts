@@ -56,9 +56,9 @@ describe("LedgerAccount", () => {
     }));
 
   it("pays to a name, in the order of the calls", () =>
-    withSequencer(async ({ endpoint }) => {
+    withSequencer(async ({ baseUrl }) => {
       const resolveName = async (name: string) => (name === "bob.dice.cos" ? TO_BOB.receiver : null);
-      const api = new SequencerApi(endpoint, fetch, { resolveName });
+      const api = new SequencerApi(baseUrl, fetch, { resolveName });
       const alice = new LedgerAccount(api, accountOf(0), await walletSigner(walletOf(0), VENUE));
       const pay = (receiver: string) => alice.transfer(balanceOf(0), balanceOf(1), 5n, { receiver, asset: 0 });
       const receipts = await Promise.all([pay("bob@dice"), alice.openBalance(1)]);
@@ -212,14 +212,14 @@ describe("LedgerAccount", () => {
     }));
 
   it("names the transaction where the sequencer did not answer, and does not pay again unasked", () =>
-    withSequencer(async ({ endpoint, api, account }) => {
+    withSequencer(async ({ baseUrl, api, account }) => {
       const deaf: Fetch = async (url, init) => {
         const response = await fetch(url, init);
         if (init.method === "POST") throw new TypeError("the line broke");
         return response;
       };
       const signer: LedgerSigner = await walletSigner(walletOf(0), VENUE);
-      const alice = new LedgerAccount(new SequencerApi(endpoint, deaf), accountOf(0), signer);
+      const alice = new LedgerAccount(new SequencerApi(baseUrl, deaf), accountOf(0), signer);
       const error = await failure(alice.transfer(balanceOf(0), balanceOf(1), 9n, TO_BOB));
       expect(error.code).to.equal("SEQUENCER_UNAVAILABLE");
       const receipt = await api.receipt(error.context.hash as string);

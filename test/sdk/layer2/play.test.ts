@@ -117,8 +117,8 @@ describe("play on layer 2, through the SDK and a sequencer", () => {
     return withScene(
       rules,
       FUNDS,
-      async ({ endpoint }) => {
-        const layer2 = await Layer2.connect(VENUE.rollup, endpoint, provider, fetch);
+      async ({ baseUrl }) => {
+        const layer2 = await Layer2.connect(VENUE.rollup, baseUrl, provider, fetch);
         const loan = { borrower: ZeroAddress, gameId: 1n, shareBps: 6_000, until: now() + 3_600n };
         const rejection = (sent: Promise<void>) => sent.catch(({ context }: SdkError) => context.error);
         expect(await rejection(layer2.lend(walletOf(1), loan))).to.equal("LOAN_REJECTED");

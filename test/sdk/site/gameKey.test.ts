@@ -17,7 +17,7 @@ const NETWORK = { chainId: Number(VENUE.chainId), rollup: VENUE.rollup } as Read
 const rules = () => ({ state: new Uint8Array(3) });
 
 /** Lists a second game, and returns the portal's grant and a key's way to stake. */
-async function portalOf({ api, chain, endpoint }: Scene) {
+async function portalOf({ api, chain, baseUrl }: Scene) {
   chain.enqueue({
     kind: "ListGame",
     gameId: 2n,
@@ -30,7 +30,7 @@ async function portalOf({ api, chain, endpoint }: Scene) {
   const [games, { address, privateKey }] = [await api.games(), walletOf(0)];
   const grant = (key: { readonly address: string }, gameId: number, budget = 3n * STAKE) =>
     grantGameKey(
-      { origin: endpoint, fetcher: fetch },
+      { origin: baseUrl, fetcher: fetch },
       NETWORK,
       keyOwner(address, async () => privateKey),
       {

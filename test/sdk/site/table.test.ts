@@ -56,7 +56,7 @@ class Game {
 
   /** Opens Ada's page, and waits until it shows the game. */
   async open(forcing: Partial<Forcing> = {}, more: Partial<TableOptions> = {}): Promise<Table> {
-    const api = new SequencerApi(this.scene.endpoint, (url, init) => this.fetcher(url, init));
+    const api = new SequencerApi(this.scene.baseUrl, (url, init) => this.fetcher(url, init));
     const signer = await walletSigner(walletOf(0), VENUE);
     const table = new Table({
       ...{ api, session: this.session, store: this.store, rules: await rulesOfCode(SAMPLE_RULES.TicTacToe) },
@@ -100,7 +100,7 @@ class Game {
 
   /** Returns the session in the sequencer's JSON. */
   async json(): Promise<object> {
-    return (await fetch(`${this.scene.endpoint}/rollup/sessions/${this.session.index}`)).json() as Promise<object>;
+    return (await fetch(`${this.scene.baseUrl}/rollup/sessions/${this.session.index}`)).json() as Promise<object>;
   }
 }
 

@@ -30,7 +30,7 @@ describe("The index of distributions", () => {
     };
     endpoint = await startInProcessEndpoint();
     const record = { chainId: Number(LOCAL), contracts };
-    indexer = await runIndexer([{ name: "home", record, endpoints: [endpoint.url], finality: "latest" }]);
+    indexer = await runIndexer([{ name: "home", record, rpcUrls: [endpoint.url], finality: "latest" }]);
   });
   after(async () => {
     await indexer.stop();

@@ -38,7 +38,7 @@ describe("The index of a whole home chain", () => {
       return isChanged ? { ...(result as object), input: falseInput } : result;
     });
     indexer = await runIndexer([
-      { name: "home", record: deployment.record, endpoints: [endpoint.url], finality: "latest" },
+      { name: "home", record: deployment.record, rpcUrls: [endpoint.url], finality: "latest" },
     ]);
     await indexer.reached(await ethers.provider.getBlockNumber());
   });
@@ -59,7 +59,7 @@ describe("The index of a whole home chain", () => {
       if (method !== "eth_getLogs" || (result as unknown[]).length < 2) return result;
       throw new Error("query returned more than 1 results");
     });
-    const chain = { name: "home", record: deployment.record, endpoints: [capped.url], finality: "latest" };
+    const chain = { name: "home", record: deployment.record, rpcUrls: [capped.url], finality: "latest" };
     const other = await runIndexer([chain], { pollMs: 10 });
     try {
       await other.reached(await ethers.provider.getBlockNumber());

@@ -13,7 +13,7 @@ describe("The index's reading of validators", () => {
     const store = await IndexerStore.open({ sqlite: ":memory:" }, "", () => undefined);
     const asked: string[] = [];
     const responses = {
-      operatorOf: { status: 0n, signer: "0x", endpoint: "" },
+      operatorOf: { status: 0n, signer: "0x", publicUrl: "" },
       poolOf: { bond: 0n, commissionBps: 0n },
       depositOf: { position: 0n },
     };

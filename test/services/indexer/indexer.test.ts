@@ -443,7 +443,7 @@ describe("The index", () => {
     liar.set({ kind: "partialLogs" });
     dead.set({ kind: "prunedLogs" });
     const careful = await kept(
-      runIndexer([{ ...scene.chains[0], endpoints: [liar.url, dead.url, scene.voted.url] }, scene.chains[1]]),
+      runIndexer([{ ...scene.chains[0], rpcUrls: [liar.url, dead.url, scene.voted.url] }, scene.chains[1]]),
     );
     while (!careful.warnings.some((line) => line.includes("operators agree"))) await delay(20);
     await supply({ early: "70", excess: "0" }, careful);

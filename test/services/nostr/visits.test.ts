@@ -196,7 +196,7 @@ describe("A visit of the world", () => {
       return { leaves: [{ index: next, kind: "Item", account: 5, id: `${next}`, amount: `${next % 2}` }], next };
     });
     const sequencer = await app.listen({ host: "127.0.0.1", port: 0 });
-    const { holds } = holdingsAt({ ...REALM, sequencer, endpoint: `${sequencer}/rpc` });
+    const { holds } = holdingsAt({ ...REALM, sequencer, rpcUrl: `${sequencer}/rpc` });
     const responses = [1n, 2n, 3n, 99n, 9n].map((item) => holds(holder.address, item).catch(() => "silent"));
     expect(await Promise.all(responses)).to.deep.equal([true, false, true, false, "silent"]);
   });

@@ -103,12 +103,12 @@ describe("The start of a site", () => {
     const liar = await startInProcessEndpoint((method, result) =>
       method === "eth_call" ? `${result}`.replace(deployer!, own!) : result,
     );
-    const deceived = await site(fixture.file, { endpoints: [liar.url, endpoint.url] });
+    const deceived = await site(fixture.file, { rpcUrls: [liar.url, endpoint.url] });
     const rejected = await siteFacts(deceived, signal).catch((error: unknown) => error);
     await liar.stop();
     expect(rejected).to.have.property("message").that.contains('do not agree ({"TicTacToe":1');
 
-    const cutOff = await site(fixture.file, { endpoints: [liar.url] });
+    const cutOff = await site(fixture.file, { rpcUrls: [liar.url] });
     await prepareSite({ ...cutOff, directory: config.directory }, false, () => undefined);
     const other = { ...config, rollup: { ...config.rollup, address: sponsor.address } };
     expect(await rejection(other)).to.contain("give this deployment a new one");

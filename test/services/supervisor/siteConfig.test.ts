@@ -14,7 +14,7 @@ const sender = { keystore: "key.json" };
 
 describe("A site's file", () => {
   const chainOf = (deployment: string) => ({
-    ...{ name: "bsc", deployment, endpoints: ["https://rpc.one.net/key"], votes: { trustedBlock: id("block") } },
+    ...{ name: "bsc", deployment, rpcUrls: ["https://rpc.one.net/key"], votes: { trustedBlock: id("block") } },
   });
   const load = (change: object = {}) =>
     siteOf({ chains: [chainOf(recordFile(97, HOME))], sequencer: { sender }, sponsor: { sender }, ...change });

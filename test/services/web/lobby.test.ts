@@ -181,10 +181,10 @@ describe("The lobby", () => {
 });
 
 /** Starts a site, and signs in two players. */
-async function enterSite(app: FastifyInstance, endpoint: string) {
+async function enterSite(app: FastifyInstance, baseUrl: string) {
   const lobby = `${(await app.listen({ host: "127.0.0.1", port: 0 })).replace("http", "ws")}/lobby`;
   const server: Server = {
-    ...{ origin: endpoint, connect: () => new WebSocket(lobby) },
+    ...{ origin: baseUrl, connect: () => new WebSocket(lobby) },
     fetcher: async (url, init) =>
       url.endsWith("/rpc") ? Response.json({ result: { timestamp: `${chainTime()}` } }) : fetch(url, init),
   };
@@ -220,12 +220,12 @@ describe("The lobby's socket", () => {
     withScene(
       () => ({ state: new Uint8Array(3) }),
       1_000n,
-      async ({ endpoint }) => {
+      async ({ baseUrl }) => {
         const app = fastify({ forceCloseConnections: true });
         app.post("/rpc", async () => ({ result: { timestamp: `${chainTime()}` } }));
         const slowClock = { ...systemClock, now: () => Date.now() - 3_600_000 };
-        addLobby(app, { sequencer: endpoint, indexer: "http://127.0.0.1:9", proxies: [] }, slowClock);
-        const { server, guests } = await enterSite(app, endpoint);
+        addLobby(app, { sequencer: baseUrl, indexer: "http://127.0.0.1:9", proxies: [] }, slowClock);
+        const { server, guests } = await enterSite(app, baseUrl);
         const { signal } = new AbortController();
         const seeking = guests.map((guest) => findTable({ server, guest, wish: WISH, signal }));
         const [one, other] = await Promise.all(seeking).finally(() => app.close());
@@ -237,13 +237,13 @@ describe("The lobby's socket", () => {
     withScene(
       () => ({ state: new Uint8Array(3) }),
       1_000n,
-      async ({ endpoint }) => {
+      async ({ baseUrl }) => {
         const app = fastify({ forceCloseConnections: true });
         app.post("/rpc", async () => ({ result: { timestamp: `${chainTime()}` } }));
         let skippedMs = 0;
         const clock = { ...systemClock, monotonic: () => performance.now() + skippedMs };
-        addLobby(app, { sequencer: endpoint, indexer: "http://127.0.0.1:9", proxies: [] }, clock);
-        const { server, guests } = await enterSite(app, endpoint);
+        addLobby(app, { sequencer: baseUrl, indexer: "http://127.0.0.1:9", proxies: [] }, clock);
+        const { server, guests } = await enterSite(app, baseUrl);
         const ended = new AbortController();
         let isRequeued = false;
         const seeking = guests.map((guest) => {
@@ -273,12 +273,12 @@ describe("The lobby's socket", () => {
     withScene(
       () => ({ state: new Uint8Array(3) }),
       1_000n,
-      async ({ endpoint }) => {
+      async ({ baseUrl }) => {
         const app = fastify({ forceCloseConnections: true });
         let aheadMs = 0;
         const clock = { ...systemClock, now: () => Date.now() + aheadMs };
-        addLobby(app, { sequencer: endpoint, indexer: "http://127.0.0.1:9", proxies: [] }, clock);
-        const { server, network, guests } = await enterSite(app, endpoint);
+        addLobby(app, { sequencer: baseUrl, indexer: "http://127.0.0.1:9", proxies: [] }, clock);
+        const { server, network, guests } = await enterSite(app, baseUrl);
         const [ada, bob] = guests;
         const seek = (guest = ada!, stake = "10") =>
           findTable({ server, guest, wish: { ...WISH, stake }, signal: new AbortController().signal }).catch(

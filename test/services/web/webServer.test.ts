@@ -47,7 +47,7 @@ describe("The server of the pages", () => {
     upstream = app;
     config = {
       ...{ host: "127.0.0.1", port: 0, appDirectory: folder, network: () => STARTING },
-      ...{ sequencer: url, endpoint: url, sponsor: url, indexer: url, files: url, proxies: [] },
+      ...{ sequencer: url, rpcUrl: url, sponsor: url, indexer: url, files: url, proxies: [] },
       ...{ otherChains: { 5611: url }, callsPerSecond: 3, totalCallsPerSecond: 100 },
     };
     web = await webWith({});
@@ -146,7 +146,7 @@ describe("The server of the pages", () => {
   });
 
   it("says that the sequencer is silent where it is", async () => {
-    const alone = await webWith({ sequencer: NOWHERE, endpoint: NOWHERE });
+    const alone = await webWith({ sequencer: NOWHERE, rpcUrl: NOWHERE });
     const { statusCode, body } = await alone.inject({ url: "/rollup" });
     expect([statusCode, (JSON.parse(body) as { error: string }).error]).to.deep.equal([502, "UPSTREAM_UNAVAILABLE"]);
     const call = { jsonrpc: "2.0", id: 1, method: "eth_gasPrice" };
@@ -158,7 +158,7 @@ describe("The server of the pages", () => {
   it("keeps a key that the endpoint of layer 1 repeats", async () => {
     const key = "d41d8cd98f00b204";
     const echo = await startCannedEndpoint({ eth_gasPrice: `the limit of ${key} is reached` });
-    const behind = await webWith({ endpoint: `${echo.url}/v3/${key}` });
+    const behind = await webWith({ rpcUrl: `${echo.url}/v3/${key}` });
     const payload = { jsonrpc: "2.0", id: 1, method: "eth_gasPrice" };
     const { body } = await behind.inject({ method: "POST", url: "/rpc", payload });
     expect(JSON.parse(body)).to.deep.equal({ jsonrpc: "2.0", id: 1, result: "the limit of … is reached" });
@@ -168,7 +168,7 @@ describe("The server of the pages", () => {
 
   it("holds no more of an answer of layer 1 than its methods have", async () => {
     const endless = await startCannedEndpoint({ eth_gasPrice: "0".repeat(1_000_000) });
-    const behind = await webWith({ endpoint: endless.url });
+    const behind = await webWith({ rpcUrl: endless.url });
     const payload = { jsonrpc: "2.0", id: 1, method: "eth_gasPrice" };
     const respond = await behind.inject({ method: "POST", url: "/rpc", payload });
     expect([respond.statusCode, respond.json<{ error: string }>().error]).to.deep.equal([502, "RPC_UNAVAILABLE"]);

@@ -42,7 +42,7 @@ export const VALIDITY = 7n * DAY;
 export const VOTING = 7n * DAY;
 export const ADMISSION_BPS = 5_000n;
 export const SEATS = 21;
-export const ENDPOINT = "https://relayer.example:8443";
+export const PUBLIC_URL = "https://relayer.example:8443";
 /** Role of the registry at the gateway. */
 export const PAUSER_ROLE = 1n;
 const TREASURER_ROLE = 5n;
@@ -301,7 +301,7 @@ export async function claim(registry: ValidatorRegistry, operator: string, key: 
 export async function registration(registry: ValidatorRegistry, member: Member) {
   const { address, key, payout, position } = member;
   const consent = await claim(registry, address, key);
-  return { position, signer: key.address, payout, ...TERMS, endpoint: ENDPOINT, consent };
+  return { position, signer: key.address, payout, ...TERMS, publicUrl: PUBLIC_URL, consent };
 }
 
 export async function register(registry: ValidatorRegistry, member: Member): Promise<void> {

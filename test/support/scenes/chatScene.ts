@@ -23,7 +23,7 @@ const connect = (url: string) => new WebSocket(url);
 export async function startChatRelay(folder: string, store: StoreLocation = { sqlite: join(folder, "chat.sqlite") }) {
   const config = {
     ...{ ...nostrSettings.parse({ connectionsPerIp: 100 }), ...CHAT_REALM, assets: CHAT_REALM.rollup, store },
-    ...{ keyFile: join(folder, "key-server.key"), proxies: [], endpoint: NOWHERE, sequencer: NOWHERE },
+    ...{ keyFile: join(folder, "key-server.key"), proxies: [], rpcUrl: NOWHERE, sequencer: NOWHERE },
   };
   const [time, withoutAccount] = [{ monotonic: 0 }, new Set<string>()];
   const clock = { ...systemClock, now: Date.now, monotonic: () => time.monotonic };

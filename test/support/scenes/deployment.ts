@@ -120,7 +120,7 @@ export async function startValidators(deployment: Deployment): Promise<void> {
   for (const [index, operator] of operators.entries()) {
     const attester = keys[index];
     if (attester === undefined) throw new Error("too few attesters");
-    await registerOperator(deployment, { operator, attester, endpoint: `http://127.0.0.1:${9_000 + index}` });
+    await registerOperator(deployment, { operator, attester, publicUrl: `http://127.0.0.1:${9_000 + index}` });
   }
   await publishEpoch(validatorRegistry, user);
 }
@@ -131,7 +131,7 @@ export async function announceBytes(
   operator: Signer,
   bytes: Uint8Array,
 ): Promise<void> {
-  const { selector } = validatorRegistry!.interface.getFunction("setEndpoint");
+  const { selector } = validatorRegistry!.interface.getFunction("setPublicUrl");
   const data = ethers.concat([selector, ethers.AbiCoder.defaultAbiCoder().encode(["bytes"], [bytes])]);
   await operator.sendTransaction({ to: validatorRegistry!, data });
 }

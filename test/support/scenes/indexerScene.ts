@@ -116,8 +116,8 @@ export async function startIndexerScene() {
   });
   const Rollup = { address: layer2.fixture.rollup.target, block: Number(layer2.fixture.beginning.blockNumber) };
   const chains: [ChainSettings, ChainSettings] = [
-    { name: "home", record: recordOf(home, { Rollup }), endpoints: [voted.url], epochLength: EPOCH_LENGTH },
-    { name: "away", record: recordOf(away), endpoints: [away.node.url] },
+    { name: "home", record: recordOf(home, { Rollup }), rpcUrls: [voted.url], epochLength: EPOCH_LENGTH },
+    { name: "away", record: recordOf(away), rpcUrls: [away.node.url] },
   ];
   const indexer = await runIndexer(chains, {
     peers: { static: home.wallets.map(({ address }) => `${relayersUrl}/${address}`) },

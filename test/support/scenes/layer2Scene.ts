@@ -18,7 +18,7 @@ export const VENUE = { chainId: DOMAIN.chainId, rollup: DOMAIN.verifyingContract
 export const walletOf = (number: number): Wallet => new Wallet(player(number).key.privateKey);
 
 export interface Scene {
-  readonly endpoint: string;
+  readonly baseUrl: string;
   readonly api: SequencerApi;
   readonly chain: MemoryChain;
   /** The account of player `number`, signed for by its wallet. */
@@ -57,12 +57,12 @@ export async function withScene(
   );
   await app.listen({ host: "127.0.0.1", port: 0 });
   try {
-    const endpoint = `http://127.0.0.1:${(app.server.address() as AddressInfo).port}`;
-    const api = new SequencerApi(endpoint, fetch);
+    const baseUrl = `http://127.0.0.1:${(app.server.address() as AddressInfo).port}`;
+    const api = new SequencerApi(baseUrl, fetch);
     await until(async () => (await api.info()).pending.queue === 4n);
     const [game] = await api.games();
     await play({
-      endpoint,
+      baseUrl,
       api,
       chain,
       game: game as GameTerms,

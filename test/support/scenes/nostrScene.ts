@@ -22,7 +22,7 @@ const log = createLog({ operator: "test", level: "silent" }, process.stdout);
 export async function startTestRelay(folder: string, given: Partial<NostrConfig> = {}, holdings?: Holdings) {
   const config = {
     ...{ ...nostrSettings.parse({}), ...REALM, keyFile: join(folder, "key-server.key"), proxies: [LOOPBACK.host] },
-    ...{ endpoint: NOWHERE, sequencer: NOWHERE, ...given },
+    ...{ rpcUrl: NOWHERE, sequencer: NOWHERE, ...given },
   };
   const app = createHttpApi(config.proxies, log);
   const keyServer = addNostrRelay(app, config, log, holdings && { holdings });
@@ -35,7 +35,7 @@ export async function startWebBefore(folder: string, nostr: string, proxies: str
   writeFileSync(join(folder, "paths.json"), "[]");
   const config = {
     ...{ ...webSettings.parse({}), ...LOOPBACK, appDirectory: folder, nostr, proxies, otherChains: {} },
-    ...{ sequencer: NOWHERE, sponsor: NOWHERE, indexer: NOWHERE, files: NOWHERE, endpoint: NOWHERE },
+    ...{ sequencer: NOWHERE, sponsor: NOWHERE, indexer: NOWHERE, files: NOWHERE, rpcUrl: NOWHERE },
     network: () => ({ state: "starting", name: "trial", stake: "1", steps: [] }) as const,
   };
   const app = await buildWeb(config, systemClock, log);

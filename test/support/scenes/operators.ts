@@ -38,7 +38,7 @@ export class StorePeer implements AttestationPeer {
   down = false;
 
   constructor(
-    readonly endpoint: string,
+    readonly publicUrl: string,
     private readonly lanes: readonly LaneEnds[],
     private readonly store: () => Store,
   ) {}
@@ -49,7 +49,7 @@ export class StorePeer implements AttestationPeer {
     ) as LaneEnds;
     const until = Date.now() + Math.min(query.waitMs, 2_000);
     for (;;) {
-      if (this.down) throw new Error(`${this.endpoint} is down`);
+      if (this.down) throw new Error(`${this.publicUrl} is down`);
       const found = await this.store().attestations.bySigner(lane, query.signer, query.after, 100);
       if (found.length > 0 || Date.now() >= until || signal.aborted) return found;
       await this.attested(until - Date.now(), signal);
@@ -64,7 +64,7 @@ export class StorePeer implements AttestationPeer {
   }
 
   async rotations(query: Parameters<AttestationPeer["rotations"]>[0]) {
-    if (this.down) throw new Error(`${this.endpoint} is down`);
+    if (this.down) throw new Error(`${this.publicUrl} is down`);
     const lane = this.lanes.find((each) => each.targetChainId === query.target) as LaneEnds;
     return this.store().attestations.rotations(targetOf(lane), query.afterEpoch, { own: true, limit: 100 });
   }

@@ -29,7 +29,7 @@ export async function startSavingsScene() {
   const from = Object.entries({ Gateway, ValidatorRegistry, SavingsModule, Polls });
   const contracts = Object.fromEntries(from.map(([name, each]) => [name, { ...each, block }]));
   const record = { ...home.record, contracts };
-  const indexer = await runIndexer([{ name: "home", record, endpoints: [endpoint.url], finality: "latest" }]);
+  const indexer = await runIndexer([{ name: "home", record, rpcUrls: [endpoint.url], finality: "latest" }]);
   const settle = async (): Promise<unknown> => indexer.reached(await ethers.provider.getBlockNumber());
   const fetcher: Site["server"]["fetcher"] = async (url, init) => {
     const [, path] = url.split("/api");

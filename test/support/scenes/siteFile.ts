@@ -12,7 +12,7 @@ export function siteOf(file: object, folder = temporaryFolder("site-")): SiteCon
 }
 
 /** Hardhat's chain in a site's file. */
-export const hardhatChain = (deployment: string, endpoint: string): object => ({
-  ...{ name: "home", deployment, endpoints: [endpoint], finality: "latest", pollMs: 20 },
-  ...{ title: "Home", nativeSymbol: "BNB", walletRpc: endpoint },
+export const hardhatChain = (deployment: string, rpcUrl: string): object => ({
+  ...{ name: "home", deployment, rpcUrls: [rpcUrl], finality: "latest", pollMs: 20 },
+  ...{ title: "Home", nativeSymbol: "BNB", walletRpc: rpcUrl },
 });

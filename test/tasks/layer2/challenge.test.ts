@@ -27,7 +27,7 @@ describe("layer2:challenge", () => {
   after(() => endpoint.stop());
 
   const challenge = (file: string, args: Readonly<Record<string, unknown>> = {}): Promise<Challenged> =>
-    run<Challenged>(file, "layer2:challenge", { from: PROVER, endpoints: endpoint.url, ...args });
+    run<Challenged>(file, "layer2:challenge", { from: PROVER, rpcUrls: endpoint.url, ...args });
 
   it("says that every batch is true, and sends nothing", async () => {
     const { file, rollup } = await loadPosted();
@@ -112,8 +112,8 @@ describe("layer2:challenge", () => {
     expect(await errorMessageOf(challenge(file, { batch: "one" }))).to.contain("--batch one: not a whole number");
     expect(await errorMessageOf(challenge(file, { from: "99" }))).to.contain("--from 99");
     expect(await errorMessageOf(challenge(file, { to: "0x1" }))).to.contain("--to 0x1: not an address");
-    expect(await errorMessageOf(challenge(file, { endpoints: "here" }))).to.contain("--endpoints here: not a URL");
-    expect(await errorMessageOf(challenge(file, { endpoints: undefined }))).to.contain("has no endpoint");
+    expect(await errorMessageOf(challenge(file, { rpcUrls: "here" }))).to.contain("--rpc-urls here: not a URL");
+    expect(await errorMessageOf(challenge(file, { rpcUrls: undefined }))).to.contain("has no endpoint");
     expect(await errorMessageOf(challenge(file, { node: "ftp://node" }))).to.contain("--node ftp://node: not a URL");
     expect(await errorMessageOf(run(file, "layer2:challenge", { deployment: "nowhere.json" }))).to.contain("nowhere.json");
   });
@@ -122,8 +122,8 @@ describe("layer2:challenge", () => {
     const { file } = await loadPosted();
     const unavailable = "http://127.0.0.1:1";
     const three = [endpoint.url, unavailable, `${endpoint.url}/another`].join(", ");
-    expect(await challenge(file, { endpoints: three })).to.include({ trueUpTo: 2n, isProven: false });
-    const words = await errorMessageOf(challenge(file, { endpoints: `${endpoint.url},${unavailable},${endpoint.url}` }));
+    expect(await challenge(file, { rpcUrls: three })).to.include({ trueUpTo: 2n, isProven: false });
+    const words = await errorMessageOf(challenge(file, { rpcUrls: `${endpoint.url},${unavailable},${endpoint.url}` }));
     expect(words).to.contain("ENDPOINT_UNAVAILABLE");
   });
 });

@@ -136,7 +136,7 @@ describe("layer2:escape", () => {
   after(() => endpoint.stop());
 
   const escape = (file: string, args: Readonly<Record<string, unknown>> = {}): Promise<Escaped> =>
-    run<Escaped>(file, "layer2:escape", { from: STRANGER, endpoints: endpoint.url, ...args });
+    run<Escaped>(file, "layer2:escape", { from: STRANGER, rpcUrls: endpoint.url, ...args });
 
   it("refuses while layer 2 is served, and says from when on it helps", async () => {
     const { file, rollup, user } = await loadFixture(unavailable);

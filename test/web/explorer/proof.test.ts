@@ -257,7 +257,7 @@ describe("Proofs in the browser", () => {
   it("prove nothing by an endpoint without eth_getProof", async () => {
     const endpoint = await FaultyEndpoint.before(scene.away.node.url);
     endpoint.set({ kind: "noProofs" });
-    const indexer = await runIndexer([scene.chains[0], { ...scene.chains[1], endpoints: [endpoint.url] }]);
+    const indexer = await runIndexer([scene.chains[0], { ...scene.chains[1], rpcUrls: [endpoint.url] }]);
     await scene.settle(indexer);
     const verdict = await proveMessage(proverOf({}, noTrust(), indexer.url), await scene.message(first));
     await indexer.stop();

@@ -71,7 +71,7 @@ interface Script {
   forced?: { signed: string }[];
 }
 
-function serverOf({ endpoint, api }: Scene, script: Script): Server {
+function serverOf({ baseUrl, api }: Scene, script: Script): Server {
   const layer1 = ({ method, params }: { method: string; params: [{ data: string }] }): unknown => {
     if (method === "eth_getCode") return "0x";
     if (method !== "eth_call") return { timestamp: toQuantity(now() - (script.lag ?? 0n)) };
@@ -110,7 +110,7 @@ function serverOf({ endpoint, api }: Scene, script: Script): Server {
     if (reply.results === undefined) return response;
     return Response.json({ results: reply.results.map(({ hash }) => ({ hash, error: "WRONG_PHASE", message: "" })) });
   };
-  return { origin: endpoint, fetcher, connect: () => lobbySaying(script.lobby ?? []) };
+  return { origin: baseUrl, fetcher, connect: () => lobbySaying(script.lobby ?? []) };
 }
 
 /** A socket of a lobby that says all of its messages at once, then closes. */

@@ -75,7 +75,7 @@ async function transfersPerSecond(mode: Mode): Promise<number> {
 async function configOf(fixture: RollupFixture, endpoint: string, port: number, mode: Mode): Promise<string> {
   const deployment = await rollupRecord(fixture);
   const prices = { maxGasPriceGwei: 100, maxBlobGasPriceGwei: 100 };
-  const chain = { deployment, endpoints: [endpoint], finality: "latest", pollMs: POLL_MS, ...prices };
+  const chain = { deployment, rpcUrls: [endpoint], finality: "latest", pollMs: POLL_MS, ...prices };
   const sequencer = {
     ...{ directory: "log", mode, perIp: 1_000_000 },
     batch: { transactions: 8_192, blobs: 6, ageMs: 300 },

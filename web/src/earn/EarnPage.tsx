@@ -279,14 +279,14 @@ function Candidate({ site, validator, indexed }: CandidateProps) {
     percentText,
   );
   const [bond, slashed] = [amountText(validator.bond, site.cos), percentText(slashedBps)];
-  const { sampled = 0, missed = 0, endpoint = "" } = indexed ?? {};
+  const { sampled = 0, missed = 0, publicUrl = "" } = indexed ?? {};
   const attendance = percentText(Math.floor((Number(BPS) * (sampled - missed)) / sampled));
   const facts = [
     t("commission {commission}, never above {most}", { commission, most: max }),
     t("bond {bond}", { bond }),
     sampled > 0 && t("signed {attendance}", { attendance }),
     slashedBps > 0n && t("slashed by {slashed}", { slashed }),
-    ifValid(() => new URL(endpoint).host),
+    ifValid(() => new URL(publicUrl).host),
   ];
   return (
     <>

@@ -126,7 +126,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   AdmissionProposed: "{candidate} was proposed as a validator",
   AdmissionVoted: "{voter} voted for {candidate}",
   AdmissionExecuted: "{candidate} was admitted",
-  EndpointSet: "{operator} named a new endpoint",
+  PublicUrlSet: "{operator} named a new endpoint",
   PayoutSet: "{operator} named a new address for payments",
   SignerChanged: "{operator} named a new signing key",
   StatusSet: "The status of {operator} changed",

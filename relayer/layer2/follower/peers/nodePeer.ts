@@ -16,7 +16,7 @@ const MAX_RESPONSE_BYTES = 1_048_576;
 export class NodePeer implements CertificatePeer, EntryPeer {
   /** @param request The default reaches any host: give `peerRequest` for an endpoint of the registry. */
   constructor(
-    readonly endpoint: string,
+    readonly publicUrl: string,
     private readonly request: PeerRequest = httpRequest,
   ) {}
 
@@ -55,7 +55,7 @@ export class NodePeer implements CertificatePeer, EntryPeer {
   }
 
   private async get(path: string, signal: AbortSignal): Promise<HttpResponse> {
-    const url = peerUrl(this.endpoint, path);
+    const url = peerUrl(this.publicUrl, path);
     try {
       const response = await this.request(url, signal);
       if (response.status === 200) return response;
@@ -70,7 +70,7 @@ export class NodePeer implements CertificatePeer, EntryPeer {
   private unusable(reason: string, cause?: unknown): RelayerError {
     return new RelayerError("ENDPOINT_UNAVAILABLE", `a rollup node gave ${reason}`, {
       retriable: true,
-      context: { peer: this.endpoint },
+      context: { peer: this.publicUrl },
       cause,
     });
   }

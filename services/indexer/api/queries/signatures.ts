@@ -61,10 +61,10 @@ async function askPeers<Result>(
   signal: AbortSignal,
 ): Promise<Result[]> {
   const validators = config.peers.fromRegistry ? ((await store.entity("validators", ONLY))?.validators ?? []) : [];
-  const registered = validators.filter(({ status }) => status === "active").map(({ endpoint }) => endpoint);
+  const registered = validators.filter(({ status }) => status === "active").map(({ publicUrl }) => publicUrl);
   const request = peerRequest(config);
   const peers = [...new Set([...config.peers.static, ...registered])].map(
-    (endpoint) => new HttpPeer(endpoint, request),
+    (publicUrl) => new HttpPeer(publicUrl, request),
   );
   const responses = await Promise.allSettled(
     peers.map((peer) => within(PEER_MS, signal, (limited) => ask(peer, limited))),

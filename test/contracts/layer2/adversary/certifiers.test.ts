@@ -58,7 +58,7 @@ describe("certifiers of a rollup", () => {
 
     for (const store of stores) {
       const peer: CertificatePeer = {
-        endpoint: "memory",
+        publicUrl: "memory",
         certificates: ({ after }) => store.rollup.certificates(target, after, { own: true, limit: 256 }),
       };
       const collector = new CertificateCollector(target, peer, {
@@ -97,7 +97,7 @@ describe("certifiers of a rollup", () => {
     const member = new KeySigner((fixture.wallets[0] as Wallet).privateKey);
     const signature = stranger.signCertificate(certificate, target);
     const peer: CertificatePeer = {
-      endpoint: "memory",
+      publicUrl: "memory",
       certificates: () =>
         Promise.resolve([
           { ...certificate, signer: stranger.address, signature },
@@ -125,7 +125,7 @@ describe("certifiers of a rollup", () => {
       return { ...certificate, signer: member.address, signature: member.signCertificate(certificate, target) };
     });
     const peer: CertificatePeer = {
-      endpoint: "memory",
+      publicUrl: "memory",
       certificates: async ({ after }) => certificates.filter(({ number }) => number > after),
     };
     const collected: number[] = [];

@@ -79,7 +79,7 @@ describe("a new node of a rollup", function () {
     const transfer = { kind: "Transfer", from: ALICE.balance, to: BOB.balance, amount: 9n } as const;
     await layer2.post(await draft([bodyOf(layer2, 1), body([ALICE.number, transfer, 1n])]));
     // An endpoint would no longer have the entry's log: the snapshot contains it.
-    const peer = { endpoint: "memory", snapshot: () => first.newest() } as unknown as NodePeer;
+    const peer = { publicUrl: "memory", snapshot: () => first.newest() } as unknown as NodePeer;
     const { runner, events } = await followed(scene, new SnapshotFiles(join(directory, "second"), 3_600n), [peer]);
     expect(events.flatMap((event) => (event.kind === "batch_applied" ? [event.number] : []))).to.deep.equal([4n]);
     const { replica } = runner.node!;
@@ -138,7 +138,7 @@ describe("a new node of a rollup", function () {
       for (const byte of Buffer.from("COSL2/1\n")) yield Uint8Array.of(byte);
       await new Promise((_, reject) => signal.addEventListener("abort", () => reject(signal.reason as Error)));
     };
-    const peer = { endpoint: "slow", snapshot: async (signal: AbortSignal) => snapshot(signal) } as unknown as NodePeer;
+    const peer = { publicUrl: "slow", snapshot: async (signal: AbortSignal) => snapshot(signal) } as unknown as NodePeer;
     const { events } = await followed(scene, new SnapshotFiles(directory, 3_600n), [peer], { snapshotMs: 50 });
     expect(events.flatMap((event) => (event.kind === "snapshot_rejected" ? [event.source] : []))).to.deep.equal([
       "slow",

@@ -56,7 +56,7 @@ describe("deployment of two chains without a Hardhat network", () => {
     for (const [index, attester] of attesters().entries()) {
       const operator = operators[index];
       if (operator === undefined) throw new Error("too few accounts");
-      await registerOperator(deployment, { operator, attester, endpoint: `http://127.0.0.1:${index + 1}` });
+      await registerOperator(deployment, { operator, attester, publicUrl: `http://127.0.0.1:${index + 1}` });
     }
     const epoch = await publishEpoch(validatorRegistry, deployer);
     expect(epoch.epoch).to.equal(1n);

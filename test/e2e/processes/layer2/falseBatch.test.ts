@@ -53,7 +53,7 @@ describe("a challenger process over anvil", function () {
         {
           name: "here",
           deployment: await rollupRecord(fixture),
-          endpoints: [node.url],
+          rpcUrls: [node.url],
           finality: "latest",
           pollMs: 200,
           maxGasPriceGwei: 100,

@@ -113,7 +113,7 @@ export class Layer1Process {
         {
           name: "here",
           deployment: await rollupRecord(this.fixture),
-          endpoints: [choice.endpoint ?? this.node.url],
+          rpcUrls: [choice.endpoint ?? this.node.url],
           finality: "latest",
           pollMs: POLL_MS,
           maxGasPriceGwei: 100,

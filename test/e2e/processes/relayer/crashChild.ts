@@ -132,7 +132,7 @@ async function run(order: CrashOrder, crashAt: number): Promise<CrashReport> {
   /** The second operator: signs every header that the first one recomputed. */
   const peerOf = (lane: LaneEnds): AttestationPeer =>
     fuse.around({
-      endpoint: "bob",
+      publicUrl: "bob",
       attestations: async ({ after, signer: asked }) => {
         if (asked !== undefined) return [];
         const target = targetOf(lane);

@@ -90,7 +90,7 @@ describe("runCassini over anvil and hardhat node", function () {
     await operator.start({
       lanes: lanes(),
       chains: chainsOf(operator),
-      peers: () => peers.filter(({ endpoint }) => endpoint !== operator.name),
+      peers: () => peers.filter(({ publicUrl }) => publicUrl !== operator.name),
       authority: { chainId: home.chainId, gateway: home.addresses.gateway },
     });
   }

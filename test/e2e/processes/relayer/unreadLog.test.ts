@@ -63,7 +63,7 @@ describe("a log that nothing reads", () => {
     chains: [1, 2].map((each) => ({
       name: `chain-${each}`,
       deployment: recordFile(31_336 + each),
-      endpoints: ["http://127.0.0.1:9"],
+      rpcUrls: ["http://127.0.0.1:9"],
     })),
     lanes: [["chain-1", "chain-2"]],
     roles: { attestor: false, deliverer: false },

@@ -68,7 +68,7 @@ describe("a watchtower process over anvil", function () {
       roles: { watchtower: true },
       send: true,
       chains: [
-        { name: "here", deployment, endpoints: [node.url], finality: "latest", pollMs: 100, maxGasPriceGwei: 100 },
+        { name: "here", deployment, rpcUrls: [node.url], finality: "latest", pollMs: 100, maxGasPriceGwei: 100 },
       ],
       sender: { privateKey: accountOf(RELAYER_ACCOUNT).privateKey },
       store: { sqlite: "relayer.sqlite" },

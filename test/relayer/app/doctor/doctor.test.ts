@@ -38,8 +38,8 @@ describe("relayer doctor", () => {
         signer: { privateKey: KEY },
         sender: { privateKey: KEY },
         chains: [
-          { name: "left", deployment: recordFile(31337, { Gateway: gateway }), endpoints: [left.url], ...chain },
-          { name: "right", deployment: recordFile(31338), endpoints: [right.url] },
+          { name: "left", deployment: recordFile(31337, { Gateway: gateway }), rpcUrls: [left.url], ...chain },
+          { name: "right", deployment: recordFile(31338), rpcUrls: [right.url] },
         ],
         lanes: [["left", "right"]],
         ...change,
@@ -92,7 +92,7 @@ describe("relayer doctor", () => {
 
   it("tells an empty sender and an endpoint that does not answer", async () => {
     const unavailable = `http://127.0.0.1:${await freePort()}`;
-    const all = await findings(configured({}, { endpoints: [left.url, unavailable] }));
+    const all = await findings(configured({}, { rpcUrls: [left.url, unavailable] }));
     expect(of(all, "right", /funds/).detail).to.match(/has 0\.0, less than/);
     const dead = all.filter(({ subject }) => subject === `left ${unavailable}`);
     expect(dead.map(({ ok }) => ok)).to.deep.equal([false]);
@@ -102,22 +102,22 @@ describe("relayer doctor", () => {
     const unavailable = await Promise.all(["two", "one"].map(async (operator) => ({ operator, port: await freePort() })));
     const endpoints = unavailable.map(({ operator, port }) => ({ url: `http://127.0.0.1:${port}`, operator }));
     const without = { roles: {}, signer: undefined, sender: undefined };
-    const all = await findings(configured(without, { deployment: recordFile(9_700), endpoints }));
+    const all = await findings(configured(without, { deployment: recordFile(9_700), rpcUrls: endpoints }));
     const trusted = all.filter(({ check }) => check === "is trusted to");
     expect(trusted.map(({ subject, ok }) => [subject, ok])).to.deep.equal([["left", true]]);
     expect(trusted[0]?.detail).to.include("2 operators").and.include("two, one");
   });
 
   it("says nothing of a chain that no endpoint serves, but that", async () => {
-    const all = await findings(configured({}, { endpoints: [right.url] }));
+    const all = await findings(configured({}, { rpcUrls: [right.url] }));
     const wrong = all.filter(({ subject, ok }) => subject.startsWith("left") && !ok);
     expect(wrong.map(({ detail }) => detail)).to.deep.equal(["chain 31338, the record is of 31337"]);
   });
 
   it("tells a public endpoint that leads nowhere and a keystore that is missing", async () => {
-    const publicEndpoint = `http://127.0.0.1:${await freePort()}`;
+    const publicUrl = `http://127.0.0.1:${await freePort()}`;
     const all = await findings(
-      configured({ api: { publicEndpoint }, signer: { keystore: "none.json", passwordFile: "none" } }),
+      configured({ api: { publicUrl }, signer: { keystore: "none.json", passwordFile: "none" } }),
     );
     expect(of(all, "api", /public endpoint/).ok).to.equal(false);
     expect(of(all, "signer", /opened/).remedy).to.include("signer.keystore");

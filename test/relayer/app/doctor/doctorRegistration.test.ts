@@ -16,23 +16,23 @@ const SIGNER = `0x${"51".repeat(20)}`;
 const OTHER = `0x${"07".repeat(20)}`;
 const OPERATOR = `0x${"0a".repeat(20)}`;
 const REGISTRY = `0x${"be".repeat(20)}`;
-const ENDPOINT = "https://relayer.example.org";
+const PUBLIC_URL = "https://relayer.example.org";
 
 describe("relayer doctor about a registration", () => {
   const signal = new AbortController().signal;
 
   async function findings(
-    operator: { status: bigint; signer?: string; endpoint?: string },
-    publicEndpoint: string | undefined = ENDPOINT,
+    operator: { status: bigint; signer?: string; publicUrl?: string },
+    publicUrl: string | undefined = PUBLIC_URL,
   ): Promise<readonly [Finding, Finding]> {
     const views =
       (_contract: unknown, to: string) =>
       (name: string): Promise<unknown> => {
         expect(to).to.equal(REGISTRY);
-        return Promise.resolve(name === "operators" ? [OPERATOR] : { signer: SIGNER, endpoint: ENDPOINT, ...operator });
+        return Promise.resolve(name === "operators" ? [OPERATOR] : { signer: SIGNER, publicUrl: PUBLIC_URL, ...operator });
       };
     const access = { config: { name: "home" }, views } as unknown as ChainAccess;
-    const all = await Promise.all(registrationFindings(access, REGISTRY, { signer: SIGNER, publicEndpoint }, signal));
+    const all = await Promise.all(registrationFindings(access, REGISTRY, { signer: SIGNER, publicUrl }, signal));
     return all as unknown as readonly [Finding, Finding];
   }
 
@@ -43,7 +43,7 @@ describe("relayer doctor about a registration", () => {
     it(`finds an operator that is ${word} to be right, and its endpoint`, async () => {
       const [registered, announced] = await findings({ status });
       expect(registered).to.include({ ok: true, detail: `${OPERATOR} is ${word}` });
-      expect(announced).to.include({ ok: true, detail: ENDPOINT });
+      expect(announced).to.include({ ok: true, detail: PUBLIC_URL });
     });
   }
 
@@ -69,12 +69,12 @@ describe("relayer doctor about a registration", () => {
 
   it("tells another endpoint than the announced one, and none", async () => {
     const status = OPERATOR_STATUS.active;
-    const [, wrong] = await findings({ status, endpoint: "https://old.example.org" });
+    const [, wrong] = await findings({ status, publicUrl: "https://old.example.org" });
     expect(wrong).to.include({
       ok: false,
-      detail: `it announces https://old.example.org, configured is ${ENDPOINT}`,
+      detail: `it announces https://old.example.org, configured is ${PUBLIC_URL}`,
     });
-    const access = await findings({ status, endpoint: `${ENDPOINT}/` });
+    const access = await findings({ status, publicUrl: `${PUBLIC_URL}/` });
     expect(access[1].ok).to.equal(true);
   });
 });

@@ -60,7 +60,7 @@ describe("relayer status about a rollup", () => {
     const deployment = follows ? await rollupRecord(fixture) : recordFile(31_337);
     const config = {
       ...{ operator: "one", roles, send: true, api: { port } },
-      chains: [{ name: "home", deployment, endpoints: [endpoint.url], finality: "latest" }],
+      chains: [{ name: "home", deployment, rpcUrls: [endpoint.url], finality: "latest" }],
       signer: { privateKey: accountOf(STRANGER).privateKey },
       sender: { privateKey: accountOf(sender).privateKey },
       store: { sqlite: "unused.sqlite" },

@@ -16,7 +16,7 @@ describe("relayer status where nothing answers", () => {
 
   it("says what is unknown, what it has itself, and that the process does not answer", async () => {
     const [port, unavailable] = [await freePort(), await freePort()];
-    const config = twoChains(() => ({ endpoints: [`http://127.0.0.1:${unavailable}`] }), { api: { port } });
+    const config = twoChains(() => ({ rpcUrls: [`http://127.0.0.1:${unavailable}`] }), { api: { port } });
     const since = Date.UTC(2026, 0, 2, 3, 4, 5);
     const request = { chainId: 31_338n, sender: SENDER, to: SENDER, data: "0x", gasLimit: 21_000n };
     await store.transactions.reserve({ ...request, key: "first", createdAt: since }, 1n);
@@ -41,7 +41,7 @@ describe("relayer status where nothing answers", () => {
       eth_getBlockByNumber: { number: "0x7", timestamp: `0x${timestamp.toString(16)}` },
     });
     const port = await freePort();
-    const config = twoChains((each) => ({ endpoints: [endpoint.url], ...(each === 2 && { finalWithinSeconds: 60 }) }), {
+    const config = twoChains((each) => ({ rpcUrls: [endpoint.url], ...(each === 2 && { finalWithinSeconds: 60 }) }), {
       api: { port },
     });
     const accounts = { signer: undefined, sender: undefined };

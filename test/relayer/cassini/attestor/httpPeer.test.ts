@@ -65,7 +65,7 @@ describe("HttpPeer", () => {
     const error = await rejected(peer.attestations(QUERY, signal));
     expect(error).to.be.instanceOf(RelayerError);
     expect((error as RelayerError).code).to.equal("ENDPOINT_UNAVAILABLE");
-    expect((error as RelayerError).context.peer).to.equal(peer.endpoint);
+    expect((error as RelayerError).context.peer).to.equal(peer.publicUrl);
   });
 
   it("ends with the signal's reason", async () => {

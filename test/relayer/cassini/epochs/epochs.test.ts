@@ -72,7 +72,7 @@ describe("epochs that nobody carries by hand", function () {
     if (registry === undefined) throw new Error("no registry");
     for (const [index, name] of NAMES.entries()) {
       const operator = accountOf(OPERATOR + index).connect(homeNode.provider);
-      await registerOperator(atHome, { operator, attester: walletOf(name), endpoint: `http://${name}.example` });
+      await registerOperator(atHome, { operator, attester: walletOf(name), publicUrl: `http://${name}.example` });
     }
     const epoch = await publishEpoch(registry, accountOf(0).connect(homeNode.provider));
     const genesis = await genesisOf(epoch, awayNode.provider);
@@ -144,7 +144,7 @@ describe("epochs that nobody carries by hand", function () {
           [31_337n, access(home)],
           [31_338n, access(away)],
         ]),
-        peers: () => peers.filter(({ endpoint }) => endpoint !== name),
+        peers: () => peers.filter(({ publicUrl }) => publicUrl !== name),
         authority: { chainId: 31_337n, gateway: home.gateway, registry },
       },
       { rotationStaggerMs },

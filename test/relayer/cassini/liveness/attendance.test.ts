@@ -65,7 +65,7 @@ describe("attendance that nobody shows by hand", () => {
     await openLane(home, { chainId: 31_338n, gateway: ELSEWHERE, limits: LOCAL_LANE_LIMITS });
     for (const [index, name] of NAMES.entries()) {
       const operator = accountOf(OPERATOR + index).connect(provider);
-      await registerOperator(deployment, { operator, attester: walletOf(name), endpoint: `http://${name}.example` });
+      await registerOperator(deployment, { operator, attester: walletOf(name), publicUrl: `http://${name}.example` });
     }
     // After the grace time of the open period, and far from the end of the next one.
     await at(((await contracts().liveness.openPeriod()) + 1n) * PERIOD + PERIOD / 6n);

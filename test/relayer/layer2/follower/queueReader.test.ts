@@ -152,7 +152,7 @@ describe("queue reader", () => {
         },
       },
       store,
-      peers: () => [{ endpoint: "peer", entries: async () => all }],
+      peers: () => [{ publicUrl: "peer", entries: async () => all }],
       startBlock: 1n,
     });
     await store.rollup.keepEntries(TARGET, new Map([...all, [7n, Uint8Array.of(1)]]), undefined);

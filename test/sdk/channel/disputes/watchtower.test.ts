@@ -35,7 +35,7 @@ async function rejectionOf(work: Promise<unknown>): Promise<unknown> {
 describe("Watchtower, over a relayer's own API", () => {
   let store: Store;
   let api: FastifyInstance;
-  let endpoint: string;
+  let baseUrl: string;
   let phase: keyof typeof CHANNEL_PHASE;
   let tower: Watchtower;
   let parties: readonly Party[];
@@ -62,8 +62,8 @@ describe("Watchtower, over a relayer's own API", () => {
       routes: [(server) => submissionRoutes(server, submissions)],
     });
     await api.listen({ host: "127.0.0.1", port: 0 });
-    endpoint = `http://127.0.0.1:${(api.server.address() as AddressInfo).port}`;
-    tower = new Watchtower(endpoint, fetch);
+    baseUrl = `http://127.0.0.1:${(api.server.address() as AddressInfo).port}`;
+    tower = new Watchtower(baseUrl, fetch);
 
     history = [];
     parties = await table(2);
@@ -116,11 +116,11 @@ describe("Watchtower, over a relayer's own API", () => {
   });
 
   it("says that a watchtower is silent, or is none", async () => {
-    const other = new Watchtower(`${endpoint}/elsewhere`, fetch);
+    const other = new Watchtower(`${baseUrl}/elsewhere`, fetch);
     expect(((await rejectionOf(other.keep(channel, VENUE, stateOf(3)))) as unknown[])[0]).to.equal(404);
     expect(((await rejectionOf(other.newest(channel, VENUE))) as unknown[])[0]).to.equal(404);
     const responding = (text: string): Watchtower =>
-      new Watchtower(endpoint, async () => ({ ok: true, status: 200, text: async () => text }));
+      new Watchtower(baseUrl, async () => ({ ok: true, status: 200, text: async () => text }));
     for (const text of ["<html>", "null", "7", "{}", '{"version":"-1"}', '{"version":7}']) {
       expect(await rejectionOf(responding(text).newest(channel, VENUE)), text).to.deep.equal([200, undefined]);
     }
@@ -143,7 +143,7 @@ describe("Watchtower, over a relayer's own API", () => {
         posts.push(JSON.parse(init.body ?? "{}").state.version as string);
         return fetcher(url, init);
       };
-      return new WatchtowerFeed(client, channel, VENUE, new Watchtower(endpoint, noting), (error) =>
+      return new WatchtowerFeed(client, channel, VENUE, new Watchtower(baseUrl, noting), (error) =>
         errors.push(error),
       );
     }

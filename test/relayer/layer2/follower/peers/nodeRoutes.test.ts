@@ -126,7 +126,7 @@ describe("what a rollup's node tells others", () => {
     for (const snapshot of given) for await (const _ of snapshot) break;
     // The server notices a moment later that the clients have gone.
     const isGiven = async (): Promise<boolean> => {
-      const { ok, body } = await fetch(`${peer.endpoint}/rollup/snapshot`);
+      const { ok, body } = await fetch(`${peer.publicUrl}/rollup/snapshot`);
       await body?.cancel();
       return ok;
     };
