@@ -195,7 +195,7 @@ export interface GasMarket {
 }
 
 /** Sends transactions of one account on one chain. The only place that assigns nonces. */
-export interface TransactionSender {
+export interface TxManager {
   readonly address: string;
   /**
    * Sends a call once per `key`, however often it is called and whatever crashes in between. Resolves when the

@@ -1,5 +1,5 @@
 import { concat, toQuantity, type Transaction } from "ethers";
-import { EMPTY_BLOB } from "../../runtime/sender/sidecar";
+import { EMPTY_BLOB } from "../../runtime/txManager/sidecar";
 import { versionedHash } from "../../protocol/layer2/batches/versionedHash";
 import type { NodeClient } from "./nodeClient";
 

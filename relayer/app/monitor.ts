@@ -56,7 +56,7 @@ export function startMonitor(
   context: Context,
   roles: readonly Role[],
 ): { readonly readiness: Readiness["report"]; readonly run: (signal: AbortSignal) => Promise<void> } {
-  const { config, store, clock, senders, peers, readers } = context;
+  const { config, store, clock, txManagers, peers, readers } = context;
   // A process without roles polls no chain; it only reports on its database.
   const isIdle = !Object.values(config.roles).some(Boolean);
   const seen = isIdle ? { ...config, chains: [], lanes: [], peers: { static: [], fromRegistry: false } } : config;
@@ -69,7 +69,7 @@ export function startMonitor(
     ...context,
     ...{ config: seen, readiness },
     access: new Map(config.chains.map((chain) => [chain.chainId, new ChainAccess(chain, readers.get(chain.chainId))])),
-    sender: [...senders.values()][0]?.address,
+    sender: [...txManagers.values()][0]?.address,
     onPeers: (peerUrls: readonly string[]) => peers.announce(peerUrls),
   };
   return { readiness: () => readiness.report(), run: (signal) => monitor(deps, signal) };

@@ -14,7 +14,7 @@ import type { Context, Reader } from "../role/role";
 import { Store } from "../store/store";
 import { lockStore } from "../store/storeLock";
 import { pollingOf } from "./polling";
-import { sendersOf } from "./accountSenders";
+import { txManagersOf } from "./txManagers";
 import { KeySigner, loadPrivateKey, type KeyOptions } from "../../runtime/config/keystore";
 
 /**
@@ -44,7 +44,7 @@ export async function openContext(
     ...{ config, log, metrics, clock: systemClock, store, signer },
     peers: new PeerList(config),
     readers: new Map(config.chains.map((chain) => [chain.chainId, readerOf(config, chain, { store, log, metrics })])),
-    senders: wallet === undefined ? new Map() : sendersOf(config, { wallet, store, log, metrics }),
+    txManagers: wallet === undefined ? new Map() : txManagersOf(config, { wallet, store, log, metrics }),
   };
 }
 

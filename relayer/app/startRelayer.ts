@@ -21,14 +21,14 @@ export async function startRelayer(config: RelayerConfig, log: Log, prompt: KeyO
   const closables: Closable[] = [];
   try {
     const context = await openContext(config, log, prompt, closables);
-    const { metrics, senders } = context;
+    const { metrics, txManagers } = context;
     const roles = await startRoles(context, closables);
     const monitor = startMonitor(context, roles);
     const routes = roles.flatMap((role) => role.routes ?? []);
     const api = buildApi({ metrics, log, routes, readiness: monitor.readiness, proxies: config.api.proxies });
     closables.unshift({ name: "api", close: () => api.close() });
     const address = await listen(api, config.api, "api.port");
-    const parts = [monitor, ...senders.values(), ...roles].map(
+    const parts = [monitor, ...txManagers.values(), ...roles].map(
       (part): Work =>
         (signal) =>
           part.run(signal),

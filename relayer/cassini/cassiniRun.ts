@@ -6,7 +6,7 @@ import type {
   ChainReader,
   Clock,
   EpochReader,
-  TransactionSender,
+  TxManager,
 } from "../../runtime/ports";
 import type { Store } from "../store/store";
 import type { Authority } from "./epochs/authorityEpochs";
@@ -19,7 +19,7 @@ import { SignerSets } from "./signerSets";
 export interface CassiniChain {
   readonly reader: ChainReader & EpochReader;
   /** Absent if sending is off. */
-  readonly sender?: TransactionSender;
+  readonly txManager?: TxManager;
   /** Last block before the gateway's deployment, or any earlier one. */
   readonly startBlock: bigint;
   /** Poll interval of the chain. */

@@ -1,8 +1,8 @@
 import type { LaneEnds } from "../../protocol/crosschain/hashChain";
 import { Notifier } from "../../runtime/async/notifier";
 import { untilNextPoll } from "../../runtime/async/polls";
-import type { AttestationPeer, AttestationSigner, TransactionSender } from "../../runtime/ports";
-import { whileSending } from "../../runtime/sender/whileSending";
+import type { AttestationPeer, AttestationSigner, TxManager } from "../../runtime/ports";
+import { whileSending } from "../../runtime/txManager/whileSending";
 import { Attestor } from "./attestor/attestor";
 import type { CassiniChain, CassiniRun } from "./cassiniRun";
 import { Collector } from "./attestor/collector";
@@ -28,12 +28,12 @@ export class LaneLoops {
   /** Resolves when all loops have ended. */
   async ended(): Promise<void> {
     const { signer } = this.run.deps;
-    const { sender } = this.target;
+    const { txManager } = this.target;
     await Promise.all([
       this.watch(),
       this.collect(),
       signer === undefined ? undefined : this.sign(signer),
-      sender === undefined ? undefined : this.deliver(sender),
+      txManager === undefined ? undefined : this.deliver(txManager),
     ]);
   }
 
@@ -100,17 +100,17 @@ export class LaneLoops {
     return run.loop("collector", (signal) => collector.step(signal), { lane, peer: peer.publicUrl }, until);
   }
 
-  private deliver(sender: TransactionSender): Promise<void> {
+  private deliver(txManager: TxManager): Promise<void> {
     const { lane, run, source, target } = this;
     const { store, clock, emit, signer } = run.deps;
     const deliverer = new Deliverer(lane, {
-      ...{ target: target.reader, sender, store, sets: run.sets, clock, emit },
-      operator: signer?.address ?? sender.address,
+      ...{ target: target.reader, txManager, store, sets: run.sets, clock, emit },
+      operator: signer?.address ?? txManager.address,
       options: { ...run.options, limits: target.limits ?? DEFAULT_LIMITS, payout: source.payout },
     });
     const listener = this.deliverable.listen();
     const step = async (until: AbortSignal): Promise<void> => {
-      const due = await whileSending(sender, (term) => deliverer.step(term), until);
+      const due = await whileSending(txManager, (term) => deliverer.step(term), until);
       if (due !== 0) await listener.wait(Math.min(due ?? target.pollMs, target.pollMs), until);
     };
     return run.loop("deliverer", step, { lane });

@@ -37,14 +37,14 @@ function depsOf(context: Context): CassiniDeps {
   };
 }
 
-function chainsOf({ config, readers, senders, signer }: Context): ReadonlyMap<bigint, CassiniChain> {
+function chainsOf({ config, readers, txManagers, signer }: Context): ReadonlyMap<bigint, CassiniChain> {
   return new Map(
     config.chains.map(({ chainId, startBlock, pollMs, payout }) => {
-      const sender = senders.get(chainId);
+      const txManager = txManagers.get(chainId);
       const chain = {
         ...{ reader: readers.get(chainId) as Reader, startBlock, pollMs },
-        ...(config.roles.deliverer && sender !== undefined && { sender }),
-        payout: payout ?? sender?.address ?? signer?.address ?? ZeroAddress,
+        ...(config.roles.deliverer && txManager !== undefined && { txManager }),
+        payout: payout ?? txManager?.address ?? signer?.address ?? ZeroAddress,
       };
       return [chainId, chain];
     }),

@@ -1,7 +1,7 @@
 import { repeat } from "../../runtime/async/loop";
-import { whileSending } from "../../runtime/sender/whileSending";
+import { whileSending } from "../../runtime/txManager/whileSending";
 import { RelayerError, type RelayerErrorCode } from "../../runtime/errors";
-import type { BlobReader, BodyReader, ChainReader, Clock, StateReader, TransactionSender } from "../../runtime/ports";
+import type { BlobReader, BodyReader, ChainReader, Clock, StateReader, TxManager } from "../../runtime/ports";
 import { Mutex } from "../../sdk/mutex";
 import { BatchReader } from "./follower/batchReader";
 import type { BlobProver } from "./kzg/blobProver";
@@ -42,8 +42,8 @@ export interface RollupDeps extends StateSources {
   /** Keeps the state over a restart; default: in memory, with the final state where `snapshots` or `provesFinal` need it. */
   readonly storage?: ReplicaStorage;
   readonly provesFinal?: boolean;
-  readonly certifier?: { readonly signer: CertifierKey; readonly sender?: TransactionSender };
-  readonly challenger?: { readonly sender: TransactionSender; readonly payout: string; readonly freezes: boolean };
+  readonly certifier?: { readonly signer: CertifierKey; readonly txManager?: TxManager };
+  readonly challenger?: { readonly txManager: TxManager; readonly payout: string; readonly freezes: boolean };
 }
 
 /** A node and the roles that use it. */
@@ -121,7 +121,7 @@ export class RollupRunner {
     const { certifier, challenger } = this.deps;
     await Promise.all([
       loop("node", (until) => this.steps.runExclusive(() => this.follow(until))),
-      ...(challenger === undefined ? [] : [loop("challenger", (until) => this.challenge(challenger.sender, until))]),
+      ...(challenger === undefined ? [] : [loop("challenger", (until) => this.challenge(challenger.txManager, until))]),
       ...(certifier === undefined ? [] : [loop("certifier", (until) => this.certify(until))]),
     ]);
     // Otherwise the next start executes the last minute again.
@@ -143,8 +143,8 @@ export class RollupRunner {
     });
   }
 
-  private async challenge(sender: TransactionSender, signal: AbortSignal): Promise<void> {
-    await whileSending(sender, async (term) => this.running?.challenger?.step(term), signal);
+  private async challenge(txManager: TxManager, signal: AbortSignal): Promise<void> {
+    await whileSending(txManager, async (term) => this.running?.challenger?.step(term), signal);
   }
 
   private async certify(signal: AbortSignal): Promise<void> {

@@ -34,7 +34,7 @@ export async function startLayer2(context: Context, rollup: RollupConfig): Promi
   if (!followsRollup(config)) return { name: NAME, routes: (api) => nodeRoutes(api, served), run: async () => {} };
 
   const { roles, api, peers } = config;
-  const accounts = { signer: context.signer?.address, sender: context.senders.get(chainId)?.address };
+  const accounts = { signer: context.signer?.address, sender: context.txManagers.get(chainId)?.address };
   const settings = { roles, api, peers, rollup, chain: chainOf(config, chainId), ...accounts };
   // Started by this thread: it would end with layer 2's, perhaps inside SQLite, which aborts the process.
   const checkpoints = new Checkpoints();

@@ -13,7 +13,7 @@ import type {
   EpochReader,
   StateReader,
 } from "../../runtime/ports";
-import type { LeasedSender } from "../../runtime/sender/leasedSender";
+import type { LeasedTxManager } from "../../runtime/txManager/leasedTxManager";
 import type { Store } from "../store/store";
 
 /** Reads one chain at blocks that are final. */
@@ -29,10 +29,10 @@ export interface Context {
   readonly peers: PeerList;
   /** Absent if this process signs nothing. */
   readonly signer: (AttestationSigner & CertificateSigner) | undefined;
-  /** By chain id, like `senders`. */
+  /** By chain id, like `txManagers`. */
   readonly readers: ReadonlyMap<bigint, Reader>;
   /** Empty if sending is off. */
-  readonly senders: ReadonlyMap<bigint, LeasedSender>;
+  readonly txManagers: ReadonlyMap<bigint, LeasedTxManager>;
 }
 
 /** A started role. Without it in the configuration, it may still serve what the store has. */

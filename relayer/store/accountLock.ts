@@ -1,6 +1,6 @@
 import { type Selectable, type Transaction, sql } from "kysely";
-import type { SenderLease } from "../../runtime/sender/senderLease";
-import type { TransactionAccount } from "../../runtime/sender/transactionStore";
+import type { SenderLease } from "../../runtime/txManager/senderLease";
+import type { TransactionAccount } from "../../runtime/txManager/transactionStore";
 import { RelayerError } from "../../runtime/errors";
 import type { Schema } from "./schema";
 

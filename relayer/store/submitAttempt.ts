@@ -1,5 +1,5 @@
-import type { TransactionOutcome, TransactionSender } from "../../runtime/ports";
-import type { TransactionId } from "../../runtime/sender/transactionStore";
+import type { TransactionOutcome, TxManager } from "../../runtime/ports";
+import type { TransactionId } from "../../runtime/txManager/transactionStore";
 import type { Store } from "./store";
 
 type Attempts = { readonly transactions: Pick<Store["transactions"], "find"> };
@@ -10,13 +10,13 @@ type Attempts = { readonly transactions: Pick<Store["transactions"], "find"> };
  */
 export async function submitAttempt(
   store: Attempts,
-  sender: TransactionSender,
-  request: Parameters<TransactionSender["submit"]>[0] & { readonly chainId: bigint },
+  txManager: TxManager,
+  request: Parameters<TxManager["submit"]>[0] & { readonly chainId: bigint },
   signal: AbortSignal,
 ): Promise<TransactionOutcome> {
   const { chainId, key, ...call } = request;
-  const attempt = await lastAttempt(store, { chainId, sender: sender.address, key });
-  return sender.submit({ ...call, key: attempt.key }, signal);
+  const attempt = await lastAttempt(store, { chainId, sender: txManager.address, key });
+  return txManager.submit({ ...call, key: attempt.key }, signal);
 }
 
 /** Returns the key of the first attempt that has not reverted, with its row if it was submitted. */

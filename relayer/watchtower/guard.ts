@@ -1,9 +1,9 @@
 import { submitAttempt } from "../store/submitAttempt";
 import { ContractRevert } from "../../runtime/errors";
-import type { ChainReader, Clock, StateReader, TransactionSender, VerifiedBlock } from "../../runtime/ports";
+import type { ChainReader, Clock, StateReader, TxManager, VerifiedBlock } from "../../runtime/ports";
 import type { WatchedChannel } from "../store/repositories/channelRepository";
 import type { Store } from "../store/store";
-import { gasLimitFor } from "../../runtime/sender/fees/gasLimit";
+import { gasLimitFor } from "../../runtime/txManager/fees/gasLimit";
 import { STATE_CHANNELS, type StateChannelsAbi } from "../../protocol/abi/stateChannels";
 import { revertName, revertOf, type RevertName } from "../../runtime/chain/callResult";
 import { isPhase, type ChannelView } from "./channelView";
@@ -51,7 +51,7 @@ export class ChannelGuard {
   constructor(
     private readonly chain: WatchedChain & { readonly reader: ChainReader & StateReader },
     private readonly deps: {
-      readonly sender: TransactionSender;
+      readonly txManager: TxManager;
       readonly store: Pick<Store, "channels" | "transactions">;
       readonly clock: Pick<Clock, "now" | "monotonic">;
       readonly emit: EmitWatchtower;
@@ -160,16 +160,16 @@ export class ChannelGuard {
 
   /** Sends the stored state to the contract, unless that would revert. */
   private async respond({ channelId, version, response: data }: WatchedChannel, signal: AbortSignal): Promise<void> {
-    const { sender, store, emit } = this.deps;
+    const { txManager, store, emit } = this.deps;
     const { chainId, channels: to, reader } = this.chain;
-    const gas = await reader.estimateGas({ from: sender.address, to, data }, signal).catch(revertOf);
+    const gas = await reader.estimateGas({ from: txManager.address, to, data }, signal).catch(revertOf);
     if (gas instanceof ContractRevert) {
       const reason = revertName(STATE_CHANNELS, gas);
       if (!OVERTAKEN.has(reason)) emit({ kind: "response_rejected", chainId, channelId, version, reason });
       return;
     }
     const request = { chainId, key: `answer:${to}:${channelId}:${version}`, to, data, gasLimit: gasLimitFor(gas) };
-    const { succeeded, hash } = await submitAttempt(store, sender, request, signal);
+    const { succeeded, hash } = await submitAttempt(store, txManager, request, signal);
     await store.channels.countResponse(this.chain, channelId);
     if (succeeded) emit({ kind: "responded", chainId, channelId, version, transactionHash: hash });
   }

@@ -1,6 +1,6 @@
 import { repeat } from "../../runtime/async/loop";
-import { whileSending } from "../../runtime/sender/whileSending";
-import type { ChainReader, Clock, StateReader, TransactionSender } from "../../runtime/ports";
+import { whileSending } from "../../runtime/txManager/whileSending";
+import type { ChainReader, Clock, StateReader, TxManager } from "../../runtime/ports";
 import type { Store } from "../store/store";
 import type { EmitWatchtower } from "./watchtowerEvents";
 import { ChannelGuard } from "./guard";
@@ -12,7 +12,7 @@ const MAX_BACKOFF_MS = 5_000;
 /** A chain whose channels this process answers for. */
 export interface GuardedChain extends WatchedChain {
   readonly reader: ChainReader & StateReader;
-  readonly sender: TransactionSender;
+  readonly txManager: TxManager;
   /** Poll interval of the chain. */
   readonly pollMs: number;
 }
@@ -29,10 +29,10 @@ export async function runWatchtower(
 ): Promise<void> {
   const { store, clock, emit } = deps;
   const watch = async (chain: GuardedChain): Promise<void> => {
-    const { chainId, sender, pollMs } = chain;
-    const guard = new ChannelGuard(chain, { sender, store, clock, emit });
+    const { chainId, txManager, pollMs } = chain;
+    const guard = new ChannelGuard(chain, { txManager, store, clock, emit });
     const step = async (until: AbortSignal): Promise<void> => {
-      await whileSending(sender, (term) => guard.step(term), until);
+      await whileSending(txManager, (term) => guard.step(term), until);
       await clock.sleep(pollMs, until);
     };
     const onError = (error: unknown, retryInMs: number): void => emit({ kind: "failed", chainId, error, retryInMs });

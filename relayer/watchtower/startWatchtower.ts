@@ -9,14 +9,14 @@ import { Submissions, type WatchedChain } from "./submissions";
 const GUARD_GRACE_MS = 30_000;
 
 /** Starts the role watchtower: it accepts channel states and answers stale challenges, perhaps in two processes. */
-export function startWatchtower({ config, log, metrics, clock, store, readers, senders }: Context): Role {
+export function startWatchtower({ config, log, metrics, clock, store, readers, txManagers }: Context): Role {
   const { watchtower } = config.roles;
   const { channels: takesChannels } = config.api;
   const emit = watchtowerObserver({ log, metrics, clock });
   const watched = config.chains.flatMap((chain) => watchedChain(chain, readers));
   const guarded = watched.flatMap(({ pollMs, ...chain }): readonly GuardedChain[] => {
-    const sender = watchtower ? senders.get(chain.chainId) : undefined;
-    return sender === undefined ? [] : [{ ...chain, pollMs, sender }];
+    const txManager = watchtower ? txManagers.get(chain.chainId) : undefined;
+    return txManager === undefined ? [] : [{ ...chain, pollMs, txManager }];
   });
   const taken = takesChannels ? watched : guarded;
   const submissions = new Submissions(new Map(taken.map((chain) => [chain.chainId, chain])), {

@@ -20,7 +20,7 @@ const CONSENT_CHARACTERS = 132;
 
 const body = z.strictObject({ data: z.string() });
 
-export interface BallotDeps extends Pick<KeeperDeps, "request" | "sender" | "clock" | "log"> {
+export interface BallotDeps extends Pick<KeeperDeps, "request" | "txManager" | "clock" | "log"> {
   /** Address of `Polls`. */
   readonly polls: string;
 }
@@ -34,7 +34,7 @@ export function addBallotRoutes(api: FastifyInstance, deps: BallotDeps, signal: 
   const rates = new RateLimit(CLIENT.perSecond, CLIENT.burst, deps.clock);
   // Two lines, so that no false ballot waits among those that are sent.
   const [checking, sending, waiting] = [new FairQueue(), new FairQueue(), new Map<string, number>()];
-  api.get(KEEPER_PATH, async () => ({ payee: deps.sender.address }));
+  api.get(KEEPER_PATH, async () => ({ payee: deps.txManager.address }));
   api.post(`${KEEPER_PATH}/polls`, { bodyLimit: BODY_BYTES }, async (request) => {
     const client = clientIp(request.ip);
     const count = waiting.get(client) ?? 0;
@@ -57,12 +57,12 @@ export function addBallotRoutes(api: FastifyInstance, deps: BallotDeps, signal: 
 }
 
 /** Makes the transaction of a registration or a ballot. It is encoded anew, so nothing else is carried along. */
-function callOf({ polls: to, sender }: BallotDeps, given: string): TransactionCall {
+function callOf({ polls: to, txManager }: BallotDeps, given: string): TransactionCall {
   const reject = (remedy: string) => new HttpError(400, "BAD_REQUEST", `data: ${remedy}`);
   const call = decoded(given);
   if (call === undefined) throw reject("give a call of register or vote");
   const { name, pollId, signed, data } = call;
-  if (signed.payee !== sender.address) throw reject(`sign for the payee ${sender.address}`);
+  if (signed.payee !== txManager.address) throw reject(`sign for the payee ${txManager.address}`);
   if (name === "register") {
     if (signed.consent.length !== CONSENT_CHARACTERS) throw reject("give a consent of 65 bytes");
     return { key: `register ${pollId} ${signed.seat}`, to, data, gasLimit: REGISTRATION_GAS };
@@ -99,20 +99,20 @@ async function payOf({ request }: BallotDeps, { to, data, gasLimit }: Transactio
 }
 
 async function send(deps: BallotDeps, call: TransactionCall, signal: AbortSignal) {
-  const { request, sender, log } = deps;
-  await sender.recover(signal);
+  const { request, txManager, log } = deps;
+  await txManager.recover(signal);
   // Again: the transaction before it may have used its tag, or ended its poll.
   const [paid, prices, balance] = await Promise.all([
     payOf(deps, call, signal),
-    sender.prices(signal),
-    request("eth_getBalance", [sender.address, "latest"], signal),
+    txManager.prices(signal),
+    request("eth_getBalance", [txManager.address, "latest"], signal),
   ]);
   const cost = call.gasLimit * prices.gas;
   if (paid < cost) throw new HttpError(422, "PAY_TOO_LOW", "the poll's pay does not cover the gas now: try later");
   // A transaction that cannot be paid would block all later nonces.
   if (BigInt(`${balance}`) < 2n * cost) {
-    log.warn({ remedy: `send ${sender.address} ${formatEther(10n * cost)} BNB` }, "keeper is empty");
+    log.warn({ remedy: `send ${txManager.address} ${formatEther(10n * cost)} BNB` }, "keeper is empty");
     throw new HttpError(503, "KEEPER_BALANCE_LOW", "the keeper has no coins for gas: tell the site's operator");
   }
-  return sender.submit(call, signal);
+  return txManager.submit(call, signal);
 }

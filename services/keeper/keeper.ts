@@ -4,8 +4,8 @@ import type { Page } from "../../protocol/api/indexerApi";
 import type { IndexedScheduledTx } from "../../protocol/api/savingsApi";
 import { RelayerError } from "../../runtime/errors";
 import type { Log } from "../../runtime/log/log";
-import type { Clock, GasMarket, TransactionOutcome, TransactionSender } from "../../runtime/ports";
-import { gasLimitFor } from "../../runtime/sender/fees/gasLimit";
+import type { Clock, GasMarket, TransactionOutcome, TxManager } from "../../runtime/ports";
+import { gasLimitFor } from "../../runtime/txManager/fees/gasLimit";
 import { ownersOf, type SafeReader } from "../../sdk/chain/safeOwners";
 import type { BarredSafes } from "./barredSafes";
 
@@ -28,7 +28,7 @@ export interface KeeperDeps {
   /** Returns a page of the index's due plans. */
   readonly dueScheduledTxs: (before: string | undefined, signal: AbortSignal) => Promise<Page<IndexedScheduledTx>>;
   readonly request: (method: string, params: readonly unknown[], signal: AbortSignal) => Promise<unknown>;
-  readonly sender: TransactionSender & GasMarket;
+  readonly txManager: TxManager & GasMarket;
   readonly barred: BarredSafes;
   readonly clock: Clock;
   readonly log: Log;
@@ -40,8 +40,8 @@ interface Pause {
 }
 
 /** Throws unless the keeper can pay a cost twice: a transaction that cannot be paid would block all later nonces. */
-export async function requireGasBalance(deps: Pick<KeeperDeps, "request" | "sender">, cost: bigint, signal: AbortSignal) {
-  const { address } = deps.sender;
+export async function requireGasBalance(deps: Pick<KeeperDeps, "request" | "txManager">, cost: bigint, signal: AbortSignal) {
+  const { address } = deps.txManager;
   if (BigInt(`${await deps.request("eth_getBalance", [address, "latest"], signal)}`) >= 2n * cost) return;
   throw new RelayerError("CONFIG_INVALID", `the keeper is empty: send ${address} ${formatEther(10n * cost)} BNB`);
 }
@@ -83,7 +83,7 @@ export class Keeper {
 
   /** Runs a plan; returns the reason if it sends nothing. */
   private async attempt(scheduledTx: IndexedScheduledTx, signal: AbortSignal): Promise<string | undefined> {
-    const { module: to, request, sender, log } = this.deps;
+    const { module: to, request, txManager, log } = this.deps;
     const { safe, txId, call } = scheduledTx;
     if (call === undefined) return "the call is not known";
     if (scheduledTx.administers) return "only its key can run it";
@@ -92,17 +92,17 @@ export class Keeper {
       txId,
       { ...call, value: BigInt(call.value), tip: BigInt(call.tip) },
     ]);
-    const simulated = { from: sender.address, to, data, gas: toQuantity(MAX_GAS) };
+    const simulated = { from: txManager.address, to, data, gas: toQuantity(MAX_GAS) };
     const gas = await request("eth_estimateGas", [simulated], signal).then((hex) => BigInt(`${hex}`), String);
     if (typeof gas === "string") return gas;
     if (gas > MAX_GAS) return "it takes too much gas";
     const gasLimit = gasLimitFor(gas);
-    const cost = gasLimit * (await sender.prices(signal)).gas;
+    const cost = gasLimit * (await txManager.prices(signal)).gas;
     if (BigInt(call.tip) < cost) return "the tip does not cover the gas";
     const dueAt = await this.dueAt(scheduledTx, signal);
     if (dueAt === 0n) return "it is no open plan of a Safe";
     await requireGasBalance(this.deps, cost, signal);
-    const outcome = await sender.submit({ key: `run ${safe} ${txId} ${dueAt}`, to, data, gasLimit }, signal);
+    const outcome = await txManager.submit({ key: `run ${safe} ${txId} ${dueAt}`, to, data, gasLimit }, signal);
     log.info({ safe, txId, hash: outcome.hash, succeeded: outcome.succeeded }, "plan sent");
     if (await this.hasCheated(scheduledTx, dueAt, outcome, signal)) {
       await this.deps.barred.add(safe);
@@ -139,6 +139,6 @@ export class Keeper {
   }
 
   private async balance(block: string, signal: AbortSignal): Promise<bigint> {
-    return BigInt(`${await this.deps.request("eth_getBalance", [this.deps.sender.address, block], signal)}`);
+    return BigInt(`${await this.deps.request("eth_getBalance", [this.deps.txManager.address, block], signal)}`);
   }
 }

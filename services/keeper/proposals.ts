@@ -2,7 +2,7 @@ import { toQuantity } from "ethers";
 import { STAKE_GOVERNOR } from "../../protocol/abi/stakeGovernor";
 import type { IndexedProposal, OpenProposals, WholeProposal } from "../../protocol/api/governanceApi";
 import { PROPOSAL_STATES, callArguments } from "../../protocol/governance/proposal";
-import { gasLimitFor } from "../../runtime/sender/fees/gasLimit";
+import { gasLimitFor } from "../../runtime/txManager/fees/gasLimit";
 import { requireGasBalance, type KeeperDeps } from "./keeper";
 
 /** Highest estimate of a step, which nobody repays. Only a vote that has passed causes one. */
@@ -10,7 +10,7 @@ const MAX_GAS = 2_000_000n;
 /** Pause after a step that could not be made, and after one that was sent: a reorg may undo it. */
 const PAUSE_MS = 600_000;
 
-export interface ProposalDeps extends Pick<KeeperDeps, "request" | "sender" | "clock" | "log"> {
+export interface ProposalDeps extends Pick<KeeperDeps, "request" | "txManager" | "clock" | "log"> {
   /** Address of `StakeGovernor`. */
   readonly governor: string;
   /** Returns an answer of the index, by its path below `/api`. */
@@ -51,7 +51,7 @@ export class ProposalKeeper {
     { id }: IndexedProposal,
     signal: AbortSignal,
   ) {
-    const { governor: to, ask, request, sender, log } = this.deps;
+    const { governor: to, ask, request, txManager, log } = this.deps;
     const state = await request(
       "eth_call",
       [{ to, data: STAKE_GOVERNOR.encodeFunctionData("state", [BigInt(id)]) }, "latest"],
@@ -62,15 +62,15 @@ export class ProposalKeeper {
     if (PROPOSAL_STATES[Number(state)] !== (step === "queue" ? "succeeded" : "queued")) return "over";
     const { calls, descriptionHash } = await ask<WholeProposal>(`/proposals/${id}`, signal);
     const data = STAKE_GOVERNOR.encodeFunctionData(step, [...callArguments(calls), descriptionHash]);
-    const simulated = { from: sender.address, to, data, gas: toQuantity(MAX_GAS) };
+    const simulated = { from: txManager.address, to, data, gas: toQuantity(MAX_GAS) };
     const gas = await request("eth_estimateGas", [simulated], signal).then(
       (hex) => BigInt(`${hex}`),
       () => undefined,
     );
     if (gas === undefined || gas > MAX_GAS) return "fails";
     const gasLimit = gasLimitFor(gas);
-    await requireGasBalance(this.deps, gasLimit * (await sender.prices(signal)).gas, signal);
-    const { hash, succeeded } = await sender.submit({ key, to, data, gasLimit }, signal);
+    await requireGasBalance(this.deps, gasLimit * (await txManager.prices(signal)).gas, signal);
+    const { hash, succeeded } = await txManager.submit({ key, to, data, gasLimit }, signal);
     log.info({ id, step, hash, succeeded }, "proposal sent");
     return "sent";
   }

@@ -13,7 +13,7 @@ import { listen } from "../../runtime/http/listen";
 import type { Closable, Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import type { Clock, TransactionCall } from "../../runtime/ports";
-import { NonceSender } from "../../runtime/sender/sender";
+import { SimpleTxManager } from "../../runtime/txManager/simpleTxManager";
 import { systemClock as clock } from "../../runtime/systemClock";
 import { addBallotRoutes } from "./ballots";
 import { openBarredSafes } from "./barredSafes";
@@ -40,7 +40,7 @@ export async function startKeeper(config: KeeperConfig, log: Log): Promise<Start
     const onError = (error: unknown): void => log.warn({ error }, "round of the keeper failed");
     const step = async (signal: AbortSignal): Promise<void> => {
       await clock.sleep(ROUND_MS, signal);
-      const ready = await deps.sender.recover(signal);
+      const ready = await deps.txManager.recover(signal);
       await proposals.round(ready).catch(onError);
       await keeper.round(ready);
     };
@@ -61,7 +61,7 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
   closables.unshift({ name: "store lock", close: async () => lock?.release() });
   const store = await Store.open({ sqlite });
   closables.unshift({ name: "store", close: () => store.close() });
-  const nonces = new NonceSender({
+  const nonces = new SimpleTxManager({
     ...{ chainId: chain.chainId, endpoints: chain.endpoints, timeoutMs: chain.requestTimeoutMs, pollMs: chain.pollMs },
     ...{ signer, store: store.transactions, clock },
     fees: { minGasPrice: chain.minGasPrice, maxGasPrice: chain.maxGasPrice },
@@ -69,7 +69,7 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
   });
   // One transaction at a time, so that each change of the balance has one cause.
   const queue = new FairQueue();
-  const sender = {
+  const txManager = {
     ...{ address: nonces.address, recover: nonces.recover.bind(nonces), prices: nonces.prices.bind(nonces) },
     submit: (call: TransactionCall, signal: AbortSignal) => queue.run("", () => nonces.submit(call, signal)),
   };
@@ -87,5 +87,5 @@ export async function openKeeper(config: KeeperConfig, log: Log, clock: Clock, c
   };
   const access = new ChainAccess(chain);
   const barred = await openBarredSafes(store);
-  return { module, governor, ask, dueScheduledTxs, request: access.request.bind(access), sender, barred, clock, log };
+  return { module, governor, ask, dueScheduledTxs, request: access.request.bind(access), txManager, barred, clock, log };
 }

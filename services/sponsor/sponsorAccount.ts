@@ -13,7 +13,7 @@ const CACHE_TTL_MS = 10_000;
 export const UNAFFORDABLE = "the sponsor cannot afford it";
 
 interface AccountDeps extends SendDeps {
-  readonly sender: SendDeps["sender"] & GasMarket;
+  readonly txManager: SendDeps["txManager"] & GasMarket;
   readonly reader: Pick<ChainReader, "estimateGas" | "finalized">;
   readonly clock: Clock;
 }
@@ -41,7 +41,7 @@ export class SponsorAccount {
     chain: ChainConfig,
     private readonly deps: AccountDeps,
   ) {
-    this.address = deps.sender.address;
+    this.address = deps.txManager.address;
     this.reserve = RESERVE_GAS * chain.maxGasPrice;
     this.access = new ChainAccess(chain);
   }
@@ -53,7 +53,7 @@ export class SponsorAccount {
 
   /** Wei that this much gas costs at present. */
   async costOf(gas: bigint, signal: AbortSignal): Promise<bigint> {
-    return gas * (await this.recent("price", async () => (await this.deps.sender.prices(signal)).gas));
+    return gas * (await this.recent("price", async () => (await this.deps.txManager.prices(signal)).gas));
   }
 
   /** Calls a view at one endpoint. Only for values that a contract checks again. */

@@ -16,8 +16,8 @@ import { listen } from "../../runtime/http/listen";
 import type { Closable, Started } from "../../runtime/lifecycle";
 import type { Log } from "../../runtime/log/log";
 import { observeFailure } from "../../runtime/log/observeFailure";
-import type { LeasedSender } from "../../runtime/sender/leasedSender";
-import { whileSending } from "../../runtime/sender/whileSending";
+import type { LeasedTxManager } from "../../runtime/txManager/leasedTxManager";
+import { whileSending } from "../../runtime/txManager/whileSending";
 import { walletSigner } from "../../sdk/layer2/ledgerSigner";
 import { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import { Budget, PURPOSES } from "./budget";
@@ -48,7 +48,7 @@ export async function startSponsor(config: SponsorConfig, log: Log): Promise<Sta
     const api = buildApi({ ...context, ...settings, readiness: monitor.readiness, routes: [role.routes] });
     closables.unshift({ name: "api", close: () => api.close() });
     const address = await listen(api, settings, "sponsor.port");
-    const parts = [monitor, ...context.senders.values(), role].map((part) => part.run.bind(part));
+    const parts = [monitor, ...context.txManagers.values(), role].map((part) => part.run.bind(part));
     return { address, parts, closables };
   } catch (error) {
     for (const { close } of closables) await close();
@@ -59,10 +59,10 @@ export async function startSponsor(config: SponsorConfig, log: Log): Promise<Sta
 async function sponsorRole(config: SponsorConfig, context: Context, closables: Closable[]) {
   const { store, clock, log } = context;
   const { chainId, address: rollup, pollMs } = config.relayer.rollup as RollupConfig;
-  const [reader, sender] = [context.readers.get(chainId) as Reader, context.senders.get(chainId) as LeasedSender];
-  const runner = await openFollower(context, reader, sender, closables);
+  const [reader, txManager] = [context.readers.get(chainId) as Reader, context.txManagers.get(chainId) as LeasedTxManager];
+  const runner = await openFollower(context, reader, txManager, closables);
   const db = await openTables(store.engine);
-  const sending = { rollup: { chainId, rollup }, reader, sender, store, clock };
+  const sending = { rollup: { chainId, rollup }, reader, txManager, store, clock };
   const deps: SponsorDeps = {
     ...{ config, rollup, db, runner, reader, clock, log },
     budget: new Budget(db, config, clock),
@@ -95,7 +95,7 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
       loop("purse", pollMs, () => guests.watch()),
       loop("metrics", COUNT_MS, () => count(deps, context)),
       ...Object.entries({ ...duties, reorgs: deps.account }).map(([part, duty]) =>
-        loop(part, pollMs, () => whileSending(sender, (term) => duty.step(term), signal)),
+        loop(part, pollMs, () => whileSending(txManager, (term) => duty.step(term), signal)),
       ),
     ]);
   };
@@ -107,7 +107,7 @@ async function sponsorRole(config: SponsorConfig, context: Context, closables: C
 }
 
 /** Opens a follower that proves false batches. It never freezes: that is for operators who have no stake in this site. */
-async function openFollower(context: Context, reader: Reader, sender: LeasedSender, closables: Closable[]) {
+async function openFollower(context: Context, reader: Reader, txManager: LeasedTxManager, closables: Closable[]) {
   const { config, clock, store, peers } = context;
   const { chainId, address, directory, startBlock, pollMs, cacheMegabytes } = config.rollup as RollupConfig;
   const [rollup, crypto] = [{ chainId, rollup: address }, await createLedgerCrypto()];
@@ -123,7 +123,7 @@ async function openFollower(context: Context, reader: Reader, sender: LeasedSend
     gateway: chainOf(config, chainId).gateway,
     emit: rollupObserver({ ...context, chainId }),
     peers: peers.madeBy((publicUrl, request) => new NodePeer(publicUrl, request)),
-    challenger: { sender, payout: sender.address, freezes: false },
+    challenger: { txManager, payout: txManager.address, freezes: false },
   });
 }
 

@@ -16,7 +16,7 @@ import { EndpointQuorum } from "../../runtime/chain/endpointQuorum";
 import { addressOf, loadPrivateKey, type KeySource } from "../../runtime/config/keystore";
 import { configError } from "../../runtime/config/settings";
 import { RelayerError } from "../../runtime/errors";
-import { NonceSender } from "../../runtime/sender/sender";
+import { SimpleTxManager } from "../../runtime/txManager/simpleTxManager";
 import { systemClock as clock } from "../../runtime/systemClock";
 import { samplesIn } from "../web/gameRoutes";
 import { PURPOSES } from "../sponsor/budget";
@@ -148,14 +148,14 @@ async function sendAs(key: KeySource, site: SiteConfig, store: Store, signal: Ab
   const signer = new Wallet(await loadPrivateKey(key, { prompt: undefined, warn: () => undefined }));
   const chain = { chainId: home.chainId, endpoints: home.endpoints, timeoutMs: home.requestTimeoutMs };
   const fees = { minGasPrice: home.minGasPrice, maxGasPrice: home.maxGasPrice };
-  const sender = new NonceSender({ ...chain, signer, store: store.transactions, clock, fees, pollMs: home.pollMs });
-  await sender.recover(signal);
+  const txManager = new SimpleTxManager({ ...chain, signer, store: store.transactions, clock, fees, pollMs: home.pollMs });
+  await txManager.recover(signal);
   const reader = new EndpointQuorum({ ...chain, quorum: home.quorum, finality: home.finality });
   const rollup = { chainId: home.chainId, rollup: site.rollup.address };
   return async (prepare) => {
     for (let attempt = 1; ; attempt++) {
       const [name, call] = await prepare();
-      const sent = await sendOnce({ rollup, reader, sender, store }, name, call, signal);
+      const sent = await sendOnce({ rollup, reader, txManager, store }, name, call, signal);
       if (typeof sent !== "string" && sent.outcome.succeeded) return;
       if (attempt === ATTEMPTS) {
         const reason = typeof sent === "string" ? sent : sent.outcome.hash;

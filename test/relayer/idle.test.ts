@@ -5,7 +5,7 @@ import { deploy, type Deployment } from "../../deploy/deployment";
 import type { CassiniChain } from "../../relayer/cassini/cassiniRun";
 import { opposite } from "../../relayer/cassini/lane";
 import { EndpointQuorum } from "../../runtime/chain/endpointQuorum";
-import type { Clock, TransactionSender } from "../../runtime/ports";
+import type { Clock, TxManager } from "../../runtime/ports";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
 import {
   REMOTE_CHAIN,
@@ -108,7 +108,7 @@ describe("An idle process", () => {
       ...{ sourceChainId: 31_337n, sourceGateway: addressOf("Gateway") },
       ...{ targetChainId: REMOTE_CHAIN, targetGateway: REMOTE_GATEWAY },
     };
-    const sender: TransactionSender = {
+    const txManager: TxManager = {
       address: REMOTE_GATEWAY,
       recover: async (signal) => signal,
       submit: () => expect.fail("nothing is due"),
@@ -116,8 +116,8 @@ describe("An idle process", () => {
     const chain = {
       startBlock: BigInt(deployment.record.contracts.Gateway?.block ?? 0),
       pollMs: 5,
-      payout: sender.address,
-      sender,
+      payout: txManager.address,
+      txManager,
     };
     const operator = new Operator("one");
     const reader = new EndpointQuorum(reading(["Gateway", "ValidatorRegistry", "Liveness"]));

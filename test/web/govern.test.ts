@@ -207,7 +207,7 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
       ...deps,
       request: (method, ...rest) => (asked.push(method), deps.request(method, ...rest)),
     });
-    await keeper.round(await deps.sender.recover(signal));
+    await keeper.round(await deps.txManager.recover(signal));
     expect(asked).to.deep.equal([]);
     for (const [seconds, state] of [
       [VOTE, "queued"],

@@ -1,7 +1,7 @@
 import { messageSeed, type LaneEnds } from "../../../protocol/crosschain/hashChain";
-import type { TransactionAccount } from "../../../runtime/sender/transactionStore";
+import type { TransactionAccount } from "../../../runtime/txManager/transactionStore";
 import { ContractRevert } from "../../../runtime/errors";
-import type { ChainReader, Clock, TransactionOutcome, TransactionSender } from "../../../runtime/ports";
+import type { ChainReader, Clock, TransactionOutcome, TxManager } from "../../../runtime/ports";
 import type { AttestedHeader } from "../../store/repositories/attestationRepository";
 import type { DeliveryRow } from "../../store/repositories/deliveryRepository";
 import { laneId } from "../../store/repositories/laneRepository";
@@ -68,7 +68,7 @@ export class Deliverer {
     private readonly lane: LaneEnds,
     private readonly deps: {
       readonly target: ChainReader;
-      readonly sender: TransactionSender;
+      readonly txManager: TxManager;
       readonly store: Store;
       readonly sets: SignerSets;
       readonly clock: Clock;
@@ -132,7 +132,7 @@ export class Deliverer {
    * gives the target time to show mined ones. Undefined: a new delivery may be planned.
    */
   private async followUp(before: readonly DeliveryRow[], signal: AbortSignal): Promise<number | undefined> {
-    const { store, sender, clock, options } = this.deps;
+    const { store, txManager, clock, options } = this.deps;
     for (const { key, settledAt, transactionHash } of before.toReversed()) {
       if (settledAt !== undefined) {
         const age = clock.now() - settledAt;
@@ -148,14 +148,14 @@ export class Deliverer {
       }
       if (row === undefined || row.status === "abandoned") continue;
       const { to, data, gasLimit } = row;
-      await this.settleDelivery(key, await sender.submit({ key, to, data, gasLimit }, signal));
+      await this.settleDelivery(key, await txManager.submit({ key, to, data, gasLimit }, signal));
       return 0;
     }
     return undefined;
   }
 
   private get account(): TransactionAccount {
-    return { chainId: this.lane.targetChainId, sender: this.deps.sender.address };
+    return { chainId: this.lane.targetChainId, sender: this.deps.txManager.address };
   }
 
   private async prove(
@@ -229,7 +229,7 @@ export class Deliverer {
   }
 
   private async send(view: TargetView, plan: Plan, signal: AbortSignal): Promise<void> {
-    const { sender, store, clock, emit } = this.deps;
+    const { txManager, store, clock, emit } = this.deps;
     const { key, header, first, last } = plan;
     if (!(await this.rehearse(plan, signal))) return;
     await store.deliveries.plan(this.lane, {
@@ -245,7 +245,7 @@ export class Deliverer {
     const { results } = plan;
     emit({ kind: "delivering", lane: this.lane, header, first, last, results });
     const gasLimit = plan.gas;
-    const outcome = await sender.submit({ key, to: this.lane.targetGateway, data: plan.data, gasLimit }, signal);
+    const outcome = await txManager.submit({ key, to: this.lane.targetGateway, data: plan.data, gasLimit }, signal);
     await this.settleDelivery(key, outcome);
     const { hash: transactionHash, gasUsed } = outcome;
     if (outcome.succeeded) {

@@ -1,7 +1,7 @@
 import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import type { Target } from "../../../protocol/crosschain/header";
-import type { AttestationSigner, TransactionSender } from "../../../runtime/ports";
-import { whileSending } from "../../../runtime/sender/whileSending";
+import type { AttestationSigner, TxManager } from "../../../runtime/ports";
+import { whileSending } from "../../../runtime/txManager/whileSending";
 import { AuthorityEpochs, type Authority } from "./authorityEpochs";
 import type { CassiniChain, CassiniRun } from "../cassiniRun";
 import type { Part } from "../cassiniEvents";
@@ -30,39 +30,39 @@ export class EpochLoops {
   /** Resolves when all loops have ended. */
   async ended(): Promise<void> {
     const { signer, lanes } = this.run.deps;
-    const { sender } = this.home;
+    const { txManager } = this.home;
     const gateways = gatewaysBut(this.authority, lanes);
     await Promise.all([
-      ...(sender === undefined ? [] : [this.keepAlive(sender), this.publish(sender)]),
+      ...(txManager === undefined ? [] : [this.keepAlive(txManager), this.publish(txManager)]),
       ...(signer === undefined ? [] : [this.sign(signer, gateways)]),
       ...gateways.map((gateway) => this.deliver(gateway)),
     ]);
   }
 
-  private async keepAlive(sender: TransactionSender): Promise<void> {
+  private async keepAlive(txManager: TxManager): Promise<void> {
     const { liveness, chainId } = this.authority;
     if (liveness === undefined) return;
     const { signer, lanes } = this.run.deps;
     const fromHome = lanes.filter(({ sourceChainId }) => sourceChainId === chainId);
     const keeper = new LivenessKeeper({ ...this.authority, liveness }, fromHome, {
-      ...{ ...this.turns, reader: this.home.reader, sender, operator: this.operator },
+      ...{ ...this.turns, reader: this.home.reader, txManager, operator: this.operator },
       ...(signer !== undefined && { signer: signer.address }),
     });
     await this.every("liveness", async (until) => {
-      await whileSending(sender, (term) => keeper.step(term), until);
+      await whileSending(txManager, (term) => keeper.step(term), until);
     });
   }
 
-  private async publish(sender: TransactionSender): Promise<void> {
+  private async publish(txManager: TxManager): Promise<void> {
     const { registry } = this.authority;
     if (registry === undefined) return;
     const { resubmissionTimeoutMs } = this.run.options;
     const publisher = new EpochPublisher(
       { ...this.authority, registry },
-      { ...this.turns, reader: this.home.reader, sender, operator: this.operator, resubmissionTimeoutMs },
+      { ...this.turns, reader: this.home.reader, txManager, operator: this.operator, resubmissionTimeoutMs },
     );
     await this.every("epoch publisher", async (until) => {
-      await whileSending(sender, (term) => publisher.step(term), until);
+      await whileSending(txManager, (term) => publisher.step(term), until);
     });
   }
 
@@ -74,10 +74,10 @@ export class EpochLoops {
 
   private async deliver(gateway: Target): Promise<void> {
     const { signer, peers } = this.run.deps;
-    const { reader, sender } = this.run.chain(gateway.chainId);
-    if (sender === undefined) return;
-    const operator = signer?.address ?? sender.address;
-    const relay = new RotationRelay(gateway, { ...this.turns, epochs: this.epochs, reader, sender, operator });
+    const { reader, txManager } = this.run.chain(gateway.chainId);
+    if (txManager === undefined) return;
+    const operator = signer?.address ?? txManager.address;
+    const relay = new RotationRelay(gateway, { ...this.turns, epochs: this.epochs, reader, txManager, operator });
     await this.every("rotation deliverer", (until) => relay.step(peers(), until));
   }
 

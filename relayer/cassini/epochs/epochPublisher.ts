@@ -1,13 +1,13 @@
 import { ZeroAddress } from "ethers";
 import type { FunctionTaking, Returned } from "../../../protocol/contractAbi";
 import { ContractRevert } from "../../../runtime/errors";
-import type { ChainReader, Clock, TransactionSender } from "../../../runtime/ports";
+import type { ChainReader, Clock, TxManager } from "../../../runtime/ports";
 import type { Store } from "../../store/store";
 import { submitAttempt } from "../../store/submitAttempt";
 import type { Authority } from "./authorityEpochs";
 import type { Emit } from "../cassiniEvents";
 import { turnOf } from "../deliverer/deliveryPlan";
-import { gasLimitFor } from "../../../runtime/sender/fees/gasLimit";
+import { gasLimitFor } from "../../../runtime/txManager/fees/gasLimit";
 import { VALIDATOR_REGISTRY, type ValidatorRegistryAbi } from "../../../protocol/abi/validatorRegistry";
 import { decodeCallResult, revertName, revertOf } from "../../../runtime/chain/callResult";
 import type { SignerSets } from "../signerSets";
@@ -31,7 +31,7 @@ export class EpochPublisher {
     private readonly authority: Authority & { readonly registry: string },
     private readonly deps: {
       readonly reader: ChainReader;
-      readonly sender: TransactionSender;
+      readonly txManager: TxManager;
       readonly store: Store;
       readonly sets: SignerSets;
       readonly clock: Clock;
@@ -94,16 +94,16 @@ export class EpochPublisher {
 
   /** Gives a standby operator its seat. If that fails, the set is published without it. */
   private async seat(latest: bigint, operator: string, signal: AbortSignal): Promise<void> {
-    const { reader, sender, store, emit } = this.deps;
+    const { reader, txManager, store, emit } = this.deps;
     const { registry, chainId } = this.authority;
     const data = VALIDATOR_REGISTRY.encodeFunctionData("takeSeat", [operator]);
-    const gas = await reader.estimateGas({ from: sender.address, to: registry, data }, signal).catch(revertOf);
+    const gas = await reader.estimateGas({ from: txManager.address, to: registry, data }, signal).catch(revertOf);
     this.tried?.operators.add(operator);
     if (gas instanceof ContractRevert) return;
     const key = `seat:${registry.toLowerCase()}:${latest}:${operator.toLowerCase()}`;
     const outcome = await submitAttempt(
       store,
-      sender,
+      txManager,
       { chainId, key, to: registry, data, gasLimit: gasLimitFor(gas) },
       signal,
     );
@@ -112,10 +112,10 @@ export class EpochPublisher {
   }
 
   private async publish(latest: bigint, signal: AbortSignal): Promise<void> {
-    const { reader, sender, store, clock, emit } = this.deps;
+    const { reader, txManager, store, clock, emit } = this.deps;
     const { registry, chainId } = this.authority;
     const data = VALIDATOR_REGISTRY.encodeFunctionData("publishEpoch");
-    const gas = await reader.estimateGas({ from: sender.address, to: registry, data }, signal).catch(revertOf);
+    const gas = await reader.estimateGas({ from: txManager.address, to: registry, data }, signal).catch(revertOf);
     if (gas instanceof ContractRevert) {
       const reason = revertName(VALIDATOR_REGISTRY, gas);
       // Another operator was faster, the set changed back, or the chain's clock is behind: wait for the next turn.
@@ -125,7 +125,7 @@ export class EpochPublisher {
     }
     const key = `publish:${registry.toLowerCase()}:${latest}`;
     const call = { chainId, key, to: registry, data, gasLimit: gasLimitFor(gas) };
-    const outcome = await submitAttempt(store, sender, call, signal);
+    const outcome = await submitAttempt(store, txManager, call, signal);
     this.since = undefined;
     if (!outcome.succeeded || this.published?.after === latest) return;
     this.published = { after: latest, time: clock.monotonic() };

@@ -2,14 +2,14 @@ import { getAddress } from "ethers";
 import { recoverSigner, rotationDigest, type Rotation, type Target } from "../../../protocol/crosschain/header";
 import { quorumProof, type QuorumProof } from "../../../protocol/crosschain/quorum";
 import { ContractRevert } from "../../../runtime/errors";
-import { gasLimitFor } from "../../../runtime/sender/fees/gasLimit";
-import { whileSending } from "../../../runtime/sender/whileSending";
+import { gasLimitFor } from "../../../runtime/txManager/fees/gasLimit";
+import { whileSending } from "../../../runtime/txManager/whileSending";
 import type {
   AttestationPeer,
   ChainReader,
   Clock,
   RotationAttestation,
-  TransactionSender,
+  TxManager,
 } from "../../../runtime/ports";
 import type { Store } from "../../store/store";
 import { submitAttempt } from "../../store/submitAttempt";
@@ -50,7 +50,7 @@ export class RotationRelay {
       readonly sets: SignerSets;
       readonly clock: Clock;
       readonly emit: Emit;
-      readonly sender: TransactionSender;
+      readonly txManager: TxManager;
       readonly operator: string;
       readonly staggerMs: number;
     },
@@ -68,7 +68,7 @@ export class RotationRelay {
     if (this.known === undefined || this.known < newest) {
       await this.collect(peers, this.known === undefined || this.known < oldest ? oldest : this.known, newest, signal);
     }
-    await whileSending(this.deps.sender, (term) => this.advance(newest, term), signal);
+    await whileSending(this.deps.txManager, (term) => this.advance(newest, term), signal);
   }
 
   private async advance(newest: bigint, signal: AbortSignal): Promise<void> {
@@ -171,7 +171,7 @@ export class RotationRelay {
     set: readonly string[],
     signal: AbortSignal,
   ): Promise<void> {
-    const { sender, store, clock, reader, emit, operator, staggerMs, sets } = this.deps;
+    const { txManager, store, clock, reader, emit, operator, staggerMs, sets } = this.deps;
     const at = `${current}:${rotation.epoch}`;
     if (await this.isClosed(at, signal)) return;
     if (this.since?.at !== at) this.since = { at, time: clock.monotonic() };
@@ -180,7 +180,7 @@ export class RotationRelay {
 
     const to = this.target.gateway;
     const data = GATEWAY.encodeFunctionData("rotate", [rotation, proof.signers, proof.signatures]);
-    const gas = await reader.estimateGas({ from: sender.address, to, data }, signal).catch(revertOf);
+    const gas = await reader.estimateGas({ from: txManager.address, to, data }, signal).catch(revertOf);
     if (gas instanceof ContractRevert) {
       const rejection = contractError(GATEWAY, gas);
       // Another operator was faster.
@@ -200,7 +200,7 @@ export class RotationRelay {
     }
     const key = `rotation:${this.target.chainId}:${rotationDigest(rotation, this.target)}`;
     const call = { chainId: this.target.chainId, key, to, data, gasLimit: gasLimitFor(gas) };
-    const outcome = await submitAttempt(store, sender, call, signal);
+    const outcome = await submitAttempt(store, txManager, call, signal);
     // Reverted: another operator was faster, or the next step finds the reason.
     if (!outcome.succeeded) return;
     emit({ kind: "rotation_delivered", target: this.target, rotation, transactionHash: outcome.hash });

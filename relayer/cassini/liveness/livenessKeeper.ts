@@ -4,13 +4,13 @@ import type { LaneEnds } from "../../../protocol/crosschain/hashChain";
 import type { Target } from "../../../protocol/crosschain/header";
 import { quorumOf, type QuorumProof } from "../../../protocol/crosschain/quorum";
 import { ContractRevert } from "../../../runtime/errors";
-import type { ChainReader, Clock, TransactionSender } from "../../../runtime/ports";
+import type { ChainReader, Clock, TxManager } from "../../../runtime/ports";
 import type { AttestedHeader } from "../../store/repositories/attestationRepository";
 import type { Store } from "../../store/store";
 import { submitAttempt } from "../../store/submitAttempt";
 import type { Emit, LivenessCall } from "../cassiniEvents";
 import { LIVENESS, type LivenessAbi } from "../../../protocol/abi/liveness";
-import { gasLimitFor } from "../../../runtime/sender/fees/gasLimit";
+import { gasLimitFor } from "../../../runtime/txManager/fees/gasLimit";
 import { decodeCallResult, revertName, revertOf, type RevertName } from "../../../runtime/chain/callResult";
 import { turnOf } from "../deliverer/deliveryPlan";
 import { type SignerSets, calledEpoch } from "../signerSets";
@@ -67,7 +67,7 @@ export class LivenessKeeper {
     private readonly lanes: readonly LaneEnds[],
     private readonly deps: {
       readonly reader: ChainReader;
-      readonly sender: TransactionSender;
+      readonly txManager: TxManager;
       readonly store: Store;
       readonly sets: SignerSets;
       readonly clock: Clock;
@@ -216,20 +216,20 @@ export class LivenessKeeper {
     content: string,
     signal: AbortSignal,
   ): Promise<void> {
-    const { reader, sender, store, emit } = this.deps;
+    const { reader, txManager, store, emit } = this.deps;
     const { chainId, liveness: to } = this.target;
     const key = `${call}:${to.toLowerCase()}:${content}`;
     const { keys } = this.spent;
     if (keys.has(key) || keys.size >= TRANSACTIONS_PER_SLOT) return;
     const data = LIVENESS.encodeFunctionData(call, args);
-    const gas = await reader.estimateGas({ from: sender.address, to, data }, signal).catch(revertOf);
+    const gas = await reader.estimateGas({ from: txManager.address, to, data }, signal).catch(revertOf);
     if (gas instanceof ContractRevert) {
       const reason = revertName(LIVENESS, gas);
       if (!OVERTAKEN.has(reason)) this.reject(call, subject, reason);
       return;
     }
     keys.add(key);
-    const outcome = await submitAttempt(store, sender, { chainId, key, to, data, gasLimit: gasLimitFor(gas) }, signal);
+    const outcome = await submitAttempt(store, txManager, { chainId, key, to, data, gasLimit: gasLimitFor(gas) }, signal);
     if (!outcome.succeeded) return;
     emit({ kind: "liveness_called", target: this.target, call, subject, transactionHash: outcome.hash });
   }

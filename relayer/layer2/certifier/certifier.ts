@@ -1,9 +1,9 @@
 import { concat, keccak256 } from "ethers";
 import type { Certificate, RollupTarget } from "../../../protocol/layer2/batches/certificate";
 import { quorumProof } from "../../../protocol/crosschain/quorum";
-import { whileSending } from "../../../runtime/sender/whileSending";
+import { whileSending } from "../../../runtime/txManager/whileSending";
 import { RelayerError } from "../../../runtime/errors";
-import type { ChainReader, Clock, TransactionSender } from "../../../runtime/ports";
+import type { ChainReader, Clock, TxManager } from "../../../runtime/ports";
 import type { Layer2Store } from "../layer2Store";
 import type { CertifierEpochs, CertifierSet } from "./certifierEpochs";
 import type { EmitRollup } from "../follower/followerEvents";
@@ -49,7 +49,7 @@ export class Certifier {
       /** Absent if this process does not sign. */
       readonly signer?: CertifierKey;
       /** Absent if this process does not send. */
-      readonly sender?: TransactionSender;
+      readonly txManager?: TxManager;
       readonly reader: Pick<ChainReader, "estimateGas">;
       readonly store: Layer2Store;
       readonly clock: Pick<Clock, "monotonic">;
@@ -73,8 +73,8 @@ export class Certifier {
     if (pending.length === 0) return;
     const set = await epochs.current(at.block, signal);
     await this.sign(pending, set, signal);
-    const { sender } = this.deps;
-    if (sender !== undefined) await whileSending(sender, (term) => this.send(sender, pending, set, term), signal);
+    const { txManager } = this.deps;
+    if (txManager !== undefined) await whileSending(txManager, (term) => this.send(txManager, pending, set, term), signal);
   }
 
   /** Finds the highest certified batch. If that batch was rolled back, lower ones count again. */
@@ -114,7 +114,7 @@ export class Certifier {
   }
 
   private async send(
-    sender: TransactionSender,
+    txManager: TxManager,
     pending: readonly KnownBatch[],
     set: CertifierSet,
     signal: AbortSignal,
@@ -127,7 +127,7 @@ export class Certifier {
       if (!this.isTurn(hash, set)) return;
       const data = ROLLUP.encodeFunctionData("certify", [abiBatch(batch), set.epoch, proof.signers, proof.signatures]);
       const sent = await sendOnce(
-        { ...this.deps, sender, rollup: this.rollup },
+        { ...this.deps, txManager, rollup: this.rollup },
         `rollup:certify:${hash}`,
         data,
         signal,
@@ -145,11 +145,11 @@ export class Certifier {
    * turn.
    */
   private isTurn(hash: string, { signers }: CertifierSet): boolean {
-    const { signer, sender, clock } = this.deps;
+    const { signer, txManager, clock } = this.deps;
     const now = clock.monotonic();
     if (this.turn?.hash !== hash) this.turn = { hash, since: now };
     const order = [...signers].sort((a, b) => (rankOf(hash, a) < rankOf(hash, b) ? -1 : 1));
-    const place = order.indexOf(signer?.address ?? sender?.address ?? "");
+    const place = order.indexOf(signer?.address ?? txManager?.address ?? "");
     const turns = place < 0 ? order.length : place;
     return now - this.turn.since >= turns * (this.deps.staggerMs ?? STAGGER_MS);
   }

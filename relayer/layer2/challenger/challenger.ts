@@ -3,7 +3,7 @@ import type { ErrorName } from "../../../protocol/contractAbi";
 import type { RollupTarget } from "../../../protocol/layer2/batches/certificate";
 import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
 import { orAborted } from "../../../runtime/async/abort";
-import type { ChainReader, TransactionSender } from "../../../runtime/ports";
+import type { ChainReader, TxManager } from "../../../runtime/ports";
 import type { Layer2Store } from "../layer2Store";
 import type { BlobProver } from "../kzg/blobProver";
 import type { EmitRollup } from "../follower/followerEvents";
@@ -33,7 +33,7 @@ export class Challenger {
       readonly node: Pick<Follower, "fraud" | "at" | "isCurrent" | "replica">;
       readonly reader: Pick<ChainReader, "estimateGas">;
       readonly view: Pick<RollupView, "reward" | "entry" | "delay">;
-      readonly sender: TransactionSender;
+      readonly txManager: TxManager;
       readonly store: Layer2Store;
       readonly crypto: LedgerCrypto;
       readonly blobProver: Pick<BlobProver, "open">;
@@ -58,14 +58,14 @@ export class Challenger {
   }
 
   private async prove(found: FalseSegment, signal: AbortSignal): Promise<void> {
-    const { store, sender, emit } = this.deps;
+    const { store, txManager, emit } = this.deps;
     const { batch, hash } = found.batch;
     const { number } = batch;
     const { segment } = found;
     // Store the salt before publishing the commitment, which is worthless without it.
     const claim = await store.rollup.claimProof(this.rollup, {
       batchHash: hash,
-      prover: sender.address,
+      prover: txManager.address,
       segment,
       salt: hexlify(randomBytes(32)),
     });
@@ -122,9 +122,9 @@ export class Challenger {
 
   /** Withdraws rewards. Checked once per head: a reward comes with a proof, which changes the head. */
   private async withdraw({ block, headHash }: RollupAt, signal: AbortSignal): Promise<void> {
-    const { view, sender, payout, emit } = this.deps;
+    const { view, txManager, payout, emit } = this.deps;
     if (this.rewardSeenAt === headHash) return;
-    const amount = await view.reward(sender.address, block, signal);
+    const amount = await view.reward(txManager.address, block, signal);
     if (amount > 0n) {
       const data = ROLLUP.encodeFunctionData("withdraw", [ZeroAddress, payout]);
       const sent = await this.send(`rollup:reward:${block.number}`, data, signal);
@@ -137,7 +137,7 @@ export class Challenger {
   }
 
   private send(key: string, data: string, signal: AbortSignal): Promise<Sent> {
-    const { reader, sender, store } = this.deps;
-    return sendOnce({ reader, sender, store, rollup: this.rollup }, key, data, signal);
+    const { reader, txManager, store } = this.deps;
+    return sendOnce({ reader, txManager, store, rollup: this.rollup }, key, data, signal);
   }
 }

@@ -1,8 +1,8 @@
 import type { RollupTarget } from "../../../protocol/layer2/batches/certificate";
 import { lastAttempt } from "../../store/submitAttempt";
-import { gasLimitFor } from "../../../runtime/sender/fees/gasLimit";
+import { gasLimitFor } from "../../../runtime/txManager/fees/gasLimit";
 import { ContractRevert } from "../../../runtime/errors";
-import type { ChainReader, TransactionCall, TransactionOutcome, TransactionSender } from "../../../runtime/ports";
+import type { ChainReader, TransactionCall, TransactionOutcome, TxManager } from "../../../runtime/ports";
 import type { Layer2Store } from "../layer2Store";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { revertName, revertOf } from "../../../runtime/chain/callResult";
@@ -16,7 +16,7 @@ export type Sent = { readonly outcome: TransactionOutcome; readonly known: boole
 export interface SendDeps {
   readonly rollup: RollupTarget;
   readonly reader: Pick<ChainReader, "estimateGas">;
-  readonly sender: TransactionSender;
+  readonly txManager: TxManager;
   readonly store: Pick<Layer2Store, "transactions">;
 }
 
@@ -31,18 +31,18 @@ export type Call = Pick<TransactionCall, "to" | "data" | "value"> & {
  * @param wanted A call, or the data of one to the rollup.
  */
 export async function sendOnce(deps: SendDeps, key: string, wanted: string | Call, signal: AbortSignal): Promise<Sent> {
-  const { store, sender, reader } = deps;
+  const { store, txManager, reader } = deps;
   const { chainId, rollup } = deps.rollup;
   const { maxGas, ...call }: Call = typeof wanted === "string" ? { to: rollup, data: wanted } : wanted;
-  const { key: attempt, row } = await lastAttempt(store, { chainId, sender: sender.address, key });
+  const { key: attempt, row } = await lastAttempt(store, { chainId, sender: txManager.address, key });
   const known = row?.outcome?.succeeded === true;
   const submit = async (gasLimit: bigint): Promise<Sent> => ({
-    outcome: await sender.submit({ key: attempt, ...call, gasLimit }, signal),
+    outcome: await txManager.submit({ key: attempt, ...call, gasLimit }, signal),
     known,
   });
   // Skip the estimate if a transaction is open: it could fail because of that one.
   if (row !== undefined && row.status !== "abandoned") return submit(row.gasLimit);
-  const gas = await reader.estimateGas({ from: sender.address, ...call }, signal).catch(revertOf);
+  const gas = await reader.estimateGas({ from: txManager.address, ...call }, signal).catch(revertOf);
   if (gas instanceof ContractRevert) return revertName(ROLLUP, gas);
   return maxGas !== undefined && gas > maxGas ? "TooMuchGas" : submit(gasLimitFor(gas));
 }

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from "fastify";
 import { insist, repeat } from "../../../runtime/async/loop";
-import type { BodyReader, ChainReader, Clock, GasMarket, StateReader, TransactionSender } from "../../../runtime/ports";
+import type { BodyReader, ChainReader, Clock, GasMarket, StateReader, TxManager } from "../../../runtime/ports";
 import type { SequencerConfig } from "../../config/config";
 import type { Layer2Store } from "../layer2Store";
 import { RelayerError } from "../../../runtime/errors";
@@ -30,7 +30,7 @@ export interface SequencerRunDeps {
   readonly pollMs: number;
   readonly config: SequencerConfig;
   readonly reader: ChainReader & StateReader & BodyReader;
-  readonly sender: TransactionSender & GasMarket;
+  readonly txManager: TxManager & GasMarket;
   readonly blobProver: BlobProver;
   readonly recovery: SignatureRecovery;
   readonly store: Pick<Layer2Store, "transactions">;
@@ -59,13 +59,13 @@ const AGE_BEHIND_MS = 15_000;
 
 /** Assembles a sequencer. Reads the contract's constants first, and retries until `signal` aborts. */
 export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSignal): Promise<RunningSequencer> {
-  const { chainId, rollup, config, reader, sender, blobProver, store, clock, emit, runner } = deps;
+  const { chainId, rollup, config, reader, txManager, blobProver, store, clock, emit, runner } = deps;
   const { crypto, view, queue } = runner.readers;
   const rules = runner.readers.rules.ofSequencer;
   const domain = await domainOf(deps, signal);
   const { digests } = domain;
   const sidecars = new Sidecars(blobProver, clock, emit);
-  const poster = new Poster({ chainId, rollup, route: config.mode, reader, sender, store, sidecars });
+  const poster = new Poster({ chainId, rollup, route: config.mode, reader, txManager, store, sidecars });
   const layer1 = new Layer1({ rollup, crypto, reader, view, queue, poster, sidecars, clock });
   const sequencer = new Sequencer(optionsOf(deps, domain), {
     ...{ crypto, digests, rules, clock, emit },
@@ -105,11 +105,11 @@ export async function assembleSequencer(deps: SequencerRunDeps, signal: AbortSig
 
 /** Reads the rollup's constants, however long the chain does not answer. */
 function domainOf(
-  { config, sender, runner, clock, emit }: SequencerRunDeps,
+  { config, txManager, runner, clock, emit }: SequencerRunDeps,
   signal: AbortSignal,
 ): Promise<RollupDomain> {
   const ask = async (): Promise<RollupDomain> => {
-    if (config.mode === "blobs") await requireBlobs(sender, signal);
+    if (config.mode === "blobs") await requireBlobs(txManager, signal);
     return runner.readers.domain(signal);
   };
   const onError = (error: unknown, retryInMs: number): void =>

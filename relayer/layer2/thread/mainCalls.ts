@@ -1,12 +1,12 @@
 import { chainOf, type RollupConfig } from "../../config/config";
 import { unpackError, type PackedError } from "../../../runtime/threads/packedError";
-import type { LeasedSender } from "../../../runtime/sender/leasedSender";
+import type { LeasedTxManager } from "../../../runtime/txManager/leasedTxManager";
 import { endpointObserver } from "../../../runtime/chain/endpoints/observeEndpoints";
 import type { Context, Reader } from "../../role/role";
 import { rollupObserver } from "../follower/observeFollower";
 import { ROLLUP_RECORDS } from "../layer2Store";
 import { sequencerObserver } from "../sequencer/observeSequencer";
-import { senderCalls } from "./remoteSender";
+import { txManagerCalls } from "./remoteTxManager";
 import { READS, type MainCalls } from "./threadCalls";
 
 /** Offers the process's store, reader, keys, log and metrics to layer 2's thread. */
@@ -14,13 +14,13 @@ export function mainCalls(
   context: Context,
   { chainId, address }: RollupConfig,
 ): Omit<MainCalls, "checkpoint" | "sendToSockets"> {
-  const { config, log, metrics, clock, store, signer, readers, senders } = context;
+  const { config, log, metrics, clock, store, signer, readers, txManagers } = context;
   return {
     ...bound(readers.get(chainId) as Reader, READS),
     ...bound(store.rollup, ROLLUP_RECORDS),
     ...bound(store.transactions, ["find"]),
     // Without a sender the thread is told of no account, and calls none of these.
-    ...senderCalls(senders.get(chainId) as LeasedSender),
+    ...txManagerCalls(txManagers.get(chainId) as LeasedTxManager),
     signCertificate: async (certificate) =>
       signer && store.rollup.sign({ chainId, rollup: address }, certificate, signer),
     rollupEvent: withError(rollupObserver({ log, metrics, clock, chainId })),

@@ -32,7 +32,7 @@ export async function openRoles(
 ): Promise<OpenRoles> {
   const { roles, rollup: config, chain } = settings;
   const { chainId, address, directory, startBlock, pollMs, payout, freeze: freezes } = config;
-  const { reader, store, signer, sender } = ports;
+  const { reader, store, signer, txManager } = ports;
   const rollup = { chainId, rollup: address };
   const crypto = await createLedgerCrypto();
   const snapshots = snapshotFilesOf(config);
@@ -56,15 +56,15 @@ export async function openRoles(
     ...{ reader, store, storage, blobProver, recovery: ofFollower, emit: ports.emitRollup },
     peers: peers.madeBy((publicUrl, request) => new NodePeer(publicUrl, request), config.peers),
     ...(snapshots && { snapshots }),
-    ...(roles.certifier && signer && { certifier: { signer, ...(sender && { sender }) } }),
-    ...(roles.challenger && sender && { challenger: { sender, payout: payout ?? sender.address, freezes } }),
+    ...(roles.certifier && signer && { certifier: { signer, ...(txManager && { txManager }) } }),
+    ...(roles.challenger && txManager && { challenger: { txManager, payout: payout ?? txManager.address, freezes } }),
   });
   let sequencer: ServedSequencer | undefined;
-  if (config.sequencer !== undefined && sender !== undefined) {
+  if (config.sequencer !== undefined && txManager !== undefined) {
     // Loaded for a sequencer only, with its HTTP server.
     const { serveSequencer } = await import("./serveSequencer");
     const own = { ...rollup, pollMs: chain.pollMs, config: config.sequencer, emit: ports.emitSequencer };
-    const shared = { reader, store, sender, clock, runner, blobProver, recovery: ofSequencer };
+    const shared = { reader, store, txManager, clock, runner, blobProver, recovery: ofSequencer };
     sequencer = await serveSequencer({ ...own, ...shared }, ports, signal);
   }
   const closing = new AbortController();

@@ -11,7 +11,7 @@ import type { SendText } from "../sequencer/api/layer2Socket";
 import type { SocketHandler } from "../../../runtime/http/socketServer";
 import type { SequencerEvent } from "../sequencer/sequencerEvents";
 import type { ForwardedResponse, ForwardedRequest } from "./forwardRequests";
-import type { SenderCalls } from "./remoteSender";
+import type { TxManagerCalls } from "./remoteTxManager";
 
 /** Functions of the chain's reader that the main thread answers: it knows which blocks are final. */
 export const READS = [
@@ -41,7 +41,7 @@ export interface Layer2Settings extends Pick<RelayerConfig, "roles" | "api" | "p
 export type MainCalls = Pick<ChainReader & StateReader, (typeof READS)[number]> &
   Layer2Store["rollup"] &
   Layer2Store["transactions"] &
-  SenderCalls & {
+  TxManagerCalls & {
     readonly signCertificate: (certificate: Certificate) => Promise<unknown>;
     readonly rollupEvent: (event: FollowerEvent, error?: PackedError) => void;
     readonly sequencerEvent: (event: SequencerEvent, error?: PackedError) => void;

@@ -1,6 +1,6 @@
 import type { ErrorLog } from "../../../runtime/http/httpError";
 import { packError, type PackedError } from "../../../runtime/threads/packedError";
-import type { GasMarket, TransactionSender } from "../../../runtime/ports";
+import type { GasMarket, TxManager } from "../../../runtime/ports";
 import type { ThreadLink } from "../../../runtime/threads/threadLink";
 import { BlockData } from "../../../runtime/chain/blocks/blockData";
 import { EndpointPool } from "../../../runtime/chain/endpoints/endpointPool";
@@ -11,7 +11,7 @@ import { ROLLUP_RECORDS, type Layer2Store } from "../layer2Store";
 import type { RollupDeps } from "../runFollower";
 import type { SendText } from "../sequencer/api/layer2Socket";
 import type { EmitSequencer } from "../sequencer/sequencerEvents";
-import { RemoteSender } from "./remoteSender";
+import { RemoteTxManager } from "./remoteTxManager";
 import { READS, type Layer2Settings, type MainCalls } from "./threadCalls";
 
 type Link = Pick<ThreadLink<MainCalls>, "ask" | "tell">;
@@ -21,7 +21,7 @@ export interface ThreadPorts {
   readonly reader: RollupDeps["reader"];
   readonly store: Layer2Store;
   readonly signer: CertifierKey | undefined;
-  readonly sender: (TransactionSender & GasMarket) | undefined;
+  readonly txManager: (TxManager & GasMarket) | undefined;
   readonly emitRollup: EmitRollup;
   readonly emitSequencer: EmitSequencer;
   readonly log: ErrorLog;
@@ -43,7 +43,7 @@ export function threadPorts(link: Link, { chain, signer, sender }: Layer2Setting
     },
     store: { rollup: remote(link, ROLLUP_RECORDS), transactions: remote(link, ["find"]) },
     signer: signer === undefined ? undefined : { address: signer, sign: (it) => link.ask("signCertificate", it) },
-    sender: sender === undefined ? undefined : new RemoteSender(sender, link),
+    txManager: sender === undefined ? undefined : new RemoteTxManager(sender, link),
     emitRollup: (event) => link.tell("rollupEvent", ...apart(event)),
     emitSequencer: (event) => link.tell("sequencerEvent", ...apart(event)),
     checkpoints: { ...remote(link, ["checkpoint"]), close: async () => {} },

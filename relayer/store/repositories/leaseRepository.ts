@@ -1,6 +1,6 @@
 import { sql, type Kysely, type RawBuilder, type Transaction } from "kysely";
-import type { LeaseClaimant, SenderLease, SenderLeases } from "../../../runtime/sender/senderLease";
-import type { TransactionAccount } from "../../../runtime/sender/transactionStore";
+import type { LeaseClaimant, SenderLease, SenderLeases } from "../../../runtime/txManager/senderLease";
+import type { TransactionAccount } from "../../../runtime/txManager/transactionStore";
 import { atomically } from "../atomically";
 import type { Schema, StoreEngine } from "../schema";
 import { TransactionRepository } from "./transactionRepository";

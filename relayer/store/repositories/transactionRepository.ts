@@ -1,7 +1,7 @@
 import { getAddress, getBytes, hexlify } from "ethers";
 import { hexToBytes } from "../../../protocol/hex";
 import { sql, type Kysely, type Selectable, type Transaction } from "kysely";
-import type { SenderLease } from "../../../runtime/sender/senderLease";
+import type { SenderLease } from "../../../runtime/txManager/senderLease";
 import type {
   TransactionAccount,
   TransactionAttempt,
@@ -10,7 +10,7 @@ import type {
   TransactionRow,
   TransactionStatus,
   TransactionStore,
-} from "../../../runtime/sender/transactionStore";
+} from "../../../runtime/txManager/transactionStore";
 import type { SidecarBlob, TransactionOutcome } from "../../../runtime/ports";
 import { lockAccount, lockUnder, senderOf } from "../accountLock";
 import { atomically } from "../atomically";

@@ -12,7 +12,7 @@ import { submit } from "../../transactions/submit";
 import { RPC_URLS_HELP, NODE_HELP, withChainData, type ChainDataArgs } from "./chainData";
 import type { Reexecuted } from "./reexecution";
 import type * as reexecutionModule from "./reexecution";
-import type * as signerSenderModule from "./signerSender";
+import type * as signerTxManagerModule from "./signerTxManager";
 
 /** Loads a module when the task runs. In a task, `import()` cannot load TypeScript. */
 const load = createRequire(__filename);
@@ -116,12 +116,12 @@ async function reexecute(
 ): Promise<{ readonly reexecuted: Reexecuted; readonly reward: bigint }> {
   // Hardhat loads every task at every start: what only this one needs waits until then.
   const { Reexecution } = load("./reexecution") as typeof reexecutionModule;
-  const { SignerSender } = load("./signerSender") as typeof signerSenderModule;
+  const { SignerTxManager } = load("./signerTxManager") as typeof signerTxManagerModule;
   return withChainData(session, contracts, args, async (deps) => {
-    const sender = prover === undefined ? undefined : new SignerSender(prover, session, contracts, deps.store);
-    const plan = { ...range, sender, payout, say: session.say };
+    const txManager = prover === undefined ? undefined : new SignerTxManager(prover, session, contracts, deps.store);
+    const plan = { ...range, txManager, payout, say: session.say };
     const reexecuted = await withExplainedErrors(session, () => new Reexecution(deps, plan).run());
-    return { reexecuted, reward: sender?.reward ?? 0n };
+    return { reexecuted, reward: txManager?.reward ?? 0n };
   });
 }
 

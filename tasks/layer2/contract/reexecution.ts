@@ -5,7 +5,7 @@ import { RollupRunner, type RollupDeps } from "../../../relayer/layer2/runFollow
 import { RelayerError } from "../../../runtime/errors";
 import { formatTime } from "../../explain";
 import { TaskError } from "../../taskError";
-import type { SignerSender } from "./signerSender";
+import type { SignerTxManager } from "./signerTxManager";
 
 /** Result of a re-execution: the last true batch, the first false segment, and whether that was proven. */
 export interface Reexecuted {
@@ -27,7 +27,7 @@ export interface ReexecutionPlan {
   /** True if a batch that was posted at that time is final. */
   readonly isFinal: (postedAt: bigint) => boolean;
   /** Absent: nothing is proven. */
-  readonly sender: SignerSender | undefined;
+  readonly txManager: SignerTxManager | undefined;
   readonly payout: string;
   readonly say: (line: string) => void;
 }
@@ -53,11 +53,11 @@ export class Reexecution {
     deps: Omit<RollupDeps, "emit" | "challenger">,
     private readonly plan: ReexecutionPlan,
   ) {
-    const { sender, payout } = plan;
+    const { txManager, payout } = plan;
     this.runner = new RollupRunner({
       ...deps,
       emit: (event) => this.on(event),
-      ...(sender !== undefined && { challenger: { sender, payout, freezes: false } }),
+      ...(txManager !== undefined && { challenger: { txManager, payout, freezes: false } }),
     });
   }
 
@@ -83,7 +83,7 @@ export class Reexecution {
       case "fraud_proven":
         this.isProven = true;
         // Another one of the same poster has taken the bond.
-        if (plan.sender?.reward === 0n) this.finish("proven");
+        if (plan.txManager?.reward === 0n) this.finish("proven");
         return;
       case "reward_withdrawn":
         if (this.isProven) this.finish("proven");
@@ -115,7 +115,7 @@ export class Reexecution {
   }
 
   private foundFalse(proof: FalseSegment): void {
-    const { say, sender, isFinal } = this.plan;
+    const { say, txManager, isFinal } = this.plan;
     const { batch, segments, hash } = proof.batch;
     this.found = proof;
     const segment = segments.length === 1 ? "segment" : `segment ${proof.segment} of 0 to ${segments.length - 1}`;
@@ -126,7 +126,7 @@ export class Reexecution {
     if (isFinal(batch.postedAt)) {
       return this.fail(new TaskError(`batch ${batch.number} is false, and final: no proof is taken any more`));
     }
-    if (sender === undefined) this.finish("checked");
+    if (txManager === undefined) this.finish("checked");
   }
 
   private failed(error: unknown, isRetried: boolean): void {

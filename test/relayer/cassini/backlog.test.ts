@@ -5,7 +5,7 @@ import { extend, messageSeed } from "../../../protocol/crosschain/hashChain";
 import { encodeMessage, messageLeaf } from "../../../protocol/crosschain/message";
 import { quorumProof } from "../../../protocol/crosschain/quorum";
 import { RelayerError } from "../../../runtime/errors";
-import type { TransactionSender } from "../../../runtime/ports";
+import type { TxManager } from "../../../runtime/ports";
 import { opposite, targetOf } from "../../../relayer/cassini/lane";
 import type { CassiniChain } from "../../../relayer/cassini/cassiniRun";
 import { GATEWAY } from "../../../protocol/abi/gateway";
@@ -40,32 +40,32 @@ describe("a deliverer with a backlog", () => {
 
   afterEach(() => operator.close());
 
-  /** A sender whose node rejects some transactions, with the errors of `NonceSender`. */
-  function picky(sender: TransactionSender): TransactionSender {
+  /** A sender whose node rejects some transactions, with the errors of `SimpleTxManager`. */
+  function picky(txManager: TxManager): TxManager {
     return {
-      ...sender,
+      ...txManager,
       submit: async (call, signal) => {
         const offer = deliveryIn(call.data);
         offered.push(offer);
         await meanwhile(offer);
-        if (!rejects(call.data)) return sender.submit(call, signal);
+        if (!rejects(call.data)) return txManager.submit(call, signal);
         throw new RelayerError("TRANSACTION_ABANDONED", "the node refuses it", { retriable: true });
       },
     };
   }
 
   async function start(): Promise<void> {
-    const access = (chain: FakeChain, sender: TransactionSender): CassiniChain => ({
+    const access = (chain: FakeChain, txManager: TxManager): CassiniChain => ({
       reader: chain,
-      sender,
+      txManager,
       startBlock: 0n,
       pollMs: 20,
       payout: walletOf("paid").address,
     });
     const address = walletOf("sends").address;
     const chains = new Map([
-      [31337n, access(here, here.sender(address))],
-      [31338n, access(there, picky(there.sender(address)))],
+      [31337n, access(here, here.txManager(address))],
+      [31338n, access(there, picky(there.txManager(address)))],
     ]);
     await operator.start({ lanes: [THERE, BACK], chains, peers: () => [] });
   }
@@ -78,7 +78,7 @@ describe("a deliverer with a backlog", () => {
     if (proof === undefined) throw new Error("no quorum");
     const leaves = there.sent.map(messageLeaf);
     const payout = walletOf("stranger").address;
-    const stranger = here.sender(payout);
+    const stranger = here.txManager(payout);
     let accBefore = messageSeed(BACK);
     here.automine = false;
     for (const [index, message] of there.sent.entries()) {
@@ -135,7 +135,7 @@ describe("a deliverer with a backlog", () => {
     for (let index = 0; index < 60; index++) here.send({ gasLimit: 20_000n });
     here.settle();
     const payout = walletOf("stranger").address;
-    const stranger = there.sender(payout);
+    const stranger = there.txManager(payout);
     meanwhile = async (offer) => {
       const messagesAfter = here.sent.slice(1).map(messageLeaf);
       const first = { ...offer, messages: offer.messages.slice(0, 1), messagesAfter, payout };

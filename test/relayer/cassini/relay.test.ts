@@ -35,7 +35,7 @@ describe("runCassini over two model chains", () => {
   function chainsOf(name: string): ReadonlyMap<bigint, CassiniChain> {
     const access = (chain: FakeChain): CassiniChain => ({
       reader: chain,
-      sender: chain.sender(walletOf(`${name} sends`).address),
+      txManager: chain.txManager(walletOf(`${name} sends`).address),
       startBlock: 0n,
       pollMs: 20,
       payout: walletOf(`${name} is paid`).address,

@@ -7,7 +7,7 @@ import { DEFAULT_LIMITS } from "../../../relayer/cassini/deliverer/deliveryPlan"
 import { SignerSets } from "../../../relayer/cassini/signerSets";
 import { SharedLogs } from "../../../relayer/cassini/watcher/sharedLogs";
 import { Watcher } from "../../../relayer/cassini/watcher/watcher";
-import type { TransactionSender } from "../../../runtime/ports";
+import type { TxManager } from "../../../runtime/ports";
 import { Store } from "../../../relayer/store/store";
 import { FakeChain, THERE } from "./support/fakeChain";
 import { attestationSigner, epochOf, realClock, walletOf } from "../../support/scenes/operators";
@@ -48,8 +48,8 @@ describe("a deliverer that takes over from another process of its operator", () 
 
   /** `fate`: it dies after it reserved a nonce, it sends, or it sends and the target's endpoint does not show it. */
   function process(fate: "dies" | "sends" | "is not shown", resubmissionTimeoutMs = TIMEOUT_MS): Deliverer {
-    const chain = there.sender(SENDER);
-    const submit: TransactionSender["submit"] = async (call, until) => {
+    const chain = there.txManager(SENDER);
+    const submit: TxManager["submit"] = async (call, until) => {
       submitted.push(call.key);
       const row = { chainId: THERE.targetChainId, sender: SENDER, ...call, createdAt: 1 };
       await store.transactions.reserve(row, 0n);
@@ -65,7 +65,7 @@ describe("a deliverer that takes over from another process of its operator", () 
     ]);
     return new Deliverer(THERE, {
       target: there,
-      sender: { address: SENDER, recover: async (until) => until, submit },
+      txManager: { address: SENDER, recover: async (until) => until, submit },
       store,
       sets: new SignerSets(readers, realClock),
       clock: realClock,

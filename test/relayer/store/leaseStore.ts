@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { id } from "ethers";
 import { setTimeout as delay } from "node:timers/promises";
-import type { SenderLease } from "../../../runtime/sender/senderLease";
-import type { TransactionAttempt } from "../../../runtime/sender/transactionStore";
+import type { SenderLease } from "../../../runtime/txManager/senderLease";
+import type { TransactionAttempt } from "../../../runtime/txManager/transactionStore";
 import type { Store } from "../../../relayer/store/store";
 import { testSigner } from "../../support/store/storeSamples";
 import { codeOf } from "../../support/expectError";

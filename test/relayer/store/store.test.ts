@@ -13,7 +13,7 @@ import {
   type Rotation,
   type Target,
 } from "../../../protocol/crosschain/header";
-import type { TransactionAttempt, TransactionRequest } from "../../../runtime/sender/transactionStore";
+import type { TransactionAttempt, TransactionRequest } from "../../../runtime/txManager/transactionStore";
 import { RelayerError } from "../../../runtime/errors";
 import type { Schema, StoreEngine } from "../../../relayer/store/schema";
 import { laneId } from "../../../relayer/store/repositories/laneRepository";

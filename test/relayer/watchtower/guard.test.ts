@@ -25,7 +25,7 @@ describe("watchtower guard", () => {
   const start = (): ChannelGuard =>
     new ChannelGuard(
       { ...VENUE, reader: chain.asReader() },
-      { sender: chain.sender(), store, clock, emit: (event) => events.push(event) },
+      { txManager: chain.txManager(), store, clock, emit: (event) => events.push(event) },
     );
 
   const keep = async (of: Channel, version: bigint): Promise<void> => {
@@ -96,7 +96,7 @@ describe("watchtower guard", () => {
     guard = new ChannelGuard(
       { ...VENUE, reader: chain.asReader() },
       {
-        sender: chain.sender(),
+        txManager: chain.txManager(),
         store: { channels: cutOff, transactions },
         clock,
         emit: (event) => events.push(event),
@@ -284,12 +284,12 @@ describe("watchtower guard", () => {
   it("tells of a failure of one answer and tries it again", async () => {
     await keep(channel, 7n);
     chain.challenge(channel, 3n);
-    const failing = { ...chain.sender(), submit: () => Promise.reject(new Error("no endpoint answers")) };
+    const failing = { ...chain.txManager(), submit: () => Promise.reject(new Error("no endpoint answers")) };
     const deps = { store, clock, emit: (event: WatchtowerEvent) => events.push(event) };
-    guard = new ChannelGuard({ ...VENUE, reader: chain.asReader() }, { ...deps, sender: failing });
+    guard = new ChannelGuard({ ...VENUE, reader: chain.asReader() }, { ...deps, txManager: failing });
     await step();
     expect(kinds(events)).to.deep.equal(["stale_challenge", "failed"]);
-    guard = new ChannelGuard({ ...VENUE, reader: chain.asReader() }, { ...deps, sender: chain.sender() });
+    guard = new ChannelGuard({ ...VENUE, reader: chain.asReader() }, { ...deps, txManager: chain.txManager() });
     now += 5_000;
     await step();
     expect(chain.get(channel)?.version).to.equal(7n);

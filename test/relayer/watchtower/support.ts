@@ -12,7 +12,7 @@ import {
 } from "../../../protocol/game/channel";
 import { toJson } from "../../../runtime/json";
 import { ContractRevert, RelayerError } from "../../../runtime/errors";
-import type { ChainReader, LogPage, StateReader, TransactionOutcome, TransactionSender } from "../../../runtime/ports";
+import type { ChainReader, LogPage, StateReader, TransactionOutcome, TxManager } from "../../../runtime/ports";
 import { STATE_CHANNELS } from "../../../protocol/abi/stateChannels";
 import type { WatchtowerEvent } from "../../../relayer/watchtower/watchtowerEvents";
 
@@ -152,7 +152,7 @@ export class FakeChannels implements Pick<ChainReader, "chainId" | "finalized" |
     return 90_000n;
   }
 
-  sender(): TransactionSender {
+  txManager(): TxManager {
     return {
       address: this.address,
       recover: async (signal) => signal,

@@ -61,12 +61,12 @@ describe("The keeper", () => {
       systemClock,
       closables,
     );
-    const submit = deps.sender.submit.bind(deps.sender);
+    const submit = deps.txManager.submit.bind(deps.txManager);
     return new Keeper({
       ...deps,
       request: (method, ...rest) => (asked.push(method), deps.request(method, ...rest)),
-      sender: {
-        ...{ address: KEY.address, recover: async () => signal, prices: () => deps.sender.prices(signal) },
+      txManager: {
+        ...{ address: KEY.address, recover: async () => signal, prices: () => deps.txManager.prices(signal) },
         submit: async (call) => (await meanwhile?.(), submit(call, signal)),
       },
     });

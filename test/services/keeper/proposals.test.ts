@@ -12,7 +12,7 @@ describe("The keeper of proposals", () => {
       ...{ governor: ZeroAddress, clock: { monotonic: () => now }, log: { info() {} } },
       ask: async () => ({ rows, now: 2, calls: [], descriptionHash: ZeroHash }),
       request: async (method: string) => (method === "eth_call" ? PROPOSAL_STATES.indexOf("succeeded") : 100_000),
-      sender: {
+      txManager: {
         prices: async () => ({ gas: 0n }),
         submit: async ({ key }: { key: string }) => (keys.push(key), { succeeded: true }),
       },

@@ -5,7 +5,7 @@ import { ethers } from "hardhat";
 import type { ChainConfig } from "../../../relayer/config/config";
 import { Store } from "../../../relayer/store/store";
 import type { VerifiedBlock } from "../../../runtime/ports";
-import { NonceSender } from "../../../runtime/sender/sender";
+import { SimpleTxManager } from "../../../runtime/txManager/simpleTxManager";
 import { systemClock as clock } from "../../../runtime/systemClock";
 import { SponsorAccount } from "../../../services/sponsor/sponsorAccount";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../support/endpoints/inProcessEndpoint";
@@ -29,7 +29,7 @@ describe("The sponsor's account", () => {
     };
     const account = new SponsorAccount(chain as ChainConfig, {
       ...{ store, clock, rollup: { chainId: chain.chainId, rollup: ZeroAddress } },
-      sender: new NonceSender({ ...chain, signer, clock, store: store.transactions, fees: chain }),
+      txManager: new SimpleTxManager({ ...chain, signer, clock, store: store.transactions, fees: chain }),
       reader: { estimateGas: async () => 21_000n, finalized },
     });
     const fork = await takeSnapshot();

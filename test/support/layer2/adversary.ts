@@ -12,7 +12,7 @@ import type {
   LogPage,
   StateReader,
   TransactionOutcome,
-  TransactionSender,
+  TxManager,
   VerifiedBlock,
 } from "../../../runtime/ports";
 import { BatchReader } from "../../../relayer/layer2/follower/batchReader";
@@ -104,7 +104,7 @@ export class InProcessReader implements Reads {
 }
 
 /** Sends each key once and remembers its result, like the relayer's own sender. */
-export class KeyedSender implements TransactionSender {
+export class KeyedTxManager implements TxManager {
   /** Runs between a transaction's block and the return of its receipt. */
   meanwhile: () => Promise<void> = () => Promise.resolve();
 
@@ -118,7 +118,7 @@ export class KeyedSender implements TransactionSender {
     return Promise.resolve(signal);
   }
 
-  async submit({ key, to, data, gasLimit }: Parameters<TransactionSender["submit"]>[0]): Promise<TransactionOutcome> {
+  async submit({ key, to, data, gasLimit }: Parameters<TxManager["submit"]>[0]): Promise<TransactionOutcome> {
     const id = { chainId: 31_337n, sender: this.address, key };
     const nonce = BigInt(await this.signer.getNonce());
     const row = await this.store.transactions.reserve({ ...id, to, data, gasLimit, createdAt: 0 }, nonce);
@@ -148,7 +148,7 @@ export class ChallengerRig {
     readonly store: Store,
     readonly node: Follower,
     readonly challenger: Challenger,
-    readonly sender: KeyedSender,
+    readonly txManager: KeyedTxManager,
     record: (emit: (event: FollowerEvent) => void) => void,
   ) {
     record((event) => this.events.push(event));
@@ -186,12 +186,12 @@ export class ChallengerRig {
       constants,
       emit,
     });
-    const sender = new KeyedSender(await prover.getAddress(), prover, store);
+    const txManager = new KeyedTxManager(await prover.getAddress(), prover, store);
     const challenger = new Challenger(target, {
       node,
       reader,
       view,
-      sender,
+      txManager,
       store,
       crypto,
       blobProver: { open: noBlobs },
@@ -200,7 +200,7 @@ export class ChallengerRig {
       freezes: true,
       emit,
     });
-    return new ChallengerRig(reader, store, node, challenger, sender, (next) => (listener = next));
+    return new ChallengerRig(reader, store, node, challenger, txManager, (next) => (listener = next));
   }
 
   /** One poll of each part, and the block after it. */

@@ -6,7 +6,7 @@ import type { Deployment } from "../../../deploy/deployment";
 import type { FastifyInstance } from "fastify";
 import { buildApi } from "../../../relayer/app/api";
 import { EndpointQuorum, type EndpointQuorumOptions } from "../../../runtime/chain/endpointQuorum";
-import { NonceSender } from "../../../runtime/sender/sender";
+import { SimpleTxManager } from "../../../runtime/txManager/simpleTxManager";
 import { createLog } from "../../../runtime/log/log";
 import { Metrics } from "../../../runtime/metrics/metrics";
 import type { Clock } from "../../../runtime/ports";
@@ -57,7 +57,7 @@ export async function startLayer2(
   const reader = new EndpointQuorum({ ...chain, quorum: 1, finality: "latest", ...reading });
   const fees = { maxGasPrice: 100n * GWEI };
   const signer = accountOf(SEQUENCER);
-  const sender = new NonceSender({ ...chain, signer, store: store.transactions, clock, fees, pollMs: POLL_MS });
+  const txManager = new SimpleTxManager({ ...chain, signer, store: store.transactions, clock, fees, pollMs: POLL_MS });
   const rollup = (await contracts.rollup.getAddress()).toLowerCase();
   const startBlock = BigInt(record.contracts.Rollup?.block ?? 0);
   const recovery = SignatureWorkers.start(2);
@@ -79,7 +79,7 @@ export async function startLayer2(
   });
   const config = { ...configOf(join(directory, "log")), staking: (await cosStaking?.getAddress())?.toLowerCase() };
   const sequencer = await assembleSequencer(
-    { ...shared, chainId: CHAIN_ID, rollup, config, sender, runner },
+    { ...shared, chainId: CHAIN_ID, rollup, config, txManager, runner },
     end.signal,
   );
   const log = createLog({ operator: "layer 2", level: "silent" }, process.stdout);

@@ -2,13 +2,13 @@ import { keccak256 } from "ethers";
 import { hexToBytes } from "../../../../protocol/hex";
 import { SLOTS_PER_BLOB } from "../../../../protocol/layer2/batches/blobs";
 import { submitAttempt } from "../../../store/submitAttempt";
-import { gasLimitFor } from "../../../../runtime/sender/fees/gasLimit";
-import { GAS_PER_BLOB } from "../../../../runtime/sender/sidecar";
+import { gasLimitFor } from "../../../../runtime/txManager/fees/gasLimit";
+import { GAS_PER_BLOB } from "../../../../runtime/txManager/sidecar";
 import { versionedHash } from "../../../../protocol/layer2/batches/versionedHash";
-import { whileSending } from "../../../../runtime/sender/whileSending";
+import { whileSending } from "../../../../runtime/txManager/whileSending";
 import type { DataRoute } from "../../../config/config";
 import { RelayerError } from "../../../../runtime/errors";
-import type { ChainReader, GasMarket, GasPrices, SidecarBlob, TransactionSender } from "../../../../runtime/ports";
+import type { ChainReader, GasMarket, GasPrices, SidecarBlob, TxManager } from "../../../../runtime/ports";
 import type { Layer2Store } from "../../layer2Store";
 import { ROLLUP } from "../../../../protocol/abi/rollup";
 import { contractError, revertOf } from "../../../../runtime/chain/callResult";
@@ -38,7 +38,7 @@ export interface PosterDeps {
   readonly rollup: string;
   readonly route: DataRoute;
   readonly reader: Pick<ChainReader, "estimateGas">;
-  readonly sender: TransactionSender & GasMarket;
+  readonly txManager: TxManager & GasMarket;
   readonly store: Pick<Layer2Store, "transactions">;
   readonly sidecars: Sidecars;
 }
@@ -56,7 +56,7 @@ export class Poster {
 
   /** Account that posts. */
   get address(): string {
-    return this.deps.sender.address;
+    return this.deps.txManager.address;
   }
 
   /** Proves the blobs ahead of time, while earlier batches are being posted: it may take seconds. */
@@ -69,13 +69,13 @@ export class Poster {
   }
 
   async post(sealed: SealedBatch, parent: ChainHead, signal: AbortSignal): Promise<PostingOutcome> {
-    const { sender } = this.deps;
+    const { txManager } = this.deps;
     // Open transactions of an earlier process are finished first.
-    const outcome = await whileSending(sender, (term) => this.postNow(sealed, parent, term), signal);
+    const outcome = await whileSending(txManager, (term) => this.postNow(sealed, parent, term), signal);
     if (outcome !== undefined) return outcome;
     throw new RelayerError("SENDING_ELSEWHERE", "another process holds the lease of the posting account", {
       retriable: true,
-      context: { sender: sender.address },
+      context: { sender: txManager.address },
     });
   }
 
@@ -91,7 +91,7 @@ export class Poster {
   /** Posts by the cheaper route, or by the faster one if others wait. */
   private async postCheapest(sealed: SealedBatch, parent: ChainHead, signal: AbortSignal): Promise<PostingOutcome> {
     const data = calldataCall(sealed, parent);
-    const [prices, byCalldata] = await Promise.all([this.deps.sender.prices(signal), this.estimate(data, signal)]);
+    const [prices, byCalldata] = await Promise.all([this.deps.txManager.prices(signal), this.estimate(data, signal)]);
     if (typeof byCalldata !== "bigint") return byCalldata;
     const isLate = this.newest - sealed.header.number > MAX_BEHIND;
     this.way = !isLate && areBlobsCheaper(sealed, prices, byCalldata) ? "blobs" : "calldata";
@@ -132,12 +132,12 @@ export class Poster {
     why: () => Promise<bigint | Rejected | undefined>,
     signal: AbortSignal,
   ): Promise<PostingOutcome> {
-    const { sender, store, chainId, rollup: to } = this.deps;
+    const { txManager, store, chainId, rollup: to } = this.deps;
     const blobs = call.blobs ?? [];
     const parts = [call.data, ...blobs.map(({ commitment }) => versionedHash(commitment))];
     const content = keccak256(Buffer.concat(parts.map(hexToBytes)));
     const key = `batch ${sealed.header.number} ${content.slice(2, 18)}`;
-    const { succeeded, hash, gasUsed } = await submitAttempt(store, sender, { chainId, key, to, ...call }, signal);
+    const { succeeded, hash, gasUsed } = await submitAttempt(store, txManager, { chainId, key, to, ...call }, signal);
     if (succeeded) return { kind: "posted", transactionHash: hash, gasUsed, blobs: blobs.length };
     const rejected = await why();
     if (typeof rejected === "object") return rejected;
@@ -145,8 +145,8 @@ export class Poster {
   }
 
   private async estimate(data: string, signal: AbortSignal): Promise<bigint | Rejected> {
-    const { reader, sender, rollup: to } = this.deps;
-    const gas = await reader.estimateGas({ from: sender.address, to, data }, signal).catch(revertOf);
+    const { reader, txManager, rollup: to } = this.deps;
+    const gas = await reader.estimateGas({ from: txManager.address, to, data }, signal).catch(revertOf);
     if (typeof gas === "bigint") return gas;
     const error = contractError(ROLLUP, gas);
     const message = error === undefined ? gas.data : `${error.name}(${error.args.map(String).join(", ")})`;

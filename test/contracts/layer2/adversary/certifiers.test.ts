@@ -27,7 +27,7 @@ describe("certifiers of a rollup", () => {
     const { rollup, gateway, wallets } = fixture;
     const rig = await ChallengerRig.start(fixture);
     await rig.node.step(rig.signal);
-    const { node, reader, sender } = rig;
+    const { node, reader, txManager } = rig;
     const target = { chainId: 31_337n, rollup: (await rollup.getAddress()).toLowerCase() };
     const view = new RollupView(target.rollup, reader);
     const epochs = new CertifierEpochs(await gateway.getAddress(), reader);
@@ -46,7 +46,7 @@ describe("certifiers of a rollup", () => {
       node,
       epochs,
       view,
-      sender,
+      txManager,
       reader,
       store: rig.store,
       clock,

@@ -66,7 +66,7 @@ describe("a challenger as a process", () => {
     const again = await layer2.post(Layer2.lie(await draft([body()]), 0));
     // The head is again the one at which the first reward was withdrawn. Blocks arrive while the sender waits for
     // receipts.
-    rig.sender.meanwhile = async () => {
+    rig.txManager.meanwhile = async () => {
       await mine(2);
       await rig.node.step(rig.signal);
     };
@@ -76,7 +76,7 @@ describe("a challenger as a process", () => {
       PARAMS.bond / 2n,
       PARAMS.bond / 2n,
     ]);
-    expect(await rollup.owed(rig.sender.address, ZeroAddress)).to.equal(0n);
+    expect(await rollup.owed(rig.txManager.address, ZeroAddress)).to.equal(0n);
   });
 
   it("executes forced transactions whose logs nobody has any more", async () => {

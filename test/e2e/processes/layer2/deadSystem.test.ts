@@ -18,7 +18,7 @@ import type { LeafEvidence, PostedBatch } from "../../../../sdk/layer2/sequencer
 import { scripted } from "../../../support/contracts/gamesFixture";
 import { NEVER, OPEN_TABLE, crypto } from "../../../support/layer2/ledger";
 import { until } from "../../../support/scenes/operators";
-import { InProcessReader, KeyedSender } from "../../../support/layer2/adversary";
+import { InProcessReader, KeyedTxManager } from "../../../support/layer2/adversary";
 import { PARAMS } from "../../../support/layer2/rollup";
 import {
   BNB_ASSET,
@@ -113,7 +113,7 @@ class Anybody {
       emit: (event) => events.push(event),
       peers: () => [],
       snapshots: new SnapshotFiles(directory, 1n),
-      challenger: { sender: new KeyedSender(address, signer, store), payout: address, freezes: true },
+      challenger: { txManager: new KeyedTxManager(address, signer, store), payout: address, freezes: true },
     });
     const node = new Anybody(fixture, store, runner, events);
     await until(

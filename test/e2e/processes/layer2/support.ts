@@ -16,7 +16,7 @@ import { SequencerApi } from "../../../../sdk/layer2/sequencerApi";
 import { walletSigner } from "../../../../sdk/layer2/ledgerSigner";
 import { freePort, startAnvil, type LocalNode } from "../../../../devnet/nodes/nodes";
 import { startRelayerProcess, type RelayerProcess } from "../../../../devnet/relayerProcess";
-import { KeyedSender } from "../../../support/layer2/adversary";
+import { KeyedTxManager } from "../../../support/layer2/adversary";
 import { crypto, player } from "../../../support/layer2/ledger";
 import { accountOf } from "../../../support/localAccounts";
 import { until } from "../../../support/scenes/operators";
@@ -205,7 +205,7 @@ export class Observer {
       emit: (event) => events.push(event),
       peers: () => [],
       ...(wallet && {
-        challenger: { sender: new KeyedSender(wallet.address, wallet, store), payout: wallet.address, freezes: true },
+        challenger: { txManager: new KeyedTxManager(wallet.address, wallet, store), payout: wallet.address, freezes: true },
       }),
     });
     return new Observer(runner, store, events);

@@ -10,8 +10,8 @@ import { SignerSets } from "../../../../relayer/cassini/signerSets";
 import { SharedLogs } from "../../../../relayer/cassini/watcher/sharedLogs";
 import { Watcher } from "../../../../relayer/cassini/watcher/watcher";
 import { EndpointQuorum } from "../../../../runtime/chain/endpointQuorum";
-import { NonceSender } from "../../../../runtime/sender/sender";
-import type { AttestationPeer, Clock, TransactionSender } from "../../../../runtime/ports";
+import { SimpleTxManager } from "../../../../runtime/txManager/simpleTxManager";
+import type { AttestationPeer, Clock, TxManager } from "../../../../runtime/ports";
 import { Store, type Repositories } from "../../../../relayer/store/store";
 import { attestationSigner, realClock } from "../../../support/scenes/operators";
 import { accountOf } from "../../../support/localAccounts";
@@ -114,7 +114,7 @@ async function run(order: CrashOrder, crashAt: number): Promise<CrashReport> {
     Object.entries(order.urls).map(([id, url]) => {
       const common = { chainId: BigInt(id), endpoints: [url], timeoutMs: 10_000 };
       const reader = new EndpointQuorum({ ...common, quorum: 1, finality: "latest" });
-      const sender = new NonceSender({
+      const txManager = new SimpleTxManager({
         ...common,
         signer: account,
         store: store.transactions,
@@ -122,7 +122,7 @@ async function run(order: CrashOrder, crashAt: number): Promise<CrashReport> {
         fees: { maxGasPrice: 100_000_000_000n },
         pollMs: 10,
       });
-      return [common.chainId, { direct: reader, reader: fuse.around(reader), sender: fuseSender(fuse, sender) }];
+      return [common.chainId, { direct: reader, reader: fuse.around(reader), txManager: fuseTxManager(fuse, txManager) }];
     }),
   );
   const chain = (id: bigint) => chains.get(id) as NonNullable<ReturnType<typeof chains.get>>;
@@ -154,7 +154,7 @@ async function run(order: CrashOrder, crashAt: number): Promise<CrashReport> {
     const peer = peerOf(lane);
     const deliverer = new Deliverer(lane, {
       target: target.reader,
-      sender: target.sender,
+      txManager: target.txManager,
       store,
       sets,
       clock: noSleepClock,
@@ -200,7 +200,7 @@ async function run(order: CrashOrder, crashAt: number): Promise<CrashReport> {
     return state.outSeq === state.ackSeq;
   };
 
-  for (const { sender } of chains.values()) await sender.recover(signal);
+  for (const { txManager } of chains.values()) await txManager.recover(signal);
   for (let round = 0; round < ROUNDS; round++) {
     for (const { watcher, attestor, collector, deliverer } of parts) {
       await watcher.step(signal);
@@ -217,11 +217,11 @@ async function run(order: CrashOrder, crashAt: number): Promise<CrashReport> {
   throw new Error(`not everything was acknowledged after ${ROUNDS} rounds`);
 }
 
-const fuseSender = (fuse: Fuse, sender: NonceSender): TransactionSender => ({
-  address: sender.address,
+const fuseTxManager = (fuse: Fuse, txManager: SimpleTxManager): TxManager => ({
+  address: txManager.address,
   ...fuse.around({
-    submit: (...args: Parameters<TransactionSender["submit"]>) => sender.submit(...args),
-    recover: (...args: Parameters<TransactionSender["recover"]>) => sender.recover(...args),
+    submit: (...args: Parameters<TxManager["submit"]>) => txManager.submit(...args),
+    recover: (...args: Parameters<TxManager["recover"]>) => txManager.recover(...args),
   }),
 });
 

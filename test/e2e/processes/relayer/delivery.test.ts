@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { opposite } from "../../../../relayer/cassini/lane";
 import type { CassiniChain } from "../../../../relayer/cassini/cassiniRun";
 import { EndpointQuorum } from "../../../../runtime/chain/endpointQuorum";
-import { NonceSender } from "../../../../runtime/sender/sender";
+import { SimpleTxManager } from "../../../../runtime/txManager/simpleTxManager";
 import { RelayerError } from "../../../../runtime/errors";
 import { FaultyEndpoint, type Fault } from "../../../support/endpoints/faultyEndpoint";
 import { startAnvil, startHardhatNode } from "../../../../devnet/nodes/nodes";
@@ -66,7 +66,7 @@ describe("runCassini over anvil and hardhat node", function () {
       const common = { chainId: chain.chainId, endpoints: urls, timeoutMs: 1_000 };
       return {
         reader: new EndpointQuorum({ ...common, quorum: urls.length, finality: "latest" }),
-        sender: new NonceSender({
+        txManager: new SimpleTxManager({
           ...common,
           endpoints: [chain.node.url],
           signer: accountOf(5 + index),

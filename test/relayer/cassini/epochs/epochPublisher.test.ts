@@ -36,7 +36,7 @@ describe("seats before an epoch is published", () => {
     const authority = { chainId: 31_337n, gateway: GATEWAY_ADDRESS, registry: REGISTRY_ADDRESS };
     return new EpochPublisher(authority, {
       reader: home,
-      sender: home.sender(address),
+      txManager: home.txManager(address),
       store: await operator.open(),
       sets: new SignerSets(new Map([[31_337n, home]]), clock),
       clock,

@@ -37,7 +37,7 @@ describe("RotationRelay", () => {
     const relay = new RotationRelay(gateway, {
       ...{ store, sets, clock, reader: chain, emit: () => undefined, staggerMs: 0 },
       epochs: new AuthorityEpochs(authority, home, sets),
-      sender: chain.sender(walletOf("alice sends").address),
+      txManager: chain.txManager(walletOf("alice sends").address),
       operator: walletOf("alice").address,
     });
     const estimateGas = chain.estimateGas.bind(chain);

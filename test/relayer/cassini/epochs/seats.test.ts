@@ -57,7 +57,7 @@ describe("seats that a relayer gives at the registry", () => {
     };
     return new EpochPublisher(authority, {
       reader: chain,
-      sender: chain.sender(payer),
+      txManager: chain.txManager(payer),
       store: await operator.open(),
       sets: new SignerSets(new Map([[chain.chainId, chain]]), clock),
       clock,

@@ -67,7 +67,7 @@ describe("the relayer's part in liveness", () => {
     const authority = { chainId: 31_337n, gateway: LANE.sourceGateway, liveness: LIVENESS_ADDRESS };
     return new LivenessKeeper(authority, [LANE], {
       reader: home,
-      sender: home.sender(address),
+      txManager: home.txManager(address),
       store: await operator.open(),
       sets: new SignerSets(new Map([[31_337n, home]]), clock),
       clock,

@@ -35,7 +35,7 @@ import type {
   EpochReader,
   ProvenEpoch,
   TransactionOutcome,
-  TransactionSender,
+  TxManager,
   VerifiedBlock,
 } from "../../../../runtime/ports";
 
@@ -247,7 +247,7 @@ export class FakeChain implements ChainReader, EpochReader {
   }
 
   /** An account that sends to this chain. */
-  sender(address: string): TransactionSender {
+  txManager(address: string): TxManager {
     const outcomes = new Map<string, TransactionOutcome>();
     return {
       address,

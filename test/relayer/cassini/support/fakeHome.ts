@@ -4,7 +4,7 @@ import { GATEWAY } from "../../../../protocol/abi/gateway";
 import { LIVENESS } from "../../../../protocol/abi/liveness";
 import { VALIDATOR_REGISTRY } from "../../../../protocol/abi/validatorRegistry";
 import { ContractRevert } from "../../../../runtime/errors";
-import type { ChainReader, Clock, EpochReader, TransactionSender, VerifiedBlock } from "../../../../runtime/ports";
+import type { ChainReader, Clock, EpochReader, TxManager, VerifiedBlock } from "../../../../runtime/ports";
 
 const not = (): Promise<never> => Promise.reject(new Error("nobody asks for it"));
 
@@ -104,7 +104,7 @@ export class FakeHome implements ChainReader, EpochReader {
       : Promise.reject(new ContractRevert(this.rejection, "refused"));
   }
 
-  sender(address: string): TransactionSender {
+  txManager(address: string): TxManager {
     const mined = new Map<string, boolean>();
     return {
       address,

@@ -1,7 +1,7 @@
 import { ZeroHash, isCallException, type Wallet } from "ethers";
 import { ethers } from "hardhat";
 import { ContractRevert } from "../../../../runtime/errors";
-import type { ChainReader, TransactionSender, VerifiedBlock } from "../../../../runtime/ports";
+import type { ChainReader, TxManager, VerifiedBlock } from "../../../../runtime/ports";
 
 const not = (): Promise<never> => Promise.reject(new Error("nobody asks for it"));
 
@@ -45,7 +45,7 @@ export class InProcessChain implements ChainReader {
     };
   }
 
-  sender(wallet: Wallet): TransactionSender {
+  txManager(wallet: Wallet): TxManager {
     const account = wallet.connect(ethers.provider);
     return {
       address: wallet.address,

@@ -16,7 +16,7 @@ import type { LocalNode } from "../../../../devnet/nodes/nodes";
 import { accountOf, providerAt } from "../../../support/localAccounts";
 import type { CassiniChain } from "../../../../relayer/cassini/cassiniRun";
 import { EndpointQuorum } from "../../../../runtime/chain/endpointQuorum";
-import { NonceSender } from "../../../../runtime/sender/sender";
+import { SimpleTxManager } from "../../../../runtime/txManager/simpleTxManager";
 import { realClock, type Operator } from "../../../support/scenes/operators";
 
 const LIMITS = { cadence: 1n, maxGas: 5_000_000n, maxBytes: 48_000n };
@@ -126,7 +126,7 @@ export function accessTo(url: string, chainId: number, { store }: Operator, acco
   const fees = { maxGasPrice: 100_000_000_000n };
   return {
     reader: new EndpointQuorum({ ...common, quorum: 1, finality: "latest" }),
-    sender: new NonceSender({
+    txManager: new SimpleTxManager({
       ...common,
       signer: account,
       store: store.transactions,

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { Wallet, ZeroHash, hexlify, id, parseEther, parseUnits, toQuantity, type TransactionLike } from "ethers";
-import { EMPTY_BLOB, withSidecar } from "../../../../../runtime/sender/sidecar";
+import { EMPTY_BLOB, withSidecar } from "../../../../../runtime/txManager/sidecar";
 import { versionedHash } from "../../../../../protocol/layer2/batches/versionedHash";
 import { BSC_TESTNET_RULES, BscEndpoint } from "../../../../../devnet/bsc/endpoint";
 import { startAnvil, type LocalNode } from "../../../../../devnet/nodes/nodes";

@@ -14,7 +14,7 @@ import { leafOf } from "../../../../../relayer/layer2/sequencer/execution/pendin
 import { Poster } from "../../../../../relayer/layer2/sequencer/posting/poster";
 import { Sidecars } from "../../../../../relayer/layer2/sequencer/posting/sidecars";
 import { Store } from "../../../../../relayer/store/store";
-import { InProcessReader, KeyedSender } from "../../../../support/layer2/adversary";
+import { InProcessReader, KeyedTxManager } from "../../../../support/layer2/adversary";
 import { Layer2, type RollupFixture } from "../../../../support/layer2/rollup";
 import { crypto, player } from "../../../../support/layer2/ledger";
 
@@ -114,18 +114,18 @@ async function layer1Of(
   const view = new RollupView(rollup, reader);
   const target = { chainId: CHAIN_ID, rollup };
   const queue = new QueueReader(target, { reader, view, store, peers: () => [], startBlock: beginning.blockNumber });
-  const sender = new KeyedSender(await signer.getAddress(), signer, store);
+  const txManager = new KeyedTxManager(await signer.getAddress(), signer, store);
   // This machine's clock is behind the chain's, which tests move.
   const clock = { now: () => 0, monotonic: () => 0 };
   const seen = reader as unknown as Layer1Deps["reader"];
   const sidecars = new Sidecars(new KzgThreads(1), clock, () => undefined);
   const market = { prices: () => Promise.reject(new Error("nobody asks for prices here")) };
   const priced = {
-    address: sender.address,
-    recover: sender.recover.bind(sender),
-    submit: sender.submit.bind(sender),
+    address: txManager.address,
+    recover: txManager.recover.bind(txManager),
+    submit: txManager.submit.bind(txManager),
     ...market,
   };
-  const poster = new Poster({ ...target, route: "calldata", reader: seen, sender: priced, store, sidecars });
+  const poster = new Poster({ ...target, route: "calldata", reader: seen, txManager: priced, store, sidecars });
   return new Layer1({ rollup, crypto, reader: seen, view, queue, poster, sidecars, clock });
 }

@@ -70,7 +70,7 @@ class Bench {
           return call.name === "postBlobs" ? revert("SegmentsOutOfRange", [call.args[1], 0]) : CALLDATA_GAS;
         },
       },
-      sender: {
+      txManager: {
         address: ADDRESS,
         recover: async (signal) => signal,
         prices: async () => prices,

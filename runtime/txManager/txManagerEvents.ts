@@ -4,7 +4,7 @@ interface Of {
 }
 
 /** Events of an account's transactions; those with `alert` need the operator. */
-export type SenderEvent =
+export type TxManagerEvent =
   | (Of & { readonly kind: "sent" | "bumped" | "given_up"; readonly hash: string })
   | (Of & { readonly kind: "rejected"; readonly reason: string })
   /** Someone else used the nonce: the transaction is sent again with another one. */

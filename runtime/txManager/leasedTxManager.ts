@@ -1,6 +1,6 @@
 import { setMaxListeners } from "node:events";
 import { RelayerError, describeError } from "../errors";
-import type { Clock, GasMarket, GasPrices, TransactionCall, TransactionOutcome, TransactionSender } from "../ports";
+import type { Clock, GasMarket, GasPrices, TransactionCall, TransactionOutcome, TxManager } from "../ports";
 import type { LeaseClaimant, SenderLease, SenderLeases } from "./senderLease";
 import type { TransactionAccount, TransactionStore } from "./transactionStore";
 
@@ -18,7 +18,7 @@ export type LeaseEvent =
   | { readonly kind: "other_roles"; readonly alert: true; readonly roles: string; readonly own: string }
   | { readonly kind: "lease_failed" | "recovery_failed"; readonly reason: string };
 
-export interface LeasedSenderOptions {
+export interface LeasedTxManagerOptions {
   readonly account: TransactionAccount;
   readonly claimant: LeaseClaimant;
   readonly leases: SenderLeases;
@@ -26,7 +26,7 @@ export interface LeasedSenderOptions {
   readonly isAlone: boolean;
   readonly clock: Clock;
   /** Creates a fresh sender over this store. */
-  readonly makeSender: (store: TransactionStore) => TransactionSender;
+  readonly makeTxManager: (store: TransactionStore) => TxManager;
   readonly market: GasMarket;
   readonly observe: (event: LeaseEvent) => void;
 }
@@ -35,7 +35,7 @@ export interface LeasedSenderOptions {
 interface Term {
   /** Counts the terms of this process. */
   readonly number: number;
-  readonly sender: TransactionSender;
+  readonly txManager: TxManager;
   readonly signal: AbortSignal;
   /** True once the transactions that the previous holder left open are finished. */
   isReady: boolean;
@@ -46,13 +46,13 @@ interface Term {
  * sender that finishes what the previous holder left open. The store rejects writes of a process that lost its lease
  * unnoticed. Transactions are stored before they are broadcast, so one may be sent twice but never with other contents.
  */
-export class LeasedSender implements TransactionSender, GasMarket {
+export class LeasedTxManager implements TxManager, GasMarket {
   private term: Term | undefined;
   private until: AbortSignal | undefined;
   private said = "";
   private terms = 0;
 
-  constructor(private readonly options: LeasedSenderOptions) {}
+  constructor(private readonly options: LeasedTxManagerOptions) {}
 
   get address(): string {
     return this.options.account.sender;
@@ -85,7 +85,7 @@ export class LeasedSender implements TransactionSender, GasMarket {
         context: { ...this.options.account },
       });
     }
-    return term.sender.submit(call, signal === term.signal ? signal : AbortSignal.any([signal, term.signal]));
+    return term.txManager.submit(call, signal === term.signal ? signal : AbortSignal.any([signal, term.signal]));
   }
 
   /** Acquires the lease whenever it is free and renews it; releases it when `signal` aborts. */
@@ -119,13 +119,13 @@ export class LeasedSender implements TransactionSender, GasMarket {
   }
 
   private async hold(lease: SenderLease, signal: AbortSignal): Promise<void> {
-    const { leases, clock, makeSender, observe } = this.options;
+    const { leases, clock, makeTxManager, observe } = this.options;
     const lost = new AbortController();
     const end = AbortSignal.any([signal, lost.signal]);
     // Every pending send adds a listener.
     setMaxListeners(0, end);
-    const sender = makeSender(leases.transactions(lease));
-    const term: Term = { number: ++this.terms, sender, signal: end, isReady: false };
+    const txManager = makeTxManager(leases.transactions(lease));
+    const term: Term = { number: ++this.terms, txManager, signal: end, isReady: false };
     this.term = term;
     observe({ kind: "sending", term: lease.term });
     const recovering = this.finishEarlier(term);
@@ -153,7 +153,7 @@ export class LeasedSender implements TransactionSender, GasMarket {
     const { clock, observe } = this.options;
     while (!term.signal.aborted) {
       try {
-        await term.sender.recover(term.signal);
+        await term.txManager.recover(term.signal);
         term.isReady = !term.signal.aborted;
         return;
       } catch (error) {

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { formatEther, hexlify } from "ethers";
 import type { RollupContracts } from "../../../deploy/record/deployedContracts";
-import type { TransactionOutcome, TransactionSender } from "../../../runtime/ports";
+import type { TransactionOutcome, TxManager } from "../../../runtime/ports";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import type { Store } from "../../../relayer/store/store";
 import { TaskError } from "../../taskError";
@@ -13,7 +13,7 @@ const BLOCK_MS = 1_000;
 const COMMIT = ROLLUP.getFunction("commitProof").selector;
 
 /** Sends what a challenger wants sent, with the task's account: in words, asked about and rehearsed like every task's. */
-export class SignerSender implements TransactionSender {
+export class SignerTxManager implements TxManager {
   private earned = 0n;
 
   constructor(
@@ -36,7 +36,7 @@ export class SignerSender implements TransactionSender {
     return signal;
   }
 
-  async submit({ key, to, data, gasLimit }: Parameters<TransactionSender["submit"]>[0]): Promise<TransactionOutcome> {
+  async submit({ key, to, data, gasLimit }: Parameters<TxManager["submit"]>[0]): Promise<TransactionOutcome> {
     const { session, store } = this;
     const signer = await session.signer();
     const id = { chainId: session.chainId, sender: this.address, key };

@@ -4,13 +4,13 @@ import type { ChainConfig, RelayerConfig } from "../config/config";
 import type { Log } from "../../runtime/log/log";
 import type { Metrics } from "../../runtime/metrics/metrics";
 import { systemClock } from "../../runtime/systemClock";
-import { LeasedSender } from "../../runtime/sender/leasedSender";
-import { NonceSender } from "../../runtime/sender/sender";
-import type { LeaseClaimant } from "../../runtime/sender/senderLease";
-import type { TransactionStore } from "../../runtime/sender/transactionStore";
+import { LeasedTxManager } from "../../runtime/txManager/leasedTxManager";
+import { SimpleTxManager } from "../../runtime/txManager/simpleTxManager";
+import type { LeaseClaimant } from "../../runtime/txManager/senderLease";
+import type { TransactionStore } from "../../runtime/txManager/transactionStore";
 import type { Store } from "../store/store";
 
-interface SenderDeps {
+interface TxManagerDeps {
   readonly wallet: Wallet;
   readonly store: Store;
   readonly log: Log;
@@ -18,7 +18,7 @@ interface SenderDeps {
 }
 
 /** Creates one sender per chain, by chain id. */
-export function sendersOf(config: RelayerConfig, deps: SenderDeps): ReadonlyMap<bigint, LeasedSender> {
+export function txManagersOf(config: RelayerConfig, deps: TxManagerDeps): ReadonlyMap<bigint, LeasedTxManager> {
   const claimant = { holder: randomUUID(), roles: rolesOf(config) };
   const isAlone = "sqlite" in config.store;
   return new Map(config.chains.map((chain) => [chain.chainId, senderOf(chain, { ...deps, claimant, isAlone })]));
@@ -36,13 +36,13 @@ function rolesOf({ roles }: RelayerConfig): string {
  */
 function senderOf(
   chain: ChainConfig,
-  deps: SenderDeps & { readonly claimant: LeaseClaimant; readonly isAlone: boolean },
-): LeasedSender {
+  deps: TxManagerDeps & { readonly claimant: LeaseClaimant; readonly isAlone: boolean },
+): LeasedTxManager {
   const { wallet, store, log, metrics, claimant, isAlone } = deps;
   const labels = { chain: `${chain.chainId}`, account: wallet.address };
   metrics.sending.set(labels, 0);
-  const makeSender = (transactions: TransactionStore): NonceSender =>
-    new NonceSender({
+  const makeTxManager = (transactions: TransactionStore): SimpleTxManager =>
+    new SimpleTxManager({
       chainId: chain.chainId,
       endpoints: chain.endpoints,
       timeoutMs: chain.requestTimeoutMs,
@@ -62,14 +62,14 @@ function senderOf(
         return log.debug(fields, "sender event");
       },
     });
-  return new LeasedSender({
+  return new LeasedTxManager({
     account: { chainId: chain.chainId, sender: wallet.address },
     claimant,
     leases: store.leases,
     isAlone,
     clock: systemClock,
-    makeSender,
-    market: makeSender(store.transactions),
+    makeTxManager,
+    market: makeTxManager(store.transactions),
     observe: (event) => {
       const fields = { chain: chain.name, ...event };
       if (event.kind === "sending") metrics.sending.set(labels, 1);

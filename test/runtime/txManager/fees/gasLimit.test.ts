@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { gasLimitFor } from "../../../../runtime/sender/fees/gasLimit";
+import { gasLimitFor } from "../../../../runtime/txManager/fees/gasLimit";
 
 describe("the gas limit of what was estimated", () => {
   it("is a quarter more, up to what a transaction may have", () => {

@@ -1,15 +1,15 @@
 import { expect } from "chai";
 import { Wallet, hexlify, id } from "ethers";
 import { setTimeout as delay } from "node:timers/promises";
-import { NonceSender, type SenderOptions } from "../../../../../runtime/sender/sender";
-import type { SenderEvent } from "../../../../../runtime/sender/senderEvents";
-import { EMPTY_BLOB } from "../../../../../runtime/sender/sidecar";
+import { SimpleTxManager, type TxManagerOptions } from "../../../../../runtime/txManager/simpleTxManager";
+import type { TxManagerEvent } from "../../../../../runtime/txManager/txManagerEvents";
+import { EMPTY_BLOB } from "../../../../../runtime/txManager/sidecar";
 import { versionedHash } from "../../../../../protocol/layer2/batches/versionedHash";
 import type { SidecarBlob, TransactionCall } from "../../../../../runtime/ports";
 import { startAnvil, type LocalNode } from "../../../../../devnet/nodes/nodes";
 import { FaultyEndpoint } from "../../../../support/endpoints/faultyEndpoint";
-import type { TransactionStore } from "../../../../../runtime/sender/transactionStore";
-import { QUICK, emptyStore, executedOn, sidecarOf } from "../../../../runtime/sender/senderRig";
+import type { TransactionStore } from "../../../../../runtime/txManager/transactionStore";
+import { QUICK, emptyStore, executedOn, sidecarOf } from "../../../../runtime/txManager/txManagerRig";
 
 const CHAIN_ID = 31_502;
 const TARGET = "0x000000000000000000000000000000000000c0de";
@@ -24,7 +24,7 @@ describe("a transaction with blobs", function () {
   let written: SidecarBlob;
   let wallet: Wallet;
   let store: TransactionStore;
-  let events: SenderEvent[];
+  let events: TxManagerEvent[];
   let signal: AbortSignal;
   let accounts = 0;
 
@@ -49,8 +49,8 @@ describe("a transaction with blobs", function () {
     signal = AbortSignal.timeout(GIVE_UP_MS);
   });
 
-  function sender(options: Partial<SenderOptions> = {}): NonceSender {
-    return new NonceSender({
+  function txManager(options: Partial<TxManagerOptions> = {}): SimpleTxManager {
+    return new SimpleTxManager({
       chainId: BigInt(CHAIN_ID),
       endpoints: [endpoint.url],
       signer: wallet,
@@ -85,7 +85,7 @@ describe("a transaction with blobs", function () {
   }
 
   it("is mined with its blobs, which the store forgets then", async () => {
-    const outcome = await sender().submit(request("a"), signal);
+    const outcome = await txManager().submit(request("a"), signal);
     expect(outcome.succeeded).to.equal(true);
     const [mined, ...others] = await executed();
     expect(others).to.be.empty;
@@ -101,24 +101,24 @@ describe("a transaction with blobs", function () {
   it("is sent with its blobs after a crash between signing and sending", async () => {
     endpoint.set({ kind: "swallowTransactions" });
     const dying = new AbortController();
-    const first = sender().submit(request("a"), dying.signal);
+    const first = txManager().submit(request("a"), dying.signal);
     await until(() => events.some(({ kind }) => kind === "sent"));
     dying.abort(new Error("crashed"));
     await first.catch(() => undefined);
     expect(await executed()).to.be.empty;
     endpoint.set();
 
-    await sender().recover(signal);
+    await txManager().recover(signal);
     const [mined, ...others] = await executed();
     expect(others).to.be.empty;
     expect(await carriedBy(mined!.hash)).to.deep.equal([hexlify(written.blob)]);
-    const again = await sender().submit(request("a"), signal);
+    const again = await txManager().submit(request("a"), signal);
     expect(again.hash).to.equal(mined!.hash);
   });
 
   it("is replaced by one that pays twice as much of everything, and then by a no-op with an empty blob", async () => {
     await node.rpc("evm_setAutomine", [false]);
-    const given = sender({ maxBumps: 1 })
+    const given = txManager({ maxBumps: 1 })
       .submit(request("a"), signal)
       .catch((error: unknown) => error);
     await until(() => events.some(({ kind }) => kind === "given_up"));
@@ -145,14 +145,14 @@ describe("a transaction with blobs", function () {
     expect(noop?.blobVersionedHashes).to.deep.equal([versionedHash(EMPTY_BLOB.commitment)]);
 
     await node.rpc("evm_setAutomine", [true]);
-    const outcome = await sender().submit(request("a"), signal);
+    const outcome = await txManager().submit(request("a"), signal);
     expect(await carriedBy(outcome.hash)).to.deep.equal([hexlify(written.blob)]);
   });
 
   it("waits where a pool has other transactions of the account, and gives up nothing", async () => {
     const message = "address already reserved";
     endpoint.set({ kind: "error", method: "eth_sendRawTransaction", code: -32_000, message });
-    const outcome = sender().submit(request("a"), signal);
+    const outcome = txManager().submit(request("a"), signal);
     await until(() => events.filter(({ kind }) => kind === "rejected").length > 4);
     endpoint.set();
     expect((await outcome).succeeded).to.equal(true);

@@ -6,8 +6,8 @@ import {
   marketFees,
   priceCap,
   raisedFees,
-} from "../../../../runtime/sender/fees/gasPrice";
-import { classifyRejection, minPriceOf } from "../../../../runtime/sender/broadcastError";
+} from "../../../../runtime/txManager/fees/gasPrice";
+import { classifyRejection, minPriceOf } from "../../../../runtime/txManager/broadcastError";
 
 const policy = { maxGasPrice: 1_000n, minGasPrice: 50n };
 const free = { maxGasPrice: 1_000n };

@@ -5,13 +5,13 @@ import type {
   GasPrices,
   TransactionCall,
   TransactionOutcome,
-  TransactionSender,
+  TxManager,
 } from "../../../runtime/ports";
 import type { ThreadLink } from "../../../runtime/threads/threadLink";
-import type { LeasedSender } from "../../../runtime/sender/leasedSender";
+import type { LeasedTxManager } from "../../../runtime/txManager/leasedTxManager";
 
 /** Functions of the main thread's sender. A term is a time in which the process holds the account's lease. */
-export type SenderCalls = Pick<GasMarket, "prices"> & {
+export type TxManagerCalls = Pick<GasMarket, "prices"> & {
   /** Number of the present term; undefined if there is none. */
   readonly term: () => number | undefined;
   /** Resolves when a term is over. */
@@ -24,22 +24,22 @@ export type SenderCalls = Pick<GasMarket, "prices"> & {
   ) => Promise<TransactionOutcome>;
 };
 
-/** Offers a sender to a `RemoteSender` in another thread. */
-export function senderCalls(sender: LeasedSender): SenderCalls {
+/** Offers a sender to a `RemoteTxManager` in another thread. */
+export function txManagerCalls(txManager: LeasedTxManager): TxManagerCalls {
   const signalOf = (term: number | undefined): AbortSignal | undefined => {
-    const { sending } = sender;
+    const { sending } = txManager;
     return sending?.number === term ? sending?.signal : undefined;
   };
   return {
-    prices: (signal) => sender.prices(signal),
-    term: () => sender.sending?.number,
+    prices: (signal) => txManager.prices(signal),
+    term: () => txManager.sending?.number,
     termEnded: async (term, signal) => {
       const held = signalOf(term);
       if (held !== undefined) await once(held, "abort", { signal });
     },
     submit: async (term, call, signal) => {
       try {
-        if (signalOf(term) !== undefined) return await sender.submit(call, signal);
+        if (signalOf(term) !== undefined) return await txManager.submit(call, signal);
       } catch (error) {
         if (signalOf(term) !== undefined) throw error;
       }
@@ -56,12 +56,12 @@ interface Term {
 }
 
 /** The main thread's sender, for layer 2's thread. The main thread renews the lease, however busy this one is. */
-export class RemoteSender implements TransactionSender, GasMarket {
+export class RemoteTxManager implements TxManager, GasMarket {
   private term: Term | undefined;
 
   constructor(
     readonly address: string,
-    private readonly link: Pick<ThreadLink<SenderCalls>, "ask">,
+    private readonly link: Pick<ThreadLink<TxManagerCalls>, "ask">,
   ) {}
 
   prices(signal: AbortSignal): Promise<GasPrices> {

@@ -1,7 +1,7 @@
 import type { Wallet } from "ethers";
 import type { LocalNode } from "../../../devnet/nodes/nodes";
 import type { Clock } from "../../../runtime/ports";
-import type { TransactionStore } from "../../../runtime/sender/transactionStore";
+import type { TransactionStore } from "../../../runtime/txManager/transactionStore";
 import { systemClock } from "../../../runtime/systemClock";
 import type { SidecarBlob } from "../../../runtime/ports";
 import { createKzg } from "../../../relayer/layer2/kzg/kzg";

@@ -7,7 +7,7 @@ import { type EndpointPool } from "../chain/endpoints/endpointPool";
 import { broadcastForm, signAttempt, type TransactionSigner } from "./envelope";
 import type { FeeMarket } from "./fees/feeMarket";
 import { bumpedFees, priceCap, raisedFees, type FeePolicy, type Fees } from "./fees/gasPrice";
-import type { SenderEvent } from "./senderEvents";
+import type { TxManagerEvent } from "./txManagerEvents";
 import { GAS_PER_BLOB } from "./sidecar";
 import type { TransactionAttempt, TransactionRow, TransactionStore } from "./transactionStore";
 
@@ -27,7 +27,7 @@ export interface SendingDeps {
   readonly limits: SendingLimits;
   readonly pool: EndpointPool;
   readonly market: FeeMarket;
-  readonly observe: (event: SenderEvent) => void;
+  readonly observe: (event: TxManagerEvent) => void;
 }
 
 /** True if an attempt offers the current price. */

@@ -1,14 +1,14 @@
 import { expect } from "chai";
 import { Transaction, Wallet, hexlify, id } from "ethers";
-import { NonceSender, type SenderOptions } from "../../../runtime/sender/sender";
-import { EMPTY_BLOB, withSidecar } from "../../../runtime/sender/sidecar";
+import { SimpleTxManager, type TxManagerOptions } from "../../../runtime/txManager/simpleTxManager";
+import { EMPTY_BLOB, withSidecar } from "../../../runtime/txManager/sidecar";
 import { versionedHash } from "../../../protocol/layer2/batches/versionedHash";
 import { RelayerError } from "../../../runtime/errors";
 import type { SidecarBlob, TransactionCall } from "../../../runtime/ports";
 import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
 import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
-import type { TransactionStore } from "../../../runtime/sender/transactionStore";
-import { QUICK, emptyStore, sidecarOf } from "./senderRig";
+import type { TransactionStore } from "../../../runtime/txManager/transactionStore";
+import { QUICK, emptyStore, sidecarOf } from "./txManagerRig";
 
 const CHAIN_ID = 31_502;
 const TARGET = "0x000000000000000000000000000000000000c0de";
@@ -45,8 +45,8 @@ describe("a transaction with blobs", function () {
     signal = AbortSignal.timeout(GIVE_UP_MS);
   });
 
-  function sender(options: Partial<SenderOptions> = {}): NonceSender {
-    return new NonceSender({
+  function txManager(options: Partial<TxManagerOptions> = {}): SimpleTxManager {
+    return new SimpleTxManager({
       chainId: BigInt(CHAIN_ID),
       endpoints: [endpoint.url],
       signer: wallet,
@@ -87,7 +87,7 @@ describe("a transaction with blobs", function () {
 
   it("is not begun where blob gas costs more than is allowed", async () => {
     const fees = { maxGasPrice: 100n * GWEI, maxBlobGasPrice: 3n };
-    const error = await sender({ fees })
+    const error = await txManager({ fees })
       .submit(request("a"), signal)
       .catch((thrown: unknown) => thrown);
     expect(error).to.be.instanceOf(RelayerError);
@@ -97,7 +97,7 @@ describe("a transaction with blobs", function () {
 
   it("is refused on a chain whose blocks have none, before anything is signed", async () => {
     endpoint.set({ kind: "noBlobs" });
-    const one = sender();
+    const one = txManager();
     const error = await one.submit(request("a"), signal).catch((thrown: unknown) => thrown);
     expect(error).to.be.instanceOf(RelayerError);
     expect(error).to.include({ code: "BLOBS_NOT_TAKEN", retriable: false, alert: true });

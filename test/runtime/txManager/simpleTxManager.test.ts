@@ -2,12 +2,12 @@ import { expect } from "chai";
 import { getAddress, id, keccak256, Wallet } from "ethers";
 import { setTimeout as delay } from "node:timers/promises";
 import { RelayerError } from "../../../runtime/errors";
-import { NonceSender, type SenderOptions } from "../../../runtime/sender/sender";
-import type { SenderEvent } from "../../../runtime/sender/senderEvents";
-import type { TransactionStore } from "../../../runtime/sender/transactionStore";
+import { SimpleTxManager, type TxManagerOptions } from "../../../runtime/txManager/simpleTxManager";
+import type { TxManagerEvent } from "../../../runtime/txManager/txManagerEvents";
+import type { TransactionStore } from "../../../runtime/txManager/transactionStore";
 import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
 import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
-import { QUICK, emptyStore, executedOn } from "./senderRig";
+import { QUICK, emptyStore, executedOn } from "./txManagerRig";
 import { withTransactionQueue } from "../../support/endpoints/hardhatNode";
 
 const CHAIN_ID = 31_501;
@@ -17,14 +17,14 @@ const GWEI = 10n ** 9n;
 /** Time limit of a wait; generous, for a busy machine. */
 const GIVE_UP_MS = 240_000;
 
-describe("NonceSender", () => {
+describe("SimpleTxManager", () => {
   let node: LocalNode;
   let endpoint: FaultyEndpoint;
   /** Two more endpoints of the same node. */
   let others: readonly FaultyEndpoint[];
   let wallet: Wallet;
   let store: TransactionStore;
-  let events: SenderEvent[];
+  let events: TxManagerEvent[];
   let signal: AbortSignal;
   let accounts = 0;
 
@@ -41,7 +41,7 @@ describe("NonceSender", () => {
   });
 
   beforeEach(async () => {
-    wallet = new Wallet(id(`sender ${accounts++}`));
+    wallet = new Wallet(id(`txManager ${accounts++}`));
     await node.rpc("hardhat_setBalance", [wallet.address, "0x8ac7230489e80000"]);
     await node.rpc("evm_setAutomine", [true]);
     for (const each of [endpoint, ...others]) each.set();
@@ -50,8 +50,8 @@ describe("NonceSender", () => {
     signal = AbortSignal.timeout(GIVE_UP_MS);
   });
 
-  function sender(options: Partial<SenderOptions> = {}): NonceSender {
-    return new NonceSender({
+  function txManager(options: Partial<TxManagerOptions> = {}): SimpleTxManager {
+    return new SimpleTxManager({
       chainId: BigInt(CHAIN_ID),
       endpoints: [endpoint.url],
       signer: wallet,
@@ -81,7 +81,7 @@ describe("NonceSender", () => {
   }
 
   it("sends and reports what was mined", async () => {
-    const outcome = await sender().submit(request("a"), signal);
+    const outcome = await txManager().submit(request("a"), signal);
     expect(outcome.succeeded).to.equal(true);
     const [mined, ...others] = await executed();
     expect(mined).to.include({ hash: outcome.hash, to: TARGET, input: id("a") });
@@ -89,15 +89,15 @@ describe("NonceSender", () => {
   });
 
   it("sends once per key, however often it is asked", async () => {
-    const first = sender();
+    const first = txManager();
     const outcomes = await Promise.all([1, 2, 3].map(() => first.submit(request("a"), signal)));
-    outcomes.push(await first.submit(request("a"), signal), await sender().submit(request("a"), signal));
+    outcomes.push(await first.submit(request("a"), signal), await txManager().submit(request("a"), signal));
     expect(new Set(outcomes.map(({ hash }) => hash)).size).to.equal(1);
     expect(await executed()).to.have.length(1);
   });
 
   it("reports a transaction that reverted on chain as one that did not succeed", async () => {
-    const outcome = await sender().submit(request("a", REVERTING), signal);
+    const outcome = await txManager().submit(request("a", REVERTING), signal);
     expect(outcome.succeeded).to.equal(false);
   });
 
@@ -105,7 +105,7 @@ describe("NonceSender", () => {
     const keys = Array.from({ length: 50 }, (_, index) => `parallel ${index}`);
     await node.rpc("evm_setAutomine", [false]);
     // On a busy machine they may wait long for the block: none of them is stuck.
-    const one = sender({ stuckMs: GIVE_UP_MS });
+    const one = txManager({ stuckMs: GIVE_UP_MS });
     const outcomes = Promise.all(keys.map((key) => one.submit(request(key), signal)));
     await until(
       async () => Number(await node.rpc<string>("eth_getTransactionCount", [wallet.address, "pending"])) === 50,
@@ -118,7 +118,7 @@ describe("NonceSender", () => {
 
   it("replaces a stuck transaction by one that pays at least 12.5 % more", async () => {
     await node.rpc("evm_setAutomine", [false]);
-    const outcome = sender({ maxBumps: 100 }).submit(request("a"), signal);
+    const outcome = txManager({ maxBumps: 100 }).submit(request("a"), signal);
     await until(() => events.some(({ kind }) => kind === "bumped"));
     await node.rpc("evm_mine");
     const row = await store.find(idOf("a"));
@@ -130,7 +130,7 @@ describe("NonceSender", () => {
 
   it("gives a nonce to a no-op once the allowed prices are used up, and sends anew when asked again", async () => {
     await node.rpc("evm_setAutomine", [false]);
-    const one = sender({ maxBumps: 1 });
+    const one = txManager({ maxBumps: 1 });
     const given = one.submit(request("a"), signal).catch((error: unknown) => error);
     // The event comes before the transaction is sent: until the node has it, the replaced one would be mined.
     await until(async () => {
@@ -152,7 +152,7 @@ describe("NonceSender", () => {
   it("never pays more than the configured maximum", async () => {
     await node.rpc("evm_setAutomine", [false]);
     const maxGasPrice = 5n * GWEI;
-    const result = sender({ fees: { maxGasPrice }, maxBumps: 50 }).submit(request("a"), signal);
+    const result = txManager({ fees: { maxGasPrice }, maxBumps: 50 }).submit(request("a"), signal);
     await until(() => events.some(({ kind }) => kind === "stuck"));
     const row = await store.find(idOf("a"));
     expect(row?.attempts.every(({ maxFeePerGas }) => maxFeePerGas <= maxGasPrice)).to.equal(true);
@@ -163,7 +163,7 @@ describe("NonceSender", () => {
   it("broadcasts again what the node forgot", async () => {
     const before = endpoint.count("eth_sendRawTransaction");
     endpoint.set({ kind: "swallowTransactions" });
-    const outcome = sender().submit(request("a"), signal);
+    const outcome = txManager().submit(request("a"), signal);
     await until(() => endpoint.count("eth_sendRawTransaction") > before);
     endpoint.set();
     expect((await outcome).succeeded).to.equal(true);
@@ -172,7 +172,7 @@ describe("NonceSender", () => {
 
   it("takes a new nonce, and alerts, where somebody else used the account's", async () => {
     endpoint.set({ kind: "swallowTransactions" });
-    const outcome = sender().submit(request("a"), signal);
+    const outcome = txManager().submit(request("a"), signal);
     await until(() => events.some(({ kind }) => kind === "sent"));
     const foreign = await wallet.signTransaction({
       chainId: CHAIN_ID,
@@ -190,7 +190,7 @@ describe("NonceSender", () => {
 
   it("fills a gap below its first nonce", async () => {
     await store.reserve({ chainId: BigInt(CHAIN_ID), sender: wallet.address, ...request("later"), createdAt: 0 }, 2n);
-    await sender().recover(signal);
+    await txManager().recover(signal);
     expect((await executed()).map(({ to }) => to)).to.deep.equal([
       wallet.address.toLowerCase(),
       wallet.address.toLowerCase(),
@@ -201,7 +201,7 @@ describe("NonceSender", () => {
   it("is content with whatever closes a gap", async () => {
     await store.reserve({ chainId: BigInt(CHAIN_ID), sender: wallet.address, ...request("later"), createdAt: 0 }, 1n);
     endpoint.set({ kind: "swallowTransactions" });
-    const later = sender().submit(request("later"), signal);
+    const later = txManager().submit(request("later"), signal);
     await until(() => events.some((event) => event.kind === "sent" && event.nonce === 0n));
     const before = { chainId: CHAIN_ID, nonce: 0, to: TARGET, gasLimit: 21_000, gasPrice: 10n * GWEI };
     await node.rpc("eth_sendRawTransaction", [await wallet.signTransaction(before)]);
@@ -219,7 +219,7 @@ describe("NonceSender", () => {
     await store.reserveAt({ ...account, ...request("gap:0", wallet.address), createdAt: 0 }, 0n);
     const before = { chainId: CHAIN_ID, nonce: 0, to: TARGET, gasLimit: 21_000, gasPrice: 10n * GWEI };
     await node.rpc("eth_sendRawTransaction", [await wallet.signTransaction(before)]);
-    const restarted = sender();
+    const restarted = txManager();
     await restarted.recover(signal);
     expect((await restarted.submit(request("a"), signal)).succeeded).to.equal(true);
     expect((await executed()).map(({ to }) => to)).to.deep.equal([TARGET, TARGET]);
@@ -237,14 +237,14 @@ describe("NonceSender", () => {
     await store.settleAbandoned(gap);
     await store.reserve({ ...account, ...request("a"), createdAt: 0 }, 0n);
 
-    await sender().recover(signal);
+    await txManager().recover(signal);
     expect((await executed()).map(({ nonce }) => Number(nonce))).to.deep.equal([0, 1]);
     expect(kinds()).not.to.include("displaced");
   });
 
   it("sends again what a reorg has dropped, though the first endpoint swallows it", async () => {
     const snapshot = await node.rpc("evm_snapshot");
-    const one = sender({ endpoints: all() });
+    const one = txManager({ endpoints: all() });
     await one.submit(request("a"), signal);
     await node.rpc("evm_revert", [snapshot]);
     endpoint.set({ kind: "swallowTransactions" });
@@ -254,7 +254,7 @@ describe("NonceSender", () => {
 
   it("goes on with what holds the missing nonce", async () => {
     await store.reserve({ chainId: BigInt(CHAIN_ID), sender: wallet.address, ...request("left"), createdAt: 0 }, 0n);
-    expect((await sender().submit(request("later"), signal)).succeeded).to.equal(true);
+    expect((await txManager().submit(request("later"), signal)).succeeded).to.equal(true);
     expect((await executed()).map(({ input }) => input)).to.deep.equal([id("left"), id("later")]);
   });
 
@@ -265,13 +265,13 @@ describe("NonceSender", () => {
       if (failures-- > 0) throw new Error("the store is away");
       return store.addAttempt(...given);
     };
-    expect((await sender({ store: away }).submit(request("a"), signal)).succeeded).to.equal(true);
+    expect((await txManager({ store: away }).submit(request("a"), signal)).succeeded).to.equal(true);
     expect((await executed()).map(({ input }) => input)).to.deep.equal([id("a")]);
   });
 
   it("says that the balance does not suffice, and sends once it does", async () => {
     await node.rpc("hardhat_setBalance", [wallet.address, "0x1"]);
-    const one = sender();
+    const one = txManager();
     const error = await one.submit(request("a"), signal).catch((thrown: unknown) => thrown);
     expect(error).to.be.instanceOf(RelayerError);
     expect(error).to.include({ code: "INSUFFICIENT_BALANCE", alert: true });
@@ -281,17 +281,17 @@ describe("NonceSender", () => {
 
   it("goes on where an endpoint fails and recovers", async () => {
     endpoint.set({ kind: "status", status: 500 });
-    const one = sender({ endpoints: [endpoint.url, node.url] });
+    const one = txManager({ endpoints: [endpoint.url, node.url] });
     expect((await one.submit(request("a"), signal)).succeeded).to.equal(true);
     endpoint.set({ kind: "dropAfterBroadcast" });
-    expect((await sender().submit(request("b"), signal)).succeeded).to.equal(true);
+    expect((await txManager().submit(request("b"), signal)).succeeded).to.equal(true);
     expect(await executed()).to.have.length(2);
   });
 
   it("takes no nonce from a single endpoint, whatever that says and for however long", async () => {
     for (const result of ["0x1388", "0x0"]) {
       endpoint.set({ kind: "says", method: "eth_getTransactionCount", result });
-      const one = sender({ endpoints: all() });
+      const one = txManager({ endpoints: all() });
       for (const key of ["a", "b"]) await one.submit(request(`${key} ${result}`), signal);
     }
     expect((await executed()).map(({ nonce }) => Number(nonce))).to.deep.equal([0, 1, 2, 3]);
@@ -300,7 +300,7 @@ describe("NonceSender", () => {
 
   it("heals a store in which nonces are far too high, and sends on meanwhile", async () => {
     for (const key of ["a", "b"]) await store.reserve({ ...idOf(key), ...request(key), createdAt: 0 }, 5_000n);
-    const restarted = sender();
+    const restarted = txManager();
     const recovered = restarted.recover(signal);
     expect((await restarted.submit(request("c"), signal)).succeeded).to.equal(true);
     await recovered;
@@ -314,7 +314,7 @@ describe("NonceSender", () => {
     await store.settleMined(idOf("mined"), { hash: id("mined"), succeeded: true, blockNumber: 1n, gasUsed: 1n });
     await store.reserve({ ...idOf("far"), ...request("far"), createdAt: 0 }, 5_000n);
     const stop = new AbortController();
-    const recovered = sender().recover(stop.signal);
+    const recovered = txManager().recover(stop.signal);
     await until(() => kinds().includes("gap_stays"));
     expect(events.find(({ kind }) => kind === "gap_stays")).to.include({ alert: true, nonce: 0n });
     expect(kinds()).not.to.include("moved");
@@ -324,7 +324,7 @@ describe("NonceSender", () => {
 
   it("offers at once what pools ask for, and no more", async () => {
     endpoint.set({ kind: "minTip", tip: 30n * GWEI });
-    await sender({ stuckMs: GIVE_UP_MS }).submit(request("a"), signal);
+    await txManager({ stuckMs: GIVE_UP_MS }).submit(request("a"), signal);
     const tips = (await store.find(idOf("a")))?.attempts.map(({ maxPriorityFeePerGas }) => maxPriorityFeePerGas);
     expect(tips?.length).to.equal(2);
     expect(tips?.[1]).to.equal(30n * GWEI);
@@ -333,7 +333,7 @@ describe("NonceSender", () => {
 
   it("says both prices where pools ask for more than is allowed, and pays for nothing meanwhile", async () => {
     endpoint.set({ kind: "minTip", tip: 500n * GWEI });
-    const waiting = sender().submit(request("a"), signal);
+    const waiting = txManager().submit(request("a"), signal);
     await until(() => kinds().includes("underpriced"));
     const alert = events.find((event) => event.kind === "underpriced");
     const offered = (await store.find(idOf("a")))?.attempts.at(-1)?.maxFeePerGas;
@@ -346,15 +346,15 @@ describe("NonceSender", () => {
   });
 
   it("follows no single endpoint's price", async () => {
-    const fair = await sender().prices(signal);
+    const fair = await txManager().prices(signal);
     for (const result of ["0x0", "0xde0b6b3a7640000"]) {
       const methods = ["eth_gasPrice", "eth_maxPriorityFeePerGas"];
       endpoint.set(...methods.map((method) => ({ kind: "says", method, result }) as const));
-      expect((await sender({ endpoints: all() }).prices(signal)).gas).to.equal(fair.gas);
+      expect((await txManager({ endpoints: all() }).prices(signal)).gas).to.equal(fair.gas);
     }
     // Neither does an endpoint that answers long before all others.
     for (const other of others) other.set({ kind: "slow", milliseconds: 600 });
-    expect((await sender({ endpoints: all(), hedgeMs: 1_000 }).prices(signal)).gas).to.equal(fair.gas);
+    expect((await txManager({ endpoints: all(), hedgeMs: 1_000 }).prices(signal)).gas).to.equal(fair.gas);
   });
 
   const busy: readonly (readonly [code: number, message: string, status?: number])[] = [
@@ -366,7 +366,7 @@ describe("NonceSender", () => {
     it(`keeps a call while nodes answer "${message}"`, async () => {
       const rejection = { kind: "error", method: "eth_sendRawTransaction", code, message } as const;
       endpoint.set(status === undefined ? rejection : { ...rejection, status });
-      const outcome = sender().submit(request("a"), signal);
+      const outcome = txManager().submit(request("a"), signal);
       // For several times as long as a finally rejected transaction is kept.
       await until(() => events.filter(({ kind }) => kind === "rejected").length > 8);
       endpoint.set();
@@ -379,7 +379,7 @@ describe("NonceSender", () => {
   it("gives up what pools put off while they take later transactions, which it would hold up", async () => {
     const to = getAddress(TARGET);
     endpoint.set({ kind: "error", method: "eth_sendRawTransaction", to, code: -32_005, message: "limit exceeded" });
-    const one = sender();
+    const one = txManager();
     const rejected = one.submit(request("a"), signal).catch((thrown: unknown) => thrown);
     await until(() => kinds().includes("rejected"));
     const other = "0x00000000000000000000000000000000000000aa";
@@ -394,7 +394,7 @@ describe("NonceSender", () => {
   it("gives up what no pool will ever take, and pays no no-op for that", async () => {
     const message = "transaction gas limit too high (cap: 16777216, tx: 16777217)";
     endpoint.set({ kind: "error", method: "eth_sendRawTransaction", code: -32_000, message });
-    const one = sender();
+    const one = txManager();
     const error = await one.submit(request("a"), signal).catch((thrown: unknown) => thrown);
     expect(error).to.be.instanceOf(RelayerError).with.property("code", "TRANSACTION_ABANDONED");
     endpoint.set();
@@ -407,7 +407,7 @@ describe("NonceSender", () => {
     const late = ["eth_getTransactionReceipt", "eth_getTransactionByHash"];
     for (const missing of [late.slice(0, 1), late]) {
       endpoint.set(...missing.map((method) => ({ kind: "says", method, result: null }) as const));
-      const outcome = sender().submit(request(`${missing.length} missing`), signal);
+      const outcome = txManager().submit(request(`${missing.length} missing`), signal);
       const before = endpoint.count("eth_getTransactionReceipt");
       await until(() => endpoint.count("eth_getTransactionReceipt") > before + 50);
       endpoint.set();
@@ -423,7 +423,7 @@ describe("NonceSender", () => {
     let elapsed = 0;
     const clock = { ...QUICK.clock, monotonic: () => elapsed };
     const fees = { maxGasPrice: 1_000n * GWEI };
-    const outcome = sender({ clock, fees, stuckMs: GIVE_UP_MS }).submit(request("a"), signal);
+    const outcome = txManager({ clock, fees, stuckMs: GIVE_UP_MS }).submit(request("a"), signal);
     const requests = (method: string, count: number): Promise<void> => {
       const before = endpoint.count(method);
       return until(() => endpoint.count(method) >= before + count || kinds().includes("displaced"));
@@ -454,7 +454,7 @@ describe("NonceSender", () => {
     endpoint.set({ kind: "swallowTransactions" });
     const clock = { ...QUICK.clock, now: () => Date.now() - setBack };
     const fees = { maxGasPrice: 1_000n * GWEI };
-    const outcome = sender({ clock, fees }).submit(request("a"), signal);
+    const outcome = txManager({ clock, fees }).submit(request("a"), signal);
     await until(() => kinds().includes("sent"));
     setBack = 3_600_000;
     await until(() => kinds().includes("bumped"));
@@ -465,7 +465,7 @@ describe("NonceSender", () => {
   it("stops waiting when it is told to", async () => {
     await node.rpc("evm_setAutomine", [false]);
     const controller = new AbortController();
-    const waiting = sender().submit(request("a"), controller.signal);
+    const waiting = txManager().submit(request("a"), controller.signal);
     controller.abort(new Error("shutting down"));
     expect(await waiting.catch((error: unknown) => error)).to.equal(controller.signal.reason);
   });
@@ -477,12 +477,12 @@ describe("NonceSender", () => {
       await node.rpc("hardhat_setBalance", [wallet.address, "0x8ac7230489e80000"]);
       const { crashing, crashed } = crashAt(store, step);
       const dying = new AbortController();
-      const first = sender({ store: crashing }).submit(request(`crash ${step}`), dying.signal);
+      const first = txManager({ store: crashing }).submit(request(`crash ${step}`), dying.signal);
       await Promise.race([first.catch(() => undefined), crashed]);
       dying.abort(new Error("crashed"));
       await first.catch(() => undefined);
 
-      const second = sender();
+      const second = txManager();
       await second.recover(signal);
       await second.submit(request(`crash ${step}`), signal);
       expect(await executed(), `step ${step}`).to.have.length(1);
@@ -495,7 +495,7 @@ describe("NonceSender", () => {
     const hardhat = await startHardhatNode({ chainId: CHAIN_ID });
     try {
       await hardhat.rpc("hardhat_setBalance", [wallet.address, "0x8ac7230489e80000"]);
-      const one = sender({ endpoints: [hardhat.url] });
+      const one = txManager({ endpoints: [hardhat.url] });
       const keys = Array.from({ length: 20 }, (_, index) => `hardhat ${index}`);
       const outcomes = await Promise.all(keys.map((key) => one.submit(request(key), signal)));
       expect(new Set(outcomes.map(({ hash }) => hash)).size).to.equal(keys.length);

@@ -1,15 +1,15 @@
-import type { TransactionSender } from "../ports";
+import type { TxManager } from "../ports";
 
 /**
  * Runs `step` while this process holds the sender's lease, after finishing what a crash left open. Undefined if it does
  * not hold the lease, or lost it before the step ended.
  */
 export async function whileSending<Result>(
-  sender: Pick<TransactionSender, "recover">,
+  txManager: Pick<TxManager, "recover">,
   step: (signal: AbortSignal) => Promise<Result>,
   signal: AbortSignal,
 ): Promise<Result | undefined> {
-  const term = await sender.recover(signal);
+  const term = await txManager.recover(signal);
   if (term === undefined) return undefined;
   try {
     return await step(term);

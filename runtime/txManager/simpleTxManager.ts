@@ -1,6 +1,6 @@
 import { Mutex } from "../../sdk/mutex";
 import { describeError } from "../errors";
-import type { Clock, GasMarket, GasPrices, TransactionCall, TransactionOutcome, TransactionSender } from "../ports";
+import type { Clock, GasMarket, GasPrices, TransactionCall, TransactionOutcome, TxManager } from "../ports";
 import { orAborted } from "../async/abort";
 import { AccountNonces } from "./nonces/accountNonces";
 import { EndpointPool, type EndpointPoolOptions } from "../chain/endpoints/endpointPool";
@@ -10,10 +10,10 @@ import { NonceGaps, gapKey } from "./nonces/nonceGaps";
 import { OpenTransaction, type SendingDeps, type SendingLimits } from "./openTransaction";
 import type { TransactionSigner } from "./envelope";
 import { Receipts } from "./transactionReceipts";
-import type { SenderEvent } from "./senderEvents";
+import type { TxManagerEvent } from "./txManagerEvents";
 import type { TransactionAccount, TransactionRequest, TransactionRow, TransactionStore } from "./transactionStore";
 
-export interface SenderOptions extends Omit<EndpointPoolOptions, "observe"> {
+export interface TxManagerOptions extends Omit<EndpointPoolOptions, "observe"> {
   readonly signer: TransactionSigner;
   readonly store: TransactionStore;
   readonly clock: Clock;
@@ -31,14 +31,14 @@ export interface SenderOptions extends Omit<EndpointPoolOptions, "observe"> {
   readonly displacedMs?: number;
   /** Replacements of one call before a no-op takes its nonce. Default 5. */
   readonly maxBumps?: number;
-  readonly observe?: (event: SenderEvent) => void;
+  readonly observe?: (event: TxManagerEvent) => void;
 }
 
 /** Multiple of `displacedMs` after which a used nonce without a known transaction counts as used by someone else. */
 const TIMEOUT_MULTIPLIER = 6;
 
 /** Sends the transactions of one account on one chain. */
-export class NonceSender implements TransactionSender, GasMarket {
+export class SimpleTxManager implements TxManager, GasMarket {
   readonly address: string;
   private readonly account: TransactionAccount;
   private readonly deps: SendingDeps;
@@ -53,7 +53,7 @@ export class NonceSender implements TransactionSender, GasMarket {
   private readonly assigning = new Mutex();
   private recovered: Promise<void> | undefined;
 
-  constructor(options: SenderOptions) {
+  constructor(options: TxManagerOptions) {
     const { observe = () => undefined, ...endpoints } = options;
     const { signer, store, clock, fees, chainId } = options;
     const pool = new EndpointPool(endpoints);
@@ -221,7 +221,7 @@ export class NonceSender implements TransactionSender, GasMarket {
   }
 }
 
-function limitsOf(options: SenderOptions): SendingLimits {
+function limitsOf(options: TxManagerOptions): SendingLimits {
   return {
     pollMs: options.pollMs ?? 400,
     stuckMs: options.stuckMs ?? 15_000,

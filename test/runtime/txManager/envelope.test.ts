@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { Wallet, hexlify, id } from "ethers";
 import fc from "fast-check";
-import { signAttempt } from "../../../runtime/sender/envelope";
-import { EMPTY_BLOB } from "../../../runtime/sender/sidecar";
+import { signAttempt } from "../../../runtime/txManager/envelope";
+import { EMPTY_BLOB } from "../../../runtime/txManager/sidecar";
 import { versionedHash } from "../../../protocol/layer2/batches/versionedHash";
 
 const wallet = new Wallet(id("sender"));

@@ -3,14 +3,14 @@ import { id } from "ethers";
 import { once } from "node:events";
 import { join } from "node:path";
 import { MessageChannel } from "node:worker_threads";
-import { LeasedSender, type LeaseEvent } from "../../../runtime/sender/leasedSender";
-import type { SenderLease, SenderLeases } from "../../../runtime/sender/senderLease";
-import type { TransactionStore } from "../../../runtime/sender/transactionStore";
-import { whileSending } from "../../../runtime/sender/whileSending";
+import { LeasedTxManager, type LeaseEvent } from "../../../runtime/txManager/leasedTxManager";
+import type { SenderLease, SenderLeases } from "../../../runtime/txManager/senderLease";
+import type { TransactionStore } from "../../../runtime/txManager/transactionStore";
+import { whileSending } from "../../../runtime/txManager/whileSending";
 import { RelayerError } from "../../../runtime/errors";
-import type { TransactionCall, TransactionSender } from "../../../runtime/ports";
+import type { TransactionCall, TxManager } from "../../../runtime/ports";
 import { ThreadLink } from "../../../runtime/threads/threadLink";
-import { RemoteSender, senderCalls, type SenderCalls } from "../../../relayer/layer2/thread/remoteSender";
+import { RemoteTxManager, txManagerCalls, type TxManagerCalls } from "../../../relayer/layer2/thread/remoteTxManager";
 import { Store } from "../../../relayer/store/store";
 import { realClock, until } from "../../support/scenes/operators";
 import { testSigner } from "../../support/store/storeSamples";
@@ -49,25 +49,25 @@ class Process {
   /** Keys that it finished when it began to send, and those it sent later. */
   readonly finished: string[] = [];
   readonly sent: string[] = [];
-  readonly sender: LeasedSender;
+  readonly txManager: LeasedTxManager;
   readonly leases: PausedLeases;
   private readonly stopping = new AbortController();
   private readonly running: Promise<void>;
 
   constructor(name: string, store: Store, roles = "deliverer", isAlone = false) {
     this.leases = new PausedLeases(store.leases);
-    this.sender = new LeasedSender({
+    this.txManager = new LeasedTxManager({
       account: ACCOUNT,
       claimant: { holder: name, roles },
       leases: this.leases,
       isAlone,
       // A second of a process is ten milliseconds here, but not for the database.
       clock: { ...realClock, sleep: (ms, signal) => realClock.sleep(ms / 100, signal) },
-      makeSender: (transactions) => this.makeSender(transactions),
+      makeTxManager: (transactions) => this.makeTxManager(transactions),
       market: { prices: () => Promise.reject(new Error("nobody asks")) },
       observe: (event) => this.events.push(event),
     });
-    this.running = this.sender.run(this.stopping.signal);
+    this.running = this.txManager.run(this.stopping.signal);
   }
 
   get signal(): AbortSignal {
@@ -85,13 +85,13 @@ class Process {
 
   async sends(): Promise<void> {
     await until(
-      async () => (await this.sender.recover(this.signal)) !== undefined,
+      async () => (await this.txManager.recover(this.signal)) !== undefined,
       () => "it does not send",
     );
   }
 
   /** A sender that reserves a nonce and stops there. */
-  private makeSender(transactions: TransactionStore): TransactionSender {
+  private makeTxManager(transactions: TransactionStore): TxManager {
     return {
       address: ACCOUNT.sender,
       recover: async (signal) => {
@@ -108,7 +108,7 @@ class Process {
   }
 }
 
-describe("LeasedSender", () => {
+describe("LeasedTxManager", () => {
   let folder: string;
   let stores: Store[];
   let processes: Process[];
@@ -145,10 +145,10 @@ describe("LeasedSender", () => {
       () => second.kinds().includes("standby"),
       () => "the second one stands by for nobody",
     );
-    expect(await second.sender.recover(second.signal)).to.equal(undefined);
-    expect(await codeOf(second.sender.submit(CALL, second.signal))).to.equal("SENDING_ELSEWHERE");
-    expect(await whileSending(second.sender, async () => "a step", second.signal)).to.equal(undefined);
-    expect((await first.sender.submit(CALL, first.signal)).blockNumber).to.equal(0n);
+    expect(await second.txManager.recover(second.signal)).to.equal(undefined);
+    expect(await codeOf(second.txManager.submit(CALL, second.signal))).to.equal("SENDING_ELSEWHERE");
+    expect(await whileSending(second.txManager, async () => "a step", second.signal)).to.equal(undefined);
+    expect((await first.txManager.submit(CALL, first.signal)).blockNumber).to.equal(0n);
     await first.stop();
     await second.sends();
     // The second one begins with the transactions that the first one left.
@@ -159,17 +159,17 @@ describe("LeasedSender", () => {
   it("refuses what a process sends that was replaced without knowing it, and ends its steps once it knows", async () => {
     const first = start("first");
     await first.sends();
-    const term = (await first.sender.recover(first.signal)) as AbortSignal;
+    const term = (await first.txManager.recover(first.signal)) as AbortSignal;
     first.leases.isLost = true;
     const overruling = start("second", "deliverer", true);
     await overruling.sends();
     expect(term.aborted).to.equal(false);
-    expect(await codeOf(first.sender.submit(CALL, term))).to.equal("SENDING_ELSEWHERE");
+    expect(await codeOf(first.txManager.submit(CALL, term))).to.equal("SENDING_ELSEWHERE");
     expect(first.sent).to.deep.equal([]);
 
     let ended = false;
     const step = whileSending(
-      first.sender,
+      first.txManager,
       (signal) =>
         new Promise((_, reject) =>
           signal.addEventListener("abort", () => {
@@ -186,9 +186,9 @@ describe("LeasedSender", () => {
     // A step that began in an earlier term sends nothing in a later one.
     await overruling.stop();
     await first.sends();
-    expect(await codeOf(first.sender.submit(CALL, term))).to.equal(term.reason);
+    expect(await codeOf(first.txManager.submit(CALL, term))).to.equal(term.reason);
     expect(first.sent).to.deep.equal([]);
-    await first.sender.submit(CALL, first.signal);
+    await first.txManager.submit(CALL, first.signal);
     expect(first.sent).to.deep.equal(["a"]);
   });
 
@@ -196,13 +196,13 @@ describe("LeasedSender", () => {
     const first = start("first");
     await first.sends();
     const { port1, port2 } = new MessageChannel();
-    const calls = senderCalls(first.sender);
+    const calls = txManagerCalls(first.txManager);
     // The other thread is busy: it learns of the term's end only when it is told.
     let tell = (): void => undefined;
     const told = new Promise<void>((resolve) => (tell = resolve));
-    const termEnded: SenderCalls["termEnded"] = (term, signal) => calls.termEnded(term, signal).then(() => told);
+    const termEnded: TxManagerCalls["termEnded"] = (term, signal) => calls.termEnded(term, signal).then(() => told);
     const main = new ThreadLink(port1, { ...calls, termEnded });
-    const remote = new RemoteSender(ACCOUNT.sender, new ThreadLink<SenderCalls>(port2, {}));
+    const remote = new RemoteTxManager(ACCOUNT.sender, new ThreadLink<TxManagerCalls>(port2, {}));
     try {
       const term = (await remote.recover(first.signal)) as AbortSignal;
       const overruling = start("second", "deliverer", true);
@@ -235,7 +235,7 @@ describe("LeasedSender", () => {
       () => "it does not miss its store",
     );
     // Reserved, but the answer was lost.
-    await first.sender.submit(CALL, first.signal);
+    await first.txManager.submit(CALL, first.signal);
     first.leases.isLost = false;
     await until(
       () => first.finished.includes("a"),
