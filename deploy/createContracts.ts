@@ -3,7 +3,7 @@ import { interfaceOf, type ContractName } from "./contracts";
 import { create2Address, create2Call, ensureCreate2Proxy, saltOf, joinHex } from "./transactions/create2";
 import { creationsOf } from "./creations";
 import { DeploymentError } from "./deploymentError";
-import { recordableArgs, type ContractRecord } from "./record/record";
+import { serializeArgs, type ContractDeployment } from "./deploymentFile/deploymentFile";
 import { revertData } from "../protocol/revertData";
 import { SAMPLE_CALL_GAS } from "../protocol/game/sampleCallGas";
 import type { Run } from "./deploymentRun";
@@ -22,7 +22,7 @@ export async function createContracts(run: Run): Promise<void> {
     const initCode = await initCodeOf(run, name, values);
     const address = create2Address(saltOf(parameters.salt, run.deployer, name), initCode);
     addresses[name] = address;
-    const recorded = run.record.contracts[name];
+    const recorded = run.deploymentFile.contracts[name];
     if (recorded !== undefined && recorded.address !== address) {
       const changed = await changedArguments(run, name, recorded.args, values);
       throw new DeploymentError(
@@ -49,7 +49,7 @@ async function changedArguments(
   values: readonly unknown[],
 ): Promise<readonly string[]> {
   const { inputs } = interfaceOf((await run.artifacts(name)).abi).deploy;
-  const [before, now] = [recorded, recordableArgs(values)].map((args) => args.map((arg) => JSON.stringify(arg)));
+  const [before, now] = [recorded, serializeArgs(values)].map((args) => args.map((arg) => JSON.stringify(arg)));
   return inputs.flatMap(({ name: argument }, i) =>
     before?.[i] === now?.[i] ? [] : [`created with ${argument} ${before?.[i]} and not ${now?.[i]}`],
   );
@@ -64,7 +64,7 @@ async function registerSamples(run: Run): Promise<void> {
       await run.observe({ step, phase: "done" });
       continue;
     }
-    const rules = run.record.contracts[name]?.address ?? "";
+    const rules = run.deploymentFile.contracts[name]?.address ?? "";
     const uri = `data:application/json,${encodeURIComponent(JSON.stringify({ name }))}`;
     const gas = SAMPLE_CALL_GAS[name];
     const data = registry.interface.encodeFunctionData("registerGame", [rules, 0, gas, uri, index + 1]);
@@ -91,23 +91,23 @@ async function create(
   }
   const code = await run.provider.getCode(address);
   if (code === "0x") throw new DeploymentError(`${name} was not created at ${address}: see ${receipt?.hash}`);
-  const created: ContractRecord = {
+  const created: ContractDeployment = {
     address,
     block: receipt?.blockNumber ?? (await creationBlock(run, address)),
     ...(receipt === undefined ? {} : { transaction: receipt.hash }),
-    args: recordableArgs(args),
+    args: serializeArgs(args),
     codeHash: keccak256(code),
     ...(await run.options.origin?.(name)),
   };
-  await run.save({ ...run.record, contracts: { ...run.record.contracts, [name]: created } });
+  await run.save({ ...run.deploymentFile, contracts: { ...run.deploymentFile.contracts, [name]: created } });
   await run.observe({ step, phase: "recorded" });
 }
 
 /** Remembers before the first transaction from when on to look for what an interrupted run created. */
 async function begin(run: Run): Promise<void> {
-  const { begun, contracts } = run.record;
+  const { begun, contracts } = run.deploymentFile;
   if (begun !== undefined || Object.keys(contracts).length > 0) return;
-  await run.save({ ...run.record, begun: await run.provider.getBlockNumber() });
+  await run.save({ ...run.deploymentFile, begun: await run.provider.getBlockNumber() });
 }
 
 /** The proxy hides why a constructor reverts; a call without a recipient shows it. */
@@ -128,7 +128,7 @@ async function rehearse(run: Run, name: ContractName, initCode: string): Promise
  * that old, as public ones of BSC, the block of what was created before it.
  */
 async function creationBlock(run: Run, address: string): Promise<number> {
-  const { begun, contracts } = run.record;
+  const { begun, contracts } = run.deploymentFile;
   const known = [begun, ...Object.values(contracts).map(({ block }) => block)].filter((block) => block !== undefined);
   const floor = known.length === 0 ? undefined : Math.max(...known);
   let [without, has] = [(floor ?? 0) - 1, await run.provider.getBlockNumber()];

@@ -1,7 +1,7 @@
 import { missingWires, missingGrants, rollupSetup, type Setup } from "./setupCalls";
 import { DeploymentError } from "./deploymentError";
-import { connectContracts, type DeployedContracts } from "./record/deployedContracts";
-import { checkExternal } from "./record/external";
+import { connectContracts, type DeployedContracts } from "./deploymentFile/deployedContracts";
+import { checkExternal } from "./deploymentFile/external";
 import type { DeploymentParameters } from "./parameters";
 import { NO_FEES, type LaneParameters } from "./parameters/lanes";
 import { ADMIN_ROLE, CONTRACT_ROLES, ROLES } from "./roles/roles";
@@ -46,13 +46,13 @@ export async function deploy(given: DeploymentOptions): Promise<Deployment> {
 
 async function deploymentOf(run: Run): Promise<Deployment> {
   const { parameters, signer } = run.options;
-  return { parameters, ...(await connectContracts(run.record, signer, run.artifacts)) };
+  return { parameters, ...(await connectContracts(run.deploymentFile, signer, run.artifacts)) };
 }
 
 async function recordExternal(run: Run): Promise<void> {
-  const { external: before = {} } = run.record;
+  const { external: before = {} } = run.deploymentFile;
   const external = await checkExternal(run.provider, run.options.parameters.commerce, before);
-  if (JSON.stringify(external) !== JSON.stringify(before)) await run.save({ ...run.record, external });
+  if (JSON.stringify(external) !== JSON.stringify(before)) await run.save({ ...run.deploymentFile, external });
 }
 
 async function grantContractRoles(run: Run): Promise<void> {
@@ -104,9 +104,9 @@ async function addLane(run: Run, lane: LaneParameters): Promise<void> {
     const data = gateway.interface.encodeFunctionData("addLane", [lane.chainId, lane.gateway, lane.limits]);
     await run.send(step, { to: await gateway.getAddress(), data });
   }
-  if (!run.record.lanes.some((known) => known.chainId === lane.chainId.toString())) {
+  if (!run.deploymentFile.lanes.some((known) => known.chainId === lane.chainId.toString())) {
     const added = { chainId: lane.chainId.toString(), gateway: lane.gateway };
-    await run.save({ ...run.record, lanes: [...run.record.lanes, added] });
+    await run.save({ ...run.deploymentFile, lanes: [...run.deploymentFile.lanes, added] });
     await run.observe({ step, phase: "recorded" });
   } else {
     await run.observe({ step, phase: "done" });
@@ -116,7 +116,7 @@ async function addLane(run: Run, lane: LaneParameters): Promise<void> {
 
 /** A lane opens without fees; once the multisig has it, they are the multisig's. */
 async function setFees(run: Run, { chainId, fees = NO_FEES }: LaneParameters): Promise<void> {
-  if (run.record.handedOver) return;
+  if (run.deploymentFile.handedOver) return;
   const gateway = await run.contract("Gateway");
   const { base, perGas, perByte } = await gateway.laneFees(chainId);
   if (base === fees.base && perGas === fees.perGas && perByte === fees.perByte) return;
@@ -139,9 +139,9 @@ async function giveRolesAway(run: Run): Promise<void> {
   } else {
     await run.observe({ step, phase: "done" });
   }
-  if (!run.record.handedOver) {
+  if (!run.deploymentFile.handedOver) {
     const { multisig, guardian } = run.options.parameters;
-    await run.save({ ...run.record, handedOver: true, holders: { multisig, guardian } });
+    await run.save({ ...run.deploymentFile, handedOver: true, holders: { multisig, guardian } });
     await run.observe({ step, phase: "recorded" });
   }
 }

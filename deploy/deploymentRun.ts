@@ -4,7 +4,7 @@ import { buildArtifacts, connect, type ArtifactSource, type ContractName, type C
 import { DeploymentError } from "./deploymentError";
 import type { Fees } from "./transactions/gasPrice";
 import type { DeploymentParameters } from "./parameters";
-import type { DeploymentRecord, Origin, Recorder } from "./record/record";
+import type { DeploymentFile, Origin, DeploymentStore } from "./deploymentFile/deploymentFile";
 import { awaitPending, sendAndWait, type Sending } from "./transactions/transactions";
 import { validateParameters } from "./validateParameters";
 
@@ -23,7 +23,7 @@ export interface DeploymentOptions {
   /** The deployer, connected to the chain. It ends with nothing. */
   readonly signer: Signer;
   readonly parameters: DeploymentParameters;
-  readonly recorder: Recorder;
+  readonly deploymentStore: DeploymentStore;
   /** The build's by default. */
   readonly artifacts?: ArtifactSource;
   /** Recorded beside each contract. */
@@ -45,11 +45,11 @@ export class Run {
     readonly artifacts: ArtifactSource,
     readonly provider: Provider,
     readonly deployer: string,
-    public record: DeploymentRecord,
+    public deploymentFile: DeploymentFile,
   ) {}
 
   static async start(given: DeploymentOptions): Promise<Run> {
-    const { parameters, recorder } = given;
+    const { parameters, deploymentStore } = given;
     const deployer = await given.signer.getAddress();
     validateParameters(parameters, deployer);
     const options = { ...given, signer: deployerOf(given) };
@@ -59,7 +59,7 @@ export class Run {
     if (chainId !== parameters.chainId) {
       throw new DeploymentError(`the endpoint serves chain ${chainId}, not ${parameters.chainId}: check its URL`);
     }
-    const empty: DeploymentRecord = {
+    const empty: DeploymentFile = {
       network: parameters.network,
       chainId: Number(chainId),
       deployer,
@@ -67,33 +67,33 @@ export class Run {
       lanes: [],
       handedOver: false,
     };
-    const record = (await recorder.load()) ?? empty;
-    const run = new Run(options, options.artifacts ?? buildArtifacts(), provider, deployer, record);
-    await run.checkRecord(empty);
+    const deploymentFile = (await deploymentStore.load()) ?? empty;
+    const run = new Run(options, options.artifacts ?? buildArtifacts(), provider, deployer, deploymentFile);
+    await run.checkDeploymentFile(empty);
     if (parameters.live) await awaitPending(run.sending());
     return run;
   }
 
   /** A record of another chain is refused; one of a local chain that has been started anew is dropped. */
-  private async checkRecord(empty: DeploymentRecord): Promise<void> {
-    const { record } = this;
-    if (record.chainId !== empty.chainId) {
+  private async checkDeploymentFile(empty: DeploymentFile): Promise<void> {
+    const { deploymentFile } = this;
+    if (deploymentFile.chainId !== empty.chainId) {
       throw new DeploymentError(
-        `the record is of chain ${record.chainId}, this is chain ${empty.chainId}: record it under another name`,
+        `the record is of chain ${deploymentFile.chainId}, this is chain ${empty.chainId}: record it under another name`,
       );
     }
-    if (Object.keys(record.contracts).length === 0) {
+    if (Object.keys(deploymentFile.contracts).length === 0) {
       // Another account may have begun, and left nothing to go on with.
-      this.record = { ...record, deployer: this.deployer };
-    } else if (record.deployer !== this.deployer && !record.handedOver) {
+      this.deploymentFile = { ...deploymentFile, deployer: this.deployer };
+    } else if (deploymentFile.deployer !== this.deployer && !deploymentFile.handedOver) {
       throw new DeploymentError(
-        `${record.deployer} began this deployment: go on with its key, not ${this.deployer}'s`,
+        `${deploymentFile.deployer} began this deployment: go on with its key, not ${this.deployer}'s`,
         {
           key: "DEPLOYER_KEY",
         },
       );
     }
-    for (const [name, { address }] of Object.entries(record.contracts)) {
+    for (const [name, { address }] of Object.entries(deploymentFile.contracts)) {
       if ((await this.provider.getCode(address)) !== "0x") continue;
       if (this.options.parameters.live) {
         throw new DeploymentError(
@@ -101,7 +101,7 @@ export class Run {
             `chain with the same id, such as a rehearsal, remove it`,
         );
       }
-      this.record = empty;
+      this.deploymentFile = empty;
       return;
     }
   }
@@ -129,14 +129,14 @@ export class Run {
   }
 
   async contract<Name extends ContractName>(name: Name): Promise<ContractTypes[Name]> {
-    const address = this.record.contracts[name]?.address;
+    const address = this.deploymentFile.contracts[name]?.address;
     if (address === undefined) throw new DeploymentError(`${name} is not deployed yet: deploy the chain first`);
     return connect(name, address, this.options.signer, this.artifacts);
   }
 
-  async save(record: DeploymentRecord): Promise<void> {
-    await this.options.recorder.save(record);
-    this.record = record;
+  async save(deploymentFile: DeploymentFile): Promise<void> {
+    await this.options.deploymentStore.save(deploymentFile);
+    this.deploymentFile = deploymentFile;
   }
 
   async observe(event: DeploymentEvent): Promise<void> {

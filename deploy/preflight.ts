@@ -15,7 +15,7 @@ import { DeploymentError } from "./deploymentError";
 import { feesOf, priceOf, type Fees } from "./transactions/gasPrice";
 import type { DeploymentParameters } from "./parameters";
 import { DAY } from "./parameters/time";
-import { checkExternal } from "./record/external";
+import { checkExternal } from "./deploymentFile/external";
 import { ADMIN_ROLE } from "./roles/roles";
 import { validateParameters } from "./validateParameters";
 

@@ -2,7 +2,7 @@ import type { Provider } from "ethers";
 import { interfaceOf, type ArtifactSource, type ContractName } from "./contracts";
 import { DeploymentError } from "./deploymentError";
 import type { DeploymentParameters } from "./parameters";
-import type { DeployedContracts } from "./record/deployedContracts";
+import type { DeployedContracts } from "./deploymentFile/deployedContracts";
 import { expectedHolders } from "./roles/holders";
 import { ADMIN_ROLE, type RoleDefinition } from "./roles/roles";
 import { readWiring } from "./wiring";
@@ -37,22 +37,22 @@ export async function rollupSetup({
 /** Calls that set the wires which differ. One that was set to another account reverts, and so stops the hand-over. */
 export async function missingWires({
   accessManager: manager,
-  record,
+  deploymentFile,
   provider,
   artifacts,
 }: Setup): Promise<readonly string[]> {
-  return (await readWiring(record, provider, artifacts))
+  return (await readWiring(deploymentFile, provider, artifacts))
     .filter(({ findings }) => findings.some(({ verdict }) => verdict !== "same"))
     .map(({ target, data }) => manager.interface.encodeFunctionData("execute", [target, data]));
 }
 
 /** Function roles, labels, guardians and members that the chain does not have yet. */
 export async function missingGrants(
-  { accessManager: manager, record, parameters, artifacts }: Setup,
+  { accessManager: manager, deploymentFile, parameters, artifacts }: Setup,
   roles: readonly RoleDefinition[],
 ): Promise<readonly string[]> {
   const encode = manager.interface;
-  const { contracts } = record;
+  const { contracts } = deploymentFile;
   const checks = roles.map(async (role): Promise<readonly string[]> => {
     const calls: string[] = [];
     for (const [name, functions] of Object.entries(role.functions) as [ContractName, readonly string[]][]) {

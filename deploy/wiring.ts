@@ -3,7 +3,7 @@ import type { FunctionName } from "../protocol/contractAbi";
 import type { DeployedAbis } from "../protocol/deployedAbis";
 import { interfaceOf, type ArtifactSource, type ContractName } from "./contracts";
 import { finding, type Finding } from "./finding";
-import type { DeploymentRecord } from "./record/record";
+import type { DeploymentFile } from "./deploymentFile/deploymentFile";
 
 /** A function that tells a contract, once, which later contracts it obeys. */
 interface WireOf<Name extends ContractName> {
@@ -37,7 +37,7 @@ export interface WireState {
 
 /** Reads the wires of the recorded contracts. A peer that the chain does not have is expected to be zero. */
 export function readWiring(
-  { contracts }: DeploymentRecord,
+  { contracts }: DeploymentFile,
   provider: Provider,
   artifacts: ArtifactSource,
 ): Promise<readonly WireState[]> {

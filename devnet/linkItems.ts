@@ -1,23 +1,23 @@
 import { buildArtifacts, connect } from "../deploy/contracts";
 import type { DeploymentOptions } from "../deploy/deploymentRun";
 import type { DeploymentParameters } from "../deploy/parameters";
-import type { DeploymentRecord } from "../deploy/record/record";
+import type { DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
 import { DecisionReader, withDecision } from "../deploy/roles/decisions";
 
 /** Returns another chain's parameters with `ITEM_LOCKBOX` of the home chain's record. */
-export function withItemLockbox(parameters: DeploymentParameters, home: DeploymentRecord): DeploymentParameters {
+export function withItemLockbox(parameters: DeploymentParameters, home: DeploymentFile): DeploymentParameters {
   const itemLockbox = { chainId: BigInt(home.chainId), address: home.contracts.ItemLockbox?.address ?? "" };
   return { ...parameters, commerce: { ...parameters.commerce, itemLockbox } };
 }
 
 /** Links another chain and records that, like `asset:link`, but before the hand-over, when no delay applies. */
 export async function linkItems(
-  { signer, recorder, artifacts = buildArtifacts() }: DeploymentOptions,
-  home: DeploymentRecord,
-  away: DeploymentRecord,
+  { signer, deploymentStore, artifacts = buildArtifacts() }: DeploymentOptions,
+  home: DeploymentFile,
+  away: DeploymentFile,
 ): Promise<void> {
   const lockbox = await connect("ItemLockbox", home.contracts.ItemLockbox?.address ?? "", signer, artifacts);
   const receipt = await (await lockbox.link(away.chainId, away.contracts.BridgedItems?.address ?? "")).wait();
   const decision = receipt && (await DecisionReader.over(home, artifacts)).decisionOf(receipt);
-  if (decision) await recorder.save(withDecision(home, decision));
+  if (decision) await deploymentStore.save(withDecision(home, decision));
 }

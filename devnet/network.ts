@@ -11,7 +11,7 @@ import { genesisOf, publishEpoch, registerOperator } from "../deploy/operators";
 import { localParameters, type DeploymentParameters } from "../deploy/parameters";
 import { LIVE_GAMES } from "../deploy/parameters/games";
 import { LOCAL_LANE_LIMITS } from "../deploy/parameters/lanes";
-import { fileRecorder } from "../deploy/record/record";
+import { fileDeploymentStore } from "../deploy/deploymentFile/deploymentFile";
 import { createEas, createSwapRouter } from "./externalContracts";
 import { linkItems, withItemLockbox } from "./linkItems";
 import { LOCAL } from "./differences";
@@ -111,7 +111,7 @@ export const ACCOUNTS = {
 } as const;
 
 /** Path of a chain's record. */
-const recordOf = (directory: string, { name }: { readonly name: string }): string => resolve(directory, `${name}.json`);
+const deploymentPathOf = (directory: string, { name }: { readonly name: string }): string => resolve(directory, `${name}.json`);
 
 /** Starts two chains, deploys everything, registers all operators and starts their relayers. */
 export async function startLocalNetwork(options: LocalNetworkOptions): Promise<LocalNetwork> {
@@ -218,7 +218,7 @@ async function deployBoth(
     signer: node.account(ACCOUNTS.deployer),
     parameters,
     // Lets tasks find the contracts while the network runs.
-    recorder: fileRecorder(recordOf(directory, node)),
+    deploymentStore: fileDeploymentStore(deploymentPathOf(directory, node)),
     artifacts,
   });
 
@@ -250,7 +250,7 @@ async function deployBoth(
   onProgress(`home: contracts deployed, ${operators.length} operators registered, epoch ${genesis.epoch} published`);
 
   const atAway = localParameters({ ...common, chainId: BigInt(away.node.chainId), genesis });
-  const awayOptions = optionsOf(away, withItemLockbox(atAway, homeDeployment.record));
+  const awayOptions = optionsOf(away, withItemLockbox(atAway, homeDeployment.deploymentFile));
   const awayDeployment = await deployChain(awayOptions);
   const laneTo = async (deployment: Deployment, chainId: number): Promise<Parameters<typeof openLane>[1]> => ({
     chainId: BigInt(chainId),
@@ -259,7 +259,7 @@ async function deployBoth(
   });
   await Promise.all([
     openLane(homeOptions, await laneTo(awayDeployment, away.node.chainId))
-      .then(({ record }) => linkItems(homeOptions, record, awayDeployment.record))
+      .then(({ deploymentFile }) => linkItems(homeOptions, deploymentFile, awayDeployment.deploymentFile))
       .then(async () => isFunded && fundEconomy(homeDeployment, await address(ACCOUNTS.faucet)))
       .then(() => handOver(homeOptions))
       .then(() => (layer2 ? payBond(homeDeployment, home.account(ACCOUNTS.sequencer)) : undefined)),
@@ -305,10 +305,10 @@ function environmentOf(
 ): Readonly<Record<string, string>> {
   return {
     LOCALHOST_RPC: home.node.url,
-    LOCALHOST_DEPLOYMENT: recordOf(directory, home),
+    LOCALHOST_DEPLOYMENT: deploymentPathOf(directory, home),
     CUSTOM_RPC: away.node.url,
     CUSTOM_CHAIN_ID: `${away.node.chainId}`,
-    CUSTOM_DEPLOYMENT: recordOf(directory, away),
+    CUSTOM_DEPLOYMENT: deploymentPathOf(directory, away),
     ...(sequencerUrl !== undefined && { SEQUENCER_URL: sequencerUrl }),
   };
 }
@@ -330,7 +330,7 @@ export async function chainFile(
 ): Promise<Record<string, unknown>> {
   return {
     name: local.name,
-    deployment: recordOf(directory, local),
+    deployment: deploymentPathOf(directory, local),
     rpcUrls: endpointsOf === undefined ? [local.node.url] : await endpointsOf(process, local),
     ...(local.votes !== undefined && { votes: local.votes }),
     pollMs,

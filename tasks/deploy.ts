@@ -4,10 +4,10 @@ import { buildCompilations } from "../deploy/build/compilation";
 import { deploy, type Deployment } from "../deploy/deployment";
 import { deployerOf, type DeploymentEvent } from "../deploy/deploymentRun";
 import { feesOf, noMoreThan } from "../deploy/transactions/gasPrice";
-import { buildOrigin } from "../deploy/record/origin";
+import { buildOrigin } from "../deploy/deploymentFile/origin";
 import { preflight } from "../deploy/preflight";
-import { fileRecorder, memoryRecorder, type DeploymentRecord } from "../deploy/record/record";
-import { holdingRecord } from "../deploy/record/recordLock";
+import { fileDeploymentStore, memoryDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
+import { withDeploymentLock } from "../deploy/deploymentFile/deploymentLock";
 import { readRoleTable } from "../deploy/roles/roleTable";
 import { cautionsOf } from "../deploy/validateParameters";
 import { networkParameters } from "./networkParameters";
@@ -19,7 +19,7 @@ withSessionParams(
   task("deploy", "Deploys every contract, opens the lanes, hands all roles over; goes on where it stopped"),
 )
   .addFlag("noCompile", "Take the contracts as they were compiled last")
-  .setAction(async (args: BuildArgs, hre): Promise<DeploymentRecord> => {
+  .setAction(async (args: BuildArgs, hre): Promise<DeploymentFile> => {
     const session = await openBuildSession(hre, args);
     const { artifacts, provider, say } = session;
     const account = await session.signer();
@@ -27,7 +27,7 @@ withSessionParams(
     const signer = deployerOf({ signer: account, parameters });
     // The in-process chain ends with this command: a file would outlive it.
     const forgotten = session.network === "hardhat" && args.deployment === undefined;
-    const recorder = forgotten ? memoryRecorder() : fileRecorder(session.recordFile);
+    const deploymentStore = forgotten ? memoryDeploymentStore() : fileDeploymentStore(session.deploymentPath);
     for (const caution of cautionsOf(parameters)) say(`  caution: ${caution}`);
     // Also on a local chain: there Hardhat would raise the price with each transaction, far above the announced one.
     const fees = session.fees ?? (() => feesOf(provider, session.chainId));
@@ -59,12 +59,12 @@ withSessionParams(
     };
     const origin = buildOrigin(buildCompilations(hre.config.paths.artifacts));
     const run = (): Promise<Deployment> =>
-      deploy({ signer, parameters, recorder, artifacts, observe, origin, fees: noMoreThan(gasPrice, fees) });
-    const { record } = await withExplainedErrors(session, () => (forgotten ? run() : holdingRecord(session.recordFile, run)));
-    const width = Math.max(...Object.keys(record.contracts).map((name) => name.length));
-    for (const [name, { address }] of Object.entries(record.contracts)) say(`${name.padEnd(width)} ${address}`);
+      deploy({ signer, parameters, deploymentStore, artifacts, observe, origin, fees: noMoreThan(gasPrice, fees) });
+    const { deploymentFile } = await withExplainedErrors(session, () => (forgotten ? run() : withDeploymentLock(session.deploymentPath, run)));
+    const width = Math.max(...Object.keys(deploymentFile.contracts).map((name) => name.length));
+    for (const [name, { address }] of Object.entries(deploymentFile.contracts)) say(`${name.padEnd(width)} ${address}`);
     const left = await withExplainedErrors(session, () =>
-      readRoleTable({ provider: signer.provider ?? provider, parameters, record, artifacts }),
+      readRoleTable({ provider: signer.provider ?? provider, parameters, deploymentFile, artifacts }),
     );
     const different = left.rows.filter(({ verdict }) => verdict !== "same");
     if (different.length > 0) {
@@ -72,8 +72,8 @@ withSessionParams(
       throw new TaskError(`the roles are not those of deploy/roles/roles.ts and the parameters:\n${list.join("\n")}`);
     }
     if (!left.complete) say("this endpoint serves no logs: let `roles` and `verify:state` ask one that does");
-    say(`${used} gas used, ${formatEther(paid)} coins paid; the deployer ${record.deployer} holds no role`);
-    say(forgotten ? "not recorded: this chain ends now" : `recorded in ${session.recordFile}`);
+    say(`${used} gas used, ${formatEther(paid)} coins paid; the deployer ${deploymentFile.deployer} holds no role`);
+    say(forgotten ? "not recorded: this chain ends now" : `recorded in ${session.deploymentPath}`);
     await session.said();
-    return record;
+    return deploymentFile;
   });

@@ -1,6 +1,6 @@
 import { ZeroAddress, type Provider } from "ethers";
 import { NAME_LOOKUP } from "../protocol/abi/nameLookup";
-import { fileRecorder } from "../deploy/record/record";
+import { fileDeploymentStore } from "../deploy/deploymentFile/deploymentFile";
 import { ensName, meansAddress, nodeOf } from "../protocol/people/names";
 import { parseAccount } from "./parseValues";
 import { TaskError } from "./taskError";
@@ -21,7 +21,7 @@ export class NamedAccounts {
 
   constructor(
     private readonly provider: Provider,
-    private readonly recordFile: string,
+    private readonly deploymentPath: string,
     private readonly say: (line: string) => void,
   ) {}
 
@@ -51,7 +51,7 @@ export class NamedAccounts {
 
   /** Undefined on a chain without names. */
   private async holderOf(name: string): Promise<string | undefined> {
-    const names = (await fileRecorder(this.recordFile).load())?.contracts.Names?.address;
+    const names = (await fileDeploymentStore(this.deploymentPath).load())?.contracts.Names?.address;
     return (
       names &&
       NAME_LOOKUP.decodeReturned(

@@ -1,38 +1,38 @@
-import { connectContracts, type DeployedContracts, type TokenContracts } from "../deploy/record/deployedContracts";
+import { connectContracts, type DeployedContracts, type TokenContracts } from "../deploy/deploymentFile/deployedContracts";
 import { connect, type ContractTypes } from "../deploy/contracts";
-import { fileRecorder, type DeploymentRecord } from "../deploy/record/record";
+import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
 import { TaskError } from "./taskError";
 import { type Session, withExplainedErrors } from "./session";
 import { parseAccount } from "./parseValues";
 
-export async function loadRecord(session: Session): Promise<DeploymentRecord> {
-  const record = await fileRecorder(session.recordFile).load();
-  if (record === undefined) {
+export async function loadDeploymentFile(session: Session): Promise<DeploymentFile> {
+  const deploymentFile = await fileDeploymentStore(session.deploymentPath).load();
+  if (deploymentFile === undefined) {
     throw new TaskError(
-      `nothing is recorded in ${session.recordFile}: run \`npx hardhat deploy --network ${session.network}\` first`,
+      `nothing is recorded in ${session.deploymentPath}: run \`npx hardhat deploy --network ${session.network}\` first`,
     );
   }
-  if (BigInt(record.chainId) !== session.chainId) {
-    throw new TaskError(`${session.recordFile} is of chain ${record.chainId}, this is chain ${session.chainId}`);
+  if (BigInt(deploymentFile.chainId) !== session.chainId) {
+    throw new TaskError(`${session.deploymentPath} is of chain ${deploymentFile.chainId}, this is chain ${session.chainId}`);
   }
-  return record;
+  return deploymentFile;
 }
 
 /** The record of contracts that this chain has. */
-export async function loadDeployed(session: Session): Promise<DeploymentRecord> {
-  const record = await loadRecord(session);
-  const gateway = record.contracts.Gateway?.address;
-  if (gateway === undefined || (await session.provider.getCode(gateway)) !== "0x") return record;
+export async function loadDeployed(session: Session): Promise<DeploymentFile> {
+  const deploymentFile = await loadDeploymentFile(session);
+  const gateway = deploymentFile.contracts.Gateway?.address;
+  if (gateway === undefined || (await session.provider.getCode(gateway)) !== "0x") return deploymentFile;
   throw new TaskError(
-    `${session.recordFile} names contracts that this chain does not have: check the endpoint, or remove the file, where it is ` +
+    `${session.deploymentPath} names contracts that this chain does not have: check the endpoint, or remove the file, where it is ` +
       "of a chain that has ended, and deploy again",
   );
 }
 
 /** The deployment's contracts, read-only. */
 export async function openDeployment(session: Session): Promise<DeployedContracts> {
-  const record = await loadDeployed(session);
-  return withExplainedErrors(session, () => connectContracts(record, session.provider, session.artifacts));
+  const deploymentFile = await loadDeployed(session);
+  return withExplainedErrors(session, () => connectContracts(deploymentFile, session.provider, session.artifacts));
 }
 
 /** COS and what gives it out, on the home chain. */

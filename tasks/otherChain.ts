@@ -1,8 +1,8 @@
 import { JsonRpcProvider, Network } from "ethers";
 import { isLocalChain } from "../deploy/parameters";
-import { fileRecorder, type DeploymentRecord } from "../deploy/record/record";
+import { fileDeploymentStore, type DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
 import { TaskError } from "./taskError";
-import { recordFileOf, type Session } from "./session";
+import { deploymentPathOf, type Session } from "./session";
 
 /** Chain id of a node on this machine that was given no other. */
 const LOCALHOST_CHAIN_ID = 31_337;
@@ -22,10 +22,10 @@ export function networkOf({ hre, live }: Session, chainId: bigint): string | und
 }
 
 /** The record of another chain's deployment, where this checkout has it. */
-export async function recordOfOther(session: Session, chainId: bigint): Promise<DeploymentRecord | undefined> {
+export async function loadOtherDeployment(session: Session, chainId: bigint): Promise<DeploymentFile | undefined> {
   const network = networkOf(session, chainId);
-  const record = network === undefined ? undefined : await fileRecorder(recordFileOf(network)).load();
-  return record?.chainId === Number(chainId) ? record : undefined;
+  const deploymentFile = network === undefined ? undefined : await fileDeploymentStore(deploymentPathOf(network)).load();
+  return deploymentFile?.chainId === Number(chainId) ? deploymentFile : undefined;
 }
 
 /**

@@ -20,9 +20,9 @@ withLogParam(
   .addFlag("noCompile", "Take the contracts as they were compiled last")
   .setAction(async (args: LogArgs, hre): Promise<RoleTable> => {
     const session = await openSession(hre, args);
-    const [record, parameters] = [await loadDeployed(session), await networkParameters(session)];
+    const [deploymentFile, parameters] = [await loadDeployed(session), await networkParameters(session)];
     const { provider, artifacts, say } = session;
-    const table = await withExplainedErrors(session, () => readRoleTable({ provider, artifacts, parameters, record }));
+    const table = await withExplainedErrors(session, () => readRoleTable({ provider, artifacts, parameters, deploymentFile }));
     const { rows, complete } = table;
 
     const width = (key: keyof typeof HEAD): number => Math.max(...[HEAD, ...rows].map((row) => row[key].length));

@@ -6,7 +6,7 @@ import type { ArtifactSource } from "../deploy/contracts";
 import { EnvironmentReader, type Environment } from "../deploy/parameters/environment";
 import { feesOf, type Fees } from "../deploy/transactions/gasPrice";
 import { isLocalChain } from "../deploy/parameters";
-import { recordPath } from "../deploy/record/record";
+import { deploymentFilePath } from "../deploy/deploymentFile/deploymentFile";
 import { printable } from "../sdk/printable";
 import { accountsOf, namesAccount, type TaskSigner } from "./signers/accounts";
 import { taskArtifacts } from "./artifacts";
@@ -34,7 +34,7 @@ export interface Session {
   readonly live: boolean;
   readonly provider: Provider;
   readonly artifacts: ArtifactSource;
-  readonly recordFile: string;
+  readonly deploymentPath: string;
   /** The account that sends; refuses where the network has none. */
   signer(): Promise<TaskSigner>;
   /** The same; undefined where no key of it is at hand: what is only printed needs none. */
@@ -67,8 +67,8 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
   // Chosen once: a keystore's password is asked for once.
   let accounts: Promise<readonly TaskSigner[]> | undefined;
   const signers = (): Promise<readonly TaskSigner[]> => (accounts ??= accountsOf(hre, live, chainId, process.env));
-  const recordFile = args.deployment ?? recordFileOf(hre.network.name);
-  const named = new NamedAccounts(hre.ethers.provider, recordFile, say);
+  const deploymentPath = args.deployment ?? deploymentPathOf(hre.network.name);
+  const named = new NamedAccounts(hre.ethers.provider, deploymentPath, say);
   const from = args.from === undefined || /^\d+$/.test(args.from) ? undefined : await named.resolve("from", args.from);
   const signer = async (): Promise<TaskSigner> => chooseSigner(hre, await signers(), from ?? args.from);
   let expected = args.nonce;
@@ -79,7 +79,7 @@ export async function openSession(hre: HardhatRuntimeEnvironment, args: BuildArg
     live,
     provider: hre.ethers.provider,
     artifacts: taskArtifacts(hre, args.noCompile === true),
-    recordFile,
+    deploymentPath,
     account: (key, value) => named.resolve(key, value),
     accountOrSender: async (key, value) => (value === undefined ? (await signer()).address : named.resolve(key, value)),
     signer,
@@ -149,14 +149,14 @@ function chosenGasPrice(environment: Environment): bigint | undefined {
 }
 
 /** File of a network's record: a chain of this machine that another program has started has it elsewhere. */
-export function recordFileOf(network: string): string {
+export function deploymentPathOf(network: string): string {
   const elsewhere: Readonly<Record<string, string | undefined>> = {
     localhost: process.env.LOCALHOST_DEPLOYMENT,
     bscTestnet: process.env.BSC_TESTNET_DEPLOYMENT,
     custom: process.env.CUSTOM_DEPLOYMENT,
   };
   const file = elsewhere[network] ?? "";
-  return file === "" ? recordPath(network) : file;
+  return file === "" ? deploymentFilePath(network) : file;
 }
 
 function chooseSigner(

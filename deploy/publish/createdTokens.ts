@@ -4,7 +4,7 @@ import type { ContractTypes } from "../contracts";
 import { DeploymentError } from "../deploymentError";
 import { eventsSince } from "../eventLogs";
 import type { SourceSubject } from "./publishSources";
-import type { DeploymentRecord } from "../record/record";
+import type { DeploymentFile } from "../deploymentFile/deploymentFile";
 
 type Factory = ContractTypes["QSCFactory"];
 
@@ -19,10 +19,10 @@ export interface TokenCreation {
 /** Every token that the factory created; undefined where the endpoint does not serve the logs. */
 export async function tokenCreations(
   factory: Factory,
-  record: DeploymentRecord,
+  deploymentFile: DeploymentFile,
   provider: Provider,
 ): Promise<readonly TokenCreation[] | undefined> {
-  const events = await eventsSince(provider, record.contracts.QSCFactory?.block ?? 0, (from, to) =>
+  const events = await eventsSince(provider, deploymentFile.contracts.QSCFactory?.block ?? 0, (from, to) =>
     factory.queryFilter(factory.filters.QSCCreated(), from, to),
   );
   return events?.map(({ args, transactionHash }) => {

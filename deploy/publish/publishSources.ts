@@ -4,8 +4,8 @@ import { isCodeOf, type Compilation, type CompilationSource } from "../build/com
 import { interfaceOf, type ContractName, type QualifiedName } from "../contracts";
 import { DeploymentError } from "../deploymentError";
 import type { Explorer, Submission, Verdict } from "./explorer";
-import { lockboxName } from "../record/lockboxes";
-import type { ContractRecord, DeploymentRecord } from "../record/record";
+import { lockboxName } from "../deploymentFile/lockboxes";
+import type { ContractDeployment, DeploymentFile } from "../deploymentFile/deploymentFile";
 
 /** A contract whose source is to be published. */
 export interface SourceSubject {
@@ -22,12 +22,12 @@ export interface SourceSubject {
 }
 
 /** The contracts that a deployment created, and the lockboxes. */
-export function subjectsOf({ contracts, lockboxes = [] }: DeploymentRecord): readonly SourceSubject[] {
-  const subject = (name: string, contract: ContractName, { address, args, commit }: ContractRecord): SourceSubject => {
+export function subjectsOf({ contracts, lockboxes = [] }: DeploymentFile): readonly SourceSubject[] {
+  const subject = (name: string, contract: ContractName, { address, args, commit }: ContractDeployment): SourceSubject => {
     return { name, contract, address, args, ...(commit === undefined ? {} : { commit }) };
   };
   return [
-    ...(Object.entries(contracts) as [ContractName, ContractRecord][]).map(([name, each]) => subject(name, name, each)),
+    ...(Object.entries(contracts) as [ContractName, ContractDeployment][]).map(([name, each]) => subject(name, name, each)),
     ...lockboxes.map((lockbox) => subject(lockboxName(lockbox), "Lockbox", lockbox)),
   ];
 }

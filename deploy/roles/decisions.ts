@@ -7,12 +7,12 @@ import { eventsSince } from "../eventLogs";
 import type { Finding } from "../finding";
 import { NO_FEES, formatLaneFees, formatLaneLimits } from "../parameters/lanes";
 import {
-  recordableArgs,
-  type ContractRecord,
+  serializeArgs,
+  type ContractDeployment,
   type DecidedEvent,
   type DecisionRecord,
-  type DeploymentRecord,
-} from "../record/record";
+  type DeploymentFile,
+} from "../deploymentFile/deploymentFile";
 import { roleName } from "./roles";
 
 /** Subjects of `verify:state`, each with the value that is expected. */
@@ -127,16 +127,16 @@ interface ContractLog {
 /** Reads decisions from the logs of a deployment's contracts. */
 export class DecisionReader {
   private constructor(
-    private readonly record: DeploymentRecord,
+    private readonly deploymentFile: DeploymentFile,
     private readonly contracts: Contracts,
   ) {}
 
-  static async over(record: DeploymentRecord, artifacts: ArtifactSource): Promise<DecisionReader> {
-    const contracts = Object.entries(record.contracts) as [ContractName, ContractRecord][];
+  static async over(deploymentFile: DeploymentFile, artifacts: ArtifactSource): Promise<DecisionReader> {
+    const contracts = Object.entries(deploymentFile.contracts) as [ContractName, ContractDeployment][];
     const entries = contracts.map(
       async ([name, { address }]) => [address, { name, abi: interfaceOf((await artifacts(name)).abi) }] as const,
     );
-    return new DecisionReader(record, new Map(await Promise.all(entries)));
+    return new DecisionReader(deploymentFile, new Map(await Promise.all(entries)));
   }
 
   /** The decision in a transaction's receipt; undefined where it decided nothing. */
@@ -147,13 +147,13 @@ export class DecisionReader {
 
   /** Decided values that `verify:state` expects, by subject. */
   expected(): ReadonlyMap<string, string> {
-    const events = (this.record.decisions ?? []).flatMap((decision) => decision.events);
+    const events = (this.deploymentFile.decisions ?? []).flatMap((decision) => decision.events);
     return new Map(events.flatMap((event) => this.expectedOf(event)));
   }
 
   /** Functions that decisions gave to a role: `Gateway.addLane`, and the role. */
   functionRoles(): readonly (readonly [string, bigint])[] {
-    return managerEvents(this.record, "TargetFunctionRoleUpdated").map(
+    return managerEvents(this.deploymentFile, "TargetFunctionRoleUpdated").map(
       (args) => [abilityOf(args, this.contracts), BigInt(String(args.roleId))] as const,
     );
   }
@@ -179,7 +179,7 @@ export class DecisionReader {
         Object.keys(DECIDES[name] ?? {}).map((event) => abi.getEvent(event)?.topicHash ?? ""),
       ),
     ];
-    const logs = await eventsSince(provider, this.record.contracts.AccessManager?.block ?? 0, (fromBlock, toBlock) =>
+    const logs = await eventsSince(provider, this.deploymentFile.contracts.AccessManager?.block ?? 0, (fromBlock, toBlock) =>
       provider.getLogs({ address, topics, fromBlock, toBlock }),
     );
     return logs?.flatMap((log) => {
@@ -203,26 +203,26 @@ export class DecisionReader {
 }
 
 /** Returns the record with a decision in its place by block, and with the lanes that it opened. */
-export function withDecision(record: DeploymentRecord, decision: DecisionRecord): DeploymentRecord {
-  const others = (record.decisions ?? []).filter(({ transaction }) => transaction !== decision.transaction);
+export function withDecision(deploymentFile: DeploymentFile, decision: DecisionRecord): DeploymentFile {
+  const others = (deploymentFile.decisions ?? []).filter(({ transaction }) => transaction !== decision.transaction);
   const decisions = [...others, decision].sort((one, other) => one.block - other.block);
   const opened = decision.events
     .filter((event) => isDecided(event, "Gateway", "LaneAdded"))
     .map(({ args }) => ({ chainId: String(args.chainId), gateway: String(args.gateway) }))
-    .filter(({ chainId }) => !record.lanes.some((lane) => lane.chainId === chainId));
-  return { ...record, lanes: [...record.lanes, ...opened], decisions };
+    .filter(({ chainId }) => !deploymentFile.lanes.some((lane) => lane.chainId === chainId));
+  return { ...deploymentFile, lanes: [...deploymentFile.lanes, ...opened], decisions };
 }
 
 function namedArgs(args: Result): Args {
-  const [named] = recordableArgs([args.toObject()]);
+  const [named] = serializeArgs([args.toObject()]);
   return named as Args;
 }
 
 /** Accounts that decisions gave a role, with the delay, or took it from (delay undefined), in their order. */
 export function decidedMembers(
-  record: DeploymentRecord,
+  deploymentFile: DeploymentFile,
 ): readonly { readonly role: bigint; readonly account: string; readonly delay: bigint | undefined }[] {
-  return managerEvents(record, "RoleGranted", "RoleRevoked").map(({ roleId, account, delay }) => ({
+  return managerEvents(deploymentFile, "RoleGranted", "RoleRevoked").map(({ roleId, account, delay }) => ({
     role: BigInt(String(roleId)),
     account: String(account),
     delay: delay === undefined ? undefined : BigInt(String(delay)),
@@ -231,16 +231,16 @@ export function decidedMembers(
 
 /** Roles whose guardian or admin was decided about, with the role that is it since. */
 export function decidedRulers(
-  record: DeploymentRecord,
+  deploymentFile: DeploymentFile,
   kind: "guardian" | "admin",
 ): readonly (readonly [bigint, bigint])[] {
-  const events = managerEvents(record, kind === "guardian" ? "RoleGuardianChanged" : "RoleAdminChanged");
+  const events = managerEvents(deploymentFile, kind === "guardian" ? "RoleGuardianChanged" : "RoleAdminChanged");
   return events.map((args) => [BigInt(String(args.roleId)), BigInt(String(args[kind]))] as const);
 }
 
 /** The arguments of AccessManager's events of some names, among the decisions. */
 function managerEvents<Event extends EventName<AccessManagerAbi>>(
-  { decisions = [] }: DeploymentRecord,
+  { decisions = [] }: DeploymentFile,
   ...names: readonly Event[]
 ) {
   return decisions
@@ -262,7 +262,7 @@ function isDecided<Name extends ContractName, Event extends EventName<DeployedAb
 
 /** The recorded transaction that executed a scheduled call; a call is numbered anew each time. */
 export function enteredExecution(
-  { decisions = [] }: DeploymentRecord,
+  { decisions = [] }: DeploymentFile,
   operation: string,
   nonce: bigint,
 ): string | undefined {

@@ -1,21 +1,21 @@
 import type { Provider } from "ethers";
 import type { ContractTypes } from "../contracts";
 import { eventsSince } from "../eventLogs";
-import type { DeploymentRecord } from "../record/record";
+import type { DeploymentFile } from "../deploymentFile/deploymentFile";
 import { ADMIN_ROLE } from "./roles";
 
 /** Every (role, account) that was ever granted; undefined where the endpoint does not serve the logs. */
 export async function grantsOf(
   accessManager: ContractTypes["AccessManager"],
-  record: DeploymentRecord,
+  deploymentFile: DeploymentFile,
   provider: Provider,
 ): Promise<readonly (readonly [bigint, string])[] | undefined> {
-  const events = await eventsSince(provider, record.contracts.AccessManager?.block ?? 0, (from, to) =>
+  const events = await eventsSince(provider, deploymentFile.contracts.AccessManager?.block ?? 0, (from, to) =>
     accessManager.queryFilter(accessManager.filters.RoleGranted(), from, to),
   );
   if (events === undefined) return undefined;
   const granted = new Map<string, readonly [bigint, string]>();
   for (const { args } of events) granted.set(`${args.roleId}:${args.account}`, [args.roleId, args.account]);
   // The first admin was granted when the manager was created: without that log others may be missing, too.
-  return granted.has(`${ADMIN_ROLE}:${record.deployer}`) ? [...granted.values()] : undefined;
+  return granted.has(`${ADMIN_ROLE}:${deploymentFile.deployer}`) ? [...granted.values()] : undefined;
 }

@@ -1,6 +1,6 @@
 import { DeploymentError } from "../deploymentError";
 import { finding, type Finding } from "../finding";
-import type { DeployedContracts } from "../record/deployedContracts";
+import type { DeployedContracts } from "../deploymentFile/deployedContracts";
 import { ARBITER_ROLE, MANAGER_FUNCTIONS, PARAMETERS_ROLE, roleName } from "./roles";
 
 /** The roles that the multisig can hand over to the governor. */

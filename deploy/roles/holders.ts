@@ -1,12 +1,12 @@
 import type { DeploymentParameters } from "../parameters";
-import type { DeploymentRecord } from "../record/record";
+import type { DeploymentFile } from "../deploymentFile/deploymentFile";
 import { HOLDER_CONTRACTS, type DelayName, type Holder, type RoleDefinition } from "./roles";
 
 /** Accounts that hold `role` under `parameters`, with their delays in seconds. */
 export function expectedHolders(
   role: RoleDefinition,
   parameters: DeploymentParameters,
-  contracts: DeploymentRecord["contracts"],
+  contracts: DeploymentFile["contracts"],
 ): readonly { readonly account: string; readonly delay: bigint }[] {
   const account = (holder: Holder): string | undefined => {
     if (holder === "multisig" || holder === "guardian") return parameters[holder];

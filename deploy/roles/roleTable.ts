@@ -1,11 +1,11 @@
 import { Interface, type FunctionFragment, type Provider } from "ethers";
 import { buildArtifacts, interfaceOf, type ArtifactSource, type ContractName } from "../contracts";
-import { connectContracts, type DeployedContracts } from "../record/deployedContracts";
+import { connectContracts, type DeployedContracts } from "../deploymentFile/deployedContracts";
 import { DecisionReader, decidedMembers, decidedRulers } from "./decisions";
 import { expectedHolders } from "./holders";
 import { grantsOf } from "./grants";
 import type { DeploymentParameters } from "../parameters";
-import type { DeploymentRecord } from "../record/record";
+import type { DeploymentFile } from "../deploymentFile/deploymentFile";
 import { ADMIN_ROLE, PUBLIC_ROLE, ROLES, roleName } from "./roles";
 
 /** A row of the role table: one role, function and holder, with the holder's delay. */
@@ -30,7 +30,7 @@ export interface RoleTable {
 export interface RoleTableOptions {
   readonly provider: Provider;
   readonly parameters: DeploymentParameters;
-  readonly record: DeploymentRecord;
+  readonly deploymentFile: DeploymentFile;
   readonly artifacts?: ArtifactSource;
 }
 
@@ -45,12 +45,12 @@ interface RoleView {
 
 /** Reads roles from the access manager, and compares them with the table that the deployment applies. */
 export async function readRoleTable(options: RoleTableOptions): Promise<RoleTable> {
-  const { provider, parameters, record } = options;
+  const { provider, parameters, deploymentFile } = options;
   const artifacts = options.artifacts ?? buildArtifacts();
-  const contracts = await connectContracts(record, provider, artifacts);
-  const granted = await grantsOf(contracts.accessManager, record, provider);
-  const expected = expectedView(parameters, record);
-  decide(expected, record, await DecisionReader.over(record, artifacts));
+  const contracts = await connectContracts(deploymentFile, provider, artifacts);
+  const granted = await grantsOf(contracts.accessManager, deploymentFile, provider);
+  const expected = expectedView(parameters, deploymentFile);
+  decide(expected, deploymentFile, await DecisionReader.over(deploymentFile, artifacts));
   const ids = [...new Set([...ROLES.map(({ id }) => id), ...(granted ?? []).map(([role]) => role)])];
   const abilities = await foundAbilities(contracts, ids, artifacts);
   const candidates = new Map<bigint, Set<string>>();
@@ -59,42 +59,42 @@ export async function readRoleTable(options: RoleTableOptions): Promise<RoleTabl
   };
   for (const [role, account] of granted ?? []) suspect(role, account);
   for (const [role, holders] of expected.holders) for (const account of holders.keys()) suspect(role, account);
-  for (const role of ids) suspect(role, record.deployer);
+  for (const role of ids) suspect(role, deploymentFile.deployer);
   const found: RoleView = { abilities, holders: await foundHolders(contracts, candidates) };
   if (abilities.has(PUBLIC_ROLE)) found.holders.set(PUBLIC_ROLE, new Map([["anyone", seconds(0n)]]));
 
-  const names = accountNames(parameters, record);
+  const names = accountNames(parameters, deploymentFile);
   const roles = [...new Set([...ids, ...abilities.keys()])].sort((one, other) => (one < other ? -1 : 1));
   return { rows: roles.flatMap((role) => rowsOf(role, expected, found, names)), complete: granted !== undefined };
 }
 
 /** Functions and holders that `roles.ts` gives to roles, for the contracts that this chain has. */
-function expectedView(parameters: DeploymentParameters, record: DeploymentRecord): RoleView {
+function expectedView(parameters: DeploymentParameters, deploymentFile: DeploymentFile): RoleView {
   const view: RoleView = { abilities: new Map(), holders: new Map() };
   add(view.abilities, ADMIN_ROLE, ADMINISTRATION);
   for (const role of ROLES) {
     for (const [name, functions] of Object.entries(role.functions) as [ContractName, readonly string[]][]) {
-      if (record.contracts[name] === undefined) continue;
+      if (deploymentFile.contracts[name] === undefined) continue;
       for (const wanted of functions) add(view.abilities, role.id, `${name}.${wanted}`);
     }
     if (role.cancelledBy !== undefined) add(view.abilities, role.cancelledBy, cancelling(role.id));
-    const holders = expectedHolders(role, parameters, record.contracts);
+    const holders = expectedHolders(role, parameters, deploymentFile.contracts);
     view.holders.set(role.id, new Map(holders.map(({ account, delay }) => [account, seconds(delay)])));
   }
   return view;
 }
 
 /** Changes what `roles.ts` gives by what the record's decisions made of it. */
-function decide({ abilities, holders }: RoleView, record: DeploymentRecord, decisions: DecisionReader): void {
+function decide({ abilities, holders }: RoleView, deploymentFile: DeploymentFile, decisions: DecisionReader): void {
   const move = (ability: string, role: bigint): void => {
     for (const own of abilities.values()) own.delete(ability);
     // What no role was given to is the admin's.
     if (role !== ADMIN_ROLE) add(abilities, role, ability);
   };
   for (const [ability, role] of decisions.functionRoles()) move(ability, role);
-  for (const [role, guardian] of decidedRulers(record, "guardian")) move(cancelling(role), guardian);
-  for (const [role, admin] of decidedRulers(record, "admin")) move(membersOf(role), admin);
-  for (const { role, account, delay } of decidedMembers(record)) {
+  for (const [role, guardian] of decidedRulers(deploymentFile, "guardian")) move(cancelling(role), guardian);
+  for (const [role, admin] of decidedRulers(deploymentFile, "admin")) move(membersOf(role), admin);
+  for (const { role, account, delay } of decidedMembers(deploymentFile)) {
     const members = holders.get(role) ?? new Map<string, string>();
     if (delay === undefined) members.delete(account);
     else members.set(account, seconds(delay));
@@ -103,7 +103,7 @@ function decide({ abilities, holders }: RoleView, record: DeploymentRecord, deci
 }
 
 async function foundAbilities(
-  { accessManager, record }: DeployedContracts,
+  { accessManager, deploymentFile }: DeployedContracts,
   roles: readonly bigint[],
   artifacts: ArtifactSource,
 ): Promise<Map<bigint, Set<string>>> {
@@ -115,7 +115,7 @@ async function foundAbilities(
       functions.map((wanted) => `${name}.${wanted}`),
     ),
   );
-  for (const [name, contract] of Object.entries(record.contracts) as [ContractName, { readonly address: string }][]) {
+  for (const [name, contract] of Object.entries(deploymentFile.contracts) as [ContractName, { readonly address: string }][]) {
     if (name === "AccessManager") continue;
     const functions = changing(interfaceOf((await artifacts(name)).abi));
     const holders = await Promise.all(
@@ -196,10 +196,10 @@ function changing(contract: Interface): readonly FunctionFragment[] {
   return found;
 }
 
-function accountNames(parameters: DeploymentParameters, record: DeploymentRecord): ReadonlyMap<string, string> {
-  const contracts = Object.entries(record.contracts).map(([name, { address }]) => [address, name] as const);
+function accountNames(parameters: DeploymentParameters, deploymentFile: DeploymentFile): ReadonlyMap<string, string> {
+  const contracts = Object.entries(deploymentFile.contracts).map(([name, { address }]) => [address, name] as const);
   const { multisig, guardian } = parameters;
-  return new Map([...contracts, [record.deployer, "deployer"], [guardian, "guardian"], [multisig, "multisig"]]);
+  return new Map([...contracts, [deploymentFile.deployer, "deployer"], [guardian, "guardian"], [multisig, "multisig"]]);
 }
 
 function add(abilities: Map<bigint, Set<string>>, role: bigint, ability: string): void {

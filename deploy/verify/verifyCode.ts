@@ -4,13 +4,13 @@ import { interfaceOf, type ArtifactSource, type ContractName } from "../contract
 import { create2Address, saltOf, joinHex } from "../transactions/create2";
 import { creationsOf } from "../creations";
 import { finding, type Finding } from "../finding";
-import { LOCKBOX_SALT, lockboxName } from "../record/lockboxes";
+import { LOCKBOX_SALT, lockboxName } from "../deploymentFile/lockboxes";
 import type { DeploymentParameters } from "../parameters";
-import { recordableArgs, type ContractRecord, type DeploymentRecord } from "../record/record";
+import { serializeArgs, type ContractDeployment, type DeploymentFile } from "../deploymentFile/deploymentFile";
 
 export interface VerifyCodeOptions {
   readonly provider: Provider;
-  readonly record: DeploymentRecord;
+  readonly deploymentFile: DeploymentFile;
   readonly parameters: DeploymentParameters;
   readonly artifacts: ArtifactSource;
   readonly compilations: CompilationSource;
@@ -41,15 +41,15 @@ interface Created {
   /** Name in reports. */
   readonly subject: string;
   readonly name: ContractName;
-  readonly contract: ContractRecord;
+  readonly contract: ContractDeployment;
   readonly salt: string;
 }
 
-function createdOf({ record, parameters }: VerifyCodeOptions): readonly Created[] {
-  const contracts = (Object.entries(record.contracts) as [ContractName, ContractRecord][]).map(([name, contract]) => {
-    return { subject: name, name, contract, salt: saltOf(parameters.salt, record.deployer, name) };
+function createdOf({ deploymentFile, parameters }: VerifyCodeOptions): readonly Created[] {
+  const contracts = (Object.entries(deploymentFile.contracts) as [ContractName, ContractDeployment][]).map(([name, contract]) => {
+    return { subject: name, name, contract, salt: saltOf(parameters.salt, deploymentFile.deployer, name) };
   });
-  const lockboxes = (record.lockboxes ?? []).map((lockbox) => {
+  const lockboxes = (deploymentFile.lockboxes ?? []).map((lockbox) => {
     return { subject: lockboxName(lockbox), name: "Lockbox", contract: lockbox, salt: LOCKBOX_SALT } as const;
   });
   return [...contracts, ...lockboxes];
@@ -84,9 +84,9 @@ async function compareAddress(
 
 const SAME_ARGUMENTS = "those of the parameters";
 
-async function compareArguments({ record, parameters, artifacts }: VerifyCodeOptions): Promise<readonly Finding[]> {
-  const { contracts } = record;
-  const creations = creationsOf(parameters, record.deployer, artifacts);
+async function compareArguments({ deploymentFile, parameters, artifacts }: VerifyCodeOptions): Promise<readonly Finding[]> {
+  const { contracts } = deploymentFile;
+  const creations = creationsOf(parameters, deploymentFile.deployer, artifacts);
   const addresses = Object.fromEntries(creations.map(({ name }) => [name, contracts[name]?.address ?? ZeroAddress]));
   const findings = creations.map(async ({ name, args }): Promise<Finding> => {
     const subject = `${name} arguments`;
@@ -97,10 +97,10 @@ async function compareArguments({ record, parameters, artifacts }: VerifyCodeOpt
     if (contract.encodeDeploy(wanted) === contract.encodeDeploy(recorded)) {
       return finding(subject, SAME_ARGUMENTS, SAME_ARGUMENTS);
     }
-    if (isDecided(record, name, recordableArgs(wanted), recorded)) {
+    if (isDecided(deploymentFile, name, serializeArgs(wanted), recorded)) {
       return finding(subject, SAME_ARGUMENTS, SAME_ARGUMENTS);
     }
-    return finding(subject, JSON.stringify(recordableArgs(wanted)), JSON.stringify(recorded));
+    return finding(subject, JSON.stringify(serializeArgs(wanted)), JSON.stringify(recorded));
   });
   const others = Object.entries(contracts).filter(([name]) => !(name in addresses));
   return [...(await Promise.all(findings)), ...others.map(([name, { address }]) => finding(name, "none", address))];
@@ -108,7 +108,7 @@ async function compareArguments({ record, parameters, artifacts }: VerifyCodeOpt
 
 /** True if arguments differ only by values that were decided since: the network's file may have those by now. */
 function isDecided(
-  { decisions = [] }: DeploymentRecord,
+  { decisions = [] }: DeploymentFile,
   name: ContractName,
   wanted: readonly unknown[],
   recorded: readonly unknown[],

@@ -9,7 +9,7 @@ const LATER_EPOCH = 2n ** 64n;
 
 /** Compares COS, its vaults, vesting, airdrop and release schedule with the parameters. */
 export async function verifyToken(
-  { token, accessManager, parameters, record }: Deployment,
+  { token, accessManager, parameters, deploymentFile }: Deployment,
   decided: ReadonlyMap<string, string>,
 ): Promise<readonly Finding[]> {
   if (token === undefined || parameters.token === undefined) return [];
@@ -48,21 +48,21 @@ export async function verifyToken(
     finding("ReleaseSchedule VAULT", await token.ecosystemVault.getAddress(), await releaseSchedule.VAULT()),
     finding("ReleaseSchedule BUDGET", budget, await releaseSchedule.BUDGET()),
     finding("ReleaseSchedule START", start, await releaseSchedule.START()),
-    finding("ReleaseSchedule recipient", record.contracts.Delegation?.address, await releaseSchedule.recipient()),
+    finding("ReleaseSchedule recipient", deploymentFile.contracts.Delegation?.address, await releaseSchedule.recipient()),
     finding(RELEASE_APPROVAL, budget, open),
   );
   return findings;
 }
 
 export async function verifyPledges(deployment: Deployment): Promise<readonly Finding[]> {
-  const { cosStaking, parameters, record } = deployment;
+  const { cosStaking, parameters, deploymentFile } = deployment;
   if (cosStaking === undefined || parameters.pledges === undefined) return [];
   const { minimum, cooldownSeconds, termSeconds, maxYearlyBps } = parameters.pledges;
   const count = Number(await cosStaking.termCount());
   const terms = await Promise.all(Array.from({ length: count }, (_, index) => cosStaking.termOf(index)));
   return [
-    finding("COSStaking COS", record.contracts.COSToken?.address, await cosStaking.COS()),
-    finding("COSStaking ECOSYSTEM", record.contracts.EcosystemVault?.address, await cosStaking.ECOSYSTEM()),
+    finding("COSStaking COS", deploymentFile.contracts.COSToken?.address, await cosStaking.COS()),
+    finding("COSStaking ECOSYSTEM", deploymentFile.contracts.EcosystemVault?.address, await cosStaking.ECOSYSTEM()),
     finding("COSStaking MINIMUM", minimum, await cosStaking.MINIMUM()),
     finding("COSStaking COOLDOWN_SECONDS", cooldownSeconds, await cosStaking.COOLDOWN_SECONDS()),
     finding("COSStaking MAX_YEARLY_BPS", maxYearlyBps, await cosStaking.MAX_YEARLY_BPS()),
@@ -75,13 +75,13 @@ export async function verifyPledges(deployment: Deployment): Promise<readonly Fi
 }
 
 export async function verifyDelegation(deployment: Deployment): Promise<readonly Finding[]> {
-  const { delegation, accessManager, parameters, record } = deployment;
+  const { delegation, accessManager, parameters, deploymentFile } = deployment;
   if (delegation === undefined || parameters.delegation === undefined) return [];
   const { treasury, community, epochSeconds, maxYearlyBps } = parameters.delegation;
   return [
     finding("Delegation authority", await accessManager.getAddress(), await delegation.authority()),
-    finding("Delegation COS", record.contracts.COSToken?.address, await delegation.COS()),
-    finding("Delegation VAULT", record.contracts.EcosystemVault?.address, await delegation.VAULT()),
+    finding("Delegation COS", deploymentFile.contracts.COSToken?.address, await delegation.COS()),
+    finding("Delegation VAULT", deploymentFile.contracts.EcosystemVault?.address, await delegation.VAULT()),
     finding("Delegation EPOCH_SECONDS", epochSeconds, await delegation.EPOCH_SECONDS()),
     finding("Delegation MAX_YEARLY_BPS", maxYearlyBps, await delegation.MAX_YEARLY_BPS()),
     finding("Delegation treasury", treasury, await delegation.treasury()),
@@ -90,10 +90,10 @@ export async function verifyDelegation(deployment: Deployment): Promise<readonly
 }
 
 export async function verifyRevenue(deployment: Deployment): Promise<readonly Finding[]> {
-  const { revenueSplitter: splitter, accessManager, parameters, record } = deployment;
+  const { revenueSplitter: splitter, accessManager, parameters, deploymentFile } = deployment;
   if (splitter === undefined || parameters.revenue === undefined) return [];
   const { treasury, nodeShareBps, tokens } = parameters.revenue;
-  const { NodeStaking, COSStaking, COSToken } = record.contracts;
+  const { NodeStaking, COSStaking, COSToken } = deploymentFile.contracts;
   const allowed = [ZeroAddress, COSToken?.address ?? ZeroAddress, ...tokens].map(async (token) =>
     finding(`RevenueSplitter takes ${token}`, true, await splitter.isTokenAllowed(token)),
   );
@@ -108,10 +108,10 @@ export async function verifyRevenue(deployment: Deployment): Promise<readonly Fi
 }
 
 /** Compares `ConsumptionMining` with the parameters. */
-export async function verifyMining({ mining, parameters, record }: Deployment): Promise<readonly Finding[]> {
+export async function verifyMining({ mining, parameters, deploymentFile }: Deployment): Promise<readonly Finding[]> {
   if (mining === undefined) return [];
   return [
-    finding("ConsumptionMining token", record.contracts.COSToken?.address ?? "none", await mining.COS()),
+    finding("ConsumptionMining token", deploymentFile.contracts.COSToken?.address ?? "none", await mining.COS()),
     finding("ConsumptionMining commission", parameters.miningCommissionBps, await mining.COMMISSION_BPS()),
   ];
 }

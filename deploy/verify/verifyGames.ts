@@ -4,11 +4,11 @@ import { finding, type Finding } from "../finding";
 
 /** The games: what each contract of theirs was made with. */
 export async function verifyGames(deployment: Deployment): Promise<readonly Finding[]> {
-  const { games, accessManager, parameters, record } = deployment;
+  const { games, accessManager, parameters, deploymentFile } = deployment;
   if (games === undefined || parameters.games === undefined) return [];
   const { registry, revenue, engine, assets, quests, marketplace, channels } = games;
   const { developerBps, stakersBps, treasuryBps, marketFeeBps } = parameters.games;
-  const { GameRegistry, GameRevenue, GameEngine, GameAssets, RevenueSplitter, Rollup } = record.contracts;
+  const { GameRegistry, GameRevenue, GameEngine, GameAssets, RevenueSplitter, Rollup } = deploymentFile.contracts;
   const manager = await accessManager.getAddress();
   return [
     finding("GameRegistry authority", manager, await registry.authority()),

@@ -5,7 +5,7 @@ import { finding, type Finding } from "../finding";
 
 /** Compares this chain's end of the bridge for items. At home a lane has no counterpart until a decision is recorded. */
 export async function verifyItemBridge(
-  { record: { contracts }, parameters, gateway }: Deployment,
+  { deploymentFile: { contracts }, parameters, gateway }: Deployment,
   provider: Provider,
   artifacts: ArtifactSource,
 ): Promise<readonly Finding[]> {

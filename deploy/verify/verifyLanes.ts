@@ -4,12 +4,12 @@ import { formatLaneFees, NO_FEES, formatLaneLimits } from "../parameters/lanes";
 
 /** Compares the gateway's lanes with those of the parameters and the record. */
 export async function verifyLanes(
-  { gateway, parameters, record }: Deployment,
+  { gateway, parameters, deploymentFile }: Deployment,
   decided: ReadonlyMap<string, string>,
 ): Promise<readonly Finding[]> {
   const open = await gateway.laneChainIds();
   const findings: Finding[] = [];
-  const known = new Map(record.lanes.map(({ chainId, gateway: remote }) => [BigInt(chainId), remote]));
+  const known = new Map(deploymentFile.lanes.map(({ chainId, gateway: remote }) => [BigInt(chainId), remote]));
   for (const lane of parameters.lanes) known.set(lane.chainId, lane.gateway);
   for (const [chainId, remote] of known) {
     if (!open.includes(chainId)) {

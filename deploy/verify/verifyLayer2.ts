@@ -8,14 +8,14 @@ import type { WorkRates } from "../../protocol/layer2/batches/workClock";
 
 /** Layer 2: what its contracts were made with, and what they were told. */
 export async function verifyLayer2(
-  { rollup: contracts, accessManager, parameters, record }: Deployment,
+  { rollup: contracts, accessManager, parameters, deploymentFile }: Deployment,
   provider: Provider,
 ): Promise<readonly Finding[]> {
   if (contracts === undefined || parameters.rollup === undefined) return [];
   const { rollup, vault, verifier, certificateSlashing } = contracts;
   const { bond, challengeSeconds, openSeconds, entryPrice, sequencer, repaid, repaymentBps } = parameters.rollup;
-  const { Gateway, RollupVerifier, CalldataSegments, BlobSegments, Rollup, RollupVault } = record.contracts;
-  const { COSToken, GameAssets, GameRevenue, Marketplace, SessionExecutor, ValidatorRegistry } = record.contracts;
+  const { Gateway, RollupVerifier, CalldataSegments, BlobSegments, Rollup, RollupVault } = deploymentFile.contracts;
+  const { COSToken, GameAssets, GameRevenue, Marketplace, SessionExecutor, ValidatorRegistry } = deploymentFile.contracts;
   const manager = await accessManager.getAddress();
   const [receiver, shareBps] = await vault.postingRepayment();
   const rates = await rollup.workRates();

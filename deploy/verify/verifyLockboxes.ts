@@ -1,22 +1,22 @@
 import { formatUnits, type Provider } from "ethers";
 import { connect, type ArtifactSource } from "../contracts";
 import { finding, shown, type Finding } from "../finding";
-import { lockboxName } from "../record/lockboxes";
-import type { DeploymentRecord, LockboxRecord } from "../record/record";
+import { lockboxName } from "../deploymentFile/lockboxes";
+import type { DeploymentFile, LockboxDeployment } from "../deploymentFile/deploymentFile";
 
 /** Compares every recorded lockbox with its record, and shows what its roles may change. */
 export async function verifyLockboxes(
-  record: DeploymentRecord,
+  deploymentFile: DeploymentFile,
   provider: Provider,
   artifacts: ArtifactSource,
 ): Promise<readonly Finding[]> {
-  const findings = (record.lockboxes ?? []).map((lockbox) => verifyLockbox(record, lockbox, provider, artifacts));
+  const findings = (deploymentFile.lockboxes ?? []).map((lockbox) => verifyLockbox(deploymentFile, lockbox, provider, artifacts));
   return (await Promise.all(findings)).flat();
 }
 
 async function verifyLockbox(
-  { contracts }: DeploymentRecord,
-  lockbox: LockboxRecord,
+  { contracts }: DeploymentFile,
+  lockbox: LockboxDeployment,
   provider: Provider,
   artifacts: ArtifactSource,
 ): Promise<readonly Finding[]> {

@@ -2,9 +2,9 @@ import type { Deployment } from "../deployment";
 import { finding, type Finding } from "../finding";
 
 /** Compares `Names` with the parameters and the record. `SavingsModule` has nothing but its code. */
-export async function verifyNames({ names, parameters, record }: Deployment): Promise<readonly Finding[]> {
+export async function verifyNames({ names, parameters, deploymentFile }: Deployment): Promise<readonly Finding[]> {
   if (names === undefined || parameters.people === undefined) return [];
-  const { COSToken, EcosystemVault } = record.contracts;
+  const { COSToken, EcosystemVault } = deploymentFile.contracts;
   const prices = await Promise.all(["abc", "abcd", "abcde"].map((label) => names.priceOf(label)));
   return [
     finding("Names COS", COSToken?.address, await names.COS()),

@@ -11,11 +11,11 @@ const NO_MEMBER = "no member";
 
 /** Compares the role of each function, and the guardian and admin of each role, with `ROLES`. */
 export async function verifyFunctions(deployment: Deployment, artifacts: ArtifactSource): Promise<readonly Finding[]> {
-  const { accessManager, record } = deployment;
+  const { accessManager, deploymentFile } = deployment;
   const findings: Finding[] = [];
   for (const role of ROLES) {
     for (const [name, functions] of Object.entries(role.functions) as [ContractName, readonly string[]][]) {
-      const target = record.contracts[name]?.address;
+      const target = deploymentFile.contracts[name]?.address;
       if (target === undefined) continue;
       const contract = interfaceOf((await artifacts(name)).abi);
       for (const wanted of functions) {
@@ -32,7 +32,7 @@ export async function verifyFunctions(deployment: Deployment, artifacts: Artifac
       findings.push(finding(`${role.name} admin`, "ADMIN", roleName(await accessManager.getRoleAdmin(role.id))));
     }
   }
-  for (const [name, contract] of Object.entries(record.contracts)) {
+  for (const [name, contract] of Object.entries(deploymentFile.contracts)) {
     if (name === "AccessManager") continue;
     findings.push(finding(`${name} closed`, false, await accessManager.isTargetClosed(contract.address)));
   }
@@ -41,7 +41,7 @@ export async function verifyFunctions(deployment: Deployment, artifacts: Artifac
 
 /** Compares the holders of roles with the parameters, and searches the logs for others. */
 export async function verifyMembers(deployment: Deployment, provider: Provider): Promise<readonly Finding[]> {
-  const { accessManager, parameters, record } = deployment;
+  const { accessManager, parameters, deploymentFile } = deployment;
   const seen = new Map<string, Finding>();
   const look = async (role: bigint, account: string, expected = NO_MEMBER): Promise<void> => {
     const subject = `${roleName(role)} of ${account}`;
@@ -49,15 +49,15 @@ export async function verifyMembers(deployment: Deployment, provider: Provider):
     seen.set(subject, finding(subject, expected, membership(await accessManager.getAccess(role, account))));
   };
   for (const role of ROLES) {
-    for (const { account, delay } of expectedHolders(role, parameters, record.contracts)) {
+    for (const { account, delay } of expectedHolders(role, parameters, deploymentFile.contracts)) {
       await look(role.id, account, `member, delay ${delay} s`);
     }
-    await look(role.id, record.deployer);
+    await look(role.id, deploymentFile.deployer);
   }
-  for (const { role, account } of decidedMembers(record)) await look(role, account);
+  for (const { role, account } of decidedMembers(deploymentFile)) await look(role, account);
   const findings = [...seen.values()];
 
-  const granted = await grantsOf(accessManager, record, provider);
+  const granted = await grantsOf(accessManager, deploymentFile, provider);
   if (granted === undefined) return [...findings, withoutLogs("other members")];
   for (const [role, account] of granted) await look(role, account);
   const others = [...seen.values()].slice(findings.length).filter(({ verdict }) => verdict === "different");

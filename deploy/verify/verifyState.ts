@@ -1,15 +1,15 @@
 import type { Provider } from "ethers";
 import { buildCompilations, type CompilationSource } from "../build/compilation";
 import { buildArtifacts, type ArtifactSource } from "../contracts";
-import { connectContracts } from "../record/deployedContracts";
+import { connectContracts } from "../deploymentFile/deployedContracts";
 import type { Deployment } from "../deployment";
 import { DecisionReader } from "../roles/decisions";
 import { finding, type Finding } from "../finding";
 import { managerFindings } from "../roles/handovers";
 import type { DeploymentParameters } from "../parameters";
 import { corePriceOf, floorWeightOf, type RegistryParameters } from "../parameters/validators";
-import { verifyExternal } from "../record/external";
-import type { DeploymentRecord } from "../record/record";
+import { verifyExternal } from "../deploymentFile/external";
+import type { DeploymentFile } from "../deploymentFile/deploymentFile";
 import { verifyCode } from "./verifyCode";
 import { verifyToken, verifyRevenue, verifyDelegation, verifyPledges, verifyMining } from "./verifyEconomy";
 import { verifyGames } from "./verifyGames";
@@ -26,7 +26,7 @@ import { readWiring } from "../wiring";
 export interface VerifyOptions {
   readonly provider: Provider;
   readonly parameters: DeploymentParameters;
-  readonly record: DeploymentRecord;
+  readonly deploymentFile: DeploymentFile;
   readonly artifacts?: ArtifactSource;
   /** This build's code, with the compiler and the sources that made it. */
   readonly compilations?: CompilationSource;
@@ -37,14 +37,14 @@ export interface VerifyOptions {
 /** Re-reads everything that the deployment set, and compares it with parameters and build: code, parameters, roles with delays and members, lanes. */
 export async function verifyState(options: VerifyOptions): Promise<readonly Finding[]> {
   const artifacts = options.artifacts ?? buildArtifacts();
-  const { parameters, provider, record, compilations = buildCompilations(), commit } = options;
-  const deployment = { parameters, ...(await connectContracts(record, provider, artifacts)) };
-  const decisions = await DecisionReader.over(record, artifacts);
+  const { parameters, provider, deploymentFile, compilations = buildCompilations(), commit } = options;
+  const deployment = { parameters, ...(await connectContracts(deploymentFile, provider, artifacts)) };
+  const decisions = await DecisionReader.over(deploymentFile, artifacts);
   const decided = decisions.expected();
   const groups = await Promise.all([
-    verifyCode({ provider, record, parameters, artifacts, compilations, ...(commit && { commit }) }),
+    verifyCode({ provider, deploymentFile, parameters, artifacts, compilations, ...(commit && { commit }) }),
     verifyValues(deployment),
-    readWiring(record, provider, artifacts).then((wires) => wires.flatMap(({ findings }) => findings)),
+    readWiring(deploymentFile, provider, artifacts).then((wires) => wires.flatMap(({ findings }) => findings)),
     verifyToken(deployment, decided),
     verifyRevenue(deployment),
     verifyGames(deployment),
@@ -61,8 +61,8 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     managerFindings(deployment),
     verifyMembers(deployment, provider),
     verifyLanes(deployment, decided),
-    verifyLockboxes(record, provider, artifacts),
-    verifyExternal(record, parameters.commerce),
+    verifyLockboxes(deploymentFile, provider, artifacts),
+    verifyExternal(deploymentFile, parameters.commerce),
   ]);
   const findings = groups.flat().map((each) => {
     const expected = decided.get(each.subject);
@@ -72,7 +72,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
 }
 
 async function verifyValues(deployment: Deployment): Promise<readonly Finding[]> {
-  const { gateway, qscFactory, distributions, validatorRegistry, slashing, parameters, record } = deployment;
+  const { gateway, qscFactory, distributions, validatorRegistry, slashing, parameters, deploymentFile } = deployment;
   const manager = await deployment.accessManager.getAddress();
   const gatewayAddress = await gateway.getAddress();
   const findings = [
@@ -83,7 +83,7 @@ async function verifyValues(deployment: Deployment): Promise<readonly Finding[]>
     finding("QSCFactory authority", manager, await qscFactory.authority()),
     finding("QSCFactory GATEWAY", gatewayAddress, await qscFactory.GATEWAY()),
     ...(distributions ? [finding("Distributions FACTORY", qscFactory.target, await distributions.FACTORY())] : []),
-    finding("handed over", true, record.handedOver),
+    finding("handed over", true, deploymentFile.handedOver),
   ];
   if (validatorRegistry === undefined || parameters.registry === undefined) return findings;
   const { renewAfter, votingSeconds, admissionBps } = parameters.registry;
@@ -92,8 +92,8 @@ async function verifyValues(deployment: Deployment): Promise<readonly Finding[]>
     ...(await verifyStakes(deployment, parameters.registry)),
     finding("ValidatorRegistry authority", manager, await validatorRegistry.authority()),
     finding("ValidatorRegistry GATEWAY", gatewayAddress, await validatorRegistry.GATEWAY()),
-    finding("ValidatorRegistry NODES", record.contracts.NodeStaking?.address, await validatorRegistry.NODES()),
-    finding("ValidatorRegistry DELEGATION", record.contracts.Delegation?.address, await validatorRegistry.DELEGATION()),
+    finding("ValidatorRegistry NODES", deploymentFile.contracts.NodeStaking?.address, await validatorRegistry.NODES()),
+    finding("ValidatorRegistry DELEGATION", deploymentFile.contracts.Delegation?.address, await validatorRegistry.DELEGATION()),
     finding("ValidatorRegistry RENEW_AFTER", renewAfter, await validatorRegistry.RENEW_AFTER()),
     finding("ValidatorRegistry VOTING_SECONDS", votingSeconds, await validatorRegistry.VOTING_SECONDS()),
     finding("ValidatorRegistry ADMISSION_BPS", admissionBps, await validatorRegistry.ADMISSION_BPS()),
@@ -103,15 +103,15 @@ async function verifyValues(deployment: Deployment): Promise<readonly Finding[]>
 
 /** Compares the validators' deposits, and the contract that counts their attestations, with the parameters. */
 async function verifyStakes(deployment: Deployment, registry: RegistryParameters): Promise<readonly Finding[]> {
-  const { nodeStaking, liveness, record } = deployment;
+  const { nodeStaking, liveness, deploymentFile } = deployment;
   if (nodeStaking === undefined || liveness === undefined) return [];
   const { nodes, treasury, genesisOperators } = registry;
-  const { COSToken, AccessManager, ValidatorRegistry } = record.contracts;
+  const { COSToken, AccessManager, ValidatorRegistry } = deploymentFile.contracts;
   const kept = await Promise.all(genesisOperators.map((account) => nodeStaking.isGenesisOperator(account)));
   return [
     finding("NodeStaking authority", AccessManager?.address, await nodeStaking.authority()),
     finding("NodeStaking COS", COSToken?.address, await nodeStaking.COS()),
-    finding("NodeStaking ECOSYSTEM", record.contracts.EcosystemVault?.address, await nodeStaking.ECOSYSTEM()),
+    finding("NodeStaking ECOSYSTEM", deploymentFile.contracts.EcosystemVault?.address, await nodeStaking.ECOSYSTEM()),
     finding("NodeStaking CELLULAR_PRICE", nodes.cellularPrice, await nodeStaking.CELLULAR_PRICE()),
     finding("NodeStaking CORE_PRICE", corePriceOf(nodes), await nodeStaking.CORE_PRICE()),
     finding("NodeStaking FLOOR_WEIGHT", floorWeightOf(nodes), await nodeStaking.FLOOR_WEIGHT()),
@@ -122,7 +122,7 @@ async function verifyStakes(deployment: Deployment, registry: RegistryParameters
     finding("NodeStaking treasury", treasury, await nodeStaking.treasury()),
     ...genesisOperators.map((account, index) => finding(`genesis operator ${account}`, true, kept[index])),
     finding("Liveness REGISTRY", ValidatorRegistry?.address, await liveness.REGISTRY()),
-    finding("Liveness SCHEDULE", record.contracts.ReleaseSchedule?.address, await liveness.SCHEDULE()),
+    finding("Liveness SCHEDULE", deploymentFile.contracts.ReleaseSchedule?.address, await liveness.SCHEDULE()),
     finding("Liveness SLOTS", registry.liveness.slots, await liveness.SLOTS()),
     finding("Liveness GRACE", registry.liveness.grace, await liveness.GRACE()),
   ];

@@ -3,9 +3,9 @@ import { finding, type Finding } from "../finding";
 
 /** Compares `World` and `Files` with the parameters and the record. */
 export async function verifyWorld(deployment: Deployment): Promise<readonly Finding[]> {
-  const { world, files, games, parameters, record } = deployment;
+  const { world, files, games, parameters, deploymentFile } = deployment;
   if (world === undefined || files === undefined || games === undefined || parameters.world === undefined) return [];
-  const { AccessManager, COSToken, COSStaking, Marketplace, RevenueSplitter, World } = record.contracts;
+  const { AccessManager, COSToken, COSStaking, Marketplace, RevenueSplitter, World } = deploymentFile.contracts;
   const { developer } = await games.registry.gameOf(await world.GAME());
   return [
     finding("World COS", COSToken?.address, await world.COS()),

@@ -1,5 +1,5 @@
 import { parseEther } from "ethers";
-import { fileRecorder } from "../../deploy/record/record";
+import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
 import { DecisionReader, withDecision } from "../../deploy/roles/decisions";
 import { handoverCalls } from "../../deploy/roles/handovers";
 import { callArguments } from "../../protocol/governance/proposal";
@@ -19,7 +19,7 @@ const GRANT = { amount: parseEther("2000"), vestingSeconds: 365 * 86_400, purpos
  */
 export async function seedGovernance(
   { home, artifacts, relayers }: LocalNetwork,
-  recordFile: string,
+  deploymentPath: string,
   fund: (address: string) => Promise<void>,
   pass = (seconds: bigint) => waitOut(home.provider, seconds),
 ): Promise<void> {
@@ -70,9 +70,9 @@ export async function seedGovernance(
   await pass(parameters.delays.admin);
   for (const voter of [first, second]) await voter.castVote(id, 1, AMPLE_GAS);
   const receipt = await send((data) => manager.interface.encodeFunctionData("execute", [manager.target, data]));
-  const [recorder, reader] = [fileRecorder(recordFile), await DecisionReader.over(deployment.record, artifacts)];
-  const [record, decision] = [await recorder.load(), receipt && reader.decisionOf(receipt)];
-  if (record && decision) await recorder.save(withDecision(record, decision));
+  const [deploymentStore, reader] = [fileDeploymentStore(deploymentPath), await DecisionReader.over(deployment.deploymentFile, artifacts)];
+  const [deploymentFile, decision] = [await deploymentStore.load(), receipt && reader.decisionOf(receipt)];
+  if (deploymentFile && decision) await deploymentStore.save(withDecision(deploymentFile, decision));
 }
 
 async function waitOut(provider: LocalNetwork["home"]["provider"], seconds: bigint): Promise<void> {

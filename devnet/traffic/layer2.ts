@@ -171,10 +171,10 @@ async function proofOf(api: SequencerApi, leaf: number, signal: AbortSignal) {
 
 /** Computes the summary from the chain. */
 async function summarize({ home }: LocalNetwork, receipts: readonly Receipt[], exits: number): Promise<Layer2Summary> {
-  const { rollup: contracts, record } = home.deployment;
+  const { rollup: contracts, deploymentFile } = home.deployment;
   if (contracts === undefined) throw new Error("no rollup");
   const { rollup } = contracts;
-  const from = record.contracts.Rollup?.block ?? 0;
+  const from = deploymentFile.contracts.Rollup?.block ?? 0;
   const posted = (await rollup.queryFilter(rollup.filters.BatchPosted(), from)).filter(({ args }) => args.number > 0n);
   const certified = await rollup.queryFilter(rollup.filters.BatchCertified(), from);
   let gas = 0n;

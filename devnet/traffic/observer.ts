@@ -57,8 +57,8 @@ export class Observer {
   }
 
   private async readDeliveries(chain: LocalChain): Promise<void> {
-    const { gateway, record } = chain.deployment;
-    const from = this.nextBlock.get(chain) ?? record.contracts.Gateway?.block ?? 0;
+    const { gateway, deploymentFile } = chain.deployment;
+    const from = this.nextBlock.get(chain) ?? deploymentFile.contracts.Gateway?.block ?? 0;
     const to = await chain.provider.getBlockNumber();
     if (to < from) return;
     const logs = await gateway.queryFilter(gateway.filters.BatchDelivered(), from, to);

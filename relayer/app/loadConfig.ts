@@ -7,7 +7,7 @@ import type { ChainConfig, RelayerConfig, RollupConfig, SequencerConfig } from "
 import type { KeySource } from "../../runtime/config/keystore";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 import { validateConflicts, type ConfigRule } from "../config/configConflicts";
-import { withRecords, type ConfigDocument } from "../config/configDocument";
+import { withDeployments, type ConfigDocument } from "../config/configDocument";
 import { documentSchema, sequencerSchema, type ConfigFile } from "../config/configSchema";
 import { endpointOf, majorityOf } from "../../runtime/config/endpointRules";
 import { parseSettings, readSettings, configError } from "../../runtime/config/settings";
@@ -36,7 +36,7 @@ export function parseConfig(text: string, directory: string, environment: Config
 
 /** Like {@link parseConfig}, for values that are parsed already. */
 export function resolveConfig(file: ConfigFile, directory: string, environment: ConfigEnvironment = {}): RelayerConfig {
-  const given = withRecords(file, directory);
+  const given = withDeployments(file, directory);
   const problems: string[] = [];
   for (const rule of RULES) rule(given, (path, message) => problems.push(`${path.join(".")}: ${message}`));
   if (problems.length > 0) throw configError(problems);

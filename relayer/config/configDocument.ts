@@ -1,14 +1,14 @@
 import { resolve } from "node:path";
 import type { ConfigFile } from "./configSchema";
-import { readRecord } from "./deploymentRecord";
+import { readDeploymentFile } from "./deploymentFile";
 
 /** A configuration file with the facts of its records, and the defaults that follow from them. */
-export type ConfigDocument = ReturnType<typeof withRecords>;
+export type ConfigDocument = ReturnType<typeof withDeployments>;
 
 /** Completes a file by the records that it names, relative to `directory`. Throws CONFIG_INVALID for a wrong record. */
-export function withRecords(file: ConfigFile, directory: string) {
+export function withDeployments(file: ConfigFile, directory: string) {
   const chains = file.chains.map(({ deployment, ...chain }, index) => {
-    const { chainId, contracts } = readRecord(resolve(directory, deployment), `chains.${index}.deployment`);
+    const { chainId, contracts } = readDeploymentFile(resolve(directory, deployment), `chains.${index}.deployment`);
     return { ...chain, chainId: BigInt(chainId), contracts };
   });
   const home = chains.find(({ contracts }) => contracts.ValidatorRegistry !== undefined);

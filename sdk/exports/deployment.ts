@@ -1,7 +1,7 @@
 /**
- * Reads contract addresses from a deployment file. See `DeploymentRecord`.
+ * Reads contract addresses from a deployment file. See `DeploymentFile`.
  *
  * @packageDocumentation
  */
-export { DeploymentRecord } from "../deploymentRecord";
-export type { DeployedContract } from "../deploymentRecord";
+export { DeploymentFile } from "../deploymentFile";
+export type { DeployedContract } from "../deploymentFile";

@@ -2,7 +2,7 @@ import * as z from "zod";
 import { BSC_RULES } from "../../protocol/bsc/finality";
 import { isBsc } from "../../protocol/chains";
 import type { ChainConfig, RelayerConfig } from "../../relayer/config/config";
-import type { Deployed } from "../../relayer/config/deploymentRecord";
+import type { Deployed } from "../../relayer/config/deploymentFile";
 import type { Listening } from "../../runtime/http/listen";
 import type { StoreLocation } from "../../runtime/sql/sqlEngine";
 
@@ -17,12 +17,12 @@ export const indexerSettings = z.strictObject({
 
 /** A chain as the index reads it. @param more Lockboxes beside those of the record. */
 export function indexerChainOf(
-  chain: ChainConfig & { readonly record: Deployed },
+  chain: ChainConfig & { readonly deploymentFile: Deployed },
   position: number,
   more: readonly string[] = [],
 ) {
   const { name, endpoints, quorum, finality, logRange, requestTimeoutMs, finalWithinSeconds, votes } = chain;
-  const { chainId, contracts, external, lockboxes } = chain.record;
+  const { chainId, contracts, external, lockboxes } = chain.deploymentFile;
   const isVoted = votes !== undefined || isBsc(chain.chainId);
   return {
     ...{ name, position, chainId, contracts, endpoints, quorum, finality, logRange, requestTimeoutMs },

@@ -30,7 +30,7 @@ export function listedChains({ chains }: SiteConfig): HolderNetwork["chains"] {
     if (title === undefined || nativeSymbol === undefined || walletRpc === undefined) {
       throw configError([`chains.${at}: give title, nativeSymbol and walletRpc, which wallets get`]);
     }
-    const [gateway, optional] = [getAddress(chain.gateway), optionalContracts(chain.record)];
+    const [gateway, optional] = [getAddress(chain.gateway), optionalContracts(chain.deploymentFile)];
     return { chainId: Number(chain.chainId), name: title, nativeSymbol, walletRpc, gateway, optional };
   });
 }
@@ -38,19 +38,19 @@ export function listedChains({ chains }: SiteConfig): HolderNetwork["chains"] {
 type Addresses = Readonly<Record<string, { readonly address: string } | undefined>>;
 
 /** Picks the optional contracts that a chain's record has. */
-export function optionalContracts(record: {
+export function optionalContracts(deploymentFile: {
   readonly contracts: Addresses;
   readonly external?: Addresses;
 }): OptionalContracts {
-  const all = { ...record.external, ...record.contracts };
+  const all = { ...deploymentFile.external, ...deploymentFile.contracts };
   return Object.fromEntries(
     OPTIONAL_CONTRACT_NAMES.flatMap((name) => (all[name] ? [[name, getAddress(all[name].address)]] : [])),
   );
 }
 
 /** Picks the contracts that holders' pages call from the home chain's record. */
-export function holderContracts(record: { readonly contracts: Addresses }): HolderNetwork["contracts"] {
-  const entries = HOLDER_CONTRACT_NAMES.map((name) => [name, getAddress(record.contracts[name]?.address ?? "")]);
+export function holderContracts(deploymentFile: { readonly contracts: Addresses }): HolderNetwork["contracts"] {
+  const entries = HOLDER_CONTRACT_NAMES.map((name) => [name, getAddress(deploymentFile.contracts[name]?.address ?? "")]);
   return Object.fromEntries(entries) as HolderNetwork["contracts"];
 }
 
@@ -58,18 +58,18 @@ export function holderContracts(record: { readonly contracts: Addresses }): Hold
 export async function describeNetwork(site: SiteConfig, facts: SiteFacts, signal: AbortSignal): Promise<ReadyNetwork> {
   const [home] = site.chains;
   const chains = listedChains(site);
-  const contracts = holderContracts(home.record);
+  const contracts = holderContracts(home.deploymentFile);
   const cos = {
     symbol: "COS",
     decimals: 18,
-    contracts: [{ chainId: home.record.chainId, address: contracts.COSToken }],
+    contracts: [{ chainId: home.deploymentFile.chainId, address: contracts.COSToken }],
   };
   const tokens = [cos, ...(await lockedTokens(site, home, signal)), ...site.tokens].map((token) =>
     token.contracts[0]?.address === contracts.COSToken ? { ...token, asset: ASSET.COS } : token,
   );
   return {
     ...{ state: "ready", name: site.name ?? (chains[0]?.name as string), ...facts },
-    ...{ chainId: home.record.chainId, rollup: getAddress(facts.rollup), isTestnet: isTestChain(home.chainId) },
+    ...{ chainId: home.deploymentFile.chainId, rollup: getAddress(facts.rollup), isTestnet: isTestChain(home.chainId) },
     ...{ stake: `${site.sponsor.stake}`, exitFee: `${site.sponsor.exitFee}` },
     certifiedAbove: `${site.certifiedAbove}`,
     tournaments: site.tournaments.map(({ gameId, ...times }) => {
@@ -83,13 +83,13 @@ export async function describeNetwork(site: SiteConfig, facts: SiteFacts, signal
 
 /** Returns the tokens of the record's lockboxes, with their counterparts on the site's chains. */
 function lockedTokens({ chains }: SiteConfig, home: SiteChain, signal: AbortSignal): Promise<ListedToken[]> {
-  const tokens = home.record.lockboxes.map(async ({ symbol, address: lockbox, args: [token, , , links] }) => ({
+  const tokens = home.deploymentFile.lockboxes.map(async ({ symbol, address: lockbox, args: [token, , , links] }) => ({
     symbol,
     decimals: Number(await new ChainAccess(home).view(COS_TOKEN, token, "decimals", [], signal)),
     contracts: [
-      { chainId: home.record.chainId, address: getAddress(token), exchange: getAddress(lockbox) },
+      { chainId: home.deploymentFile.chainId, address: getAddress(token), exchange: getAddress(lockbox) },
       ...links
-        .filter(({ chainId }) => chains.some(({ record }) => record.chainId === chainId))
+        .filter(({ chainId }) => chains.some(({ deploymentFile }) => deploymentFile.chainId === chainId))
         .map(({ chainId, counterpart }) => ({ chainId, address: counterpart, exchange: counterpart })),
     ],
   }));

@@ -62,7 +62,7 @@ export const SERVICES: Readonly<Record<string, Service>> = {
     ...{ ready: "/health", hasMetrics: false },
     async start({ files, indexer, chains: [home] }, log) {
       const access = new ChainAccess(home);
-      const contracts: Readonly<Record<string, { readonly address: string } | undefined>> = home.record.contracts;
+      const contracts: Readonly<Record<string, { readonly address: string } | undefined>> = home.deploymentFile.contracts;
       const endpoint = {
         request: access.request.bind(access),
         addressOf: async (name: string) => contracts[name]?.address,

@@ -7,7 +7,7 @@ import { floorAmount } from "../../protocol/layer2/wireFormat";
 import { chainFrom, postgresUrl, resolveConfig } from "../../relayer/app/loadConfig";
 import type { ChainConfig, RelayerConfig, RollupConfig } from "../../relayer/config/config";
 import { documentSchema, httpUrl, sequencerSchema, type ConfigFile } from "../../relayer/config/configSchema";
-import { readRecord, type Deployed } from "../../relayer/config/deploymentRecord";
+import { readDeploymentFile, type Deployed } from "../../relayer/config/deploymentFile";
 import { nativeAmount } from "../../runtime/config/nativeAmount";
 import type { KeySource } from "../../runtime/config/keystore";
 import { parseSettings, readSettings, configError } from "../../runtime/config/settings";
@@ -88,7 +88,7 @@ type SiteFile = z.output<typeof siteSchema>;
 
 /** A chain of a site, with its record. */
 export interface SiteChain extends ChainConfig, Pick<SiteFile["chains"][number], "title" | "nativeSymbol" | "walletRpc"> {
-  readonly record: Deployed;
+  readonly deploymentFile: Deployed;
 }
 
 /** Numbers of the sample games in `GameRegistry`. */
@@ -155,9 +155,9 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
       place(4, file.sponsor),
       storeAt("sponsor.postgres", file.sponsor.postgres) ?? shared,
     ),
-    vault: chains[0].record.contracts.RollupVault?.address as string,
-    names: chains[0].record.contracts.Names?.address as string,
-    quests: chains[0].record.contracts.GameQuests?.address as string,
+    vault: chains[0].deploymentFile.contracts.RollupVault?.address as string,
+    names: chains[0].deploymentFile.contracts.Names?.address as string,
+    quests: chains[0].deploymentFile.contracts.GameQuests?.address as string,
   };
   const s3 = file.files.s3 && { ...file.files.s3, secretFile: resolve(folder, file.files.s3.secretFile) };
   const files = {
@@ -170,7 +170,7 @@ export function loadSiteConfig(path: string, { DATABASE_URL }: NodeJS.ProcessEnv
   const nostr = {
     ...{ ...file.nostr, ...place(6, file.nostr), proxies: [LOOPBACK], sequencer: sequencerUrl },
     ...{ chainId: Number(chains[0].chainId), rpcUrl: rpcUrl?.[1] as string },
-    assets: chains[0].record.contracts.GameAssets?.address as string,
+    assets: chains[0].deploymentFile.contracts.GameAssets?.address as string,
     keyFile: resolve(folder, file.nostr.keyFile ?? join(directory, "nostr/key-server.key")),
     rollup: (sponsor.relayer.rollup as RollupConfig).address,
     store: shared ?? { sqlite: join(directory, "nostr/chat.sqlite") },
@@ -199,9 +199,9 @@ function keeperOf({ sender, store, api }: RelayerConfig, chain: SiteChain, index
   return {
     ...{ host: api.host, port: api.port, chain, sender: sender as KeySource, indexer: urlOf(indexer) },
     ...(store as { readonly sqlite: string }),
-    module: chain.record.contracts.SavingsModule?.address as string,
-    polls: chain.record.contracts.Polls?.address as string,
-    governor: chain.record.contracts.StakeGovernor?.address as string,
+    module: chain.deploymentFile.contracts.SavingsModule?.address as string,
+    polls: chain.deploymentFile.contracts.Polls?.address as string,
+    governor: chain.deploymentFile.contracts.StakeGovernor?.address as string,
   };
 }
 
@@ -211,8 +211,8 @@ export function siteChainOf(
   at: number,
   folder: string,
 ): SiteChain {
-  const record = readRecord(resolve(folder, deployment), `chains.${at}.deployment`);
-  return { ...given, ...chainFrom({ ...given, chainId: BigInt(record.chainId), contracts: record.contracts }), record };
+  const deploymentFile = readDeploymentFile(resolve(folder, deployment), `chains.${at}.deployment`);
+  return { ...given, ...chainFrom({ ...given, chainId: BigInt(deploymentFile.chainId), contracts: deploymentFile.contracts }), deploymentFile };
 }
 
 function identityOf({ identity }: SiteFile, folder: string): SiteFile["identity"] {
@@ -233,7 +233,7 @@ function chainsOf(file: SiteFile, folder: string): SiteConfig["chains"] {
   );
   const problems = [
     otherKeys.includes(JSON.stringify(file.keeper?.sender)) && "keeper.sender: give it a key of its own",
-    home.record.contracts.RollupVault === undefined && "chains.0.deployment: name the home chain's record first",
+    home.deploymentFile.contracts.RollupVault === undefined && "chains.0.deployment: name the home chain's record first",
     new Set(chains.map(({ chainId }) => chainId)).size < chains.length &&
       "chains: two deployments are of the same chain: remove one",
     isTestChain(home.chainId) && gift < file.stake && "sponsor.gift: give at least the stake, or no guest can play",

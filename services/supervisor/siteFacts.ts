@@ -82,7 +82,7 @@ export async function findGames(site: SiteConfig, signal: AbortSignal): Promise<
 
 /** Address of the home chain's `GameRegistry`. */
 export const registryOf = ({ chains: [home] }: SiteConfig): string =>
-  home.record.contracts.GameRegistry?.address as string;
+  home.deploymentFile.contracts.GameRegistry?.address as string;
 
 /** Reads each endpoint of the home chain, and returns what a quorum, and more than half of those that answer, say. */
 async function agreed<Value>(

@@ -38,7 +38,7 @@ withRoleParams(task("airdrop:open", "Opens an airdrop round, funded with what it
     if (end <= (await session.time())) throw new TaskError(`--end ${args.end}: is over`);
     const { root, total, entries } = await loadTree(args.tree);
     const { cos, airdrop, airdropVault } = await openCOS(session);
-    const context = { session, args, record: await loadDeployed(session) };
+    const context = { session, args, deploymentFile: await loadDeployed(session) };
     const what =
       `Open a round for ${entries.length} accounts, ${formatEther(total)} COS, from ${formatTime(start)} to ` +
       `${formatTime(end)}, root ${root}`;

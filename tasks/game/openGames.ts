@@ -1,7 +1,7 @@
 // eslint-disable-next-line no-restricted-imports -- A studio's ABI is not known until run time.
 import { Interface, isHexString } from "ethers";
 import type { Artifact, HardhatRuntimeEnvironment } from "hardhat/types";
-import type { GameContracts } from "../../deploy/record/deployedContracts";
+import type { GameContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import type { Session } from "../session";

@@ -2,7 +2,7 @@ import { resolve } from "node:path";
 import { ZeroAddress, formatUnits } from "ethers";
 import { task } from "hardhat/config";
 import { GAME_ENGINE } from "../../protocol/abi/gameEngine";
-import type { GameContracts } from "../../deploy/record/deployedContracts";
+import type { GameContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { MAX_MOVE_BYTES, isEncodableMove } from "../../protocol/game/gameCall";
 import { openCurrency, type Currency } from "../currency";
 import { parseNumber } from "../parseValues";

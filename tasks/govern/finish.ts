@@ -27,10 +27,10 @@ for (const [step, description] of Object.entries(STEPS) as [keyof typeof STEPS, 
       if (step !== "cancel" && state !== (step === "queue" ? "succeeded" : "queued"))
         throw new TaskError(`this proposal is ${state}: one that has succeeded is queued, and then executed`);
       const data = governor.interface.encodeFunctionData(step as "queue", [...callArguments(calls), descriptionHash]);
-      const what = `${step} this proposal:\n${await formatCalls(session, governed.record, calls)}`;
+      const what = `${step} this proposal:\n${await formatCalls(session, governed.deploymentFile, calls)}`;
       const call = { to: `${governor.target}`, data };
       if (args.safe !== undefined) {
-        const account = session.from ?? governed.record.holders?.guardian ?? "";
+        const account = session.from ?? governed.deploymentFile.holders?.guardian ?? "";
         await rehearse(session, account, call);
         await printStep(session, args, { what, who: account, account, when: "calls now", call });
         return state;
@@ -51,6 +51,6 @@ async function executionOf({ provider }: Session, { governor, id, block }: Propo
 
 async function enter(session: Session, hash: string): Promise<"executed"> {
   const decision = await enterTransaction(session, hash);
-  session.say(`  executed by ${hash}${decision === undefined ? "" : `, which ${session.recordFile} has`}`);
+  session.say(`  executed by ${hash}${decision === undefined ? "" : `, which ${session.deploymentPath} has`}`);
   return "executed";
 }

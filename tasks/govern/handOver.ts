@@ -25,7 +25,7 @@ withSafeParam(task("govern:hand-over", "Hands a role of the multisig over to the
       throw new TaskError(`--roles ${args.roles}: give one of ${Object.keys(HANDOVERS).join(", ")}`);
     const [session, handover] = [await openSession(hre, args), args.roles as Handover];
     const governed = await openGovernor(session);
-    const { accessManager: manager, record } = governed;
+    const { accessManager: manager, deploymentFile } = governed;
     const [to, multisig] = [`${manager.target}`, await presentHolder(session, governed, handover)];
     const open = [];
     for (const call of await handoverCalls(governed, handover, multisig)) {
@@ -44,18 +44,18 @@ withSafeParam(task("govern:hand-over", "Hands a role of the multisig over to the
     }
     const outcomes: RoleOutcome["outcome"][] = [];
     for (const { what, data } of unscheduled.length > 0 ? unscheduled : open) {
-      const { outcome } = await actForRole({ session, args: { ...args, again: true }, record }, what, { to, data });
+      const { outcome } = await actForRole({ session, args: { ...args, again: true }, deploymentFile }, what, { to, data });
       outcomes.push(outcome);
     }
     return outcomes;
   });
 
 /** Finds the account that still holds the role besides the governor; the first multisig if none does. */
-async function presentHolder(session: Session, { accessManager, governor, record }: Governed, handover: Handover) {
-  for (const account of knownAccounts(session, record).filter((each) => each !== governor.target)) {
+async function presentHolder(session: Session, { accessManager, governor, deploymentFile }: Governed, handover: Handover) {
+  for (const account of knownAccounts(session, deploymentFile).filter((each) => each !== governor.target)) {
     if ((await accessManager.hasRole(HANDOVERS[handover], account)).isMember) return account;
   }
-  return record.holders?.multisig ?? record.deployer;
+  return deploymentFile.holders?.multisig ?? deploymentFile.deployer;
 }
 
 async function requireReady(governed: Governed): Promise<void> {
@@ -71,9 +71,9 @@ async function requireReady(governed: Governed): Promise<void> {
 }
 
 /** Enters the transaction in which a Safe has executed a call, where the record lacks it. */
-async function enter(session: Session, { accessManager: manager, record }: Governed, operation: string): Promise<void> {
+async function enter(session: Session, { accessManager: manager, deploymentFile }: Governed, operation: string): Promise<void> {
   const nonce = await manager.getNonce(operation);
-  if (nonce === 0n || enteredExecution(record, operation, nonce) !== undefined) return;
-  const transaction = await findExecution(session, record, manager, { operation, nonce });
+  if (nonce === 0n || enteredExecution(deploymentFile, operation, nonce) !== undefined) return;
+  const transaction = await findExecution(session, deploymentFile, manager, { operation, nonce });
   if (transaction !== undefined) await enterTransaction(session, transaction);
 }

@@ -1,8 +1,8 @@
 import type { FunctionFragment } from "ethers";
 import { interfaceOf, type ContractName, type ContractTypes } from "../../deploy/contracts";
 import { eventsSince } from "../../deploy/eventLogs";
-import type { DeployedContracts } from "../../deploy/record/deployedContracts";
-import type { DeploymentRecord } from "../../deploy/record/record";
+import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
+import type { DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
 import {
   PROPOSAL_STATES,
   contentOf,
@@ -35,9 +35,9 @@ export async function openGovernor(session: Session): Promise<Governed> {
 }
 
 /** Reads all proposals from the logs, oldest first. */
-export async function proposalsOf(session: Session, { governor, record }: Governed): Promise<readonly Proposal[]> {
+export async function proposalsOf(session: Session, { governor, deploymentFile }: Governed): Promise<readonly Proposal[]> {
     const logs = await withExplainedErrors(session, () =>
-      eventsSince(session.provider, record.contracts.StakeGovernor?.block ?? 0, (from, to) =>
+      eventsSince(session.provider, deploymentFile.contracts.StakeGovernor?.block ?? 0, (from, to) =>
         governor.queryFilter(governor.filters.ProposalCreated(), from, to),
       ),
     );
@@ -68,8 +68,8 @@ export async function stateOf({ live }: Session, { governor, id }: Proposal): Pr
 }
 
 /** Finds a function of a contract of the deployment, by its name or its selector. */
-export async function functionOf(session: Session, record: DeploymentRecord, contract: string, key: string) {
-  const address = Object.entries(record.contracts).find(([name]) => name === contract)?.[1].address;
+export async function functionOf(session: Session, deploymentFile: DeploymentFile, contract: string, key: string) {
+  const address = Object.entries(deploymentFile.contracts).find(([name]) => name === contract)?.[1].address;
   if (address === undefined) return undefined;
   const { fragments } = interfaceOf((await session.artifacts(contract as ContractName)).abi);
   const functions = fragments.filter((each): each is FunctionFragment => each.type === "function");
@@ -78,11 +78,11 @@ export async function functionOf(session: Session, record: DeploymentRecord, con
 }
 
 /** Tells what a proposal's calls do, a line for each. */
-export function formatCalls(session: Session, record: DeploymentRecord, calls: readonly ProposalCall[]) {
+export function formatCalls(session: Session, deploymentFile: DeploymentFile, calls: readonly ProposalCall[]) {
   const lines = calls.map(async (call) => {
     const [contract = ""] =
-      Object.entries(record.contracts).find(([, { address }]) => address.toLowerCase() === call.to.toLowerCase()) ?? [];
-    const known = await functionOf(session, record, contract, call.data.slice(0, 10));
+      Object.entries(deploymentFile.contracts).find(([, { address }]) => address.toLowerCase() === call.to.toLowerCase()) ?? [];
+    const known = await functionOf(session, deploymentFile, contract, call.data.slice(0, 10));
     const paying = call.value === "0" ? "" : `, paying ${call.value} wei`;
     try {
       if (known !== undefined) return `  ${formatCall(known, call).replace(/\p{C}/gu, " ")}${paying}`;

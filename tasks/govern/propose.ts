@@ -32,7 +32,7 @@ withCommonParams(task("govern:propose", "Creates a proposal from calls that the 
     const calls: ProposalCall[] = [];
     for (const written of args.calls.split(";")) {
       const [, contract = "", name = "", values = ""] = /^\s*(\w+)\.(\w+)\((.*)\)\s*$/.exec(written) ?? [];
-      const known = await functionOf(session, governed.record, contract, name);
+      const known = await functionOf(session, governed.deploymentFile, contract, name);
       if (known === undefined) throw new TaskError(`--calls ${written}: no Contract.function(…) that role:call lists`);
       calls.push({ ...callOf(known, values), value: "0" });
     }
@@ -85,7 +85,7 @@ async function propose(session: Session, governed: Governed, calls: ProposalCall
   const { governor } = governed;
   const description = signedDescription(text, (await session.signer()).address);
   const data = governor.interface.encodeFunctionData("propose", [...callArguments(calls), description]);
-  const what = `Propose to the governor:\n${await formatCalls(session, governed.record, calls)}`;
+  const what = `Propose to the governor:\n${await formatCalls(session, governed.deploymentFile, calls)}`;
   await submit(session, what, { to: `${governor.target}`, data });
   const id = BigInt(proposalIdOf(calls, hashOf(description)));
   const [from, until] = [await governor.proposalSnapshot(id), await governor.proposalDeadline(id)].map(formatTime);

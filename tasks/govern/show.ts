@@ -27,7 +27,7 @@ withSessionParams(task("govern:show", "Lists the proposals, or shows one with it
     const [from, until] = [await governor.proposalSnapshot(id), await governor.proposalDeadline(id)].map(formatTime);
     const [eta, quorum] = [await governor.proposalEta(id), formatEther(await governor.quorum(0))];
     session.say(`its proposer says, unchecked:\n${text.replace(/^/gm, "  > ")}`);
-    session.say(`it does:\n${await formatCalls(session, governed.record, calls)}`);
+    session.say(`it does:\n${await formatCalls(session, governed.deploymentFile, calls)}`);
     session.say(`vote from ${from} until ${until}${eta === 0n ? "" : `; execution from ${formatTime(eta)}`}`);
     session.say(`${inFavour} COS for, ${against} against, ${abstain} abstain; the quorum is ${quorum}`);
     return states;

@@ -41,7 +41,7 @@ withCommonParams(task("govern:vote", "Votes with all of the sender's pledges, po
       args.reason,
       params,
     ]);
-    const calls = await formatCalls(session, governed.record, proposal.calls);
+    const calls = await formatCalls(session, governed.deploymentFile, proposal.calls);
     const what = `Vote "${args.choice}" with ${formatEther(weight)} COS on:\n${calls}`;
     await submit(session, what, { to: `${governor.target}`, data });
     return weight;

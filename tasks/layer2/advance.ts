@@ -3,7 +3,7 @@ import { task } from "hardhat/config";
 import { openSession } from "../session";
 import { TaskError } from "../taskError";
 import { withCommonParams } from "../taskParams";
-import type { RollupContracts } from "../../deploy/record/deployedContracts";
+import type { RollupContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { exitBytes } from "../../sdk/layer2/exit";
 import type { LeafEvidence } from "../../sdk/layer2/sequencerApi";
 import { allowPayment } from "../transactions/allowance";

@@ -1,5 +1,5 @@
 import type { ConfigurableTaskDefinition } from "hardhat/types";
-import type { RollupContracts } from "../../deploy/record/deployedContracts";
+import type { RollupContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { LedgerAccount, payable } from "../../sdk/layer2/ledgerAccount";
 import { SequencerApi, type LeafNamed, type LedgerHolder } from "../../sdk/layer2/sequencerApi";
 import { walletSigner, type LedgerSigner } from "../../sdk/layer2/ledgerSigner";

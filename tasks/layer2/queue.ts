@@ -1,7 +1,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { formatEther } from "ethers";
 import { ROLLUP } from "../../protocol/abi/rollup";
-import type { RollupContracts } from "../../deploy/record/deployedContracts";
+import type { RollupContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { PRICE_MARGIN } from "../../protocol/layer2/entryPrice";
 import type { SequencerApi } from "../../sdk/layer2/sequencerApi";
 import type { Session } from "../session";

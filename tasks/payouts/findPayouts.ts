@@ -1,5 +1,5 @@
 import { ZeroAddress } from "ethers";
-import type { DeployedContracts } from "../../deploy/record/deployedContracts";
+import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { eventsSince } from "../../deploy/eventLogs";
 import { openCurrency } from "../currency";
 import type { Session } from "../session";
@@ -26,13 +26,13 @@ export async function findHoldings(
   deployment: DeployedContracts,
   account: string,
 ): Promise<Holdings> {
-  const { revenueSplitter: splitter, games, rollup, record } = deployment;
-  const tokens = new Set([ZeroAddress, record.contracts.COSToken?.address ?? ZeroAddress]);
+  const { revenueSplitter: splitter, games, rollup, deploymentFile } = deployment;
+  const tokens = new Set([ZeroAddress, deploymentFile.contracts.COSToken?.address ?? ZeroAddress]);
   const items = new Set<bigint>();
   if (splitter === undefined || games === undefined || rollup === undefined) return { tokens: [...tokens], items: [] };
   const [{ channels }, { vault }] = [games, rollup];
   for (let asset = (await vault.assetCount()) - 1n; asset > 0n; asset--) tokens.add(await vault.tokenOf(asset));
-  const logged = await eventsSince(session.provider, record.contracts.RevenueSplitter?.block ?? 0, async (from, to) => [
+  const logged = await eventsSince(session.provider, deploymentFile.contracts.RevenueSplitter?.block ?? 0, async (from, to) => [
     ...(await splitter.queryFilter(splitter.filters.TokenAllowed(), from, to)).map(({ args }) => args.token),
     ...(await channels.queryFilter(channels.filters.PayoutDeferred(account), from, to)).map(({ args }) => args.token),
     ...(await vault.queryFilter(vault.filters.ItemsOwed(account), from, to)).map(({ args }) => args.id),

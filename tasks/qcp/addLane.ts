@@ -29,11 +29,11 @@ withRoleParams(task("qcp:add-lane", "Opens a lane to the gateway of another chai
       maxGas: parseWhole("max-gas", args.maxGas),
       maxBytes: parseWhole("max-bytes", args.maxBytes),
     };
-    const { gateway, record } = await openDeployment(session);
+    const { gateway, deploymentFile } = await openDeployment(session);
     if (chainId === session.chainId) throw new TaskError(`--chain ${chainId}: this is that chain`);
     if ((await gateway.laneChainIds()).includes(chainId)) {
       const { remoteGateway } = await gateway.laneState(chainId);
-      const isRecorded = record.lanes.some((lane) => lane.chainId === chainId.toString());
+      const isRecorded = deploymentFile.lanes.some((lane) => lane.chainId === chainId.toString());
       // One that the record lacks was opened elsewhere, by the multisig: its transaction is entered.
       if (isRecorded || remoteGateway !== remote) {
         throw new TaskError(
@@ -43,5 +43,5 @@ withRoleParams(task("qcp:add-lane", "Opens a lane to the gateway of another chai
     }
     const data = gateway.interface.encodeFunctionData("addLane", [chainId, remote, limits]);
     const call = { to: await gateway.getAddress(), data };
-    return actForRole({ session, args, record }, `Open the lane to ${remote} on chain ${chainId}`, call);
+    return actForRole({ session, args, deploymentFile }, `Open the lane to ${remote} on chain ${chainId}`, call);
   });

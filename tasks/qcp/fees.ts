@@ -28,7 +28,7 @@ withRoleParams(task("qcp:fees", "Shows what messages cost, or with all of its pa
   .addOptionalParam("perByte", "mwei per byte of its payload")
   .setAction(async (args: FeesArgs, hre): Promise<RoleOutcome | readonly LanePrices[]> => {
     const session = await openSession(hre, args);
-    const { gateway, record } = await openDeployment(session);
+    const { gateway, deploymentFile } = await openDeployment(session);
     const { chain, base, perGas, perByte } = args;
     if (chain !== undefined && base !== undefined && perGas !== undefined && perByte !== undefined) {
       const chainId = parseChainId("chain", chain);
@@ -39,7 +39,7 @@ withRoleParams(task("qcp:fees", "Shows what messages cost, or with all of its pa
       };
       const data = gateway.interface.encodeFunctionData("setFees", [chainId, fees]);
       const what = `Let a message to chain ${chainId} cost ${base} + ${perGas} per gas + ${perByte} per byte, in mwei`;
-      return actForRole({ session, args, record }, what, { to: await gateway.getAddress(), data });
+      return actForRole({ session, args, deploymentFile }, what, { to: await gateway.getAddress(), data });
     }
     if ([chain, base, perGas, perByte].some((value) => value !== undefined)) {
       throw new TaskError("to change a lane's fees name all of --chain, --base, --per-gas and --per-byte");

@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import type { DeployedContracts } from "../../deploy/record/deployedContracts";
+import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { recoverSigner, rotationDigest, type Rotation } from "../../protocol/crosschain/header";
 import { quorumOf, quorumProof } from "../../protocol/crosschain/quorum";
 import { parseRotations } from "../../relayer/cassini/attestor/peerMessages";

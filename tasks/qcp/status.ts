@@ -6,7 +6,7 @@ import { TaskError } from "../taskError";
 import { openDeployment } from "../openDeployment";
 import { openSession, type Session } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
-import type { DeployedContracts } from "../../deploy/record/deployedContracts";
+import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
 
 interface StatusArgs extends CommonArgs {
   readonly id?: string;

@@ -22,10 +22,10 @@ withRoleParams(task("qsc:certify", "Permits an account to create tokens"))
     const session = await openSession(hre, args);
     const issuer = await session.account("issuer", args.issuer);
     const days = parseWhole("days", args.days);
-    const { qscFactory, record } = await openDeployment(session);
+    const { qscFactory, deploymentFile } = await openDeployment(session);
     const now = await session.time();
     const until = now + days * DAY;
     const data = qscFactory.interface.encodeFunctionData("certify", [issuer, until, hashOf(args.subject)]);
     const what = `Certify ${issuer} as an issuer until ${formatTime(until)}`;
-    return actForRole({ session, args, record }, what, { to: await qscFactory.getAddress(), data });
+    return actForRole({ session, args, deploymentFile }, what, { to: await qscFactory.getAddress(), data });
   });

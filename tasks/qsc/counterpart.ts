@@ -1,7 +1,7 @@
 import type { Provider } from "ethers";
 import { buildCompilations, isCodeOf } from "../../deploy/build/compilation";
 import { connect } from "../../deploy/contracts";
-import { networkOf, onOtherChain, recordOfOther } from "../otherChain";
+import { networkOf, onOtherChain, loadOtherDeployment } from "../otherChain";
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
@@ -25,12 +25,12 @@ export interface CounterpartQuery {
 export async function findCounterpart(session: Session, query: CounterpartQuery): Promise<string> {
   const { named, chainId, symbol, token, isHome = false } = query;
   if (named !== undefined) return parseAccount("counterpart", named);
-  const record = await recordOfOther(session, chainId);
-  const lockbox = record?.lockboxes?.find(({ args: [, , , links] }) =>
+  const deploymentFile = await loadOtherDeployment(session, chainId);
+  const lockbox = deploymentFile?.lockboxes?.find(({ args: [, , , links] }) =>
     links.some((link) => BigInt(link.chainId) === session.chainId && link.counterpart === token),
   );
   if (lockbox !== undefined) return lockbox.address;
-  const [address, network] = [record?.contracts.QSCFactory?.address, networkOf(session, chainId)];
+  const [address, network] = [deploymentFile?.contracts.QSCFactory?.address, networkOf(session, chainId)];
   if (address === undefined || network === undefined) {
     throw new TaskError(
       `--counterpart is missing: no deployment on chain ${chainId} is recorded here that would name it`,

@@ -2,13 +2,13 @@ import { keccak256, type TransactionReceipt } from "ethers";
 import { task } from "hardhat/config";
 import { buildCompilations } from "../../deploy/build/compilation";
 import type { ContractTypes } from "../../deploy/contracts";
-import type { DeployedContracts } from "../../deploy/record/deployedContracts";
-import { planLockbox, type LockboxPlan, type LockboxTerms } from "../../deploy/record/lockboxes";
-import { buildOrigin } from "../../deploy/record/origin";
-import { fileRecorder, recordableArgs, type DeploymentRecord, type LockboxRecord } from "../../deploy/record/record";
-import { holdingRecord } from "../../deploy/record/recordLock";
+import type { DeployedContracts } from "../../deploy/deploymentFile/deployedContracts";
+import { planLockbox, type LockboxPlan, type LockboxTerms } from "../../deploy/deploymentFile/lockboxes";
+import { buildOrigin } from "../../deploy/deploymentFile/origin";
+import { fileDeploymentStore, serializeArgs, type DeploymentFile, type LockboxDeployment } from "../../deploy/deploymentFile/deploymentFile";
+import { withDeploymentLock } from "../../deploy/deploymentFile/deploymentLock";
 import { symbolOf, unitOf } from "../currency";
-import { loadRecord, openDeployment, openToken } from "../openDeployment";
+import { loadDeploymentFile, openDeployment, openToken } from "../openDeployment";
 import { networkOf } from "../otherChain";
 import { parseAccount, parseChainId, parseWhole } from "../parseValues";
 import { TaskError } from "../taskError";
@@ -55,7 +55,7 @@ withInboundParams(
   .addOptionalParam("holder", "Any account with some of the token, for a simulated way in and out; default: the sender")
   .addFlag("untried", "Do not simulate that: the token may never come out again")
   .addFlag("noCompile", "Take the contracts as they were compiled last")
-  .setAction(async (args: LockboxArgs, hre): Promise<LockboxRecord> => {
+  .setAction(async (args: LockboxArgs, hre): Promise<LockboxDeployment> => {
     const session = await openBuildSession(hre, args);
     const deployment = await openDeployment(session);
     const chainId = parseChainId("chain", args.chain);
@@ -72,7 +72,7 @@ withInboundParams(
     const terms: LockboxTerms = {
       token: address,
       gateway: await deployment.gateway.getAddress(),
-      roles: await rolesOf(session, deployment.record, args),
+      roles: await rolesOf(session, deployment.deploymentFile, args),
       links: [link],
     };
     const plan = await planLockbox(terms, session.artifacts);
@@ -84,7 +84,7 @@ withInboundParams(
     const what =
       `Create the lockbox of ${symbol} (${address}) for its counterpart ${counterpart} on chain ${chainId}, for good; that chain ` +
       `may release ${formatInboundLimit(unit, inbound)}; admin ${terms.roles.admin}`;
-    const lockbox = await holdingRecord(session.recordFile, () => createLockbox(session, plan, symbol, what));
+    const lockbox = await withDeploymentLock(session.deploymentPath, () => createLockbox(session, plan, symbol, what));
     session.say(`  the lockbox of ${symbol} is ${plan.address}`);
     const there = networkOf(session, chainId) ?? "…";
     session.say(
@@ -125,7 +125,7 @@ async function laneEnd({ gateway }: DeployedContracts, chainId: bigint): Promise
 
 async function rolesOf(
   session: Session,
-  { holders }: DeploymentRecord,
+  { holders }: DeploymentFile,
   args: LockboxArgs,
 ): Promise<LockboxTerms["roles"]> {
   const role = async (key: string, value: string | undefined, fallback: string | undefined): Promise<string> => {
@@ -150,39 +150,39 @@ async function createLockbox(
   plan: LockboxPlan,
   symbol: string,
   what: string,
-): Promise<LockboxRecord> {
+): Promise<LockboxDeployment> {
   const { hre, provider } = session;
   const { address, initCode, call } = plan;
-  const args = recordableArgs(plan.args) as LockboxRecord["args"];
-  const record = await loadRecord(session);
-  requireFirst(record, { address, args });
+  const args = serializeArgs(plan.args) as LockboxDeployment["args"];
+  const deploymentFile = await loadDeploymentFile(session);
+  requireFirst(deploymentFile, { address, args });
   let receipt: TransactionReceipt | undefined;
   if ((await provider.getCode(address)) === "0x") {
     // The proxy that creates it hides why a constructor reverts.
     await withExplainedErrors(session, () => provider.call({ data: initCode }));
     receipt = await submit(session, what, call);
   }
-  const recorded = record.lockboxes?.find((lockbox) => lockbox.address === address);
+  const recorded = deploymentFile.lockboxes?.find((lockbox) => lockbox.address === address);
   if (recorded !== undefined && receipt === undefined) return recorded;
   const created = {
     symbol,
     address,
     // One that an earlier run could not record is younger than the deployment.
-    block: receipt?.blockNumber ?? Math.max(...Object.values(record.contracts).map(({ block }) => block)),
+    block: receipt?.blockNumber ?? Math.max(...Object.values(deploymentFile.contracts).map(({ block }) => block)),
     ...(receipt === undefined ? {} : { transaction: receipt.hash }),
     args,
     codeHash: keccak256(await provider.getCode(address)),
     ...(await buildOrigin(buildCompilations(hre.config.paths.artifacts))("Lockbox")),
   };
-  const others = (record.lockboxes ?? []).filter((lockbox) => lockbox.address !== address);
-  await fileRecorder(session.recordFile).save({ ...record, lockboxes: [...others, created] });
+  const others = (deploymentFile.lockboxes ?? []).filter((lockbox) => lockbox.address !== address);
+  await fileDeploymentStore(session.deploymentPath).save({ ...deploymentFile, lockboxes: [...others, created] });
   return created;
 }
 
 /** Refuses a second lockbox of a token to the same chain: nobody would know by which one to go. */
 function requireFirst(
-  { lockboxes = [] }: DeploymentRecord,
-  { address, args: [token, , , links] }: Pick<LockboxRecord, "address" | "args">,
+  { lockboxes = [] }: DeploymentFile,
+  { address, args: [token, , , links] }: Pick<LockboxDeployment, "address" | "args">,
 ): void {
   const chains = links.map(({ chainId }) => chainId);
   const other = lockboxes.find(

@@ -1,5 +1,5 @@
 import type { ContractTypes } from "../../deploy/contracts";
-import { fileRecorder, type LockboxRecord } from "../../deploy/record/record";
+import { fileDeploymentStore, type LockboxDeployment } from "../../deploy/deploymentFile/deploymentFile";
 import { openToken } from "../openDeployment";
 import { parseAccount } from "../parseValues";
 import { TaskError } from "../taskError";
@@ -41,11 +41,11 @@ export async function openExchange(session: Session, named: string, chainId?: bi
   return { token, exchange: token };
 }
 
-async function lockboxesOf(session: Session, named: string): Promise<readonly LockboxRecord[]> {
-  const record = await fileRecorder(session.recordFile).load();
-  if (record?.lockboxes === undefined || BigInt(record.chainId) !== session.chainId) return [];
+async function lockboxesOf(session: Session, named: string): Promise<readonly LockboxDeployment[]> {
+  const deploymentFile = await fileDeploymentStore(session.deploymentPath).load();
+  if (deploymentFile?.lockboxes === undefined || BigInt(deploymentFile.chainId) !== session.chainId) return [];
   const wanted = named.startsWith("0x") ? parseAccount("token", named) : named;
-  return record.lockboxes.filter(({ symbol, address, args: [token] }) => [symbol, address, token].includes(wanted));
+  return deploymentFile.lockboxes.filter(({ symbol, address, args: [token] }) => [symbol, address, token].includes(wanted));
 }
 
 async function isExchange(token: ContractTypes["QSC"]): Promise<boolean> {

@@ -1,7 +1,7 @@
 import { toQuantity } from "ethers";
 import { LOCKBOX_TRIAL } from "../../protocol/abi/lockboxTrial";
 import type { ContractTypes } from "../../deploy/contracts";
-import type { LockboxPlan, LockboxTerms } from "../../deploy/record/lockboxes";
+import type { LockboxPlan, LockboxTerms } from "../../deploy/deploymentFile/lockboxes";
 import { EXCHANGE_GAS } from "../../protocol/crosschain/exchange";
 import { interoperableAddress } from "../../protocol/crosschain/message";
 import { unitOf } from "../currency";

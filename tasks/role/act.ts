@@ -1,9 +1,9 @@
 import { dataSlice, type TransactionReceipt } from "ethers";
 import type { ConfigurableTaskDefinition } from "hardhat/types";
-import { connectContracts } from "../../deploy/record/deployedContracts";
+import { connectContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { enteredExecution } from "../../deploy/roles/decisions";
-import type { DeploymentRecord } from "../../deploy/record/record";
-import { holdingRecord } from "../../deploy/record/recordLock";
+import type { DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
+import { withDeploymentLock } from "../../deploy/deploymentFile/deploymentLock";
 import { ADMIN_ROLE, roleName } from "../../deploy/roles/roles";
 import { formatTime } from "../explain";
 import { requireFuture } from "../transactions/future";
@@ -54,7 +54,7 @@ export interface RoleContext {
   readonly session: Session;
   readonly args: RoleArgs;
   /** As it was when the task began. */
-  readonly record: DeploymentRecord;
+  readonly deploymentFile: DeploymentFile;
   /** It needs a call that was printed before: it cannot be tried alone. */
   readonly isFollowing?: boolean;
 }
@@ -85,11 +85,11 @@ export function actForRole(context: RoleContext, what: string, call: Call): Prom
 
 /** Refuses a call whose role the governor holds, and names the command that proposes it. */
 async function rejectForGovernor(
-  { session, record }: RoleContext,
+  { session, deploymentFile }: RoleContext,
   { what, call, role, holder }: Wanted,
 ): Promise<void> {
-  if (record.contracts.StakeGovernor?.address !== holder.account) return;
-  const known = (await restrictedFunctions(record, session.artifacts)).find(
+  if (deploymentFile.contracts.StakeGovernor?.address !== holder.account) return;
+  const known = (await restrictedFunctions(deploymentFile, session.artifacts)).find(
     ({ address, fragment }) => address === call.to && call.data.startsWith(fragment.selector),
   );
   const calls = known === undefined ? "…" : `${known.contract}.${known.fragment.name}(${argsOf(known, call)})`;
@@ -116,27 +116,27 @@ export function doneBefore(context: RoleContext, what: string, call: Call): Prom
 }
 
 async function understand(context: RoleContext, what: string, call: Call): Promise<Wanted> {
-  const { session, args, record } = context;
-  const { accessManager: manager } = await connectContracts(record, session.provider, session.artifacts);
+  const { session, args, deploymentFile } = context;
+  const { accessManager: manager } = await connectContracts(deploymentFile, session.provider, session.artifacts);
   const signer = args.safe === undefined ? await session.signerAtHand() : undefined;
   const role = await requiredRole(manager, call);
-  const holder = await holderOf(session, { manager, record }, role, signer?.address);
+  const holder = await holderOf(session, { manager, deploymentFile }, role, signer?.address);
   const operation = await manager.hashOperation(holder.account, call.to, call.data);
   return { manager, what, call, role, signer, holder, operation };
 }
 
 /** Enters the transaction where the record lacks it: so runs a task after a Safe has executed what it printed. */
 async function findDone(context: RoleContext, wanted: Wanted): Promise<RoleOutcome | undefined> {
-  const { session, args, record } = context;
+  const { session, args, deploymentFile } = context;
   const { manager, what, operation } = wanted;
   if (args.again === true || args.cancel === true || (await manager.getSchedule(operation)) !== 0n) return undefined;
   const nonce = await manager.getNonce(operation);
   if (nonce === 0n) return undefined;
-  const entered = enteredExecution(record, operation, nonce);
-  const transaction = entered ?? (await findExecution(session, record, manager, { operation, nonce }));
+  const entered = enteredExecution(deploymentFile, operation, nonce);
+  const transaction = entered ?? (await findExecution(session, deploymentFile, manager, { operation, nonce }));
   if (transaction === undefined) return undefined;
   if (entered === undefined) await enterTransaction(session, transaction);
-  session.say(`${what}\n  was executed by ${transaction}, which ${session.recordFile} has; --again makes it once more`);
+  session.say(`${what}\n  was executed by ${transaction}, which ${session.deploymentPath} has; --again makes it once more`);
   return { outcome: "done", transaction };
 }
 
@@ -181,9 +181,9 @@ async function nextStep(
 
 /** The holder may cancel, an admin, and who guards the role. */
 async function cancel(context: RoleContext, wanted: Wanted): Promise<RoleOutcome> {
-  const { session, args, record } = context;
+  const { session, args, deploymentFile } = context;
   const { manager, what, call, signer } = wanted;
-  const by = await scheduledBy(manager, call, args.by === undefined ? knownAccounts(session, record) : [args.by]);
+  const by = await scheduledBy(manager, call, args.by === undefined ? knownAccounts(session, deploymentFile) : [args.by]);
   if (by === undefined) throw new TaskError(`${what}: nothing is scheduled; role:pending lists what is`);
   const role = await manager.getTargetFunctionRole(call.to, dataSlice(call.data, 0, 4));
   const guardian = await manager.getRoleGuardian(role);
@@ -198,7 +198,7 @@ async function cancel(context: RoleContext, wanted: Wanted): Promise<RoleOutcome
   const account =
     from !== undefined && (await mayCancel(from))
       ? from
-      : (await holderOf(session, { manager, record }, guardian)).account;
+      : (await holderOf(session, { manager, deploymentFile }, guardian)).account;
   return print(context, { ...wanted, role: guardian, holder: { account, delay: 0n } }, step);
 }
 
@@ -211,7 +211,7 @@ async function scheduledBy(manager: Manager, call: Call, accounts: readonly stri
 
 /** Sends while no other task writes the record, and enters what was decided. */
 function send(session: Session, what: string, call: Call): Promise<TransactionReceipt> {
-  return holdingRecord(session.recordFile, async () => {
+  return withDeploymentLock(session.deploymentPath, async () => {
     const receipt = await submit(session, what, call);
     await enterDecision(session, receipt);
     return receipt;
@@ -219,12 +219,12 @@ function send(session: Session, what: string, call: Call): Promise<TransactionRe
 }
 
 async function print(
-  { session, args, record, isFollowing = args.safe !== undefined }: RoleContext,
+  { session, args, deploymentFile, isFollowing = args.safe !== undefined }: RoleContext,
   { what, role, holder: { account, delay } }: Wanted,
   { name, call, when, isDue }: Step,
 ): Promise<RoleOutcome> {
   if (isDue && !isFollowing) await rehearse(session, account, call);
-  const title = Object.entries(record.holders ?? {}).find(([, known]) => known === account)?.[0] ?? "account";
+  const title = Object.entries(deploymentFile.holders ?? {}).find(([, known]) => known === account)?.[0] ?? "account";
   const who = `the ${title} ${account} (${roleName(role)}, ${delay === 0n ? "no delay" : `delay ${delay} s`})`;
   await printStep(session, args, {
     what,

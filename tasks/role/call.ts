@@ -23,8 +23,8 @@ withRoleParams(
   .addOptionalParam("by", "With --cancel: the account that scheduled it, as role:pending shows it")
   .setAction(async (args: RoleCallArgs, hre): Promise<RoleOutcome | readonly RestrictedFunction[]> => {
     const session = await openSession(hre, args);
-    const record = await loadDeployed(session);
-    const all = await restrictedFunctions(record, session.artifacts);
+    const deploymentFile = await loadDeployed(session);
+    const all = await restrictedFunctions(deploymentFile, session.artifacts);
     const own = all.filter(({ contract }) => args.contract === undefined || contract === args.contract);
     if (own.length === 0) {
       const contracts = [...new Set(all.map(({ contract }) => contract))].join(", ");
@@ -48,5 +48,5 @@ withRoleParams(
       );
     }
     const call = callOf(wanted, args.args);
-    return actForRole({ session, args, record }, formatCall(wanted, call), call);
+    return actForRole({ session, args, deploymentFile }, formatCall(wanted, call), call);
   });

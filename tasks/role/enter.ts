@@ -1,5 +1,5 @@
 import { task } from "hardhat/config";
-import type { DecisionRecord } from "../../deploy/record/record";
+import type { DecisionRecord } from "../../deploy/deploymentFile/deploymentFile";
 import { TaskError } from "../taskError";
 import { withExplainedErrors, openSession } from "../session";
 import { withCommonParams, type CommonArgs } from "../taskParams";
@@ -19,7 +19,7 @@ withCommonParams(task("role:enter", "Enters into the record what a transaction o
     const decision = await withExplainedErrors(session, () => enterTransaction(session, transaction));
     if (decision === undefined)
       throw new TaskError(`--transaction ${transaction}: decided nothing that verify:state reads`);
-    session.say(`entered in ${session.recordFile}:`);
+    session.say(`entered in ${session.deploymentPath}:`);
     for (const { contract, event, args: values } of decision.events) {
       session.say(`  ${contract}: ${event} ${JSON.stringify(values)}`);
     }

@@ -1,10 +1,10 @@
 import type { TransactionReceipt } from "ethers";
 import { DecisionReader, withDecision } from "../../deploy/roles/decisions";
 import { eventsSince } from "../../deploy/eventLogs";
-import { fileRecorder, type DecisionRecord, type DeploymentRecord } from "../../deploy/record/record";
-import { holdingRecord } from "../../deploy/record/recordLock";
+import { fileDeploymentStore, type DecisionRecord, type DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
+import { withDeploymentLock } from "../../deploy/deploymentFile/deploymentLock";
 import { TaskError } from "../taskError";
-import { loadRecord } from "../openDeployment";
+import { loadDeploymentFile } from "../openDeployment";
 import type { Session } from "../session";
 import type { Manager } from "./holder";
 
@@ -13,10 +13,10 @@ export async function enterDecision(
   session: Session,
   receipt: TransactionReceipt,
 ): Promise<DecisionRecord | undefined> {
-  const record = await loadRecord(session);
-  const decision = (await DecisionReader.over(record, session.artifacts)).decisionOf(receipt);
+  const deploymentFile = await loadDeploymentFile(session);
+  const decision = (await DecisionReader.over(deploymentFile, session.artifacts)).decisionOf(receipt);
   if (decision === undefined) return undefined;
-  await fileRecorder(session.recordFile).save(withDecision(record, decision));
+  await fileDeploymentStore(session.deploymentPath).save(withDecision(deploymentFile, decision));
   return decision;
 }
 
@@ -24,7 +24,7 @@ export async function enterDecision(
 export async function enterTransaction(session: Session, hash: string): Promise<DecisionRecord | undefined> {
   const receipt = await session.provider.getTransactionReceipt(hash);
   if (receipt === null) throw new TaskError(`the endpoint does not know the transaction ${hash}`);
-  return holdingRecord(session.recordFile, () => enterDecision(session, receipt));
+  return withDeploymentLock(session.deploymentPath, () => enterDecision(session, receipt));
 }
 
 /**
@@ -33,12 +33,12 @@ export async function enterTransaction(session: Session, hash: string): Promise<
  */
 export async function findExecution(
   { provider, network }: Session,
-  record: DeploymentRecord,
+  deploymentFile: DeploymentFile,
   manager: Manager,
   { operation, nonce }: { readonly operation: string; readonly nonce: bigint },
 ): Promise<string | undefined> {
   const executed = manager.filters.OperationExecuted(operation, nonce);
-  const events = await eventsSince(provider, record.contracts.AccessManager?.block ?? 0, (from, to) =>
+  const events = await eventsSince(provider, deploymentFile.contracts.AccessManager?.block ?? 0, (from, to) =>
     manager.queryFilter(executed, from, to),
   );
   if (events !== undefined) return events.at(-1)?.transactionHash;

@@ -1,7 +1,7 @@
 // eslint-disable-next-line no-restricted-imports -- The user names the function on the command line.
 import { Interface, type FunctionFragment, type ParamType, type Result } from "ethers";
 import { interfaceOf, type ArtifactSource, type ContractName } from "../../deploy/contracts";
-import type { DeploymentRecord } from "../../deploy/record/record";
+import type { DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
 import { ADMIN_ROLE, CONTRACT_ROLES, MANAGER_FUNCTIONS, ROLES, type RoleDefinition } from "../../deploy/roles/roles";
 import type { Call } from "../transactions/submit";
 import { TaskError } from "../taskError";
@@ -16,7 +16,7 @@ export interface RestrictedFunction {
 
 /** Those of the contracts that a chain has, in the order of `deploy/roles/roles.ts`. */
 export async function restrictedFunctions(
-  record: DeploymentRecord,
+  deploymentFile: DeploymentFile,
   artifacts: ArtifactSource,
 ): Promise<readonly RestrictedFunction[]> {
   const found: RestrictedFunction[] = [];
@@ -24,7 +24,7 @@ export async function restrictedFunctions(
     if (CONTRACT_ROLES.includes(role)) continue;
     const own = role.id === ADMIN_ROLE ? { AccessManager: MANAGER_FUNCTIONS, ...role.functions } : role.functions;
     for (const [contract, names] of Object.entries(own) as [ContractName, readonly string[]][]) {
-      const address = record.contracts[contract]?.address;
+      const address = deploymentFile.contracts[contract]?.address;
       if (address === undefined) continue;
       const abi = interfaceOf((await artifacts(contract)).abi);
       for (const name of names) {

@@ -2,7 +2,7 @@ import { AbiCoder, dataSlice } from "ethers";
 import type { ContractTypes } from "../../deploy/contracts";
 import { decidedMembers } from "../../deploy/roles/decisions";
 import { grantsOf } from "../../deploy/roles/grants";
-import type { DeploymentRecord } from "../../deploy/record/record";
+import type { DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
 import { ADMIN_ROLE, roleName } from "../../deploy/roles/roles";
 import { TaskError } from "../taskError";
 import type { Session } from "../session";
@@ -29,18 +29,18 @@ export async function requiredRole(manager: Manager, { to, data }: Call): Promis
 /** Accounts that may hold a role: who sends, who got roles at the hand-over, and who did by a decision since. */
 export function knownAccounts(
   { from }: Pick<Session, "from">,
-  record: DeploymentRecord,
+  deploymentFile: DeploymentFile,
   sender?: string,
 ): readonly string[] {
-  const granted = decidedMembers(record).map(({ account }) => account);
-  const all = [sender, from, ...Object.values(record.holders ?? {}), ...granted];
+  const granted = decidedMembers(deploymentFile).map(({ account }) => account);
+  const all = [sender, from, ...Object.values(deploymentFile.holders ?? {}), ...granted];
   return [...new Set(all.filter((account) => account !== undefined))];
 }
 
 /** Finds an account that holds a role on the chain; the account that sends comes before any other. */
 export async function holderOf(
   session: Session,
-  { manager, record }: { readonly manager: Manager; readonly record: DeploymentRecord },
+  { manager, deploymentFile }: { readonly manager: Manager; readonly deploymentFile: DeploymentFile },
   role: bigint,
   sender?: string,
 ): Promise<Holder> {
@@ -51,9 +51,9 @@ export async function holderOf(
     }
     return undefined;
   };
-  const known = await among(knownAccounts(session, record, sender));
+  const known = await among(knownAccounts(session, deploymentFile, sender));
   if (known !== undefined) return known;
-  const granted = await grantsOf(manager, record, session.provider);
+  const granted = await grantsOf(manager, deploymentFile, session.provider);
   const found = await among((granted ?? []).filter(([id]) => id === role).map(([, account]) => account));
   if (found !== undefined) return found;
   const where = granted === undefined ? "; the endpoint serves no logs: name the holder by --from 0x…" : "";

@@ -21,18 +21,18 @@ withCommonParams(
   task("role:pending", "Lists what holders of roles have scheduled: by whom, from when until when"),
 ).setAction(async (args: CommonArgs, hre): Promise<readonly PendingCall[]> => {
   const session = await openSession(hre, args);
-  const { accessManager: manager, record } = await openDeployment(session);
-  const functions = await restrictedFunctions(record, session.artifacts);
+  const { accessManager: manager, deploymentFile } = await openDeployment(session);
+  const functions = await restrictedFunctions(deploymentFile, session.artifacts);
   const events = await withExplainedErrors(session, () =>
-    eventsSince(session.provider, record.contracts.AccessManager?.block ?? 0, (from, to) =>
+    eventsSince(session.provider, deploymentFile.contracts.AccessManager?.block ?? 0, (from, to) =>
       manager.queryFilter(manager.filters.OperationScheduled(), from, to),
     ),
   );
   if (events === undefined) throw missingLogs(session);
   const expiration = await manager.expiration();
   const latest = new Map(events.map((event) => [event.args.operationId, event.args]));
-  const contracts = Object.entries(record.contracts).map(([name, { address }]) => [name, address]);
-  const names = [...Object.entries(record.holders ?? {}), ...contracts];
+  const contracts = Object.entries(deploymentFile.contracts).map(([name, { address }]) => [name, address]);
+  const names = [...Object.entries(deploymentFile.holders ?? {}), ...contracts];
   const pending: PendingCall[] = [];
   for (const [operation, { caller, target, data }] of latest) {
     const readyAt = await manager.getSchedule(operation);
@@ -56,7 +56,7 @@ withCommonParams(
     session.say(`  to cancel it: ${named}`);
   }
   // An endpoint that has pruned its logs may answer with none.
-  if ((await grantsOf(manager, record, session.provider)) === undefined) throw missingLogs(session);
+  if ((await grantsOf(manager, deploymentFile, session.provider)) === undefined) throw missingLogs(session);
   session.say(pending.length === 0 ? "nothing is scheduled" : `${pending.length} scheduled`);
   return pending;
 });

@@ -14,12 +14,12 @@ withPublishParams(
   const session = await openBuildSession(hre, args);
   const { provider, say } = session;
   return publish(session, args, async () => {
-    const { record, qscFactory } = await openDeployment(session);
-    const created = await tokenCreations(qscFactory, record, provider);
+    const { deploymentFile, qscFactory } = await openDeployment(session);
+    const created = await tokenCreations(qscFactory, deploymentFile, provider);
     if (created === undefined) {
       say("the endpoint does not serve the factory's logs: name each token's creation to verify:token");
     }
     const tokens = (created ?? []).map((creation) => tokenSubject(qscFactory, provider, creation));
-    return [...subjectsOf(record), ...(await Promise.all(tokens))];
+    return [...subjectsOf(deploymentFile), ...(await Promise.all(tokens))];
   });
 });

@@ -3,7 +3,7 @@ import { subtask, task } from "hardhat/config";
 import { buildCompilations, isCodeOf } from "../../deploy/build/compilation";
 import { interfaceOf, type QualifiedName } from "../../deploy/contracts";
 import { subjectsOf, type SourceSubject } from "../../deploy/publish/publishSources";
-import { fileRecorder } from "../../deploy/record/record";
+import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
 import { openBuildSession, type Session } from "../session";
 import { TaskError } from "../taskError";
 import { DEFAULT_PUBLISH_ARGS, publish } from "./publish";
@@ -36,8 +36,8 @@ subtask("verify:etherscan", async (args: object, hre): Promise<void> => {
 async function findSubject(session: Session, request: VerifyRequest): Promise<SourceSubject> {
   const { constructorArgs, contractFQN } = request;
   const address = getAddress(request.address);
-  const record = await fileRecorder(session.recordFile).load();
-  const subjects = record !== undefined && BigInt(record.chainId) === session.chainId ? subjectsOf(record) : [];
+  const deploymentFile = await fileDeploymentStore(session.deploymentPath).load();
+  const subjects = deploymentFile !== undefined && BigInt(deploymentFile.chainId) === session.chainId ? subjectsOf(deploymentFile) : [];
   const recorded = subjects.find((subject) => getAddress(subject.address) === address);
   if (recorded !== undefined && constructorArgs.length === 0 && contractFQN === undefined) return recorded;
 

@@ -1,7 +1,7 @@
 import { task } from "hardhat/config";
 import { buildCompilations } from "../../deploy/build/compilation";
 import type { Finding } from "../../deploy/finding";
-import { checkedOut } from "../../deploy/record/origin";
+import { checkedOut } from "../../deploy/deploymentFile/origin";
 import { verifyState } from "../../deploy/verify/verifyState";
 import { networkParameters } from "../networkParameters";
 import { TaskError } from "../taskError";
@@ -17,12 +17,12 @@ withLogParam(
   .addFlag("noCompile", "Take the contracts as they were compiled last")
   .setAction(async (args: LogArgs, hre): Promise<readonly Finding[]> => {
     const session = await openBuildSession(hre, args);
-    const [record, parameters] = [await loadDeployed(session), await networkParameters(session)];
+    const [deploymentFile, parameters] = [await loadDeployed(session), await networkParameters(session)];
     const { provider, artifacts } = session;
     const compilations = buildCompilations(hre.config.paths.artifacts);
     const commit = await checkedOut();
     const findings = await withExplainedErrors(session, () =>
-      verifyState({ provider, artifacts, compilations, parameters, record, ...(commit && { commit }) }),
+      verifyState({ provider, artifacts, compilations, parameters, deploymentFile, ...(commit && { commit }) }),
     );
 
     const width = Math.max(...findings.map(({ subject }) => subject.length));

@@ -16,7 +16,7 @@ import { CREATE2_PROXY } from "../../protocol/chains";
 import type { ContractName } from "../../deploy/contracts";
 import { deploy, deployChain, handOver, openLane } from "../../deploy/deployment";
 import type { DeploymentEvent } from "../../deploy/deploymentRun";
-import { memoryRecorder, type DeploymentRecord } from "../../deploy/record/record";
+import { memoryDeploymentStore, type DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
 import { ADMIN_ROLE, ROLES } from "../../deploy/roles/roles";
 import { readWiring } from "../../deploy/wiring";
 import { readRoleTable } from "../../deploy/roles/roleTable";
@@ -36,11 +36,11 @@ import {
 } from "../support/scenes/deployment";
 
 /** A record without what differs between two runs that end alike. */
-function essence(record: DeploymentRecord): unknown {
-  const contracts = Object.entries(record.contracts).map(([name, { address, args, codeHash }]) => {
+function essence(deploymentFile: DeploymentFile): unknown {
+  const contracts = Object.entries(deploymentFile.contracts).map(([name, { address, args, codeHash }]) => {
     return [name, { address, args, codeHash }];
   });
-  const { begun: _, ...lasting } = record;
+  const { begun: _, ...lasting } = deploymentFile;
   return { ...lasting, contracts: Object.fromEntries(contracts) as unknown };
 }
 
@@ -77,13 +77,13 @@ async function stopped(promise: Promise<unknown>): Promise<void> {
 
 describe("deployment", () => {
   it("creates every contract, opens the lane and records all", async () => {
-    const { record, gateway, qscFactory, accessManager, validatorRegistry } = await loadFixture(deployHome);
-    for (const { address, codeHash, block, transaction } of Object.values(record.contracts)) {
+    const { deploymentFile, gateway, qscFactory, accessManager, validatorRegistry } = await loadFixture(deployHome);
+    for (const { address, codeHash, block, transaction } of Object.values(deploymentFile.contracts)) {
       expect(keccak256(await ethers.provider.getCode(address))).to.equal(codeHash);
       const receipt = await ethers.provider.getTransactionReceipt(transaction ?? "");
       expect(receipt?.blockNumber).to.equal(block);
     }
-    expect(Object.keys(record.contracts)).to.have.members([
+    expect(Object.keys(deploymentFile.contracts)).to.have.members([
       "RevenueSplitter",
       "AccessManager",
       "Gateway",
@@ -131,8 +131,8 @@ describe("deployment", () => {
       "QSCFactory",
       "Distributions",
     ]);
-    expect(record.handedOver).to.equal(true);
-    expect(record.lanes).to.deep.equal([{ chainId: "56", gateway: REMOTE_GATEWAY }]);
+    expect(deploymentFile.handedOver).to.equal(true);
+    expect(deploymentFile.lanes).to.deep.equal([{ chainId: "56", gateway: REMOTE_GATEWAY }]);
     expect(await gateway.authority()).to.equal(await accessManager.getAddress());
     expect(await qscFactory.GATEWAY()).to.equal(await gateway.getAddress());
     expect(await validatorRegistry?.GATEWAY()).to.equal(await gateway.getAddress());
@@ -149,7 +149,7 @@ describe("deployment", () => {
   });
 
   it("mints COS to two vaults and three vesting wallets by the white paper's table", async () => {
-    const { record, token, parameters } = await loadFixture(deployHome);
+    const { deploymentFile, token, parameters } = await loadFixture(deployHome);
     if (token === undefined) throw new Error("no COS");
     for (const [name, millions] of [
       ["EcosystemVault", 500n],
@@ -158,7 +158,7 @@ describe("deployment", () => {
       ["InvestorsVesting", 100n],
       ["AirdropVault", 200n],
     ] as const) {
-      const holder = record.contracts[name]?.address ?? ZeroAddress;
+      const holder = deploymentFile.contracts[name]?.address ?? ZeroAddress;
       expect(await token.cos.balanceOf(holder), name).to.equal(millions * 10n ** 24n);
     }
     for (const wallet of Object.values(token.vesting)) expect(await wallet.owner()).to.equal(parameters.multisig);
@@ -185,7 +185,7 @@ describe("deployment", () => {
   });
 
   it("registers the sample games of a local chain, of which the deployer is the developer", async () => {
-    const { games, world, parameters, record } = await loadFixture(deployHome);
+    const { games, world, parameters, deploymentFile } = await loadFixture(deployHome);
     const { deployer } = await parts();
     const samples = parameters.games?.samples ?? [];
     expect(samples).not.to.deep.equal([]);
@@ -194,16 +194,16 @@ describe("deployment", () => {
       const game = await games?.registry.gameOf(index + 1);
       expect(game?.developer).to.equal(deployer);
       const code = await ethers.provider.getCode(game?.rules ?? ZeroAddress);
-      expect(keccak256(code), name).to.equal(record.contracts[name]?.codeHash);
+      expect(keccak256(code), name).to.equal(deploymentFile.contracts[name]?.codeHash);
     }
   });
 
   it("starts a business chain with the epoch of its parameters, without a registry and without COS", async () => {
-    const { gateway, record, validatorRegistry, token } = await loadFixture(deployBusiness);
+    const { gateway, deploymentFile, validatorRegistry, token } = await loadFixture(deployBusiness);
     expect(await gateway.currentEpoch()).to.equal(1n);
     expect(validatorRegistry).to.equal(undefined);
     expect(token).to.equal(undefined);
-    expect(Object.keys(record.contracts)).to.have.members(["AccessManager", "Gateway", "QSCFactory", "Distributions"]);
+    expect(Object.keys(deploymentFile.contracts)).to.have.members(["AccessManager", "Gateway", "QSCFactory", "Distributions"]);
   });
 
   describe("hand-over", () => {
@@ -220,11 +220,11 @@ describe("deployment", () => {
     });
 
     it("lets the deployer call no restricted function", async () => {
-      const { accessManager, record } = await loadFixture(deployHome);
+      const { accessManager, deploymentFile } = await loadFixture(deployHome);
       const { deployer } = await parts();
       const account = await deployer.getAddress();
-      for (const name of Object.keys(record.contracts) as ContractName[]) {
-        const target = record.contracts[name]?.address ?? ZeroAddress;
+      for (const name of Object.keys(deploymentFile.contracts) as ContractName[]) {
+        const target = deploymentFile.contracts[name]?.address ?? ZeroAddress;
         for (const fragment of await mutators(name)) {
           const [immediate, delay] = await accessManager.canCall(account, target, fragment.selector);
           expect([immediate, delay], `${name}.${fragment.name}`).to.deep.equal([false, 0n]);
@@ -233,12 +233,12 @@ describe("deployment", () => {
     });
 
     it("assigns every restricted function to a role of the table", async () => {
-      const { record } = await loadFixture(deployHome);
+      const { deploymentFile } = await loadFixture(deployHome);
       const { user } = await parts();
-      for (const name of Object.keys(record.contracts) as ContractName[]) {
+      for (const name of Object.keys(deploymentFile.contracts) as ContractName[]) {
         if (name === "AccessManager") continue;
         const { abi } = await testArtifacts(name);
-        const target = record.contracts[name]?.address ?? ZeroAddress;
+        const target = deploymentFile.contracts[name]?.address ?? ZeroAddress;
         const contract = new ethers.Contract(target, abi, user);
         const restricted: string[] = [];
         for (const fragment of await mutators(name)) {
@@ -301,7 +301,7 @@ describe("deployment", () => {
       const height = await ethers.provider.getBlockNumber();
       const second = await deploy(options);
       expect(await ethers.provider.getBlockNumber()).to.equal(height);
-      expect(second.record).to.deep.equal(first.record);
+      expect(second.deploymentFile).to.deep.equal(first.deploymentFile);
     });
 
     it("goes on where the endpoint has no old state and the creation before was not recorded", async () => {
@@ -315,11 +315,11 @@ describe("deployment", () => {
         await mine(3);
         const { deployer } = await parts();
         const signer = deployer.connect(withoutOldState(ethers.provider));
-        const { record } = await deploy({ ...options, signer });
-        const found = record.contracts[step === "create Gateway" ? "Gateway" : "AccessManager"];
+        const { deploymentFile } = await deploy({ ...options, signer });
+        const found = deploymentFile.contracts[step === "create Gateway" ? "Gateway" : "AccessManager"];
         expect(found?.transaction).to.equal(undefined);
         expect(found?.block).to.be.within(before, await firstBlockOf(found?.address ?? ""));
-        expect(record.handedOver).to.equal(true);
+        expect(deploymentFile.handedOver).to.equal(true);
       }
     });
 
@@ -327,11 +327,11 @@ describe("deployment", () => {
       const options = await optionsFor(await homeParameters());
       const first = await deploy(options);
       const height = await ethers.provider.getBlockNumber();
-      const second = await deploy({ ...options, recorder: memoryRecorder() });
+      const second = await deploy({ ...options, deploymentStore: memoryDeploymentStore() });
       expect(await ethers.provider.getBlockNumber()).to.equal(height);
-      expect(essence(second.record)).to.deep.equal(essence(first.record));
-      for (const [name, { block }] of Object.entries(first.record.contracts)) {
-        expect(second.record.contracts[name as ContractName]?.block, name).to.equal(block);
+      expect(essence(second.deploymentFile)).to.deep.equal(essence(first.deploymentFile));
+      for (const [name, { block }] of Object.entries(first.deploymentFile.contracts)) {
+        expect(second.deploymentFile.contracts[name as ContractName]?.block, name).to.equal(block);
       }
     });
 
@@ -367,14 +367,14 @@ describe("deployment", () => {
       if (step === "roles") throw new Error("the machine stopped");
     };
     await stopped(deploy({ ...options, observe }));
-    const record = (await options.recorder.load())!;
-    const nodes = await ethers.getContractAt("NodeStaking", record.contracts.NodeStaking!.address);
-    await nodes.setRegistry(record.deployer);
+    const deploymentFile = (await options.deploymentStore.load())!;
+    const nodes = await ethers.getContractAt("NodeStaking", deploymentFile.contracts.NodeStaking!.address);
+    await nodes.setRegistry(deploymentFile.deployer);
     expect(await deploy(options).catch((error: unknown) => error)).to.be.instanceOf(Error);
-    expect((await options.recorder.load())?.handedOver).to.equal(false);
-    const findings = (await readWiring(record, ethers.provider, testArtifacts)).flatMap((wire) => wire.findings);
+    expect((await options.deploymentStore.load())?.handedOver).to.equal(false);
+    const findings = (await readWiring(deploymentFile, ethers.provider, testArtifacts)).flatMap((wire) => wire.findings);
     expect(findings.find(({ subject }) => subject === "NodeStaking registry")).to.include({
-      found: record.deployer,
+      found: deploymentFile.deployer,
       verdict: "different",
     });
   });
@@ -407,7 +407,7 @@ describe("deployment", () => {
     }
     for (const step of steps) if (!step.endsWith(" done")) expect(stops).to.include(step);
     const resumed = await deploy(options);
-    expect(essence(resumed.record)).to.deep.equal(essence(complete.record));
+    expect(essence(resumed.deploymentFile)).to.deep.equal(essence(complete.deploymentFile));
     const { deployer } = await parts();
     const [isAdmin] = await resumed.accessManager.hasRole(ADMIN_ROLE, await deployer.getAddress());
     expect(isAdmin).to.equal(false);
@@ -423,12 +423,12 @@ describe("deployment", () => {
       if (step === "hand over" && phase === "sending") throw new Error("the machine stopped");
     };
     await stopped(deploy({ ...options, observe }));
-    const { record, rollup: layer2 } = await deploy({ ...options, parameters: meant });
+    const { deploymentFile, rollup: layer2 } = await deploy({ ...options, parameters: meant });
     const table = await readRoleTable({
       provider: ethers.provider,
       artifacts: testArtifacts,
       parameters: meant,
-      record,
+      deploymentFile,
     });
     expect(table.complete).to.equal(true);
     expect(table.rows.filter(({ verdict }) => verdict !== "same")).to.deep.equal([]);
@@ -465,8 +465,8 @@ describe("deployment", () => {
     };
     await stopped(deploy({ ...options, observe }));
     const { user } = await parts();
-    const { record, accessManager } = await deploy({ ...options, signer: user });
-    expect(record).to.include({ deployer: await user.getAddress(), handedOver: true });
+    const { deploymentFile, accessManager } = await deploy({ ...options, signer: user });
+    expect(deploymentFile).to.include({ deployer: await user.getAddress(), handedOver: true });
     expect((await accessManager.hasRole(ADMIN_ROLE, user)).isMember).to.equal(false);
   });
 
@@ -474,8 +474,8 @@ describe("deployment", () => {
     const first = await loadFixture(deployHome);
     const { user } = await parts();
     const second = await deploy({ ...(await optionsFor(await homeParameters())), signer: user });
-    const taken = new Set(Object.values(first.record.contracts).map(({ address }) => address));
-    for (const [name, { address, transaction }] of Object.entries(second.record.contracts)) {
+    const taken = new Set(Object.values(first.deploymentFile.contracts).map(({ address }) => address));
+    for (const [name, { address, transaction }] of Object.entries(second.deploymentFile.contracts)) {
       expect(taken.has(address), name).to.equal(false);
       expect(transaction, name).to.be.a("string");
     }
@@ -488,7 +488,7 @@ describe("deployment", () => {
     const first = await deploy(options);
     await ethers.provider.send("evm_revert", [start]);
     const second = await deploy(options);
-    expect(essence(second.record)).to.deep.equal(essence(first.record));
+    expect(essence(second.deploymentFile)).to.deep.equal(essence(first.deploymentFile));
   });
 
   it("tells why a constructor refuses its parameters", async () => {

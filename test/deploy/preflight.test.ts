@@ -42,8 +42,8 @@ describe("preflight", () => {
     expect(present).to.deep.equal([]);
     let used = 0n;
     const observe = ({ gasUsed }: { readonly gasUsed?: bigint }): void => void (used += gasUsed ?? 0n);
-    const { record } = await deploy({ ...(await optionsFor(parameters)), observe });
-    expect(missing).to.have.members(Object.keys(record.contracts));
+    const { deploymentFile } = await deploy({ ...(await optionsFor(parameters)), observe });
+    expect(missing).to.have.members(Object.keys(deploymentFile.contracts));
     expect(gas).to.be.at.least(used);
     expect(Number(gas) / Number(used)).to.be.below(1.5);
     expect(Number(expectedGas) / Number(used)).to.be.within(0.97, 1.03);

@@ -19,7 +19,7 @@ import { Operator, epochOf } from "../support/scenes/operators";
 import { runIndexer } from "../support/scenes/runningIndexer";
 import { FakeChain } from "./cassini/support/fakeChain";
 
-type Name = keyof Deployment["record"]["contracts"];
+type Name = keyof Deployment["deploymentFile"]["contracts"];
 
 const DAY = 86_400n;
 /** Polls that are counted: a multiple of each process's period. */
@@ -84,7 +84,7 @@ describe("An idle process", () => {
   beforeEach(() => void (clock = new PollClock()));
   after(() => endpoint.stop());
 
-  const addressOf = (name: Name): string => deployment.record.contracts[name]?.address as string;
+  const addressOf = (name: Name): string => deployment.deploymentFile.contracts[name]?.address as string;
   const reading = (names: readonly Name[], maxPeriodMs = Infinity) => ({
     ...({ chainId: 31_337n, endpoints: [endpoint.url], quorum: 1, finality: "latest", hedgeMs: 60_000 } as const),
     polling: { pollMs: 450, contracts: () => names.map(addressOf), maxPeriodMs, clock },
@@ -114,7 +114,7 @@ describe("An idle process", () => {
       submit: () => expect.fail("nothing is due"),
     };
     const chain = {
-      startBlock: BigInt(deployment.record.contracts.Gateway?.block ?? 0),
+      startBlock: BigInt(deployment.deploymentFile.contracts.Gateway?.block ?? 0),
       pollMs: 5,
       payout: txManager.address,
       txManager,
@@ -152,7 +152,7 @@ describe("An idle process", () => {
   });
 
   it("makes at most 3 calls a second as index", async () => {
-    const chains = [{ name: "home", record: deployment.record, rpcUrls: [endpoint.url], finality: "latest" }];
+    const chains = [{ name: "home", deploymentFile: deployment.deploymentFile, rpcUrls: [endpoint.url], finality: "latest" }];
     const indexer = await runIndexer(chains, { pollMs: 1_000 }, clock);
     try {
       while (!(await indexer.request("/validators")).ok) await clock.advance(1_000);

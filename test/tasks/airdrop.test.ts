@@ -4,9 +4,9 @@ import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import hre, { ethers } from "hardhat";
 import { parseEther } from "ethers";
-import type { TokenContracts } from "../../deploy/record/deployedContracts";
+import type { TokenContracts } from "../../deploy/deploymentFile/deployedContracts";
 import { deploy, type Deployment } from "../../deploy/deployment";
-import { fileRecorder } from "../../deploy/record/record";
+import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
 import type { AirdropFile } from "../../protocol/token/airdropList";
 import type { OpenResult } from "../../tasks/airdrop/open";
 import { homeParameters, optionsFor, parts } from "../support/scenes/deployment";
@@ -14,7 +14,7 @@ import { temporaryFolder } from "../support/temporaryFolder";
 import { errorMessageOf } from "./support";
 
 interface Files {
-  readonly record: string;
+  readonly deploymentFile: string;
   readonly csv: string;
   readonly tree: string;
 }
@@ -30,12 +30,12 @@ interface AirdropFixture {
 
 async function folder(): Promise<Files> {
   const path = temporaryFolder("airdrop-");
-  return { record: join(path, "record.json"), csv: join(path, "list.csv"), tree: join(path, "tree.json") };
+  return { deploymentFile: join(path, "record.json"), csv: join(path, "list.csv"), tree: join(path, "tree.json") };
 }
 
 async function home(): Promise<AirdropFixture> {
   const files = await folder();
-  const options = { ...(await optionsFor(await homeParameters())), recorder: fileRecorder(files.record) };
+  const options = { ...(await optionsFor(await homeParameters())), deploymentStore: fileDeploymentStore(files.deploymentFile) };
   const deployment = await deploy(options);
   const { token } = deployment;
   if (token === undefined) throw new Error("no COS");
@@ -59,7 +59,7 @@ async function opened(): Promise<AirdropFixture> {
 }
 
 function run<Result>(files: Files, name: string, args: Readonly<Record<string, unknown>>): Promise<Result> {
-  return hre.run(name, { deployment: files.record, quiet: true, ...args }) as Promise<Result>;
+  return hre.run(name, { deployment: files.deploymentFile, quiet: true, ...args }) as Promise<Result>;
 }
 
 function open({ files, start, end }: AirdropFixture, change: Readonly<Record<string, string>>): Promise<OpenResult> {
@@ -282,7 +282,7 @@ describe("vesting:release", () => {
     const start = BigInt(await time.latest());
     const { vesting } = parameters.token;
     const token = { ...parameters.token, vesting: { ...vesting, advisors: { ...vesting.advisors, start } } };
-    await deploy({ ...(await optionsFor({ ...parameters, token })), recorder: fileRecorder(later.record) });
+    await deploy({ ...(await optionsFor({ ...parameters, token })), deploymentStore: fileDeploymentStore(later.deploymentFile) });
     expect(await errorMessageOf(run(later, "vesting:release", { group: "advisors" }))).to.contain(
       "nothing is released before",
     );

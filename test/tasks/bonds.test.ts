@@ -19,7 +19,7 @@ async function acting(account: string) {
 /** A validator with a pool, a delegator with 1,000 COS, and a funded stream of rewards. */
 async function opened() {
   const { deployment, file } = await deployed();
-  const { delegation, token, validatorRegistry, record } = deployment;
+  const { delegation, token, validatorRegistry, deploymentFile } = deployment;
   if (delegation === undefined || token === undefined || validatorRegistry === undefined) throw new Error("not home");
   const signers = await ethers.getSigners();
   const [delegator, validator] = [signers[DELEGATOR]!.address, signers[VALIDATOR]!.address];
@@ -29,7 +29,7 @@ async function opened() {
   const byLiveness = delegation.connect(await acting(await delegation.liveness()));
   await byRegistry.open(validator, 2_000, 100, 1_000);
   await byRegistry.reseat(ZeroAddress, validator);
-  const vault = await acting(record.contracts.EcosystemVault?.address ?? "");
+  const vault = await acting(deploymentFile.contracts.EcosystemVault?.address ?? "");
   await cos.connect(vault).transfer(delegator, parseEther("1000"));
   await cos.connect(vault).approve(address, parseEther("86400"));
   await delegation.connect(vault).fund(parseEther("86400"), (await time.latest()) + 10 * DAY);

@@ -2,7 +2,7 @@ import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { parseEther } from "ethers";
 import { ethers } from "hardhat";
-import { fileRecorder } from "../../deploy/record/record";
+import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
 import { DAY } from "../support/contracts/cover";
 import { signerAs } from "../support/scenes/holderScene";
 import { afresh, errorMessageOf, run, running } from "./support";
@@ -47,9 +47,9 @@ describe("The tasks of mutual cover", () => {
   it("name the value that a deployment without clubs lacks", async () => {
     const { file, deployment } = await afresh(running);
     const contracts = Object.fromEntries(
-      Object.entries(deployment.record.contracts).filter(([name]) => name !== "Mutual"),
+      Object.entries(deployment.deploymentFile.contracts).filter(([name]) => name !== "Mutual"),
     );
-    await fileRecorder(file).save({ ...deployment.record, contracts });
+    await fileDeploymentStore(file).save({ ...deployment.deploymentFile, contracts });
     expect(await errorMessageOf(run(file, "cover:show", { club: "1" }))).to.contain("COMMERCE");
   });
 });

@@ -15,9 +15,9 @@ const YEAR = 365 * 86_400;
 
 async function certified() {
   const folder = temporaryFolder("distribution-");
-  const { deployment, file: record } = await deployed();
+  const { deployment, file: deploymentFile } = await deployed();
   const run = (name: string, args: object): Promise<unknown> =>
-    hre.run(name, { deployment: record, quiet: true, ...args });
+    hre.run(name, { deployment: deploymentFile, quiet: true, ...args });
   const signers = await ethers.getSigners();
   const account = (index: number): string => signers[index]!.address;
   await run("qsc:certify", { from: "1", issuer: account(0) });
@@ -128,7 +128,7 @@ describe("A token with its distribution", () => {
     for (const args of [{ cap: "1" }, { home: "56" }])
       expect(await errorMessageOf(create(CHAOS, args))).to.contain("--allocations");
     await errorMessageOf(create(CHAOS, { admin: ZeroAddress }));
-    const without = { ...deployment.record, contracts: { ...deployment.record.contracts, Distributions: undefined } };
+    const without = { ...deployment.deploymentFile, contracts: { ...deployment.deploymentFile.contracts, Distributions: undefined } };
     expect(await errorMessageOf(create(CHAOS, { deployment: write(JSON.stringify(without)) }))).to.contain("COMMERCE");
     expect(await ethers.provider.getBlockNumber()).to.equal(block);
   });

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import { fileRecorder } from "../../deploy/record/record";
+import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
 import { ATTESTATION_KINDS } from "../../protocol/eas/attestations";
 import { buyName } from "../support/scenes/buyName";
 import { easScene, type EasScene } from "../support/scenes/easScene";
@@ -18,13 +18,13 @@ describe("The tasks of records", () => {
   beforeEach(async () => {
     fixture = await afresh(running);
     scene = await easScene(fixture.deployment, ["notice"]);
-    await fileRecorder(fixture.file).save(scene.record);
+    await fileDeploymentStore(fixture.file).save(scene.deploymentFile);
     file = join(temporaryFolder("records-"), "report.txt");
     writeFileSync(file, "Repaid on time");
   });
 
   it("name the value that a deployment without records lacks", async () => {
-    await fileRecorder(fixture.file).save(fixture.deployment.record);
+    await fileDeploymentStore(fixture.file).save(fixture.deployment.deploymentFile);
     expect(await errorMessageOf(ask(scene.farm, "schemas", {}))).to.contain("the value EAS");
   });
 

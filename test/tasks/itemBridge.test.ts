@@ -5,7 +5,7 @@ import { deployChain, type Deployment } from "../../deploy/deployment";
 import { DEFAULT_SALT } from "../../deploy/parameters";
 import { readCommerce } from "../../deploy/parameters/commerce";
 import { EnvironmentReader } from "../../deploy/parameters/environment";
-import { fileRecorder } from "../../deploy/record/record";
+import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
 import { verifyItemBridge } from "../../deploy/verify/verifyItemBridge";
 import { withItemLockbox } from "../../devnet/linkItems";
 import { LocalProvider } from "../../devnet/nodes/localProvider";
@@ -15,7 +15,7 @@ import type { RoleOutcome } from "../../tasks/role/act";
 import { idOf, params } from "../support/contracts/assets";
 import { RemoteChain } from "../support/contracts/crosschain";
 import { attesters, businessParameters, parts, testArtifacts } from "../support/scenes/deployment";
-import { afresh, differences, recordFile, errorMessageOf, run, running, type TasksFixture } from "./support";
+import { afresh, differences, writeDeploymentFile, errorMessageOf, run, running, type TasksFixture } from "./support";
 
 const AWAY = 31_338n;
 const [POTION, MEDAL] = [idOf("item", 1n), idOf("item", 2n, { bound: true })];
@@ -25,9 +25,9 @@ describe("tasks for items on other chains", () => {
   let provider: LocalProvider;
   let home: TasksFixture;
   let away: Deployment;
-  let otherRecord: string;
+  let otherDeployment: string;
   const task = <Result>(name: string, args: object = {}) =>
-    run<Result>(home.file, name, { chain: `${AWAY}`, target: node.url, otherRecord, item: `${POTION}`, ...args });
+    run<Result>(home.file, name, { chain: `${AWAY}`, target: node.url, otherDeployment, item: `${POTION}`, ...args });
 
   /** Schedules and executes a task's call as the multisig, without recording it. */
   async function decide(name: string, args: object = {}): Promise<void> {
@@ -40,16 +40,16 @@ describe("tasks for items on other chains", () => {
   }
 
   before(async () => {
-    [home, otherRecord] = [await afresh(running), await recordFile()];
+    [home, otherDeployment] = [await afresh(running), await writeDeploymentFile()];
     node = await startHardhatNode({ chainId: Number(AWAY) });
     provider = new LocalProvider(node);
     await node.rpc("evm_mine", [await time.latest()]);
     const parameters = withItemLockbox(
       await businessParameters({ chainId: AWAY, salt: hashOf(DEFAULT_SALT) }),
-      home.deployment.record,
+      home.deployment.deploymentFile,
     );
-    const [signer, recorder] = [await provider.getSigner(0), fileRecorder(otherRecord)];
-    away = await deployChain({ signer, parameters, recorder, artifacts: testArtifacts });
+    const [signer, deploymentStore] = [await provider.getSigner(0), fileDeploymentStore(otherDeployment)];
+    away = await deployChain({ signer, parameters, deploymentStore, artifacts: testArtifacts });
     const { assets } = home.deployment.games!;
     for (const id of [POTION, MEDAL]) {
       await assets.defineItem(1, params({ bound: id === MEDAL }));

@@ -65,8 +65,8 @@ describe("a transaction of which nobody said what became of it", () => {
     const options = { ...(await optionsFor(await businessParameters())), signer, observe };
     await errorOf(deploy(options), NoWalletResponseError);
     expect(sent.at(-1)).to.equal("hand over");
-    const { record } = await deploy(options);
-    expect(record.handedOver).to.equal(true);
+    const { deploymentFile } = await deploy(options);
+    expect(deploymentFile.handedOver).to.equal(true);
     expect(sent.filter((step) => step === "hand over")).to.have.lengthOf(1);
     const { paramDefinitions } = hre.tasks.deploy ?? {};
     expect(paramDefinitions).to.include.keys("from").and.not.include.keys("nonce");

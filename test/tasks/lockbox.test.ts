@@ -3,7 +3,7 @@ import { ethers } from "hardhat";
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { MaxUint256, concat, dataSlice, parseEther, toBeHex } from "ethers";
 import type { Deployment } from "../../deploy/deployment";
-import { fileRecorder, type LockboxRecord } from "../../deploy/record/record";
+import { fileDeploymentStore, type LockboxDeployment } from "../../deploy/deploymentFile/deploymentFile";
 import { encodeDelivery } from "../../protocol/crosschain/delivery";
 import { interoperableAddress } from "../../protocol/crosschain/message";
 import { findCounterpart } from "../../tasks/qsc/counterpart";
@@ -28,7 +28,7 @@ describe("tasks for a lockbox", () => {
   });
   after(() => other.stop());
 
-  function create(file: string, changes: Readonly<Record<string, unknown>> = {}): Promise<LockboxRecord> {
+  function create(file: string, changes: Readonly<Record<string, unknown>> = {}): Promise<LockboxDeployment> {
     const args = { token: "COS", chain: CHAIN, counterpart, target: other.node.url, limit: "500", noCompile: true };
     return run(file, "qsc:lockbox", { ...args, ...changes });
   }
@@ -39,8 +39,8 @@ describe("tasks for a lockbox", () => {
     const { file, deployment } = fixture;
     const { address } = await create(file);
     await run(file, "vesting:release", { group: "contributors" });
-    const record = (await fileRecorder(file).load()) ?? deployment.record;
-    return { file, deployment: { ...deployment, record }, lockbox: address };
+    const deploymentFile = (await fileDeploymentStore(file).load()) ?? deployment.deploymentFile;
+    return { file, deployment: { ...deployment, deploymentFile }, lockbox: address };
   }
 
   async function remoteOf({ gateway }: Deployment): Promise<RemoteChain> {
@@ -50,14 +50,14 @@ describe("tasks for a lockbox", () => {
   it("create one for COS, record it as the chain has it, and do nothing the second time", async () => {
     const { file, deployment } = await afresh(running);
     const created = await create(file);
-    const { contracts, holders } = deployment.record;
+    const { contracts, holders } = deployment.deploymentFile;
     const [token, gateway, roles, links] = created.args;
     expect([token, gateway]).to.deep.equal([contracts.COSToken?.address, contracts.Gateway?.address]);
     expect(roles).to.include({ admin: holders?.multisig, pauser: holders?.guardian, linker: holders?.multisig });
     const inbound = { capacity: parseEther("500").toString(), window: "86400" };
     expect(links).to.deep.equal([{ chainId: CHAIN, counterpart, inbound }]);
-    const record = await fileRecorder(file).load();
-    expect(record?.lockboxes).to.deep.equal([created]);
+    const deploymentFile = await fileDeploymentStore(file).load();
+    expect(deploymentFile?.lockboxes).to.deep.equal([created]);
     expect(await differences({ file, deployment })).to.deep.equal([]);
 
     const height = await ethers.provider.getBlockNumber();
@@ -69,7 +69,7 @@ describe("tasks for a lockbox", () => {
   it("record one that an earlier run created and could not record", async () => {
     const { file, deployment } = await afresh(running);
     const created = await create(file);
-    await fileRecorder(file).save(deployment.record);
+    await fileDeploymentStore(file).save(deployment.deploymentFile);
     const found = await create(file);
     expect(found).to.deep.include({ address: created.address, args: created.args, codeHash: created.codeHash });
     expect(await differences({ file, deployment })).to.deep.equal([]);
@@ -89,7 +89,7 @@ describe("tasks for a lockbox", () => {
     );
     expect(await rejected({ target: undefined })).to.contain("--target");
     expect(await rejected({ counterpart: undefined })).to.contain("--counterpart is missing");
-    expect((await fileRecorder(file).load())?.lockboxes).to.equal(undefined);
+    expect((await fileDeploymentStore(file).load())?.lockboxes).to.equal(undefined);
   });
 
   it("are named to one who links a counterpart before its home has a lockbox", async () => {
@@ -136,7 +136,7 @@ describe("tasks for a lockbox", () => {
     expect(await errorMessageOf(create(file, { ...trial, token: odd.target }))).to.contain("Inexact transfer");
     await taxing.setTransferGas(5_000_000n);
     expect(await errorMessageOf(create(file, trial))).to.contain("a message of this lane has at most 5000000");
-    expect((await fileRecorder(file).load())?.lockboxes).to.equal(undefined);
+    expect((await fileDeploymentStore(file).load())?.lockboxes).to.equal(undefined);
     await taxing.setTransferGas(300_000n);
     expect(await create(file, trial)).to.include({ symbol: "TAX" });
     expect(await taxing.balanceOf(carol)).to.equal(parseEther("5"));

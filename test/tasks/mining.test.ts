@@ -2,7 +2,7 @@ import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { parseEther, toBeHex } from "ethers";
 import { ethers } from "hardhat";
-import { fileRecorder } from "../../deploy/record/record";
+import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
 import { DAY, actors } from "../support/contracts/token";
 import { buyName } from "../support/scenes/buyName";
 import { signerAs } from "../support/scenes/holderScene";
@@ -43,11 +43,11 @@ describe("The tasks of consumption mining", () => {
 
   it("name the missing value in a deployment without this part", async () => {
     const {
-      deployment: { record },
+      deployment: { deploymentFile },
       file,
     } = await afresh(running);
-    const others = Object.entries(record.contracts).filter(([name]) => name !== "ConsumptionMining");
-    await fileRecorder(file).save({ ...record, contracts: Object.fromEntries(others) });
+    const others = Object.entries(deploymentFile.contracts).filter(([name]) => name !== "ConsumptionMining");
+    await fileDeploymentStore(file).save({ ...deploymentFile, contracts: Object.fromEntries(others) });
     expect(await errorMessageOf(run(file, "mining:show", { token: "GOLD" }))).to.contain("COMMERCE");
   });
 });

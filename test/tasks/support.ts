@@ -3,7 +3,7 @@ import { loadFixture } from "@nomicfoundation/hardhat-network-helpers";
 import hre from "hardhat";
 import { buildCompilations } from "../../deploy/build/compilation";
 import { deploy, type Deployment } from "../../deploy/deployment";
-import { fileRecorder } from "../../deploy/record/record";
+import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
 import type { Finding } from "../../deploy/finding";
 import { verifyState } from "../../deploy/verify/verifyState";
 import { TaskError } from "../../tasks/taskError";
@@ -19,14 +19,14 @@ export interface TasksFixture {
 }
 
 /** A file that does not exist, in a folder that does. */
-export async function recordFile(): Promise<string> {
+export async function writeDeploymentFile(): Promise<string> {
   return join(temporaryFolder("deployment-"), "record.json");
 }
 
 /** Deploys a chain, by default the home chain, with its record in a file. */
 export async function deployed(parameters?: DeploymentParameters): Promise<TasksFixture> {
-  const [file, options] = [await recordFile(), await optionsFor(parameters ?? (await homeParameters()))];
-  return { file, deployment: await deploy({ ...options, recorder: fileRecorder(file) }) };
+  const [file, options] = [await writeDeploymentFile(), await optionsFor(parameters ?? (await homeParameters()))];
+  return { file, deployment: await deploy({ ...options, deploymentStore: fileDeploymentStore(file) }) };
 }
 
 /** The home chain as it runs. */
@@ -39,17 +39,17 @@ export async function running(): Promise<TasksFixture> {
 /** Loads a fixture with the record as it was then: only the chain is reverted. */
 export async function afresh<Fixture extends TasksFixture>(fixture: () => Promise<Fixture>): Promise<Fixture> {
   const loaded = await loadFixture(fixture);
-  await fileRecorder(loaded.file).save(loaded.deployment.record);
+  await fileDeploymentStore(loaded.file).save(loaded.deployment.deploymentFile);
   return loaded;
 }
 
 /** Findings of `verify:state` that differ from the parameters and the decisions of the record. */
 export async function differences({ deployment, file }: TasksFixture): Promise<readonly Finding[]> {
-  const record = await fileRecorder(file).load();
+  const deploymentFile = await fileDeploymentStore(file).load();
   const { parameters } = deployment;
   const compilations = buildCompilations(hre.config.paths.artifacts);
   const options = { provider: hre.ethers.provider, artifacts: testArtifacts, compilations, parameters };
-  const findings = await verifyState({ ...options, record: record ?? deployment.record });
+  const findings = await verifyState({ ...options, deploymentFile: deploymentFile ?? deployment.deploymentFile });
   return findings.filter(({ verdict }) => verdict !== "same");
 }
 

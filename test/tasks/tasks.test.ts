@@ -8,8 +8,8 @@ import { Interface, SigningKey, parseEther } from "ethers";
 import { deploy, deployChain, openLane, type Deployment } from "../../deploy/deployment";
 import { localParameters } from "../../deploy/parameters";
 import { LOCAL_LANE_LIMITS } from "../../deploy/parameters/lanes";
-import { fileRecorder, memoryRecorder } from "../../deploy/record/record";
-import { holdingRecord } from "../../deploy/record/recordLock";
+import { fileDeploymentStore, memoryDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
+import { withDeploymentLock } from "../../deploy/deploymentFile/deploymentLock";
 import { GUARDIAN_ROLE } from "../../deploy/roles/roles";
 import { encodeDelivery } from "../../protocol/crosschain/delivery";
 import { rotationDigest, type Rotation } from "../../protocol/crosschain/header";
@@ -32,7 +32,7 @@ import {
 } from "../support/scenes/deployment";
 import { startCannedEndpoint } from "../support/endpoints/cannedEndpoint";
 import { startHardhatNode } from "../../devnet/nodes/nodes";
-import { afresh, recordFile, recordingSay, errorMessageOf, run, running, deployed, type TasksFixture } from "./support";
+import { afresh, writeDeploymentFile, recordingSay, errorMessageOf, run, running, deployed, type TasksFixture } from "./support";
 import { listen, type Listening } from "../support/endpoints/loopback";
 import { providerAt } from "../support/localAccounts";
 
@@ -76,10 +76,10 @@ describe("tasks", () => {
 
   describe("deploy and verify:state", () => {
     it("deploy, do nothing the second time, and find no difference", async () => {
-      const file = await recordFile();
+      const file = await writeDeploymentFile();
       const start = (await ethers.provider.send("evm_snapshot", [])) as string;
-      const record = await run<Deployment["record"]>(file, "deploy", { noCompile: true });
-      expect(await fileRecorder(file).load()).to.deep.equal(record);
+      const deploymentFile = await run<Deployment["deploymentFile"]>(file, "deploy", { noCompile: true });
+      expect(await fileDeploymentStore(file).load()).to.deep.equal(deploymentFile);
       const height = await ethers.provider.getBlockNumber();
       await run(file, "deploy", { noCompile: true });
       expect(await ethers.provider.getBlockNumber()).to.equal(height);
@@ -88,9 +88,9 @@ describe("tasks", () => {
     });
 
     it("refuse roles that are not as in roles.ts, whoever lacks or holds them", async () => {
-      const file = await recordFile();
+      const file = await writeDeploymentFile();
       const start = (await ethers.provider.send("evm_snapshot", [])) as string;
-      const { contracts } = await run<Deployment["record"]>(file, "deploy", { noCompile: true });
+      const { contracts } = await run<Deployment["deploymentFile"]>(file, "deploy", { noCompile: true });
       const { guardian } = await parts();
       const manager = await ethers.getContractAt("AccessManager", contracts.AccessManager?.address ?? "", guardian);
       await manager.renounceRole(GUARDIAN_ROLE, guardian);
@@ -134,7 +134,7 @@ describe("tasks", () => {
       expect(await deployment.gateway.laneChainIds()).to.deep.equal([56n, 97n]);
       expect((await run<RoleOutcome>(file, "qcp:add-lane", lane)).outcome).to.equal("done");
       const added = { chainId: "97", gateway: REMOTE_GATEWAY };
-      expect((await fileRecorder(file).load())?.lanes).to.deep.equal([...deployment.record.lanes, added]);
+      expect((await fileDeploymentStore(file).load())?.lanes).to.deep.equal([...deployment.deploymentFile.lanes, added]);
       expect(await errorMessageOf(run(file, "qcp:add-lane", lane))).to.contain("opened once, for good");
     });
 
@@ -149,7 +149,7 @@ describe("tasks", () => {
       const second = await run<RoleOutcome>(file, "qcp:add-lane", { ...lane, from: "1" });
       expect(second.outcome).to.equal("executed");
       expect((await deployment.gateway.laneState(97)).maxBytes).to.equal(1_000n);
-      expect((await fileRecorder(file).load())?.lanes).to.have.lengthOf(2);
+      expect((await fileDeploymentStore(file).load())?.lanes).to.have.lengthOf(2);
     });
 
     it("refuses to schedule, or to print, what cannot be executed later", async () => {
@@ -165,7 +165,7 @@ describe("tasks", () => {
 
     it("refuses while another task writes the record", async () => {
       const { file } = await afresh(running);
-      const busy = holdingRecord(file, () => errorMessageOf(run(file, "qcp:add-lane", { ...lane, from: "1" })));
+      const busy = withDeploymentLock(file, () => errorMessageOf(run(file, "qcp:add-lane", { ...lane, from: "1" })));
       expect(await busy).to.contain("another task writes");
     });
 
@@ -322,14 +322,14 @@ describe("tasks", () => {
         const there = {
           signer: await source.getSigner(0),
           parameters: localParameters({ chainId: 31_338n, ...holders, genesis }),
-          recorder: memoryRecorder(),
+          deploymentStore: memoryDeploymentStore(),
           artifacts: testArtifacts,
         };
         const gateway = (await deployChain(there)).gateway;
         const remoteGateway = await gateway.getAddress();
-        const file = await recordFile();
+        const file = await writeDeploymentFile();
         const lanes = [{ chainId: 31_338n, gateway: remoteGateway, limits }];
-        const options = { ...(await optionsFor(await homeParameters({ lanes }))), recorder: fileRecorder(file) };
+        const options = { ...(await optionsFor(await homeParameters({ lanes }))), deploymentStore: fileDeploymentStore(file) };
         const here = await deploy(options);
         await startValidators(here);
         await openLane(there, { chainId: 31_337n, gateway: await here.gateway.getAddress(), limits });

@@ -21,7 +21,7 @@ import { propose, readProposal, stepsOf, vote, weightOf } from "../../web/src/go
 import { PARAMETERS } from "../../web/src/govern/parameters";
 import { startInProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
 import { codeOf } from "../support/failures";
-import { recordFile } from "../support/recordFile";
+import { writeDeploymentFile } from "../support/deploymentFile";
 import { parts, testArtifacts } from "../support/scenes/deployment";
 import { deployForHolder, holderScene, signerAs } from "../support/scenes/holderScene";
 import { runIndexer } from "../support/scenes/runningIndexer";
@@ -59,12 +59,12 @@ async function start() {
 
   const endpoint = await startInProcessEndpoint();
   // The deployment's blocks and layer 2 would only take time.
-  const followed = Object.entries(home.record.contracts).filter(([name]) => !name.startsWith("Rollup"));
-  const record = {
-    ...home.record,
+  const followed = Object.entries(home.deploymentFile.contracts).filter(([name]) => !name.startsWith("Rollup"));
+  const deploymentFile = {
+    ...home.deploymentFile,
     contracts: Object.fromEntries(followed.map(([name, each]) => [name, { ...each, block }])),
   };
-  const indexer = await runIndexer([{ name: "home", record, rpcUrls: [endpoint.url], finality: "latest" }]);
+  const indexer = await runIndexer([{ name: "home", deploymentFile, rpcUrls: [endpoint.url], finality: "latest" }]);
   const settle = async (): Promise<unknown> => indexer.reached(await ethers.provider.getBlockNumber());
   const lies: { edit?: (text: string) => string } = {};
   const fetcher: Site["server"]["fetcher"] = async (url, init) => {
@@ -74,7 +74,7 @@ async function start() {
     return new Response(lies.edit?.(text) ?? text);
   };
   const tokens = [
-    { symbol: "COS", decimals: 18, contracts: [{ chainId: record.chainId, address: plain.cos.address }] },
+    { symbol: "COS", decimals: 18, contracts: [{ chainId: deploymentFile.chainId, address: plain.cos.address }] },
   ];
   const site = new Site({ ...plain.server, fetcher }, plain.network, { ...plain, tokens });
   const governor = home.governor!.connect(validator);
@@ -184,10 +184,10 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
 
     await setBalance(KEEPER.address, cos(1));
     const contracts = Object.fromEntries(
-      Object.entries(home.record.contracts).map(([name, { address }]) => [name, address]),
+      Object.entries(home.deploymentFile.contracts).map(([name, { address }]) => [name, address]),
     );
     const { keeper: given } = siteOf({
-      chains: [hardhatChain(recordFile(31_337, contracts), scene.endpoint.url)],
+      chains: [hardhatChain(writeDeploymentFile(31_337, contracts), scene.endpoint.url)],
       ...{ sequencer: "http://127.0.0.1:1", sponsor: { sender: { privateKey: id("sponsor") } } },
       keeper: { sender: { privateKey: KEEPER.privateKey } },
     });

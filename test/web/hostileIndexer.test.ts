@@ -29,7 +29,7 @@ describe("The pages, with an index that lies or is silent", () => {
   before(async () => {
     home = await loadFixture(deployForHolder);
     records = await easScene(home);
-    const scene = holderScene({ ...home, record: records.record });
+    const scene = holderScene({ ...home, deploymentFile: records.deploymentFile });
     const { server, network } = scene.site;
     const fetcher: Fetch = async (url, init) =>
       url.includes("/api/") ? Response.json(told ?? {}, { status: told ? 200 : 502 }) : server.fetcher(url, init);

@@ -37,7 +37,7 @@ async function shopScene() {
   await home.token.cos.connect(await signerAs(home.token.ecosystemVault)).transfer(admin, 2n * HUNDRED);
   await home.token.cos.connect(admin).approve(mining, MaxUint256);
   const tokens = [
-    { symbol: "HOST", decimals: 18, contracts: [{ chainId: home.record.chainId, address: `${listed.target}` }] },
+    { symbol: "HOST", decimals: 18, contracts: [{ chainId: home.deploymentFile.chainId, address: `${listed.target}` }] },
   ];
   const site = new Site(scene.site.server, scene.site.network, { ...scene.site, tokens });
   const open = (token = listed, more = "") =>
@@ -107,14 +107,14 @@ describe("Paying in a shop", () => {
     const { home, mining } = await shopScene();
     const block = await ethers.provider.getBlockNumber();
     for (const amount of [HUNDRED, 1n, 2n]) await mining.pay(ZeroAddress, SHOP, amount, toBeHex(2, 16));
-    const { Gateway, ValidatorRegistry, ConsumptionMining } = home.record.contracts;
+    const { Gateway, ValidatorRegistry, ConsumptionMining } = home.deploymentFile.contracts;
     const read = Object.entries({ Gateway, ValidatorRegistry, ConsumptionMining });
-    const record = {
-      ...home.record,
+    const deploymentFile = {
+      ...home.deploymentFile,
       contracts: Object.fromEntries(read.map(([name, each]) => [name, { ...each, block }])),
     };
     const endpoint = await startInProcessEndpoint();
-    const indexer = await runIndexer([{ name: "home", record, rpcUrls: [endpoint.url], finality: "latest" }]);
+    const indexer = await runIndexer([{ name: "home", deploymentFile, rpcUrls: [endpoint.url], finality: "latest" }]);
     try {
       await indexer.reached(await ethers.provider.getBlockNumber());
       const amounts = async (query: string) =>

@@ -4,7 +4,7 @@ import { ZeroAddress, ZeroHash, parseEther } from "ethers";
 import { artifacts, ethers } from "hardhat";
 import { deploy } from "../../deploy/deployment";
 import { preflight } from "../../deploy/preflight";
-import { fileRecorder } from "../../deploy/record/record";
+import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
 import { createSwapRouter } from "../../devnet/externalContracts";
 import { SWAP_SECONDS, SwapRouter } from "../../sdk/chain/swapRouter";
 import { decodeLog } from "../../services/indexer/chains/decodeLog";
@@ -15,24 +15,24 @@ import { balanceOf } from "../../web/src/chain/spend";
 import { offerFor, swap } from "../../web/src/swap/swap";
 import { optionsFor, parts } from "../support/scenes/deployment";
 import { deployForHolder, holderScene, signerAs } from "../support/scenes/holderScene";
-import { differences, recordFile, errorMessageOf, run } from "../tasks/support";
+import { differences, writeDeploymentFile, errorMessageOf, run } from "../tasks/support";
 
 const [ONE, PLENTY] = [parseEther("1"), parseEther("100000")];
 
 /** A deployment that got its router later. One BNB, GOLD or HOST costs ten COS; BNB's pool has 100 of it, the others 1,000. */
 async function withPools() {
-  const [before, file, { deployer: trader, multisig }] = [await deployForHolder(), await recordFile(), await parts()];
+  const [before, file, { deployer: trader, multisig }] = [await deployForHolder(), await writeDeploymentFile(), await parts()];
   const commerce = { ...before.parameters.commerce, SwapRouter: await createSwapRouter(trader) };
-  const recorder = fileRecorder(file);
-  await recorder.save(before.record);
-  const { record, parameters } = await deploy({
+  const deploymentStore = fileDeploymentStore(file);
+  await deploymentStore.save(before.deploymentFile);
+  const { deploymentFile, parameters } = await deploy({
     ...(await optionsFor({ ...before.parameters, commerce, lanes: [] })),
-    recorder,
+    deploymentStore,
   });
   const holdings = [trader, holderScene(before).holder.address].map((account) => ({ account, amount: PLENTY }));
   const roles = { admin: trader, adminDelay: 0, freezer: trader, pauser: trader, banker: trader, linker: trader };
   await before.qscFactory.connect(multisig).certify(trader, 2 ** 40, ZeroHash);
-  const terms = { name: "Gold", symbol: "GOLD", decimals: 18, homeChainId: record.chainId, cap: 0, roles, holdings };
+  const terms = { name: "Gold", symbol: "GOLD", decimals: 18, homeChainId: deploymentFile.chainId, cap: 0, roles, holdings };
   await before.qscFactory.createQSC(terms, (await artifacts.readArtifact("QSC")).bytecode);
   const gold = await ethers.getContractAt("QSC", await before.qscFactory.tokenOf("GOLD"));
   const hostile = await ethers.deployContract("HostileERC20Mock");
@@ -40,7 +40,7 @@ async function withPools() {
   await before.token.cos.connect(await signerAs(before.token.airdropVault)).transfer(trader, PLENTY);
   await run(file, "swap:pool", { token: "BNB", amount: "100", cos: "1000" });
   for (const token of ["GOLD", hostile.target]) await run(file, "swap:pool", { token, amount: "1000", cos: "10000" });
-  return { before, deployment: { ...before, record, parameters }, file, gold, hostile, router: commerce.SwapRouter };
+  return { before, deployment: { ...before, deploymentFile, parameters }, file, gold, hostile, router: commerce.SwapRouter };
 }
 
 async function setup() {
@@ -159,7 +159,7 @@ describe("A swap", () => {
     ] as const;
     for (const [key, named] of mistakes) {
       const parameters = { ...other, commerce: { parts: [], ...named } };
-      const checked = preflight({ deployer: before.record.deployer, provider: ethers.provider, parameters });
+      const checked = preflight({ deployer: before.deploymentFile.deployer, provider: ethers.provider, parameters });
       expect(await checked.catch((error: unknown) => error)).to.include({ key });
     }
   });

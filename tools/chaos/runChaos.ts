@@ -102,7 +102,7 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
     const duelists = await Duelists.start(network, gamers.game, actorOf(home, FORCER));
     const flooder = new Flooder(
       actorOf(home, FLOODER),
-      home.deployment.record.contracts.Rollup?.address ?? "",
+      home.deployment.deploymentFile.contracts.Rollup?.address ?? "",
       burners.session,
     );
     const actors = {

@@ -5,7 +5,7 @@ import { chainOf, type ChainConfig, type RelayerConfig } from "../../config/conf
 import type { StoreLocation } from "../../../runtime/sql/sqlEngine";
 import { isoTime } from "../../../runtime/isoTime";
 import { ChainAccess, FIRST_EPOCH, renewedBeforeSeconds } from "../chainAccess";
-import { fail, find, rightRecord, type Finding } from "./finding";
+import { fail, find, wrongDeploymentHint, type Finding } from "./finding";
 import { trustedBlockFinding } from "./trustedBlockFinding";
 
 /** Checks a chain's contracts, the validity of its signer set and, for BSC, its trusted block. */
@@ -28,7 +28,7 @@ export function codeFinding(
   signal: AbortSignal,
 ): Promise<Finding> {
   const account = chain[key] as string;
-  return find(chain.name, `has a ${key}`, rightRecord(chain), async () => {
+  return find(chain.name, `has a ${key}`, wrongDeploymentHint(chain), async () => {
     const code = (await new ChainAccess(chain).request("eth_getCode", [account, "latest"], signal)) as string;
     return code.length > 2 ? `${getAddress(account)}` : fail(`there is no code at ${getAddress(account)}`);
   });

@@ -23,7 +23,7 @@ export async function find(subject: string, check: string, remedy: string, run: 
 }
 
 /** Remedy for a record that does not fit its chain. */
-export const rightRecord = ({ name }: { readonly name: string }): string =>
+export const wrongDeploymentHint = ({ name }: { readonly name: string }): string =>
   `name the record of this chain's deployment in chains[${name}].deployment`;
 
 export const fail = (message: string): never => {

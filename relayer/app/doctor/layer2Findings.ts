@@ -15,7 +15,7 @@ import { ChainAccess } from "../chainAccess";
 import { addressOf, type KeySource } from "../../../runtime/config/keystore";
 import { PAY_BOND } from "../status/layer2Status";
 import { rollupService } from "../status/rollupService";
-import { fail, find, rightRecord, type Finding } from "./finding";
+import { fail, find, wrongDeploymentHint, type Finding } from "./finding";
 
 const FIRST_BLOCK = "set Rollup.block in the record to the block of its creation, which an explorer shows";
 const UNSERVED = "start a sequencer at once; a frozen rollup has ended (docs/OPERATING.md, RollupFrozen)";
@@ -120,7 +120,7 @@ export function layer2Findings(config: RelayerConfig, signal: AbortSignal): Prom
   const view = access.views(ROLLUP, rollup.address, signal);
   const ask: Ask = (method, params) => access.request(method, params, signal);
   return [
-    find(subject, "is a rollup of this chain", rightRecord(chain), async () => {
+    find(subject, "is a rollup of this chain", wrongDeploymentHint(chain), async () => {
       const expected = TypedDataEncoder.hashDomain(rollupDomain({ chainId: rollup.chainId, rollup: rollup.address }));
       const separator = await view("domainSeparator");
       return separator === expected ? getAddress(rollup.address) : fail("its EIP-712 domain is another one");

@@ -6,7 +6,7 @@ import { stringify } from "yaml";
 import { isBsc } from "../../../protocol/chains";
 import { configError } from "../../../runtime/config/settings";
 import type { ChainConfig } from "../../config/config";
-import { readRecord, type Deployed } from "../../config/deploymentRecord";
+import { readDeploymentFile, type Deployed } from "../../config/deploymentFile";
 import { ChainAccess } from "../chainAccess";
 import { codeFinding } from "../doctor/contractFindings";
 import { chainIdFinding } from "../doctor/endpointFindings";
@@ -70,7 +70,7 @@ export async function initialize(
       "Commit that file, and run this command again after the deployment.",
     ];
   }
-  const { chainId, contracts } = readRecord(deployment, "--deployment");
+  const { chainId, contracts } = readDeploymentFile(deployment, "--deployment");
   if (contracts.Rollup === undefined || !isBsc(BigInt(chainId))) {
     throw configError([`--deployment: ${deployment} is of no home chain on BSC: name one, or copy ${example}`]);
   }

@@ -17,10 +17,10 @@ withRoleParams(task("asset:limit", "Shows or raises how many pieces of an item m
   .setAction(async (args: LimitArgs, hre) => {
     const session = await openSession(hre, args);
     const [chainId, id] = [parseChainId("chain", args.chain), parseWhole("item", args.item)];
-    const { record, address, end } = await openBridge(session);
+    const { deploymentFile, address, end } = await openBridge(session);
     const { capacity, available } = await end.inboundLimit(chainId, id);
     session.say(`${capacity} pieces a day may arrive from chain ${chainId}, and ${available} now`);
     if (args.limit === undefined) return { capacity, available };
     const data = end.interface.encodeFunctionData("raiseLimit", [chainId, id, parsePieces("limit", args.limit)]);
-    return actForRole({ session, args, record }, `Raise that limit to ${args.limit}`, { to: address, data });
+    return actForRole({ session, args, deploymentFile }, `Raise that limit to ${args.limit}`, { to: address, data });
   });

@@ -14,14 +14,14 @@ export const TARGET_HELP =
 
 /** Opens this chain's end of the bridge for items. Both ends have the lockbox's functions of `IItemBridge`. */
 export async function openBridge(session: Session, only?: "at home") {
-  const record = await loadDeployed(session);
-  const { ItemLockbox, BridgedItems } = record.contracts;
+  const deploymentFile = await loadDeployed(session);
+  const { ItemLockbox, BridgedItems } = deploymentFile.contracts;
   const address = (ItemLockbox ?? BridgedItems)?.address;
   if (address === undefined) {
     throw new TaskError(`${session.network} has no bridge for items: its deployment's COMMERCE lacks items`);
   }
   if (only && ItemLockbox === undefined) throw new TaskError(`run this on the home chain, not on ${session.network}`);
-  return { record, address, end: await connect("ItemLockbox", address, session.provider, session.artifacts) };
+  return { deploymentFile, address, end: await connect("ItemLockbox", address, session.provider, session.artifacts) };
 }
 
 /** Runs `action` on the chain that `--target` names, or else on the configured network with this id. */

@@ -39,10 +39,10 @@ withCommonParams(task("asset:bridge", "Moves pieces of an item from the home cha
     const [wait, deadline] = [parseWhole("wait", args.wait), await parseDeadline(session, args.deadline)];
     const { address: from } = await session.signer();
     const to = args.to === undefined ? from : await session.account("to", args.to);
-    const { record, address, end } = await openBridge(session);
+    const { deploymentFile, address, end } = await openBridge(session);
     const counterpart = await end.counterpartOn(chainId);
     if (counterpart === ZeroAddress) throw new TaskError(`--chain ${chainId}: it is not linked for items (asset:link)`);
-    const { GameAssets } = record.contracts;
+    const { GameAssets } = deploymentFile.contracts;
     const assets = await connect("GameAssets", GameAssets?.address ?? address, session.provider, session.artifacts);
     const free = await (GameAssets ? assets.transferableOf(from, id) : assets.balanceOf(from, id));
     if (amount > free) throw new TaskError(`--amount: ${from} can send ${free} pieces: bound and worn ones stay`);

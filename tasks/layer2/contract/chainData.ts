@@ -1,10 +1,10 @@
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import type { RollupContracts } from "../../../deploy/record/deployedContracts";
+import type { RollupContracts } from "../../../deploy/deploymentFile/deployedContracts";
 import type { RollupDeps } from "../../../relayer/layer2/runFollower";
 import type { Store } from "../../../relayer/store/store";
 import { TaskError } from "../../taskError";
-import { loadRecord, openDeployment } from "../../openDeployment";
+import { loadDeploymentFile, openDeployment } from "../../openDeployment";
 import { parseUrl } from "../../parseValues";
 import type { Session } from "../../session";
 import type * as storeModule from "../../../relayer/store/store";
@@ -47,7 +47,7 @@ export async function withChainData<Result>(
   const endpoints = endpointsOf(session, args.rpcUrls);
   const peers = args.node === undefined ? [] : [new NodePeer(parseUrl("node", args.node))];
   const { gateway } = await openDeployment(session);
-  const record = await loadRecord(session);
+  const deploymentFile = await loadDeploymentFile(session);
   // The salt of a commitment outlives a crash; a local chain does not.
   const folder = join(session.hre.config.paths.root, ".data", "challenges");
   const store = await Stores.open({ sqlite: live ? join(folder, `${chainId}-${rollup}.sqlite`) : ":memory:" });
@@ -56,7 +56,7 @@ export async function withChainData<Result>(
     return await use({
       rollup: { chainId, rollup },
       gateway: (await gateway.getAddress()).toLowerCase(),
-      startBlock: BigInt(record.contracts.Rollup?.block ?? 0),
+      startBlock: BigInt(deploymentFile.contracts.Rollup?.block ?? 0),
       pollMs: POLL_MS,
       reader: new EndpointQuorum({
         chainId,

@@ -1,7 +1,7 @@
 import { createRequire } from "node:module";
 import { ZeroAddress, formatEther } from "ethers";
 import { task } from "hardhat/config";
-import type { RollupContracts } from "../../../deploy/record/deployedContracts";
+import type { RollupContracts } from "../../../deploy/deploymentFile/deployedContracts";
 import { formatTime } from "../../explain";
 import { parseNumber } from "../../parseValues";
 import { openRollup } from "../layer2";

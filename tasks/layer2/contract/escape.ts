@@ -1,6 +1,6 @@
 import { createRequire } from "node:module";
 import { task } from "hardhat/config";
-import type { RollupContracts } from "../../../deploy/record/deployedContracts";
+import type { RollupContracts } from "../../../deploy/deploymentFile/deployedContracts";
 import { servedAt } from "../../../relayer/layer2/contract/servedAt";
 import { formatTime } from "../../explain";
 import { openRollup } from "../layer2";

@@ -1,5 +1,5 @@
 import { ZeroAddress, getAddress, getBytes, hexlify, keccak256 } from "ethers";
-import type { RollupContracts } from "../../../deploy/record/deployedContracts";
+import type { RollupContracts } from "../../../deploy/deploymentFile/deployedContracts";
 import { decodeEntry } from "../../../protocol/layer2/transactions/entries";
 import { decodeLeaf, type Leaf, type LeafOf } from "../../../protocol/layer2/ledger/leaves";
 import type { ProvenLeaf, Replica } from "../../../relayer/layer2/follower/replica/replica";

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { formatEther, hexlify } from "ethers";
-import type { RollupContracts } from "../../../deploy/record/deployedContracts";
+import type { RollupContracts } from "../../../deploy/deploymentFile/deployedContracts";
 import type { TransactionOutcome, TxManager } from "../../../runtime/ports";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import type { Store } from "../../../relayer/store/store";

@@ -1,6 +1,6 @@
 import type { BaseContract } from "ethers";
 import { task } from "hardhat/config";
-import type { DeployedContracts } from "../../../deploy/record/deployedContracts";
+import type { DeployedContracts } from "../../../deploy/deploymentFile/deployedContracts";
 import type { Target } from "../../../protocol/crosschain/header";
 import { openDeployment } from "../../openDeployment";
 import { withExplainedErrors, openSession, type Session } from "../../session";
@@ -92,13 +92,13 @@ async function slash(
 }
 
 /** Returns a function that keeps one history for each lane. */
-async function historiesOf({ provider, chainId }: Session, { gateway, record }: DeployedContracts) {
+async function historiesOf({ provider, chainId }: Session, { gateway, deploymentFile }: DeployedContracts) {
   const source = { sourceChainId: chainId, sourceGateway: await gateway.getAddress() };
   const known = new Map<string, LaneHistory>();
   return (target: Target): LaneHistory => {
     const lane = { ...source, targetChainId: target.chainId, targetGateway: target.gateway };
     const key = `${target.chainId} ${target.gateway}`;
-    const history = known.get(key) ?? new LaneHistory(provider, lane, record.contracts.Gateway?.block ?? 0);
+    const history = known.get(key) ?? new LaneHistory(provider, lane, deploymentFile.contracts.Gateway?.block ?? 0);
     known.set(key, history);
     return history;
   };

@@ -1,5 +1,5 @@
 import { ZeroAddress, ZeroHash, concat, dataSlice, isHexString, keccak256, type Provider } from "ethers";
-import type { DeployedContracts } from "../../../deploy/record/deployedContracts";
+import type { DeployedContracts } from "../../../deploy/deploymentFile/deployedContracts";
 import { GATEWAY } from "../../../protocol/abi/gateway";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { decodeDelivery } from "../../../protocol/crosschain/delivery";

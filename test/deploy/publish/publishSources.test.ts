@@ -15,7 +15,7 @@ import {
   type PublishedSource,
   type SourceSubject,
 } from "../../../deploy/publish/publishSources";
-import type { ContractRecord } from "../../../deploy/record/record";
+import type { ContractDeployment } from "../../../deploy/deploymentFile/deploymentFile";
 import { actors, paramsOf } from "../../support/contracts/qsc";
 import { deployBusiness, deployHome, testArtifacts } from "../../support/scenes/deployment";
 import {
@@ -43,13 +43,13 @@ describe("sources for an explorer", () => {
   }
 
   function publish(
-    { record }: Deployment,
+    { deploymentFile }: Deployment,
     choice: { readonly apiKey?: string; readonly chainId?: bigint; readonly only?: readonly ContractName[] } = {},
   ): Promise<readonly PublishedSource[]> {
-    const kept = Object.entries(record.contracts).filter(
+    const kept = Object.entries(deploymentFile.contracts).filter(
       ([name]) => choice.only?.includes(name as ContractName) ?? true,
     );
-    return hand(subjectsOf({ ...record, contracts: Object.fromEntries(kept) }), choice);
+    return hand(subjectsOf({ ...deploymentFile, contracts: Object.fromEntries(kept) }), choice);
   }
 
   function hand(
@@ -71,7 +71,7 @@ describe("sources for an explorer", () => {
     await start();
     const published = await publish(deployment);
     expect(published.filter(({ outcome }) => outcome !== "verified")).to.deep.equal([]);
-    const contracts = Object.entries(deployment.record.contracts) as [ContractName, ContractRecord][];
+    const contracts = Object.entries(deployment.deploymentFile.contracts) as [ContractName, ContractDeployment][];
     expect(published).to.have.lengthOf(contracts.length);
     for (const [name, { address, args }] of contracts) {
       const sent = stub.sources.get(address) ?? {};
@@ -98,7 +98,7 @@ describe("sources for an explorer", () => {
     const names: readonly ContractName[] = ["ContributorsVesting", "TicTacToe"];
     await publish(deployment, { only: names });
     for (const name of names) {
-      const address = deployment.record.contracts[name]?.address ?? "";
+      const address = deployment.deploymentFile.contracts[name]?.address ?? "";
       const sent = stub.sources.get(address) ?? {};
       const [path, contract] = (sent.contractname ?? ":").split(":") as [string, string];
       const output = JSON.parse(loadSolc().compile(sent.sourceCode ?? "")) as SolcOutput;
@@ -120,7 +120,7 @@ describe("sources for an explorer", () => {
 
   it("takes for fine what somebody else has handed in meanwhile", async () => {
     const deployment = await loadFixture(deployBusiness);
-    const { address } = deployment.record.contracts.Gateway as ContractRecord;
+    const { address } = deployment.deploymentFile.contracts.Gateway as ContractDeployment;
     await start((call) => {
       if (call.contractaddress === address) return responseOf("Contract source code already verified", "0");
       return call.guid?.startsWith("receipt-") === true ? responseOf("Already Verified", "0") : undefined;
@@ -143,7 +143,7 @@ describe("sources for an explorer", () => {
 
   it("tells which contract failed and why, and that one is pending still, beside those that are verified", async () => {
     const deployment = await loadFixture(deployBusiness);
-    const { AccessManager, Gateway } = deployment.record.contracts;
+    const { AccessManager, Gateway } = deployment.deploymentFile.contracts;
     await start(({ guid }) => {
       if (guid === `receipt-${Gateway?.address}`) return responseOf("Fail - Unable to verify", "0");
       return guid === `receipt-${AccessManager?.address}` ? responseOf("Pending in queue", "0") : undefined;
@@ -161,21 +161,21 @@ describe("sources for an explorer", () => {
 
   it("does not hand in a build that is not the one of the chain", async () => {
     const deployment = await loadFixture(deployBusiness);
-    const { contracts } = deployment.record;
+    const { contracts } = deployment.deploymentFile;
     const [gateway, factory] = [contracts.Gateway, contracts.QSCFactory];
     if (gateway === undefined || factory === undefined) throw new Error("not deployed");
     await start();
     const swapped = { ...contracts, Gateway: { ...gateway, address: factory.address, commit: "abc" } };
-    const published = await publish({ ...deployment, record: { ...deployment.record, contracts: swapped } });
+    const published = await publish({ ...deployment, deploymentFile: { ...deployment.deploymentFile, contracts: swapped } });
     expect(published.map(({ outcome }) => outcome)).to.deep.equal(["verified", "failed", "verified", "verified"]);
     expect(published[1]?.reason).to.contain("commit abc");
     expect(stub.calls.filter(({ contractname }) => contractname?.endsWith(":Gateway"))).to.deep.equal([]);
   });
 
   it("hands in the factory's tokens with the arguments of their creation, also where a contract made the call", async () => {
-    const { qscFactory, record, gateway } = await loadFixture(withTokens);
+    const { qscFactory, deploymentFile, gateway } = await loadFixture(withTokens);
     await start();
-    const created = (await tokenCreations(qscFactory, record, ethers.provider)) ?? [];
+    const created = (await tokenCreations(qscFactory, deploymentFile, ethers.provider)) ?? [];
     const symbols = ["TOKENA", "TOKENB"];
     expect(created.map(({ symbol }) => symbol)).to.deep.equal(symbols);
     const subjects = await Promise.all(created.map((each) => tokenSubject(qscFactory, ethers.provider, each)));
@@ -197,9 +197,9 @@ describe("sources for an explorer", () => {
   });
 
   it("does not hand in a token whose arguments are not in its transaction, and names that", async () => {
-    const { qscFactory, record } = await loadFixture(withTokens);
+    const { qscFactory, deploymentFile } = await loadFixture(withTokens);
     await start();
-    const [first] = (await tokenCreations(qscFactory, record, ethers.provider)) ?? [];
+    const [first] = (await tokenCreations(qscFactory, deploymentFile, ethers.provider)) ?? [];
     if (first === undefined) throw new Error("no token");
     const [published] = await hand([await tokenSubject(qscFactory, ethers.provider, { ...first, symbol: "OTHER" })]);
     expect(published?.outcome).to.equal("failed");
@@ -248,6 +248,6 @@ async function withTokens(): Promise<Deployment> {
   return deployment;
 }
 
-async function creationOf({ record }: Deployment, name: ContractName): Promise<{ readonly data?: string }> {
-  return (await ethers.provider.getTransaction(record.contracts[name]?.transaction ?? "")) ?? {};
+async function creationOf({ deploymentFile }: Deployment, name: ContractName): Promise<{ readonly data?: string }> {
+  return (await ethers.provider.getTransaction(deploymentFile.contracts[name]?.transaction ?? "")) ?? {};
 }

@@ -15,8 +15,8 @@ import {
 
 const PUBLIC_ROLE = 2n ** 64n - 1n;
 
-async function rowsOf({ parameters, record }: Deployment): Promise<readonly RoleRow[]> {
-  const table = await readRoleTable({ provider: ethers.provider, artifacts: testArtifacts, parameters, record });
+async function rowsOf({ parameters, deploymentFile }: Deployment): Promise<readonly RoleRow[]> {
+  const table = await readRoleTable({ provider: ethers.provider, artifacts: testArtifacts, parameters, deploymentFile });
   expect(table.complete).to.equal(true);
   return table.rows;
 }
@@ -70,7 +70,7 @@ describe("role table", () => {
 
   it("shows that the deployer is still the admin before its hand-over", async () => {
     const deployment = await loadFixture(deployUnfinishedHome);
-    const { deployer } = deployment.record;
+    const { deployer } = deployment.deploymentFile;
     const found = await differences(deployment);
     expect(found).to.include(`extra | ADMIN | AccessManager: roles, delays, members | ${deployer} deployer | at once`);
   });
@@ -149,7 +149,7 @@ describe("role table", () => {
   it("sees a holder that nobody expects a million blocks later, whatever the endpoint answers for at once", async () => {
     const deployment = await loadFixture(deployHome);
     const { user } = await parts();
-    const { accessManager, parameters, record } = deployment;
+    const { accessManager, parameters, deploymentFile } = deployment;
     const account = await user.getAddress();
     await administer(deployment, accessManager.interface.encodeFunctionData("grantRole", [GUARDIAN_ROLE, account, 0]));
     await mine(1_100_000);
@@ -162,18 +162,18 @@ describe("role table", () => {
                 ? Promise.reject(new Error("exceed maximum block range: 50000"))
                 : target.getLogs(filter),
     }) as unknown as Provider;
-    const table = await readRoleTable({ provider: narrow, artifacts: testArtifacts, parameters, record });
+    const table = await readRoleTable({ provider: narrow, artifacts: testArtifacts, parameters, deploymentFile });
     expect(table.complete).to.equal(true);
     expect(table.rows.some((row) => row.account === account && row.verdict === "extra")).to.equal(true);
   });
 
   it("says where the manager's logs are not served", async () => {
-    const { parameters, record } = await loadFixture(deployHome);
+    const { parameters, deploymentFile } = await loadFixture(deployHome);
     const pruned = new Proxy(ethers.provider, {
       get: (target, key, proxy): unknown =>
         key === "getLogs" ? () => Promise.reject(new Error("pruned")) : (Reflect.get(target, key, proxy) as unknown),
     }) as unknown as Provider;
-    const table = await readRoleTable({ provider: pruned, artifacts: testArtifacts, parameters, record });
+    const table = await readRoleTable({ provider: pruned, artifacts: testArtifacts, parameters, deploymentFile });
     expect(table.complete).to.equal(false);
     expect(table.rows.every(({ verdict }) => verdict === "same")).to.equal(true);
   });

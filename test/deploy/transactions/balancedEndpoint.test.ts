@@ -3,7 +3,7 @@ import { type JsonRpcProvider, Wallet, id, parseEther, toQuantity } from "ethers
 import { deploy } from "../../../deploy/deployment";
 import type { DeploymentEvent } from "../../../deploy/deploymentRun";
 import { localParameters } from "../../../deploy/parameters";
-import { memoryRecorder } from "../../../deploy/record/record";
+import { memoryDeploymentStore } from "../../../deploy/deploymentFile/deploymentFile";
 import { ensureCreate2Proxy } from "../../../deploy/transactions/create2";
 import { sortSigners } from "../../../protocol/crosschain/quorum";
 import { startHardhatNode, type LocalNode } from "../../../devnet/nodes/nodes";
@@ -54,13 +54,13 @@ describe("a deployment through an endpoint with several nodes", () => {
       const observe = ({ phase, transaction }: DeploymentEvent): void => {
         if (phase === "mined" && transaction !== undefined) mined.push(transaction);
       };
-      const { record } = await deploy({
+      const { deploymentFile } = await deploy({
         signer: deployer,
         parameters: { ...localParameters(choice), confirmations: 5, pollMs: 100 },
-        recorder: memoryRecorder(),
+        deploymentStore: memoryDeploymentStore(),
         observe,
       });
-      expect(record.handedOver).to.equal(true);
+      expect(deploymentFile.handedOver).to.equal(true);
       const sent = await node.rpc<string>("eth_getTransactionCount", [deployer.address, "latest"]);
       expect(Number(sent)).to.equal(mined.length);
     });

@@ -7,7 +7,7 @@ import type { ContractName } from "../../../deploy/contracts";
 import { DecisionReader } from "../../../deploy/roles/decisions";
 import { deploy, type Deployment } from "../../../deploy/deployment";
 import type { DeploymentParameters } from "../../../deploy/parameters";
-import type { DeploymentRecord } from "../../../deploy/record/record";
+import type { DeploymentFile } from "../../../deploy/deploymentFile/deploymentFile";
 import type { Finding } from "../../../deploy/finding";
 import { verifyCode } from "../../../deploy/verify/verifyCode";
 import { verifyState } from "../../../deploy/verify/verifyState";
@@ -26,7 +26,7 @@ const compilations = buildCompilations(hre.config.paths.artifacts);
 
 interface Change {
   readonly parameters?: Partial<DeploymentParameters>;
-  readonly record?: Partial<DeploymentRecord>;
+  readonly deploymentFile?: Partial<DeploymentFile>;
   readonly compilations?: CompilationSource;
   readonly commit?: string;
 }
@@ -36,7 +36,7 @@ function optionsOf(deployment: Deployment, change: Change) {
     provider: ethers.provider,
     artifacts: testArtifacts,
     parameters: { ...deployment.parameters, ...change.parameters },
-    record: { ...deployment.record, ...change.record },
+    deploymentFile: { ...deployment.deploymentFile, ...change.deploymentFile },
     compilations: change.compilations ?? compilations,
     ...(change.commit === undefined ? {} : { commit: change.commit }),
   };
@@ -143,16 +143,16 @@ describe("verifyState", () => {
 
   it("takes a decision for the present value, and the file with the value before it or after it", async () => {
     const deployment = await loadFixture(deployHome);
-    const { games, parameters, record } = deployment;
+    const { games, parameters, deploymentFile } = deployment;
     if (games === undefined || parameters.games === undefined) throw new Error("no games");
     const data = games.marketplace.interface.encodeFunctionData("setFee", [300]);
     const receipt = await asMultisig(deployment, await games.marketplace.getAddress(), data);
     if (receipt === null) throw new Error("not mined");
-    const decision = (await DecisionReader.over(record, testArtifacts)).decisionOf(receipt);
+    const decision = (await DecisionReader.over(deploymentFile, testArtifacts)).decisionOf(receipt);
     if (decision === undefined) throw new Error("no decision");
     const differing = async (marketFeeBps: bigint): Promise<readonly string[]> => {
       const changed = { games: { ...parameters.games, marketFeeBps } as typeof parameters.games };
-      const found = await differences(deployment, { parameters: changed, record: { decisions: [decision] } });
+      const found = await differences(deployment, { parameters: changed, deploymentFile: { decisions: [decision] } });
       return found.map(({ subject }) => subject);
     };
     expect(await differing(250n)).to.deep.equal([]);
@@ -162,12 +162,12 @@ describe("verifyState", () => {
 
   it("finds a lane that nobody expects, and one that is missing", async () => {
     const deployment = await loadFixture(deployHome);
-    const unexpected = await differences(deployment, { parameters: { lanes: [] }, record: { lanes: [] } });
+    const unexpected = await differences(deployment, { parameters: { lanes: [] }, deploymentFile: { lanes: [] } });
     expect(unexpected).to.deep.equal([
       { subject: "lane 56", expected: "none", found: REMOTE_GATEWAY, verdict: "different" },
     ]);
-    const lanes = [...deployment.record.lanes, { chainId: "97", gateway: REMOTE_GATEWAY }];
-    const missing = await differences(deployment, { record: { lanes } });
+    const lanes = [...deployment.deploymentFile.lanes, { chainId: "97", gateway: REMOTE_GATEWAY }];
+    const missing = await differences(deployment, { deploymentFile: { lanes } });
     expect(missing).to.deep.equal([
       { subject: "lane 97", expected: REMOTE_GATEWAY, found: "none", verdict: "different" },
     ]);
@@ -339,7 +339,7 @@ describe("verifyState", () => {
     const genesisOperators = registry.genesisOperators.slice(1);
     const fewer = await differences(deployment, { parameters: { registry: { ...registry, genesisOperators } } });
     expect(fewer.map(({ subject }) => subject)).to.deep.equal(["NodeStaking arguments"]);
-    const token = deployment.record.contracts.COSToken?.address ?? "";
+    const token = deployment.deploymentFile.contracts.COSToken?.address ?? "";
     const parameters = await homeParameters({ revenue: { ...revenue, tokens: [token] } });
     const other = await deploy(await optionsFor(parameters));
     const found = await differences(other, { parameters: { revenue } });
@@ -356,11 +356,11 @@ describe("verifyState", () => {
 
   it("finds COS that was minted to somebody else", async () => {
     const deployment = await loadFixture(deployHome);
-    const { contracts } = deployment.record;
+    const { contracts } = deployment.deploymentFile;
     const { EcosystemVault, AirdropVault } = contracts;
     if (EcosystemVault === undefined || AirdropVault === undefined) throw new Error("no vaults");
-    const record = { contracts: { ...contracts, EcosystemVault: AirdropVault, AirdropVault: EcosystemVault } };
-    const found = await differences(deployment, { record });
+    const deploymentFile = { contracts: { ...contracts, EcosystemVault: AirdropVault, AirdropVault: EcosystemVault } };
+    const found = await differences(deployment, { deploymentFile });
     expect(found.map(({ subject }) => subject)).to.include.members([
       "COSToken arguments",
       "NodeStaking ECOSYSTEM",
@@ -371,17 +371,17 @@ describe("verifyState", () => {
 
   it("finds code that changed since it was recorded", async () => {
     const deployment = await loadFixture(deployHome);
-    const { contracts } = deployment.record;
+    const { contracts } = deployment.deploymentFile;
     const { Gateway } = contracts;
     if (Gateway === undefined) throw new Error("no gateway");
-    const record = { contracts: { ...contracts, Gateway: { ...Gateway, codeHash: ethers.ZeroHash } } };
-    const found = await differences(deployment, { record });
+    const deploymentFile = { contracts: { ...contracts, Gateway: { ...Gateway, codeHash: ethers.ZeroHash } } };
+    const found = await differences(deployment, { deploymentFile });
     expect(found.map(({ subject }) => subject)).to.deep.equal(["Gateway code as recorded"]);
   });
 
   it("compares every contract's code with that of this build", async () => {
     const deployment = await loadFixture(deployHome);
-    const names = Object.keys(deployment.record.contracts) as ContractName[];
+    const names = Object.keys(deployment.deploymentFile.contracts) as ContractName[];
     for (const changed of names) {
       // One bit of the build's code, outside its immutables: at the very end.
       const other: CompilationSource = async (name) => {
@@ -404,17 +404,17 @@ describe("verifyState", () => {
 
   it("says which contract was built from another commit, whether its code differs or not", async () => {
     const deployment = await loadFixture(deployHome);
-    const { contracts } = deployment.record;
+    const { contracts } = deployment.deploymentFile;
     const { Gateway, QSCFactory } = contracts;
     if (Gateway === undefined || QSCFactory === undefined) throw new Error("not deployed");
-    const record = { contracts: { ...contracts, Gateway: { ...Gateway, commit: "abc" } } };
-    const same = await codeOf(deployment, { record, commit: "def" });
+    const deploymentFile = { contracts: { ...contracts, Gateway: { ...Gateway, commit: "abc" } } };
+    const same = await codeOf(deployment, { deploymentFile, commit: "def" });
     const gateway = same.find(({ subject }) => subject === "Gateway code");
     expect(gateway?.verdict).to.equal("same");
     expect(gateway?.found).to.contain("another commit: abc; this is def");
     const swapped = { ...Gateway, address: QSCFactory.address, commit: "abc" };
     const other = await codeOf(deployment, {
-      record: { contracts: { ...contracts, Gateway: swapped } },
+      deploymentFile: { contracts: { ...contracts, Gateway: swapped } },
       commit: "def",
     });
     const code = other.find(({ subject }) => subject === "Gateway code");
@@ -424,12 +424,12 @@ describe("verifyState", () => {
 
   it("finds an argument other than the one that the contract was created with", async () => {
     const deployment = await loadFixture(deployHome);
-    const { contracts } = deployment.record;
+    const { contracts } = deployment.deploymentFile;
     const { Gateway } = contracts;
     if (Gateway === undefined) throw new Error("no gateway");
     const [authority, , ...others] = Gateway.args;
-    const record = { contracts: { ...contracts, Gateway: { ...Gateway, args: [authority, "5", ...others] } } };
-    const found = await differences(deployment, { record });
+    const deploymentFile = { contracts: { ...contracts, Gateway: { ...Gateway, args: [authority, "5", ...others] } } };
+    const found = await differences(deployment, { deploymentFile });
     expect(found.map(({ subject }) => subject)).to.deep.equal(["Gateway address", "Gateway arguments"]);
     expect(found[0]?.found).to.equal(Gateway.address);
   });

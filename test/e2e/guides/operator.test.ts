@@ -4,8 +4,8 @@ import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { buildArtifacts } from "../../../deploy/contracts";
 import { registerOperator } from "../../../deploy/operators";
-import { connectContracts, type DeployedContracts } from "../../../deploy/record/deployedContracts";
-import { fileRecorder } from "../../../deploy/record/record";
+import { connectContracts, type DeployedContracts } from "../../../deploy/deploymentFile/deployedContracts";
+import { fileDeploymentStore } from "../../../deploy/deploymentFile/deploymentFile";
 import { startBscNode, type BscNode } from "../../../devnet/bsc/bscNode";
 import { freePort } from "../../../devnet/nodes/nodes";
 import { writeKeystore } from "../../../runtime/config/keystore";
@@ -21,7 +21,7 @@ const RENEW_AFTER_SECONDS = 3 * 86_400;
 
 describe("The commands of docs/operator.md, on the rehearsal's chain alone", () => {
   const folder = temporaryFolder("operator-");
-  const record = join(folder, "bscTestnet.json");
+  const deploymentPath = join(folder, "bscTestnet.json");
   const wallet = (name: string): Wallet => new Wallet(id(`operator's guide ${name}`), provider);
   let chain: BscNode;
   let provider: JsonRpcProvider;
@@ -32,7 +32,7 @@ describe("The commands of docs/operator.md, on the rehearsal's chain alone", () 
   const terminal = (script: string): Terminal => {
     const { url } = chain.endpoint;
     const names = `NETWORK=bscTestnet RPC=${url} PUBLIC_URL=http://127.0.0.1:${port}`;
-    return new Terminal(folder, `export BSC_TESTNET_RPC=${url} BSC_TESTNET_DEPLOYMENT=${record}; ${names}\n${script}`);
+    return new Terminal(folder, `export BSC_TESTNET_RPC=${url} BSC_TESTNET_DEPLOYMENT=${deploymentPath}; ${names}\n${script}`);
   };
   async function run(script: string, expected = 0): Promise<string> {
     const user = terminal(script);
@@ -51,7 +51,7 @@ describe("The commands of docs/operator.md, on the rehearsal's chain alone", () 
 
   /** Runs `init`, and sends exactly the coins that it names. */
   async function init(command: string | undefined): Promise<void> {
-    const steps = await run(`${command} --deployment ${record} --port ${port}`);
+    const steps = await run(`${command} --deployment ${deploymentPath} --port ${port}`);
     for (const [, coins = "", account = ""] of steps.matchAll(/([\d.]+) to the \w+ (0x\w{40})/g))
       await fund(account, coins);
   }
@@ -83,7 +83,7 @@ describe("The commands of docs/operator.md, on the rehearsal's chain alone", () 
       `ALLOW_EOA_MULTISIG=true COS_START=${Math.floor(Date.now() / 1_000)} DEPLOYER_KEY=${deployer.privateKey}`,
     ];
     await run(`${values.join(" ")} npx hardhat deploy --network bscTestnet --no-compile --yes`);
-    contracts = await connectContracts((await fileRecorder(record).load())!, provider, buildArtifacts());
+    contracts = await connectContracts((await fileDeploymentStore(deploymentPath).load())!, provider, buildArtifacts());
     const publicUrl = "http://127.0.0.1:9";
     await Promise.all(
       others.map((operator) => registerOperator(contracts, { operator, attester: wallet(operator.address), publicUrl })),

@@ -2,14 +2,14 @@ import { expect } from "chai";
 import { stringify } from "yaml";
 import { endpointTrust } from "../../../relayer/app/endpointTrust";
 import { parseConfig } from "../../../relayer/app/loadConfig";
-import { recordFile } from "../../support/recordFile";
+import { writeDeploymentFile } from "../../support/deploymentFile";
 
 const ENDPOINTS = ["one", "two"].map((operator) => ({ url: `https://rpc.${operator}.net`, operator }));
 
 function trustOf({ chainId = 9_700, ...chain }: Readonly<Record<string, unknown>>): string | undefined {
   const chains = [
-    { name: "first", deployment: recordFile(chainId as number), rpcUrls: ENDPOINTS, ...chain },
-    { name: "second", deployment: recordFile(31_337), rpcUrls: ["http://127.0.0.1:8545"] },
+    { name: "first", deployment: writeDeploymentFile(chainId as number), rpcUrls: ENDPOINTS, ...chain },
+    { name: "second", deployment: writeDeploymentFile(31_337), rpcUrls: ["http://127.0.0.1:8545"] },
   ];
   const config = parseConfig(stringify({ operator: "one", chains, lanes: [["first", "second"]] }), "/");
   return endpointTrust(config.chains[0]!);

@@ -9,7 +9,7 @@ import { loadConfig } from "../../../relayer/app/loadConfig";
 import { addressOf, loadPrivateKey, writeKeystore } from "../../../runtime/config/keystore";
 import { RelayerError } from "../../../runtime/errors";
 import { startCannedEndpoint } from "../../support/endpoints/cannedEndpoint";
-import { recordFile } from "../../support/recordFile";
+import { writeDeploymentFile } from "../../support/deploymentFile";
 import { temporaryFolder } from "../../support/temporaryFolder";
 import { privateFileMode } from "../../support/privateFileMode";
 
@@ -44,7 +44,7 @@ describe("relayer init", () => {
   }
 
   async function init(change: Partial<InitOptions> = {}): Promise<string> {
-    const given = { network: "bscTestnet", deployment: recordFile(97, HOME), publicUrl: "https://relayer.one.net" };
+    const given = { network: "bscTestnet", deployment: writeDeploymentFile(97, HOME), publicUrl: "https://relayer.one.net" };
     const options: InitOptions = { ...given, port: 7_400, rpc: [await rpc()], config, ...change };
     return (await initRelayer(options, new AbortController().signal)).join("\n");
   }
@@ -87,10 +87,10 @@ describe("relayer init", () => {
 
   it("names a wrong record or endpoint, and writes nothing", async () => {
     expect(await rejected({ deployment: join(folder, "missing.json") })).to.equal("--deployment");
-    expect(await rejected({ deployment: recordFile(97) })).to.equal("--deployment");
-    expect(await rejected({ deployment: recordFile(5_611, HOME) })).to.equal("--deployment");
+    expect(await rejected({ deployment: writeDeploymentFile(97) })).to.equal("--deployment");
+    expect(await rejected({ deployment: writeDeploymentFile(5_611, HOME) })).to.equal("--deployment");
     expect(await rejected({ rpc: [await rpc({ eth_getCode: "0x" })] })).to.equal("--deployment");
-    expect(await rejected({ deployment: recordFile(56, HOME) })).to.equal("--rpc");
+    expect(await rejected({ deployment: writeDeploymentFile(56, HOME) })).to.equal("--rpc");
     const liar = await rpc({ eth_getBlockByNumber: { hash: id("another block") } });
     expect(await rejected({ rpc: [liar, await rpc()] })).to.equal("--rpc");
     expect(await rejected({ publicUrl: "relayer.one.net" })).to.equal("--public-url");

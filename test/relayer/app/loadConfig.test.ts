@@ -5,7 +5,7 @@ import { parse, stringify } from "yaml";
 import { loadConfig, parseConfig } from "../../../relayer/app/loadConfig";
 import type { RelayerConfig } from "../../../relayer/config/config";
 import { RelayerError } from "../../../runtime/errors";
-import { recordFile } from "../../support/recordFile";
+import { writeDeploymentFile } from "../../support/deploymentFile";
 
 type Document = Record<string, unknown> & { chains: Record<string, unknown>[] };
 
@@ -18,11 +18,11 @@ const HOME_CONTRACTS = {
   ...{ ValidatorRegistry: addressOf("01"), Liveness: addressOf("02") },
   ...{ StateChannels: addressOf("cc"), COSStaking: addressOf("03") },
 };
-const [LEFT, RIGHT, HOME] = [recordFile(31337), recordFile(31338), recordFile(31337, HOME_CONTRACTS)];
+const [LEFT, RIGHT, HOME] = [writeDeploymentFile(31337), writeDeploymentFile(31338), writeDeploymentFile(31337, HOME_CONTRACTS)];
 
 /** Returns the path of a record after a change of its text. */
 function spoiled(change: (text: string) => string): string {
-  const path = recordFile(31337);
+  const path = writeDeploymentFile(31337);
   writeFileSync(path, change(readFileSync(path, "utf8")));
   return path;
 }
@@ -52,7 +52,7 @@ const NAMED = [
 
 /** Makes the first chain a live network, with these endpoints. */
 const live = (document: Document, endpoints: readonly unknown[] = NAMED, change: Record<string, unknown> = {}): void =>
-  void Object.assign(document.chains[0]!, { deployment: recordFile(9_700), rpcUrls: endpoints, ...change });
+  void Object.assign(document.chains[0]!, { deployment: writeDeploymentFile(9_700), rpcUrls: endpoints, ...change });
 
 /** Changes a document that has everything a watchtower needs. */
 const watch = (document: Document, change: Record<string, unknown>): void => {
@@ -144,15 +144,15 @@ describe("relayer configuration", () => {
     ],
     [
       "chains.0.maxGasPriceGwei",
-      (document) => live(document, NAMED, { deployment: recordFile(56), maxGasPriceGwei: 0.05 }),
+      (document) => live(document, NAMED, { deployment: writeDeploymentFile(56), maxGasPriceGwei: 0.05 }),
     ],
     ["chains.0.maxBlobGasPriceGwei", (document) => (document.chains[0]!.maxBlobGasPriceGwei = 0)],
-    ["chains.2.name", (document) => document.chains.push({ ...document.chains[0], deployment: recordFile(31339) })],
+    ["chains.2.name", (document) => document.chains.push({ ...document.chains[0], deployment: writeDeploymentFile(31339) })],
     ["chains.1.deployment", (document) => (document.chains[1]!.deployment = LEFT)],
     [
       "chains",
       (document) =>
-        [31337, 31338].forEach((id, at) => (document.chains[at]!.deployment = recordFile(id, HOME_CONTRACTS))),
+        [31337, 31338].forEach((id, at) => (document.chains[at]!.deployment = writeDeploymentFile(id, HOME_CONTRACTS))),
     ],
     ["lanes", (document) => Object.assign(document, { lanes: [], roles: { deliverer: true } })],
     ["lanes.0.1", (document) => (document.lanes = [["left", "nowhere"]])],
@@ -201,7 +201,7 @@ describe("relayer configuration", () => {
   for (const chainId of [56, 97, 1, 31336, 31400]) {
     it(`refuses a raw key where a chain has id ${chainId}`, () => {
       const document: Document = { ...minimal(), signer: { privateKey: KEY }, sender: { privateKey: KEY } };
-      Object.assign(document.chains[1]!, { deployment: recordFile(chainId), rpcUrls: NAMED });
+      Object.assign(document.chains[1]!, { deployment: writeDeploymentFile(chainId), rpcUrls: NAMED });
       const keys = rejection(() => parsed(document)).map((problem) => problem.split(": ")[0]);
       expect(keys).to.deep.equal(["signer.privateKey", "sender.privateKey"]);
     });
@@ -261,7 +261,7 @@ describe("relayer configuration", () => {
 
   it("joins the home chain with each other chain unless lanes are given", () => {
     const document = minimal();
-    document.chains.unshift({ ...document.chains[0], name: "third", deployment: recordFile(31339) });
+    document.chains.unshift({ ...document.chains[0], name: "third", deployment: writeDeploymentFile(31339) });
     document.chains[1]!.deployment = HOME;
     const targets = (lanes: unknown) => parsed({ ...document, lanes }).lanes.map(({ targetChainId }) => targetChainId);
     expect(targets(undefined)).to.deep.equal([31339n, 31337n, 31338n, 31337n]);
@@ -338,7 +338,7 @@ describe("relayer configuration", () => {
 
   it("offers on BSC at least what its pools take, and elsewhere what is given", () => {
     const document = minimal();
-    live(document, NAMED, { deployment: recordFile(97) });
+    live(document, NAMED, { deployment: writeDeploymentFile(97) });
     document.chains[1]!.minGasPriceGwei = "0.2";
     expect(parsed(document).chains.map(({ minGasPrice }) => minGasPrice)).to.deep.equal([100_000_000n, 200_000_000n]);
     document.chains[0]!.minGasPriceGwei = 0.3;
@@ -387,8 +387,8 @@ describe("relayer configuration", () => {
 
   it("refuses nothing of its own example but the endpoints that are to be filled in", () => {
     const text = readFileSync(join(__dirname, "../../../relayer/config.example.yaml"), "utf8")
-      .replace("deploy/deployments/bsc.json", recordFile(56, HOME_CONTRACTS))
-      .replace("deploy/deployments/custom.json", recordFile(9_700));
+      .replace("deploy/deployments/bsc.json", writeDeploymentFile(56, HOME_CONTRACTS))
+      .replace("deploy/deployments/custom.json", writeDeploymentFile(9_700));
     const rejected = rejection(() => parseConfig(text, "/etc/relayer")).map((problem) => problem.split(": ")[0]);
     expect(rejected).to.deep.equal([0, 1].flatMap((chain) => [0, 1].map((at) => `chains.${chain}.endpoints.${at}`)));
     const filled = text.replaceAll("<key>", "0123abcd").replaceAll(".example,", ".net,");

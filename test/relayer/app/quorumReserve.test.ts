@@ -40,7 +40,7 @@ describe("the reserve of a quorum, in doctor and status", () => {
       await announceBytes(deployment, operator, Buffer.from(index === 3 ? last : urlOf(0), "latin1"));
     }
     const folder = temporaryFolder("reserve-");
-    writeFileSync(join(folder, "home.json"), JSON.stringify(deployment.record));
+    writeFileSync(join(folder, "home.json"), JSON.stringify(deployment.deploymentFile));
     const { privateKey, address } = attesters()[0]!;
     const chains = [{ name: "home", deployment: "home.json", rpcUrls: [endpoint.url], finality: "latest" }];
     const file = { operator: "one", roles: { attestor: true }, chains, signer: { privateKey }, api: { port: 0 } };

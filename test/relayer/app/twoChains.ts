@@ -1,13 +1,13 @@
 import { stringify } from "yaml";
 import { parseConfig } from "../../../relayer/app/loadConfig";
 import type { RelayerConfig } from "../../../relayer/config/config";
-import { recordFile } from "../../support/recordFile";
+import { writeDeploymentFile } from "../../support/deploymentFile";
 
 /** Parses the configuration of two local chains with a lane. `chain` changes chain 1 or 2, `change` the rest. */
 export function twoChains(chain: (number: number) => object, change: object = {}, directory = "/"): RelayerConfig {
   const chains = [1, 2].map((number) => ({
     name: `chain-${number}`,
-    deployment: recordFile(31_336 + number),
+    deployment: writeDeploymentFile(31_336 + number),
     rpcUrls: [`http://127.0.0.1:${number}`],
     ...chain(number),
   }));

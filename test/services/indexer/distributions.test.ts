@@ -29,8 +29,8 @@ describe("The index of distributions", () => {
       Distributions: { address: scene.distributions.target, block },
     };
     endpoint = await startInProcessEndpoint();
-    const record = { chainId: Number(LOCAL), contracts };
-    indexer = await runIndexer([{ name: "home", record, rpcUrls: [endpoint.url], finality: "latest" }]);
+    const deploymentFile = { chainId: Number(LOCAL), contracts };
+    indexer = await runIndexer([{ name: "home", deploymentFile, rpcUrls: [endpoint.url], finality: "latest" }]);
   });
   after(async () => {
     await indexer.stop();

@@ -37,7 +37,7 @@ describe("Records, in the index and for a reader who does not trust it", () => {
         throw new Error("out of gas");
       return result;
     });
-    indexer = await runIndexer([{ name: "home", record: scene.record, rpcUrls: [endpoint.url], finality: "latest" }], {
+    indexer = await runIndexer([{ name: "home", deploymentFile: scene.deploymentFile, rpcUrls: [endpoint.url], finality: "latest" }], {
       pollMs: 10,
     });
   });

@@ -38,7 +38,7 @@ describe("The index of a whole home chain", () => {
       return isChanged ? { ...(result as object), input: falseInput } : result;
     });
     indexer = await runIndexer([
-      { name: "home", record: deployment.record, rpcUrls: [endpoint.url], finality: "latest" },
+      { name: "home", deploymentFile: deployment.deploymentFile, rpcUrls: [endpoint.url], finality: "latest" },
     ]);
     await indexer.reached(await ethers.provider.getBlockNumber());
   });
@@ -48,7 +48,7 @@ describe("The index of a whole home chain", () => {
   });
 
   it("has every log of every deployed contract", async () => {
-    const address = Object.values(deployment.record.contracts).map((contract) => contract.address);
+    const address = Object.values(deployment.deploymentFile.contracts).map((contract) => contract.address);
     const logs = await ethers.provider.getLogs({ address, fromBlock: 0 });
     const csv = await (await indexer.request("/events?format=csv")).text();
     expect(csv.trim().split("\r\n")).to.have.length(logs.length + 1);
@@ -59,7 +59,7 @@ describe("The index of a whole home chain", () => {
       if (method !== "eth_getLogs" || (result as unknown[]).length < 2) return result;
       throw new Error("query returned more than 1 results");
     });
-    const chain = { name: "home", record: deployment.record, rpcUrls: [capped.url], finality: "latest" };
+    const chain = { name: "home", deploymentFile: deployment.deploymentFile, rpcUrls: [capped.url], finality: "latest" };
     const other = await runIndexer([chain], { pollMs: 10 });
     try {
       await other.reached(await ethers.provider.getBlockNumber());
@@ -368,7 +368,7 @@ describe("The index of a whole home chain", () => {
     it("shows the certificate of a false batch", async () => {
       const { rollup, certificateSlashing } = deployment.rollup!;
       const { sequencer, user: prover } = await parts();
-      const { block } = deployment.record.contracts.Rollup!;
+      const { block } = deployment.deploymentFile.contracts.Rollup!;
       const at = BigInt((await ethers.provider.getBlock(block))!.timestamp);
       const beginning = {
         ...{ number: 0n, parent: ZeroHash, state: { root: ZeroHash, nextLeaf: 1, queue: 0n, gas: 0n } },

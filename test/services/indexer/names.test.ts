@@ -25,7 +25,7 @@ describe("The index of names", () => {
     await (await namesAs(ada)).give(nodeOf("billy.cos"), "bob", bob, 0, "0x");
     endpoint = await startInProcessEndpoint();
     indexer = await runIndexer([
-      { name: "home", record: deployment.record, rpcUrls: [endpoint.url], finality: "latest" },
+      { name: "home", deploymentFile: deployment.deploymentFile, rpcUrls: [endpoint.url], finality: "latest" },
     ]);
   });
   after(async () => {

@@ -26,7 +26,7 @@ describe("The index of the world", () => {
   let land: bigint;
 
   const start = () =>
-    runIndexer([{ name: "home", record: deployment.record, rpcUrls: [endpoint.url], finality: "latest" }]);
+    runIndexer([{ name: "home", deploymentFile: deployment.deploymentFile, rpcUrls: [endpoint.url], finality: "latest" }]);
   async function get<Value>(path: string, from = indexer): Promise<Value> {
     await from.reached(await ethers.provider.getBlockNumber());
     return from.get<Value>(path);

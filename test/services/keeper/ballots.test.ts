@@ -27,7 +27,7 @@ import { createPoll, readPoll, reclaim, type Draft, type Poll } from "../../../w
 import { RING_WORK } from "../../../web/src/polls/ringWork";
 import { hasVoted, takePart, vote, type Voter } from "../../../web/src/polls/voting";
 import * as support from "../../support/contracts/polls";
-import { recordFile } from "../../support/recordFile";
+import { writeDeploymentFile } from "../../support/deploymentFile";
 import { ONE, startSavingsScene, type SavingsScene } from "../../support/scenes/savingsScene";
 import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
 import { temporaryFolder } from "../../support/temporaryFolder";
@@ -53,9 +53,9 @@ describe("The keeper of polls", () => {
     [scene, meanwhile] = [await startSavingsScene(), undefined];
     polls = scene.home.polls as Polls;
     await setBalance(payee, ONE);
-    const contracts = Object.entries(scene.home.record.contracts).map(([name, each]) => [name, each?.address]);
+    const contracts = Object.entries(scene.home.deploymentFile.contracts).map(([name, each]) => [name, each?.address]);
     const site = siteOf({
-      chains: [hardhatChain(recordFile(31_337, Object.fromEntries(contracts)), scene.endpoint.url)],
+      chains: [hardhatChain(writeDeploymentFile(31_337, Object.fromEntries(contracts)), scene.endpoint.url)],
       ...{ sequencer: "http://127.0.0.1:1", sponsor: { sender: { privateKey: id("sponsor") } } },
       keeper: { sender: { privateKey: KEY.privateKey } },
     });

@@ -16,7 +16,7 @@ import { openKeeper } from "../../../services/keeper/startKeeper";
 import { transact, type Holder } from "../../../web/src/chain/transact";
 import { paying } from "../../../web/src/savings/scheduledTxs";
 import { moduleOf } from "../../../web/src/savings/savings";
-import { recordFile } from "../../support/recordFile";
+import { writeDeploymentFile } from "../../support/deploymentFile";
 import { DAY, ONE, startSavingsScene, type SavingsScene } from "../../support/scenes/savingsScene";
 import { hardhatChain, siteOf } from "../../support/scenes/siteFile";
 import { temporaryFolder } from "../../support/temporaryFolder";
@@ -41,9 +41,9 @@ describe("The keeper", () => {
   beforeEach(async () => {
     [scene, asked, meanwhile] = [await startSavingsScene(), [], undefined];
     await setBalance(KEY.address, ONE);
-    const contracts = Object.entries(scene.home.record.contracts).map(([name, each]) => [name, each?.address]);
+    const contracts = Object.entries(scene.home.deploymentFile.contracts).map(([name, each]) => [name, each?.address]);
     const site = siteOf({
-      chains: [hardhatChain(recordFile(31_337, Object.fromEntries(contracts)), scene.endpoint.url)],
+      chains: [hardhatChain(writeDeploymentFile(31_337, Object.fromEntries(contracts)), scene.endpoint.url)],
       ...{ sequencer: "http://127.0.0.1:1", sponsor: { sender: { privateKey: id("sponsor") } } },
       keeper: { sender: { privateKey: KEY.privateKey } },
     });

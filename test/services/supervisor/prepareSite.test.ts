@@ -46,10 +46,10 @@ describe("The start of a site", () => {
   });
   afterEach(() => endpoint.stop());
 
-  async function site(record = fixture.file, chain = {}): Promise<SiteConfig> {
+  async function site(deploymentFile = fixture.file, chain = {}): Promise<SiteConfig> {
     const place = async (more = {}) => ({ port: await freePort(), ...more });
     return siteOf({
-      chains: [{ ...hardhatChain(record, endpoint.url), ...chain }],
+      chains: [{ ...hardhatChain(deploymentFile, endpoint.url), ...chain }],
       ...{ web: await place({ appDirectory: "." }), monitor: await place(), indexer: await place(), files: await place() },
       nostr: await place(),
       identity: await place(),

@@ -5,7 +5,7 @@ import { parse } from "yaml";
 import type { RelayerError } from "../../../runtime/errors";
 import { servicesOf } from "../../../services/supervisor/services";
 import { siteSchema } from "../../../services/supervisor/siteConfig";
-import { recordFile } from "../../support/recordFile";
+import { writeDeploymentFile } from "../../support/deploymentFile";
 import { siteOf } from "../../support/scenes/siteFile";
 
 const CONTRACT = `0x${"cc".repeat(20)}`;
@@ -17,7 +17,7 @@ describe("A site's file", () => {
     ...{ name: "bsc", deployment, rpcUrls: ["https://rpc.one.net/key"], votes: { trustedBlock: id("block") } },
   });
   const load = (change: object = {}) =>
-    siteOf({ chains: [chainOf(recordFile(97, HOME))], sequencer: { sender }, sponsor: { sender }, ...change });
+    siteOf({ chains: [chainOf(writeDeploymentFile(97, HOME))], sequencer: { sender }, sponsor: { sender }, ...change });
   function rejected(change: object): readonly string[] {
     try {
       load(change);
@@ -62,8 +62,8 @@ describe("A site's file", () => {
   });
 
   it("names each value that cannot work", () => {
-    const home = chainOf(recordFile(97, HOME));
-    expect(rejected({ chains: [chainOf(recordFile(97))] })).to.deep.equal(["chains.0.deployment"]);
+    const home = chainOf(writeDeploymentFile(97, HOME));
+    expect(rejected({ chains: [chainOf(writeDeploymentFile(97))] })).to.deep.equal(["chains.0.deployment"]);
     expect(rejected({ chains: [home, home] })).to.deep.equal(["chains"]);
     expect(rejected({ stake: 0.01 })).to.deep.equal(["sponsor.gift"]);
     expect(rejected({ sponsor: { sender, dailyGifts: 0.01 } })).to.deep.equal(["sponsor.dailyGifts"]);

@@ -6,7 +6,7 @@ import type { DeploymentOptions } from "../../../deploy/deploymentRun";
 import { publishEpoch, registerOperator } from "../../../deploy/operators";
 import { localParameters, type DeploymentParameters } from "../../../deploy/parameters";
 import { LOCAL_LANE_LIMITS, type LaneParameters } from "../../../deploy/parameters/lanes";
-import { memoryRecorder } from "../../../deploy/record/record";
+import { memoryDeploymentStore } from "../../../deploy/deploymentFile/deploymentFile";
 import { sortSigners } from "../../../protocol/crosschain/quorum";
 import { namedWallet } from "../namedWallet";
 
@@ -87,7 +87,7 @@ export async function businessParameters(change: Partial<DeploymentParameters> =
 
 export async function optionsFor(parameters: DeploymentParameters): Promise<DeploymentOptions> {
   const { deployer } = await parts();
-  return { signer: deployer, parameters, recorder: memoryRecorder(), artifacts: testArtifacts };
+  return { signer: deployer, parameters, deploymentStore: memoryDeploymentStore(), artifacts: testArtifacts };
 }
 
 /** Deploys a handed-over home chain with one lane to a simulated chain, without operators. */

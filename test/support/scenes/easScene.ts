@@ -16,7 +16,7 @@ export type EasScene = Awaited<ReturnType<typeof easScene>>;
 
 /** Adds EAS to a deployment, with four accounts by their lowercase addresses. @param kinds Schemas to register. */
 export async function easScene(
-  { record, qscFactory, parameters }: Deployment,
+  { deploymentFile, qscFactory, parameters }: Deployment,
   kinds: readonly AttestationKind[] = ATTESTATION_KINDS,
 ) {
   const [farm = "", mill = "", shop = "", stranger = ""] = (await ethers.getSigners())
@@ -35,7 +35,7 @@ export async function easScene(
   const write = (from: string, content: AttestationContent) => send(from, encodeAttest(content));
   return {
     ...{ farm, mill, shop, stranger, eas, send, reader, write },
-    record: { ...record, external: { EAS: { address: eas, block: 0 } } },
+    deploymentFile: { ...deploymentFile, external: { EAS: { address: eas, block: 0 } } },
     certifier: qscFactory.connect(await ethers.getSigner(parameters.multisig)),
     step: (from: string, lot: string, subject?: string, refersTo?: string) =>
       write(from, { kind: "trace", text: "Done", lot, subject, refersTo }),

@@ -54,11 +54,11 @@ interface Script {
 }
 
 /** Returns a holder on the in-process chain, whose endpoint, wallet and index follow `script`. */
-export function holderScene({ record, gateway }: Awaited<ReturnType<typeof deployForHolder>>) {
+export function holderScene({ deploymentFile, gateway }: Awaited<ReturnType<typeof deployForHolder>>) {
   const script: Script = {};
-  const { chainId } = record;
-  const contracts = holderContracts(record);
-  const rollup = record.contracts.Rollup?.address ?? "";
+  const { chainId } = deploymentFile;
+  const contracts = holderContracts(deploymentFile);
+  const rollup = deploymentFile.contracts.Rollup?.address ?? "";
   const site = new Site(
     { origin: "http://pages.example", fetcher: serverOf(script) },
     {
@@ -81,7 +81,7 @@ export function holderScene({ record, gateway }: Awaited<ReturnType<typeof deplo
           nativeSymbol: "BNB",
           walletRpc: "",
           gateway: `${gateway.target}`,
-          optional: optionalContracts(record),
+          optional: optionalContracts(deploymentFile),
         },
       ],
       contracts,

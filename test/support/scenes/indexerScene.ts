@@ -106,7 +106,7 @@ export async function startIndexerScene() {
     },
   );
   const relayersUrl = await relayers.listen({ host: "127.0.0.1", port: 0 });
-  const recordOf = ({ chainId, gateway, factory }: SceneChain, more = {}) => ({
+  const deploymentFileOf = ({ chainId, gateway, factory }: SceneChain, more = {}) => ({
     chainId,
     contracts: {
       Gateway: { address: gateway.target, block: 1 },
@@ -116,8 +116,8 @@ export async function startIndexerScene() {
   });
   const Rollup = { address: layer2.fixture.rollup.target, block: Number(layer2.fixture.beginning.blockNumber) };
   const chains: [ChainSettings, ChainSettings] = [
-    { name: "home", record: recordOf(home, { Rollup }), rpcUrls: [voted.url], epochLength: EPOCH_LENGTH },
-    { name: "away", record: recordOf(away), rpcUrls: [away.node.url] },
+    { name: "home", deploymentFile: deploymentFileOf(home, { Rollup }), rpcUrls: [voted.url], epochLength: EPOCH_LENGTH },
+    { name: "away", deploymentFile: deploymentFileOf(away), rpcUrls: [away.node.url] },
   ];
   const indexer = await runIndexer(chains, {
     peers: { static: home.wallets.map(({ address }) => `${relayersUrl}/${address}`) },

@@ -39,7 +39,7 @@ export interface RunningLayer2 {
 
 /** @param reading Replaces options of the chain's reader. */
 export async function startLayer2(
-  { rollup: contracts, gateway, cosStaking, record }: Deployment,
+  { rollup: contracts, gateway, cosStaking, deploymentFile }: Deployment,
   reading: Partial<EndpointQuorumOptions> = {},
 ): Promise<RunningLayer2> {
   if (contracts === undefined) throw new Error("not the home chain");
@@ -59,7 +59,7 @@ export async function startLayer2(
   const signer = accountOf(SEQUENCER);
   const txManager = new SimpleTxManager({ ...chain, signer, store: store.transactions, clock, fees, pollMs: POLL_MS });
   const rollup = (await contracts.rollup.getAddress()).toLowerCase();
-  const startBlock = BigInt(record.contracts.Rollup?.block ?? 0);
+  const startBlock = BigInt(deploymentFile.contracts.Rollup?.block ?? 0);
   const recovery = SignatureWorkers.start(2);
   const shared = {
     startBlock,

@@ -17,7 +17,7 @@ const POLL_MS = 50;
 export interface ChainSettings extends Readonly<Record<string, unknown>> {
   readonly name: string;
   /** Content of the deployment's record. */
-  readonly record: object;
+  readonly deploymentFile: object;
 }
 
 export type RunningIndexer = Awaited<ReturnType<typeof runIndexer>>;
@@ -25,8 +25,8 @@ export type RunningIndexer = Awaited<ReturnType<typeof runIndexer>>;
 /** Runs an index in this process. Each answer that a test reads is checked against the route's published schema. */
 export async function runIndexer(chains: readonly ChainSettings[], settings: object = {}, clock?: Clock) {
   const folder = temporaryFolder("index-");
-  const given = chains.map(({ record, epochLength, ...chain }, at) => {
-    writeFileSync(join(folder, `${chain.name}.json`), JSON.stringify(record));
+  const given = chains.map(({ deploymentFile, epochLength, ...chain }, at) => {
+    writeFileSync(join(folder, `${chain.name}.json`), JSON.stringify(deploymentFile));
     const votes = epochLength === undefined ? undefined : { epochLength, trustedBlock: ZeroHash };
     const parsed = siteChainSchema.parse({ ...chain, votes, deployment: `${chain.name}.json` });
     return indexerChainOf(siteChainOf(parsed, at, folder), at, parsed.lockboxes);

@@ -24,19 +24,19 @@ export async function startSavingsScene() {
   const { site: plain, holder, reviews } = holderScene(home);
   const endpoint = await startInProcessEndpoint();
   // The deployment's blocks and layer 2 would only take time.
-  const { Gateway, ValidatorRegistry, SavingsModule, Polls } = home.record.contracts;
+  const { Gateway, ValidatorRegistry, SavingsModule, Polls } = home.deploymentFile.contracts;
   const block = await ethers.provider.getBlockNumber();
   const from = Object.entries({ Gateway, ValidatorRegistry, SavingsModule, Polls });
   const contracts = Object.fromEntries(from.map(([name, each]) => [name, { ...each, block }]));
-  const record = { ...home.record, contracts };
-  const indexer = await runIndexer([{ name: "home", record, rpcUrls: [endpoint.url], finality: "latest" }]);
+  const deploymentFile = { ...home.deploymentFile, contracts };
+  const indexer = await runIndexer([{ name: "home", deploymentFile, rpcUrls: [endpoint.url], finality: "latest" }]);
   const settle = async (): Promise<unknown> => indexer.reached(await ethers.provider.getBlockNumber());
   const fetcher: Site["server"]["fetcher"] = async (url, init) => {
     const [, path] = url.split("/api");
     return path === undefined ? plain.server.fetcher(url, init) : settle().then(() => indexer.request(path));
   };
   const tokens = [
-    { symbol: "COS", decimals: 18, contracts: [{ chainId: record.chainId, address: plain.cos.address }] },
+    { symbol: "COS", decimals: 18, contracts: [{ chainId: deploymentFile.chainId, address: plain.cos.address }] },
   ];
   const description = { ...plain, tokens };
   const site = new Site({ ...plain.server, fetcher }, plain.network, description);

@@ -33,7 +33,7 @@ describe("tasks of games", () => {
   it("register a game that is deployed, or deploy it first", async () => {
     const { file, deployment } = await loadFixture(deployed);
     const before = (await deployment.games?.registry.gameCount()) ?? 0n;
-    const rules = deployment.record.contracts.TicTacToe?.address ?? "";
+    const rules = deployment.deploymentFile.contracts.TicTacToe?.address ?? "";
     const first = await run<RegisteredGame>(file, "game:register", {
       callGas: "200000",
       rules,
@@ -99,7 +99,7 @@ describe("tasks of games", () => {
 
   it("refuse to register what is no game, in words", async () => {
     const { file, deployment } = await loadFixture(deployed);
-    const token = deployment.record.contracts.COSToken?.address ?? "";
+    const token = deployment.deploymentFile.contracts.COSToken?.address ?? "";
     const register = (args: Readonly<Record<string, unknown>>): Promise<string> =>
       errorMessageOf(run(file, "game:register", { callGas: "200000", noCompile: true, ...args }));
     expect(await register({})).to.contain("--rules or --contract");

@@ -4,7 +4,7 @@ import { expect } from "chai";
 import { ethers } from "hardhat";
 import { loadFixture, setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { ZeroAddress, parseEther } from "ethers";
-import type { GameContracts } from "../../../deploy/record/deployedContracts";
+import type { GameContracts } from "../../../deploy/deploymentFile/deployedContracts";
 import type { Deployment } from "../../../deploy/deployment";
 import { readOrderFile, type SignedOrder } from "../../../protocol/game/marketOrder";
 import type { DefinedItem } from "../../../tasks/asset/define";

@@ -16,12 +16,12 @@ export interface PostedLayer2 extends TasksFixture {
 /** Layer 2 of a deployment, with a bonded sequencer whose batch 2 consumes a deposit. */
 export async function postedLayer2(): Promise<PostedLayer2> {
   const fixture = await running();
-  const { rollup: contracts, record } = fixture.deployment;
+  const { rollup: contracts, deploymentFile } = fixture.deployment;
   if (contracts === undefined) throw new Error("not the home chain");
   const { sequencer, deployer, user } = await parts();
   const rollup = await ethers.getContractAt("Rollup", await contracts.rollup.getAddress());
   await rollup.connect(sequencer).payBond({ value: await rollup.BOND() });
-  const block = (await ethers.provider.getBlock(record.contracts.Rollup?.block ?? 0))!;
+  const block = (await ethers.provider.getBlock(deploymentFile.contracts.Rollup?.block ?? 0))!;
   const domain = { name: "COS GameNet", version: "1", chainId: 31_337n, verifyingContract: await rollup.getAddress() };
   const [seconds, ZERO] = [BigInt(block.timestamp), ethers.ZeroHash];
   const beginning: BatchStruct = {

@@ -5,7 +5,7 @@ import { expect } from "chai";
 import { ethers } from "hardhat";
 import { ZeroHash, id } from "ethers";
 import { readRoleTable } from "../../../deploy/roles/roleTable";
-import { fileRecorder } from "../../../deploy/record/record";
+import { fileDeploymentStore } from "../../../deploy/deploymentFile/deploymentFile";
 import type { RoleOutcome } from "../../../tasks/role/act";
 import { restrictedFunctions, type RestrictedFunction } from "../../../tasks/role/functions";
 import { checksumOf, type SafeBatch } from "../../../tasks/role/safeBatch";
@@ -41,7 +41,7 @@ const OUT_OF_REACH = [
 
 /** Arguments with which each function can be called in this order, the guardian's first. */
 async function argumentsOf({ deployment }: TasksFixture): Promise<Readonly<Record<string, string>>> {
-  const { contracts } = deployment.record;
+  const { contracts } = deployment.deploymentFile;
   const address = (name: keyof typeof contracts): string => contracts[name]?.address ?? "";
   const { user } = await parts();
   const somebody = await user.getAddress();
@@ -115,10 +115,10 @@ describe("role:call", () => {
   it("carries out every function that an account may have, and verify:state and roles hold afterwards", async () => {
     const fixture = await afresh(running);
     const { deployment, file } = fixture;
-    const { record, parameters } = deployment;
+    const { deploymentFile, parameters } = deployment;
     await openRound(fixture);
     const wanted = await argumentsOf(fixture);
-    const all = await restrictedFunctions(record, testArtifacts);
+    const all = await restrictedFunctions(deploymentFile, testArtifacts);
     expect([...Object.keys(wanted), ...OUT_OF_REACH]).to.have.members(all.map(nameOf));
     const callAll = async (): Promise<Readonly<Record<string, RoleOutcome["outcome"]>>> => {
       const outcomes: Record<string, RoleOutcome["outcome"]> = {};
@@ -139,9 +139,9 @@ describe("role:call", () => {
     expect(new Set(Object.values(await callAll()))).to.deep.equal(new Set(["executed"]));
 
     expect(await differences(fixture)).to.deep.equal([]);
-    const decided = (await fileRecorder(file).load()) ?? record;
+    const decided = (await fileDeploymentStore(file).load()) ?? deploymentFile;
     const options = { provider: ethers.provider, artifacts: testArtifacts, parameters };
-    const { rows } = await readRoleTable({ ...options, record: decided });
+    const { rows } = await readRoleTable({ ...options, deploymentFile: decided });
     expect(rows.filter(({ verdict }) => verdict !== "same")).to.deep.equal([]);
   });
 
@@ -223,11 +223,11 @@ describe("role:enter", () => {
     await run(file, "role:enter", { transaction: sent.hash });
     expect(await differences(fixture)).to.deep.equal([]);
     await run(file, "role:enter", { transaction: sent.hash });
-    expect((await fileRecorder(file).load())?.decisions).to.have.lengthOf(1);
+    expect((await fileDeploymentStore(file).load())?.decisions).to.have.lengthOf(1);
 
     expect(await errorMessageOf(run(file, "role:enter", { transaction: "0x12" }))).to.contain("32 bytes");
     expect(await errorMessageOf(run(file, "role:enter", { transaction: ZeroHash }))).to.contain("does not know");
-    const creation = deployment.record.contracts.COSToken?.transaction;
+    const creation = deployment.deploymentFile.contracts.COSToken?.transaction;
     expect(await errorMessageOf(run(file, "role:enter", { transaction: creation }))).to.contain("decided nothing");
   });
 });

@@ -4,7 +4,7 @@ import { time } from "@nomicfoundation/hardhat-network-helpers";
 import { expect } from "chai";
 import { id } from "ethers";
 import { ethers } from "hardhat";
-import { fileRecorder } from "../../../deploy/record/record";
+import { fileDeploymentStore } from "../../../deploy/deploymentFile/deploymentFile";
 import type { RoleOutcome } from "../../../tasks/role/act";
 import type { PendingCall } from "../../../tasks/role/pending";
 import { addToBatch, type SafeBatch } from "../../../tasks/role/safeBatch";
@@ -13,7 +13,7 @@ import { REMOTE_GATEWAY, homeParameters, parts } from "../../support/scenes/depl
 import {
   afresh,
   differences,
-  recordFile,
+  writeDeploymentFile,
   errorMessageOf,
   run,
   running,
@@ -103,7 +103,7 @@ describe("a deployment under a Safe", () => {
     const { deployer } = await parts();
     const other = await (await ethers.deployContract("OddTokenMock", [await deployer.getAddress(), 1])).getAddress();
     const added = addToBatch(
-      await recordFile(),
+      await writeDeploymentFile(),
       { provider: ethers.provider, chainId: 31_337n, safe: other },
       "Nothing",
       {
@@ -128,9 +128,9 @@ describe("a deployment under a Safe", () => {
 
   it("does not say that nothing is scheduled where the oldest logs are missing", async () => {
     const { deployment, file } = await afresh(running);
-    const { contracts } = deployment.record;
+    const { contracts } = deployment.deploymentFile;
     const AccessManager = { ...contracts.AccessManager!, block: await time.latestBlock() };
-    await fileRecorder(file).save({ ...deployment.record, contracts: { ...contracts, AccessManager } });
+    await fileDeploymentStore(file).save({ ...deployment.deploymentFile, contracts: { ...contracts, AccessManager } });
     await errorMessageOf(run(file, "role:pending", {}));
   });
 

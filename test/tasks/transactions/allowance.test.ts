@@ -4,7 +4,7 @@ import { setCode } from "@nomicfoundation/hardhat-network-helpers";
 import { Interface, concat, dataLength, getAddress, toBeHex } from "ethers";
 import { allowPayment, permitPayment } from "../../../tasks/transactions/allowance";
 import { openSession } from "../../../tasks/session";
-import { recordFile, errorMessageOf } from "../support";
+import { writeDeploymentFile, errorMessageOf } from "../support";
 
 const AMOUNT = 5n;
 const PAYEE = getAddress(`0x${"fa".repeat(20)}`);
@@ -27,7 +27,7 @@ async function allowanceAfter(reason: string): Promise<bigint> {
   const token = await ethers.deployContract("HostileERC20Mock");
   await token.mint(payer!, AMOUNT);
   const payment = { token: await token.getAddress(), amount: AMOUNT, show: String, payee: PAYEE, name: "the payee" };
-  const session = await openSession(hre, { deployment: await recordFile(), quiet: true });
+  const session = await openSession(hre, { deployment: await writeDeploymentFile(), quiet: true });
   await allowPayment(session, payment, { to: PAYEE, data: "0x" });
   return token.allowance(payer!, PAYEE);
 }
@@ -45,7 +45,7 @@ describe("an approval before a payment", () => {
     const token = await ethers.deployContract("HostileERC20Mock");
     await token.mint(payer!, AMOUNT);
     const payment = { token: await token.getAddress(), amount: AMOUNT, show: String, payee: PAYEE, name: "the payee" };
-    const session = await openSession(hre, { deployment: await recordFile(), quiet: true });
+    const session = await openSession(hre, { deployment: await writeDeploymentFile(), quiet: true });
     const call = { to: PAYEE, data: "0x" };
     expect(await permitPayment(session, payment, call, () => "0x01")).to.equal(call);
     expect(await token.allowance(payer!, PAYEE)).to.equal(AMOUNT);

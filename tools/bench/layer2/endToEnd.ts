@@ -14,7 +14,7 @@ import { accountOf, accountsOn, providerAt } from "../../../test/support/localAc
 import { player } from "../../../test/support/layer2/ledger";
 import { Layer2, PARAMS, deployRollupFrom, type RollupFixture } from "../../../test/support/layer2/rollup";
 import { nativeSigner } from "./transfers";
-import { rollupRecord } from "../../../test/support/recordFile";
+import { writeRollupDeployment } from "../../../test/support/deploymentFile";
 
 const PLAYERS = 32;
 /** Enough for several of the blocks that take blobs. */
@@ -73,7 +73,7 @@ async function transfersPerSecond(mode: Mode): Promise<number> {
 
 /** A sequencer's configuration, without quotas that would limit these clients. */
 async function configOf(fixture: RollupFixture, endpoint: string, port: number, mode: Mode): Promise<string> {
-  const deployment = await rollupRecord(fixture);
+  const deployment = await writeRollupDeployment(fixture);
   const prices = { maxGasPriceGwei: 100, maxBlobGasPriceGwei: 100 };
   const chain = { deployment, rpcUrls: [endpoint], finality: "latest", pollMs: POLL_MS, ...prices };
   const sequencer = {

@@ -24,12 +24,12 @@ export async function readLedger(
   forger: string,
   tables: ReadonlySet<number>,
 ): Promise<LedgerFacts> {
-  const { rollup: contracts, record } = home.deployment;
+  const { rollup: contracts, deploymentFile } = home.deployment;
   if (contracts === undefined || sequencer === undefined) throw new Error("the local network has no layer 2");
   const { rollup, vault } = contracts;
   const { provider } = home;
   const crypto = await createLedgerCrypto();
-  const logs = await rollup.queryFilter(rollup.filters.BatchPosted(), record.contracts.Rollup?.block ?? 0);
+  const logs = await rollup.queryFilter(rollup.filters.BatchPosted(), deploymentFile.contracts.Rollup?.block ?? 0);
   const entries = (await rollup.queryFilter(rollup.filters.EntryQueued())).map(({ args }) => getBytes(args.entry));
   const [beginning] = logs;
   const block = beginning && (await provider.getBlock(beginning.blockNumber));

@@ -13,7 +13,7 @@ const IDLE_SECONDS = 30 * 86_400;
 /** A saver schedules payments of one wei that are due at once. The keeper runs each that no reorg has undone. */
 export async function saver({ network: { home }, promises, signal }: Visit, key: Actor): Promise<Step> {
   const { provider, deployment } = home;
-  const module = `${deployment.record.contracts.SavingsModule?.address}`;
+  const module = `${deployment.deploymentFile.contracts.SavingsModule?.address}`;
   const setup = [[key.address], 1, ZeroAddress, "0x", ZeroAddress, ZeroAddress, 0, ZeroAddress] as const;
   const proxy = [SAFE_CONTRACTS.SafeL2, SAFE.encodeFunctionData("setup", setup), 0] as const;
   const creation = {

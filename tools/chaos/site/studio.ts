@@ -17,7 +17,7 @@ const RESPONSE_TIMEOUT_MS = 30_000;
 /** A studio publishes new boards of its game. The host keeps each that it took, and serves a cut one whole or not at all. */
 export function studio({ network, promises, signal }: Visit, developer: Actor, game: number): Step {
   const { origin, home } = network;
-  const registry = `${home.deployment.record.contracts.GameRegistry?.address}`;
+  const registry = `${home.deployment.deploymentFile.contracts.GameRegistry?.address}`;
   /** Returns the CID of what is served under a CID. */
   const served = async (cid: string): Promise<string | undefined> => {
     const response = await fetch(`${origin}/files/${cid}`, { signal: AbortSignal.timeout(RESPONSE_TIMEOUT_MS) });

@@ -10,7 +10,7 @@ import type { DeploymentOptions } from "../../../../deploy/deploymentRun";
 import { genesisOf, publishEpoch, registerOperator } from "../../../../deploy/operators";
 import { localParameters } from "../../../../deploy/parameters";
 import { LOCAL_LANE_LIMITS } from "../../../../deploy/parameters/lanes";
-import { memoryRecorder } from "../../../../deploy/record/record";
+import { memoryDeploymentStore } from "../../../../deploy/deploymentFile/deploymentFile";
 import { verifyState } from "../../../../deploy/verify/verifyState";
 import { startAnvil, startHardhatNode, type LocalNode } from "../../../../devnet/nodes/nodes";
 import { attesters } from "../../../support/scenes/deployment";
@@ -47,7 +47,7 @@ describe("deployment of two chains without a Hardhat network", () => {
     const homeOptions: DeploymentOptions = {
       signer: deployer,
       parameters: localParameters({ chainId: 31_337n, ...holders, genesis }),
-      recorder: memoryRecorder(),
+      deploymentStore: memoryDeploymentStore(),
       artifacts: source,
     };
     const deployment = await deployChain(homeOptions);
@@ -64,7 +64,7 @@ describe("deployment of two chains without a Hardhat network", () => {
     const businessOptions: DeploymentOptions = {
       signer: await business.getSigner(0),
       parameters: localParameters({ chainId: 31_338n, ...holders, genesis: await genesisOf(epoch, business) }),
-      recorder: memoryRecorder(),
+      deploymentStore: memoryDeploymentStore(),
       artifacts: source,
     };
     const remote = await deployChain(businessOptions);
@@ -78,8 +78,8 @@ describe("deployment of two chains without a Hardhat network", () => {
       [homeOptions, home],
       [businessOptions, business],
     ] as const) {
-      const { record, parameters } = await handOver(options);
-      const findings = await verifyState({ provider, parameters, record, artifacts: source, compilations });
+      const { deploymentFile, parameters } = await handOver(options);
+      const findings = await verifyState({ provider, parameters, deploymentFile, artifacts: source, compilations });
       expect(findings.filter(({ verdict }) => verdict !== "same")).to.deep.equal([]);
     }
   });

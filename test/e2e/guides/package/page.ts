@@ -1,16 +1,16 @@
 // A studio's page, in the settings of Vite's TypeScript template.
 import { JsonRpcProvider, Wallet } from "ethers";
 import { ChannelClient, IndexedDbStore } from "cos-gamenet/channel";
-import { DeploymentRecord } from "cos-gamenet/deployment";
+import { DeploymentFile } from "cos-gamenet/deployment";
 import { ticTacToe } from "cos-gamenet/games";
 import { nobleSignatures } from "cos-gamenet/keys";
 import { ASSET, Layer2 } from "cos-gamenet/layer2";
 import { RuleBook } from "cos-gamenet/rules";
 import { SessionClient } from "cos-gamenet/session";
 
-async function open(record: unknown): Promise<void> {
+async function open(deploymentFile: unknown): Promise<void> {
   const provider = new JsonRpcProvider("http://127.0.0.1:8545");
-  const deployment = DeploymentRecord.read(record);
+  const deployment = DeploymentFile.read(deploymentFile);
   const wallet = Wallet.createRandom(provider);
   const sessions = new SessionClient(deployment.contract("GameEngine").address, provider, new RuleBook(provider));
   const layer2 = await Layer2.connect(deployment.contract("Rollup").address, "http://127.0.0.1:7480", provider, fetch);

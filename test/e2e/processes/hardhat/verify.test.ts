@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { AbiCoder } from "ethers";
 import { ethers, network } from "hardhat";
-import type { DeploymentRecord } from "../../../../deploy/record/record";
+import type { DeploymentFile } from "../../../../deploy/deploymentFile/deploymentFile";
 import { startExplorerStub, type ExplorerStub } from "../../../support/endpoints/explorerStub";
 import { listenForRpc, type Listening } from "../../../support/endpoints/loopback";
 import { hardhat } from "../../../support/processes/commandLine";
@@ -14,14 +14,14 @@ const API_KEY = "a key";
 const HOLDER = `0x${"11".repeat(20)}`;
 
 describe("npx hardhat verify", () => {
-  const recordFile = join(temporaryFolder("verify-"), "bscTestnet.json");
-  let record: DeploymentRecord;
+  const deploymentPath = join(temporaryFolder("verify-"), "bscTestnet.json");
+  let deploymentFile: DeploymentFile;
   let chain: Listening;
   let explorer: ExplorerStub;
 
   before(async () => {
-    ({ record } = await deployHome());
-    writeFileSync(recordFile, JSON.stringify({ ...record, chainId: "97" }));
+    ({ deploymentFile } = await deployHome());
+    writeFileSync(deploymentPath, JSON.stringify({ ...deploymentFile, chainId: "97" }));
     // Hardhat's chain stands in for BSC's testnet.
     chain = await listenForRpc(async ({ method, params }) =>
       method === "eth_chainId" ? "0x61" : network.provider.send(method, [...params]),
@@ -33,12 +33,12 @@ describe("npx hardhat verify", () => {
 
   const verify = (args: readonly string[], apiKey = API_KEY) =>
     hardhat(["verify", "--network", "bscTestnet", ...args], {
-      ...{ BSC_TESTNET_RPC: chain.url, BSC_TESTNET_DEPLOYMENT: recordFile },
+      ...{ BSC_TESTNET_RPC: chain.url, BSC_TESTNET_DEPLOYMENT: deploymentPath },
       ...{ ETHERSCAN_API_KEY: apiKey, ETHERSCAN_API_URL: explorer.url },
     });
 
   it("publishes a deployed contract with the constructor arguments from the record", async () => {
-    const { address, args } = record.contracts.COSStaking!;
+    const { address, args } = deploymentFile.contracts.COSStaking!;
     const { code, output } = await verify([address.toLowerCase()]);
     expect(code, output).to.equal(0);
     const { interface: abi } = await ethers.getContractAt("COSStaking", address);
@@ -66,7 +66,7 @@ describe("npx hardhat verify", () => {
   });
 
   it("names the variable if the API key is missing", async () => {
-    const { code, output } = await verify([record.contracts.COSToken!.address], "");
+    const { code, output } = await verify([deploymentFile.contracts.COSToken!.address], "");
     expect(code, output).to.equal(1);
     expect(output).to.contain("ETHERSCAN_API_KEY");
   });

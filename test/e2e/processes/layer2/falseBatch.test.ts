@@ -17,7 +17,7 @@ import {
   type PostedBatch,
   type RollupFixture,
 } from "../../../support/layer2/rollup";
-import { rollupRecord } from "../../../support/recordFile";
+import { writeRollupDeployment } from "../../../support/deploymentFile";
 
 /** Longer than any step takes on a busy machine. */
 const TIMEOUT_MS = 240_000;
@@ -52,7 +52,7 @@ describe("a challenger process over anvil", function () {
       chains: [
         {
           name: "here",
-          deployment: await rollupRecord(fixture),
+          deployment: await writeRollupDeployment(fixture),
           rpcUrls: [node.url],
           finality: "latest",
           pollMs: 200,

@@ -21,7 +21,7 @@ import { crypto, player } from "../../../support/layer2/ledger";
 import { accountOf } from "../../../support/localAccounts";
 import { until } from "../../../support/scenes/operators";
 import { Layer2, bodyOf, deployRollupFrom, type RollupFixture } from "../../../support/layer2/rollup";
-import { rollupRecord } from "../../../support/recordFile";
+import { writeRollupDeployment } from "../../../support/deploymentFile";
 
 /** Longer than any step takes on a busy machine. */
 export const TIMEOUT_MS = 240_000;
@@ -112,7 +112,7 @@ export class Layer1Process {
       chains: [
         {
           name: "here",
-          deployment: await rollupRecord(this.fixture),
+          deployment: await writeRollupDeployment(this.fixture),
           rpcUrls: [choice.endpoint ?? this.node.url],
           finality: "latest",
           pollMs: POLL_MS,

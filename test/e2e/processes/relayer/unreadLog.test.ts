@@ -8,7 +8,7 @@ import { freePort } from "../../../../devnet/nodes/nodes";
 import { builtProgram } from "../../../../tools/build/targets.cjs";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 import { until } from "../../../support/scenes/operators";
-import { recordFile } from "../../../support/recordFile";
+import { writeDeploymentFile } from "../../../support/deploymentFile";
 
 const REPOSITORY = resolve(__dirname, "../../../..");
 
@@ -62,7 +62,7 @@ describe("a log that nothing reads", () => {
     operator: "one",
     chains: [1, 2].map((each) => ({
       name: `chain-${each}`,
-      deployment: recordFile(31_336 + each),
+      deployment: writeDeploymentFile(31_336 + each),
       rpcUrls: ["http://127.0.0.1:9"],
     })),
     lanes: [["chain-1", "chain-2"]],

@@ -21,7 +21,7 @@ import type { AccessManager, GameRegistry, StateChannels, TicTacToe } from "../.
 import { given, struct } from "../../../support/contracts/stateChannels";
 import { accountOf } from "../../../support/localAccounts";
 import { until } from "../../../support/scenes/operators";
-import { recordFile } from "../../../support/recordFile";
+import { writeDeploymentFile } from "../../../support/deploymentFile";
 
 const DEPOSIT = 1_000n;
 const CHALLENGE_SECONDS = 600n;
@@ -62,7 +62,7 @@ describe("a watchtower process over anvil", function () {
 
     const port = await freePort();
     const url = `http://127.0.0.1:${port}`;
-    const deployment = recordFile(31_337, { StateChannels: venue.channels });
+    const deployment = writeDeploymentFile(31_337, { StateChannels: venue.channels });
     const yaml = stringify({
       operator: "watchtower",
       roles: { watchtower: true },

@@ -2,11 +2,11 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "chai";
 import { Wallet, id, toQuantity, parseEther } from "ethers";
-import type { DeploymentRecord } from "../../../../deploy/record/record";
+import type { DeploymentFile } from "../../../../deploy/deploymentFile/deploymentFile";
 import { startAnvil, type LocalNode } from "../../../../devnet/nodes/nodes";
 import { hardhat } from "../../../support/processes/commandLine";
 import { temporaryFolder } from "../../../support/temporaryFolder";
-import { recordFile } from "../../../tasks/support";
+import { writeDeploymentFile } from "../../../tasks/support";
 
 const account = (name: string): string => new Wallet(id(name)).address;
 
@@ -17,7 +17,7 @@ describe("npx hardhat", () => {
   it("deploys on a local node, does nothing twice, and reads the state back", async () => {
     node = await startAnvil({ chainId: 31_337 });
     const environment = { LOCALHOST_RPC: node.url };
-    const common = ["--network", "localhost", "--deployment", await recordFile()];
+    const common = ["--network", "localhost", "--deployment", await writeDeploymentFile()];
 
     const unavailable = await hardhat(["qcp:status", ...common], { LOCALHOST_RPC: "http://127.0.0.1:1" });
     expect(unavailable.code, unavailable.output).to.equal(1);
@@ -71,7 +71,7 @@ describe("npx hardhat", () => {
       GENESIS_SIGNERS: ["a", "b", "c", "d"].map(account).join(","),
       LANES: `97:${account("gateway")}`,
     };
-    const file = await recordFile();
+    const file = await writeDeploymentFile();
     const args = ["deploy", "--no-compile", "--network", "custom", "--deployment", file];
 
     const unasked = await hardhat(args, environment);
@@ -81,9 +81,9 @@ describe("npx hardhat", () => {
 
     const done = await hardhat([...args, "--yes"], environment);
     expect(done.code, done.output).to.equal(0);
-    const record = JSON.parse(await readFile(file, "utf8")) as DeploymentRecord;
-    expect(record.handedOver).to.equal(true);
-    expect(record.lanes.map(({ chainId }) => chainId)).to.deep.equal(["97"]);
+    const deploymentFile = JSON.parse(await readFile(file, "utf8")) as DeploymentFile;
+    expect(deploymentFile.handedOver).to.equal(true);
+    expect(deploymentFile.lanes.map(({ chainId }) => chainId)).to.deep.equal(["97"]);
     const nothing = await hardhat(args, environment);
     expect(nothing.code, nothing.output).to.equal(0);
   });

@@ -2,13 +2,13 @@ import { readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect } from "chai";
 import { JsonRpcProvider, Network, Wallet, id, parseEther, parseUnits, toQuantity } from "ethers";
-import type { DeploymentRecord } from "../../../../deploy/record/record";
+import type { DeploymentFile } from "../../../../deploy/deploymentFile/deploymentFile";
 import { writeKeystore } from "../../../../runtime/config/keystore";
 import { BSC_TESTNET_RULES, BscEndpoint } from "../../../../devnet/bsc/endpoint";
 import { startBscNode, type BscNode } from "../../../../devnet/bsc/bscNode";
 import { hardhat } from "../../../support/processes/commandLine";
 import { startExplorerStub, type ExplorerStub } from "../../../support/endpoints/explorerStub";
-import { recordFile } from "../../../tasks/support";
+import { writeDeploymentFile } from "../../../tasks/support";
 
 const CHAIN_ID = 97;
 const MIN_GAS_PRICE = parseUnits("0.1", "gwei");
@@ -43,7 +43,7 @@ describe("npx hardhat on a chain with BSC's rules", () => {
     const options = { staticNetwork: true, batchMaxCount: 1, cacheTimeout: -1 } as const;
     provider = new JsonRpcProvider(endpoint.url, Network.from(CHAIN_ID), options);
     const deployer = new Wallet(id("a deployer with a keystore"));
-    const file = await recordFile();
+    const file = await writeDeploymentFile();
     const [keystore, password] = [join(dirname(file), "deployer.json"), join(dirname(file), "password")];
     await writeKeystore(keystore, deployer.privateKey, "secret", { light: true });
     await writeFile(password, "secret\n", { mode: 0o600 });
@@ -110,8 +110,8 @@ describe("npx hardhat on a chain with BSC's rules", () => {
       .and.not.match(/create AccessManager: \d+ gas/);
     expect(done.output).to.contain("holds no role");
 
-    const record = JSON.parse(await readFile(file, "utf8")) as DeploymentRecord;
-    expect(record.handedOver).to.equal(true);
+    const deploymentFile = JSON.parse(await readFile(file, "utf8")) as DeploymentFile;
+    expect(deploymentFile.handedOver).to.equal(true);
     let spent = 0n;
     const count = await provider.getTransactionCount(deployer.address);
     for (let block = await provider.getBlockNumber(), seen = 0; seen < count; block--) {
@@ -128,7 +128,7 @@ describe("npx hardhat on a chain with BSC's rules", () => {
     expect(endpoint.rejected).to.deep.equal([]);
     const [, announced] = /at most (\d+) gas/.exec(killed.output) ?? [];
     expect(BigInt(announced ?? 0)).to.be.at.least(spent);
-    const contracts = Object.values(record.contracts);
+    const contracts = Object.values(deploymentFile.contracts);
     for (const contract of contracts) {
       expect(contract.compiler).to.match(/^0\.8\.30\+commit\.[0-9a-f]{8}$/);
       expect(contract.commit ?? "0".repeat(40)).to.match(/^[0-9a-f]{40}(-dirty)?$/);

@@ -7,7 +7,7 @@ import type { RelayerConfig } from "../../../../relayer/config/config";
 import { diagnose, renderFindings } from "../../../../relayer/app/doctor/doctor";
 import type { Finding } from "../../../../relayer/app/doctor/finding";
 import { freePort, startHardhatNode, type LocalNode } from "../../../../devnet/nodes/nodes";
-import { recordFile } from "../../../support/recordFile";
+import { writeDeploymentFile } from "../../../support/deploymentFile";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 
 const KEY = id("an operator");
@@ -38,8 +38,8 @@ describe("relayer doctor", () => {
         signer: { privateKey: KEY },
         sender: { privateKey: KEY },
         chains: [
-          { name: "left", deployment: recordFile(31337, { Gateway: gateway }), rpcUrls: [left.url], ...chain },
-          { name: "right", deployment: recordFile(31338), rpcUrls: [right.url] },
+          { name: "left", deployment: writeDeploymentFile(31337, { Gateway: gateway }), rpcUrls: [left.url], ...chain },
+          { name: "right", deployment: writeDeploymentFile(31338), rpcUrls: [right.url] },
         ],
         lanes: [["left", "right"]],
         ...change,
@@ -67,7 +67,7 @@ describe("relayer doctor", () => {
 
   it("makes no file and no folder", async () => {
     const files = { rollup: { snapshots: "snapshots" }, store: { sqlite: "data/relayer.sqlite" } };
-    const all = await findings(configured(files, { deployment: recordFile(31337, { Rollup: gateway }) }));
+    const all = await findings(configured(files, { deployment: writeDeploymentFile(31337, { Rollup: gateway }) }));
     expect(
       all.filter(({ subject }) => subject === "store" || subject === "snapshots").map(({ ok }) => ok),
     ).to.deep.equal([true, true, true, true]);
@@ -75,7 +75,7 @@ describe("relayer doctor", () => {
   });
 
   it("tells a wrong chain id, and what it is", async () => {
-    const config = configured({}, { deployment: recordFile(31339) });
+    const config = configured({}, { deployment: writeDeploymentFile(31339) });
     const found = of(await findings(config), "left", /chain id/);
     expect(found.ok).to.equal(false);
     expect(found.detail).to.equal("chain 31337, the record is of 31339");
@@ -102,7 +102,7 @@ describe("relayer doctor", () => {
     const unavailable = await Promise.all(["two", "one"].map(async (operator) => ({ operator, port: await freePort() })));
     const endpoints = unavailable.map(({ operator, port }) => ({ url: `http://127.0.0.1:${port}`, operator }));
     const without = { roles: {}, signer: undefined, sender: undefined };
-    const all = await findings(configured(without, { deployment: recordFile(9_700), rpcUrls: endpoints }));
+    const all = await findings(configured(without, { deployment: writeDeploymentFile(9_700), rpcUrls: endpoints }));
     const trusted = all.filter(({ check }) => check === "is trusted to");
     expect(trusted.map(({ subject, ok }) => [subject, ok])).to.deep.equal([["left", true]]);
     expect(trusted[0]?.detail).to.include("2 operators").and.include("two, one");

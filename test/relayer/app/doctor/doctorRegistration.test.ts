@@ -7,7 +7,7 @@ import { peersFinding } from "../../../../relayer/app/doctor/peersFinding";
 import { registrationFindings } from "../../../../relayer/app/doctor/registrationFindings";
 import { diskSpaceFindings } from "../../../../relayer/app/doctor/diskSpaceFindings";
 import { freePort } from "../../../../devnet/nodes/nodes";
-import { recordFile } from "../../../support/recordFile";
+import { writeDeploymentFile } from "../../../support/deploymentFile";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 import { listen, type Listening } from "../../../support/endpoints/loopback";
 import { twoChains } from "../twoChains";
@@ -90,7 +90,7 @@ describe("relayer doctor about peers and disks", () => {
   after(() => peer.stop());
 
   const configured = (change: Record<string, unknown>): RelayerConfig =>
-    twoChains((each) => (each === 1 ? { deployment: recordFile(31_337, { Rollup: OTHER }) } : {}), change, directory);
+    twoChains((each) => (each === 1 ? { deployment: writeDeploymentFile(31_337, { Rollup: OTHER }) } : {}), change, directory);
 
   /** The finding about two peers beside this operator: one that answers, and one that does not. */
   async function peersOf(members: readonly string[]): Promise<Finding> {

@@ -10,7 +10,7 @@ import type { Finding } from "../../../../relayer/app/doctor/finding";
 import { DAY, Layer2, bodyOf, deployRollup } from "../../../support/layer2/rollup";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../../support/endpoints/inProcessEndpoint";
 import { accountOf } from "../../../support/localAccounts";
-import { rollupRecord } from "../../../support/recordFile";
+import { writeRollupDeployment } from "../../../support/deploymentFile";
 import { temporaryFolder } from "../../../support/temporaryFolder";
 
 /** Accounts of the fixture. */
@@ -51,7 +51,7 @@ describe("relayer doctor about a rollup", () => {
       operator: "sequencer",
       roles: { sequencer: true, ...roles },
       send: true,
-      chains: [{ name: "home", deployment: await rollupRecord(fixture, record), rpcUrls: [url], finality: "latest" }],
+      chains: [{ name: "home", deployment: await writeRollupDeployment(fixture, record), rpcUrls: [url], finality: "latest" }],
       rollup: { snapshots: "snapshots", sequencer: { directory: "log" }, ...change },
       sender: { privateKey: accountOf(account).privateKey },
       store: { sqlite: "store.sqlite" },

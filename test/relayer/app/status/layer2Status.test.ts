@@ -12,7 +12,7 @@ import { Store } from "../../../../relayer/store/store";
 import { DAY, Layer2, bodyOf, deployRollup } from "../../../support/layer2/rollup";
 import { startInProcessEndpoint, type InProcessEndpoint } from "../../../support/endpoints/inProcessEndpoint";
 import { accountOf } from "../../../support/localAccounts";
-import { recordFile, rollupRecord } from "../../../support/recordFile";
+import { writeDeploymentFile, writeRollupDeployment } from "../../../support/deploymentFile";
 
 /** Accounts of the fixture. */
 const [SEQUENCER, STRANGER] = [1, 4];
@@ -57,7 +57,7 @@ describe("relayer status about a rollup", () => {
     { sender = SEQUENCER, roles = {} as Record<string, boolean>, follows = true } = {},
   ): Promise<readonly string[]> {
     const { port } = own.address() as AddressInfo;
-    const deployment = follows ? await rollupRecord(fixture) : recordFile(31_337);
+    const deployment = follows ? await writeRollupDeployment(fixture) : writeDeploymentFile(31_337);
     const config = {
       ...{ operator: "one", roles, send: true, api: { port } },
       chains: [{ name: "home", deployment, rpcUrls: [endpoint.url], finality: "latest" }],

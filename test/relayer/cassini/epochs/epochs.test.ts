@@ -8,7 +8,7 @@ import type { DeploymentOptions } from "../../../../deploy/deploymentRun";
 import { genesisOf, publishEpoch, registerOperator } from "../../../../deploy/operators";
 import { localParameters } from "../../../../deploy/parameters";
 import { LOCAL_LANE_LIMITS } from "../../../../deploy/parameters/lanes";
-import { memoryRecorder } from "../../../../deploy/record/record";
+import { memoryDeploymentStore } from "../../../../deploy/deploymentFile/deploymentFile";
 import type { LaneEnds } from "../../../../protocol/crosschain/hashChain";
 import { interoperableAddress } from "../../../../protocol/crosschain/message";
 import { opposite } from "../../../../relayer/cassini/lane";
@@ -58,7 +58,7 @@ describe("epochs that nobody carries by hand", function () {
     ): DeploymentOptions => ({
       signer: new NonceManager(accountOf(0).connect(provider)),
       parameters,
-      recorder: memoryRecorder(),
+      deploymentStore: memoryDeploymentStore(),
       artifacts: source,
     });
     const holders = { multisig: accountOf(1).address, guardian: accountOf(2).address };

@@ -7,7 +7,7 @@ import { deployChain, openLane, type Deployment } from "../../../../deploy/deplo
 import { publishEpoch, registerOperator } from "../../../../deploy/operators";
 import { localParameters } from "../../../../deploy/parameters";
 import { LOCAL_LANE_LIMITS } from "../../../../deploy/parameters/lanes";
-import { memoryRecorder } from "../../../../deploy/record/record";
+import { memoryDeploymentStore } from "../../../../deploy/deploymentFile/deploymentFile";
 import type { LaneEnds } from "../../../../protocol/crosschain/hashChain";
 import { interoperableAddress } from "../../../../protocol/crosschain/message";
 import { opposite } from "../../../../relayer/cassini/lane";
@@ -58,7 +58,7 @@ describe("attendance that nobody shows by hand", () => {
         delegation: { ...delegation, epochSeconds: PERIOD },
         registry: { ...registry, renewAfter: 86_400n },
       },
-      recorder: memoryRecorder(),
+      deploymentStore: memoryDeploymentStore(),
       artifacts: source,
     };
     deployment = await deployChain(home);

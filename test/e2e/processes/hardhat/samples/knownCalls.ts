@@ -6,7 +6,7 @@ import { deployHome } from "../../../../support/scenes/deployment";
 
 describe("Known calls", () => {
   it("go to contracts that the CREATE2 proxy has deployed, and whose functions other contracts have too", async () => {
-    const { contracts } = (await deployHome()).record;
+    const { contracts } = (await deployHome()).deploymentFile;
     const cos = await ethers.getContractAt("COSToken", contracts.COSToken!.address);
     const cosStaking = await ethers.getContractAt("COSStaking", contracts.COSStaking!.address);
     const nodeStaking = await ethers.getContractAt("NodeStaking", contracts.NodeStaking!.address);

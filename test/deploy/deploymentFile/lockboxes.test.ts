@@ -3,9 +3,9 @@ import { expect } from "chai";
 import { keccak256 } from "ethers";
 import hre, { ethers } from "hardhat";
 import { buildCompilations } from "../../../deploy/build/compilation";
-import { lockboxName, planLockbox } from "../../../deploy/record/lockboxes";
+import { lockboxName, planLockbox } from "../../../deploy/deploymentFile/lockboxes";
 import { subjectsOf } from "../../../deploy/publish/publishSources";
-import { recordableArgs, type DeploymentRecord, type LockboxRecord } from "../../../deploy/record/record";
+import { serializeArgs, type DeploymentFile, type LockboxDeployment } from "../../../deploy/deploymentFile/deploymentFile";
 import { verifyState } from "../../../deploy/verify/verifyState";
 import type { HostileERC20Mock, Lockbox } from "../../../typechain-types";
 import { REMOTE_CHAIN, REMOTE_GATEWAY, deployBusiness, parts, testArtifacts } from "../../support/scenes/deployment";
@@ -16,7 +16,7 @@ interface Locking {
   readonly deployment: Deployment;
   readonly token: HostileERC20Mock;
   readonly lockbox: Lockbox;
-  readonly recorded: LockboxRecord;
+  readonly recorded: LockboxDeployment;
 }
 
 /** A token whose holder has locked 10. */
@@ -42,7 +42,7 @@ async function locking(): Promise<Locking> {
     symbol: "HOST",
     address,
     block: await ethers.provider.getBlockNumber(),
-    args: recordableArgs(args) as LockboxRecord["args"],
+    args: serializeArgs(args) as LockboxDeployment["args"],
     codeHash: keccak256(await ethers.provider.getCode(address)),
   };
   return { deployment, token, lockbox, recorded };
@@ -50,15 +50,15 @@ async function locking(): Promise<Locking> {
 
 /** Subjects that differ, without the lockbox's name, and what was found. */
 async function differences(
-  { parameters, record }: Deployment,
-  lockbox: LockboxRecord,
+  { parameters, deploymentFile }: Deployment,
+  lockbox: LockboxDeployment,
 ): Promise<readonly (readonly [string, string])[]> {
   const findings = await verifyState({
     provider: ethers.provider,
     artifacts: testArtifacts,
     compilations: buildCompilations(hre.config.paths.artifacts),
     parameters,
-    record: { ...record, lockboxes: [lockbox] },
+    deploymentFile: { ...deploymentFile, lockboxes: [lockbox] },
   });
   const name = `${lockboxName(lockbox)} `;
   return findings
@@ -103,9 +103,9 @@ describe("lockboxes of a deployment", () => {
 
   it("are published with the deployment's contracts", async () => {
     const { deployment, recorded } = await loadFixture(locking);
-    const record: DeploymentRecord = { ...deployment.record, lockboxes: [recorded] };
+    const deploymentFile: DeploymentFile = { ...deployment.deploymentFile, lockboxes: [recorded] };
     const { address, args } = recorded;
-    expect(subjectsOf(record).at(-1)).to.deep.equal({
+    expect(subjectsOf(deploymentFile).at(-1)).to.deep.equal({
       name: lockboxName(recorded),
       contract: "Lockbox",
       address,

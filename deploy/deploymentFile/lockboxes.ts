@@ -1,7 +1,7 @@
 import { ZeroHash } from "ethers";
 import { interfaceOf, type ArtifactSource } from "../contracts";
 import { create2Address, create2Call, joinHex } from "../transactions/create2";
-import type { LockboxRecord } from "./record";
+import type { LockboxDeployment } from "./deploymentFile";
 
 /** Constructor arguments of a lockbox: see `ILockbox`. Amounts are in the token's smallest unit. */
 export interface LockboxTerms {
@@ -42,6 +42,6 @@ export async function planLockbox(
 }
 
 /** Name of a lockbox in reports: a token may have several. */
-export function lockboxName({ symbol, address }: LockboxRecord): string {
+export function lockboxName({ symbol, address }: LockboxDeployment): string {
   return `${symbol} lockbox ${address}`;
 }

@@ -2,11 +2,11 @@ import type { Provider, Signer } from "ethers";
 import { buildArtifacts, connect, type ArtifactSource, type ContractName, type ContractTypes } from "../contracts";
 import { DeploymentError } from "../deploymentError";
 import type { VestingGroup } from "../parameters/token";
-import type { DeploymentRecord } from "./record";
+import type { DeploymentFile } from "./deploymentFile";
 
 /** The contracts of a deployed chain. Those that may be undefined are on the home chain only, unless they say otherwise. */
 export interface DeployedContracts {
-  readonly record: DeploymentRecord;
+  readonly deploymentFile: DeploymentFile;
   readonly accessManager: ContractTypes["AccessManager"];
   readonly gateway: ContractTypes["Gateway"];
   readonly qscFactory: ContractTypes["QSCFactory"];
@@ -77,22 +77,22 @@ const gamesOf = async (contract: Connect): Promise<GameContracts> => ({
 
 /** Connects to what a record names. */
 export async function connectContracts(
-  record: DeploymentRecord,
+  deploymentFile: DeploymentFile,
   runner: Signer | Provider,
   artifacts: ArtifactSource = buildArtifacts(),
 ): Promise<DeployedContracts> {
   const address = (name: ContractName): string => {
-    const found = record.contracts[name]?.address;
+    const found = deploymentFile.contracts[name]?.address;
     if (found === undefined) {
-      throw new DeploymentError(`${name} is not deployed on ${record.network}: run \`npx hardhat deploy\``);
+      throw new DeploymentError(`${name} is not deployed on ${deploymentFile.network}: run \`npx hardhat deploy\``);
     }
     return found;
   };
   const contract: Connect = (name) => connect(name, address(name), runner, artifacts);
   const ifDeployed = async <Name extends ContractName>(name: Name): Promise<ContractTypes[Name] | undefined> =>
-    record.contracts[name] === undefined ? undefined : contract(name);
+    deploymentFile.contracts[name] === undefined ? undefined : contract(name);
   return {
-    record,
+    deploymentFile,
     accessManager: await contract("AccessManager"),
     gateway: await contract("Gateway"),
     qscFactory: await contract("QSCFactory"),
@@ -109,11 +109,11 @@ export async function connectContracts(
     names: await ifDeployed("Names"),
     mining: await ifDeployed("ConsumptionMining"),
     governor: await ifDeployed("StakeGovernor"),
-    games: record.contracts.GameRegistry === undefined ? undefined : await gamesOf(contract),
+    games: deploymentFile.contracts.GameRegistry === undefined ? undefined : await gamesOf(contract),
     mutual: await ifDeployed("Mutual"),
     polls: await ifDeployed("Polls"),
     rollup:
-      record.contracts.Rollup === undefined
+      deploymentFile.contracts.Rollup === undefined
         ? undefined
         : {
             rollup: await contract("Rollup"),
@@ -124,7 +124,7 @@ export async function connectContracts(
             certificateSlashing: await contract("CertificateSlashing"),
           },
     token:
-      record.contracts.COSToken === undefined
+      deploymentFile.contracts.COSToken === undefined
         ? undefined
         : {
             cos: await contract("COSToken"),

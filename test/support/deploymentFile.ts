@@ -5,7 +5,7 @@ import { temporaryFolder } from "./temporaryFolder";
 type Contract = string | { readonly address: string; readonly block: number };
 
 /** Writes the record of a finished deployment, and returns its path. A plain address has block 0; a gateway is made up. */
-export function recordFile(chainId: number, contracts: Readonly<Record<string, Contract>> = {}): string {
+export function writeDeploymentFile(chainId: number, contracts: Readonly<Record<string, Contract>> = {}): string {
   const path = join(temporaryFolder("record-"), "record.json");
   const entries = Object.entries<Contract>({ Gateway: `0x${"aa".repeat(20)}`, ...contracts }).map(([name, each]) => [
     name,
@@ -22,7 +22,7 @@ interface WithRollup {
 }
 
 /** Writes the record of a rollup's fixture on chain 31337. `change` makes it a wrong one. */
-export async function rollupRecord({ gateway, rollup, beginning }: WithRollup, change: object = {}): Promise<string> {
+export async function writeRollupDeployment({ gateway, rollup, beginning }: WithRollup, change: object = {}): Promise<string> {
   const Rollup = { address: await rollup.getAddress(), block: Number(beginning.blockNumber), ...change };
-  return recordFile(31_337, { Gateway: await gateway.getAddress(), Rollup });
+  return writeDeploymentFile(31_337, { Gateway: await gateway.getAddress(), Rollup });
 }

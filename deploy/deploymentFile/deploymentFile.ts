@@ -5,7 +5,7 @@ import { DeploymentError } from "../deploymentError";
 import type { ExternalName } from "../parameters/commerce";
 
 /** One created contract. */
-export interface ContractRecord {
+export interface ContractDeployment {
   readonly address: string;
   /** Block that created it, or one not far before: where to start reading its logs. */
   readonly block: number;
@@ -22,19 +22,19 @@ export interface ContractRecord {
 }
 
 /** The lockbox of an existing token. */
-export interface LockboxRecord extends ContractRecord {
+export interface LockboxDeployment extends ContractDeployment {
   /** The token's symbol. */
   readonly symbol: string;
   readonly args: readonly [
     token: string,
     gateway: string,
     roles: Readonly<Record<string, string>>,
-    links: readonly LockboxLinkRecord[],
+    links: readonly LockboxLinkConfig[],
   ];
 }
 
 /** A counterpart of a lockbox, with the first limit of its releases. */
-export interface LockboxLinkRecord {
+export interface LockboxLinkConfig {
   /** Decimal. */
   readonly chainId: string;
   readonly counterpart: string;
@@ -42,9 +42,9 @@ export interface LockboxLinkRecord {
 }
 
 /** Compiler and commit that a contract's code comes from. */
-export type Origin = Pick<ContractRecord, "compiler" | "commit">;
+export type Origin = Pick<ContractDeployment, "compiler" | "commit">;
 
-export interface LaneRecord {
+export interface DeployedLane {
   /** Decimal. */
   readonly chainId: string;
   readonly gateway: string;
@@ -66,17 +66,17 @@ export interface DecisionRecord {
 }
 
 /** Record of a deployment on one chain: `deploy/deployments/<network>.json`. */
-export interface DeploymentRecord {
+export interface DeploymentFile {
   readonly network: string;
   readonly chainId: number;
   readonly deployer: string;
   /** A block before the first creation: what was created and not recorded is no older. */
   readonly begun?: number;
-  readonly contracts: Readonly<Partial<Record<ContractName, ContractRecord>>>;
+  readonly contracts: Readonly<Partial<Record<ContractName, ContractDeployment>>>;
   /** Standard contracts of others, each with the block in which the deployment began to use it. */
-  readonly external?: Readonly<Partial<Record<ExternalName, Pick<ContractRecord, "address" | "block">>>>;
-  readonly lanes: readonly LaneRecord[];
-  readonly lockboxes?: readonly LockboxRecord[];
+  readonly external?: Readonly<Partial<Record<ExternalName, Pick<ContractDeployment, "address" | "block">>>>;
+  readonly lanes: readonly DeployedLane[];
+  readonly lockboxes?: readonly LockboxDeployment[];
   /** True once the deployer has given everything away. */
   readonly handedOver: boolean;
   /** Accounts that got their roles at the hand-over. */
@@ -86,24 +86,24 @@ export interface DeploymentRecord {
 }
 
 /** Keeps a record between runs. */
-export interface Recorder {
-  load(): Promise<DeploymentRecord | undefined>;
-  save(record: DeploymentRecord): Promise<void>;
+export interface DeploymentStore {
+  load(): Promise<DeploymentFile | undefined>;
+  save(deploymentFile: DeploymentFile): Promise<void>;
 }
 
-export function memoryRecorder(): Recorder {
+export function memoryDeploymentStore(): DeploymentStore {
   let stored: string | undefined;
   return {
-    load: () => Promise.resolve(stored === undefined ? undefined : (JSON.parse(stored) as DeploymentRecord)),
-    save(record) {
-      stored = JSON.stringify(record);
+    load: () => Promise.resolve(stored === undefined ? undefined : (JSON.parse(stored) as DeploymentFile)),
+    save(deploymentFile) {
+      stored = JSON.stringify(deploymentFile);
       return Promise.resolve();
     },
   };
 }
 
 /** A file that is replaced whole: a crash leaves the record before or the one after. */
-export function fileRecorder(path: string): Recorder {
+export function fileDeploymentStore(path: string): DeploymentStore {
   return {
     async load() {
       let text: string;
@@ -114,17 +114,17 @@ export function fileRecorder(path: string): Recorder {
         throw error;
       }
       try {
-        return JSON.parse(text) as DeploymentRecord;
+        return JSON.parse(text) as DeploymentFile;
       } catch (cause) {
         throw new DeploymentError(`${path} is not JSON: restore it from version control`, { cause });
       }
     },
-    async save(record) {
+    async save(deploymentFile) {
       await mkdir(dirname(path), { recursive: true });
       const draft = `${path}.${process.pid}.tmp`;
       const file = await open(draft, "w");
       try {
-        await file.writeFile(`${JSON.stringify(record, undefined, 2)}\n`);
+        await file.writeFile(`${JSON.stringify(deploymentFile, undefined, 2)}\n`);
         await file.sync();
       } finally {
         await file.close();
@@ -135,12 +135,12 @@ export function fileRecorder(path: string): Recorder {
 }
 
 /** Path of a network's record, in this checkout by default. */
-export function recordPath(network: string, directory = resolve(__dirname, "../deployments")): string {
+export function deploymentFilePath(network: string, directory = resolve(__dirname, "../deployments")): string {
   return resolve(directory, `${network}.json`);
 }
 
 /** The record's form of constructor arguments. */
-export function recordableArgs(args: readonly unknown[]): readonly unknown[] {
+export function serializeArgs(args: readonly unknown[]): readonly unknown[] {
   return JSON.parse(
     JSON.stringify(args, (_key, value: unknown) => (typeof value === "bigint" ? value.toString() : value)),
   ) as readonly unknown[];

@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { promisify } from "node:util";
 import type { CompilationSource } from "../build/compilation";
 import type { ContractName } from "../contracts";
-import type { Origin } from "./record";
+import type { Origin } from "./deploymentFile";
 
 const REPOSITORY = resolve(__dirname, "../..");
 /** Records change with every deployment, and change no code. */

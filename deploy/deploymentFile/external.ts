@@ -4,7 +4,7 @@ import { SWAP_ROUTER } from "../../protocol/abi/swapRouter";
 import { DeploymentError } from "../deploymentError";
 import { finding, type Finding } from "../finding";
 import { EXTERNAL_KEYS, EXTERNAL_NAMES, type CommerceParameters, type ExternalName } from "../parameters/commerce";
-import type { DeploymentRecord } from "./record";
+import type { DeploymentFile } from "./deploymentFile";
 
 /** Each external contract in words, with calls of its views that return the address of another contract. */
 const KINDS: Readonly<Record<ExternalName, { readonly description: string; readonly views: readonly string[] }>> = {
@@ -34,8 +34,8 @@ async function isOfKind(provider: Provider, name: ExternalName, to: string): Pro
 export async function checkExternal(
   provider: Provider,
   commerce: CommerceParameters,
-  recorded: DeploymentRecord["external"] = {},
-): Promise<NonNullable<DeploymentRecord["external"]>> {
+  recorded: DeploymentFile["external"] = {},
+): Promise<NonNullable<DeploymentFile["external"]>> {
   const entries = [];
   for (const name of EXTERNAL_NAMES) {
     const address = commerce[name];
@@ -54,7 +54,7 @@ export async function checkExternal(
 }
 
 /** Compares the external contracts of a record, which a site uses, with the parameters. */
-export const verifyExternal = ({ external }: DeploymentRecord, commerce: CommerceParameters): readonly Finding[] =>
+export const verifyExternal = ({ external }: DeploymentFile, commerce: CommerceParameters): readonly Finding[] =>
   EXTERNAL_NAMES.flatMap((name) => {
     const named = commerce[name];
     const recorded = external?.[name]?.address;

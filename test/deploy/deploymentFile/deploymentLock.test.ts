@@ -2,7 +2,7 @@ import { access, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "chai";
 import { DeploymentError } from "../../../deploy/deploymentError";
-import { holdingRecord } from "../../../deploy/record/recordLock";
+import { withDeploymentLock } from "../../../deploy/deploymentFile/deploymentLock";
 import { rejection } from "../../support/expectError";
 import { temporaryFolder } from "../../support/temporaryFolder";
 
@@ -10,19 +10,19 @@ const errorMessageOf = async (promise: Promise<unknown>): Promise<string> => (aw
 
 describe("the lock of a deployment's record", () => {
   it("lets one run at a time, and is gone after it, also where that failed", async () => {
-    const record = join(temporaryFolder("lock-"), "deployments", "record.json");
-    const inner = await holdingRecord(record, () => errorMessageOf(holdingRecord(record, () => Promise.resolve())));
-    expect(inner).to.contain(record);
-    const failed = holdingRecord(record, () => Promise.reject(new Error("stopped")));
+    const deploymentFile = join(temporaryFolder("lock-"), "deployments", "record.json");
+    const inner = await withDeploymentLock(deploymentFile, () => errorMessageOf(withDeploymentLock(deploymentFile, () => Promise.resolve())));
+    expect(inner).to.contain(deploymentFile);
+    const failed = withDeploymentLock(deploymentFile, () => Promise.reject(new Error("stopped")));
     expect(await failed.catch((error: unknown) => (error as Error).message)).to.equal("stopped");
-    expect(await holdingRecord(record, () => Promise.resolve(7))).to.equal(7);
-    expect(await access(`${record}.lock`).catch(() => "gone")).to.equal("gone");
+    expect(await withDeploymentLock(deploymentFile, () => Promise.resolve(7))).to.equal(7);
+    expect(await access(`${deploymentFile}.lock`).catch(() => "gone")).to.equal("gone");
   });
 
   it("is taken over by one alone where several find what a killed process has left", async () => {
     for (let round = 0; round < 20; round++) {
-      const record = join(temporaryFolder("lock-"), "record.json");
-      await writeFile(`${record}.lock`, "4194999\n");
+      const deploymentFile = join(temporaryFolder("lock-"), "record.json");
+      await writeFile(`${deploymentFile}.lock`, "4194999\n");
       let holders = 0;
       const hold = async (): Promise<void> => {
         expect(++holders).to.equal(1);
@@ -32,7 +32,7 @@ describe("the lock of a deployment's record", () => {
       // One after the other, so that some look at the lock while others remove and take it.
       const start = async (_: unknown, index: number): Promise<void> => {
         for (let turn = 0; turn < index; turn++) await new Promise((resolve) => setImmediate(resolve));
-        return holdingRecord(record, hold);
+        return withDeploymentLock(deploymentFile, hold);
       };
       const runs = await Promise.allSettled(Array.from({ length: 16 }, start));
       const rejected = runs.flatMap((run) => (run.status === "rejected" ? [run.reason as unknown] : []));
@@ -42,10 +42,10 @@ describe("the lock of a deployment's record", () => {
   });
 
   it("is taken over from a process that was killed, also if a running one has its number, as in a container", async () => {
-    const record = join(temporaryFolder("lock-"), "record.json");
+    const deploymentFile = join(temporaryFolder("lock-"), "record.json");
     for (const left of [`${process.pid}\n`, "4194999\n", ""]) {
-      await writeFile(`${record}.lock`, left);
-      expect(await holdingRecord(record, () => Promise.resolve(left))).to.equal(left);
+      await writeFile(`${deploymentFile}.lock`, left);
+      expect(await withDeploymentLock(deploymentFile, () => Promise.resolve(left))).to.equal(left);
     }
   });
 });

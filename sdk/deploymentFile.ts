@@ -2,7 +2,7 @@ import * as z from "zod";
 import { SdkError } from "./errors";
 
 const CONTRACT = z.object({ address: z.string().regex(/^0x[0-9a-fA-F]{40}$/), block: z.number().int().nonnegative() });
-const RECORD = z.object({ chainId: z.number().int().positive(), contracts: z.record(z.string(), CONTRACT) });
+const DEPLOYMENT_FILE = z.object({ chainId: z.number().int().positive(), contracts: z.record(z.string(), CONTRACT) });
 
 /** A contract's entry in a deployment file. */
 export interface DeployedContract {
@@ -17,11 +17,11 @@ export interface DeployedContract {
  *
  * @example
  * ```ts
- * const deployment = DeploymentRecord.read(JSON.parse(fileContents));
+ * const deployment = DeploymentFile.read(JSON.parse(fileContents));
  * const { address } = deployment.contract("GameEngine");
  * ```
  */
-export class DeploymentRecord {
+export class DeploymentFile {
   private constructor(
     /** The ID of the chain that the contracts are deployed on. */
     readonly chainId: bigint,
@@ -31,13 +31,13 @@ export class DeploymentRecord {
   /**
    * Validates a deployment file, which `npx hardhat deploy` writes to `deploy/deployments/<network>.json`.
    *
-   * @param record The file's contents, parsed as JSON.
+   * @param deploymentFile The file's contents, parsed as JSON.
    * @throws `DEPLOYMENT_MALFORMED` if the value does not have the format of a deployment file.
    */
-  static read(record: unknown): DeploymentRecord {
-    const parsed = RECORD.safeParse(record);
+  static read(deploymentFile: unknown): DeploymentFile {
+    const parsed = DEPLOYMENT_FILE.safeParse(deploymentFile);
     if (!parsed.success) throw new SdkError("DEPLOYMENT_MALFORMED", { cause: parsed.error });
-    return new DeploymentRecord(BigInt(parsed.data.chainId), parsed.data.contracts);
+    return new DeploymentFile(BigInt(parsed.data.chainId), parsed.data.contracts);
   }
 
   /**

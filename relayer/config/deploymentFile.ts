@@ -8,7 +8,7 @@ const deployed = z.object({ address: address.transform((value) => value.toLowerC
 const link = z.object({ chainId: z.coerce.number(), counterpart: address });
 const lockbox = deployed.extend({ symbol: z.string(), args: z.tuple([address, address, z.unknown(), z.array(link)]) });
 
-const recordSchema = z.object({
+const deploymentFileSchema = z.object({
   chainId: z.int().positive(),
   contracts: z.object({ Gateway: deployed }).catchall(deployed),
   external: z.record(z.string(), deployed).default({}),
@@ -17,22 +17,22 @@ const recordSchema = z.object({
 });
 
 /** The part of a deployment's record that programs read: contracts by name, with lowercase address and first block. */
-export type Deployed = z.output<typeof recordSchema>;
+export type Deployed = z.output<typeof deploymentFileSchema>;
 
 /**
  * Reads the record of a finished deployment. Throws CONFIG_INVALID with the remedy.
  * @param key The setting that names the file.
  */
-export function readRecord(path: string, key: string): Deployed {
+export function readDeploymentFile(path: string, key: string): Deployed {
   const rejected = (problem: string, cause?: unknown) => configError([`${key}: ${path} ${problem}`], cause);
-  let record: Deployed;
+  let deploymentFile: Deployed;
   try {
-    record = recordSchema.parse(JSON.parse(readFileSync(path, "utf8")));
+    deploymentFile = deploymentFileSchema.parse(JSON.parse(readFileSync(path, "utf8")));
   } catch (error) {
     const problem = error instanceof z.ZodError || error instanceof SyntaxError ? "is no record" : "cannot be read";
     throw rejected(`${problem}: name the file that the deployment wrote, deploy/deployments/<network>.json`, error);
   }
   // Contracts may be missing, and with them the roles that are on by default.
-  if (!record.handedOver) throw rejected("is of an unfinished deployment: its deployer runs `npx hardhat deploy` again");
-  return record;
+  if (!deploymentFile.handedOver) throw rejected("is of an unfinished deployment: its deployer runs `npx hardhat deploy` again");
+  return deploymentFile;
 }
