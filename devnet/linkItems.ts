@@ -2,7 +2,7 @@ import { buildArtifacts, connect } from "../deploy/contracts";
 import type { DeploymentOptions } from "../deploy/deploymentRun";
 import type { DeploymentParameters } from "../deploy/parameters";
 import type { DeploymentFile } from "../deploy/deploymentFile/deploymentFile";
-import { DecisionReader, withDecision } from "../deploy/roles/decisions";
+import { AdminTxReader, withAdminTx } from "../deploy/roles/adminTxs";
 
 /** Returns another chain's parameters with `ITEM_LOCKBOX` of the home chain's record. */
 export function withItemLockbox(parameters: DeploymentParameters, home: DeploymentFile): DeploymentParameters {
@@ -18,6 +18,6 @@ export async function linkItems(
 ): Promise<void> {
   const lockbox = await connect("ItemLockbox", home.contracts.ItemLockbox?.address ?? "", signer, artifacts);
   const receipt = await (await lockbox.link(away.chainId, away.contracts.BridgedItems?.address ?? "")).wait();
-  const decision = receipt && (await DecisionReader.over(home, artifacts)).decisionOf(receipt);
-  if (decision) await deploymentStore.save(withDecision(home, decision));
+  const adminTx = receipt && (await AdminTxReader.over(home, artifacts)).adminTxOf(receipt);
+  if (adminTx) await deploymentStore.save(withAdminTx(home, adminTx));
 }

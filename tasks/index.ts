@@ -12,7 +12,7 @@ export const TASK_MODULES: readonly string[] = [
   "fund",
   "roles",
   "role/call",
-  "role/enter",
+  "role/importTx",
   "role/pending",
   "govern/propose",
   "govern/show",

@@ -51,7 +51,7 @@ export interface DeployedLane {
 }
 
 /** An event by which a contract said that a value holds since. */
-export interface DecidedEvent {
+export interface AdminEvent {
   readonly contract: ContractName;
   readonly event: string;
   /** By name; whole numbers as decimal strings. */
@@ -59,10 +59,10 @@ export interface DecidedEvent {
 }
 
 /** A transaction by which a holder of a role decided something after the hand-over. */
-export interface DecisionRecord {
+export interface AdminTx {
   readonly transaction: string;
   readonly block: number;
-  readonly events: readonly DecidedEvent[];
+  readonly events: readonly AdminEvent[];
 }
 
 /** Record of a deployment on one chain: `deploy/deployments/<network>.json`. */
@@ -82,7 +82,7 @@ export interface DeploymentFile {
   /** Accounts that got their roles at the hand-over. */
   readonly holders?: { readonly multisig: string; readonly guardian: string };
   /** Since the hand-over, in the order of their blocks. */
-  readonly decisions?: readonly DecisionRecord[];
+  readonly adminTxs?: readonly AdminTx[];
 }
 
 /** Keeps a record between runs. */

@@ -1,7 +1,7 @@
 import { Interface, type FunctionFragment, type Provider } from "ethers";
 import { buildArtifacts, interfaceOf, type ArtifactSource, type ContractName } from "../contracts";
 import { connectContracts, type DeployedContracts } from "../deploymentFile/deployedContracts";
-import { DecisionReader, decidedMembers, decidedRulers } from "./decisions";
+import { AdminTxReader, memberChanges, roleHierarchyChanges } from "./adminTxs";
 import { expectedHolders } from "./holders";
 import { grantsOf } from "./grants";
 import type { DeploymentParameters } from "../parameters";
@@ -50,7 +50,7 @@ export async function readRoleTable(options: RoleTableOptions): Promise<RoleTabl
   const contracts = await connectContracts(deploymentFile, provider, artifacts);
   const granted = await grantsOf(contracts.accessManager, deploymentFile, provider);
   const expected = expectedView(parameters, deploymentFile);
-  decide(expected, deploymentFile, await DecisionReader.over(deploymentFile, artifacts));
+  decide(expected, deploymentFile, await AdminTxReader.over(deploymentFile, artifacts));
   const ids = [...new Set([...ROLES.map(({ id }) => id), ...(granted ?? []).map(([role]) => role)])];
   const abilities = await foundAbilities(contracts, ids, artifacts);
   const candidates = new Map<bigint, Set<string>>();
@@ -85,16 +85,16 @@ function expectedView(parameters: DeploymentParameters, deploymentFile: Deployme
 }
 
 /** Changes what `roles.ts` gives by what the record's decisions made of it. */
-function decide({ abilities, holders }: RoleView, deploymentFile: DeploymentFile, decisions: DecisionReader): void {
+function decide({ abilities, holders }: RoleView, deploymentFile: DeploymentFile, adminTxs: AdminTxReader): void {
   const move = (ability: string, role: bigint): void => {
     for (const own of abilities.values()) own.delete(ability);
     // What no role was given to is the admin's.
     if (role !== ADMIN_ROLE) add(abilities, role, ability);
   };
-  for (const [ability, role] of decisions.functionRoles()) move(ability, role);
-  for (const [role, guardian] of decidedRulers(deploymentFile, "guardian")) move(cancelling(role), guardian);
-  for (const [role, admin] of decidedRulers(deploymentFile, "admin")) move(membersOf(role), admin);
-  for (const { role, account, delay } of decidedMembers(deploymentFile)) {
+  for (const [ability, role] of adminTxs.functionRoles()) move(ability, role);
+  for (const [role, guardian] of roleHierarchyChanges(deploymentFile, "guardian")) move(cancelling(role), guardian);
+  for (const [role, admin] of roleHierarchyChanges(deploymentFile, "admin")) move(membersOf(role), admin);
+  for (const { role, account, delay } of memberChanges(deploymentFile)) {
     const members = holders.get(role) ?? new Map<string, string>();
     if (delay === undefined) members.delete(account);
     else members.set(account, seconds(delay));

@@ -108,12 +108,12 @@ async function compareArguments({ deploymentFile, parameters, artifacts }: Verif
 
 /** True if arguments differ only by values that were decided since: the network's file may have those by now. */
 function isDecided(
-  { decisions = [] }: DeploymentFile,
+  { adminTxs = [] }: DeploymentFile,
   name: ContractName,
   wanted: readonly unknown[],
   recorded: readonly unknown[],
 ): boolean {
-  const events = decisions.flatMap((decision) => decision.events).filter(({ contract }) => contract === name);
+  const events = adminTxs.flatMap((adminTx) => adminTx.events).filter(({ contract }) => contract === name);
   const decided = new Set(events.flatMap(({ args }) => Object.values(args).map(String)));
   const [present, created] = [leavesOf(wanted), leavesOf(recorded)];
   return [...new Set([...present.keys(), ...created.keys()])].every((place) => {

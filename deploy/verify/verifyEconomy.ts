@@ -2,7 +2,7 @@ import { ZeroAddress } from "ethers";
 import type { Deployment } from "../deployment";
 import { finding, type Finding } from "../finding";
 import { COS_SUPPLY, VESTING_GROUPS } from "../parameters/token";
-import { RELEASE_APPROVAL } from "../roles/decisions";
+import { RELEASE_APPROVAL } from "../roles/adminTxs";
 
 /** Later than any: in it holds what was decided last, whether it is in force already or not. */
 const LATER_EPOCH = 2n ** 64n;

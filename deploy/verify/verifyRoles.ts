@@ -2,7 +2,7 @@ import type { Provider } from "ethers";
 import { interfaceOf, type ArtifactSource, type ContractName } from "../contracts";
 import type { Deployment } from "../deployment";
 import { finding, withoutLogs, type Finding } from "../finding";
-import { decidedMembers } from "../roles/decisions";
+import { memberChanges } from "../roles/adminTxs";
 import { grantsOf } from "../roles/grants";
 import { expectedHolders } from "../roles/holders";
 import { ROLES, roleName, ADMIN_ROLE } from "../roles/roles";
@@ -54,7 +54,7 @@ export async function verifyMembers(deployment: Deployment, provider: Provider):
     }
     await look(role.id, deploymentFile.deployer);
   }
-  for (const { role, account } of decidedMembers(deploymentFile)) await look(role, account);
+  for (const { role, account } of memberChanges(deploymentFile)) await look(role, account);
   const findings = [...seen.values()];
 
   const granted = await grantsOf(accessManager, deploymentFile, provider);

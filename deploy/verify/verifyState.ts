@@ -3,7 +3,7 @@ import { buildCompilations, type CompilationSource } from "../build/compilation"
 import { buildArtifacts, type ArtifactSource } from "../contracts";
 import { connectContracts } from "../deploymentFile/deployedContracts";
 import type { Deployment } from "../deployment";
-import { DecisionReader } from "../roles/decisions";
+import { AdminTxReader } from "../roles/adminTxs";
 import { finding, type Finding } from "../finding";
 import { managerFindings } from "../roles/handovers";
 import type { DeploymentParameters } from "../parameters";
@@ -39,8 +39,8 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
   const artifacts = options.artifacts ?? buildArtifacts();
   const { parameters, provider, deploymentFile, compilations = buildCompilations(), commit } = options;
   const deployment = { parameters, ...(await connectContracts(deploymentFile, provider, artifacts)) };
-  const decisions = await DecisionReader.over(deploymentFile, artifacts);
-  const decided = decisions.expected();
+  const adminTxs = await AdminTxReader.over(deploymentFile, artifacts);
+  const decided = adminTxs.expected();
   const groups = await Promise.all([
     verifyCode({ provider, deploymentFile, parameters, artifacts, compilations, ...(commit && { commit }) }),
     verifyValues(deployment),
@@ -68,7 +68,7 @@ export async function verifyState(options: VerifyOptions): Promise<readonly Find
     const expected = decided.get(each.subject);
     return expected === undefined ? each : finding(each.subject, expected, each.found);
   });
-  return decisions.attribute(findings, provider);
+  return adminTxs.attribute(findings, provider);
 }
 
 async function verifyValues(deployment: Deployment): Promise<readonly Finding[]> {

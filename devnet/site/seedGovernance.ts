@@ -1,6 +1,6 @@
 import { parseEther } from "ethers";
 import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
-import { DecisionReader, withDecision } from "../../deploy/roles/decisions";
+import { AdminTxReader, withAdminTx } from "../../deploy/roles/adminTxs";
 import { handoverCalls } from "../../deploy/roles/handovers";
 import { callArguments } from "../../protocol/governance/proposal";
 import { AMPLE_GAS } from "../economy";
@@ -70,9 +70,9 @@ export async function seedGovernance(
   await pass(parameters.delays.admin);
   for (const voter of [first, second]) await voter.castVote(id, 1, AMPLE_GAS);
   const receipt = await send((data) => manager.interface.encodeFunctionData("execute", [manager.target, data]));
-  const [deploymentStore, reader] = [fileDeploymentStore(deploymentPath), await DecisionReader.over(deployment.deploymentFile, artifacts)];
-  const [deploymentFile, decision] = [await deploymentStore.load(), receipt && reader.decisionOf(receipt)];
-  if (deploymentFile && decision) await deploymentStore.save(withDecision(deploymentFile, decision));
+  const [deploymentStore, reader] = [fileDeploymentStore(deploymentPath), await AdminTxReader.over(deployment.deploymentFile, artifacts)];
+  const [deploymentFile, adminTx] = [await deploymentStore.load(), receipt && reader.adminTxOf(receipt)];
+  if (deploymentFile && adminTx) await deploymentStore.save(withAdminTx(deploymentFile, adminTx));
 }
 
 async function waitOut(provider: LocalNetwork["home"]["provider"], seconds: bigint): Promise<void> {

@@ -1,7 +1,7 @@
 import { task } from "hardhat/config";
 import { eventsSince } from "../../deploy/eventLogs";
 import { callArguments, type ProposalState } from "../../protocol/governance/proposal";
-import { enterTransaction } from "../role/enterDecision";
+import { importAdminTxByHash } from "../role/importAdminTx";
 import { printStep, withSafeParam, type SafeArgs } from "../role/print";
 import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
@@ -45,12 +45,12 @@ async function executionOf({ provider }: Session, { governor, id, block }: Propo
     governor.queryFilter(governor.filters.ProposalExecuted(), from, to),
   );
   const found = events?.find(({ args }) => args.proposalId === id);
-  if (found === undefined) throw new TaskError("it was executed: enter that by role:enter --transaction 0x…");
+  if (found === undefined) throw new TaskError("it was executed: enter that by role:import-tx --transaction 0x…");
   return found.transactionHash;
 }
 
 async function enter(session: Session, hash: string): Promise<"executed"> {
-  const decision = await enterTransaction(session, hash);
-  session.say(`  executed by ${hash}${decision === undefined ? "" : `, which ${session.deploymentPath} has`}`);
+  const adminTx = await importAdminTxByHash(session, hash);
+  session.say(`  executed by ${hash}${adminTx === undefined ? "" : `, which ${session.deploymentPath} has`}`);
   return "executed";
 }

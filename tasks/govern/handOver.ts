@@ -8,10 +8,10 @@ import {
   managerFindings,
   type Handover,
 } from "../../deploy/roles/handovers";
-import { enteredExecution } from "../../deploy/roles/decisions";
+import { importedExecution } from "../../deploy/roles/adminTxs";
 import { formatTime } from "../explain";
 import { actForRole, type RoleOutcome } from "../role/act";
-import { enterTransaction, findExecution } from "../role/enterDecision";
+import { importAdminTxByHash, findExecution } from "../role/importAdminTx";
 import { knownAccounts } from "../role/holder";
 import { withSafeParam, type SafeArgs } from "../role/print";
 import { openSession, type Session } from "../session";
@@ -73,7 +73,7 @@ async function requireReady(governed: Governed): Promise<void> {
 /** Enters the transaction in which a Safe has executed a call, where the record lacks it. */
 async function enter(session: Session, { accessManager: manager, deploymentFile }: Governed, operation: string): Promise<void> {
   const nonce = await manager.getNonce(operation);
-  if (nonce === 0n || enteredExecution(deploymentFile, operation, nonce) !== undefined) return;
+  if (nonce === 0n || importedExecution(deploymentFile, operation, nonce) !== undefined) return;
   const transaction = await findExecution(session, deploymentFile, manager, { operation, nonce });
-  if (transaction !== undefined) await enterTransaction(session, transaction);
+  if (transaction !== undefined) await importAdminTxByHash(session, transaction);
 }

@@ -1,7 +1,7 @@
 import { dataSlice, type TransactionReceipt } from "ethers";
 import type { ConfigurableTaskDefinition } from "hardhat/types";
 import { connectContracts } from "../../deploy/deploymentFile/deployedContracts";
-import { enteredExecution } from "../../deploy/roles/decisions";
+import { importedExecution } from "../../deploy/roles/adminTxs";
 import type { DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
 import { withDeploymentLock } from "../../deploy/deploymentFile/deploymentLock";
 import { ADMIN_ROLE, roleName } from "../../deploy/roles/roles";
@@ -11,7 +11,7 @@ import { TaskError } from "../taskError";
 import type { TaskSigner } from "../signers/accounts";
 import { withExplainedErrors, type Session } from "../session";
 import { rehearse, submit, type Call } from "../transactions/submit";
-import { enterDecision, enterTransaction, findExecution } from "./enterDecision";
+import { importAdminTx, importAdminTxByHash, findExecution } from "./importAdminTx";
 import { argsOf, restrictedFunctions } from "./functions";
 import { holderOf, knownAccounts, requiredRole, type Holder, type Manager } from "./holder";
 import { printStep, withSafeParam, type SafeArgs } from "./print";
@@ -132,10 +132,10 @@ async function findDone(context: RoleContext, wanted: Wanted): Promise<RoleOutco
   if (args.again === true || args.cancel === true || (await manager.getSchedule(operation)) !== 0n) return undefined;
   const nonce = await manager.getNonce(operation);
   if (nonce === 0n) return undefined;
-  const entered = enteredExecution(deploymentFile, operation, nonce);
+  const entered = importedExecution(deploymentFile, operation, nonce);
   const transaction = entered ?? (await findExecution(session, deploymentFile, manager, { operation, nonce }));
   if (transaction === undefined) return undefined;
-  if (entered === undefined) await enterTransaction(session, transaction);
+  if (entered === undefined) await importAdminTxByHash(session, transaction);
   session.say(`${what}\n  was executed by ${transaction}, which ${session.deploymentPath} has; --again makes it once more`);
   return { outcome: "done", transaction };
 }
@@ -213,7 +213,7 @@ async function scheduledBy(manager: Manager, call: Call, accounts: readonly stri
 function send(session: Session, what: string, call: Call): Promise<TransactionReceipt> {
   return withDeploymentLock(session.deploymentPath, async () => {
     const receipt = await submit(session, what, call);
-    await enterDecision(session, receipt);
+    await importAdminTx(session, receipt);
     return receipt;
   });
 }

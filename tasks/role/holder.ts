@@ -1,6 +1,6 @@
 import { AbiCoder, dataSlice } from "ethers";
 import type { ContractTypes } from "../../deploy/contracts";
-import { decidedMembers } from "../../deploy/roles/decisions";
+import { memberChanges } from "../../deploy/roles/adminTxs";
 import { grantsOf } from "../../deploy/roles/grants";
 import type { DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
 import { ADMIN_ROLE, roleName } from "../../deploy/roles/roles";
@@ -32,7 +32,7 @@ export function knownAccounts(
   deploymentFile: DeploymentFile,
   sender?: string,
 ): readonly string[] {
-  const granted = decidedMembers(deploymentFile).map(({ account }) => account);
+  const granted = memberChanges(deploymentFile).map(({ account }) => account);
   const all = [sender, from, ...Object.values(deploymentFile.holders ?? {}), ...granted];
   return [...new Set(all.filter((account) => account !== undefined))];
 }

@@ -35,7 +35,7 @@ withLogParam(
     if (different.length > 0) {
       const list = different.map((each) => `${each.subject}: ${difference(each)}`);
       const isNamed = different.some(({ transaction }) => transaction !== undefined);
-      const advice = isNamed ? "\nWhere that was decided, enter its transaction: role:enter --transaction 0x…" : "";
+      const advice = isNamed ? "\nWhere that was decided, enter its transaction: role:import-tx --transaction 0x…" : "";
       throw new TaskError(`${different.length} of ${findings.length} values differ:\n${list.join("\n")}${advice}`);
     }
     const unseen = findings.filter(({ verdict }) => verdict === "unknown").map(({ subject }) => subject);

@@ -4,7 +4,7 @@ import hre, { ethers } from "hardhat";
 import { loadFixture, time } from "@nomicfoundation/hardhat-network-helpers";
 import { buildCompilations, type CompilationSource } from "../../../deploy/build/compilation";
 import type { ContractName } from "../../../deploy/contracts";
-import { DecisionReader } from "../../../deploy/roles/decisions";
+import { AdminTxReader } from "../../../deploy/roles/adminTxs";
 import { deploy, type Deployment } from "../../../deploy/deployment";
 import type { DeploymentParameters } from "../../../deploy/parameters";
 import type { DeploymentFile } from "../../../deploy/deploymentFile/deploymentFile";
@@ -148,11 +148,11 @@ describe("verifyState", () => {
     const data = games.marketplace.interface.encodeFunctionData("setFee", [300]);
     const receipt = await asMultisig(deployment, await games.marketplace.getAddress(), data);
     if (receipt === null) throw new Error("not mined");
-    const decision = (await DecisionReader.over(deploymentFile, testArtifacts)).decisionOf(receipt);
-    if (decision === undefined) throw new Error("no decision");
+    const adminTx = (await AdminTxReader.over(deploymentFile, testArtifacts)).adminTxOf(receipt);
+    if (adminTx === undefined) throw new Error("no decision");
     const differing = async (marketFeeBps: bigint): Promise<readonly string[]> => {
       const changed = { games: { ...parameters.games, marketFeeBps } as typeof parameters.games };
-      const found = await differences(deployment, { parameters: changed, deploymentFile: { decisions: [decision] } });
+      const found = await differences(deployment, { parameters: changed, deploymentFile: { adminTxs: [adminTx] } });
       return found.map(({ subject }) => subject);
     };
     expect(await differing(250n)).to.deep.equal([]);

@@ -211,7 +211,7 @@ describe("role:call", () => {
   });
 });
 
-describe("role:enter", () => {
+describe("role:import-tx", () => {
   it("enters what a transaction decided, which verify:state had named", async () => {
     const fixture = await afresh(running);
     const { file, deployment } = fixture;
@@ -220,14 +220,14 @@ describe("role:enter", () => {
     const [found, ...others] = await differences(fixture);
     expect(others).to.deep.equal([]);
     expect([found?.subject, found?.transaction]).to.deep.equal(["lane 56 paused", sent.hash]);
-    await run(file, "role:enter", { transaction: sent.hash });
+    await run(file, "role:import-tx", { transaction: sent.hash });
     expect(await differences(fixture)).to.deep.equal([]);
-    await run(file, "role:enter", { transaction: sent.hash });
-    expect((await fileDeploymentStore(file).load())?.decisions).to.have.lengthOf(1);
+    await run(file, "role:import-tx", { transaction: sent.hash });
+    expect((await fileDeploymentStore(file).load())?.adminTxs).to.have.lengthOf(1);
 
-    expect(await errorMessageOf(run(file, "role:enter", { transaction: "0x12" }))).to.contain("32 bytes");
-    expect(await errorMessageOf(run(file, "role:enter", { transaction: ZeroHash }))).to.contain("does not know");
+    expect(await errorMessageOf(run(file, "role:import-tx", { transaction: "0x12" }))).to.contain("32 bytes");
+    expect(await errorMessageOf(run(file, "role:import-tx", { transaction: ZeroHash }))).to.contain("does not know");
     const creation = deployment.deploymentFile.contracts.COSToken?.transaction;
-    expect(await errorMessageOf(run(file, "role:enter", { transaction: creation }))).to.contain("decided nothing");
+    expect(await errorMessageOf(run(file, "role:import-tx", { transaction: creation }))).to.contain("decided nothing");
   });
 });

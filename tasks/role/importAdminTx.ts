@@ -1,7 +1,7 @@
 import type { TransactionReceipt } from "ethers";
-import { DecisionReader, withDecision } from "../../deploy/roles/decisions";
+import { AdminTxReader, withAdminTx } from "../../deploy/roles/adminTxs";
 import { eventsSince } from "../../deploy/eventLogs";
-import { fileDeploymentStore, type DecisionRecord, type DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
+import { fileDeploymentStore, type AdminTx, type DeploymentFile } from "../../deploy/deploymentFile/deploymentFile";
 import { withDeploymentLock } from "../../deploy/deploymentFile/deploymentLock";
 import { TaskError } from "../taskError";
 import { loadDeploymentFile } from "../openDeployment";
@@ -9,22 +9,22 @@ import type { Session } from "../session";
 import type { Manager } from "./holder";
 
 /** Enters into the record what a transaction decided; its caller holds the record. Undefined where it decided nothing. */
-export async function enterDecision(
+export async function importAdminTx(
   session: Session,
   receipt: TransactionReceipt,
-): Promise<DecisionRecord | undefined> {
+): Promise<AdminTx | undefined> {
   const deploymentFile = await loadDeploymentFile(session);
-  const decision = (await DecisionReader.over(deploymentFile, session.artifacts)).decisionOf(receipt);
-  if (decision === undefined) return undefined;
-  await fileDeploymentStore(session.deploymentPath).save(withDecision(deploymentFile, decision));
-  return decision;
+  const adminTx = (await AdminTxReader.over(deploymentFile, session.artifacts)).adminTxOf(receipt);
+  if (adminTx === undefined) return undefined;
+  await fileDeploymentStore(session.deploymentPath).save(withAdminTx(deploymentFile, adminTx));
+  return adminTx;
 }
 
 /** The same of a transaction by its hash. */
-export async function enterTransaction(session: Session, hash: string): Promise<DecisionRecord | undefined> {
+export async function importAdminTxByHash(session: Session, hash: string): Promise<AdminTx | undefined> {
   const receipt = await session.provider.getTransactionReceipt(hash);
   if (receipt === null) throw new TaskError(`the endpoint does not know the transaction ${hash}`);
-  return withDeploymentLock(session.deploymentPath, () => enterDecision(session, receipt));
+  return withDeploymentLock(session.deploymentPath, () => importAdminTx(session, receipt));
 }
 
 /**
@@ -44,6 +44,6 @@ export async function findExecution(
   if (events !== undefined) return events.at(-1)?.transactionHash;
   throw new TaskError(
     `this call was scheduled before. Whether it was executed only logs tell, and the endpoint of ${network} serves none: where it ` +
-      "was, enter its transaction (role:enter --transaction 0x…); otherwise add --again",
+      "was, enter its transaction (role:import-tx --transaction 0x…); otherwise add --again",
   );
 }

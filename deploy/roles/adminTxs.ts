@@ -9,8 +9,8 @@ import { NO_FEES, formatLaneFees, formatLaneLimits } from "../parameters/lanes";
 import {
   serializeArgs,
   type ContractDeployment,
-  type DecidedEvent,
-  type DecisionRecord,
+  type AdminEvent,
+  type AdminTx,
   type DeploymentFile,
 } from "../deploymentFile/deploymentFile";
 import { roleName } from "./roles";
@@ -21,7 +21,7 @@ type Args = Readonly<Record<string, unknown>>;
 
 /** The contracts of a deployment, by their addresses. */
 type Contracts = ReadonlyMap<string, { readonly name: ContractName; readonly abi: Interface }>;
-type Decides = (args: Args, contracts: Contracts) => Expected;
+type ExpectedStateOf = (args: Args, contracts: Contracts) => Expected;
 
 /** The recorded fields of a contract's event. */
 type RecordedArgs<Name extends ContractName, Event> = Readonly<
@@ -31,7 +31,7 @@ type RecordedArgs<Name extends ContractName, Event> = Readonly<
 export const RELEASE_APPROVAL = "ReleaseSchedule released or approved";
 
 /** Values that `verify:state` expects after an event, by contract and event. */
-const DECIDES_BY_EVENT: {
+const EXPECTED_STATE_BY_EVENT: {
   readonly [Name in ContractName]?: {
     readonly [Event in EventName<DeployedAbis[Name]>]?: (
       args: RecordedArgs<Name, Event>,
@@ -101,7 +101,7 @@ const DECIDES_BY_EVENT: {
 };
 
 /** The same table, for the names and fields that a record or a log has at run time. */
-const DECIDES = DECIDES_BY_EVENT as Readonly<Partial<Record<ContractName, Readonly<Record<string, Decides>>>>>;
+const EXPECTED_STATE = EXPECTED_STATE_BY_EVENT as Readonly<Partial<Record<ContractName, Readonly<Record<string, ExpectedStateOf>>>>>;
 
 /** `Gateway.addLane` */
 function abilityOf({ target, selector }: Args, contracts: Contracts): string {
@@ -114,7 +114,7 @@ function role(id: unknown): string {
 }
 
 /** An event of a deployment's contracts, and where it happened. */
-interface Happened extends DecidedEvent {
+interface Happened extends AdminEvent {
   readonly transaction: string;
 }
 
@@ -125,29 +125,29 @@ interface ContractLog {
 }
 
 /** Reads decisions from the logs of a deployment's contracts. */
-export class DecisionReader {
+export class AdminTxReader {
   private constructor(
     private readonly deploymentFile: DeploymentFile,
     private readonly contracts: Contracts,
   ) {}
 
-  static async over(deploymentFile: DeploymentFile, artifacts: ArtifactSource): Promise<DecisionReader> {
+  static async over(deploymentFile: DeploymentFile, artifacts: ArtifactSource): Promise<AdminTxReader> {
     const contracts = Object.entries(deploymentFile.contracts) as [ContractName, ContractDeployment][];
     const entries = contracts.map(
       async ([name, { address }]) => [address, { name, abi: interfaceOf((await artifacts(name)).abi) }] as const,
     );
-    return new DecisionReader(deploymentFile, new Map(await Promise.all(entries)));
+    return new AdminTxReader(deploymentFile, new Map(await Promise.all(entries)));
   }
 
   /** The decision in a transaction's receipt; undefined where it decided nothing. */
-  decisionOf({ hash, blockNumber, logs }: TransactionReceipt): DecisionRecord | undefined {
+  adminTxOf({ hash, blockNumber, logs }: TransactionReceipt): AdminTx | undefined {
     const events = logs.flatMap((log) => this.read(log) ?? []);
     return events.length === 0 ? undefined : { transaction: hash, block: blockNumber, events };
   }
 
   /** Decided values that `verify:state` expects, by subject. */
   expected(): ReadonlyMap<string, string> {
-    const events = (this.deploymentFile.decisions ?? []).flatMap((decision) => decision.events);
+    const events = (this.deploymentFile.adminTxs ?? []).flatMap((adminTx) => adminTx.events);
     return new Map(events.flatMap((event) => this.expectedOf(event)));
   }
 
@@ -172,11 +172,11 @@ export class DecisionReader {
   }
 
   private async happened(provider: Provider): Promise<readonly Happened[] | undefined> {
-    const deciding = [...this.contracts].filter(([, { name }]) => DECIDES[name] !== undefined);
+    const deciding = [...this.contracts].filter(([, { name }]) => EXPECTED_STATE[name] !== undefined);
     const address = deciding.map(([each]) => each);
     const topics = [
       deciding.flatMap(([, { name, abi }]) =>
-        Object.keys(DECIDES[name] ?? {}).map((event) => abi.getEvent(event)?.topicHash ?? ""),
+        Object.keys(EXPECTED_STATE[name] ?? {}).map((event) => abi.getEvent(event)?.topicHash ?? ""),
       ),
     ];
     const logs = await eventsSince(provider, this.deploymentFile.contracts.AccessManager?.block ?? 0, (fromBlock, toBlock) =>
@@ -188,29 +188,29 @@ export class DecisionReader {
     });
   }
 
-  private read({ address, topics, data }: ContractLog): DecidedEvent | undefined {
+  private read({ address, topics, data }: ContractLog): AdminEvent | undefined {
     const contract = this.contracts.get(address);
     const parsed = contract?.abi.parseLog({ topics, data });
-    if (contract === undefined || parsed == null || DECIDES[contract.name]?.[parsed.name] === undefined)
+    if (contract === undefined || parsed == null || EXPECTED_STATE[contract.name]?.[parsed.name] === undefined)
       return undefined;
     return { contract: contract.name, event: parsed.name, args: namedArgs(parsed.args) };
   }
 
-  private expectedOf({ contract, event, args }: DecidedEvent): readonly (readonly [string, string])[] {
-    const expected = DECIDES[contract]?.[event]?.(args, this.contracts) ?? {};
+  private expectedOf({ contract, event, args }: AdminEvent): readonly (readonly [string, string])[] {
+    const expected = EXPECTED_STATE[contract]?.[event]?.(args, this.contracts) ?? {};
     return Object.entries(expected).map(([subject, value]) => [subject, String(value)] as const);
   }
 }
 
 /** Returns the record with a decision in its place by block, and with the lanes that it opened. */
-export function withDecision(deploymentFile: DeploymentFile, decision: DecisionRecord): DeploymentFile {
-  const others = (deploymentFile.decisions ?? []).filter(({ transaction }) => transaction !== decision.transaction);
-  const decisions = [...others, decision].sort((one, other) => one.block - other.block);
-  const opened = decision.events
-    .filter((event) => isDecided(event, "Gateway", "LaneAdded"))
+export function withAdminTx(deploymentFile: DeploymentFile, adminTx: AdminTx): DeploymentFile {
+  const others = (deploymentFile.adminTxs ?? []).filter(({ transaction }) => transaction !== adminTx.transaction);
+  const adminTxs = [...others, adminTx].sort((one, other) => one.block - other.block);
+  const opened = adminTx.events
+    .filter((event) => isAdminEvent(event, "Gateway", "LaneAdded"))
     .map(({ args }) => ({ chainId: String(args.chainId), gateway: String(args.gateway) }))
     .filter(({ chainId }) => !deploymentFile.lanes.some((lane) => lane.chainId === chainId));
-  return { ...deploymentFile, lanes: [...deploymentFile.lanes, ...opened], decisions };
+  return { ...deploymentFile, lanes: [...deploymentFile.lanes, ...opened], adminTxs };
 }
 
 function namedArgs(args: Result): Args {
@@ -219,7 +219,7 @@ function namedArgs(args: Result): Args {
 }
 
 /** Accounts that decisions gave a role, with the delay, or took it from (delay undefined), in their order. */
-export function decidedMembers(
+export function memberChanges(
   deploymentFile: DeploymentFile,
 ): readonly { readonly role: bigint; readonly account: string; readonly delay: bigint | undefined }[] {
   return managerEvents(deploymentFile, "RoleGranted", "RoleRevoked").map(({ roleId, account, delay }) => ({
@@ -230,7 +230,7 @@ export function decidedMembers(
 }
 
 /** Roles whose guardian or admin was decided about, with the role that is it since. */
-export function decidedRulers(
+export function roleHierarchyChanges(
   deploymentFile: DeploymentFile,
   kind: "guardian" | "admin",
 ): readonly (readonly [bigint, bigint])[] {
@@ -240,20 +240,20 @@ export function decidedRulers(
 
 /** The arguments of AccessManager's events of some names, among the decisions. */
 function managerEvents<Event extends EventName<AccessManagerAbi>>(
-  { decisions = [] }: DeploymentFile,
+  { adminTxs = [] }: DeploymentFile,
   ...names: readonly Event[]
 ) {
-  return decisions
+  return adminTxs
     .flatMap(({ events }) => events)
-    .filter((event) => isDecided(event, "AccessManager", ...names))
+    .filter((event) => isAdminEvent(event, "AccessManager", ...names))
     .map(({ args }) => args);
 }
 
 /** The fields that any of these events has. */
 type AnyField<Name extends ContractName, Event> = Event extends unknown ? keyof RecordedArgs<Name, Event> : never;
 
-function isDecided<Name extends ContractName, Event extends EventName<DeployedAbis[Name]>>(
-  decided: Pick<DecidedEvent, "contract" | "event">,
+function isAdminEvent<Name extends ContractName, Event extends EventName<DeployedAbis[Name]>>(
+  decided: Pick<AdminEvent, "contract" | "event">,
   contract: Name,
   ...events: readonly Event[]
 ): decided is { contract: Name; event: Event; args: Readonly<Partial<Record<AnyField<Name, Event>, unknown>>> } {
@@ -261,12 +261,12 @@ function isDecided<Name extends ContractName, Event extends EventName<DeployedAb
 }
 
 /** The recorded transaction that executed a scheduled call; a call is numbered anew each time. */
-export function enteredExecution(
-  { decisions = [] }: DeploymentFile,
+export function importedExecution(
+  { adminTxs = [] }: DeploymentFile,
   operation: string,
   nonce: bigint,
 ): string | undefined {
-  const isExecution = ({ args }: DecidedEvent): boolean =>
+  const isExecution = ({ args }: AdminEvent): boolean =>
     args.operationId === operation && args.nonce === nonce.toString();
-  return decisions.find(({ events }) => events.some(isExecution))?.transaction;
+  return adminTxs.find(({ events }) => events.some(isExecution))?.transaction;
 }
