@@ -141,7 +141,7 @@ async function giveRolesAway(run: Run): Promise<void> {
   }
   if (!run.deploymentFile.handedOver) {
     const { multisig, guardian } = run.options.parameters;
-    await run.save({ ...run.deploymentFile, handedOver: true, holders: { multisig, guardian } });
+    await run.save({ ...run.deploymentFile, handedOver: true, roleMembers: { multisig, guardian } });
     await run.observe({ step, phase: "recorded" });
   }
 }

@@ -3,7 +3,7 @@ import { interfaceOf, type ArtifactSource, type ContractName } from "./contracts
 import { DeploymentError } from "./deploymentError";
 import type { DeploymentParameters } from "./parameters";
 import type { DeployedContracts } from "./deploymentFile/deployedContracts";
-import { expectedHolders } from "./roles/holders";
+import { expectedMembers } from "./roles/members";
 import { ADMIN_ROLE, type RoleDefinition } from "./roles/roles";
 import { readWiring } from "./wiring";
 
@@ -67,7 +67,7 @@ export async function missingGrants(
     if (role.cancelledBy !== undefined && (await manager.getRoleGuardian(role.id)) !== role.cancelledBy) {
       calls.push(encode.encodeFunctionData("setRoleGuardian", [role.id, role.cancelledBy]));
     }
-    for (const { account, delay } of expectedHolders(role, parameters, contracts)) {
+    for (const { account, delay } of expectedMembers(role, parameters, contracts)) {
       const [isMember] = await manager.hasRole(role.id, account);
       if (!isMember) calls.push(encode.encodeFunctionData("grantRole", [role.id, account, delay]));
     }

@@ -68,7 +68,7 @@ withSessionParams(
     );
     const different = left.rows.filter(({ verdict }) => verdict !== "same");
     if (different.length > 0) {
-      const list = different.map(({ verdict, role, ability, holder }) => `${verdict}: ${role}, ${ability}, ${holder}`);
+      const list = different.map(({ verdict, role, ability, member }) => `${verdict}: ${role}, ${ability}, ${member}`);
       throw new TaskError(`the roles are not those of deploy/roles/roles.ts and the parameters:\n${list.join("\n")}`);
     }
     if (!left.complete) say("this endpoint serves no logs: let `roles` and `verify:state` ask one that does");

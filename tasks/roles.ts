@@ -7,7 +7,7 @@ import { loadDeployed } from "./openDeployment";
 import { withCommonParams, withLogParam, type LogArgs } from "./taskParams";
 
 const MARKS = { same: "ok", extra: "EXTRA", missing: "MISSING", differs: "DIFFERS" } as const;
-const HEAD = { role: "role", ability: "may call", holder: "holder", delay: "delay" } as const;
+const HEAD = { role: "role", ability: "may call", member: "holder", delay: "delay" } as const;
 
 withLogParam(
   withCommonParams(
@@ -26,10 +26,10 @@ withLogParam(
     const { rows, complete } = table;
 
     const width = (key: keyof typeof HEAD): number => Math.max(...[HEAD, ...rows].map((row) => row[key].length));
-    const widths = { role: width("role"), ability: width("ability"), holder: width("holder") };
+    const widths = { role: width("role"), ability: width("ability"), member: width("member") };
     const line = (mark: string, row: Omit<RoleRow, "verdict" | "account">): string =>
       `${mark.padEnd(7)} ${row.role.padEnd(widths.role)} ${row.ability.padEnd(widths.ability)} ` +
-      `${row.holder.padEnd(widths.holder)} ${row.delay}`;
+      `${row.member.padEnd(widths.member)} ${row.delay}`;
     say(line("", HEAD).trimEnd());
     for (const row of rows) say(line(MARKS[row.verdict], row).trimEnd());
     await session.said();

@@ -80,7 +80,7 @@ export interface DeploymentFile {
   /** True once the deployer has given everything away. */
   readonly handedOver: boolean;
   /** Accounts that got their roles at the hand-over. */
-  readonly holders?: { readonly multisig: string; readonly guardian: string };
+  readonly roleMembers?: { readonly multisig: string; readonly guardian: string };
   /** Since the hand-over, in the order of their blocks. */
   readonly adminTxs?: readonly AdminTx[];
 }

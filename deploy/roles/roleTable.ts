@@ -2,7 +2,7 @@ import { Interface, type FunctionFragment, type Provider } from "ethers";
 import { buildArtifacts, interfaceOf, type ArtifactSource, type ContractName } from "../contracts";
 import { connectContracts, type DeployedContracts } from "../deploymentFile/deployedContracts";
 import { AdminTxReader, memberChanges, roleHierarchyChanges } from "./adminTxs";
-import { expectedHolders } from "./holders";
+import { expectedMembers } from "./members";
 import { grantsOf } from "./grants";
 import type { DeploymentParameters } from "../parameters";
 import type { DeploymentFile } from "../deploymentFile/deploymentFile";
@@ -15,7 +15,7 @@ export interface RoleRow {
   readonly ability: string;
   /** Address of the holder, whose name follows; empty, and "nobody", where there is none. */
   readonly account: string;
-  readonly holder: string;
+  readonly member: string;
   readonly delay: string;
   /** extra: on the chain, not in `roles.ts`. missing: the other way round. differs: with another delay. */
   readonly verdict: "same" | "extra" | "missing" | "differs";
@@ -40,7 +40,7 @@ const ADMINISTRATION = "AccessManager: roles, delays, members";
 /** The abilities of each role, and its holders with their delays in words. */
 interface RoleView {
   readonly abilities: Map<bigint, Set<string>>;
-  readonly holders: Map<bigint, Map<string, string>>;
+  readonly members: Map<bigint, Map<string, string>>;
 }
 
 /** Reads roles from the access manager, and compares them with the table that the deployment applies. */
@@ -58,10 +58,10 @@ export async function readRoleTable(options: RoleTableOptions): Promise<RoleTabl
     candidates.set(role, (candidates.get(role) ?? new Set()).add(account));
   };
   for (const [role, account] of granted ?? []) suspect(role, account);
-  for (const [role, holders] of expected.holders) for (const account of holders.keys()) suspect(role, account);
+  for (const [role, members] of expected.members) for (const account of members.keys()) suspect(role, account);
   for (const role of ids) suspect(role, deploymentFile.deployer);
-  const found: RoleView = { abilities, holders: await foundHolders(contracts, candidates) };
-  if (abilities.has(PUBLIC_ROLE)) found.holders.set(PUBLIC_ROLE, new Map([["anyone", seconds(0n)]]));
+  const found: RoleView = { abilities, members: await foundMembers(contracts, candidates) };
+  if (abilities.has(PUBLIC_ROLE)) found.members.set(PUBLIC_ROLE, new Map([["anyone", seconds(0n)]]));
 
   const names = accountNames(parameters, deploymentFile);
   const roles = [...new Set([...ids, ...abilities.keys()])].sort((one, other) => (one < other ? -1 : 1));
@@ -70,7 +70,7 @@ export async function readRoleTable(options: RoleTableOptions): Promise<RoleTabl
 
 /** Functions and holders that `roles.ts` gives to roles, for the contracts that this chain has. */
 function expectedView(parameters: DeploymentParameters, deploymentFile: DeploymentFile): RoleView {
-  const view: RoleView = { abilities: new Map(), holders: new Map() };
+  const view: RoleView = { abilities: new Map(), members: new Map() };
   add(view.abilities, ADMIN_ROLE, ADMINISTRATION);
   for (const role of ROLES) {
     for (const [name, functions] of Object.entries(role.functions) as [ContractName, readonly string[]][]) {
@@ -78,14 +78,14 @@ function expectedView(parameters: DeploymentParameters, deploymentFile: Deployme
       for (const wanted of functions) add(view.abilities, role.id, `${name}.${wanted}`);
     }
     if (role.cancelledBy !== undefined) add(view.abilities, role.cancelledBy, cancelling(role.id));
-    const holders = expectedHolders(role, parameters, deploymentFile.contracts);
-    view.holders.set(role.id, new Map(holders.map(({ account, delay }) => [account, seconds(delay)])));
+    const members = expectedMembers(role, parameters, deploymentFile.contracts);
+    view.members.set(role.id, new Map(members.map(({ account, delay }) => [account, seconds(delay)])));
   }
   return view;
 }
 
 /** Changes what `roles.ts` gives by what the record's decisions made of it. */
-function decide({ abilities, holders }: RoleView, deploymentFile: DeploymentFile, adminTxs: AdminTxReader): void {
+function decide({ abilities, members }: RoleView, deploymentFile: DeploymentFile, adminTxs: AdminTxReader): void {
   const move = (ability: string, role: bigint): void => {
     for (const own of abilities.values()) own.delete(ability);
     // What no role was given to is the admin's.
@@ -95,10 +95,10 @@ function decide({ abilities, holders }: RoleView, deploymentFile: DeploymentFile
   for (const [role, guardian] of roleHierarchyChanges(deploymentFile, "guardian")) move(cancelling(role), guardian);
   for (const [role, admin] of roleHierarchyChanges(deploymentFile, "admin")) move(membersOf(role), admin);
   for (const { role, account, delay } of memberChanges(deploymentFile)) {
-    const members = holders.get(role) ?? new Map<string, string>();
-    if (delay === undefined) members.delete(account);
-    else members.set(account, seconds(delay));
-    holders.set(role, members);
+    const ofRole = members.get(role) ?? new Map<string, string>();
+    if (delay === undefined) ofRole.delete(account);
+    else ofRole.set(account, seconds(delay));
+    members.set(role, ofRole);
   }
 }
 
@@ -118,11 +118,11 @@ async function foundAbilities(
   for (const [name, contract] of Object.entries(deploymentFile.contracts) as [ContractName, { readonly address: string }][]) {
     if (name === "AccessManager") continue;
     const functions = changing(interfaceOf((await artifacts(name)).abi));
-    const holders = await Promise.all(
+    const members = await Promise.all(
       functions.map(({ selector }) => accessManager.getTargetFunctionRole(contract.address, selector)),
     );
     for (const [index, fragment] of functions.entries()) {
-      const role = holders[index] ?? ADMIN_ROLE;
+      const role = members[index] ?? ADMIN_ROLE;
       const ability = `${name}.${fragment.name}`;
       if (role !== ADMIN_ROLE || administered.has(ability)) add(found, role, ability);
     }
@@ -136,21 +136,21 @@ async function foundAbilities(
   return found;
 }
 
-async function foundHolders(
+async function foundMembers(
   { accessManager }: DeployedContracts,
   candidates: ReadonlyMap<bigint, ReadonlySet<string>>,
 ): Promise<Map<bigint, Map<string, string>>> {
   const found = new Map<bigint, Map<string, string>>();
   for (const [role, accounts] of candidates) {
-    const holders = new Map<string, string>();
+    const members = new Map<string, string>();
     for (const account of accounts) {
       const { since, currentDelay, pendingDelay, effect } = await accessManager.getAccess(role, account);
       if (since === 0n) continue;
       const [isMember] = await accessManager.hasRole(role, account);
       const change = effect === 0n ? "" : `, ${pendingDelay} s from ${instant(effect)}`;
-      holders.set(account, `${seconds(currentDelay)}${change}${isMember ? "" : `, member from ${instant(since)}`}`);
+      members.set(account, `${seconds(currentDelay)}${change}${isMember ? "" : `, member from ${instant(since)}`}`);
     }
-    found.set(role, holders);
+    found.set(role, members);
   }
   return found;
 }
@@ -163,18 +163,18 @@ function rowsOf(
 ): readonly RoleRow[] {
   const wanted = expected.abilities.get(role) ?? new Set<string>();
   const present = found.abilities.get(role) ?? new Set<string>();
-  const meant = expected.holders.get(role) ?? new Map<string, string>();
-  const held = found.holders.get(role) ?? new Map<string, string>();
+  const meant = expected.members.get(role) ?? new Map<string, string>();
+  const held = found.members.get(role) ?? new Map<string, string>();
   const rows: RoleRow[] = [];
   for (const ability of [...new Set([...wanted, ...present])].sort()) {
     const row = { role: roleName(role), ability };
     const [isWanted, isPresent] = [wanted.has(ability), present.has(ability)];
     const verdict = isWanted ? (isPresent ? "same" : "missing") : "extra";
-    if (meant.size === 0 && held.size === 0) rows.push({ ...row, account: "", holder: NOBODY, delay: "", verdict });
+    if (meant.size === 0 && held.size === 0) rows.push({ ...row, account: "", member: NOBODY, delay: "", verdict });
     for (const account of new Set([...meant.keys(), ...held.keys()])) {
       const [delay, actual] = [meant.get(account), held.get(account)];
-      const holder = names.has(account) ? `${account} ${names.get(account)}` : account;
-      const line = { ...row, account, holder, delay: actual ?? delay ?? "" };
+      const member = names.has(account) ? `${account} ${names.get(account)}` : account;
+      const line = { ...row, account, member, delay: actual ?? delay ?? "" };
       if (isPresent && actual !== undefined) {
         if (!isWanted || delay === undefined) rows.push({ ...line, verdict: "extra" });
         else if (actual === delay) rows.push({ ...line, verdict: "same" });

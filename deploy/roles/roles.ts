@@ -4,7 +4,7 @@ import type { DeployedAbis } from "../../protocol/deployedAbis";
 import type { ContractName } from "../contracts";
 
 /** Holder of a role: an account of the parameters, or a contract of the home chain. */
-export type Holder =
+export type RoleMemberName =
   | "multisig"
   | "guardian"
   | "registry"
@@ -14,7 +14,7 @@ export type Holder =
   | "rollupVault";
 
 /** The contracts that hold roles, on the chain where they are. */
-export const HOLDER_CONTRACTS: Readonly<Partial<Record<Holder, ContractName>>> = {
+export const MEMBER_CONTRACTS: Readonly<Partial<Record<RoleMemberName, ContractName>>> = {
   registry: "ValidatorRegistry",
   gameRevenue: "GameRevenue",
   gameEngine: "GameEngine",
@@ -31,7 +31,7 @@ export interface RoleDefinition {
   readonly purpose: string;
   /** Restricted functions that it may call. A function belongs to one role. */
   readonly functions: { readonly [Name in ContractName]?: readonly FunctionName<DeployedAbis[Name]>[] };
-  readonly holders: readonly { readonly holder: Holder; readonly delay: DelayName }[];
+  readonly members: readonly { readonly member: RoleMemberName; readonly delay: DelayName }[];
   /** Role that may cancel what this one has scheduled. */
   readonly cancelledBy?: bigint;
 }
@@ -57,7 +57,7 @@ export const ROLES: readonly RoleDefinition[] = [
       Delegation: ["setRegistry", "setLiveness"],
       ValidatorRegistry: ["setSlashers", "setLiveness"],
     },
-    holders: [{ holder: "multisig", delay: "admin" }],
+    members: [{ member: "multisig", delay: "admin" }],
   },
   {
     id: LANE_ADMIN_ROLE,
@@ -68,7 +68,7 @@ export const ROLES: readonly RoleDefinition[] = [
       ItemLockbox: ["link", "raiseLimit"],
       BridgedItems: ["raiseLimit"],
     },
-    holders: [{ holder: "multisig", delay: "lanes" }],
+    members: [{ member: "multisig", delay: "lanes" }],
     cancelledBy: GUARDIAN_ROLE,
   },
   {
@@ -76,16 +76,16 @@ export const ROLES: readonly RoleDefinition[] = [
     name: "GUARDIAN",
     purpose: "stops a lane, a validator or a game at once; cancels what others have scheduled",
     functions: { Gateway: ["pauseLane"], ValidatorRegistry: ["jail"], GameRegistry: ["retireUnsafe"] },
-    holders: [{ holder: "guardian", delay: "none" }],
+    members: [{ member: "guardian", delay: "none" }],
   },
   {
     id: 3n,
     name: "PAUSER",
     purpose: "stops all lanes at once",
     functions: { Gateway: ["pauseAll"] },
-    holders: [
-      { holder: "guardian", delay: "none" },
-      { holder: "registry", delay: "none" },
+    members: [
+      { member: "guardian", delay: "none" },
+      { member: "registry", delay: "none" },
     ],
   },
   {
@@ -98,7 +98,7 @@ export const ROLES: readonly RoleDefinition[] = [
       Marketplace: ["setFee"],
       ReleaseSchedule: ["setPhase"],
     },
-    holders: [{ holder: "multisig", delay: "timelock" }],
+    members: [{ member: "multisig", delay: "timelock" }],
     cancelledBy: GUARDIAN_ROLE,
   },
   {
@@ -106,7 +106,7 @@ export const ROLES: readonly RoleDefinition[] = [
     name: "RECOVERY",
     purpose: "resumes a lane, voids old epochs, restores an expired one",
     functions: { Gateway: ["unpauseLane", "raiseFloor", "restoreEpoch"] },
-    holders: [{ holder: "multisig", delay: "timelock" }],
+    members: [{ member: "multisig", delay: "timelock" }],
     cancelledBy: GUARDIAN_ROLE,
   },
   {
@@ -114,7 +114,7 @@ export const ROLES: readonly RoleDefinition[] = [
     name: "CERTIFIER",
     purpose: "certifies issuers of tokens",
     functions: { QSCFactory: ["certify", "revoke"] },
-    holders: [{ holder: "multisig", delay: "none" }],
+    members: [{ member: "multisig", delay: "none" }],
     cancelledBy: GUARDIAN_ROLE,
   },
   {
@@ -131,7 +131,7 @@ export const ROLES: readonly RoleDefinition[] = [
       Delegation: ["setTreasury", "setCommunity"],
       RevenueSplitter: ["setTreasury"],
     },
-    holders: [{ holder: "multisig", delay: "timelock" }],
+    members: [{ member: "multisig", delay: "timelock" }],
     cancelledBy: GUARDIAN_ROLE,
   },
   {
@@ -139,17 +139,17 @@ export const ROLES: readonly RoleDefinition[] = [
     name: "CREDITOR",
     purpose: "credits revenue by the shares of its game",
     functions: { RevenueSplitter: ["credit"] },
-    holders: [{ holder: "gameRevenue", delay: "none" }],
+    members: [{ member: "gameRevenue", delay: "none" }],
   },
   {
     id: 11n,
     name: "GAME_CREDITOR",
     purpose: "passes on what any game has earned: a venue, a marketplace, a rollup",
     functions: { GameRevenue: ["credit"] },
-    holders: [
-      { holder: "gameEngine", delay: "none" },
-      { holder: "marketplace", delay: "none" },
-      { holder: "rollupVault", delay: "none" },
+    members: [
+      { member: "gameEngine", delay: "none" },
+      { member: "marketplace", delay: "none" },
+      { member: "rollupVault", delay: "none" },
     ],
   },
   {
@@ -161,7 +161,7 @@ export const ROLES: readonly RoleDefinition[] = [
       Rollup: ["setSequencer", "setEntryPrice", "withdrawEntryFees", "setMovesHalt"],
       RollupVault: ["listAsset", "setPostingRepayment"],
     },
-    holders: [{ holder: "multisig", delay: "timelock" }],
+    members: [{ member: "multisig", delay: "timelock" }],
     cancelledBy: GUARDIAN_ROLE,
   },
   {
@@ -170,7 +170,7 @@ export const ROLES: readonly RoleDefinition[] = [
     purpose: "rules on complaints about files, parcels and works",
     functions: { Files: ["rule"] },
     // The contract itself waits seven days for answers.
-    holders: [{ holder: "multisig", delay: "none" }],
+    members: [{ member: "multisig", delay: "none" }],
     cancelledBy: GUARDIAN_ROLE,
   },
 ];
@@ -197,6 +197,6 @@ export function roleName(id: bigint): string {
 }
 
 /** Those that contracts alone hold. Only these are given before the hand-over: a parameter may still be corrected until then. */
-export const CONTRACT_ROLES: readonly RoleDefinition[] = ROLES.filter(({ holders }) =>
-  holders.every(({ holder }) => HOLDER_CONTRACTS[holder] !== undefined),
+export const CONTRACT_ROLES: readonly RoleDefinition[] = ROLES.filter(({ members }) =>
+  members.every(({ member }) => MEMBER_CONTRACTS[member] !== undefined),
 );

@@ -4,7 +4,7 @@ import type { Deployment } from "../deployment";
 import { finding, withoutLogs, type Finding } from "../finding";
 import { memberChanges } from "../roles/adminTxs";
 import { grantsOf } from "../roles/grants";
-import { expectedHolders } from "../roles/holders";
+import { expectedMembers } from "../roles/members";
 import { ROLES, roleName, ADMIN_ROLE } from "../roles/roles";
 
 const NO_MEMBER = "no member";
@@ -49,7 +49,7 @@ export async function verifyMembers(deployment: Deployment, provider: Provider):
     seen.set(subject, finding(subject, expected, membership(await accessManager.getAccess(role, account))));
   };
   for (const role of ROLES) {
-    for (const { account, delay } of expectedHolders(role, parameters, deploymentFile.contracts)) {
+    for (const { account, delay } of expectedMembers(role, parameters, deploymentFile.contracts)) {
       await look(role.id, account, `member, delay ${delay} s`);
     }
     await look(role.id, deploymentFile.deployer);

@@ -320,7 +320,7 @@ export const rolesSchema = z.object({
   roles: z.array(
     z.object({
       name: z.string(),
-      holders: z.array(z.object({ account: address, delaySeconds: count, since: time })),
+      members: z.array(z.object({ account: address, delaySeconds: count, since: time })),
       functions: z.array(z.string()),
     }),
   ),

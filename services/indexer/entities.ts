@@ -73,7 +73,7 @@ export interface Movement {
 
 export interface Role {
   readonly name: string;
-  readonly holders: readonly { readonly account: string; readonly delaySeconds: number; readonly since: number }[];
+  readonly members: readonly { readonly account: string; readonly delaySeconds: number; readonly since: number }[];
 }
 
 /** State of the rollup's contract. */

@@ -30,7 +30,7 @@ for (const [step, description] of Object.entries(STEPS) as [keyof typeof STEPS, 
       const what = `${step} this proposal:\n${await formatCalls(session, governed.deploymentFile, calls)}`;
       const call = { to: `${governor.target}`, data };
       if (args.safe !== undefined) {
-        const account = session.from ?? governed.deploymentFile.holders?.guardian ?? "";
+        const account = session.from ?? governed.deploymentFile.roleMembers?.guardian ?? "";
         await rehearse(session, account, call);
         await printStep(session, args, { what, who: account, account, when: "calls now", call });
         return state;

@@ -12,7 +12,7 @@ import { importedExecution } from "../../deploy/roles/adminTxs";
 import { formatTime } from "../explain";
 import { actForRole, type RoleOutcome } from "../role/act";
 import { importAdminTxByHash, findExecution } from "../role/importAdminTx";
-import { knownAccounts } from "../role/holder";
+import { knownAccounts } from "../role/roleMember";
 import { withSafeParam, type SafeArgs } from "../role/print";
 import { openSession, type Session } from "../session";
 import { TaskError } from "../taskError";
@@ -26,7 +26,7 @@ withSafeParam(task("govern:hand-over", "Hands a role of the multisig over to the
     const [session, handover] = [await openSession(hre, args), args.roles as Handover];
     const governed = await openGovernor(session);
     const { accessManager: manager, deploymentFile } = governed;
-    const [to, multisig] = [`${manager.target}`, await presentHolder(session, governed, handover)];
+    const [to, multisig] = [`${manager.target}`, await currentMember(session, governed, handover)];
     const open = [];
     for (const call of await handoverCalls(governed, handover, multisig)) {
       const operation = await manager.hashOperation(multisig, to, call.data);
@@ -51,11 +51,11 @@ withSafeParam(task("govern:hand-over", "Hands a role of the multisig over to the
   });
 
 /** Finds the account that still holds the role besides the governor; the first multisig if none does. */
-async function presentHolder(session: Session, { accessManager, governor, deploymentFile }: Governed, handover: Handover) {
+async function currentMember(session: Session, { accessManager, governor, deploymentFile }: Governed, handover: Handover) {
   for (const account of knownAccounts(session, deploymentFile).filter((each) => each !== governor.target)) {
     if ((await accessManager.hasRole(HANDOVERS[handover], account)).isMember) return account;
   }
-  return deploymentFile.holders?.multisig ?? deploymentFile.deployer;
+  return deploymentFile.roleMembers?.multisig ?? deploymentFile.deployer;
 }
 
 async function requireReady(governed: Governed): Promise<void> {

@@ -125,7 +125,7 @@ async function laneEnd({ gateway }: DeployedContracts, chainId: bigint): Promise
 
 async function rolesOf(
   session: Session,
-  { holders }: DeploymentFile,
+  { roleMembers }: DeploymentFile,
   args: LockboxArgs,
 ): Promise<LockboxTerms["roles"]> {
   const role = async (key: string, value: string | undefined, fallback: string | undefined): Promise<string> => {
@@ -135,11 +135,11 @@ async function rolesOf(
       `--${key} is missing: the deployment has not been handed over to a multisig and a guardian yet`,
     );
   };
-  const admin = await role("admin", args.admin, holders?.multisig);
+  const admin = await role("admin", args.admin, roleMembers?.multisig);
   return {
     admin,
     adminDelay: parseWhole("admin-delay", args.adminDelay),
-    pauser: await role("pauser", args.pauser, holders?.guardian),
+    pauser: await role("pauser", args.pauser, roleMembers?.guardian),
     linker: await role("linker", args.linker, admin),
   };
 }

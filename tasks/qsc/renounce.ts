@@ -28,13 +28,13 @@ withSafeParam(
     const { token, exchange } = await openExchange(session, args.token);
     const symbol = await symbolOf(token);
     const admin = await exchange.defaultAdmin();
-    const holder =
+    const member =
       session.from ?? (args.safe === undefined ? (await session.signerAtHand())?.address : undefined) ?? admin;
 
     const linker = await exchange.LINKER_ROLE();
-    if (await exchange.hasRole(linker, holder)) {
-      const data = exchange.interface.encodeFunctionData("renounceRole", [linker, holder]);
-      const what = `Give up the right of ${holder} to link ${symbol} and to raise its limits, for good`;
+    if (await exchange.hasRole(linker, member)) {
+      const data = exchange.interface.encodeFunctionData("renounceRole", [linker, member]);
+      const what = `Give up the right of ${member} to link ${symbol} and to raise its limits, for good`;
       await actForTokenRole({ session, args }, exchange, ["LINKER_ROLE"], what, data);
       return { step: "linker" };
     }

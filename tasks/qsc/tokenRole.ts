@@ -24,8 +24,8 @@ export async function actForTokenRole(
 
   const admin = await token.defaultAdmin();
   const named = session.from !== undefined && (await token.hasRole(id, session.from)) ? session.from : undefined;
-  const holder = named ?? ((await token.hasRole(id, admin)) ? admin : undefined);
-  const who = holder === undefined ? `a holder of ${role}, which the admin ${admin} grants,` : `${holder} (${role})`;
-  await printStep(session, args, { what, who, account: holder ?? admin, when: "calls now", call });
+  const member = named ?? ((await token.hasRole(id, admin)) ? admin : undefined);
+  const who = member === undefined ? `a holder of ${role}, which the admin ${admin} grants,` : `${member} (${role})`;
+  await printStep(session, args, { what, who, account: member ?? admin, when: "calls now", call });
   return undefined;
 }

@@ -13,7 +13,7 @@ import { withExplainedErrors, type Session } from "../session";
 import { rehearse, submit, type Call } from "../transactions/submit";
 import { importAdminTx, importAdminTxByHash, findExecution } from "./importAdminTx";
 import { argsOf, restrictedFunctions } from "./functions";
-import { holderOf, knownAccounts, requiredRole, type Holder, type Manager } from "./holder";
+import { findRoleMember, knownAccounts, requiredRole, type RoleMember, type Manager } from "./roleMember";
 import { printStep, withSafeParam, type SafeArgs } from "./print";
 
 /** Parameters of a task that needs a role. */
@@ -38,7 +38,7 @@ export type RoleOutcome =
   /** It was executed before; the record has its transaction by now. */
   | { readonly outcome: "done"; readonly transaction: string }
   /** The one step that is next, for who may make it. */
-  | { readonly outcome: "printed"; readonly step: StepName; readonly holder: string; readonly call: Call };
+  | { readonly outcome: "printed"; readonly step: StepName; readonly member: string; readonly call: Call };
 
 type StepName = "call" | "schedule" | "execute" | "cancel";
 
@@ -65,7 +65,7 @@ interface Wanted {
   readonly call: Call;
   readonly role: bigint;
   readonly signer: TaskSigner | undefined;
-  readonly holder: Holder;
+  readonly member: RoleMember;
   /** AccessManager's id of the call, as the holder schedules it. */
   readonly operation: string;
 }
@@ -86,9 +86,9 @@ export function actForRole(context: RoleContext, what: string, call: Call): Prom
 /** Refuses a call whose role the governor holds, and names the command that proposes it. */
 async function rejectForGovernor(
   { session, deploymentFile }: RoleContext,
-  { what, call, role, holder }: Wanted,
+  { what, call, role, member }: Wanted,
 ): Promise<void> {
-  if (deploymentFile.contracts.StakeGovernor?.address !== holder.account) return;
+  if (deploymentFile.contracts.StakeGovernor?.address !== member.account) return;
   const known = (await restrictedFunctions(deploymentFile, session.artifacts)).find(
     ({ address, fragment }) => address === call.to && call.data.startsWith(fragment.selector),
   );
@@ -104,10 +104,10 @@ export function requireExecutable(context: RoleContext, what: string, call: Call
   return withExplainedErrors(context.session, async () => requireLater(context.session, await understand(context, what, call)));
 }
 
-async function requireLater(session: Session, { manager, call, holder, operation }: Wanted): Promise<void> {
+async function requireLater(session: Session, { manager, call, member, operation }: Wanted): Promise<void> {
   const address = await manager.getAddress();
-  if (holder.delay === 0n || call.to === address || (await manager.getSchedule(operation)) !== 0n) return;
-  await requireFuture(session, address, call, (await session.time()) + holder.delay);
+  if (member.delay === 0n || call.to === address || (await manager.getSchedule(operation)) !== 0n) return;
+  await requireFuture(session, address, call, (await session.time()) + member.delay);
 }
 
 /** Finds an earlier execution of a call, by a schedule; undefined where there was none. */
@@ -120,9 +120,9 @@ async function understand(context: RoleContext, what: string, call: Call): Promi
   const { accessManager: manager } = await connectContracts(deploymentFile, session.provider, session.artifacts);
   const signer = args.safe === undefined ? await session.signerAtHand() : undefined;
   const role = await requiredRole(manager, call);
-  const holder = await holderOf(session, { manager, deploymentFile }, role, signer?.address);
-  const operation = await manager.hashOperation(holder.account, call.to, call.data);
-  return { manager, what, call, role, signer, holder, operation };
+  const member = await findRoleMember(session, { manager, deploymentFile }, role, signer?.address);
+  const operation = await manager.hashOperation(member.account, call.to, call.data);
+  return { manager, what, call, role, signer, member, operation };
 }
 
 /** Enters the transaction where the record lacks it: so runs a task after a Safe has executed what it printed. */
@@ -142,12 +142,12 @@ async function findDone(context: RoleContext, wanted: Wanted): Promise<RoleOutco
 
 async function advance(context: RoleContext, wanted: Wanted): Promise<RoleOutcome> {
   const { session } = context;
-  const { manager, what, call, signer, holder, operation } = wanted;
+  const { manager, what, call, signer, member, operation } = wanted;
   const readyAt = await manager.getSchedule(operation);
   const now = await session.time();
-  const step = await nextStep(manager, holder, call, { readyAt, now });
+  const step = await nextStep(manager, member, call, { readyAt, now });
   await requireLater(session, wanted);
-  if (signer?.address !== holder.account) return print(context, wanted, step);
+  if (signer?.address !== member.account) return print(context, wanted, step);
   const expiresAt = async (from: bigint): Promise<bigint> => from + (await manager.expiration());
   if (!step.isDue) {
     session.say(`${what}\n  is scheduled: run this again ${step.when}`);
@@ -163,7 +163,7 @@ async function advance(context: RoleContext, wanted: Wanted): Promise<RoleOutcom
 
 async function nextStep(
   manager: Manager,
-  { delay }: Holder,
+  { delay }: RoleMember,
   call: Call,
   { readyAt, now }: { readonly readyAt: bigint; readonly now: bigint },
 ): Promise<Step> {
@@ -198,8 +198,8 @@ async function cancel(context: RoleContext, wanted: Wanted): Promise<RoleOutcome
   const account =
     from !== undefined && (await mayCancel(from))
       ? from
-      : (await holderOf(session, { manager, deploymentFile }, guardian)).account;
-  return print(context, { ...wanted, role: guardian, holder: { account, delay: 0n } }, step);
+      : (await findRoleMember(session, { manager, deploymentFile }, guardian)).account;
+  return print(context, { ...wanted, role: guardian, member: { account, delay: 0n } }, step);
 }
 
 async function scheduledBy(manager: Manager, call: Call, accounts: readonly string[]): Promise<string | undefined> {
@@ -220,11 +220,11 @@ function send(session: Session, what: string, call: Call): Promise<TransactionRe
 
 async function print(
   { session, args, deploymentFile, isFollowing = args.safe !== undefined }: RoleContext,
-  { what, role, holder: { account, delay } }: Wanted,
+  { what, role, member: { account, delay } }: Wanted,
   { name, call, when, isDue }: Step,
 ): Promise<RoleOutcome> {
   if (isDue && !isFollowing) await rehearse(session, account, call);
-  const title = Object.entries(deploymentFile.holders ?? {}).find(([, known]) => known === account)?.[0] ?? "account";
+  const title = Object.entries(deploymentFile.roleMembers ?? {}).find(([, known]) => known === account)?.[0] ?? "account";
   const who = `the ${title} ${account} (${roleName(role)}, ${delay === 0n ? "no delay" : `delay ${delay} s`})`;
   await printStep(session, args, {
     what,
@@ -233,7 +233,7 @@ async function print(
     when: `${name === "call" ? "calls" : `can ${name}`} ${when}`,
     call,
   });
-  return { outcome: "printed", step: name, holder: account, call };
+  return { outcome: "printed", step: name, member: account, call };
 }
 
 function between(from: bigint, until: bigint): string {

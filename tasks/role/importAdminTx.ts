@@ -6,7 +6,7 @@ import { withDeploymentLock } from "../../deploy/deploymentFile/deploymentLock";
 import { TaskError } from "../taskError";
 import { loadDeploymentFile } from "../openDeployment";
 import type { Session } from "../session";
-import type { Manager } from "./holder";
+import type { Manager } from "./roleMember";
 
 /** Enters into the record what a transaction decided; its caller holds the record. Undefined where it decided nothing. */
 export async function importAdminTx(

@@ -32,7 +32,7 @@ withCommonParams(
   const expiration = await manager.expiration();
   const latest = new Map(events.map((event) => [event.args.operationId, event.args]));
   const contracts = Object.entries(deploymentFile.contracts).map(([name, { address }]) => [name, address]);
-  const names = [...Object.entries(deploymentFile.holders ?? {}), ...contracts];
+  const names = [...Object.entries(deploymentFile.roleMembers ?? {}), ...contracts];
   const pending: PendingCall[] = [];
   for (const [operation, { caller, target, data }] of latest) {
     const readyAt = await manager.getSchedule(operation);

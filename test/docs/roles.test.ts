@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { expect } from "chai";
-import { HOLDER_CONTRACTS, ROLES } from "../../deploy/roles/roles";
+import { MEMBER_CONTRACTS, ROLES } from "../../deploy/roles/roles";
 
 const DOCUMENT = "docs/ROLES.md";
 
@@ -21,7 +21,7 @@ function rowsOf(text: string): readonly (readonly string[])[] {
 interface DocumentRow {
   readonly name: string;
   readonly functions: readonly string[];
-  readonly holders: readonly string[];
+  readonly members: readonly string[];
   readonly delay: string;
 }
 
@@ -35,7 +35,7 @@ function documentRows(text: string): readonly DocumentRow[] {
     .split("\n")
     .filter((line) => line.startsWith("| "));
   return lines.slice(2).map((line) => {
-    const [name = "", calls = "", holders = "", delay = ""] = line
+    const [name = "", calls = "", members = "", delay = ""] = line
       .split("|")
       .slice(1)
       .map((cell) => cell.trim());
@@ -47,7 +47,7 @@ function documentRows(text: string): readonly DocumentRow[] {
     return {
       name,
       functions,
-      holders: [...holders.matchAll(/`?([A-Za-z]+)`?/g)].map(([, holder]) => holder ?? ""),
+      members: [...members.matchAll(/`?([A-Za-z]+)`?/g)].map(([, member]) => member ?? ""),
       delay,
     };
   });
@@ -59,20 +59,20 @@ const LIVE_DELAYS = { none: "none", admin: "2 days (60 s)", lanes: "1 day (60 s)
 
 describe("The table of roles in deploy/DESIGN.md", () => {
   it("has every function of every role, its holders and delays, and nothing else", async () => {
-    const expected = ROLES.map(({ name, functions, holders }) => {
+    const expected = ROLES.map(({ name, functions, members }) => {
       const all = Object.entries(functions).flatMap(([contract, own]) =>
         own.map((each) => `${documentedName(contract)}.${each}`),
       );
       return {
         name,
         functions: [...new Set(all)].sort(),
-        holders: holders.map(({ holder }) => HOLDER_CONTRACTS[holder] ?? holder).sort(),
-        delays: [...new Set(holders.map(({ delay }) => LIVE_DELAYS[delay]))],
+        members: members.map(({ member }) => MEMBER_CONTRACTS[member] ?? member).sort(),
+        delays: [...new Set(members.map(({ delay }) => LIVE_DELAYS[delay]))],
       };
     });
     const rows = documentRows(await readFile("deploy/DESIGN.md", "utf8"));
-    const found = rows.map(({ name, functions, holders, delay }) => {
-      return { name, functions: [...functions].sort(), holders: [...holders].sort(), delays: [delay] };
+    const found = rows.map(({ name, functions, members, delay }) => {
+      return { name, functions: [...functions].sort(), members: [...members].sort(), delays: [delay] };
     });
     expect(found).to.deep.equal(expected);
   });
@@ -88,10 +88,10 @@ describe("The table of roles in docs/THREAT_MODEL.md", () => {
 
 describe("The table in docs/ROLES.md", () => {
   it("has the roles of the deployment, with their holders and delays", async () => {
-    const expected = ROLES.map(({ name, holders }) => [
+    const expected = ROLES.map(({ name, members }) => [
       name,
-      holders.map(({ holder }) => holder).join(", "),
-      [...new Set(holders.map(({ delay }) => delay))].join(", "),
+      members.map(({ member }) => member).join(", "),
+      [...new Set(members.map(({ delay }) => delay))].join(", "),
     ]);
     const [roles = ""] = (await readFile(DOCUMENT, "utf8")).split("## A site's keys");
     const rows = rowsOf(roles).filter(([name]) => !name?.startsWith("-"));

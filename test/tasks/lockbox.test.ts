@@ -50,10 +50,10 @@ describe("tasks for a lockbox", () => {
   it("create one for COS, record it as the chain has it, and do nothing the second time", async () => {
     const { file, deployment } = await afresh(running);
     const created = await create(file);
-    const { contracts, holders } = deployment.deploymentFile;
+    const { contracts, roleMembers } = deployment.deploymentFile;
     const [token, gateway, roles, links] = created.args;
     expect([token, gateway]).to.deep.equal([contracts.COSToken?.address, contracts.Gateway?.address]);
-    expect(roles).to.include({ admin: holders?.multisig, pauser: holders?.guardian, linker: holders?.multisig });
+    expect(roles).to.include({ admin: roleMembers?.multisig, pauser: roleMembers?.guardian, linker: roleMembers?.multisig });
     const inbound = { capacity: parseEther("500").toString(), window: "86400" };
     expect(links).to.deep.equal([{ chainId: CHAIN, counterpart, inbound }]);
     const deploymentFile = await fileDeploymentStore(file).load();

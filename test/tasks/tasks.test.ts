@@ -127,7 +127,7 @@ describe("tasks", () => {
       for (const step of ["schedule", "execute"]) {
         const result = await run<RoleOutcome>(file, "qcp:add-lane", lane);
         if (result.outcome !== "printed") throw new Error(result.outcome);
-        expect([result.step, result.holder]).to.deep.equal([step, await multisig.getAddress()]);
+        expect([result.step, result.member]).to.deep.equal([step, await multisig.getAddress()]);
         await multisig.sendTransaction(result.call);
         await time.increase(61);
       }

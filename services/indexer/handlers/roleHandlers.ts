@@ -8,14 +8,14 @@ const CALL_DIGITS = 2_050;
 
 function change({ changes, chainId, text }: Occurrence<"roleId">, part: (role: Role) => Partial<Role>): void {
   const id = text("roleId");
-  changes.update("role", `${chainId}:${id}`, (role = { name: BUILT_IN[id] ?? `role ${id}`, holders: [] }) => ({
+  changes.update("role", `${chainId}:${id}`, (role = { name: BUILT_IN[id] ?? `role ${id}`, members: [] }) => ({
     ...role,
     ...part(role),
   }));
 }
 
-const others = ({ holders }: Role, { text }: Occurrence<"account">) =>
-  holders.filter(({ account }) => account !== text("account"));
+const others = ({ members }: Role, { text }: Occurrence<"account">) =>
+  members.filter(({ account }) => account !== text("account"));
 
 const unschedule = ({ changes, chainId, text }: Occurrence<"operationId">): void =>
   changes.set("scheduled", `${chainId}:${text("operationId")}`, undefined);
@@ -23,14 +23,14 @@ const unschedule = ({ changes, chainId, text }: Occurrence<"operationId">): void
 export const ROLE_HANDLERS: Handlers<AccessManagerAbi> = {
   RoleLabel: (event) => change(event, () => ({ name: event.text("label") })),
   RoleGranted(event) {
-    const holder = {
+    const member = {
       account: event.text("account"),
       delaySeconds: event.number("delay"),
       since: event.number("since"),
     };
-    change(event, (role) => ({ holders: [...others(role, event), holder] }));
+    change(event, (role) => ({ members: [...others(role, event), member] }));
   },
-  RoleRevoked: (event) => change(event, (role) => ({ holders: others(role, event) })),
+  RoleRevoked: (event) => change(event, (role) => ({ members: others(role, event) })),
   TargetFunctionRoleUpdated(event) {
     const { changes, chainId, text } = event;
     change(event, () => ({}));

@@ -23,7 +23,7 @@ async function rowsOf({ parameters, deploymentFile }: Deployment): Promise<reado
 
 async function differences(deployment: Deployment): Promise<readonly string[]> {
   const found = (await rowsOf(deployment)).filter(({ verdict }) => verdict !== "same");
-  return found.map(({ verdict, role, ability, holder, delay }) => [verdict, role, ability, holder, delay].join(" | "));
+  return found.map(({ verdict, role, ability, member, delay }) => [verdict, role, ability, member, delay].join(" | "));
 }
 
 /** A change of the manager by its admin, with the admin's delay. */
@@ -46,15 +46,15 @@ describe("role table", () => {
       role: "LANE_ADMIN",
       ability: "Gateway.addLane",
       account: multisig,
-      holder: `${multisig} multisig`,
+      member: `${multisig} multisig`,
       delay: "60 s",
       verdict: "same",
     });
-    for (const { name, functions, holders } of ROLES) {
+    for (const { name, functions, members } of ROLES) {
       for (const [contract, list] of Object.entries(functions)) {
         for (const wanted of list) {
           const found = rows.filter(({ role, ability }) => role === name && ability === `${contract}.${wanted}`);
-          expect(found, `${contract}.${wanted}`).to.have.lengthOf(contract === "BridgedItems" ? 0 : holders.length);
+          expect(found, `${contract}.${wanted}`).to.have.lengthOf(contract === "BridgedItems" ? 0 : members.length);
         }
       }
     }

@@ -103,11 +103,11 @@ describe("The index of a whole home chain", () => {
       "/roles",
       ([first]) => first?.scheduled[0]?.call === "Gateway.unpauseLane",
     );
-    expect(chain?.roles.map(({ name, holders }) => [name, holders.length])).to.deep.equal(
-      ROLES.map(({ name, holders }) => [name, holders.length]),
+    expect(chain?.roles.map(({ name, members }) => [name, members.length])).to.deep.equal(
+      ROLES.map(({ name, members }) => [name, members.length]),
     );
     expect(chain?.roles.find(({ name }) => name === "RECOVERY")).to.deep.nested.include({
-      "holders[0].delaySeconds": 60,
+      "members[0].delaySeconds": 60,
       functions: ["Gateway.raiseFloor", "Gateway.restoreEpoch", "Gateway.unpauseLane"],
     });
     await manager.connect(multisig).cancel(multisig, gateway, data);

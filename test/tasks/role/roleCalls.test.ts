@@ -151,7 +151,7 @@ describe("role:call", () => {
     for (const step of ["schedule", "execute"]) {
       const printed = await run<RoleOutcome>(file, "role:call", SETTER);
       if (printed.outcome !== "printed") throw new Error(printed.outcome);
-      expect([printed.step, printed.holder]).to.deep.equal([step, deployment.parameters.multisig]);
+      expect([printed.step, printed.member]).to.deep.equal([step, deployment.parameters.multisig]);
       if (step === "execute") await time.increase(61);
       await multisig.sendTransaction(printed.call);
     }

@@ -140,7 +140,7 @@ describe("a deployment under a Safe", () => {
     const fee = { contract: "Marketplace", function: "setFee", args: "300" };
     // A Safe has no key, and is named all the same.
     const printed = await run<RoleOutcome>(file, "role:call", { ...fee, from: safe });
-    expect(printed).to.deep.include({ outcome: "printed", step: "schedule", holder: safe });
+    expect(printed).to.deep.include({ outcome: "printed", step: "schedule", member: safe });
     await run(file, "role:call", { ...fee, safe: batch });
     await executeBatch((await parts()).deployer, batch);
     const [pending, ...others] = await run<readonly PendingCall[]>(file, "role:pending", {});

@@ -39,7 +39,7 @@ function rulingsFrom(start: bigint, isBlocked: boolean): Readonly<Record<string,
 export function RulingForm({ site, rules, complaint }: Arbitration & { readonly complaint: IndexedComplaint }) {
   const [holder, choice] = [currentHolder.value, useSignal("")];
   const home = useApi<Roles[]>("/roles").value?.find(({ chainId }) => chainId === site.home.chainId);
-  const arbiters = home?.roles.find(({ name }) => name === "ARBITER")?.holders.map(({ account }) => account) ?? [];
+  const arbiters = home?.roles.find(({ name }) => name === "ARBITER")?.members.map(({ account }) => account) ?? [];
   if (holder === undefined || !arbiters.some((account) => isSameAddress(account, holder.address))) {
     if (arbiters.some((account) => isSameAddress(account, site.contracts.StakeGovernor)))
       return (

@@ -123,8 +123,8 @@ function VotingRules({ site }: SiteProps) {
   }).value;
   const roles = all
     ?.find(({ chainId }) => chainId === site.home.chainId)
-    ?.roles.filter(({ holders }) =>
-      holders.some(({ account }) => isSameAddress(account, site.contracts.StakeGovernor)),
+    ?.roles.filter(({ members }) =>
+      members.some(({ account }) => isSameAddress(account, site.contracts.StakeGovernor)),
     );
   if (rules === undefined) return null;
   return (

@@ -23,9 +23,9 @@ export async function rolesOf(store: IndexerStore, { chainId, contracts }: Index
     chainId,
     roles: [...roles]
       .sort(([a], [b]) => Number(a) - Number(b))
-      .map(([id, { name, holders }]) => ({
+      .map(([id, { name, members }]) => ({
         name,
-        holders: [...holders],
+        members: [...members],
         functions: [...permissions].flatMap(([key, role]) => (role === id ? [nameOf(...key.split(":"))] : [])).sort(),
       })),
     scheduled: [...scheduled.values()]

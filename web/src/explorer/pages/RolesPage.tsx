@@ -73,10 +73,10 @@ function ChainRoles({ chainId, roles, scheduled }: Roles) {
                 )}
               </>
             ),
-            [t("Held by")]: ({ holders }) =>
-              holders.length === 0
+            [t("Held by")]: ({ members }) =>
+              members.length === 0
                 ? t("no account")
-                : holders.map(({ account, delaySeconds, since }) => (
+                : members.map(({ account, delaySeconds, since }) => (
                     <div>
                       <Address id={account} chainId={chainId} />,{" "}
                       {delaySeconds === 0

@@ -10,7 +10,7 @@ import type { Call } from "../transactions/submit";
 
 export type Manager = ContractTypes["AccessManager"];
 
-export interface Holder {
+export interface RoleMember {
   readonly account: string;
   /** Seconds between schedule and execution. */
   readonly delay: bigint;
@@ -33,18 +33,18 @@ export function knownAccounts(
   sender?: string,
 ): readonly string[] {
   const granted = memberChanges(deploymentFile).map(({ account }) => account);
-  const all = [sender, from, ...Object.values(deploymentFile.holders ?? {}), ...granted];
+  const all = [sender, from, ...Object.values(deploymentFile.roleMembers ?? {}), ...granted];
   return [...new Set(all.filter((account) => account !== undefined))];
 }
 
 /** Finds an account that holds a role on the chain; the account that sends comes before any other. */
-export async function holderOf(
+export async function findRoleMember(
   session: Session,
   { manager, deploymentFile }: { readonly manager: Manager; readonly deploymentFile: DeploymentFile },
   role: bigint,
   sender?: string,
-): Promise<Holder> {
-  const among = async (accounts: readonly string[]): Promise<Holder | undefined> => {
+): Promise<RoleMember> {
+  const among = async (accounts: readonly string[]): Promise<RoleMember | undefined> => {
     for (const account of accounts) {
       const [isMember, delay] = await manager.hasRole(role, account);
       if (isMember) return { account, delay };
