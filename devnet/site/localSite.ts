@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Wallet } from "ethers";
 import { stringify } from "yaml";
-import type { ListedToken } from "../../protocol/api/holderNetwork";
+import type { ListedToken } from "../../protocol/api/onchainConfig";
 import { writeAirdropFile } from "../../protocol/token/airdropList";
 import { ask, type SiteReport } from "../../services/supervisor/supervise";
 import { LOCAL } from "../differences";

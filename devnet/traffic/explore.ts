@@ -26,8 +26,8 @@ export async function findAndProve(
       await delay(POLL_MS, undefined, { signal: limited });
     }
   });
-  const { chainId, rollup, holders } = await ask<ReadyNetwork>(server, "/network");
-  const site = { chainId, rollup, chains: holders?.chains ?? [] };
+  const { chainId, rollup, onchain } = await ask<ReadyNetwork>(server, "/network");
+  const site = { chainId, rollup, chains: onchain?.chains ?? [] };
   const prover = serverProver(server, { site, trust: { validators: {}, signers: {} }, report: () => undefined });
   const verdict = await proveMessage(prover, await ask<WholeMessage>(server, `/api/messages/${ids[0]}`));
   // The chain away has no votes.

@@ -10,7 +10,7 @@ import { readPledges } from "../../web/src/earn/pledgeView";
 import { NO_REVIEW } from "../../web/src/chain/review";
 import { Site } from "../../web/src/chain/site";
 import { balanceOf, spend } from "../../web/src/chain/spend";
-import { holderOf, transact, type Holder } from "../../web/src/chain/transact";
+import { connectAccount, transact, type ConnectedAccount } from "../../web/src/chain/transact";
 import { ask, type Server } from "../../sdk/site/server";
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { until } from "../site/passTime";
@@ -20,7 +20,7 @@ const AMOUNT = parseEther("1000");
 const GAS_WEI = parseEther("0.01");
 
 /** Counts for `npm start -- --once`: nodes pledged, transfers that arrived, nodes whose BNB came back. */
-export interface HolderSummary {
+export interface NewcomerSummary {
   readonly pledged: number;
   readonly bridged: number;
   readonly withdrawn: number;
@@ -36,27 +36,27 @@ export function memoryTextStore(): TextStore {
  * years later brings it back and takes everything out. Throws if anything is missing then.
  * @param mayPassTime Resolves when others no longer need the clocks to run evenly.
  */
-export async function holdAsNewcomer(origin: string, mayPassTime: Promise<unknown>): Promise<HolderSummary> {
-  const holder = await newcomer({ origin, fetcher: fetch });
-  const { site, address } = holder;
+export async function holdAsNewcomer(origin: string, mayPassTime: Promise<unknown>): Promise<NewcomerSummary> {
+  const user = await newcomer({ origin, fetcher: fetch });
+  const { site, address } = user;
   const funds = () => Promise.all([getNativeBalance(site.home, address), balanceOf(site.cos, address)]);
   const positions = async () => (await readPledges(site, address)).positions.rows;
   const nodeCount = async () => (await positions()).filter(({ key }) => key.startsWith("node")).length;
   const [nativeBalance, cos] = await funds();
 
   const view = await readPledges(site, address);
-  for (const { action } of view.nodes.slice(0, 1)) await transact(holder, action);
-  await spend(holder, delegation(site, view.delegation.validators[0]?.address ?? "", AMOUNT));
+  for (const { action } of view.nodes.slice(0, 1)) await transact(user, action);
+  await spend(user, delegation(site, view.delegation.validators[0]?.address ?? "", AMOUNT));
   const pledged = await nodeCount();
-  let bridged = await sendCos(holder, (from) => from === site.home);
-  for (const { option } of await positions()) if (option !== undefined) await transact(holder, option);
+  let bridged = await sendCos(user, (from) => from === site.home);
+  for (const { option } of await positions()) if (option !== undefined) await transact(user, option);
 
   await mayPassTime;
   await passDays(site, 730);
-  bridged += await sendCos(holder, (from) => from !== site.home);
+  bridged += await sendCos(user, (from) => from !== site.home);
   await until("every position taken out", async () => {
     const left = await positions();
-    for (const { action } of left) if (action !== undefined) await transact(holder, action);
+    for (const { action } of left) if (action !== undefined) await transact(user, action);
     return left.length === 0;
   });
   const [nativeBalanceAfter, cosAfter] = await funds();
@@ -68,13 +68,13 @@ export async function holdAsNewcomer(origin: string, mayPassTime: Promise<unknow
   return { pledged, bridged, withdrawn: pledged - (await nodeCount()) };
 }
 
-async function newcomer(server: Server): Promise<Holder> {
+async function newcomer(server: Server): Promise<ConnectedAccount> {
   const network = await ask<ReadyNetwork>(server, "/network");
-  if (network.holders === undefined) throw new Error("the network's description has no part for holders");
-  const site = new Site(server, network, network.holders);
+  if (network.onchain === undefined) throw new Error("the network's description has no part for holders");
+  const site = new Site(server, network, network.onchain);
   const { address, privateKey } = Wallet.createRandom();
   await askFaucet(site, address);
-  return holderOf(
+  return connectAccount(
     site,
     { address, wallet: keyWallet(site, { address, unlock: async () => privateKey }) },
     memoryTextStore(),
@@ -83,11 +83,11 @@ async function newcomer(server: Server): Promise<Holder> {
 }
 
 /** Sends COS from a chain and waits for the result; returns 1 if the amount has arrived. */
-async function sendCos(holder: Holder, isSource: (chain: Chain) => boolean): Promise<number> {
-  const route = routesOf(holder.site).find(({ from }) => from.symbol === "COS" && isSource(from.chain));
+async function sendCos(user: ConnectedAccount, isSource: (chain: Chain) => boolean): Promise<number> {
+  const route = routesOf(user.site).find(({ from }) => from.symbol === "COS" && isSource(from.chain));
   if (route === undefined) throw new Error("COS has no way to the other chain");
-  const before = await balanceOf(route.to, holder.address);
-  const id = await cross(holder, { ...route, ...(await quote(route)), receiver: holder.address, amount: AMOUNT });
+  const before = await balanceOf(route.to, user.address);
+  const id = await cross(user, { ...route, ...(await quote(route)), receiver: user.address, amount: AMOUNT });
   await until(`COS on ${route.to.chain.name}`, async () => (await progressOf(route, id)).isFinished === true);
-  return Number((await balanceOf(route.to, holder.address)) === before + AMOUNT);
+  return Number((await balanceOf(route.to, user.address)) === before + AMOUNT);
 }

@@ -1,4 +1,4 @@
-import type { HolderNetwork } from "./holderNetwork";
+import type { OnchainConfig } from "./onchainConfig";
 
 /** Contract names of the sample games. */
 export const GAMES = ["TicTacToe", "RockPaperScissors", "LiarsDice", "Heist"] as const;
@@ -58,7 +58,7 @@ export interface ReadyNetwork {
   /** The domain that passkeys belong to (WebAuthn's `rp.id`). Defaults to the page's host name. */
   readonly passkeyDomain?: string | undefined;
   /** The configuration of the web app's pages for token holders. It is absent on a site that only offers games. */
-  readonly holders?: HolderNetwork;
+  readonly onchain?: OnchainConfig;
   /** The number of seconds by which a local network's clocks have been moved forward. */
   readonly secondsAhead?: number;
   /** The owner addresses of a local network's bots, in lower case. */

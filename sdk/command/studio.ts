@@ -13,7 +13,7 @@ import {
 import { WebSocket } from "ws";
 import { GAME_ASSETS, type GameAssetsAbi } from "../../protocol/abi/gameAssets";
 import { GAME_REGISTRY, type GameRegistryAbi } from "../../protocol/abi/gameRegistry";
-import type { HolderNetwork } from "../../protocol/api/holderNetwork";
+import type { OnchainConfig } from "../../protocol/api/onchainConfig";
 import type { Network, ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { isLocalChain } from "../../protocol/chains";
 import { ContractClient } from "../chain/contractClient";
@@ -37,7 +37,7 @@ export interface Studio {
   readonly wallet: Wallet;
   readonly registry: ContractClient<GameRegistryAbi>;
   readonly assets: ContractClient<GameAssetsAbi>;
-  readonly contracts: HolderNetwork["contracts"];
+  readonly contracts: OnchainConfig["contracts"];
   say(line: string): void;
 }
 
@@ -130,7 +130,7 @@ export async function withStudio<Result>(
   const {
     chains: [home],
     contracts,
-  } = network.holders as HolderNetwork;
+  } = network.onchain as OnchainConfig;
   const isLocal = isLocalChain(BigInt(network.chainId));
   if (!isLocal) pinContracts(folder, network, contracts);
   const provider = new ReceiptProvider(rpc ?? home?.walletRpc, BigInt(network.chainId), {

@@ -10,8 +10,8 @@ export const chainSeconds = ({ secondsAhead = 0 }: ReadyNetwork): number =>
 const TESTNET = 97;
 
 /** Symbol of layer 1's coin, on all pages. */
-export function nativeSymbolOf(network: Pick<ReadyNetwork, "chainId" | "holders"> | undefined): string {
-  const listed = network?.holders?.chains.find(({ chainId }) => chainId === network.chainId);
+export function nativeSymbolOf(network: Pick<ReadyNetwork, "chainId" | "onchain"> | undefined): string {
+  const listed = network?.onchain?.chains.find(({ chainId }) => chainId === network.chainId);
   return listed?.nativeSymbol ?? (network?.chainId === TESTNET ? "tBNB" : "BNB");
 }
 

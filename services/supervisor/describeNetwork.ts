@@ -1,12 +1,12 @@
 import { getAddress } from "ethers";
 import { COS_TOKEN } from "../../protocol/abi/cosToken";
 import {
-  HOLDER_CONTRACT_NAMES,
+  APP_CONTRACT_NAMES,
   OPTIONAL_CONTRACT_NAMES,
-  type HolderNetwork,
+  type OnchainConfig,
   type ListedToken,
   type OptionalContracts,
-} from "../../protocol/api/holderNetwork";
+} from "../../protocol/api/onchainConfig";
 import type { ReadyNetwork } from "../../protocol/api/siteNetwork";
 import { isTestChain } from "../../protocol/chains";
 import { ChainAccess } from "../../relayer/app/chainAccess";
@@ -23,7 +23,7 @@ const KNOWN: ReadonlyMap<bigint, { readonly title: string; readonly nativeSymbol
   ]);
 
 /** Describes a site's chains for wallets. Throws CONFIG_INVALID if one lacks a name that only the file can give. */
-export function listedChains({ chains }: SiteConfig): HolderNetwork["chains"] {
+export function listedChains({ chains }: SiteConfig): OnchainConfig["chains"] {
   return chains.map((chain, at) => {
     const known = KNOWN.get(chain.chainId);
     const { title = known?.title, nativeSymbol = known?.nativeSymbol, walletRpc = known?.walletRpc } = chain;
@@ -49,16 +49,16 @@ export function optionalContracts(deploymentFile: {
 }
 
 /** Picks the contracts that holders' pages call from the home chain's record. */
-export function holderContracts(deploymentFile: { readonly contracts: Addresses }): HolderNetwork["contracts"] {
-  const entries = HOLDER_CONTRACT_NAMES.map((name) => [name, getAddress(deploymentFile.contracts[name]?.address ?? "")]);
-  return Object.fromEntries(entries) as HolderNetwork["contracts"];
+export function appContracts(deploymentFile: { readonly contracts: Addresses }): OnchainConfig["contracts"] {
+  const entries = APP_CONTRACT_NAMES.map((name) => [name, getAddress(deploymentFile.contracts[name]?.address ?? "")]);
+  return Object.fromEntries(entries) as OnchainConfig["contracts"];
 }
 
 /** Derives what the pages need to know from the records and the home chain. */
 export async function describeNetwork(site: SiteConfig, facts: SiteFacts, signal: AbortSignal): Promise<ReadyNetwork> {
   const [home] = site.chains;
   const chains = listedChains(site);
-  const contracts = holderContracts(home.deploymentFile);
+  const contracts = appContracts(home.deploymentFile);
   const cos = {
     symbol: "COS",
     decimals: 18,
@@ -77,7 +77,7 @@ export async function describeNetwork(site: SiteConfig, facts: SiteFacts, signal
     }),
     passkeyDomain: site.web.passkeyDomain,
     // A later token replaces one with its symbol.
-    holders: { chains, contracts, tokens: [...new Map(tokens.map((token) => [token.symbol, token])).values()] },
+    onchain: { chains, contracts, tokens: [...new Map(tokens.map((token) => [token.symbol, token])).values()] },
   };
 }
 

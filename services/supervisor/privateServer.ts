@@ -25,18 +25,18 @@ const optionsSchema = filesSettings.extend({
   port: z.coerce.number().int().min(1).max(65_535),
 });
 const contracts = z.object({ World: address, Files: address, GameAssets: address, COSStaking: address });
-const networkSchema = z.object({ chainId: z.int(), holders: z.object({ contracts }) });
+const networkSchema = z.object({ chainId: z.int(), onchain: z.object({ contracts }) });
 
 /** Runs a host and a relay on one port, by a site's word about the chain. Throws CONFIG_INVALID. */
 export async function startPrivateServer(options: object, log: Log): Promise<Started> {
   const { site, ...config } = parseSettings(optionsSchema, JSON.stringify(options));
-  const { chainId, holders } = await networkOf(site, config.directory);
+  const { chainId, onchain } = await networkOf(site, config.directory);
   const rpc = new RpcClient(`${site}/rpc`, READ_MS);
   const nostr = {
     ...{ ...nostrSettings.parse({ joins: [site] }), keyFile: join(config.directory, "key-server.key"), chainId },
-    ...{ proxies: config.proxies, assets: holders.contracts.GameAssets, rpcUrl: `${site}/rpc`, sequencer: site },
+    ...{ proxies: config.proxies, assets: onchain.contracts.GameAssets, rpcUrl: `${site}/rpc`, sequencer: site },
   };
-  const addresses: Readonly<Record<string, string>> = holders.contracts;
+  const addresses: Readonly<Record<string, string>> = onchain.contracts;
   return startFiles(
     { ...config, peers: [...new Set([site, ...config.peers])] },
     {

@@ -16,7 +16,7 @@ import type { ContractRevert } from "../../runtime/errors";
 import type { ContractClient } from "../../sdk/chain/contractClient";
 import type { Handlers } from "../../services/indexer/handlers/handler";
 import type { Contract } from "../../web/src/chain/chain";
-import type { HolderError } from "../../web/src/chain/holderError";
+import type { UserFacingError } from "../../web/src/chain/userFacingError";
 
 const ACCOUNT = "0x000000000000000000000000000000000000000A";
 
@@ -110,7 +110,7 @@ export const rejectsWrongHandlers: readonly Handlers<MutualAbi>[] = [
   { ClubCreated: ({ text }) => text("claimId") },
 ];
 
-export function rejectsWrongErrors(revert: ContractRevert, error: HolderError): readonly unknown[] {
+export function rejectsWrongErrors(revert: ContractRevert, error: UserFacingError): readonly unknown[] {
   return [
     // @ts-expect-error Another contract has this error.
     revertName(MUTUAL, revert) === "BatchIsFinal",

@@ -4,7 +4,7 @@ import { parseEther } from "ethers";
 import { ethers } from "hardhat";
 import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
 import { DAY } from "../support/contracts/cover";
-import { signerAs } from "../support/scenes/holderScene";
+import { signerAs } from "../support/scenes/accountScene";
 import { afresh, errorMessageOf, run, running } from "./support";
 
 describe("The tasks of mutual cover", () => {

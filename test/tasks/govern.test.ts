@@ -8,7 +8,7 @@ import { PARAMETERS_ROLE, TREASURER_ROLE } from "../../deploy/roles/roles";
 import { callArguments } from "../../protocol/governance/proposal";
 import { callTo } from "../support/contracts/governance";
 import { parts } from "../support/scenes/deployment";
-import { signerAs } from "../support/scenes/holderScene";
+import { signerAs } from "../support/scenes/accountScene";
 import { temporaryFolder } from "../support/temporaryFolder";
 import { afresh, differences, recordingSay, errorMessageOf, run, running, type TasksFixture } from "./support";
 

@@ -5,7 +5,7 @@ import { ethers } from "hardhat";
 import { fileDeploymentStore } from "../../deploy/deploymentFile/deploymentFile";
 import { DAY, actors } from "../support/contracts/token";
 import { buyName } from "../support/scenes/buyName";
-import { signerAs } from "../support/scenes/holderScene";
+import { signerAs } from "../support/scenes/accountScene";
 import { afresh, errorMessageOf, run, running } from "./support";
 
 describe("The tasks of consumption mining", () => {

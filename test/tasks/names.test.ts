@@ -3,7 +3,7 @@ import hre, { ethers } from "hardhat";
 import { nodeOf } from "../../protocol/people/names";
 import { openSession } from "../../tasks/session";
 import { buyName } from "../support/scenes/buyName";
-import { signerAs } from "../support/scenes/holderScene";
+import { signerAs } from "../support/scenes/accountScene";
 import { afresh, errorMessageOf, run, running, type TasksFixture } from "./support";
 
 describe("The tasks of names", () => {

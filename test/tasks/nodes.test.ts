@@ -5,7 +5,7 @@ import { MaxUint256, Wallet, parseEther } from "ethers";
 import type { NodeResult } from "../../tasks/node/openedNode";
 import { startValidators } from "../support/scenes/deployment";
 import { errorMessageOf, run, deployed, type TasksFixture } from "./support";
-import { signerAs } from "../support/scenes/holderScene";
+import { signerAs } from "../support/scenes/accountScene";
 
 const DAY = 86_400n;
 const LOCK = 730n * DAY;

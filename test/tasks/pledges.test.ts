@@ -6,7 +6,7 @@ import type { Deployment } from "../../deploy/deployment";
 import type { PledgeResult } from "../../tasks/cos/pledge";
 import type { WithdrawResult } from "../../tasks/cos/withdraw";
 import { errorMessageOf, run, deployed } from "./support";
-import { signerAs } from "../support/scenes/holderScene";
+import { signerAs } from "../support/scenes/accountScene";
 
 const DAY = 86_400n;
 

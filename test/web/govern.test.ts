@@ -23,7 +23,7 @@ import { startInProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
 import { codeOf } from "../support/failures";
 import { writeDeploymentFile } from "../support/deploymentFile";
 import { parts, testArtifacts } from "../support/scenes/deployment";
-import { deployForHolder, holderScene, signerAs } from "../support/scenes/holderScene";
+import { deployForWebApp, accountScene, signerAs } from "../support/scenes/accountScene";
 import { runIndexer } from "../support/scenes/runningIndexer";
 import { hardhatChain, siteOf } from "../support/scenes/siteFile";
 import { temporaryFolder } from "../support/temporaryFolder";
@@ -36,15 +36,15 @@ const { signal } = new AbortController();
 
 /** The parameters are handed over. The holder pledges 2,000 COS and bonds 9,000 with a validator, which has 3,000. */
 async function start() {
-  const home = await loadFixture(deployForHolder);
+  const home = await loadFixture(deployForWebApp);
   const [{ multisig, operators }, block] = [await parts(), (await ethers.provider.getBlockNumber()) + 1];
-  const { site: plain, holder, reviews } = holderScene(home);
+  const { site: plain, user, reviews } = accountScene(home);
   const [manager, validator] = [home.accessManager.connect(multisig), operators[0]!];
   const calls = await handoverCalls(home, "parameters", home.parameters.multisig);
   for (const { data } of calls) await manager.schedule(manager, data, 0);
   await time.increase(DELAY);
   for (const { data } of calls) await manager.execute(manager, data);
-  const own = await signerAs({ getAddress: async () => holder.address });
+  const own = await signerAs({ getAddress: async () => user.address });
   await home.token.cos.connect(own).transfer(validator, cos(3_000));
   for (const [signer, amount] of [
     [own, 9_000],
@@ -78,7 +78,7 @@ async function start() {
   ];
   const site = new Site({ ...plain.server, fetcher }, plain.network, { ...plain, tokens });
   const governor = home.governor!.connect(validator);
-  return { home, site, holder: { ...holder, site }, reviews, validator, governor, indexer, endpoint, settle, lies };
+  return { home, site, user: { ...user, site }, reviews, validator, governor, indexer, endpoint, settle, lies };
 }
 
 describe("Governance, by the pages' code, the index and the keeper", () => {
@@ -160,27 +160,27 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
   });
 
   it("let a delegator override its validator, and the keeper execute what has passed", async () => {
-    const { site, holder, governor, validator, reviews, home } = scene;
-    const key = await propose(holder, [call("Marketplace.setFee", 300)], "Lower the fee to 1 %");
+    const { site, user, governor, validator, reviews, home } = scene;
+    const key = await propose(user, [call("Marketplace.setFee", 300)], "Lower the fee to 1 %");
     const read = () => readProposal(site, key);
-    expect([await due(holder.address), (await stepsOf(site, await read(), holder.address)).length]).to.deep.equal([
+    expect([await due(user.address), (await stepsOf(site, await read(), user.address)).length]).to.deep.equal([
       0, 1,
     ]);
     await time.increase(DELAY);
     await governor.castVote(key.id, 0);
     expect(await due(await validator.getAddress())).to.equal(0);
     expect(await due(STRANGER)).to.equal(0);
-    await scene.indexer.until<DueVotes>(`/voters/${holder.address}`, (votes) => votes.due === 1);
+    await scene.indexer.until<DueVotes>(`/voters/${user.address}`, (votes) => votes.due === 1);
     const bonds = [{ validator: await validator.getAddress(), amount: cos(9_000), choice: "against" }];
-    expect(await weightOf(site, holder.address, await read())).to.deep.include({
+    expect(await weightOf(site, user.address, await read())).to.deep.include({
       pledges: cos(2_000),
       total: cos(11_000),
       bonds,
     });
-    expect(await codeOf(vote({ ...holder, address: STRANGER }, await read(), "for", ""))).to.equal("NoVotes");
-    await vote(holder, await read(), "for", "");
+    expect(await codeOf(vote({ ...user, address: STRANGER }, await read(), "for", ""))).to.equal("NoVotes");
+    await vote(user, await read(), "for", "");
     expect(reviews.at(-1)?.effect).to.equal("Set the market’s fee to 3 %");
-    expect([(await read()).votes, await due(holder.address)]).to.deep.equal([[cos(3_000), cos(11_000), 0n], 0]);
+    expect([(await read()).votes, await due(user.address)]).to.deep.equal([[cos(3_000), cos(11_000), 0n], 0]);
 
     await setBalance(KEEPER.address, cos(1));
     const contracts = Object.fromEntries(
@@ -223,20 +223,20 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
   });
 
   it("show no calls that an index has changed, and warn in the review", async () => {
-    const { site, holder, lies, reviews } = scene;
-    const key = await propose(holder, [call("Marketplace.setFee", 0x3e8)], "why");
+    const { site, user, lies, reviews } = scene;
+    const key = await propose(user, [call("Marketplace.setFee", 0x3e8)], "why");
     await time.increase(DELAY);
     lies.edit = (text) => text.replace("0003e8", "000001");
     const proposal = await readProposal(site, key);
-    await vote(holder, proposal, "against", "");
+    await vote(user, proposal, "against", "");
     expect(proposal.content).to.equal(undefined);
     expect(reviews.at(-1)?.warning).to.be.a("string");
   });
 
   it("keep a proposal with votes at the head of a flood, and can cancel one whose description is no text", async () => {
-    const { site, holder, governor, validator, indexer } = scene;
+    const { site, user, governor, validator, indexer } = scene;
     const calls = [call("Marketplace.setFee", 1)];
-    const key = await propose(holder, calls, "why");
+    const key = await propose(user, calls, "why");
     for (let count = 0; count < 21; count++) {
       const data = governor.interface.encodeFunctionData("propose", [...callArguments(calls), `~~~${count}`]);
       await validator.sendTransaction({ to: governor, data: data.replace("7e7e7e", "ff00fe") });
@@ -254,8 +254,8 @@ describe("Governance, by the pages' code, the index and the keeper", () => {
     for (const { id } of (await indexer.get<OpenProposals>("/proposals?limit=30")).rows)
       if (id !== odd.id && id !== key.id) await governor.castVote(id, 1);
     await time.increase(2 * VOTE);
-    await propose(holder, calls, "after the flood");
+    await propose(user, calls, "after the flood");
     await time.increase(DELAY);
-    expect(await due(holder.address), "ended votes hide no running one").to.equal(1);
+    expect(await due(user.address), "ended votes hide no running one").to.equal(1);
   });
 });

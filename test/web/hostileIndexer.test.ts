@@ -5,36 +5,36 @@ import { ethers } from "hardhat";
 import { FILES } from "../../protocol/abi/files";
 import type { Fetch } from "../../sdk/transport/fetch";
 import { eventsOf } from "../../web/src/chain/events";
-import type { HolderError } from "../../web/src/chain/holderError";
+import type { UserFacingError } from "../../web/src/chain/userFacingError";
 import { likenessOf } from "../../web/src/chain/names";
 import { Site } from "../../web/src/chain/site";
 import { spend } from "../../web/src/chain/spend";
-import type { Holder } from "../../web/src/chain/transact";
+import type { ConnectedAccount } from "../../web/src/chain/transact";
 import { requireSubject } from "../../web/src/complaints/subject";
 import { readCandidates, readClub, type Club } from "../../web/src/cover/clubs";
 import { findByFile, forkWarning, noConsentText, readAttestation, type AttestationDetails } from "../../web/src/attestations/attestations";
 import { parcelOn } from "../../web/src/world/deeds/contracts";
-import { deployForHolder, holderScene } from "../support/scenes/holderScene";
+import { deployForWebApp, accountScene } from "../support/scenes/accountScene";
 import { easScene, type EasScene } from "../support/scenes/easScene";
 
 const many = (bytes: number): string[] => Array.from({ length: 300 }, (_, count) => toBeHex(count + 1, bytes));
 
 describe("The pages, with an index that lies or is silent", () => {
-  let home: Awaited<ReturnType<typeof deployForHolder>>;
-  let [records, site, holder] = [] as unknown as [EasScene, Site, Holder];
+  let home: Awaited<ReturnType<typeof deployForWebApp>>;
+  let [records, site, user] = [] as unknown as [EasScene, Site, ConnectedAccount];
   /** The index's answer to everything; undefined: none. */
   let told: object | undefined;
   let calls: number;
 
   before(async () => {
-    home = await loadFixture(deployForHolder);
+    home = await loadFixture(deployForWebApp);
     records = await easScene(home);
-    const scene = holderScene({ ...home, deploymentFile: records.deploymentFile });
+    const scene = accountScene({ ...home, deploymentFile: records.deploymentFile });
     const { server, network } = scene.site;
     const fetcher: Fetch = async (url, init) =>
       url.includes("/api/") ? Response.json(told ?? {}, { status: told ? 200 : 502 }) : server.fetcher(url, init);
     site = new Site({ ...server, fetcher }, network, { ...scene.site, tokens: [] });
-    holder = { ...scene.holder, site };
+    user = { ...scene.user, site };
     scene.script.chain = (method) => void (method === "eth_call" && calls++);
   });
   beforeEach(() => void ([told, calls] = [undefined, 0]));
@@ -51,7 +51,7 @@ describe("The pages, with an index that lies or is silent", () => {
     [told, calls] = [{ rows: many(20).map((account) => ({ args: { account } })) }, 0];
     await readCandidates(site, club);
     expect(calls).to.equal(64);
-    expect((await eventsOf(site, holder.address, undefined, 1)).rows).to.have.length(100);
+    expect((await eventsOf(site, user.address, undefined, 1)).rows).to.have.length(100);
   });
 
   it("take neither a hash, a writer, a certificate nor a consent from the index", async () => {
@@ -89,7 +89,7 @@ describe("The pages, with an index that lies or is silent", () => {
 
   it("warn where they cannot check for a look-alike name, or for a fork", async () => {
     const warns = async () =>
-      [await likenessOf(site, "ada.cos"), await forkWarning(holder, { kind: "trace", lot: "tea" })].map(Boolean);
+      [await likenessOf(site, "ada.cos"), await forkWarning(user, { kind: "trace", lot: "tea" })].map(Boolean);
     expect(await warns()).to.deep.equal([true, true]);
     told = { name: "ada.cos", rows: [] };
     expect(await warns()).to.deep.equal([false, false]);
@@ -100,13 +100,13 @@ describe("The pages, with an index that lies or is silent", () => {
     const [land, file] = [toBeHex((await parcelOn(site, parcel)).id, 32), id("file")];
     const fee = { label: "Complain", token: site.cos, amount: await files.read("COMPLAINT_FEE") };
     for (const subject of [land, file])
-      await spend(holder, { ...fee, call: files.call("complain", [subject, "Theft"]) });
+      await spend(user, { ...fee, call: files.call("complain", [subject, "Theft"]) });
     const outcomes = [
       { id: 1, subject: land, parcel },
       { id: 2, subject: file },
       { id: 1, subject: file },
       { id: 2, subject: file, parcel },
-    ].map((shown) => requireSubject(site, shown).catch(({ code }: HolderError) => code));
+    ].map((shown) => requireSubject(site, shown).catch(({ code }: UserFacingError) => code));
     expect(await Promise.all(outcomes)).to.deep.equal([undefined, undefined, "SUBJECT_MISMATCH", "SUBJECT_MISMATCH"]);
   });
 });

@@ -3,22 +3,22 @@ import { expect } from "chai";
 import { Wallet } from "ethers";
 import { ethers } from "hardhat";
 import { nodeOf } from "../../protocol/people/names";
-import { HolderError } from "../../web/src/chain/holderError";
+import { UserFacingError } from "../../web/src/chain/userFacingError";
 import { payingTo, resolveAccount } from "../../web/src/chain/receiver";
 import { transact } from "../../web/src/chain/transact";
 import { begunPurchase, buyName, primaryOf } from "../../web/src/names/takeName";
 import { codeOf } from "../support/failures";
 import { buyName as boughtFor } from "../support/scenes/buyName";
-import { deployForHolder, holderScene } from "../support/scenes/holderScene";
+import { deployForWebApp, accountScene } from "../support/scenes/accountScene";
 
 describe("Names, by the pages' code", () => {
-  let home: Awaited<ReturnType<typeof deployForHolder>>;
-  let scene: ReturnType<typeof holderScene>;
+  let home: Awaited<ReturnType<typeof deployForWebApp>>;
+  let scene: ReturnType<typeof accountScene>;
   const commitments = async () => (await home.names!.queryFilter(home.names!.filters.NameCommitted())).length;
 
   beforeEach(async () => {
-    home = await loadFixture(deployForHolder);
-    scene = holderScene(home);
+    home = await loadFixture(deployForWebApp);
+    scene = accountScene(home);
   });
 
   it("are refused as receivers if they are invalid, free, or held by a contract of the network", async () => {
@@ -36,12 +36,12 @@ describe("Names, by the pages' code", () => {
   });
 
   it("stand in a review beside the address, and get nothing if they change hands before it is confirmed", async () => {
-    const { site, holder, script, reviews, prompts } = scene;
+    const { site, user, script, reviews, prompts } = scene;
     const [ada, thief] = [(await ethers.getSigners())[5]!, Wallet.createRandom().address];
     await boughtFor(home, "ada-l", ada.address);
     const account = await resolveAccount(site, "@Ada-L");
     const call = { chainId: site.home.chainId, to: account.address, data: "0x", value: 1n };
-    const pay = () => codeOf(transact(payingTo(holder, account), { label: "Pay", call, terms: { to: call.to } }));
+    const pay = () => codeOf(transact(payingTo(user, account), { label: "Pay", call, terms: { to: call.to } }));
     expect(await pay()).to.equal("done");
     expect(reviews[0]).to.include({ name: "@ada-l", to: ada.address });
     script.review = () => home.names!.connect(ada).transferFrom(ada, thief, nodeOf("ada-l.cos"));
@@ -62,16 +62,16 @@ describe("Names, by the pages' code", () => {
     ["a day, with a new commitment", 86_400, 2],
   ] as const) {
     it(`are bought by a purchase that goes on after ${pause}`, async () => {
-      const { site, holder } = scene;
+      const { site, user } = scene;
       const closed = (): never => {
-        throw new HolderError("CLOSED", "The page was closed.");
+        throw new UserFacingError("CLOSED", "The page was closed.");
       };
-      expect(await codeOf(buyName(holder, "grace", closed))).to.equal("CLOSED");
+      expect(await codeOf(buyName(user, "grace", closed))).to.equal("CLOSED");
       await time.increase(seconds);
-      await buyName(holder, begunPurchase(holder)?.label ?? "", () => void time.increase(10));
-      const outcome = [await primaryOf(site, holder.address), await commitments(), begunPurchase(holder)];
+      await buyName(user, begunPurchase(user)?.label ?? "", () => void time.increase(10));
+      const outcome = [await primaryOf(site, user.address), await commitments(), begunPurchase(user)];
       expect(outcome).to.deep.equal(["grace.cos", count, undefined]);
-      expect(await codeOf(buyName(holder, "grace", closed))).to.equal("NAME_TAKEN");
+      expect(await codeOf(buyName(user, "grace", closed))).to.equal("NAME_TAKEN");
     });
   }
 });

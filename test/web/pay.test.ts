@@ -11,7 +11,7 @@ import { DAY, actors } from "../support/contracts/token";
 import { startInProcessEndpoint } from "../support/endpoints/inProcessEndpoint";
 import { codeOf } from "../support/failures";
 import { buyName } from "../support/scenes/buyName";
-import { deployForHolder, holderScene, signerAs } from "../support/scenes/holderScene";
+import { deployForWebApp, accountScene, signerAs } from "../support/scenes/accountScene";
 import { runIndexer } from "../support/scenes/runningIndexer";
 
 const SHOP = new Wallet(id("shop")).address;
@@ -19,10 +19,10 @@ const HUNDRED = parseEther("100");
 
 /** A site that lists one of two alike tokens. Each has one token to mine. */
 async function shopScene() {
-  const home = await loadFixture(deployForHolder);
+  const home = await loadFixture(deployForWebApp);
   // No day may end by itself in a test.
   await time.increaseTo((BigInt(await time.latest()) / DAY + 1n) * DAY);
-  const [scene, { admin }] = [holderScene(home), await actors()];
+  const [scene, { admin }] = [accountScene(home), await actors()];
   const mining = home.mining!.connect(admin);
   const [listed, imitation] = [
     await ethers.deployContract("OwnedERC20Mock"),
@@ -42,20 +42,20 @@ async function shopScene() {
   const site = new Site(scene.site.server, scene.site.network, { ...scene.site, tokens });
   const open = (token = listed, more = "") =>
     readCheckout(site, parseBill(site, SHOP, newBill(site, "100", `${token.target}`) + more)!);
-  return { ...scene, home, mining, listed, imitation, site, open, holder: { ...scene.holder, site } };
+  return { ...scene, home, mining, listed, imitation, site, open, user: { ...scene.user, site } };
 }
 
 describe("Paying in a shop", () => {
   it("takes the shop's name from the chain, whatever the link says, and reviews amount and commission", async () => {
-    const { home, site, holder, listed, reviews, open } = await shopScene();
+    const { home, site, user, listed, reviews, open } = await shopScene();
     expect((await open(listed, "&name=bakery")).name).to.equal("");
     await buyName(home, "thief", SHOP);
     await home.names!.connect(await signerAs(new Wallet(id("shop")))).setPrimary(ethers.namehash("thief.cos"));
     const checkout = await open(listed, "&name=bakery");
     expect(quoteOf(checkout, HUNDRED).mined).to.equal("0.5 HOST");
-    await payBill(holder, checkout, HUNDRED);
+    await payBill(user, checkout, HUNDRED);
     expect(reviews[0]).to.include({ name: "@thief", to: SHOP, leaves: "101 COS", arrives: "100 COS", fee: "1 COS" });
-    expect(await codeOf(payBill(holder, checkout, HUNDRED))).to.equal("BILL_PAID");
+    expect(await codeOf(payBill(user, checkout, HUNDRED))).to.equal("BILL_PAID");
     expect(await paidOf(site, checkout, "latest")).to.equal(HUNDRED);
   });
 
@@ -77,30 +77,30 @@ describe("Paying in a shop", () => {
   });
 
   it("pays no commission for a stranger's token, or for one that is mined out", async () => {
-    const { home, holder, mining, imitation, open } = await shopScene();
-    await payBill(holder, await open(imitation), HUNDRED);
+    const { home, user, mining, imitation, open } = await shopScene();
+    await payBill(user, await open(imitation), HUNDRED);
     expect(await home.token.cos.balanceOf(mining)).to.equal(0);
     const stale = await open();
-    await payBill(holder, await open(), HUNDRED);
+    await payBill(user, await open(), HUNDRED);
     await time.increase(DAY);
-    expect(await codeOf(payBill(holder, stale, HUNDRED))).to.equal("NothingToMine");
-    await payBill(holder, await open(), HUNDRED);
+    expect(await codeOf(payBill(user, stale, HUNDRED))).to.equal("NothingToMine");
+    await payBill(user, await open(), HUNDRED);
     expect(await home.token.cos.balanceOf(mining)).to.equal(parseEther("1"));
   });
 
   it("locks no token with a fee, and warns before it takes one out", async () => {
-    const { site, holder, listed, reviews, open } = await shopScene();
-    const read = async () => (await readMinings(site, holder.address))[0]!;
-    await payBill(holder, await open(), HUNDRED);
+    const { site, user, listed, reviews, open } = await shopScene();
+    const read = async () => (await readMinings(site, user.address))[0]!;
+    await payBill(user, await open(), HUNDRED);
     await time.increase(DAY);
-    await claim(holder, await read());
+    await claim(user, await read());
     expect(reviews.at(-1)).to.include({ arrives: "0.5 HOST" }).and.not.have.property("warning");
-    await lock(holder, (await read()).token, 100n);
+    await lock(user, (await read()).token, 100n);
     await listed.setFee(100);
-    expect(await codeOf(lock(holder, (await read()).token, 100n))).to.equal("TokenTookFee");
-    await unlock(holder, await read());
+    expect(await codeOf(lock(user, (await read()).token, 100n))).to.equal("TokenTookFee");
+    await unlock(user, await read());
     expect(reviews.at(-1)).to.have.property("warning");
-    expect(await listed.balanceOf(holder.address)).to.equal(parseEther("0.5") - 1n);
+    expect(await listed.balanceOf(user.address)).to.equal(parseEther("0.5") - 1n);
   });
 
   it("lists a shop's payments in the index, where dust hides none", async () => {

@@ -7,7 +7,7 @@ import type { OpenScheduledTxs, Saver } from "../../protocol/api/savingsApi";
 import { SAFE } from "../../protocol/abi/safe";
 import { SAFE_CONTRACTS, SAFE_TX, safeTransaction } from "../../protocol/people/safe";
 import { Site } from "../../web/src/chain/site";
-import { transact, type Holder } from "../../web/src/chain/transact";
+import { transact, type ConnectedAccount } from "../../web/src/chain/transact";
 import { typedFields } from "../../web/src/chain/wallet";
 import { jointOf, queryOf, sendJoint, signJoint, type Change } from "../../web/src/savings/joint";
 import { callOf, goingAlone, paying, scheduledTxText } from "../../web/src/savings/scheduledTxs";
@@ -20,7 +20,7 @@ const FRIEND = Wallet.createRandom().address;
 
 describe("Savings, by the pages' code and the index", () => {
   let scene: SavingsScene;
-  let [ada, bob, cy, eve] = [] as unknown as [Holder, Holder, Holder, Holder];
+  let [ada, bob, cy, eve] = [] as unknown as [ConnectedAccount, ConnectedAccount, ConnectedAccount, ConnectedAccount];
   let safe: string;
 
   beforeEach(async () => {
@@ -30,7 +30,7 @@ describe("Savings, by the pages' code and the index", () => {
   afterEach(() => scene.stop());
 
   const read = () => scene.read(safe);
-  const act = (who: Holder, method: string, ...args: unknown[]) => {
+  const act = (who: ConnectedAccount, method: string, ...args: unknown[]) => {
     const [{ address: to, chain }, data] = [
       moduleOf(scene.site),
       SAVINGS_MODULE.dynamic.encodeFunctionData(method, [safe, ...args]),
@@ -41,9 +41,9 @@ describe("Savings, by the pages' code and the index", () => {
     transact(ada, await paying(scene.site, await read(), { token, to: FRIEND, amount }));
   const run = ({ txId, call, administers }: ScheduledTx) => act(administers ? ada : eve, "run", txId, call);
   const joint = async (query: string) => jointOf(scene.site, await read(), query);
-  const saver = ({ address }: Holder, isWanted: (found: Saver) => unknown) =>
+  const saver = ({ address }: ConnectedAccount, isWanted: (found: Saver) => unknown) =>
     scene.indexer.until<Saver>(`/savers/${address}`, isWanted);
-  async function signedBy(change: Change, ...owners: Holder[]): Promise<string> {
+  async function signedBy(change: Change, ...owners: ConnectedAccount[]): Promise<string> {
     let query = queryOf(await read(), change);
     for (const owner of owners) query = await signJoint(owner, await joint(query));
     return query;

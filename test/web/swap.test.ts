@@ -14,14 +14,14 @@ import { nativeTokenOf, type Token } from "../../web/src/chain/site";
 import { balanceOf } from "../../web/src/chain/spend";
 import { offerFor, swap } from "../../web/src/swap/swap";
 import { optionsFor, parts } from "../support/scenes/deployment";
-import { deployForHolder, holderScene, signerAs } from "../support/scenes/holderScene";
+import { deployForWebApp, accountScene, signerAs } from "../support/scenes/accountScene";
 import { differences, writeDeploymentFile, errorMessageOf, run } from "../tasks/support";
 
 const [ONE, PLENTY] = [parseEther("1"), parseEther("100000")];
 
 /** A deployment that got its router later. One BNB, GOLD or HOST costs ten COS; BNB's pool has 100 of it, the others 1,000. */
 async function withPools() {
-  const [before, file, { deployer: trader, multisig }] = [await deployForHolder(), await writeDeploymentFile(), await parts()];
+  const [before, file, { deployer: trader, multisig }] = [await deployForWebApp(), await writeDeploymentFile(), await parts()];
   const commerce = { ...before.parameters.commerce, SwapRouter: await createSwapRouter(trader) };
   const deploymentStore = fileDeploymentStore(file);
   await deploymentStore.save(before.deploymentFile);
@@ -29,7 +29,7 @@ async function withPools() {
     ...(await optionsFor({ ...before.parameters, commerce, lanes: [] })),
     deploymentStore,
   });
-  const holdings = [trader, holderScene(before).holder.address].map((account) => ({ account, amount: PLENTY }));
+  const holdings = [trader, accountScene(before).user.address].map((account) => ({ account, amount: PLENTY }));
   const roles = { admin: trader, adminDelay: 0, freezer: trader, pauser: trader, banker: trader, linker: trader };
   await before.qscFactory.connect(multisig).certify(trader, 2 ** 40, ZeroHash);
   const terms = { name: "Gold", symbol: "GOLD", decimals: 18, homeChainId: deploymentFile.chainId, cap: 0, roles, holdings };
@@ -45,18 +45,18 @@ async function withPools() {
 
 async function setup() {
   const fixture = await loadFixture(withPools);
-  const scene = holderScene(fixture.deployment);
-  const { site, holder } = scene;
+  const scene = accountScene(fixture.deployment);
+  const { site, user } = scene;
   const listed = (address: unknown, symbol: string): Token => ({ ...site.cos, address: `${address}`, symbol });
   const [GOLD, HOST] = [listed(fixture.gold.target, "GOLD"), listed(fixture.hostile.target, "HOST")];
   /** Swaps, and returns what has arrived, or the code of a refusal that has cost no tokens. */
   const trade = async (from: Token, to: Token, amount = ONE, slippage = 50n): Promise<bigint | string> => {
-    const [had, before] = [await balanceOf(from, holder.address), await balanceOf(to, holder.address)];
+    const [had, before] = [await balanceOf(from, user.address), await balanceOf(to, user.address)];
     try {
-      await swap(holder, await offerFor(site, from, to, amount), slippage);
-      return (await balanceOf(to, holder.address)) - before;
+      await swap(user, await offerFor(site, from, to, amount), slippage);
+      return (await balanceOf(to, user.address)) - before;
     } catch (error) {
-      expect(await balanceOf(from, holder.address)).to.equal(had);
+      expect(await balanceOf(from, user.address)).to.equal(had);
       return (error as { code: string }).code;
     }
   };
@@ -69,13 +69,13 @@ const outOf = (amount: bigint, reserveIn: bigint, reserveOut: bigint): bigint =>
 
 describe("A swap", () => {
   it("goes by way of COS, after one review with the least output, and leaves no allowance", async () => {
-    const { trade, GOLD, HOST, reviews, gold, holder, router } = await setup();
+    const { trade, GOLD, HOST, reviews, gold, user, router } = await setup();
     const expected = outOf(outOf(ONE, 1_000n, 10_000n), 10_000n, 1_000n);
     expect(await trade(GOLD, HOST)).to.equal(expected);
     expect(reviews.map(({ leaves, arrives, warning }) => [leaves, arrives, warning])).to.deep.equal([
       ["1 GOLD", `${ethers.formatEther(expected - expected / 200n)} HOST or more`, undefined],
     ]);
-    expect(await gold.allowance(holder.address, router)).to.equal(0);
+    expect(await gold.allowance(user.address, router)).to.equal(0);
   });
 
   it("warns of a price impact above 3 %, which the task refuses unless it is told", async () => {
@@ -105,31 +105,31 @@ describe("A swap", () => {
   });
 
   it("asks for no signature if a token is frozen or paused, has no pool, or the amount buys nothing", async () => {
-    const { trade, COS, GOLD, HOST, gold, holder, site, prompts, listed } = await setup();
+    const { trade, COS, GOLD, HOST, gold, user, site, prompts, listed } = await setup();
     expect(await trade(COS, listed((await ethers.deployContract("HostileERC20Mock")).target, "NEW"))).to.equal(
       "NO_POOL",
     );
     expect(await trade(HOST, GOLD, 1n)).to.equal("BAD_AMOUNT");
-    for (const account of [holder.address, ...(await offerFor(site, COS, GOLD, ONE)).pools])
+    for (const account of [user.address, ...(await offerFor(site, COS, GOLD, ONE)).pools])
       await gold.setFrozenTokens(account, PLENTY);
     expect([await trade(GOLD, COS), await trade(COS, GOLD)]).to.deep.equal([
       "ERC7943InsufficientUnfrozenBalance",
       "POOL_BLOCKED",
     ]);
-    await gold.setFrozenTokens(holder.address, 0);
+    await gold.setFrozenTokens(user.address, 0);
     await gold.pause();
     expect(await trade(GOLD, COS)).to.equal("EnforcedPause");
     expect(prompts).to.deep.equal([]);
   });
 
   it("is one event of the index, also over two pools and into the coin; a stranger's pool is not read", async () => {
-    const { trade, BNB, COS, GOLD, HOST, router, holder, site } = await setup();
+    const { trade, BNB, COS, GOLD, HOST, router, user, site } = await setup();
     const fromBlock = (await ethers.provider.getBlockNumber()) + 1;
     const bought = await trade(BNB, GOLD);
     const { amountOut } = await offerFor(site, GOLD, BNB, ONE);
     await trade(GOLD, BNB);
     await trade(HOST, COS);
-    const [cos = "", gold = "", to] = [COS, GOLD, holder].map(({ address }) => address.toLowerCase());
+    const [cos = "", gold = "", to] = [COS, GOLD, user].map(({ address }) => address.toLowerCase());
     const logsOf = async (address: string[]) =>
       (await ethers.provider.getLogs({ fromBlock, address })).map((log) => ({
         ...log,
@@ -147,14 +147,14 @@ describe("A swap", () => {
   });
 
   it("needs a router, which a deployment checks and compares", async () => {
-    const { before, deployment, file, holder, COS, router } = await setup();
-    expect(holderScene(before).site.home.optional).to.not.have.property("SwapRouter");
+    const { before, deployment, file, user, COS, router } = await setup();
+    expect(accountScene(before).site.home.optional).to.not.have.property("SwapRouter");
     const other = { ...before.parameters, commerce: { ...before.parameters.commerce, SwapRouter: COS.address } };
     const different = await differences({ deployment: { ...deployment, parameters: other }, file });
     expect(different.find(({ expected }) => expected === COS.address)?.found).to.equal(router);
     const mistakes = [
       ["SWAP_ROUTER", { SwapRouter: COS.address }],
-      ["SWAP_ROUTER", { SwapRouter: holder.address }],
+      ["SWAP_ROUTER", { SwapRouter: user.address }],
       ["EAS", { EAS: router }],
     ] as const;
     for (const [key, named] of mistakes) {

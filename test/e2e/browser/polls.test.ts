@@ -1,14 +1,14 @@
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import { memoryTextStore } from "../../../devnet/traffic/newcomer";
-import type { HolderNetwork } from "../../../protocol/api/holderNetwork";
+import type { OnchainConfig } from "../../../protocol/api/onchainConfig";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { ask } from "../../../sdk/site/server";
 import { keySecret } from "../../../web/src/account/ownerSecret";
 import { keyWallet } from "../../../web/src/chain/keyWallet";
 import { NO_REVIEW } from "../../../web/src/chain/review";
 import { Site } from "../../../web/src/chain/site";
-import { holderOf } from "../../../web/src/chain/transact";
+import { connectAccount } from "../../../web/src/chain/transact";
 import { readPoll, type Poll } from "../../../web/src/polls/polls";
 import { RING_WORK } from "../../../web/src/polls/ringWork";
 import { takePart, vote, type Voter } from "../../../web/src/polls/voting";
@@ -21,13 +21,13 @@ import { playground } from "./playground";
 function voterOn(site: Site): Voter {
   const { address, privateKey } = Wallet.createRandom();
   const unlock = async (): Promise<string> => privateKey;
-  const holder = holderOf(
+  const user = connectAccount(
     site,
     { address, wallet: keyWallet(site, { address, unlock }) },
     memoryTextStore(),
     NO_REVIEW,
   );
-  return { holder, secret: keySecret(holder, unlock), work: RING_WORK };
+  return { user, secret: keySecret(user, unlock), work: RING_WORK };
 }
 
 describe("Five people", () => {
@@ -36,7 +36,7 @@ describe("Five people", () => {
     try {
       const server = { origin: webApp.url, fetcher: fetch };
       const network = await ask<ReadyNetwork>(server, "/network");
-      const site = new Site(server, network, network.holders as HolderNetwork);
+      const site = new Site(server, network, network.onchain as OnchainConfig);
       const others = [voterOn(site), voterOn(site), voterOn(site)];
       const people = [
         await newPerson(browser, webApp.url, "phone"),
@@ -45,7 +45,7 @@ describe("Five people", () => {
       const [{ page: creator }, { page: guest }] = people;
       await guest.goto("/polls");
       await pressAsPlayer(guest, "Sign in, or begin", false);
-      const members = [await useWallet(creator), await accountOf(guest), ...others.map(({ holder }) => holder.address)];
+      const members = [await useWallet(creator), await accountOf(guest), ...others.map(({ user }) => user.address)];
 
       await creator.goto("/polls/new");
       await creator.getByLabel("Your question").fill("Who leads the next heist?");

@@ -41,9 +41,9 @@ describe("A holder of BNB", () => {
       await picture(page, "swap-zh");
       await page.evaluate('localStorage.removeItem("language")');
       const network = (await (await fetch(`${webApp.url}/network`)).json()) as ReadyNetwork;
-      const chains = network.holders?.chains.map((chain) => ({ ...chain, optional: {} }));
+      const chains = network.onchain?.chains.map((chain) => ({ ...chain, optional: {} }));
       await page.route("**/network", (route) =>
-        route.fulfill({ json: { ...network, holders: { ...network.holders, chains } } }),
+        route.fulfill({ json: { ...network, onchain: { ...network.onchain, chains } } }),
       );
       await page.reload();
       await see(page, "There is no such page.");

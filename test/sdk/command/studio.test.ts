@@ -49,9 +49,9 @@ describe("A studio's key at a hostile site", () => {
       temporaryFolder("studio-"),
     ];
     server = createServer(async (request, reply) => {
-      const holders = { chains: [{ walletRpc: site }], contracts: told.contracts };
+      const onchain = { chains: [{ walletRpc: site }], contracts: told.contracts };
       if (request.method === "GET")
-        return reply.end(JSON.stringify({ state: "ready", chainId: told.chainId, rollup: HONEST, holders }));
+        return reply.end(JSON.stringify({ state: "ready", chainId: told.chainId, rollup: HONEST, onchain }));
       return reply.end(JSON.stringify(([await json(request)].flat() as Parameters<typeof respond>).map(respond)));
     }).listen(0, "127.0.0.1");
     await once(server, "listening");

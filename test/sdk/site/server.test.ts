@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import type { HolderNetwork } from "../../../protocol/api/holderNetwork";
+import type { OnchainConfig } from "../../../protocol/api/onchainConfig";
 import { nativeSymbolOf } from "../../../sdk/site/server";
 
 describe("The symbol of a network's coin", () => {
@@ -8,8 +8,8 @@ describe("The symbol of a network's coin", () => {
       { chainId: 1, nativeSymbol: "ETH" },
       { chainId: 97, nativeSymbol: "TEST" },
     ];
-    const holders = { chains } as unknown as HolderNetwork;
-    expect([{ chainId: 97, holders }, { chainId: 97 }, { chainId: 56 }].map(nativeSymbolOf)).to.deep.equal([
+    const onchain = { chains } as unknown as OnchainConfig;
+    expect([{ chainId: 97, onchain }, { chainId: 97 }, { chainId: 56 }].map(nativeSymbolOf)).to.deep.equal([
       "TEST",
       "tBNB",
       "BNB",

@@ -19,10 +19,10 @@ import type { KeeperConfig } from "../../../services/keeper/keeperConfig";
 import { openKeeper } from "../../../services/keeper/startKeeper";
 import type { Polls } from "../../../typechain-types";
 import { keySecret, walletSecret } from "../../../web/src/account/ownerSecret";
-import type { HolderError } from "../../../web/src/chain/holderError";
+import type { UserFacingError } from "../../../web/src/chain/userFacingError";
 import { keyWallet } from "../../../web/src/chain/keyWallet";
 import { Site } from "../../../web/src/chain/site";
-import { holderOf } from "../../../web/src/chain/transact";
+import { connectAccount } from "../../../web/src/chain/transact";
 import { createPoll, readPoll, reclaim, type Draft, type Poll } from "../../../web/src/polls/polls";
 import { RING_WORK } from "../../../web/src/polls/ringWork";
 import { hasVoted, takePart, vote, type Voter } from "../../../web/src/polls/voting";
@@ -37,7 +37,7 @@ const payee = KEY.address;
 const PAYS = { registrationPay: REGISTRATION_GAS * 10n ** 10n, votePay: voteGas(5) * 10n ** 10n };
 const { signal } = new AbortController();
 
-const codeOf = (action: Promise<unknown>) => action.then(String, ({ code }: HolderError) => code);
+const codeOf = (action: Promise<unknown>) => action.then(String, ({ code }: UserFacingError) => code);
 const sent = (account = payee) => ethers.provider.getTransactionCount(account);
 const nativeBalance = (account: string) => ethers.provider.getBalance(account);
 
@@ -91,8 +91,8 @@ describe("The keeper of polls", () => {
     return support.membersOf(5).map(({ address, privateKey }, seat): Voter => {
       const unlock = async (): Promise<string> => privateKey;
       const wallet = keyWallet(site, { address, unlock });
-      const holder = holderOf(site, { address, wallet }, memoryTextStore(), scene.ada.review);
-      return { holder, secret: seat === 0 ? walletSecret(holder) : keySecret(holder, unlock), work: RING_WORK };
+      const user = connectAccount(site, { address, wallet }, memoryTextStore(), scene.ada.review);
+      return { user, secret: seat === 0 ? walletSecret(user) : keySecret(user, unlock), work: RING_WORK };
     }) as [Voter, Voter];
   }
   const draft: Draft = {
@@ -107,7 +107,7 @@ describe("The keeper of polls", () => {
     for (const member of members) await takePart(member, poll);
     await vote(members[0], poll, 1);
     const elsewhere = voters()[0];
-    expect([await codeOf(vote(elsewhere, poll, 0)), hasVoted(elsewhere.holder, poll.pollId)]).to.deep.equal([
+    expect([await codeOf(vote(elsewhere, poll, 0)), hasVoted(elsewhere.user, poll.pollId)]).to.deep.equal([
       "TagUsed",
       true,
     ]);
@@ -122,7 +122,7 @@ describe("The keeper of polls", () => {
     const [members, poll] = [voters(), await read(await createPoll(scene.ada, draft))];
     await setBalance(payee, 1);
     for (const member of members) {
-      await setBalance(member.holder.address, ONE);
+      await setBalance(member.user.address, ONE);
       await takePart(member, poll);
     }
     expect([await codeOf(vote(members[1], poll, 1)), (await read(poll.pollId)).votes]).to.deep.equal(["NO_KEEPER", 0]);
@@ -158,7 +158,7 @@ describe("The keeper of polls", () => {
 
   it("is not needed to find a poll, which no stranger's poll pushes out", async () => {
     const [member] = voters();
-    const list = async (name: string, account = member.holder.address): Promise<readonly string[]> => {
+    const list = async (name: string, account = member.user.address): Promise<readonly string[]> => {
       await scene.settle();
       const { rows } = await scene.indexer.get<Page<ListedPoll>>(`/polls?account=${account}&list=${name}&limit=2`);
       return rows.map(({ question }) => question);
@@ -191,6 +191,6 @@ describe("The keeper of polls", () => {
     api = createHttpApi([], { error: () => undefined });
     api.all("/*", { bodyLimit: 10_000 }, async () => ({ payee, hash: id("withheld") }));
     expect(await codeOf(vote(members[0], poll, 1))).to.equal("NOT_COUNTED");
-    expect(hasVoted(members[0].holder, poll.pollId)).to.equal(false);
+    expect(hasVoted(members[0].user, poll.pollId)).to.equal(false);
   });
 });

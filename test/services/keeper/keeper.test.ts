@@ -13,7 +13,7 @@ import { systemClock } from "../../../runtime/systemClock";
 import { Keeper } from "../../../services/keeper/keeper";
 import type { KeeperConfig } from "../../../services/keeper/keeperConfig";
 import { openKeeper } from "../../../services/keeper/startKeeper";
-import { transact, type Holder } from "../../../web/src/chain/transact";
+import { transact, type ConnectedAccount } from "../../../web/src/chain/transact";
 import { paying } from "../../../web/src/savings/scheduledTxs";
 import { moduleOf } from "../../../web/src/savings/savings";
 import { writeDeploymentFile } from "../../support/deploymentFile";
@@ -72,11 +72,11 @@ describe("The keeper", () => {
     });
   }
   const act = <Name extends FunctionName<SavingsModuleAbi>>(
-    who: Holder,
+    who: ConnectedAccount,
     method: Name,
     ...args: Args<SavingsModuleAbi, Name>
   ) => transact(who, { label: method, call: moduleOf(scene.site).call(method, args) });
-  const scheduleTx = (who: Holder, safe: string, to: string, value: bigint, tip = ONE / 100n) =>
+  const scheduleTx = (who: ConnectedAccount, safe: string, to: string, value: bigint, tip = ONE / 100n) =>
     act(who, "schedule", safe, { to, value, data: "0x", tip }, 0, 0, 1);
   async function passDay(due: number): Promise<void> {
     await time.increase(DAY);

@@ -5,11 +5,11 @@ import { placeSafeContracts } from "../../../devnet/safeContracts";
 import { memoryTextStore } from "../../../devnet/traffic/newcomer";
 import { keyWallet } from "../../../web/src/chain/keyWallet";
 import { Site, nativeTokenOf } from "../../../web/src/chain/site";
-import { holderOf, type Holder } from "../../../web/src/chain/transact";
+import { connectAccount, type ConnectedAccount } from "../../../web/src/chain/transact";
 import { readSavings, type Savings } from "../../../web/src/savings/savings";
 import { setUp } from "../../../web/src/savings/setUp";
 import { startInProcessEndpoint } from "../endpoints/inProcessEndpoint";
-import { deployForHolder, holderScene } from "./holderScene";
+import { deployForWebApp, accountScene } from "./accountScene";
 import { runIndexer } from "./runningIndexer";
 
 export const DAY = 86_400;
@@ -19,9 +19,9 @@ export type SavingsScene = Awaited<ReturnType<typeof startSavingsScene>>;
 
 /** Starts the in-process chain with Safe's contracts, an index, and the pages' code of four people; Ada has COS. */
 export async function startSavingsScene() {
-  const home = await loadFixture(deployForHolder);
+  const home = await loadFixture(deployForWebApp);
   await placeSafeContracts((method, params) => network.provider.send(method, params));
-  const { site: plain, holder, reviews } = holderScene(home);
+  const { site: plain, user, reviews } = accountScene(home);
   const endpoint = await startInProcessEndpoint();
   // The deployment's blocks and layer 2 would only take time.
   const { Gateway, ValidatorRegistry, SavingsModule, Polls } = home.deploymentFile.contracts;
@@ -40,11 +40,11 @@ export async function startSavingsScene() {
   ];
   const description = { ...plain, tokens };
   const site = new Site({ ...plain.server, fetcher }, plain.network, description);
-  const person = async (name: string): Promise<Holder> => {
+  const person = async (name: string): Promise<ConnectedAccount> => {
     const { address, privateKey } = new Wallet(id(name));
     await setBalance(address, 200n * ONE);
     const wallet = keyWallet(site, { address, unlock: async () => privateKey });
-    return holderOf(site, { address, wallet }, memoryTextStore(), holder.review);
+    return connectAccount(site, { address, wallet }, memoryTextStore(), user.review);
   };
   const [ada, bob, cy, eve] = [await person("holder"), await person("bob"), await person("cy"), await person("eve")];
   const nativeToken = nativeTokenOf(site.home);
@@ -52,7 +52,7 @@ export async function startSavingsScene() {
     ...{ home, site, description, nativeToken, indexer, endpoint, reviews, settle, ada, bob, cy, eve },
     read: async (safe: string) => (await readSavings(site, safe)) as Savings,
     /** Sets up savings of ten coins, with one a day and a day's delay. */
-    async save(key: Holder, ...partners: Holder[]): Promise<string> {
+    async save(key: ConnectedAccount, ...partners: ConnectedAccount[]): Promise<string> {
       const rules = { delaySeconds: DAY, idleSeconds: 30 * DAY, allowances: [{ token: nativeToken, perDay: ONE }] };
       const safe = await setUp(key, { ...rules, partners: partners.map(({ address }) => address) });
       await setBalance(safe, 10n * ONE);

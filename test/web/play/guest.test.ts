@@ -19,13 +19,13 @@ import type { FromLobby, Wish } from "../../../protocol/api/lobby";
 import type { SocketLike } from "../../../sdk/transport/webSocketTransport";
 import type { Server } from "../../../sdk/site/server";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
-import { HOLDER_CONTRACT_NAMES, type HolderNetwork } from "../../../protocol/api/holderNetwork";
+import { APP_CONTRACT_NAMES, type OnchainConfig } from "../../../protocol/api/onchainConfig";
 import { memoryTextStore } from "../../../devnet/traffic/newcomer";
 import { encodeLeaf } from "../../../protocol/layer2/ledger/leaves";
 import { keyWallet } from "../../../web/src/chain/keyWallet";
 import type { Review } from "../../../web/src/chain/review";
 import { Site, type Token } from "../../../web/src/chain/site";
-import { holderOf } from "../../../web/src/chain/transact";
+import { connectAccount } from "../../../web/src/chain/transact";
 import { cashOut, forceOut } from "../../../web/src/wallet/exits";
 import { inTransit } from "../../../web/src/wallet/inTransit";
 import { belongingsOnLayer2 } from "../../../web/src/wallet/layer2Belongings";
@@ -164,16 +164,16 @@ const OPEN: FromLobby = { type: "open", guests: [walletOf(1).address.toLowerCase
 const join = ({ index }: LedgerSession): FromLobby => ({ type: "join", session: index });
 
 /** The first player as a holder, with the coin and the reviews that it was shown. */
-function holderAt(scene: Scene, script: Script) {
+function accountAt(scene: Scene, script: Script) {
   const { address, privateKey } = walletOf(0);
   const contracts = Object.fromEntries(
-    HOLDER_CONTRACT_NAMES.map((name) => [name, VENUE.rollup]),
-  ) as HolderNetwork["contracts"];
+    APP_CONTRACT_NAMES.map((name) => [name, VENUE.rollup]),
+  ) as OnchainConfig["contracts"];
   const chains = [{ chainId: NETWORK.chainId, name: "Home", nativeSymbol: "BNB", walletRpc: "", gateway: VENUE.rollup }];
   const site = new Site(serverOf(scene, script), NETWORK, { chains, contracts, tokens: [] });
   const [wallet, reviews] = [keyWallet(site, { address, unlock: async () => privateKey }), [] as Review[]];
-  const holder = holderOf(site, { address, wallet }, memoryTextStore(), async (shown) => void reviews.push(shown));
-  return { holder, reviews, nativeToken: site.tokens[0] as Token };
+  const user = connectAccount(site, { address, wallet }, memoryTextStore(), async (shown) => void reviews.push(shown));
+  return { user, reviews, nativeToken: site.tokens[0] as Token };
 }
 
 describe("A guest of the pages", () => {
@@ -298,22 +298,22 @@ describe("A guest of the pages", () => {
 
   it("is warned before it sends coins to an address that has no account", () =>
     withScene(rules, FUNDS, async (scene) => {
-      const { holder, reviews } = holderAt(scene, {});
-      const [coins] = (await belongingsOnLayer2(holder.site, holder.address)).rows;
-      for (const { address } of [walletOf(1), Wallet.createRandom()]) await coins?.send(holder, address, STAKE);
+      const { user, reviews } = accountAt(scene, {});
+      const [coins] = (await belongingsOnLayer2(user.site, user.address)).rows;
+      for (const { address } of [walletOf(1), Wallet.createRandom()]) await coins?.send(user, address, STAKE);
       expect(reviews.map(({ warning }) => warning !== undefined)).to.deep.equal([false, true]);
     }));
 
   it("cashes out to any address, and is paid when layer 1 has paid this very exit", () =>
     withScene(rules, FUNDS, async (scene) => {
       const script: Script = { advanced: keccak256("0x") };
-      const [{ holder, reviews, nativeToken }, to] = [holderAt(scene, script), Wallet.createRandom().address];
-      await cashOut(holder, nativeToken, FUNDS / 2n, to);
+      const [{ user, reviews, nativeToken }, to] = [accountAt(scene, script), Wallet.createRandom().address];
+      await cashOut(user, nativeToken, FUNDS / 2n, to);
       expect(reviews).to.have.lengthOf(1);
       expect(reviews[0]).to.include({ to, leaves: "5 BNB", arrives: "4.994999999999999993 BNB" });
-      const [exit] = (await scene.api.exitsOf(holder.address.toLowerCase())) as [Exit];
+      const [exit] = (await scene.api.exitsOf(user.address.toLowerCase())) as [Exit];
       expect(exit).to.include({ receiver: to.toLowerCase(), amount: FUNDS / 2n, fee: FUNDS / 2_000n + 7n });
-      const isPaid = async () => (await inTransit(holder)).map(({ state }) => state === "Paid");
+      const isPaid = async () => (await inTransit(user)).map(({ state }) => state === "Paid");
       expect(await isPaid()).to.deep.equal([false]);
       script.advanced = keccak256(exitBytes(exit));
       expect(await isPaid()).to.deep.equal([true]);
@@ -324,8 +324,8 @@ describe("A guest of the pages", () => {
   it("hands a withdrawal that the sequencer refuses to the sponsor, and is told so", () =>
     withScene(rules, FUNDS, async (scene) => {
       const script: Script = { forced: [], denies: true };
-      const { holder, nativeToken } = holderAt(scene, script);
-      const error = await cashOut(holder, nativeToken, FUNDS, holder.address).catch((thrown: unknown) => thrown);
+      const { user, nativeToken } = accountAt(scene, script);
+      const error = await cashOut(user, nativeToken, FUNDS, user.address).catch((thrown: unknown) => thrown);
       expect(error).to.have.property("code", "FORCED");
       expect(script.forced).to.have.lengthOf(1);
     }));
@@ -333,9 +333,9 @@ describe("A guest of the pages", () => {
   it("signs a valid withdrawal of the posted balance while the sequencer is silent", () =>
     withScene(rules, FUNDS, async (scene) => {
       const script: Script = { forced: [], isUnavailable: true };
-      const { holder, nativeToken } = holderAt(scene, script);
-      await forceOut(holder, nativeToken, holder.address);
+      const { user, nativeToken } = accountAt(scene, script);
+      await forceOut(user, nativeToken, user.address);
       await scene.api.submit(script.forced!.map(({ signed }) => getBytes(signed)));
-      expect(await scene.api.exitsOf(holder.address.toLowerCase())).to.have.nested.property("0.amount", FUNDS);
+      expect(await scene.api.exitsOf(user.address.toLowerCase())).to.have.nested.property("0.amount", FUNDS);
     }));
 });

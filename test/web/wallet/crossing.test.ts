@@ -7,7 +7,7 @@ import { checkCrossing, cross, quote, type Crossing } from "../../../web/src/wal
 import { RpcError, type Rpc } from "../../../web/src/chain/rpc";
 import type { Token } from "../../../web/src/chain/site";
 import { momentText } from "../../../web/src/ui/text";
-import type { Holder } from "../../../web/src/chain/transact";
+import type { ConnectedAccount } from "../../../web/src/chain/transact";
 import { REMOTE_CHAIN, deployGateway, onRemote } from "../../support/contracts/crosschain";
 import { lockboxRolesOf } from "../../support/contracts/lockbox";
 import { UNLIMITED, actors, paramsOf, rolesOf } from "../../support/contracts/qsc";
@@ -65,7 +65,7 @@ describe("A crossing, by the pages' code", () => {
     const price = { gasLimit: 500_000n, fee: 500_000n * WEI_PER_GAS };
     expect(await checkCrossing(sender, crossing)).to.deep.equal(price);
     expect(await checkCrossing(sender, { ...crossing, ...price })).to.deep.equal(price);
-    expect(await codeOf(cross({ address: sender } as Holder, crossing))).to.equal("MORE_GAS");
+    expect(await codeOf(cross({ address: sender } as ConnectedAccount, crossing))).to.equal("MORE_GAS");
   });
 
   it("is told the date from which a waiting limit admits it", async () => {

@@ -13,22 +13,22 @@ import { showSheet } from "../ui/Sheet";
 import { dayText } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { Devices } from "./Devices";
-import { currentHolder } from "./holder";
-import { SiteFrame } from "./HolderFrame";
+import { connectedAccount } from "./connectedAccount";
+import { SiteFrame } from "./AccountFrame";
 import { forgetGuest } from "./player";
 import { Recovery } from "./Recovery";
 import { remembered, type Remembered } from "./remembered";
 import { t } from "../ui/language";
 
 export function AccountPage() {
-  const [holder, account] = [currentHolder.value, remembered.value];
+  const [user, account] = [connectedAccount.value, remembered.value];
   const votes = useDueVotes();
   return (
     <SiteFrame title={t("Account")}>
-      {holder && account && (
-        <div key={holder.address}>
+      {user && account && (
+        <div key={user.address}>
           <p class="identity">
-            <Avatar address={holder.address} /> <code>{holder.address}</code>
+            <Avatar address={user.address} /> <code>{user.address}</code>
           </p>
           {votes > 0 && (
             <p class="note">
@@ -36,23 +36,23 @@ export function AccountPage() {
             </p>
           )}
           <p>
-            <a href={`/players/${holder.address}`}>{t("My ratings, items and games")}</a>
+            <a href={`/players/${user.address}`}>{t("My ratings, items and games")}</a>
           </p>
           <p>
             <a href="/account/logins">{t("My logins at games, Google and Apple")}</a>
           </p>
           <p>
-            <a href="/market/names">{knownName(holder.address) ?? t("Get a name")}</a>
+            <a href="/market/names">{knownName(user.address) ?? t("Get a name")}</a>
           </p>
           <p>
             <a href="/friends">{t("My friends and messages")}</a>
           </p>
-          <Devices holder={holder} />
-          {account.wallet === undefined && <Recovery site={holder.site} account={account} />}
+          <Devices user={user} />
+          {account.wallet === undefined && <Recovery site={user.site} account={account} />}
         </div>
       )}
       <Settings />
-      {holder?.site.isLocal && holder.site.network.isTestnet && <Clock site={holder.site} />}
+      {user?.site.isLocal && user.site.network.isTestnet && <Clock site={user.site} />}
       {account && <ActionForm label={t("Sign out")} action={() => signOut(account)} />}
     </SiteFrame>
   );

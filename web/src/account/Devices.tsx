@@ -7,12 +7,12 @@ import { Age, Row, Section } from "../ui/parts";
 import { amountText, dayText } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { accountsOf, ledgerAccount, unitOf } from "../wallet/layer2";
-import type { HolderProps } from "./HolderFrame";
+import type { AccountProps } from "./AccountFrame";
 import { store } from "./owner";
 
 /** Lists the session keys of the account. */
-export function Devices({ holder }: HolderProps) {
-  const { site, address } = holder;
+export function Devices({ user }: AccountProps) {
+  const { site, address } = user;
   const read = () => Promise.all([accountsOf(site, address), ownKeyOf(site.network, address, store)]);
   const query = useCachedQuery(`keys ${address}`, read, { topics: [address] });
   const [accounts, own] = query.value ?? [];
@@ -30,7 +30,7 @@ export function Devices({ holder }: HolderProps) {
         {keys?.map(({ address: key, account, budget, asset, expiry, gameId }) => {
           const [amount, day] = [amountText(budget, unitOf(site, asset)), dayText(expiry)];
           const revoke = async (): Promise<string> => {
-            await (await ledgerAccount(holder, account)).revokeKey(key);
+            await (await ledgerAccount(user, account)).revokeKey(key);
             return t("The key is revoked");
           };
           return (

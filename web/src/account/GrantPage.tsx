@@ -3,7 +3,7 @@ import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import { grantGameKey } from "../../../sdk/site/gameKey";
 import { after } from "../../../sdk/site/layer1";
-import { HolderError, dynamicCode } from "../chain/holderError";
+import { UserFacingError, dynamicCode } from "../chain/userFacingError";
 import { useGame, localize } from "../play/games";
 import { nativeToken } from "../shell/networkState";
 import { NoSuchPage } from "../shell/NoSuchPage";
@@ -13,7 +13,7 @@ import { Skeleton } from "../ui/parts";
 import { exactText, momentText, parseAmountOrZero } from "../ui/text";
 import { ActionForm } from "../ui/useAction";
 import { ledgerSigner } from "../wallet/layer2";
-import { HolderFrame, type HolderProps } from "./HolderFrame";
+import { AccountFrame, type AccountProps } from "./AccountFrame";
 
 const DAY_SECONDS = 86_400;
 const REJECTIONS: Readonly<Record<string, string>> = {
@@ -22,11 +22,11 @@ const REJECTIONS: Readonly<Record<string, string>> = {
 };
 
 /** The page that `cos-gamenet bridge` links to: it grants a program's key one game, a budget and a day. */
-export const GrantPage = () => <HolderFrame title={t("Let a program play")} back="/account" Content={Grant} />;
+export const GrantPage = () => <AccountFrame title={t("Let a program play")} back="/account" Content={Grant} />;
 
-function Grant({ holder }: HolderProps) {
+function Grant({ user }: AccountProps) {
   const { key = "", game: path = "0" } = useLocation().query;
-  const [{ value: game, failure }, typed, { site, address, review }] = [useGame(path), useSignal(""), holder];
+  const [{ value: game, failure }, typed, { site, address, review }] = [useGame(path), useSignal(""), user];
   if (!isAddress(key) || failure === "UNKNOWN" || game?.id === 0) return <NoSuchPage />;
   if (game === undefined) return <Skeleton />;
   const { name } = localize(game.manifest);
@@ -42,10 +42,10 @@ function Grant({ holder }: HolderProps) {
       leaves: t("at most {amount}", { amount: exactText(budget, nativeToken()) }),
       warning: t("Confirm only if a program on your own device has shown this link. It can lose the whole budget."),
     });
-    const owner = { address, signer: () => ledgerSigner(holder) };
+    const owner = { address, signer: () => ledgerSigner(user) };
     await grantGameKey(site.server, site.network, owner, { key, expiry, budget, gameId: game.id }).catch((cause) => {
       const sentence = REJECTIONS[cause.code];
-      throw sentence === undefined ? cause : new HolderError(dynamicCode(cause.code), sentence, { cause });
+      throw sentence === undefined ? cause : new UserFacingError(dynamicCode(cause.code), sentence, { cause });
     });
     return t("The program may play now");
   };

@@ -1,9 +1,9 @@
 import { useSignal } from "@preact/signals";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { keyWallet } from "../chain/keyWallet";
 import { NO_REVIEW } from "../chain/review";
 import type { Site } from "../chain/site";
-import { holderOf } from "../chain/transact";
+import { connectAccount } from "../chain/transact";
 import { Section } from "../ui/parts";
 import { review } from "../ui/ReviewSheet";
 import { ActionForm } from "../ui/useAction";
@@ -65,7 +65,7 @@ export function Recovery({ site, account }: { readonly site: Site; readonly acco
 async function move(site: Site, account: Remembered, to: string): Promise<string> {
   const { address } = account;
   if (to === address)
-    throw new HolderError("NOT_A_RECEIVER", t("That wallet has this very key. Nothing needs to move."));
+    throw new UserFacingError("NOT_A_RECEIVER", t("That wallet has this very key. Nothing needs to move."));
   await review({
     title: t("Move everything"),
     leaves: t("All coins, tokens and items of {address}", { address }),
@@ -75,7 +75,7 @@ async function move(site: Site, account: Remembered, to: string): Promise<string
   // One prompt for all signatures.
   const secret = await ownWords(account).unlock();
   const wallet = keyWallet(site, { address, unlock: async () => secret });
-  const from = holderOf(site, { address, wallet }, localStorage, NO_REVIEW);
+  const from = connectAccount(site, { address, wallet }, localStorage, NO_REVIEW);
   const moves = placesOf(site).map(({ name, read }) =>
     read(address).then(
       (found) => moveAll(from, to, found),
@@ -84,5 +84,5 @@ async function move(site: Site, account: Remembered, to: string): Promise<string
   );
   const left = (await Promise.all(moves)).flat().join("; ");
   if (left === "") return t("Everything has moved");
-  throw new HolderError("LEFT_BEHIND", t("This key still has {left}. Send these singly, to see why.", { left }));
+  throw new UserFacingError("LEFT_BEHIND", t("This key still has {left}. Send these singly, to see why.", { left }));
 }

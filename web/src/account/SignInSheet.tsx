@@ -2,7 +2,7 @@ import { useSignal, useSignalEffect } from "@preact/signals";
 import { useMemo } from "preact/hooks";
 import { wordsOfEntropy } from "../../../sdk/keys/recoveryWords";
 import { currentSite } from "../chain/currentSite";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { requireNetwork } from "../shell/networkState";
 import { TextArea, TextField } from "../ui/fields";
 import { showSheet } from "../ui/Sheet";
@@ -38,7 +38,7 @@ function Question({ go }: { readonly go: (step: Step) => void }) {
   const find = async (): Promise<void> => {
     const secret = await askPasskey(passkeyDomain());
     if (secret === undefined)
-      throw new HolderError("NO_SECRET", t("That passkey gives no key on this device. Use your twelve words."));
+      throw new UserFacingError("NO_SECRET", t("That passkey gives no key on this device. Use your twelve words."));
     await signInByPasskey(secret);
   };
   const create = async (): Promise<void> => {
@@ -96,7 +96,7 @@ function NewWords() {
   const finish = async (): Promise<void> => {
     const [list, typed] = [words.split(" "), [one, other].map(({ value }) => value.trim().toLowerCase())];
     if (typed[0] !== list[first] || typed[1] !== list[second])
-      throw new HolderError("RECOVERY_PHRASE_MISMATCH", t("These are other words. See all twelve again, and correct your sheet."));
+      throw new UserFacingError("RECOVERY_PHRASE_MISMATCH", t("These are other words. See all twelve again, and correct your sheet."));
     await signInByWords(words);
   };
   if (!isWritten.value) {

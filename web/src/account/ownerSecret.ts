@@ -1,7 +1,7 @@
 import { Signature } from "ethers";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { keyWallet } from "../chain/keyWallet";
-import type { Holder } from "../chain/transact";
+import type { ConnectedAccount } from "../chain/transact";
 import { signTyped, type TypedData } from "../chain/wallet";
 import { t } from "../ui/language";
 
@@ -13,11 +13,11 @@ export interface OwnerSecret {
 }
 
 /** A wallet keeps its key, but gives the same signature for the same data each time (RFC 6979). */
-export function walletSecret(holder: Holder): OwnerSecret {
+export function walletSecret(user: ConnectedAccount): OwnerSecret {
   const sign = async (data: TypedData): Promise<Signature> => {
-    const signature = await signTyped(holder, holder.site.home, data);
+    const signature = await signTyped(user, user.site.home, data);
     if (/^0x\w{128,130}$/.test(signature)) return Signature.from(signature);
-    throw new HolderError("NO_KEY", t("An account that is a contract has no secret for this. Sign in with a key."));
+    throw new UserFacingError("NO_KEY", t("An account that is a contract has no secret for this. Sign in with a key."));
   };
   return {
     material: async (data) => (await sign(data)).compactSerialized,
@@ -26,7 +26,7 @@ export function walletSecret(holder: Holder): OwnerSecret {
 }
 
 /** Returns the secrets of a key that the page can get. @param unlock Called once. */
-export function keySecret({ site, address }: Holder, unlock: () => Promise<string>): OwnerSecret {
+export function keySecret({ site, address }: ConnectedAccount, unlock: () => Promise<string>): OwnerSecret {
   let key: Promise<string> | undefined;
   const material = () => (key ??= unlock());
   const wallet = keyWallet(site, { address, unlock: material });

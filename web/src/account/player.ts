@@ -23,7 +23,7 @@ import {
   type Owner,
 } from "../../../sdk/site/guest";
 import { ServerError } from "../../../sdk/site/server";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { review } from "../ui/ReviewSheet";
 import { exactText, percentText } from "../ui/text";
 import { t } from "../ui/language";
@@ -35,8 +35,8 @@ function ownerOf(account: Remembered): Owner {
   const { address, wallet } = account;
   if (wallet === undefined) return keyOwner(address, ownWords(account).unlock);
   const signer: Owner["signer"] = async () => {
-    const [{ requireHolder }, { ledgerSigner }] = await Promise.all([import("./holder"), import("../wallet/layer2")]);
-    return ledgerSigner(await requireHolder());
+    const [{ requireAccount }, { ledgerSigner }] = await Promise.all([import("./connectedAccount"), import("../wallet/layer2")]);
+    return ledgerSigner(await requireAccount());
   };
   return { address, signer };
 }
@@ -48,7 +48,7 @@ function ownerOf(account: Remembered): Owner {
 export async function becomePlayer(terms: TableTerms, signal: AbortSignal): Promise<Guest> {
   const [ready, api, stake] = [requireNetwork(), apiOf(server), BigInt(terms.stake)];
   const owner = ownerOf(await signIn());
-  if (signal.aborted) throw new HolderError("CANCELLED", t("Cancelled."));
+  if (signal.aborted) throw new UserFacingError("CANCELLED", t("Cancelled."));
   if (stake === 0n) return enter(server, ready, owner, store, stake);
   const [held, games, known] = await Promise.all([
     richestBalance(api, owner.address),

@@ -1,7 +1,7 @@
 import { ATTESTATION_LIMITS, appliesFrom, isInForce, needsConsent, type Branch } from "../../../protocol/eas/attestations";
 import { SALTED_ENDING, unsalted } from "../../../protocol/eas/saltedFile";
-import { currentHolder } from "../account/holder";
-import { SiteFrame } from "../account/HolderFrame";
+import { connectedAccount } from "../account/connectedAccount";
+import { SiteFrame } from "../account/AccountFrame";
 import type { Site } from "../chain/site";
 import { Address, Details } from "../explorer/parts";
 import type { HashedFile } from "../files/hashFile";
@@ -60,23 +60,23 @@ export function AttestationView({ site, uid }: { readonly site: Site; readonly u
   );
 }
 
-const ownAddress = (): string => currentHolder.value?.address.toLowerCase() ?? "";
+const ownAddress = (): string => connectedAccount.value?.address.toLowerCase() ?? "";
 
 const maySee = ({ isWithheld, attestation }: AttestationDetails): boolean =>
   !isWithheld || [attestation.writer, attestation.subject].includes(ownAddress());
 
 function Shown({ found }: Props) {
-  const [{ attestation, trace }, holder] = [found, currentHolder.value];
+  const [{ attestation, trace }, user] = [found, connectedAccount.value];
   const link = location.origin + location.pathname;
   return (
     <>
       {trace ? <Trace found={found} trace={trace} /> : <Fields found={found} />}
       <FileDrop />
       <div role="status">{dropped.value && <Verdict found={found} file={dropped.value} />}</div>
-      {holder && needsConsent(attestation.kind) && <PersonalActions holder={holder} found={found} />}
-      {holder && trace && attestation.subject === ownAddress() && found.depth < ATTESTATION_LIMITS.stepsInLine && (
+      {user && needsConsent(attestation.kind) && <PersonalActions user={user} found={found} />}
+      {user && trace && attestation.subject === ownAddress() && found.depth < ATTESTATION_LIMITS.stepsInLine && (
         <Section title={t("You are named as the next writer")}>
-          <StepForm holder={holder} previous={attestation} />
+          <StepForm user={user} previous={attestation} />
         </Section>
       )}
       <Section title={t("Link to this record")}>

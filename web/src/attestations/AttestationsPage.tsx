@@ -2,8 +2,8 @@ import "./attestations.css";
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import type { IndexedAttestation } from "../../../protocol/api/easApi";
-import { currentHolder } from "../account/holder";
-import { SiteFrame } from "../account/HolderFrame";
+import { connectedAccount } from "../account/connectedAccount";
+import { SiteFrame } from "../account/AccountFrame";
 import { currentSite } from "../chain/currentSite";
 import type { Site } from "../chain/site";
 import { useKnown } from "../explorer/known";
@@ -49,7 +49,7 @@ function listsOf({ lot, account = "", document = "" }: Readonly<Record<string, s
 
 function Overview({ site }: { readonly site: Site }) {
   const [{ query, route }, { now }] = [useLocation(), useKnown()];
-  const [lot, own] = [useSignal(query.lot ?? ""), currentHolder.value?.address.toLowerCase()];
+  const [lot, own] = [useSignal(query.lot ?? ""), connectedAccount.value?.address.toLowerCase()];
   // A stranger's text is shown only to a reader who asks for it.
   const writers = query.writers ?? (query.lot || query.account || query.document ? "all" : "certified");
   const others = new URLSearchParams({ ...query, writers: writers === "all" ? "certified" : "all" });

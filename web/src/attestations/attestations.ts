@@ -4,10 +4,10 @@ import * as format from "../../../protocol/eas/attestations";
 import { EasReader } from "../../../sdk/eas/easReader";
 import { simulate, timeOf } from "../chain/chain";
 import { askLists } from "../chain/events";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { payingTo, type Account } from "../chain/receiver";
 import type { Site } from "../chain/site";
-import { transact, type Holder } from "../chain/transact";
+import { transact, type ConnectedAccount } from "../chain/transact";
 import { t } from "../ui/language";
 import { momentText } from "../ui/text";
 
@@ -96,7 +96,7 @@ export async function findByFile(site: Site, hash: string) {
 
 /** Returns a warning if the index has a step in the place of a new one, or does not answer. */
 export async function forkWarning(
-  { site, address }: Holder,
+  { site, address }: ConnectedAccount,
   { lot = "", refersTo }: format.AttestationContent,
 ): Promise<string | false> {
   const place = refersTo ? `refersTo=${refersTo}` : `origin=${address}&lot=${encodeURIComponent(lot)}`;
@@ -108,37 +108,37 @@ export async function forkWarning(
   );
 }
 
-/** Writes a record and returns its id. The first writer of a kind registers its schema. Throws HolderError. */
-export async function writeAttestation(holder: Holder, draft: Draft): Promise<string> {
-  const [{ site }, { label, effect, warning, subject }] = [holder, draft];
+/** Writes a record and returns its id. The first writer of a kind registers its schema. Throws UserFacingError. */
+export async function writeAttestation(user: ConnectedAccount, draft: Draft): Promise<string> {
+  const [{ site }, { label, effect, warning, subject }] = [user, draft];
   const [content, { chainId }] = [{ ...draft.content, subject: subject?.address }, site.home];
   const [fault, reader] = [format.faultOf(content), await readerOf(site)];
   if (fault !== undefined || (content.expires ?? Infinity) <= reader.source.now)
-    throw new HolderError("BAD_ATTESTATION", FAULTS[fault ?? ""] ?? t("Choose a day in the future, or none."));
+    throw new UserFacingError("BAD_ATTESTATION", FAULTS[fault ?? ""] ?? t("Choose a day in the future, or none."));
   await reader.register(content.kind, (call) => {
     const terms = {
       effect: t("You are the first to write this kind of record. This registers its format, once for everybody."),
     };
-    return transact(holder, { label: t("Register the format"), call: { ...call, chainId }, terms });
+    return transact(user, { label: t("Register the format"), call: { ...call, chainId }, terms });
   });
-  const { review } = subject ? payingTo(holder, subject) : holder;
+  const { review } = subject ? payingTo(user, subject) : user;
   const call = { chainId, to: easOf(site), data: format.encodeAttest(content) };
   const { validFrom, expires } = content;
   const [time, words] = validFrom ? [validFrom, t("Applies from")] : [expires, t("Valid until")];
   const when = time === undefined ? undefined : `${words} ${momentText(Math.max(time, reader.source.now))}`;
   const { logs = [] } = await transact(
-    { ...holder, review: (terms) => review(terms).then(draft.onConfirmed) },
+    { ...user, review: (terms) => review(terms).then(draft.onConfirmed) },
     { label, call, terms: { effect, when, to: content.subject, ...(warning && { warning }) } },
   );
-  return attestedIn(logs, call.to, holder.address) ?? "";
+  return attestedIn(logs, call.to, user.address) ?? "";
 }
 
 export async function revoke(
-  holder: Holder,
+  user: ConnectedAccount,
   label: string,
   effect: string,
   attestations: readonly format.EasAttestation[],
 ): Promise<void> {
-  const call = { chainId: holder.site.home.chainId, to: easOf(holder.site), data: format.encodeRevoke(attestations) };
-  await transact(holder, { label, call, terms: { effect } });
+  const call = { chainId: user.site.home.chainId, to: easOf(user.site), data: format.encodeRevoke(attestations) };
+  await transact(user, { label, call, terms: { effect } });
 }

@@ -3,8 +3,8 @@ import { hexlify, randomBytes } from "ethers";
 import { useLocation } from "preact-iso/router";
 import { isInForce, tidyText, type AttestationKind, type EasAttestation } from "../../../protocol/eas/attestations";
 import { SALTED_ENDING, salted, unsalted } from "../../../protocol/eas/saltedFile";
-import { HolderFrame, type HolderProps } from "../account/HolderFrame";
-import { HolderError } from "../chain/holderError";
+import { AccountFrame, type AccountProps } from "../account/AccountFrame";
+import { UserFacingError } from "../chain/userFacingError";
 import { resolveAccount } from "../chain/receiver";
 import { hashFile, sha256Of, type HashedFile } from "../files/hashFile";
 import { save } from "../files/saveFile";
@@ -29,9 +29,9 @@ function useWriting() {
   return async (...given: Parameters<typeof writeAttestation>) => route(`/attestations/${await writeAttestation(...given)}`, true);
 }
 
-export const NewAttestation = () => <HolderFrame title={t("Write a record")} back="/attestations" Content={Choice} />;
+export const NewAttestation = () => <AccountFrame title={t("Write a record")} back="/attestations" Content={Choice} />;
 
-function Choice({ holder }: HolderProps) {
+function Choice({ user }: AccountProps) {
   const kind = useSignal<AttestationKind>("trace");
   return (
     <div class="column">
@@ -41,11 +41,11 @@ function Choice({ holder }: HolderProps) {
         options={Object.entries(KINDS).filter(([each]) => each !== "consent")}
       />
       {kind.value === "trace" ? (
-        <StepForm holder={holder} />
+        <StepForm user={user} />
       ) : kind.value === "notice" ? (
-        <NoticeForm holder={holder} />
+        <NoticeForm user={user} />
       ) : (
-        <PersonalForm holder={holder} kind={kind.value} />
+        <PersonalForm user={user} kind={kind.value} />
       )}
       <p class="muted">
         {t("Only the hash of a file is written. Keep the file, and give it to those who should read it.")}
@@ -55,12 +55,12 @@ function Choice({ holder }: HolderProps) {
 }
 
 /** The form for the first step of a lot, or for the one after `previous`. */
-export function StepForm({ holder, previous }: HolderProps & { readonly previous?: EasAttestation }) {
+export function StepForm({ user, previous }: AccountProps & { readonly previous?: EasAttestation }) {
   const [name, words, next] = [useSignal(previous?.lot ?? ""), useSignal(""), useSignal("")];
   const [file, write, label] = [useFile(), useWriting(), t("Write the step")];
   const action = async (): Promise<void> => {
     const [lot, text] = [tidyText(name.value), tidyText(words.value)];
-    const subject = next.value.trim() === "" ? undefined : await resolveAccount(holder.site, next.value);
+    const subject = next.value.trim() === "" ? undefined : await resolveAccount(user.site, next.value);
     const content = { kind: "trace", lot, text, refersTo: previous?.uid, document: await documentOf(file) } as const;
     const effect = subject
       ? t("Publishes “{text}” for the lot {lot}, for good. Only the account below can write the next step.", {
@@ -68,8 +68,8 @@ export function StepForm({ holder, previous }: HolderProps & { readonly previous
           lot,
         })
       : t("Publishes “{text}” for the lot {lot}, for good. Nobody can write a step after it.", { text, lot });
-    const warning = await forkWarning(holder, content);
-    await write(holder, { label, effect, warning, content, subject });
+    const warning = await forkWarning(user, content);
+    await write(user, { label, effect, warning, content, subject });
   };
   return (
     <ActionForm look="primary" label={label} action={action}>
@@ -81,7 +81,7 @@ export function StepForm({ holder, previous }: HolderProps & { readonly previous
   );
 }
 
-function NoticeForm({ holder }: HolderProps) {
+function NoticeForm({ user }: AccountProps) {
   const [title, day, file, write, label] = [
     useSignal(""),
     useSignal(""),
@@ -97,7 +97,7 @@ function NoticeForm({ holder }: HolderProps) {
       document: await documentOf(file),
       validFrom: secondsOf(day, "00:00"),
     } as const;
-    await write(holder, { label, content, effect: t("Publishes “{text}” with the file’s hash, for good.", { text }) });
+    await write(user, { label, content, effect: t("Publishes “{text}” with the file’s hash, for good.", { text }) });
   };
   return (
     <ActionForm look="primary" label={label} action={action}>
@@ -114,12 +114,12 @@ async function saltedCopy(file: HashedFile): Promise<HashedFile> {
   return { name: file.name + SALTED_ENDING, content, hash: await sha256Of(content) };
 }
 
-function PersonalForm({ holder, kind }: HolderProps & { readonly kind: AttestationKind }) {
+function PersonalForm({ user, kind }: AccountProps & { readonly kind: AttestationKind }) {
   const [about, day, file, write] = [useSignal(""), useSignal(""), useFile(), useWriting()];
   const action = async (): Promise<void> => {
-    const subject = await resolveAccount(holder.site, about.value);
+    const subject = await resolveAccount(user.site, about.value);
     const copy = file.value && (await saltedCopy(await hashFile(file.value)));
-    await write(holder, {
+    await write(user, {
       ...{ label: KINDS[kind], subject, content: { kind, document: copy?.hash, expires: secondsOf(day, "23:59:59") } },
       effect: t(
         "Saves {name} on this device, and writes its hash. Give that copy to the account below: no other file fits the record.",
@@ -140,27 +140,27 @@ function PersonalForm({ holder, kind }: HolderProps & { readonly kind: Attestati
 
 /** The subject's consent and its withdrawal, and the writer's revocation. */
 export function PersonalActions({
-  holder,
+  user,
   found: { attestation, consents, isWithheld, marks },
-}: HolderProps & { readonly found: AttestationDetails }) {
+}: AccountProps & { readonly found: AttestationDetails }) {
   const [day, write, label] = [useSignal(""), useWriting(), t("Consent to show it")];
-  const [isSubject, isWriter] = [attestation.subject, attestation.writer].map((each) => isSameAddress(each, holder.address));
+  const [isSubject, isWriter] = [attestation.subject, attestation.writer].map((each) => isSameAddress(each, user.address));
   const consent = async (): Promise<void> => {
     const { uid, document } = attestation;
     if (dropped.value?.hash !== document)
-      throw new HolderError(
+      throw new UserFacingError(
         "FILE_NOT_CHECKED",
         t("Check the record’s file first, and read it. Its writer gives it to you."),
       );
     const effect = t("Shows everybody that you accept this record. Only those who have its file can read it.");
-    await write(holder, {
+    await write(user, {
       label,
       effect,
       content: { kind: "consent", refersTo: uid, document, expires: secondsOf(day, "23:59:59") },
     });
   };
   const revocation = (words: string, effect: string, attestations: readonly EasAttestation[]) => (
-    <ActionForm key={words} label={words} action={() => revoke(holder, words, effect, attestations)} />
+    <ActionForm key={words} label={words} action={() => revoke(user, words, effect, attestations)} />
   );
   return (
     <>

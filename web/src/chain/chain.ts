@@ -8,10 +8,10 @@ import type {
   FunctionTaking,
   Returned,
 } from "../../../protocol/contractAbi";
-import type { ListedChain } from "../../../protocol/api/holderNetwork";
+import type { ListedChain } from "../../../protocol/api/onchainConfig";
 import { revertData } from "../../../protocol/revertData";
 import { t } from "../ui/language";
-import { HolderError, dynamicCode } from "./holderError";
+import { UserFacingError, dynamicCode } from "./userFacingError";
 import { Reverted } from "./reverted";
 import { RpcError, type Rpc } from "./rpc";
 
@@ -49,7 +49,7 @@ export async function isContract({ rpc }: Chain, account: string): Promise<boole
 /** Refuses a receiver that is a contract on `origin`, such as a multisig, and nothing on `target`: no key opens it there. */
 export async function requireOnBoth(origin: Chain, target: Chain, receiver: string): Promise<void> {
   if (origin === target || !(await isContract(origin, receiver)) || (await isContract(target, receiver))) return;
-  throw new HolderError(
+  throw new UserFacingError(
     "NOT_A_RECEIVER",
     t("The receiver is a contract that {name} does not have.", { name: target.name }),
   );

@@ -1,6 +1,6 @@
 import { isSameAddress } from "../ui/text";
 import { isContract, type Chain } from "./chain";
-import { HolderError } from "./holderError";
+import { UserFacingError } from "./userFacingError";
 import {
   askedOf,
   executionOf,
@@ -80,7 +80,7 @@ export class Journal {
             label: open.label,
           })
         : t("“{label}” is still on its way. Wait for it.", { label: open.label });
-    throw new HolderError("STILL_OPEN", sentence);
+    throw new UserFacingError("STILL_OPEN", sentence);
   }
 
   /** Enters a transaction before the wallet is asked. Throws `STILL_OPEN`. */

@@ -9,7 +9,7 @@ import {
 } from "ethers";
 import { nobleSignatures } from "../../../sdk/keys/nobleSignatures";
 import type { Chain } from "./chain";
-import { HolderError } from "./holderError";
+import { UserFacingError } from "./userFacingError";
 import { RpcError } from "./rpc";
 import type { Site } from "./site";
 import type { TypedData, Wallet } from "./wallet";
@@ -53,7 +53,7 @@ export function keyWallet(site: Site, owner: Owner): Wallet {
           return send(site.chain(Number(request.chainId)), owner, request);
         }
         default:
-          throw new HolderError("UNSUPPORTED", t("This key cannot do that."));
+          throw new UserFacingError("UNSUPPORTED", t("This key cannot do that."));
       }
     },
   };
@@ -70,7 +70,7 @@ async function send(
 ): Promise<string> {
   const count = await rpc("eth_getTransactionCount", owner.address, "pending");
   if (BigInt(gas) * BigInt(gasPrice) > MAX_FEE_WEI) {
-    throw new HolderError("GAS_PRICE_TOO_HIGH", t("Gas is unusually expensive now. Nothing was sent: try again later."));
+    throw new UserFacingError("GAS_PRICE_TOO_HIGH", t("Gas is unusually expensive now. Nothing was sent: try again later."));
   }
   const transaction = Transaction.from({
     type: 0,
@@ -89,7 +89,7 @@ async function send(
     const sentence = t("The chain’s server refuses it ({message}), but may still have sent it.", {
       message: cause.message.slice(0, 200),
     });
-    throw new HolderError("WALLET_FAILED", sentence, { cause });
+    throw new UserFacingError("WALLET_FAILED", sentence, { cause });
   });
   return transaction.hash as string;
 }

@@ -1,5 +1,5 @@
 import { ask } from "../../../sdk/site/server";
-import { HolderError } from "./holderError";
+import { UserFacingError } from "./userFacingError";
 import type { Site } from "./site";
 import { t } from "../ui/language";
 
@@ -17,7 +17,7 @@ async function runJob({ server }: Site, name: string, body: object): Promise<voi
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
     const { isDone, failure } = await ask<{ isDone: boolean; failure?: string }>(server, `/local/jobs/${job}`);
     if (failure !== undefined)
-      throw new HolderError("LOCAL_NETWORK", t("The local network failed: {failure}", { failure }));
+      throw new UserFacingError("LOCAL_NETWORK", t("The local network failed: {failure}", { failure }));
     if (isDone) return;
   }
 }

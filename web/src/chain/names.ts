@@ -5,7 +5,7 @@ import { labelFault, labelsOf, nodeOf } from "../../../protocol/people/names";
 import { shownName } from "../../../protocol/people/shownName";
 import { ask } from "../../../sdk/site/server";
 import { t } from "../ui/language";
-import { HolderError } from "./holderError";
+import { UserFacingError } from "./userFacingError";
 import type { Site } from "./site";
 
 const FAULTS = {
@@ -14,14 +14,14 @@ const FAULTS = {
   address: t("A name cannot begin with 0x, as addresses do."),
 };
 
-/** Throws HolderError `NOT_A_NAME` unless a label is valid. */
+/** Throws UserFacingError `NOT_A_NAME` unless a label is valid. */
 function requireLabel(label: string): void {
   const fault = labelFault(label);
   if (fault === undefined) return;
-  if (!("character" in fault)) throw new HolderError("NOT_A_NAME", FAULTS[fault.kind]);
+  if (!("character" in fault)) throw new UserFacingError("NOT_A_NAME", FAULTS[fault.kind]);
   const { character } = fault;
   const code = `U+${character.codePointAt(0)?.toString(16).toUpperCase().padStart(4, "0")}`;
-  throw new HolderError(
+  throw new UserFacingError(
     "NOT_A_NAME",
     fault.kind === "foreign"
       ? t("“{character}” ({code}) is none of a to z, even if it looks so. Type the name yourself.", { character, code })
@@ -29,7 +29,7 @@ function requireLabel(label: string): void {
   );
 }
 
-/** Returns the ENS form of a typed name. Throws HolderError `NOT_A_NAME`. */
+/** Returns the ENS form of a typed name. Throws UserFacingError `NOT_A_NAME`. */
 export function parseName(text: string): string {
   const labels = labelsOf(text);
   labels.forEach(requireLabel);

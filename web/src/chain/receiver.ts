@@ -1,20 +1,20 @@
 import { getAddress, isAddress } from "ethers";
 import { meansAddress } from "../../../protocol/people/names";
 import { shownName } from "../../../protocol/people/shownName";
-import { HolderError } from "./holderError";
+import { UserFacingError } from "./userFacingError";
 import { holderOfName, likenessOf, parseName } from "./names";
 import type { Reviewer } from "./review";
 import type { Site } from "./site";
-import type { Holder } from "./transact";
+import type { ConnectedAccount } from "./transact";
 import { isSameAddress } from "../ui/text";
 import { t } from "../ui/language";
 
 /** Parses a typed receiver. Refuses the zero address, tokens and this network's contracts, which would keep what they get. */
 export function parseReceiver({ tokens, contracts, chains, network }: Site, text: string): string {
   const typed = text.trim();
-  if (typed === "") throw new HolderError("NOT_AN_ADDRESS", t("Give a name or an address."));
+  if (typed === "") throw new UserFacingError("NOT_AN_ADDRESS", t("Give a name or an address."));
   if (!typed.startsWith("0x") || !isAddress(typed)) {
-    throw new HolderError("NOT_AN_ADDRESS", t("That is not an address, or it has a typing error. Copy it again."));
+    throw new UserFacingError("NOT_AN_ADDRESS", t("That is not an address, or it has a typing error. Copy it again."));
   }
   const known = [
     ...tokens.flatMap(({ address, exchange }) => [address, exchange]),
@@ -23,7 +23,7 @@ export function parseReceiver({ tokens, contracts, chains, network }: Site, text
     network.rollup,
   ];
   if (known.some((address) => isSameAddress(address, typed))) {
-    throw new HolderError("NOT_A_RECEIVER", t("That address is no person’s: what you send there would be lost."));
+    throw new UserFacingError("NOT_A_RECEIVER", t("That address is no person’s: what you send there would be lost."));
   }
   return getAddress(typed);
 }
@@ -37,7 +37,7 @@ export interface Account {
 }
 
 /**
- * Resolves a typed address or name, by the home chain. Refuses what `parseReceiver` refuses. Throws HolderError.
+ * Resolves a typed address or name, by the home chain. Refuses what `parseReceiver` refuses. Throws UserFacingError.
  * @param shown The account that was shown for this text. Another holder is refused.
  */
 export async function resolveAccount(site: Site, text: string, shown?: Account): Promise<Account> {
@@ -45,13 +45,13 @@ export async function resolveAccount(site: Site, text: string, shown?: Account):
   const name = parseName(text);
   const holder = await holderOfName(site, name);
   if (holder === undefined)
-    throw new HolderError("UNKNOWN_NAME", t("Nobody has the name {name}.", { name: shownName(name) }));
+    throw new UserFacingError("UNKNOWN_NAME", t("Nobody has the name {name}.", { name: shownName(name) }));
   if (shown !== undefined && shown.address !== holder) throw nameMoved(shown);
   return { address: parseReceiver(site, holder), name };
 }
 
-const nameMoved = ({ name = "" }: Account): HolderError =>
-  new HolderError(
+const nameMoved = ({ name = "" }: Account): UserFacingError =>
+  new UserFacingError(
     "NAME_MOVED",
     t("{name} has just changed hands. Nothing was signed: ask whom you mean before you go on.", {
       name: shownName(name),
@@ -59,22 +59,22 @@ const nameMoved = ({ name = "" }: Account): HolderError =>
   );
 
 /** Returns a holder whose reviews show the receiver's name, and refuse it if it has changed hands when they are confirmed. */
-export function payingTo(holder: Holder, account: Account): Holder {
+export function payingTo(user: ConnectedAccount, account: Account): ConnectedAccount {
   const { address, name } = account;
-  if (name === undefined) return holder;
+  if (name === undefined) return user;
   const review: Reviewer = async (terms) => {
-    const warning = [await likenessOf(holder.site, name), terms.warning].filter(Boolean).join(" ");
-    await holder.review({ ...terms, name: shownName(name), ...(warning && { warning }) });
-    if ((await holderOfName(holder.site, name)) !== address) throw nameMoved(account);
+    const warning = [await likenessOf(user.site, name), terms.warning].filter(Boolean).join(" ");
+    await user.review({ ...terms, name: shownName(name), ...(warning && { warning }) });
+    if ((await holderOfName(user.site, name)) !== address) throw nameMoved(account);
   };
-  return { ...holder, review };
+  return { ...user, review };
 }
 
-/** Resolves names and addresses to different addresses. Throws a HolderError that names the wrong entry. */
+/** Resolves names and addresses to different addresses. Throws a UserFacingError that names the wrong entry. */
 export async function resolveAddresses(site: Site, texts: readonly string[]): Promise<readonly string[]> {
   const resolve = (text: string) =>
     resolveAccount(site, text).catch((cause: unknown): never => {
-      throw cause instanceof HolderError ? new HolderError(cause.code, `${text}: ${cause.message}`, { cause }) : cause;
+      throw cause instanceof UserFacingError ? new UserFacingError(cause.code, `${text}: ${cause.message}`, { cause }) : cause;
     });
   const accounts = await Promise.all([...new Set(texts)].map(resolve));
   return [...new Set(accounts.map(({ address }) => address))];

@@ -1,5 +1,5 @@
 import { t } from "../ui/language";
-import { HolderError, type HolderErrorCode, type Sentences } from "./holderError";
+import { UserFacingError, type UserFacingErrorCode, type Sentences } from "./userFacingError";
 
 /** Sentences for the errors that holders meet; the catalogue's remedies are for a command line. */
 const SENTENCES: Sentences = {
@@ -30,11 +30,11 @@ const SENTENCES: Sentences = {
 };
 
 /** A call that a contract refuses. */
-export class Reverted extends HolderError {
+export class Reverted extends UserFacingError {
   override readonly isExplained: boolean;
 
   /** @param name Undefined if no known ABI has the error. */
-  constructor(name: HolderErrorCode | undefined) {
+  constructor(name: UserFacingErrorCode | undefined) {
     const sentence = name && SENTENCES[name];
     super(
       name ?? "REVERTED",

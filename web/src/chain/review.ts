@@ -19,7 +19,7 @@ export interface Review {
   readonly warning?: string;
 }
 
-/** Asks a person to confirm a payment. Rejects with HolderError `CANCELLED` if they do not. */
+/** Asks a person to confirm a payment. Rejects with UserFacingError `CANCELLED` if they do not. */
 export type Reviewer = (review: Review) => Promise<void>;
 
 /** Confirms everything: for programs, and for the steps of a payment that was reviewed as a whole. */

@@ -1,11 +1,11 @@
 import { ZeroAddress } from "ethers";
 import type { AbiTypes, AnyAbi, Args, ContractAbi, FunctionName, Returned } from "../../../protocol/contractAbi";
 import { isLocalChain } from "../../../protocol/chains";
-import type { HolderContractName, HolderNetwork, ListedToken } from "../../../protocol/api/holderNetwork";
+import type { AppContractName, OnchainConfig, ListedToken } from "../../../protocol/api/onchainConfig";
 import type { Server } from "../../../sdk/site/server";
 import type { ReadyNetwork } from "../../../protocol/api/siteNetwork";
 import { Contract, type Chain } from "./chain";
-import { HolderError } from "./holderError";
+import { UserFacingError } from "./userFacingError";
 import { batchingRpc } from "./rpc";
 import { isSameAddress, type Unit } from "../ui/text";
 import { t } from "../ui/language";
@@ -24,7 +24,7 @@ export interface Token extends Unit {
 export class Site {
   readonly chains: readonly Chain[];
   readonly home: Chain;
-  readonly contracts: HolderNetwork["contracts"];
+  readonly contracts: OnchainConfig["contracts"];
   /** Coins and listed tokens of all chains. */
   readonly tokens: readonly Token[];
   /** True if no chain can hold anything of value. */
@@ -38,7 +38,7 @@ export class Site {
   constructor(
     readonly server: Server,
     readonly network: ReadyNetwork,
-    { chains, contracts, tokens }: HolderNetwork,
+    { chains, contracts, tokens }: OnchainConfig,
   ) {
     this.chains = chains.map((chain) => ({
       ...chain,
@@ -53,12 +53,12 @@ export class Site {
   chain(chainId: number): Chain {
     const found = this.chains.find((chain) => chain.chainId === chainId);
     if (found === undefined)
-      throw new HolderError("UNKNOWN_CHAIN", t("This site does not serve chain {chainId}.", { chainId }));
+      throw new UserFacingError("UNKNOWN_CHAIN", t("This site does not serve chain {chainId}.", { chainId }));
     return found;
   }
 
   contract<Abi extends AbiTypes>(
-    name: HolderContractName,
+    name: AppContractName,
     abi: ContractAbi<Abi>,
     ...passedOn: readonly AnyAbi[]
   ): Contract<Abi> {

@@ -3,12 +3,12 @@ import type { DelegationAbi } from "../../../protocol/abi/delegation";
 import type { Args } from "../../../protocol/contractAbi";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { Contract, getNativeBalance, isContract, simulate, timeOf, type Call } from "./chain";
-import { HolderError } from "./holderError";
+import { UserFacingError } from "./userFacingError";
 import type { Entry } from "./journal";
 import { asReverted } from "./reverted";
 import { nativeTokenOf, type Token } from "./site";
 import { amountText, exactText } from "../ui/text";
-import { requireFunds, reviewSteps, transact, type Action, type Holder } from "./transact";
+import { requireFunds, reviewSteps, transact, type Action, type ConnectedAccount } from "./transact";
 import { signTyped, typedFields } from "./wallet";
 import { t } from "../ui/language";
 
@@ -37,7 +37,7 @@ export function balanceOf(token: Token, account: string): Promise<bigint> {
   return token.address === ZeroAddress ? getNativeBalance(token.chain, account) : erc20(token).read("balanceOf", [account]);
 }
 
-/** Simulates a spending as far as it gets without an allowance. Throws HolderError. */
+/** Simulates a spending as far as it gets without an allowance. Throws UserFacingError. */
 export async function checkSpending(from: string, { token, amount, call }: Spending): Promise<void> {
   const { chain } = token;
   const [held, nativeHeld] = await Promise.all([balanceOf(token, from), getNativeBalance(chain, from)]);
@@ -54,36 +54,36 @@ export async function checkSpending(from: string, { token, amount, call }: Spend
  * Sends a spending after one review, with an allowance of exactly its amount if it needs one: by a permit, else by an
  * approval.
  */
-export async function spend(holder: Holder, given: Spending): Promise<Entry> {
+export async function spend(user: ConnectedAccount, given: Spending): Promise<Entry> {
   const { token, amount, label, call, withPermit } = given;
   const spending = { ...given, terms: { leaves: exactText(amount, token), ...given.terms } };
-  await checkSpending(holder.address, spending);
+  await checkSpending(user.address, spending);
   const needsNone = token.address === ZeroAddress || token.address === call.to;
-  if (needsNone || (await erc20(token).read("allowance", [holder.address, call.to])) >= amount)
-    return transact(holder, spending);
+  if (needsNone || (await erc20(token).read("allowance", [user.address, call.to])) >= amount)
+    return transact(user, spending);
 
   const wei = SPENDING_GAS * BigInt(await token.chain.rpc("eth_gasPrice"));
-  const reviewed = await reviewSteps(holder, {
+  const reviewed = await reviewSteps(user, {
     title: label,
     ...spending.terms,
     gas: { wei, nativeToken: nativeTokenOf(token.chain) },
   });
-  const permit = withPermit && (await signPermit(holder, token, call.to, amount));
+  const permit = withPermit && (await signPermit(user, token, call.to, amount));
   if (permit && withPermit) return transact(reviewed, { ...spending, call: withPermit(permit) });
   const approval = erc20(token).call("approve", [call.to, amount]);
   await transact(reviewed, {
     label: t("Approve {amount}", { amount: amountText(amount, token) }),
     call: approval,
-  }).catch((error: HolderError) => {
+  }).catch((error: UserFacingError) => {
     if (error.code !== "PROPOSED") throw error;
-    throw new HolderError("PROPOSED", t("Your account’s owners must sign the approval first. Then send this again."));
+    throw new UserFacingError("PROPOSED", t("Your account’s owners must sign the approval first. Then send this again."));
   });
   return transact(reviewed, spending);
 }
 
 /** Asks for a permit; undefined if that fails in any way but a refusal, since an approval does the same. */
-async function signPermit(holder: Holder, token: Token, spender: string, value: bigint): Promise<Permit | undefined> {
-  const [contract, owner, { chain }] = [erc20(token), holder.address, token];
+async function signPermit(user: ConnectedAccount, token: Token, spender: string, value: bigint): Promise<Permit | undefined> {
+  const [contract, owner, { chain }] = [erc20(token), user.address, token];
   try {
     const [name, separator, nonce, now, hasNoKey] = await Promise.all([
       contract.read("name"),
@@ -98,7 +98,7 @@ async function signPermit(holder: Holder, token: Token, spender: string, value: 
     );
     if (version === undefined || hasNoKey) return undefined;
     const deadline = now + PERMIT_SECONDS;
-    const signature = await signTyped(holder, chain, {
+    const signature = await signTyped(user, chain, {
       domain: { name, version, verifyingContract: token.address },
       types: { Permit: typedFields(PERMIT) },
       message: { owner, spender, value, nonce, deadline },
@@ -110,7 +110,7 @@ async function signPermit(holder: Holder, token: Token, spender: string, value: 
     await contract.read("permit", [owner, spender, value, deadline, v, r, s]);
     return { deadline, v, r, s };
   } catch (error) {
-    if (error instanceof HolderError && error.code === "DECLINED") throw error;
+    if (error instanceof UserFacingError && error.code === "DECLINED") throw error;
     return undefined;
   }
 }

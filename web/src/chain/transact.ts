@@ -1,7 +1,7 @@
 import { isHexString, toQuantity } from "ethers";
 import { withGasMargin } from "../../../protocol/gasMargin";
 import { getNativeBalance, isContract, simulate, type Call, type Chain } from "./chain";
-import { HolderError, type HolderErrorCode } from "./holderError";
+import { UserFacingError, type UserFacingErrorCode } from "./userFacingError";
 import { Journal, type Entry, type TextStore } from "./journal";
 import { askedOf, type RpcTransaction } from "./outcome";
 import { Reverted } from "./reverted";
@@ -16,7 +16,7 @@ const POLL_MS = 700;
 const PAYMENT_GAS = 21_000n;
 
 /** An account with its wallet, on a site. */
-export interface Holder extends WalletAccount {
+export interface ConnectedAccount extends WalletAccount {
   readonly site: Site;
   readonly store: TextStore;
   readonly journal: Journal;
@@ -31,7 +31,7 @@ export interface Action {
   readonly terms?: Omit<Review, "title" | "gas">;
 }
 
-export function holderOf(site: Site, account: WalletAccount, store: TextStore, review: Reviewer): Holder {
+export function connectAccount(site: Site, account: WalletAccount, store: TextStore, review: Reviewer): ConnectedAccount {
   return { ...account, site, store, review, journal: new Journal(store, site.network.id, account.address) };
 }
 
@@ -39,7 +39,7 @@ export function holderOf(site: Site, account: WalletAccount, store: TextStore, r
 export function requireFunds(held: bigint, needed: bigint, unit: Unit, place: string, purpose?: string): void {
   if (held >= needed) return;
   const [has, lacks] = [amountText(held, unit), amountText(needed - held, unit)];
-  throw new HolderError(
+  throw new UserFacingError(
     "TOO_LITTLE",
     purpose
       ? t("You have {has} on {place}, and need {lacks} more {purpose}.", { has, place, lacks, purpose })
@@ -57,9 +57,9 @@ export async function gasOf(chain: Chain, call: Call, from: string): Promise<{ g
   return { gas, fee: gas * BigInt(price) };
 }
 
-/** Simulates a transaction, has it reviewed and sent by the wallet, and waits until it has succeeded. Throws HolderError. */
-export async function transact(holder: Holder, { label, call, terms }: Action): Promise<Entry> {
-  const { site, wallet, journal, address: from } = holder;
+/** Simulates a transaction, has it reviewed and sent by the wallet, and waits until it has succeeded. Throws UserFacingError. */
+export async function transact(user: ConnectedAccount, { label, call, terms }: Action): Promise<Entry> {
+  const { site, wallet, journal, address: from } = user;
   const { chainId, to, data, value = 0n } = call;
   const [chain, wanted] = [site.chain(chainId), askedOf(to, data, value)];
   const nativeToken = nativeTokenOf(chain);
@@ -70,8 +70,8 @@ export async function transact(holder: Holder, { label, call, terms }: Action): 
   // Others send a contract account's transactions.
   if (!hasNoKey) requireFunds(held, value + fee, nativeToken, chain.name, t("for gas"));
   const leaves = value === 0n ? undefined : exactText(value, nativeToken);
-  await holder.review({ title: label, leaves, ...terms, gas: { wei: fee, nativeToken } });
-  await prepareWallet(holder, chain);
+  await user.review({ title: label, leaves, ...terms, gas: { wei: fee, nativeToken } });
+  await prepareWallet(user, chain);
 
   const [count, { number }] = await Promise.all([
     chain.rpc("eth_getTransactionCount", from, "pending"),
@@ -81,30 +81,30 @@ export async function transact(holder: Holder, { label, call, terms }: Action): 
   // With `chainId` a wallet refuses if its chain has changed meanwhile.
   const request = { from, to, data, value: toQuantity(value), gas: toQuantity(gas), chainId: toQuantity(chainId) };
   const priced = wallet.hasNoWindow ? { ...request, gasPrice: toQuantity(fee / gas) } : request;
-  const hash = await askWallet<unknown>(wallet, "eth_sendTransaction", priced).catch((error: HolderError): never => {
+  const hash = await askWallet<unknown>(wallet, "eth_sendTransaction", priced).catch((error: UserFacingError): never => {
     if (error.code !== "WALLET_FAILED") journal.forget(asked.id);
     throw error;
   });
   if (!isHexString(hash, 32))
-    throw new HolderError(
+    throw new UserFacingError(
       "WALLET_FAILED",
       t("Your wallet has named no transaction. Look into it before you try again."),
     );
 
-  const entry = await outcomeOf(holder, journal.put({ ...asked, state: "sent", hash }));
+  const entry = await outcomeOf(user, journal.put({ ...asked, state: "sent", hash }));
   if (entry?.state === "done") return entry;
   if (entry?.state === "failed") throw await failureOf(chain, { ...call, gas }, from, entry);
-  throw new HolderError(...(UNFINISHED[entry?.state ?? ""] ?? REPLACED));
+  throw new UserFacingError(...(UNFINISHED[entry?.state ?? ""] ?? REPLACED));
 }
 
 /**
  * Shows one review for several transactions. Returns the holder to send them with: a step is reviewed again only if
  * the steps cost more gas than was shown.
  */
-export async function reviewSteps(holder: Holder, terms: Review): Promise<Holder> {
-  await holder.review(terms);
+export async function reviewSteps(user: ConnectedAccount, terms: Review): Promise<ConnectedAccount> {
+  await user.review(terms);
   let left = terms.gas?.wei ?? 0n;
-  return { ...holder, review: async (step) => ((left -= step.gas?.wei ?? 0n) < 0n ? holder.review(step) : undefined) };
+  return { ...user, review: async (step) => ((left -= step.gas?.wei ?? 0n) < 0n ? user.review(step) : undefined) };
 }
 
 const REPLACED = [
@@ -113,7 +113,7 @@ const REPLACED = [
     "This transaction was replaced or given up, and may have been made. Look into your wallet before you send it again.",
   ),
 ] as const;
-const UNFINISHED: Readonly<Record<string, readonly [code: HolderErrorCode, sentence: string]>> = {
+const UNFINISHED: Readonly<Record<string, readonly [code: UserFacingErrorCode, sentence: string]>> = {
   proposed: [
     "PROPOSED",
     t("Your account’s owners must sign this now. It is made once they have; do not send it again."),
@@ -121,7 +121,7 @@ const UNFINISHED: Readonly<Record<string, readonly [code: HolderErrorCode, sente
   cancelled: ["WALLET_CANCELLED", t("You cancelled it in your wallet. Only that cost gas.")],
 };
 
-async function outcomeOf({ journal, site }: Holder, sent: Entry): Promise<Entry | undefined> {
+async function outcomeOf({ journal, site }: ConnectedAccount, sent: Entry): Promise<Entry | undefined> {
   for (;;) {
     // An endpoint's silence says nothing about the transaction.
     const entry = await journal.poll(site, sent.id).catch(() => sent);
@@ -139,9 +139,9 @@ async function failureOf(chain: Chain, { gas = 0n, ...call }: Call, from: string
   ]);
   if (reason instanceof Reverted) return reason;
   if (sent === null || BigInt(sent.gas) >= gas)
-    return new HolderError("FAILED", t("The transaction failed. It cost only its gas."));
+    return new UserFacingError("FAILED", t("The transaction failed. It cost only its gas."));
   const lowered = BigInt(sent.gas);
-  return new HolderError(
+  return new UserFacingError(
     "GAS_LOWERED",
     t(
       "Your wallet lowered the gas limit to {lowered}, and the transaction failed. It cost only its gas. Send it again with a limit of {gas}.",

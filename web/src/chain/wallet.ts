@@ -1,6 +1,6 @@
 import { toQuantity } from "ethers";
 import type { Chain } from "./chain";
-import { HolderError } from "./holderError";
+import { UserFacingError } from "./userFacingError";
 import { isSameAddress } from "../ui/text";
 import { LOCKED, walletFailure } from "./walletFailure";
 import { t } from "../ui/language";
@@ -27,7 +27,7 @@ export interface TypedData {
   readonly message: object;
 }
 
-/** Makes a request to a wallet. Throws HolderError; after `WALLET_FAILED` it is unknown what the wallet did. */
+/** Makes a request to a wallet. Throws UserFacingError; after `WALLET_FAILED` it is unknown what the wallet did. */
 export async function askWallet<Result = string>(
   wallet: Wallet,
   method: string,
@@ -46,12 +46,12 @@ export async function prepareWallet({ wallet, address }: WalletAccount, chain: C
   if (!(await isThere())) {
     await switchChain(wallet, chain);
     if (!(await isThere()))
-      throw new HolderError("OTHER_CHAIN", t("Choose {name} in your wallet, and try again.", { name: chain.name }));
+      throw new UserFacingError("OTHER_CHAIN", t("Choose {name} in your wallet, and try again.", { name: chain.name }));
   }
   const [selected] = await askWallet<readonly string[]>(wallet, "eth_accounts");
-  if (selected === undefined) throw new HolderError(...LOCKED);
+  if (selected === undefined) throw new UserFacingError(...LOCKED);
   if (!isSameAddress(selected, address)) {
-    throw new HolderError("ACCOUNT_CHANGED", t("Your wallet has changed to another account. Nothing was sent."));
+    throw new UserFacingError("ACCOUNT_CHANGED", t("Your wallet has changed to another account. Nothing was sent."));
   }
 }
 
@@ -60,7 +60,7 @@ async function switchChain(wallet: Wallet, { chainId: id, name, nativeSymbol, wa
   try {
     await askWallet(wallet, "wallet_switchEthereumChain", { chainId });
   } catch (error) {
-    if ((error as HolderError).code !== "CHAIN_NOT_ADDED") throw error;
+    if ((error as UserFacingError).code !== "CHAIN_NOT_ADDED") throw error;
     const nativeCurrency = { name: nativeSymbol, symbol: nativeSymbol, decimals: 18 };
     await askWallet(wallet, "wallet_addEthereumChain", {
       chainId,

@@ -1,4 +1,4 @@
-import { HolderError, type HolderErrorCode } from "./holderError";
+import { UserFacingError, type UserFacingErrorCode } from "./userFacingError";
 import { t } from "../ui/language";
 
 const DECLINED = ["DECLINED", t("You declined in your wallet. Nothing was sent.")] as const;
@@ -8,9 +8,9 @@ const NOT_ADDED = ["CHAIN_NOT_ADDED", t("Your wallet does not know this chain.")
 const BUSY = ["WALLET_BUSY", t("Your wallet already waits for an answer. Open it.")] as const;
 
 /** Failures by the codes of EIP-1193, EIP-1474, EIP-3326, WalletConnect (5000) and ethers. */
-const BY_CODE: ReadonlyMap<string, readonly [HolderErrorCode, string]> = new Map<
+const BY_CODE: ReadonlyMap<string, readonly [UserFacingErrorCode, string]> = new Map<
   string,
-  readonly [HolderErrorCode, string]
+  readonly [UserFacingErrorCode, string]
 >([
   ["4001", DECLINED],
   ["5000", DECLINED],
@@ -45,8 +45,8 @@ function layersOf(error: unknown, depth = 0): readonly Layer[] {
 }
 
 /** Classifies whatever a wallet throws. `WALLET_FAILED` has its own words, and leaves open what it did. */
-export function walletFailure(cause: unknown): HolderError {
-  if (cause instanceof HolderError) return cause;
+export function walletFailure(cause: unknown): UserFacingError {
+  if (cause instanceof UserFacingError) return cause;
   const layers = layersOf(cause);
   const texts = layers.flatMap(({ message }) => (typeof message === "string" && message !== "" ? [message] : []));
   const known =
@@ -54,11 +54,11 @@ export function walletFailure(cause: unknown): HolderError {
     (texts.some((text) => REJECTION.test(text)) ? DECLINED : undefined) ??
     (texts.some((text) => /already (pending|processing)/i.test(text)) ? BUSY : undefined) ??
     (texts.some((text) => /unrecognized chain/i.test(text)) ? NOT_ADDED : undefined);
-  if (known !== undefined) return new HolderError(...known, { cause });
+  if (known !== undefined) return new UserFacingError(...known, { cause });
   const words = texts[0]?.slice(0, MAX_MESSAGE_LENGTH);
   const sentence =
     words === undefined
       ? t("Your wallet failed or went away. Look into it before you try again.")
       : t("Your wallet says: “{words}” Look into it before you try again.", { words });
-  return new HolderError("WALLET_FAILED", sentence, { cause });
+  return new UserFacingError("WALLET_FAILED", sentence, { cause });
 }

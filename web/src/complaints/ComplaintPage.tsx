@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import type { Page } from "../../../protocol/api/indexerApi";
 import type { ComplaintResponse, IndexedComplaint } from "../../../protocol/api/worldApi";
 import { BLOCK_BYTES, fileAt } from "../../../protocol/files/cid";
-import { requireHolder } from "../account/holder";
+import { requireAccount } from "../account/connectedAccount";
 import { transact } from "../chain/transact";
 import { NoSuchPage } from "../shell/NoSuchPage";
 import { StatementField } from "../ui/StatementField";
@@ -117,7 +117,7 @@ function Responses({ site, rules, complaint: { id, closed } }: Props) {
   const [text, label] = [useSignal(""), t("Publish the answer")];
   const response = async (): Promise<string> => {
     const call = filesOf(site).call("respond", [id, statementOf(text.value, rules)]);
-    await transact(await requireHolder(), { label, call });
+    await transact(await requireAccount(), { label, call });
     return t("Your answer is published. It appears here in a moment.");
   };
   return (
@@ -139,7 +139,7 @@ function Responses({ site, rules, complaint: { id, closed } }: Props) {
 function ExpireForm({ site, complaint }: Props) {
   const label = t("Return the fee");
   const expireComplaint = async (): Promise<string> => {
-    await transact(await requireHolder(), { label, call: filesOf(site).call("expireComplaint", [complaint.id]) });
+    await transact(await requireAccount(), { label, call: filesOf(site).call("expireComplaint", [complaint.id]) });
     return t("The plaintiff has the fee back.");
   };
   return <ActionForm look="primary" label={label} action={expireComplaint} />;

@@ -3,8 +3,8 @@ import { useLocation } from "preact-iso/router";
 import type { Page } from "../../../protocol/api/indexerApi";
 import type { IndexedComplaint } from "../../../protocol/api/worldApi";
 import { parseSubject } from "../../../protocol/world/subject";
-import { requireHolder } from "../account/holder";
-import { HolderError } from "../chain/holderError";
+import { requireAccount } from "../account/connectedAccount";
+import { UserFacingError } from "../chain/userFacingError";
 import { spend } from "../chain/spend";
 import { useCachedQuery } from "../shell/queries";
 import { StatementField } from "../ui/StatementField";
@@ -49,10 +49,10 @@ function ComplaintForm({ site, rules, given }: Arbitration & { readonly given: s
   const label = isAppeal ? t("Appeal for {fee}", { fee }) : t("Complain for {fee}", { fee });
   const complain = async (): Promise<string> => {
     if (subject === undefined) {
-      throw new HolderError("BAD_SUBJECT", t("Give a file’s CID, or the item number of a parcel or a work."));
+      throw new UserFacingError("BAD_SUBJECT", t("Give a file’s CID, or the item number of a parcel or a work."));
     }
     const call = filesOf(site).call("complain", [subject, statementOf(reason.value, rules)]);
-    await spend(await requireHolder(), { label, call, token: site.cos, amount: rules.fee });
+    await spend(await requireAccount(), { label, call, token: site.cos, amount: rules.fee });
     return t("Your complaint is filed. It appears in the list in a moment.");
   };
   const [from, to] = [durationText(rules.responseSeconds), durationText(rules.expirySeconds)];

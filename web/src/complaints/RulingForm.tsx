@@ -1,8 +1,8 @@
 import { useSignal } from "@preact/signals";
 import type { Roles } from "../../../protocol/api/indexerApi";
 import type { IndexedComplaint } from "../../../protocol/api/worldApi";
-import { currentHolder } from "../account/holder";
-import { HolderError } from "../chain/holderError";
+import { connectedAccount } from "../account/connectedAccount";
+import { UserFacingError } from "../chain/userFacingError";
 import { transact } from "../chain/transact";
 import { useApi } from "../shell/queries";
 import { SelectField } from "../ui/fields";
@@ -37,10 +37,10 @@ function rulingsFrom(start: bigint, isBlocked: boolean): Readonly<Record<string,
 
 /** The arbiter's form; everybody else sees who the arbiter is. */
 export function RulingForm({ site, rules, complaint }: Arbitration & { readonly complaint: IndexedComplaint }) {
-  const [holder, choice] = [currentHolder.value, useSignal("")];
+  const [user, choice] = [connectedAccount.value, useSignal("")];
   const home = useApi<Roles[]>("/roles").value?.find(({ chainId }) => chainId === site.home.chainId);
   const arbiters = home?.roles.find(({ name }) => name === "ARBITER")?.members.map(({ account }) => account) ?? [];
-  if (holder === undefined || !arbiters.some((account) => isSameAddress(account, holder.address))) {
+  if (user === undefined || !arbiters.some((account) => isSameAddress(account, user.address))) {
     if (arbiters.some((account) => isSameAddress(account, site.contracts.StakeGovernor)))
       return (
         <a href={`/govern/propose?action=Files.rule&complaint=${complaint.id}`}>
@@ -53,10 +53,10 @@ export function RulingForm({ site, rules, complaint }: Arbitration & { readonly 
   const rulings = rulingsFrom(BigInt(complaint.opened.time + rules.responseSeconds), complaint.blockedUntil > rules.now);
   const rule = async (): Promise<string> => {
     const ruling = rulings[choice.value];
-    if (ruling === undefined) throw new HolderError("NO_RULING", t("Choose a ruling."));
+    if (ruling === undefined) throw new UserFacingError("NO_RULING", t("Choose a ruling."));
     const [label, upheld, until] = ruling;
     await requireSubject(site, complaint);
-    await transact(holder, { label, call: filesOf(site).call("rule", [complaint.id, upheld, until]) });
+    await transact(user, { label, call: filesOf(site).call("rule", [complaint.id, upheld, until]) });
     return t("You have ruled.");
   };
   const options = Object.entries(rulings).map(([name, [caption]]) => [name, caption] as const);

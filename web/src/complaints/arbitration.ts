@@ -3,7 +3,7 @@ import { FILES } from "../../../protocol/abi/files";
 import type { IndexedComplaint } from "../../../protocol/api/worldApi";
 import { ask } from "../../../sdk/site/server";
 import { timeOf } from "../chain/chain";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import type { Site } from "../chain/site";
 import { MINUTE_MS, useCachedQuery, type QueryResult } from "../shell/queries";
 import { t } from "../ui/language";
@@ -69,11 +69,11 @@ export function subjectName({ parcel, isWork }: IndexedComplaint): string {
 export const blockText = (until: number): string =>
   until >= NEVER ? t("It is blocked for ever.") : t("It is blocked until {time}.", { time: momentText(until) });
 
-/** Returns a typed reason or answer. Throws HolderError if it is empty or too long. */
+/** Returns a typed reason or answer. Throws UserFacingError if it is empty or too long. */
 export function statementOf(typed: string, { maxBytes: max }: Rules): string {
   const text = typed.trim();
   const bytes = new TextEncoder().encode(text).length;
-  if (bytes === 0) throw new HolderError("BAD_TEXT", t("Write what the arbiter should know."));
+  if (bytes === 0) throw new UserFacingError("BAD_TEXT", t("Write what the arbiter should know."));
   if (bytes <= max) return text;
-  throw new HolderError("BAD_TEXT", t("This text has {bytes} bytes. Shorten it to {most}.", { bytes, most: max }));
+  throw new UserFacingError("BAD_TEXT", t("This text has {bytes} bytes. Shorten it to {most}.", { bytes, most: max }));
 }

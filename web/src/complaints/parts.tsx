@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { SiteFrame } from "../account/HolderFrame";
+import { SiteFrame } from "../account/AccountFrame";
 import { currentSite } from "../chain/currentSite";
 import type { Site } from "../chain/site";
 import { Age, Badge, Skeleton } from "../ui/parts";

@@ -1,6 +1,6 @@
 import { FILES } from "../../../protocol/abi/files";
 import type { IndexedComplaint } from "../../../protocol/api/worldApi";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import type { Site } from "../chain/site";
 import { t } from "../ui/language";
 import { parcelOn } from "../world/deeds/contracts";
@@ -12,5 +12,5 @@ export async function requireSubject(
 ): Promise<void> {
   const [named] = await site.contract("Files", FILES).read("complaintOf", [id]);
   if (named === subject && (parcel === undefined || (await parcelOn(site, parcel)).id === BigInt(named))) return;
-  throw new HolderError("SUBJECT_MISMATCH", t("On the chain this complaint is closed, or about something else."));
+  throw new UserFacingError("SUBJECT_MISMATCH", t("On the chain this complaint is closed, or about something else."));
 }

@@ -37,7 +37,7 @@ export function ClaimCard(props: ClaimProps) {
           look="primary"
           label={t("Vote")}
           clears={amount}
-          action={() => vote(me.holder, club, claim, amount.value)}
+          action={() => vote(me.user, club, claim, amount.value)}
         >
           <AmountField
             label={t("Each shall pay (0 refuses)")}
@@ -49,7 +49,7 @@ export function ClaimCard(props: ClaimProps) {
         </ActionForm>
       )}
       {me && !isVoting && (!isCut || me.claimId === id) && (
-        <ActionForm look="primary" label={t("Settle the claim")} action={() => settle(me.holder, club, claim)} />
+        <ActionForm look="primary" label={t("Settle the claim")} action={() => settle(me.user, club, claim)} />
       )}
       {isVoting && (own || me?.claimId === id) && (
         <CalendarButton

@@ -1,8 +1,8 @@
 import { useSignal } from "@preact/signals";
 import type { IndexedEvent, Page } from "../../../protocol/api/indexerApi";
 import { askLists } from "../chain/events";
-import { currentHolder } from "../account/holder";
-import { SignInButton, SiteFrame } from "../account/HolderFrame";
+import { connectedAccount } from "../account/connectedAccount";
+import { SignInButton, SiteFrame } from "../account/AccountFrame";
 import { currentSite } from "../chain/currentSite";
 import type { Site } from "../chain/site";
 import { sentenceOf } from "../explorer/sentence";
@@ -31,23 +31,23 @@ export function ClubPage({ id }: { readonly id: string }) {
 }
 
 function Shown({ site, id }: { readonly site: Site; readonly id: bigint }) {
-  const holder = currentHolder.value;
-  const key = `club ${id} ${holder?.address}`;
+  const user = connectedAccount.value;
+  const key = `club ${id} ${user?.address}`;
   const read = async () => {
     const club = await readClub(site, id);
     if (club === null) return null;
     const [claims, person] = await Promise.all([
       readClaims(site, club),
-      holder && readPerson(site, club, holder.address),
+      user && readPerson(site, club, user.address),
     ]);
     return { club, claims, person };
   };
   // No event tells that a time is over.
-  const result = useCachedQuery(key, read, { topics: ["indexer", holder?.address], everyMs: () => MINUTE_MS });
+  const result = useCachedQuery(key, read, { topics: ["indexer", user?.address], everyMs: () => MINUTE_MS });
   if (result.value === undefined) return <Pending of={result} />;
   if (result.value === null) return <p>{t("There is no such club on this network.")}</p>;
   const { club, claims, person } = result.value;
-  const [me, { warning }] = [holder && person && { ...person, holder }, tokenWarning(site, club)];
+  const [me, { warning }] = [user && person && { ...person, user }, tokenWarning(site, club)];
   const props = { site, club, me };
   return (
     <div class="column cover" key={key}>

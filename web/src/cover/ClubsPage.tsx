@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
-import { currentHolder } from "../account/holder";
-import { SiteFrame } from "../account/HolderFrame";
+import { connectedAccount } from "../account/connectedAccount";
+import { SiteFrame } from "../account/AccountFrame";
 import { currentSite } from "../chain/currentSite";
 import type { Site } from "../chain/site";
 import { MINUTE_MS, useCachedQuery } from "../shell/queries";
@@ -12,7 +12,7 @@ import { readClaims, readClub, readEvents, readPerson } from "./clubs";
 import { StandingBadge } from "./parts";
 
 export function ClubsPage() {
-  const [site, account] = [currentSite.value, currentHolder.value?.address];
+  const [site, account] = [currentSite.value, connectedAccount.value?.address];
   return (
     <SiteFrame title={t("Mutual cover")} back="/earn" needs="Mutual">
       <div class="column cover" key={account}>

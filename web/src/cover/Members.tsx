@@ -18,7 +18,7 @@ export function Members({ site, club, me }: ClubProps) {
   });
   const isNew = ({ address }: Person) => club.members.every((member) => member.address.toLowerCase() !== address);
   const people = [...club.members, ...(query.value ?? []).filter(isNew)];
-  const [voter, typed] = [me && isStaying(me) ? me.holder : undefined, useTypedAccount(site)];
+  const [voter, typed] = [me && isStaying(me) ? me.user : undefined, useTypedAccount(site)];
   return (
     <Section title={t("The club’s members")}>
       <ul class="rows">
@@ -81,7 +81,7 @@ function Motion({ club, me, person }: ClubProps & { readonly person: Person }) {
   return (
     <div class="panel">
       <p key={text}>{text}</p>
-      {mayVote && <ActionForm label={label} action={() => act(me.holder, club, person.address)} />}
+      {mayVote && <ActionForm label={label} action={() => act(me.user, club, person.address)} />}
     </div>
   );
 }

@@ -2,23 +2,23 @@ import "./cover.css";
 import { useSignal } from "@preact/signals";
 import { ZeroAddress } from "ethers";
 import { useLocation } from "preact-iso/router";
-import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import { AccountFrame, type AccountProps } from "../account/AccountFrame";
 import { SelectField, TextArea, TextField } from "../ui/fields";
 import { t } from "../ui/language";
 import { ActionForm } from "../ui/useAction";
 import { createClub } from "./acts";
 
 export const NewClubPage = () => (
-  <HolderFrame title={t("Found a club")} back="/cover" needs="Mutual" Content={NewClub} />
+  <AccountFrame title={t("Found a club")} back="/cover" needs="Mutual" Content={NewClub} />
 );
 
-function NewClub({ holder }: HolderProps) {
-  const [{ site }, { route }] = [holder, useLocation()];
+function NewClub({ user }: AccountProps) {
+  const [{ site }, { route }] = [user, useLocation()];
   const tokens = site.tokensOn(site.home).filter(({ address }) => address !== ZeroAddress);
   const [name, cap, friends, chosen] = [useSignal(""), useSignal(""), useSignal(""), useSignal(site.cos.address)];
   const action = async (): Promise<void> => {
     const token = site.listedAt(chosen.value) ?? site.cos;
-    const id = await createClub(holder, token, { name: name.value, cap: cap.value, friends: friends.value });
+    const id = await createClub(user, token, { name: name.value, cap: cap.value, friends: friends.value });
     route(id === undefined ? "/cover" : `/cover/${id}`, true);
   };
   return (

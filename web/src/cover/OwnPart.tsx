@@ -18,26 +18,26 @@ interface OwnProps {
 
 /** The visitor's standing and balance in a club, and all that it can do with them. */
 export function OwnPart({ club, me, hasClaim }: OwnProps & { readonly hasClaim: boolean }) {
-  const [{ holder, standing, balance }, { token }, text] = [me, club, standingText({ club, me })];
+  const [{ user, standing, balance }, { token }, text] = [me, club, standingText({ club, me })];
   const [amount, free] = [useSignal(""), balance - lockedOf(club, me)];
   return (
     <>
       <p key={text}>{text}</p>
       {balance > 0n && <Terms of={{ [t("Your balance in the club")]: amountText(balance, token) }} />}
       {standing === "invited" && (
-        <ActionForm look="primary" label={t("Join the club")} action={() => join(holder, club)} />
+        <ActionForm look="primary" label={t("Join the club")} action={() => join(user, club)} />
       )}
       {isStaying(me) && <Deposit club={club} me={me} />}
       {standing === "covered" && !hasClaim && <NewClaim club={club} me={me} />}
       {free > 0n && (
         <details open={free === balance}>
           <summary>{t("Take out what is free")}</summary>
-          <ActionForm label={t("Take it out")} clears={amount} action={() => withdraw(holder, club, amount.value)}>
+          <ActionForm label={t("Take it out")} clears={amount} action={() => withdraw(user, club, amount.value)}>
             <AmountField label={t("Amount to take out")} value={amount} unit={token} held={free} />
           </ActionForm>
         </details>
       )}
-      {isStaying(me) && <ActionForm label={t("Leave the club")} action={() => giveNotice(holder, club)} />}
+      {isStaying(me) && <ActionForm label={t("Leave the club")} action={() => giveNotice(user, club)} />}
     </>
   );
 }
@@ -71,7 +71,7 @@ function standingText({ club: { cap, token, now }, me }: OwnProps): string {
   }
 }
 
-function Deposit({ club, me: { holder, address, standing } }: OwnProps) {
+function Deposit({ club, me: { user, address, standing } }: OwnProps) {
   const amount = useSignal("");
   const held = useCachedQuery(`cover funds ${club.id} ${address}`, () => balanceOf(club.token, address), {
     topics: [address],
@@ -79,7 +79,7 @@ function Deposit({ club, me: { holder, address, standing } }: OwnProps) {
   return (
     <details open={standing === "short"}>
       <summary>{t("Add to your balance")}</summary>
-      <ActionForm look="primary" label={t("Pay in")} clears={amount} action={() => deposit(holder, club, amount.value)}>
+      <ActionForm look="primary" label={t("Pay in")} clears={amount} action={() => deposit(user, club, amount.value)}>
         <AmountField label={t("Amount to pay in")} value={amount} unit={club.token} held={held.value} />
       </ActionForm>
     </details>
@@ -101,7 +101,7 @@ function NewClaim({ club, me }: OwnProps) {
         look="primary"
         label={t("Open the claim")}
         action={async () =>
-          openClaim(me.holder, club, amount.value, file.value ? (await hashFile(file.value)).hash : "")
+          openClaim(me.user, club, amount.value, file.value ? (await hashFile(file.value)).hash : "")
         }
       >
         <FileField label={t("File that shows the loss")} value={file} />

@@ -1,16 +1,16 @@
 import type { Args, FunctionName } from "../../../protocol/contractAbi";
 import { MUTUAL, type MutualAbi } from "../../../protocol/abi/mutual";
 import { emittedIn } from "../chain/emitted";
-import { HolderError, reworded, type Sentences } from "../chain/holderError";
+import { UserFacingError, reworded, type Sentences } from "../chain/userFacingError";
 import { resolveAddresses } from "../chain/receiver";
 import type { Site, Token } from "../chain/site";
 import { spend } from "../chain/spend";
-import { transact, type Action, type Holder } from "../chain/transact";
+import { transact, type Action, type ConnectedAccount } from "../chain/transact";
 import { t } from "../ui/language";
 import { exactText, isSameAddress, parseAmount, parseAmountOrZero } from "../ui/text";
 import { lesser, mutualOf, type Club, type OpenClaim } from "./clubs";
 
-/* Each act shows a review, returns the words of its button, and throws HolderError. */
+/* Each act shows a review, returns the words of its button, and throws UserFacingError. */
 
 const REJECTIONS: Sentences = {
   InvalidClubTerms: t("Give a name of up to 64 letters or 21 Chinese characters, and 2 to 63 friends."),
@@ -25,20 +25,20 @@ const REJECTIONS: Sentences = {
 };
 
 async function send<Name extends FunctionName<MutualAbi>>(
-  holder: Holder,
+  user: ConnectedAccount,
   label: string,
   method: Name,
   args: Args<MutualAbi, Name>,
   terms: Action["terms"] = {},
 ) {
-  await transact(holder, { label, call: mutualOf(holder.site).call(method, args), terms }).catch(reworded(REJECTIONS));
+  await transact(user, { label, call: mutualOf(user.site).call(method, args), terms }).catch(reworded(REJECTIONS));
   return label;
 }
 
 function upTo(max: bigint, text: string, token: Token): bigint {
   const amount = parseAmount(text, token);
   if (amount <= max) return amount;
-  throw new HolderError("BAD_AMOUNT", t("The most here is {amount}.", { amount: exactText(max, token) }));
+  throw new UserFacingError("BAD_AMOUNT", t("The most here is {amount}.", { amount: exactText(max, token) }));
 }
 
 /** Says the most that a member can lose. */
@@ -60,75 +60,75 @@ export const tokenWarning = (site: Site, { token }: Club): { readonly warning?: 
 
 /** Founds a club from what was typed, and returns its number; undefined if the endpoint does not have the receipt yet. */
 export async function createClub(
-  holder: Holder,
+  user: ConnectedAccount,
   token: Token,
   typed: Readonly<Record<"name" | "cap" | "friends", string>>,
 ): Promise<bigint | undefined> {
-  const [{ site }, cap] = [holder, upTo(2n ** 96n - 1n, typed.cap, token)];
+  const [{ site }, cap] = [user, upTo(2n ** 96n - 1n, typed.cap, token)];
   const addresses = await resolveAddresses(site, typed.friends.split(/[\s,，]+/).filter(Boolean));
-  const friends = addresses.filter((each) => !isSameAddress(each, holder.address));
+  const friends = addresses.filter((each) => !isSameAddress(each, user.address));
   const call = mutualOf(site).call("createClub", [token.address, cap, typed.name.trim(), friends]);
   const effect = `${t("Invites {count} friends for 14 days.", { count: friends.length })} ${riskOf({ cap, token })}`;
-  const entry = await transact(holder, { label: t("Found the club"), call, terms: { effect } }).catch(
+  const entry = await transact(user, { label: t("Found the club"), call, terms: { effect } }).catch(
     reworded(REJECTIONS),
   );
   return emittedIn(entry, [call.to], MUTUAL, "ClubCreated")[0]?.args.clubId;
 }
 
-export const join = (holder: Holder, club: Club) =>
-  send(holder, t("Join the club"), "join", [club.id], { effect: riskOf(club), ...tokenWarning(holder.site, club) });
+export const join = (user: ConnectedAccount, club: Club) =>
+  send(user, t("Join the club"), "join", [club.id], { effect: riskOf(club), ...tokenWarning(user.site, club) });
 
-export const admit = (holder: Holder, club: Club, account: string) =>
-  send(holder, t("Vote to admit"), "admit", [club.id, account], {
+export const admit = (user: ConnectedAccount, club: Club, account: string) =>
+  send(user, t("Vote to admit"), "admit", [club.id, account], {
     effect: t("If more than half of the members agree within 7 days, {account} may join.", { account }),
   });
 
-export const expel = (holder: Holder, club: Club, account: string) =>
-  send(holder, t("Vote to expel"), "expel", [club.id, account], {
+export const expel = (user: ConnectedAccount, club: Club, account: string) =>
+  send(user, t("Vote to expel"), "expel", [club.id, account], {
     effect: t(
       "If more than half of the members agree within 7 days, {account} loses the cover, and leaves with their balance.",
       { account },
     ),
   });
 
-export const giveNotice = (holder: Holder, { id, cap, token }: Club) =>
-  send(holder, t("Leave the club"), "giveNotice", [id], {
+export const giveNotice = (user: ConnectedAccount, { id, cap, token }: Club) =>
+  send(user, t("Leave the club"), "giveNotice", [id], {
     effect: t(
       "You give notice, and cannot take it back. Your cover ends now. Open claims can still take up to {cap}. In 14 days you can withdraw the rest.",
       { cap: exactText(cap, token) },
     ),
   });
 
-export async function deposit(holder: Holder, club: Club, text: string): Promise<string> {
+export async function deposit(user: ConnectedAccount, club: Club, text: string): Promise<string> {
   const [{ token }, label, amount] = [club, t("Pay in"), parseAmount(text, club.token)];
   const locked = t("Up to {cap} stay locked until 14 days after your notice.", { cap: exactText(club.cap, token) });
-  const terms = { effect: `${riskOf(club)} ${locked}`, ...tokenWarning(holder.site, club) };
-  await spend(holder, {
+  const terms = { effect: `${riskOf(club)} ${locked}`, ...tokenWarning(user.site, club) };
+  await spend(user, {
     label,
     token,
     amount,
     terms,
-    call: mutualOf(holder.site).call("deposit", [club.id, amount]),
+    call: mutualOf(user.site).call("deposit", [club.id, amount]),
   }).catch(reworded(REJECTIONS));
   return label;
 }
 
-export async function withdraw(holder: Holder, { id, token }: Club, text: string): Promise<string> {
+export async function withdraw(user: ConnectedAccount, { id, token }: Club, text: string): Promise<string> {
   const amount = parseAmount(text, token);
-  return send(holder, t("Take it out"), "withdraw", [id, amount, holder.address], {
+  return send(user, t("Take it out"), "withdraw", [id, amount, user.address], {
     arrives: exactText(amount, token),
   });
 }
 
 export async function openClaim(
-  holder: Holder,
+  user: ConnectedAccount,
   { id, cap, token }: Club,
   text: string,
   document: string,
 ): Promise<string> {
   const asked = upTo(cap, text, token);
-  if (document === "") throw new HolderError("NO_FILE", t("Choose the file that shows your loss."));
-  return send(holder, t("Open the claim"), "openClaim", [id, asked, document], {
+  if (document === "") throw new UserFacingError("NO_FILE", t("Choose the file that shows your loss."));
+  return send(user, t("Open the claim"), "openClaim", [id, asked, document], {
     effect: t(
       "Asks each covered member for {amount}. They vote for 7 days. Come back to settle in the 7 days after that, or the claim lapses.",
       { amount: exactText(asked, token) },
@@ -136,9 +136,9 @@ export async function openClaim(
   });
 }
 
-export async function vote(holder: Holder, { token }: Club, claim: OpenClaim, text: string): Promise<string> {
+export async function vote(user: ConnectedAccount, { token }: Club, claim: OpenClaim, text: string): Promise<string> {
   const amount = parseAmountOrZero(text, token) === 0n ? 0n : upTo(claim.asked, text, token);
-  return send(holder, t("Vote"), "vote", [claim.id, amount], {
+  return send(user, t("Vote"), "vote", [claim.id, amount], {
     effect: t("You vote that each pays {amount} to {claimant}. You pay what the majority reaches: at most {asked}.", {
       amount: exactText(amount, token),
       claimant: claim.claimant,
@@ -153,9 +153,9 @@ export const shortRoomText = ({ room, token }: Club): string =>
     { room: exactText(room, token) },
   );
 
-export function settle(holder: Holder, club: Club, { id, award, payers, claimant }: OpenClaim): Promise<string> {
+export function settle(user: ConnectedAccount, club: Club, { id, award, payers, claimant }: OpenClaim): Promise<string> {
   const amount = exactText(lesser(award, club.room), club.token);
-  return send(holder, t("Settle the claim"), "settle", [id], {
+  return send(user, t("Settle the claim"), "settle", [id], {
     effect: t("Moves {amount} from each of {count} balances to that of {claimant}.", {
       amount,
       count: payers.length,

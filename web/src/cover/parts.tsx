@@ -1,14 +1,14 @@
 import "./cover.css";
 import type { Standing } from "../../../protocol/cover/club";
 import type { Site } from "../chain/site";
-import type { Holder } from "../chain/transact";
+import type { ConnectedAccount } from "../chain/transact";
 import { t } from "../ui/language";
 import { Badge } from "../ui/parts";
 import type { Club, Person } from "./clubs";
 
 /** The visitor who is signed in, with its state in a club. */
 export interface Me extends Person {
-  readonly holder: Holder;
+  readonly user: ConnectedAccount;
 }
 
 export interface ClubProps {

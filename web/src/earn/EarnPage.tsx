@@ -1,11 +1,11 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentType } from "preact";
 import type { Revenue, Validators } from "../../../protocol/api/indexerApi";
-import { currentHolder, requireHolder } from "../account/holder";
-import { SiteFrame } from "../account/HolderFrame";
+import { connectedAccount, requireAccount } from "../account/connectedAccount";
+import { SiteFrame } from "../account/AccountFrame";
 import { Positions, Send } from "../account/wallets/Positions";
 import { currentSite } from "../chain/currentSite";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { nativeTokenOf, type Site } from "../chain/site";
 import { spend } from "../chain/spend";
 import { useApi, useCachedQuery } from "../shell/queries";
@@ -56,7 +56,7 @@ export const NodesPage = pageOf(Nodes);
 export const DelegatePage = pageOf(DelegationForm);
 
 function Earn({ site, Offer }: { readonly site: Site; readonly Offer: ComponentType<ViewProps> }) {
-  const address = currentHolder.value?.address;
+  const address = connectedAccount.value?.address;
   const read = async () => ({ ...(await readPledges(site, address)), address });
   const query = useCachedQuery(`pledges ${address}`, read, { topics: [address], keepsLast: true });
   const view = query.value;
@@ -190,7 +190,7 @@ function CosForm({ site, view }: ViewProps) {
     const rate = percentText((BPS * yearly(each)) / amount);
     return [`${each.index}`, t("{length}: {rate} a year", { length, rate })] as const;
   });
-  const action = async (): Promise<string> => (await spend(await requireHolder(), pledge())).label;
+  const action = async (): Promise<string> => (await spend(await requireAccount(), pledge())).label;
   const wait = durationText(cooldownSeconds);
   return (
     <section class="panel" aria-label={t("Pledge COS")}>
@@ -228,12 +228,12 @@ function DelegationForm({ site, view }: ViewProps) {
   const [typed, chosen] = [useSignal(""), useSignal("")];
   const spending = () => {
     if (!open.some(({ address }) => address === chosen.value))
-      throw new HolderError("NO_VALIDATOR", t("Choose a validator."));
+      throw new UserFacingError("NO_VALIDATOR", t("Choose a validator."));
     return delegation(site, chosen.value, parseAmount(typed.value, site.cos));
   };
   const action = async (): Promise<string> => {
     const wanted = spending();
-    return (await spend(await requireHolder(), wanted)).label;
+    return (await spend(await requireAccount(), wanted)).label;
   };
   const wait = durationText(view.delegation.unbondingSeconds);
   return (

@@ -2,7 +2,7 @@ import { COS_STAKING, type COSStakingAbi } from "../../../protocol/abi/cosStakin
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { NODE_STAKING, type NodeStakingAbi } from "../../../protocol/abi/nodeStaking";
 import type { Contract } from "../chain/chain";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { upTo } from "../chain/position";
 import { nativeTokenOf, type Site } from "../chain/site";
 import type { Spending } from "../chain/spend";
@@ -183,7 +183,7 @@ export function cosPledge(
 ): Spending {
   const [{ cos }, contract] = [site, cosStakingOf(site)];
   if (amount < minimum)
-    throw new HolderError("BAD_AMOUNT", t("A pledge is at least {amount}.", { amount: amountText(minimum, cos) }));
+    throw new UserFacingError("BAD_AMOUNT", t("A pledge is at least {amount}.", { amount: amountText(minimum, cos) }));
   const args = [term.index, amount, pool.fundedUntil] as const;
   return {
     token: cos,

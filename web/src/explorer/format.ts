@@ -10,7 +10,7 @@ export function amountOf(amount: string, unit: Unit = { decimals: 0, symbol: t("
 
 export const COS = { decimals: 18, symbol: "COS" } as const;
 
-const listedChain = (id: number) => readyNetwork()?.holders?.chains.find(({ chainId }) => chainId === id);
+const listedChain = (id: number) => readyNetwork()?.onchain?.chains.find(({ chainId }) => chainId === id);
 
 /** Names a chain as the wallet does. */
 export const chainName = (id: number, otherwise = t("chain {id}", { id })): string =>
@@ -24,7 +24,7 @@ export const nativeTokenOn = (id = readyNetwork()?.chainId ?? 0): Unit => ({
 
 /** Finds a token of the site by its own address on a chain, or by that of its lockbox. */
 export const listedToken = (id: number, wanted: string): Unit | undefined =>
-  readyNetwork()?.holders?.tokens.find(({ contracts }) =>
+  readyNetwork()?.onchain?.tokens.find(({ contracts }) =>
     contracts.some(
       ({ chainId, address, exchange }) =>
         chainId === id && [address, exchange].some((each) => isSameAddress(each, wanted)),
@@ -33,7 +33,7 @@ export const listedToken = (id: number, wanted: string): Unit | undefined =>
 
 /** Formats an amount of layer 2, whose asset 0 is the home chain's coin. */
 export function assetOf(amount: unknown, asset: unknown): string {
-  const unit = asset === 0 ? nativeTokenOn() : readyNetwork()?.holders?.tokens.find((token) => token.asset === asset);
+  const unit = asset === 0 ? nativeTokenOn() : readyNetwork()?.onchain?.tokens.find((token) => token.asset === asset);
   return amountOf(String(amount), unit ?? { decimals: 0, symbol: t("units of asset {asset}", { asset }) });
 }
 

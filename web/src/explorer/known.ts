@@ -11,7 +11,7 @@ export const Known = createContext<{ readonly chains: readonly IndexedChain[]; r
   tokens: [],
 });
 
-export const hasEas = (): boolean => readyNetwork()?.holders?.chains.some(({ optional }) => optional?.EAS) === true;
+export const hasEas = (): boolean => readyNetwork()?.onchain?.chains.some(({ optional }) => optional?.EAS) === true;
 
 export const pathOf = (kind: Match["kind"], id: unknown): string =>
   `${kind === "attestations" ? "" : "/explorer"}/${kind}/${id}`;

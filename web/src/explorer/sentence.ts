@@ -58,7 +58,7 @@ export function sentenceOf<Part>(
     chain: (value) => chainName(Number(value)),
     percent: (value) => percentText(Number(value)),
   };
-  const contracts = Object.entries(readyNetwork()?.holders?.contracts ?? {});
+  const contracts = Object.entries(readyNetwork()?.onchain?.contracts ?? {});
   const parts = Array.from(sentence.matchAll(/\{(([^_}]+)_?(\w*))\}/g), ([, placeholder = "", arg = "", unit = ""]) => {
     const value = `${args[arg] ?? "?"}`;
     if (unit === "name") return [placeholder, shownName(value)] as const;

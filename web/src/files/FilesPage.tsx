@@ -3,8 +3,8 @@ import type { FileAvailability } from "../../../protocol/api/fileServerApi";
 import type { FileId } from "../../../protocol/files/cid";
 import { PRIVATE_MARK, isPrivate } from "../../../sdk/files/privateFile";
 import { ServerError, ask } from "../../../sdk/site/server";
-import { HolderFrame, type HolderProps } from "../account/HolderFrame";
-import { HolderError } from "../chain/holderError";
+import { AccountFrame, type AccountProps } from "../account/AccountFrame";
+import { UserFacingError } from "../chain/userFacingError";
 import { server } from "../shell/networkState";
 import { useCachedQuery } from "../shell/queries";
 import { CheckField, FileField } from "../ui/fields";
@@ -19,11 +19,11 @@ const OPEN = 3;
 
 const privateFiles = () => import("./privateFiles");
 
-export const FilesPage = () => <HolderFrame title={t("Files")} Content={Files} />;
+export const FilesPage = () => <AccountFrame title={t("Files")} Content={Files} />;
 
-function Files({ holder }: HolderProps) {
-  const topics = [holder.address.toLowerCase()];
-  const query = useCachedQuery(`files ${holder.address}`, () => readStorage(holder), { topics });
+function Files({ user }: AccountProps) {
+  const topics = [user.address.toLowerCase()];
+  const query = useCachedQuery(`files ${user.address}`, () => readStorage(user), { topics });
   const storage = query.value;
   if (storage === undefined) return <Pending of={query} />;
   return (
@@ -36,14 +36,14 @@ function Files({ holder }: HolderProps) {
           </a>
         </Empty>
       ) : (
-        <Upload holder={holder} storage={storage} />
+        <Upload user={user} storage={storage} />
       )}
       {storage.files.length > 0 && (
         <Section title={t("Your files")}>
           {!storage.isComplete && <p class="muted">{t("These are your first 1,000 files.")}</p>}
           <ul class="positions">
             {[...storage.files].reverse().map((file, at) => (
-              <Listed key={file.cid} holder={holder} file={file} isOpen={at < OPEN} />
+              <Listed key={file.cid} user={user} file={file} isOpen={at < OPEN} />
             ))}
           </ul>
         </Section>
@@ -52,12 +52,12 @@ function Files({ holder }: HolderProps) {
   );
 }
 
-function Upload({ holder, storage }: HolderProps & { readonly storage: Storage }) {
+function Upload({ user, storage }: AccountProps & { readonly storage: Storage }) {
   const [chosen, isSecret] = [useSignal<File | undefined>(undefined), useSignal(false)];
   const action = async (): Promise<string> => {
-    if (chosen.value === undefined) throw new HolderError("BAD_FILE", t("Choose a file of 1 byte to 64 MiB."));
-    const file = isSecret.value ? await (await privateFiles()).encrypted(holder, chosen.value) : chosen.value;
-    await pinFile(holder, file, storage);
+    if (chosen.value === undefined) throw new UserFacingError("BAD_FILE", t("Choose a file of 1 byte to 64 MiB."));
+    const file = isSecret.value ? await (await privateFiles()).encrypted(user, chosen.value) : chosen.value;
+    await pinFile(user, file, storage);
     return t("Upload");
   };
   const [used, space] = [sizeText(storage.used), sizeText(storage.space)];
@@ -75,16 +75,16 @@ function Upload({ holder, storage }: HolderProps & { readonly storage: Storage }
   );
 }
 
-function Listed(props: HolderProps & { readonly file: Storage["files"][number]; readonly isOpen: boolean }) {
+function Listed(props: AccountProps & { readonly file: Storage["files"][number]; readonly isOpen: boolean }) {
   const [{ cid, size, isBeyond }, isAsked] = [props.file, useSignal(false)];
-  const unpin = () => unpinFile(props.holder, cid).then(() => t("Drop the file"));
+  const unpin = () => unpinFile(props.user, cid).then(() => t("Drop the file"));
   return (
     <li>
       <code>{cid}</code>
       <p class="muted">{sizeText(size)}</p>
       {isBeyond && <p class="problem">{t("Your pledge does not cover it. Hosts delete it within seven days.")}</p>}
       {props.isOpen || isAsked.value ? (
-        <FileServers holder={props.holder} file={{ cid, size }} />
+        <FileServers user={props.user} file={{ cid, size }} />
       ) : (
         <button onClick={() => (isAsked.value = true)}>{t("Show its hosts")}</button>
       )}
@@ -96,12 +96,12 @@ function Listed(props: HolderProps & { readonly file: Storage["files"][number]; 
   );
 }
 
-interface FileProps extends HolderProps {
+interface FileProps extends AccountProps {
   readonly file: FileId;
 }
 
 /** The buttons of a file that begins as a private one does. */
-function Private({ holder, file }: FileProps) {
+function Private({ user, file }: FileProps) {
   const { value } = useCachedQuery(`start ${file.cid}`, async () => {
     const response = await fetch(`/files/${file.cid}`, { headers: { range: `bytes=0-${PRIVATE_MARK.length - 1}` } });
     if (!response.ok) throw new ServerError("FILES_UNAVAILABLE");
@@ -110,13 +110,13 @@ function Private({ holder, file }: FileProps) {
   const [open, share] = [t("Open the private file"), t("Share with a friend")];
   return value !== true ? null : (
     <div class="row">
-      <ActionForm label={open} action={async () => (await privateFiles()).saveOwn(holder, file)} />
-      <ActionForm label={share} action={async () => (await privateFiles()).share(holder, file).then(() => share)} />
+      <ActionForm label={open} action={async () => (await privateFiles()).saveOwn(user, file)} />
+      <ActionForm label={share} action={async () => (await privateFiles()).share(user, file).then(() => share)} />
     </div>
   );
 }
 
-function FileServers({ holder, file }: FileProps) {
+function FileServers({ user, file }: FileProps) {
   const { cid } = file;
   const query = useCachedQuery(`hosts ${cid}`, () => ask<FileAvailability>(server, `/files/${cid}/servers`));
   if (query.failure === "BLOCKED") return <p class="problem">{t("This file is blocked here.")}</p>;
@@ -127,7 +127,7 @@ function FileServers({ holder, file }: FileProps) {
   return (
     <>
       <p>{t("Served now by {hosts}", { hosts })}</p>
-      {isHere && <Private holder={holder} file={file} />}
+      {isHere && <Private user={user} file={file} />}
       {isHere && (
         <p class="links">
           <a href={`/files/${cid}`} download>

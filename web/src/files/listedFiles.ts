@@ -6,8 +6,8 @@ import { fileIdOf } from "../../../protocol/files/blocks";
 import { MAX_FILE_BYTES, digestOf, type FileId } from "../../../protocol/files/cid";
 import { uploadFiles } from "../../../sdk/files/uploadFiles";
 import { ask, type ServerError } from "../../../sdk/site/server";
-import { HolderError, dynamicCode } from "../chain/holderError";
-import { transact, type Holder } from "../chain/transact";
+import { UserFacingError, dynamicCode } from "../chain/userFacingError";
+import { transact, type ConnectedAccount } from "../chain/transact";
 import { t } from "../ui/language";
 
 /** Pages of an account's files that are read. */
@@ -27,7 +27,7 @@ export function sizeText(bytes: number): string {
   return `${(bytes / 1_024 ** power).toLocaleString("en", { maximumFractionDigits: 1 })} ${["B", "KiB", "MiB", "GiB"][power]}`;
 }
 
-export async function readStorage({ site, address }: Holder): Promise<Storage> {
+export async function readStorage({ site, address }: ConnectedAccount): Promise<Storage> {
   const space = spaceFor(await site.contract("COSStaking", COS_STAKING).read("stakedOf", [address]));
   const listed: FileId[] = [];
   let next: string | undefined;
@@ -42,24 +42,24 @@ export async function readStorage({ site, address }: Holder): Promise<Storage> {
   return { space, used, files, isComplete: next === undefined };
 }
 
-/** Lists a file, unless the account has, and uploads it. Throws HolderError. */
-export async function pinFile(holder: Holder, file: File, { space, used }: Storage): Promise<void> {
-  const [{ site, address }, { size }] = [holder, file];
-  if (size === 0 || size > MAX_FILE_BYTES) throw new HolderError("BAD_FILE", t("Choose a file of 1 byte to 64 MiB."));
+/** Lists a file, unless the account has, and uploads it. Throws UserFacingError. */
+export async function pinFile(user: ConnectedAccount, file: File, { space, used }: Storage): Promise<void> {
+  const [{ site, address }, { size }] = [user, file];
+  if (size === 0 || size > MAX_FILE_BYTES) throw new UserFacingError("BAD_FILE", t("Choose a file of 1 byte to 64 MiB."));
   const bytes = new Uint8Array(await file.arrayBuffer());
   const [{ cid }, contract] = [fileIdOf(bytes), site.contract("Files", FILES)];
   if (Number(await contract.read("sizeOf", [address, digestOf(cid)])) !== size) {
-    if (used + spaceOf(size) > space) throw new HolderError("OVER_PLEDGE", rejectionOf("OVER_PLEDGE"));
-    await transact(holder, { label: t("List a file"), call: contract.call("pin", [digestOf(cid), size]) });
+    if (used + spaceOf(size) > space) throw new UserFacingError("OVER_PLEDGE", rejectionOf("OVER_PLEDGE"));
+    await transact(user, { label: t("List a file"), call: contract.call("pin", [digestOf(cid), size]) });
   }
   await uploadFiles(site.server.origin, [bytes], { account: address }).catch((cause: ServerError): never => {
-    throw new HolderError(dynamicCode(cause.code), rejectionOf(cause.code), { cause });
+    throw new UserFacingError(dynamicCode(cause.code), rejectionOf(cause.code), { cause });
   });
 }
 
-export async function unpinFile(holder: Holder, cid: string): Promise<void> {
-  const call = holder.site.contract("Files", FILES).call("pin", [digestOf(cid), 0]);
-  await transact(holder, { label: t("Drop the file"), call });
+export async function unpinFile(user: ConnectedAccount, cid: string): Promise<void> {
+  const call = user.site.contract("Files", FILES).call("pin", [digestOf(cid), 0]);
+  await transact(user, { label: t("Drop the file"), call });
 }
 
 function rejectionOf(code: string): string {

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { currentSite } from "../chain/currentSite";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { TextField } from "../ui/fields";
 import { t } from "../ui/language";
 import { Row, Section, Title } from "../ui/parts";
@@ -60,7 +60,7 @@ function Add({ chat }: ChatProps) {
     const [site, { resolveAccount }] = [currentSite.value, await import("../chain/receiver")];
     const text = typed.value.trim();
     if (site === undefined && !/^0x[0-9a-f]{40}$/i.test(text))
-      throw new HolderError("NO_SITE", t("This site is for playing only."));
+      throw new UserFacingError("NO_SITE", t("This site is for playing only."));
     await chat.befriend(site === undefined ? text : (await resolveAccount(site, text)).address);
   };
   return (

@@ -4,7 +4,7 @@ import { MAX_CHAT_LENGTH } from "../../../protocol/world/nostr";
 import type { Chat } from "../../../sdk/chat/chat";
 import { PHRASES, TableTalk, type Line, type Phrase } from "../../../sdk/chat/tableTalk";
 import { remembered } from "../account/remembered";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { nameOf } from "../play/PlayerLink";
 import { t } from "../ui/language";
 import { showSheet } from "../ui/Sheet";
@@ -94,7 +94,7 @@ function Talk({ chat, talk, revision, done }: TalkProps) {
   const blocked = (revision.value >= 0 && currentChat()?.lists.entries.blocked) || [];
   const keys = [...talk.neighbours.keys()].filter((key) => !blocked.includes(key));
   const say = async (said: Parameters<TableTalk["say"]>[0]): Promise<void> => {
-    if (!(await talk.say(said))) throw new HolderError("UNHEARD", t("Nobody else at this table has chat on."));
+    if (!(await talk.say(said))) throw new UserFacingError("UNHEARD", t("Nobody else at this table has chat on."));
   };
   const allow = (allows: boolean): void => void talk.allow(allows).catch(ignore);
   return (

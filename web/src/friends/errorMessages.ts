@@ -1,5 +1,5 @@
 import { ChatError } from "../../../sdk/chat/chatError";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { t } from "../ui/language";
 
 const SENTENCES: Readonly<Record<ChatError["code"], string>> = {
@@ -19,6 +19,6 @@ const SENTENCES: Readonly<Record<ChatError["code"], string>> = {
 /** Returns an action that explains the errors of chat. */
 export const explained = (action: () => Promise<unknown>) => async (): Promise<void> => {
   await action().catch((cause: unknown) => {
-    throw cause instanceof ChatError ? new HolderError(cause.code, SENTENCES[cause.code], { cause }) : cause;
+    throw cause instanceof ChatError ? new UserFacingError(cause.code, SENTENCES[cause.code], { cause }) : cause;
   });
 };

@@ -3,7 +3,7 @@ import { signal, useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useRef } from "preact/hooks";
 import type { Chat } from "../../../sdk/chat/chat";
-import type { HolderError } from "../chain/holderError";
+import type { UserFacingError } from "../chain/userFacingError";
 import { AccountName } from "../names/AccountName";
 import { explain } from "../shell/explain";
 import { readyNetwork } from "../shell/networkState";
@@ -41,7 +41,7 @@ function TurnOn() {
   const action = async (): Promise<void> => {
     failure.value = undefined;
     await turnOn().catch(async (error: unknown) => {
-      if ((error as HolderError).code !== "CANCELLED") failure.value = await explain(error);
+      if ((error as UserFacingError).code !== "CANCELLED") failure.value = await explain(error);
     });
   };
   return (

@@ -49,11 +49,11 @@ function keyOwner(account: Remembered): Owner {
 const walletOwner: Owner = { material: () => signByWallet(secretData(requireNetwork())), sign: signByWallet };
 
 async function signByWallet(data: TypedData): Promise<string> {
-  const [{ requireHolder }, { walletSecret }] = await Promise.all([
-    import("../account/holder"),
+  const [{ requireAccount }, { walletSecret }] = await Promise.all([
+    import("../account/connectedAccount"),
     import("../account/ownerSecret"),
   ]);
-  return walletSecret(await requireHolder()).material(data);
+  return walletSecret(await requireAccount()).material(data);
 }
 
 function connected(): Promise<Chat> {

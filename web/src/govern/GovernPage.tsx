@@ -2,11 +2,11 @@ import { COS_STAKING } from "../../../protocol/abi/cosStaking";
 import type { IndexedProposal, OpenProposals } from "../../../protocol/api/governanceApi";
 import type { Page, Roles } from "../../../protocol/api/indexerApi";
 import { ask } from "../../../sdk/site/server";
-import { currentHolder } from "../account/holder";
+import { connectedAccount } from "../account/connectedAccount";
 import { askLists } from "../chain/events";
 import { payingTo } from "../chain/receiver";
 import type { Site } from "../chain/site";
-import { transact, type Holder } from "../chain/transact";
+import { transact, type ConnectedAccount } from "../chain/transact";
 import { ROLE_DESCRIPTIONS } from "../explorer/roleDescriptions";
 import { AccountField, useTypedAccount } from "../names/AccountField";
 import { accountText } from "../names/knownNames";
@@ -38,7 +38,7 @@ async function readLists(site: Site, query: string) {
 }
 
 function Overview({ site }: SiteProps) {
-  const [holder, query] = [currentHolder.value, usePageQuery()];
+  const [user, query] = [connectedAccount.value, usePageQuery()];
   const isRunning = ({ state }: { state: string }): boolean => ["pending", "active"].includes(state);
   const lists = useGoverned(
     site,
@@ -79,14 +79,14 @@ function Overview({ site }: SiteProps) {
           </a>
         </p>
       </Section>
-      {holder && <OwnWeight key={holder.address} holder={holder} />}
+      {user && <OwnWeight key={user.address} user={user} />}
       <VotingRules site={site} />
     </>
   );
 }
 
-function OwnWeight({ holder }: { readonly holder: Holder }) {
-  const { site, address } = holder;
+function OwnWeight({ user }: { readonly user: ConnectedAccount }) {
+  const { site, address } = user;
   const [pledges, typed] = [site.contract("COSStaking", COS_STAKING), useTypedAccount(site, address)];
   const read = () => Promise.all([weightOf(site, address), pledges.read("delegates", [address])]);
   const [weight, delegate = "0"] = useCachedQuery(`weight ${address}`, read, { topics: [address] }).value ?? [];
@@ -94,7 +94,7 @@ function OwnWeight({ holder }: { readonly holder: Holder }) {
   const change = async (): Promise<string> => {
     const account = await typed.resolve();
     const call = pledges.call("delegate", [account.address]);
-    return (await transact(payingTo(holder, account), { label, call, terms: { to: account.address } })).label;
+    return (await transact(payingTo(user, account), { label, call, terms: { to: account.address } })).label;
   };
   return (
     <Section title={t("Your weight")}>

@@ -9,7 +9,7 @@ import {
   type Support,
 } from "../../../protocol/governance/proposal";
 import { ask } from "../../../sdk/site/server";
-import { currentHolder, requireHolder } from "../account/holder";
+import { connectedAccount, requireAccount } from "../account/connectedAccount";
 import { Send } from "../account/wallets/Positions";
 import type { Site } from "../chain/site";
 import { accountText } from "../names/knownNames";
@@ -84,7 +84,7 @@ function meaningOf(proposal: Proposal): string {
 }
 
 function Details({ site, id }: SiteProps & Pick<Proposal, "id">) {
-  const account = currentHolder.value?.address;
+  const account = connectedAccount.value?.address;
   const query = useGoverned(
     site,
     `proposal ${id} ${account}`,
@@ -141,7 +141,7 @@ function Details({ site, id }: SiteProps & Pick<Proposal, "id">) {
 function Ballot({ site, proposal, weight }: Props & { readonly weight: Weight | undefined }) {
   const reason = useSignal("");
   const cast = (choice: Support) => async (): Promise<string> => {
-    await vote(await requireHolder(), proposal, choice, reason.value);
+    await vote(await requireAccount(), proposal, choice, reason.value);
     return t("Your vote is counted.");
   };
   const canVote = proposal.state === "active" && weight?.choice === undefined && weight?.total !== 0n;

@@ -2,9 +2,9 @@ import { signal, useSignal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import type { ProposalCall } from "../../../protocol/governance/proposal";
-import { requireHolder } from "../account/holder";
+import { requireAccount } from "../account/connectedAccount";
 import { timeOf } from "../chain/chain";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { parseReceiver } from "../chain/receiver";
 import type { Site } from "../chain/site";
 import { StatementField } from "../ui/StatementField";
@@ -26,7 +26,7 @@ const GRANT: ActionName = "StakeGovernor.grant";
 
 export const ProposePage = () => <GovernFrame title={t("Make a proposal")} back="/govern" Content={Composer} />;
 
-/** Adds a call. Throws HolderError if the governor cannot make it, or if the proposal already has it. */
+/** Adds a call. Throws UserFacingError if the governor cannot make it, or if the proposal already has it. */
 async function withCall(
   site: Site,
   calls: readonly ProposalCall[],
@@ -35,11 +35,11 @@ async function withCall(
 ): Promise<readonly ProposalCall[]> {
   if (action.name === GRANT) parseReceiver(site, `${values[0]}`);
   const call = ifValid(() => callOf(site, action, values));
-  if (call === undefined) throw new HolderError("BAD_VALUE", t("A value is too large, or has the wrong length."));
+  if (call === undefined) throw new UserFacingError("BAD_VALUE", t("A value is too large, or has the wrong length."));
   if (!(await isGoverned(site, call)))
-    throw new HolderError("NOT_GOVERNED", t("The multisig still decides this. No vote can."));
+    throw new UserFacingError("NOT_GOVERNED", t("The multisig still decides this. No vote can."));
   if (calls.some(({ to, data }) => to + data === call.to + call.data))
-    throw new HolderError("DUPLICATE_CALL", t("The proposal already contains this call."));
+    throw new UserFacingError("DUPLICATE_CALL", t("The proposal already contains this call."));
   return [...calls, call];
 }
 
@@ -66,13 +66,13 @@ function Composer({ site }: SiteProps) {
   const send = async (): Promise<void> => {
     const text = `${title.value.trim()}\n${reasons.value.trim()}`;
     if (title.value.trim() === "" || text.length > MAX_CHARACTERS)
-      throw new HolderError(
+      throw new UserFacingError(
         "BAD_TEXT",
         t("Give a title, and reasons of at most {most} characters.", { most: MAX_CHARACTERS }),
       );
     // The day makes it another proposal than an equal one that was defeated.
     const day = new Date(1_000 * Number(await timeOf(site.home))).toISOString().slice(0, 10);
-    route(pathOf(await propose(await requireHolder(), draft.value, `${text.trim()}\n${day}`)));
+    route(pathOf(await propose(await requireAccount(), draft.value, `${text.trim()}\n${day}`)));
   };
   const calls = draft.value;
   const form = (

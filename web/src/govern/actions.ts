@@ -2,7 +2,7 @@
 import { FunctionFragment, Interface } from "ethers";
 import type { FunctionName } from "../../../protocol/contractAbi";
 import type { DeployedAbis } from "../../../protocol/deployedAbis";
-import type { HolderContractName } from "../../../protocol/api/holderNetwork";
+import type { AppContractName } from "../../../protocol/api/onchainConfig";
 import type { ProposalCall } from "../../../protocol/governance/proposal";
 import type { Site } from "../chain/site";
 import { t, untranslated } from "../ui/language";
@@ -11,13 +11,13 @@ import { fieldText } from "./fields";
 
 /** A function of a deployed contract, as `Contract.function`. */
 export type ActionName = {
-  [Name in HolderContractName]: `${Name}.${FunctionName<DeployedAbis[Name]>}`;
-}[HolderContractName];
+  [Name in AppContractName]: `${Name}.${FunctionName<DeployedAbis[Name]>}`;
+}[AppContractName];
 
 /** A function that the governor may call, by `Contract.function`. */
 export interface Action {
   readonly name: string;
-  readonly contract: HolderContractName;
+  readonly contract: AppContractName;
   /** Its arguments are named as in `FIELDS`. */
   readonly fragment: FunctionFragment;
   /** Untranslated, with a placeholder for each argument. */
@@ -39,7 +39,7 @@ const SENTENCES = untranslated({
 } satisfies Record<`${ActionName}(${string})`, string>);
 
 export const ACTIONS: readonly Action[] = Object.entries(SENTENCES).map(([key, sentence]) => {
-  const [contract, signature] = key.split(".") as [HolderContractName, string];
+  const [contract, signature] = key.split(".") as [AppContractName, string];
   const fragment = FunctionFragment.from(signature);
   return { name: `${contract}.${fragment.name}`, contract, fragment, sentence };
 });

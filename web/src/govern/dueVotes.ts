@@ -9,7 +9,7 @@ const MAX_SECONDS = 86_400;
 
 /** Counts the running votes that wait for the account that is signed in. */
 export function useDueVotes(): number {
-  const contracts = readyNetwork()?.holders?.contracts;
+  const contracts = readyNetwork()?.onchain?.contracts;
   const account = contracts && remembered.value?.address.toLowerCase();
   const read = async (): Promise<DueVotes> => (account ? ask(server, `/api/voters/${account}`) : { due: 0 });
   const { value } = useCachedQuery(`votes ${account}`, () => read().catch((): DueVotes => ({ due: 0 })), {

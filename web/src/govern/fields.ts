@@ -1,5 +1,5 @@
 import { getAddress, isAddress } from "ethers";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { resolveAccount } from "../chain/receiver";
 import type { Site } from "../chain/site";
 import { t } from "../ui/language";
@@ -22,14 +22,14 @@ type Values = Readonly<Record<string, unknown>>;
 /** A kind of argument. */
 interface Kind {
   text(value: string, site: Site): string;
-  /** Throws HolderError. */
+  /** Throws UserFacingError. */
   parse(typed: string, site: Site): unknown;
   readonly options?: () => readonly (readonly [value: string, text: string])[];
 }
 
 function matching(typed: string, pattern: RegExp, remedy: string): string {
   if (pattern.test(typed)) return typed;
-  throw new HolderError("BAD_VALUE", remedy);
+  throw new UserFacingError("BAD_VALUE", remedy);
 }
 
 /** Like `parseAmount`, and takes 0. */
@@ -97,7 +97,7 @@ export const FIELDS: Readonly<Record<string, readonly [label: string, kind: Kind
 export const fieldText = (site: Site, name: string, values: Values): string =>
   FIELDS[name]?.[1].text(`${values[name]}`, site) ?? "";
 
-/** Parses the typed arguments of a call, in their order. Throws HolderError, which names the field. */
+/** Parses the typed arguments of a call, in their order. Throws UserFacingError, which names the field. */
 export async function parseFields(site: Site, typed: Readonly<Record<string, string>>): Promise<readonly unknown[]> {
   const values: Record<string, unknown> = {};
   for (const [name, given] of Object.entries(typed)) {
@@ -105,7 +105,7 @@ export async function parseFields(site: Site, typed: Readonly<Record<string, str
     try {
       values[name] = await kind.parse(given.trim(), site);
     } catch (error) {
-      throw error instanceof HolderError ? new HolderError(error.code, `${label}: ${error.message}`) : error;
+      throw error instanceof UserFacingError ? new UserFacingError(error.code, `${label}: ${error.message}`) : error;
     }
   }
   return Object.values(values);

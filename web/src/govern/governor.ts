@@ -21,10 +21,10 @@ import {
 } from "../../../protocol/governance/proposal";
 import { ask } from "../../../sdk/site/server";
 import { timeOf } from "../chain/chain";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { gather } from "../chain/position";
 import type { Site } from "../chain/site";
-import { transact, type Action, type Holder } from "../chain/transact";
+import { transact, type Action, type ConnectedAccount } from "../chain/transact";
 import { t } from "../ui/language";
 import { amountText, isSameAddress } from "../ui/text";
 import { callText } from "./actions";
@@ -135,18 +135,18 @@ export const CHOICE_NAMES: Readonly<Record<Support, string>> = {
   abstain: t("Abstain"),
 };
 
-/** Votes with all of the holder's weight. Throws HolderError if that is none. */
-export async function vote(holder: Holder, proposal: Proposal, choice: Support, reason: string): Promise<void> {
-  const { site, address } = holder;
+/** Votes with all of the holder's weight. Throws UserFacingError if that is none. */
+export async function vote(user: ConnectedAccount, proposal: Proposal, choice: Support, reason: string): Promise<void> {
+  const { site, address } = user;
   const { total, bonds } = await weightOf(site, address, proposal);
-  if (total === 0n) throw new HolderError("NoVotes", t("You had no COS pledged or bonded when this vote began."));
+  if (total === 0n) throw new UserFacingError("NoVotes", t("You had no COS pledged or bonded when this vote began."));
   const args = [
     BigInt(proposal.id),
     SUPPORTS.indexOf(choice),
     reason.trim(),
     voteParams(bonds.map(({ validator }) => validator)),
   ] as const;
-  await transact(holder, {
+  await transact(user, {
     label: t("Vote “{choice}” with {amount}", { choice: CHOICE_NAMES[choice], amount: amountText(total, site.cos) }),
     call: governorOf(site).call("castVoteWithReasonAndParams", args),
     terms: { ...effectOf(site, proposal.content?.calls), when: t("A vote cannot be changed.") },
@@ -182,23 +182,23 @@ export async function isGoverned(site: Site, { to, data }: Pick<ProposalCall, "t
   return immediate || delay > 0n;
 }
 
-/** Makes a proposal, and returns its key. Throws HolderError. */
+/** Makes a proposal, and returns its key. Throws UserFacingError. */
 export async function propose(
-  holder: Holder,
+  user: ConnectedAccount,
   calls: readonly ProposalCall[],
   text: string,
 ): Promise<Key> {
-  const { site, address } = holder;
+  const { site, address } = user;
   const [{ threshold }, { pledges, pool }] = await Promise.all([rulesOf(site), weightOf(site, address)]);
   if (pledges + pool < threshold) {
     const [needed, held] = [threshold, pledges + pool].map((amount) => amountText(amount, site.cos));
-    throw new HolderError(
+    throw new UserFacingError(
       "TOO_FEW_VOTES",
       t("A proposer needs {needed} in pledges, or in its pool as a validator. You have {held}.", { needed, held }),
     );
   }
   const description = signedDescription(text, address);
   const call = governorOf(site).call("propose", [...callArguments(calls), description]);
-  await transact(holder, { label: t("Propose"), call, terms: { ...effectOf(site, calls) } });
+  await transact(user, { label: t("Propose"), call, terms: { ...effectOf(site, calls) } });
   return { id: proposalIdOf(calls, hashOf(description)) };
 }

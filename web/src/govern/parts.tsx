@@ -1,10 +1,10 @@
-import { dynamicCode } from "../chain/holderError";
+import { dynamicCode } from "../chain/userFacingError";
 import "./govern.css";
 import type { ComponentType } from "preact";
 import type { Simulation } from "../../../protocol/api/governanceApi";
 import type { ProposalCall, ProposalState } from "../../../protocol/governance/proposal";
 import { ask } from "../../../sdk/site/server";
-import { SiteFrame } from "../account/HolderFrame";
+import { SiteFrame } from "../account/AccountFrame";
 import { currentSite } from "../chain/currentSite";
 import { Reverted } from "../chain/reverted";
 import type { Site } from "../chain/site";

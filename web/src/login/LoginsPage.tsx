@@ -1,7 +1,7 @@
 import { signal } from "@preact/signals";
 import type { AccountLogins, Greeting, LogEntry, Proof } from "../../../protocol/api/identity";
 import { Devices, GameName } from "../account/Devices";
-import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import { AccountFrame, type AccountProps } from "../account/AccountFrame";
 import { useCachedQuery } from "../shell/queries";
 import { t } from "../ui/language";
 import { Row, Section } from "../ui/parts";
@@ -18,7 +18,7 @@ type Shown = AccountLogins & { readonly proof: Proof };
 export const shown = signal<Shown | undefined>(undefined);
 
 /** The page of an account's logins, bindings and keys. */
-export const LoginsPage = () => <HolderFrame title={t("Logins")} back="/account" Content={Logins} />;
+export const LoginsPage = () => <AccountFrame title={t("Logins")} back="/account" Content={Logins} />;
 
 /** Sends a change. A signature that has expired is forgotten, so that the page asks for a new one. */
 async function change(proof: Proof, asked: object = {}): Promise<void> {
@@ -30,9 +30,9 @@ async function change(proof: Proof, asked: object = {}): Promise<void> {
   }
 }
 
-function Logins({ holder }: HolderProps) {
-  const known = shown.value?.proof.address === holder.address ? shown.value : undefined;
-  const show = async (): Promise<void> => change((await prove(holder)).proof);
+function Logins({ user }: AccountProps) {
+  const known = shown.value?.proof.address === user.address ? shown.value : undefined;
+  const show = async (): Promise<void> => change((await prove(user)).proof);
   return (
     <>
       {known === undefined ? (
@@ -45,7 +45,7 @@ function Logins({ holder }: HolderProps) {
           <Bindings {...known} />
         </>
       )}
-      <Devices holder={holder} />
+      <Devices user={user} />
       {known && <History {...known} />}
     </>
   );

@@ -6,8 +6,8 @@ import { IDENTITY_PATH, demandsKey, type Greeting } from "../../../protocol/api/
 import { GAME_KEY_SECONDS, grantGameKey } from "../../../sdk/site/gameKey";
 import { after } from "../../../sdk/site/layer1";
 import { Devices } from "../account/Devices";
-import { currentHolder, requireHolder } from "../account/holder";
-import { SiteFrame } from "../account/HolderFrame";
+import { connectedAccount, requireAccount } from "../account/connectedAccount";
+import { SiteFrame } from "../account/AccountFrame";
 import { accountText } from "../names/knownNames";
 import { useGame, localize } from "../play/games";
 import { nativeToken } from "../shell/networkState";
@@ -80,7 +80,7 @@ function Question({ request }: { readonly request: Request }) {
   useEffect(() => void (rejection && game.isListed && location.replace(rejection)), [rejection]);
   const state = new URLSearchParams(query).get("state");
   const declined = { error: "access_denied", iss: location.origin + IDENTITY_PATH, ...(state !== null && { state }) };
-  const account = currentHolder.value && { [t("Account")]: accountText(currentHolder.value.address) };
+  const account = connectedAccount.value && { [t("Account")]: accountText(connectedAccount.value.address) };
   const isFaulty = Boolean(rejection) || failure === "REQUEST_REJECTED";
   const providers = key !== null || demandsKey(query) || isFaulty ? [] : (greeting?.providers ?? []);
   return (
@@ -109,10 +109,10 @@ function Question({ request }: { readonly request: Request }) {
 }
 
 function ByKey({ request: { game, query, origin, key, budget: asked } }: { readonly request: Request }) {
-  const [holder, typed, isFull] = [currentHolder.value, useSignal(exactAmount(asked, nativeToken())), useSignal(false)];
+  const [user, typed, isFull] = [connectedAccount.value, useSignal(exactAmount(asked, nativeToken())), useSignal(false)];
   const logIn = async (): Promise<void> => {
-    if (holder === undefined) return void (await requireHolder());
-    const { site, review } = holder;
+    if (user === undefined) return void (await requireAccount());
+    const { site, review } = user;
     const budget = parseAmountOrZero(typed.value, nativeToken());
     const expiry = key === null ? 0n : await after(site.server, GAME_KEY_SECONDS);
     if (budget > 0n) {
@@ -123,7 +123,7 @@ function ByKey({ request: { game, query, origin, key, budget: asked } }: { reado
         warning: t("The game’s page can lose this whole budget, and nothing else."),
       });
     }
-    const { proof, owner } = await prove(holder, query);
+    const { proof, owner } = await prove(user, query);
     if (key !== null) {
       await grantGameKey(site.server, site.network, owner, { key, gameId: game.id, budget, expiry }).catch((error) => {
         isFull.value ||= error.code === "NO_FREE_SLOT";
@@ -141,7 +141,7 @@ function ByKey({ request: { game, query, origin, key, budget: asked } }: { reado
               time: durationText(GAME_KEY_SECONDS),
             })}
       </p>
-      <ActionForm look="primary" label={holder ? t("Log in") : t("Sign in, or begin")} action={logIn}>
+      <ActionForm look="primary" label={user ? t("Log in") : t("Sign in, or begin")} action={logIn}>
         {asked > 0n && (
           <AmountField
             label={t("Budget for stakes; empty for free tables only")}
@@ -152,7 +152,7 @@ function ByKey({ request: { game, query, origin, key, budget: asked } }: { reado
           />
         )}
       </ActionForm>
-      {isFull.value && holder && <Devices holder={holder} />}
+      {isFull.value && user && <Devices user={user} />}
     </>
   );
 }

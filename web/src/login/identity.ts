@@ -11,8 +11,8 @@ import { keyOwner, type Owner } from "../../../sdk/site/guest";
 import { ask } from "../../../sdk/site/server";
 import { ownWords } from "../account/owner";
 import { remembered, type Remembered } from "../account/remembered";
-import { reworded } from "../chain/holderError";
-import type { Holder } from "../chain/transact";
+import { reworded } from "../chain/userFacingError";
+import type { ConnectedAccount } from "../chain/transact";
 import { askWallet, prepareWallet } from "../chain/wallet";
 import { server } from "../shell/networkState";
 import { t } from "../ui/language";
@@ -38,8 +38,8 @@ export const askIdentity = <Value>(name: string, body: object): Promise<Value> =
   ask<Value>(server, `${IDENTITY_PATH}/${name}`, body).catch(rethrow);
 
 /** Signs a login, for a game's request or for the account's page. The owner that it returns needs no second passkey. */
-export async function prove(holder: Holder, query?: string): Promise<{ readonly proof: Proof; readonly owner: Owner }> {
-  const [{ address, site }, account] = [holder, remembered.value as Remembered];
+export async function prove(user: ConnectedAccount, query?: string): Promise<{ readonly proof: Proof; readonly owner: Owner }> {
+  const [{ address, site }, account] = [user, remembered.value as Remembered];
   const secret = account.wallet === undefined ? await ownWords(account).unlock() : undefined;
   const { nonce, issuedAt } = await askIdentity<Greeting>("challenge", {});
   const fields = { address, nonce, issuedAt };
@@ -48,9 +48,9 @@ export async function prove(holder: Holder, query?: string): Promise<{ readonly 
     const signature = Signature.from(await nobleSignatures.keyOf(secret).sign(hashMessage(text))).serialized;
     return { proof: { ...fields, signature }, owner: keyOwner(address, async () => secret) };
   }
-  await prepareWallet(holder, site.home);
-  const signature = await askWallet(holder.wallet, "personal_sign", hexlify(toUtf8Bytes(text)), address);
-  return { proof: { ...fields, signature }, owner: { address, signer: () => ledgerSigner(holder) } };
+  await prepareWallet(user, site.home);
+  const signature = await askWallet(user.wallet, "personal_sign", hexlify(toUtf8Bytes(text)), address);
+  return { proof: { ...fields, signature }, owner: { address, signer: () => ledgerSigner(user) } };
 }
 
 /** A visit to Google or Apple: for a game's request, or to bind the account of a proof. */

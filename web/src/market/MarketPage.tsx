@@ -3,8 +3,8 @@ import type { HostedGame } from "../../../protocol/api/hostedGames";
 import type { IndexedOrder } from "../../../protocol/api/indexerApi";
 import { chainSeconds } from "../../../sdk/site/server";
 import { apiOf } from "../../../sdk/site/siteLedger";
-import { currentHolder, requireHolder } from "../account/holder";
-import { SiteFrame, type HolderProps } from "../account/HolderFrame";
+import { connectedAccount, requireAccount } from "../account/connectedAccount";
+import { SiteFrame, type AccountProps } from "../account/AccountFrame";
 import { useGame, useGames } from "../play/games";
 import { useItems, type HeldItem } from "../play/items";
 import { money, requireNetwork, server } from "../shell/networkState";
@@ -46,7 +46,7 @@ function OneGame({ path }: { readonly path: string }) {
 }
 
 function Market({ games }: { readonly games: readonly HostedGame[] }) {
-  const [wares, holder] = [games.flatMap(waresOf), currentHolder.value];
+  const [wares, user] = [games.flatMap(waresOf), connectedAccount.value];
   if (wares.length === 0) return <Empty text={t("No items are sold here yet.")} />;
   return (
     <>
@@ -59,14 +59,14 @@ function Market({ games }: { readonly games: readonly HostedGame[] }) {
           ))}
         </ul>
       </Section>
-      {holder && (
+      {user && (
         <Shelf
-          owner={holder.address.toLowerCase()}
+          owner={user.address.toLowerCase()}
           games={games}
-          actions={(item, ware) => <Owned {...{ holder, item, ware }} />}
+          actions={(item, ware) => <Owned {...{ user, item, ware }} />}
         />
       )}
-      {holder && <OnLayer1 holder={holder} wares={wares} />}
+      {user && <OnLayer1 user={user} wares={wares} />}
     </>
   );
 }
@@ -83,9 +83,9 @@ function Cheapest({ ware }: { readonly ware: Ware }) {
   ];
   const offered = value?.find(({ index }) => !own?.includes(index));
   const signed = orders?.find(
-    (each) => sells(each, ware) && !isSameAddress(currentHolder.value?.address, each.order.maker),
+    (each) => sells(each, ware) && !isSameAddress(connectedAccount.value?.address, each.order.maker),
   );
-  const [price, chain] = [BigInt(signed?.order.unitPrice ?? 0), requireNetwork().holders?.chains[0]?.name ?? ""];
+  const [price, chain] = [BigInt(signed?.order.unitPrice ?? 0), requireNetwork().onchain?.chains[0]?.name ?? ""];
   if (value === undefined && signed === undefined)
     return failure ? <p>{t("Its price is not known now.")}</p> : <Skeleton />;
   if (offered === undefined && signed === undefined) return <p>{t("Nobody offers it now.")}</p>;
@@ -96,7 +96,7 @@ function Cheapest({ ware }: { readonly ware: Ware }) {
         look="primary"
         label={t("Buy for {price}", { price: money(offered.offer.price) })}
         action={async () =>
-          buy(await requireHolder(), offered, name).then(() => t("{name} is on your shelf", { name }))
+          buy(await requireAccount(), offered, name).then(() => t("{name} is on your shelf", { name }))
         }
       />
     ),
@@ -104,31 +104,31 @@ function Cheapest({ ware }: { readonly ware: Ware }) {
       <ActionForm
         key="layer 1"
         label={t("Buy on {chain} for {price}", { chain, price: money(price) })}
-        action={async () => fill(await requireHolder(), signed, name).then(() => t("{name} is yours", { name }))}
+        action={async () => fill(await requireAccount(), signed, name).then(() => t("{name} is yours", { name }))}
       />
     ),
   ];
   return <>{price < (offered?.offer.price ?? 0n) ? buttons.reverse() : buttons}</>;
 }
 
-function Owned({ holder, item, ware: { name } }: HolderProps & { readonly item: HeldItem; readonly ware: Ware }) {
+function Owned({ user, item, ware: { name } }: AccountProps & { readonly item: HeldItem; readonly ware: Ware }) {
   const { amount = 0n, price = 0n, until = 0n } = item.offer ?? {};
-  const out = () => takeOut(holder, item, name).then(() => t("{what} is on its way", { what: name }));
+  const out = () => takeOut(user, item, name).then(() => t("{what} is on its way", { what: name }));
   return amount > 0n && until > chainSeconds(requireNetwork()) ? (
     <ActionForm
       label={t("End the offer of {price}", { price: money(price) })}
-      action={() => offer(holder, item, 0n, name).then(() => t("The offer has ended"))}
+      action={() => offer(user, item, 0n, name).then(() => t("The offer has ended"))}
     />
   ) : (
     <>
-      <Sell name={name} sell={(wanted) => offer(holder, item, wanted, name)} />
-      <ActionForm look="plain" label={t("Move to {chain}", { chain: holder.site.home.name })} action={out} />
+      <Sell name={name} sell={(wanted) => offer(user, item, wanted, name)} />
+      <ActionForm look="plain" label={t("Move to {chain}", { chain: user.site.home.name })} action={out} />
     </>
   );
 }
 
-function OnLayer1({ holder, wares }: HolderProps & { readonly wares: readonly Ware[] }) {
-  const { site, address } = holder;
+function OnLayer1({ user, wares }: AccountProps & { readonly wares: readonly Ware[] }) {
+  const { site, address } = user;
   const read = () =>
     site
       .contract("GameAssets", GAME_ASSETS)
@@ -138,7 +138,7 @@ function OnLayer1({ holder, wares }: HolderProps & { readonly wares: readonly Wa
   const tiles = wares.flatMap((ware, at) => {
     const amount = amounts?.[at] ?? 0n;
     const action = () =>
-      bringIn(holder, ware.id, amount, ware.name).then(() => t("{what} is on its way", { what: ware.name }));
+      bringIn(user, ware.id, amount, ware.name).then(() => t("{what} is on its way", { what: ware.name }));
     const ends = (orders ?? [])
       .filter((each) => sells(each, ware))
       .map((each) => {
@@ -147,7 +147,7 @@ function OnLayer1({ holder, wares }: HolderProps & { readonly wares: readonly Wa
           <ActionForm
             key={each.hash}
             label={label}
-            action={() => cancel(holder, each, label).then(() => t("The offer has ended"))}
+            action={() => cancel(user, each, label).then(() => t("The offer has ended"))}
           />
         );
       });
@@ -157,7 +157,7 @@ function OnLayer1({ holder, wares }: HolderProps & { readonly wares: readonly Wa
           <Tile key={`${ware.id}`} ware={ware}>
             {amount > 0n && <ActionForm label={t("Make {what} ready to play", { what: amount })} action={action} />}
             {ends}
-            {ends.length < amount && <Sell name={ware.name} sell={(price) => list(holder, ware, price)} />}
+            {ends.length < amount && <Sell name={ware.name} sell={(price) => list(user, ware, price)} />}
           </Tile>,
         ];
   });

@@ -7,36 +7,36 @@ import { ORDER_TYPES, SIDE, marketDomain, writeOrderFile, marketOrderOf } from "
 import { after } from "../../../sdk/site/layer1";
 import { ask } from "../../../sdk/site/server";
 import { isContract } from "../chain/chain";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { nativeTokenOf } from "../chain/site";
-import { transact, type Holder } from "../chain/transact";
+import { transact, type ConnectedAccount } from "../chain/transact";
 import { signTyped } from "../chain/wallet";
 import { t } from "../ui/language";
 import { exactText, momentText } from "../ui/text";
 import type { Ware } from "./catalogue";
 import { OFFER_SECONDS, approveItems } from "./trade";
 
-const marketOf = ({ site }: Holder) => site.contract("Marketplace", MARKETPLACE);
+const marketOf = ({ site }: ConnectedAccount) => site.contract("Marketplace", MARKETPLACE);
 
 /** True if an order, which is the index's word, sells this item for coins. */
 export const sells = ({ order }: IndexedOrder, { id }: Pick<Ware, "id">): boolean =>
   order.side === SIDE.ask && order.id === `${id}` && order.token === ZeroAddress;
 
 /** Buys one piece on layer 1, at the price that the order has. */
-export async function fill(holder: Holder, { order, signature }: IndexedOrder, name: string): Promise<void> {
-  await transact(holder, {
+export async function fill(user: ConnectedAccount, { order, signature }: IndexedOrder, name: string): Promise<void> {
+  await transact(user, {
     label: t("Buy {name}", { name }),
-    call: marketOf(holder).call("fill", [marketOrderOf(order), signature, 1], BigInt(order.unitPrice)),
+    call: marketOf(user).call("fill", [marketOrderOf(order), signature, 1], BigInt(order.unitPrice)),
     terms: { arrives: `1 × ${name}` },
   });
 }
 
 /** Signs an order for one piece on layer 1, for thirty days, and hands it to the index. */
-export async function list(holder: Holder, { id, name }: Pick<Ware, "id" | "name">, unitPrice: bigint): Promise<void> {
-  const [{ site, address: maker, review }, market] = [holder, marketOf(holder)];
+export async function list(user: ConnectedAccount, { id, name }: Pick<Ware, "id" | "name">, unitPrice: bigint): Promise<void> {
+  const [{ site, address: maker, review }, market] = [user, marketOf(user)];
   if (await isContract(site.home, maker))
-    throw new HolderError("NO_KEY", t("This site shows no signed offers of contract accounts, such as a Safe."));
-  await approveItems(holder, market.address, t("Let the market deliver the items that you sell"));
+    throw new UserFacingError("NO_KEY", t("This site shows no signed offers of contract accounts, such as a Safe."));
+  await approveItems(user, market.address, t("Let the market deliver the items that you sell"));
   const [maxFeeBps, counter, [, royalty], expiry] = await Promise.all([
     market.read("feeBps", []),
     market.read("counterOf", [maker]),
@@ -54,7 +54,7 @@ export async function list(holder: Holder, { id, name }: Pick<Ware, "id" | "name
     ...{ side: SIDE.ask, maker, taker: ZeroAddress, id, amount: 1n, token: ZeroAddress, unitPrice },
     ...{ maxFeeBps, expiry, salt: toBigInt(randomBytes(8)), counter },
   };
-  const signature = await signTyped(holder, site.home, {
+  const signature = await signTyped(user, site.home, {
     domain: marketDomain(venue),
     types: ORDER_TYPES,
     message: order,
@@ -63,6 +63,6 @@ export async function list(holder: Holder, { id, name }: Pick<Ware, "id" | "name
 }
 
 /** Voids an order on the chain: whoever has read it could fill it otherwise. */
-export async function cancel(holder: Holder, { order }: IndexedOrder, label: string): Promise<void> {
-  await transact(holder, { label, call: marketOf(holder).call("cancel", [[marketOrderOf(order)]]) });
+export async function cancel(user: ConnectedAccount, { order }: IndexedOrder, label: string): Promise<void> {
+  await transact(user, { label, call: marketOf(user).call("cancel", [[marketOrderOf(order)]]) });
 }

@@ -4,9 +4,9 @@ import { firstItems, type LeafNamed, type SequencerApi } from "../../../sdk/laye
 import { after } from "../../../sdk/site/layer1";
 import { ServerError } from "../../../sdk/site/server";
 import { requestFunds } from "../../../sdk/site/sponsor";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { nativeTokenOf } from "../chain/site";
-import { requireFunds, transact, type Holder } from "../chain/transact";
+import { requireFunds, transact, type ConnectedAccount } from "../chain/transact";
 import { t } from "../ui/language";
 import { exactText, momentText, percentText } from "../ui/text";
 import { accountsOf, asMaybeSent, balancesIn, depositFee, ledgerAccount, sequencerOf, vaultOf } from "../wallet/layer2";
@@ -37,8 +37,8 @@ export async function offersOf(api: SequencerApi, id: bigint, now: number): Prom
 }
 
 /** Buys one piece at the price that was shown; at another price nothing is paid. */
-export async function buy(holder: Holder, item: Offered, name: string): Promise<void> {
-  const [{ site, address, review }, { price }] = [holder, item.offer];
+export async function buy(user: ConnectedAccount, item: Offered, name: string): Promise<void> {
+  const [{ site, address, review }, { price }] = [user, item.offer];
   const richest = async () => balancesIn(await accountsOf(site, address), 0)[0];
   if ((await richest()) === undefined && site.network.isTestnet) await requestFunds(site.server, address);
   const [balance, nativeToken] = [await richest(), nativeTokenOf(site.home)];
@@ -52,8 +52,8 @@ export async function buy(holder: Holder, item: Offered, name: string): Promise<
   });
   const now = await sequencerOf(site).leaf(item.index);
   if (balance === undefined || now?.kind !== "Item" || now.offer?.price !== price || now.offer.amount === 0n)
-    throw new HolderError("OFFER_CHANGED", t("This offer has changed, or is sold. Nothing was paid."));
-  const account = await ledgerAccount(holder, balance.account);
+    throw new UserFacingError("OFFER_CHANGED", t("This offer has changed, or is sold. Nothing was paid."));
+  const account = await ledgerAccount(user, balance.account);
   const into = (await account.items()).leaves.find((leaf) => leaf.kind === "Item" && leaf.id === item.id)?.index;
   await orMaybeSent(
     account.buyItem(item, { amount: 1n, price, validUntil: await after(site.server, BUY_SECONDS) }, balance, into),
@@ -61,8 +61,8 @@ export async function buy(holder: Holder, item: Offered, name: string): Promise<
 }
 
 /** Offers one piece for thirty days, in place of an earlier offer; with a price of 0 it only ends that. */
-export async function offer(holder: Holder, item: Item, price: bigint, name: string): Promise<void> {
-  const [{ site, review }, account] = [holder, await ledgerAccount(holder, item.account)];
+export async function offer(user: ConnectedAccount, item: Item, price: bigint, name: string): Promise<void> {
+  const [{ site, review }, account] = [user, await ledgerAccount(user, item.account)];
   const [market, until, nativeToken] = [
     await marketOf(sequencerOf(site), item.id),
     await after(site.server, OFFER_SECONDS),
@@ -91,8 +91,8 @@ export async function offer(holder: Holder, item: Item, price: bigint, name: str
 }
 
 /** Withdraws one piece to the holder's address on layer 1. */
-export async function takeOut(holder: Holder, item: Item, name: string): Promise<void> {
-  const { site, review, address } = holder;
+export async function takeOut(user: ConnectedAccount, item: Item, name: string): Promise<void> {
+  const { site, review, address } = user;
   const time = momentText(await after(site.server, site.network.challengeSeconds));
   await review({
     title: t("Move {name} to {chain}", { name, chain: site.home.name }),
@@ -101,26 +101,26 @@ export async function takeOut(holder: Holder, item: Item, name: string): Promise
     when: t("Around {time}. It cannot be called back.", { time }),
     fee: t("You collect it in your wallet, for gas."),
   });
-  await orMaybeSent((await ledgerAccount(holder, item.account)).withdrawItem(item, 1n));
+  await orMaybeSent((await ledgerAccount(user, item.account)).withdrawItem(item, 1n));
 }
 
 /** Lets a contract move the holder's items, unless it may. */
-export async function approveItems(holder: Holder, operator: string, label: string): Promise<void> {
-  const assets = holder.site.contract("GameAssets", GAME_ASSETS);
-  if (await assets.read("isApprovedForAll", [holder.address, operator])) return;
-  await transact(holder, { label, call: assets.call("setApprovalForAll", [operator, true]) });
+export async function approveItems(user: ConnectedAccount, operator: string, label: string): Promise<void> {
+  const assets = user.site.contract("GameAssets", GAME_ASSETS);
+  if (await assets.read("isApprovedForAll", [user.address, operator])) return;
+  await transact(user, { label, call: assets.call("setApprovalForAll", [operator, true]) });
 }
 
 /** Deposits pieces into the holder's richest account on layer 2. */
-export async function bringIn(holder: Holder, id: bigint, amount: bigint, name: string): Promise<void> {
-  const { site, address } = holder;
+export async function bringIn(user: ConnectedAccount, id: bigint, amount: bigint, name: string): Promise<void> {
+  const { site, address } = user;
   const vault = vaultOf(site);
-  await approveItems(holder, vault.address, t("Let layer 2 take the items that you send it"));
+  await approveItems(user, vault.address, t("Let layer 2 take the items that you send it"));
   const [[balance], fee] = await Promise.all([
     accountsOf(site, address).then((all) => balancesIn(all, 0)),
     depositFee(site),
   ]);
-  await transact(holder, {
+  await transact(user, {
     label: t("Make {what} ready to play", { what: name }),
     call: vault.call("depositItems", [id, amount, address, balance?.account ?? 0], fee),
     terms: { leaves: `${amount} × ${name}`, fee: t("at most {amount}", { amount: exactText(fee, nativeTokenOf(site.home)) }) },

@@ -1,6 +1,6 @@
 import { useSignal, type Signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import type { HolderError } from "../chain/holderError";
+import type { UserFacingError } from "../chain/userFacingError";
 import { resolveAccount, type Account } from "../chain/receiver";
 import type { Site } from "../chain/site";
 import { explain } from "../shell/explain";
@@ -16,7 +16,7 @@ export interface TypedAccount {
   /** The account of the text, once it is known. */
   readonly account: Account | undefined;
   readonly problem: string | undefined;
-  /** Resolves the text anew. Throws HolderError, also if a name has another holder than the field has shown. */
+  /** Resolves the text anew. Throws UserFacingError, also if a name has another holder than the field has shown. */
   resolve(): Promise<Account>;
 }
 
@@ -40,7 +40,7 @@ export function useTypedAccount(site: Site, whenEmpty = ""): TypedAccount {
   const resolve = async (): Promise<Account> => {
     const [typed, before] = [current(), found.value];
     const shown = before.of === typed ? before.account : undefined;
-    const account = await resolveAccount(site, typed, shown).catch(async (error: HolderError) => {
+    const account = await resolveAccount(site, typed, shown).catch(async (error: UserFacingError) => {
       // The field shows the new holder before the form can be sent again.
       if (error.code === "NAME_MOVED") await lookUp();
       throw error;

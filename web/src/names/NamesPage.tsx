@@ -6,8 +6,8 @@ import type { SponsorNames } from "../../../protocol/api/siteNetwork";
 import { labelsOf } from "../../../protocol/people/names";
 import { shownName } from "../../../protocol/people/shownName";
 import { ask } from "../../../sdk/site/server";
-import { currentHolder, requireHolder } from "../account/holder";
-import { SiteFrame, type HolderProps } from "../account/HolderFrame";
+import { connectedAccount, requireAccount } from "../account/connectedAccount";
+import { SiteFrame, type AccountProps } from "../account/AccountFrame";
 import { currentSite } from "../chain/currentSite";
 import { holderOfName, likenessOf, parseName } from "../chain/names";
 import type { Site } from "../chain/site";
@@ -34,9 +34,9 @@ export function NamesPage() {
 }
 
 function Names({ site }: { readonly site: Site }) {
-  const holder = currentHolder.value;
-  const address = holder?.address;
-  const typed = useSignal((holder && begunPurchase(holder)?.label) ?? "");
+  const user = connectedAccount.value;
+  const address = user?.address;
+  const typed = useSignal((user && begunPurchase(user)?.label) ?? "");
   const [settled, text] = [useSignal(typed.value), typed.value];
   useEffect(() => {
     const timer = setTimeout(() => (settled.value = text), TYPING_MS);
@@ -62,7 +62,7 @@ function Names({ site }: { readonly site: Site }) {
           {free && t("One that ends in @{free} is free, and needs no gas.", { free })}
         </p>
       )}
-      {holder && shown !== undefined && <Own key={address} holder={holder} shown={shown} />}
+      {user && shown !== undefined && <Own key={address} user={user} shown={shown} />}
     </div>
   );
 }
@@ -95,7 +95,7 @@ function Offers({ text, ...offer }: OfferProps & { readonly text: string }) {
 }
 
 function Offer({ site, name, free, shown }: OfferProps & { readonly name: string }) {
-  const [[label = "", domain], holder, isWaiting] = [labelsOf(name), currentHolder.value, useSignal(false)];
+  const [[label = "", domain], user, isWaiting] = [labelsOf(name), connectedAccount.value, useSignal(false)];
   const read = () => Promise.all([holderOfName(site, name), priceOf(site, label), likenessOf(site, name)]);
   const query = useCachedQuery(`name ${name}`, read);
   const title = <span translate={false}>{shownName(name)}</span>;
@@ -107,20 +107,20 @@ function Offer({ site, name, free, shown }: OfferProps & { readonly name: string
       />
     );
   const [owner, price, likeness] = query.value;
-  if (holder && owner === holder.address) return <Held holder={holder} name={name} shown={shown} />;
+  if (user && owner === user.address) return <Held user={user} name={name} shown={shown} />;
   if (owner !== undefined)
     return <Row title={title} detail={<a href={`/players/${owner}`}>{t("Somebody has it.")}</a>} />;
   if (domain !== undefined && domain !== free)
     return <Row title={title} detail={t("Only the holder of @{domain} can give it.", { domain })} />;
   const done = t("{name} is yours", { name: shownName(name) });
-  const take = async (): Promise<string> => takeFreeName(await requireHolder(), name).then(() => done);
+  const take = async (): Promise<string> => takeFreeName(await requireAccount(), name).then(() => done);
   const buy = async (): Promise<string> => {
-    await buyName(await requireHolder(), label, () => (isWaiting.value = true)).finally(
+    await buyName(await requireAccount(), label, () => (isWaiting.value = true)).finally(
       () => (isWaiting.value = false),
     );
     return done;
   };
-  const isBegun = holder !== undefined && domain === undefined && begunPurchase(holder)?.label === label;
+  const isBegun = user !== undefined && domain === undefined && begunPurchase(user)?.label === label;
   const state = isWaiting.value
     ? t("Wait ten seconds, so that nobody can buy it ahead of you.")
     : (likeness ?? (isBegun ? t("You have begun to buy it.") : t("Nobody has it yet.")));
@@ -146,9 +146,9 @@ function Offer({ site, name, free, shown }: OfferProps & { readonly name: string
   );
 }
 
-function Held({ holder, name, shown }: HolderProps & Pick<OfferProps, "shown"> & { readonly name: string }) {
+function Held({ user, name, shown }: AccountProps & Pick<OfferProps, "shown"> & { readonly name: string }) {
   const [text, label] = [shownName(name), t("Show this name")];
-  const action = () => showName(holder, name, label).then(() => t("Others now see you as {text}", { text }));
+  const action = () => showName(user, name, label).then(() => t("Others now see you as {text}", { text }));
   return (
     <Row
       title={
@@ -164,17 +164,17 @@ function Held({ holder, name, shown }: HolderProps & Pick<OfferProps, "shown"> &
 }
 
 /** Lists the account's names, the shown one first. Strangers can give it any number, so the field finds each one too. */
-function Own({ holder, shown }: HolderProps & { readonly shown: string }) {
-  const query = useApi<Page<IndexedName>>(`/players/${holder.address.toLowerCase()}/names`);
+function Own({ user, shown }: AccountProps & { readonly shown: string }) {
+  const query = useApi<Page<IndexedName>>(`/players/${user.address.toLowerCase()}/names`);
   const names = [...new Set([shown, ...(query.value?.rows ?? []).map(({ name }) => name)])].filter(Boolean);
   if (names.length === 0) return null;
   const label = t("Show no name");
-  const hide = () => showName(holder, undefined, label).then(() => t("Others now see your address"));
+  const hide = () => showName(user, undefined, label).then(() => t("Others now see your address"));
   return (
     <Section title={t("Your names")}>
       <ul class="rows">
         {names.map((name) => (
-          <Held key={name} {...{ holder, name, shown }} />
+          <Held key={name} {...{ user, name, shown }} />
         ))}
       </ul>
       <Age of={query} source={t("The index")} />

@@ -7,11 +7,11 @@ import { labelsOf, nodeOf } from "../../../protocol/people/names";
 import { shownName } from "../../../protocol/people/shownName";
 import { ask } from "../../../sdk/site/server";
 import { timeOf } from "../chain/chain";
-import { HolderError, reworded, type Sentences } from "../chain/holderError";
+import { UserFacingError, reworded, type Sentences } from "../chain/userFacingError";
 import { holderOfName } from "../chain/names";
 import type { Site } from "../chain/site";
 import { balanceOf, spend } from "../chain/spend";
-import { requireFunds, transact, type Holder } from "../chain/transact";
+import { requireFunds, transact, type ConnectedAccount } from "../chain/transact";
 import { signTyped } from "../chain/wallet";
 import { t } from "../ui/language";
 import { exactText } from "../ui/text";
@@ -36,11 +36,11 @@ interface Purchase {
 }
 
 const namesOn = (site: Site) => site.contract("Names", NAMES, COS_TOKEN);
-const keyOf = ({ site, address }: Holder): string => `name-purchase:${site.network.id}:${address}`;
+const keyOf = ({ site, address }: ConnectedAccount): string => `name-purchase:${site.network.id}:${address}`;
 
 /** Returns the purchase that this browser has begun for an account, and not finished. */
-export const begunPurchase = (holder: Holder): Purchase | undefined =>
-  (JSON.parse(holder.store.getItem(keyOf(holder)) ?? "null") as Purchase | null) ?? undefined;
+export const begunPurchase = (user: ConnectedAccount): Purchase | undefined =>
+  (JSON.parse(user.store.getItem(keyOf(user)) ?? "null") as Purchase | null) ?? undefined;
 
 /** Returns a label's price in wei of COS. It asks for another label of that length, so that no endpoint learns this one. */
 export const priceOf = (site: Site, label: string): Promise<bigint> =>
@@ -52,7 +52,7 @@ export const primaryOf = (site: Site, account: string): Promise<string> => names
 async function until(isDone: () => Promise<boolean>): Promise<void> {
   for (let polls = 0; !(await isDone()); polls++) {
     if (polls === MAX_POLLS)
-      throw new HolderError("LATE", t("This takes unusually long. Look again in a few minutes."));
+      throw new UserFacingError("LATE", t("This takes unusually long. Look again in a few minutes."));
     await new Promise((resolve) => setTimeout(resolve, POLL_MS));
   }
 }
@@ -61,8 +61,8 @@ async function until(isDone: () => Promise<boolean>): Promise<void> {
  * Buys a label: commits, waits, and pays. The secret is stored first, so that another call goes on where this one was.
  * @param onWait Called when the commitment is mined and too young.
  */
-export async function buyName(holder: Holder, label: string, onWait: () => void): Promise<void> {
-  const { site, address, store } = holder;
+export async function buyName(user: ConnectedAccount, label: string, onWait: () => void): Promise<void> {
+  const { site, address, store } = user;
   const [names, name] = [namesOn(site), shownName(`${label}.cos`)];
   const [amount, held, min, max, now] = await Promise.all([
     priceOf(site, label),
@@ -72,22 +72,22 @@ export async function buyName(holder: Holder, label: string, onWait: () => void)
     timeOf(site.home),
   ]);
   const requireFree = async (): Promise<void> => {
-    if ((await holderOfName(site, `${label}.cos`)) !== undefined) throw new HolderError("NAME_TAKEN", TAKEN);
+    if ((await holderOfName(site, `${label}.cos`)) !== undefined) throw new UserFacingError("NAME_TAKEN", TAKEN);
   };
   await requireFree();
   requireFunds(held, amount, site.cos, site.home.name);
 
   const committedAt = (secret: string) => names.read("committedAt", [nameCommitment(label, address, secret)]);
-  const begun = begunPurchase(holder);
+  const begun = begunPurchase(user);
   const since = begun?.label === label ? await committedAt(begun.secret) : undefined;
   // A commitment that is not mined yet keeps its secret.
   const isUsable = since === 0n || (since !== undefined && now + MARGIN_SECONDS < since + max);
   const secret = begun && isUsable ? begun.secret : hexlify(randomBytes(32));
   if (!isUsable || since === 0n) {
-    store.setItem(keyOf(holder), JSON.stringify({ label, secret }));
+    store.setItem(keyOf(user), JSON.stringify({ label, secret }));
     const when = t("Ten seconds later you pay {price} for it.", { price: exactText(amount, site.cos) });
     const call = names.call("commit", [nameCommitment(label, address, secret)]);
-    await transact(holder, { label: t("Announce the purchase of {name}", { name }), call, terms: { when } });
+    await transact(user, { label: t("Announce the purchase of {name}", { name }), call, terms: { when } });
   }
   await until(async () => {
     const [at, time] = await Promise.all([committedAt(secret), timeOf(site.home)]);
@@ -95,27 +95,27 @@ export async function buyName(holder: Holder, label: string, onWait: () => void)
   });
   await requireFree();
   const call = names.call("register", [label, address, secret]);
-  await spend(holder, { label: t("Buy {name}", { name }), call, token: site.cos, amount, terms: { arrives: name } });
-  store.setItem(keyOf(holder), "null");
+  await spend(user, { label: t("Buy {name}", { name }), call, token: site.cos, amount, terms: { arrives: name } });
+  store.setItem(keyOf(user), "null");
 }
 
 /** Has the site's sponsor give an ENS form below its domain, which the account then shows. */
-export async function takeFreeName(holder: Holder, name: string): Promise<void> {
-  const { site, address } = holder;
+export async function takeFreeName(user: ConnectedAccount, name: string): Promise<void> {
+  const { site, address } = user;
   const deadline = Number((await timeOf(site.home)) + MARGIN_SECONDS);
   const typed = nameConsent(site.home.chainId, site.contracts.Names, nodeOf(name), deadline);
-  const consent = await signTyped(holder, site.home, typed);
+  const consent = await signTyped(user, site.home, typed);
   const wish: NameWish = { label: labelsOf(name)[0] as string, address, deadline, consent };
   await ask(site.server, "/sponsor/names", wish).catch(reworded(REJECTIONS));
   await until(async () => {
     const found = await holderOfName(site, name);
-    if (found !== undefined && found !== address) throw new HolderError("NAME_TAKEN", TAKEN);
+    if (found !== undefined && found !== address) throw new UserFacingError("NAME_TAKEN", TAKEN);
     return found === address;
   });
 }
 
 /** Chooses the ENS form that an account shows, or none. */
-export async function showName(holder: Holder, name: string | undefined, label: string): Promise<void> {
-  const call = namesOn(holder.site).call("setPrimary", [name === undefined ? ZeroHash : nodeOf(name)]);
-  await transact(holder, { label, call });
+export async function showName(user: ConnectedAccount, name: string | undefined, label: string): Promise<void> {
+  const call = namesOn(user.site).call("setPrimary", [name === undefined ? ZeroHash : nodeOf(name)]);
+  await transact(user, { label, call });
 }

@@ -1,5 +1,5 @@
 import { useSignal } from "@preact/signals";
-import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import { AccountFrame, type AccountProps } from "../account/AccountFrame";
 import { balanceOf } from "../chain/spend";
 import { accountText } from "../names/knownNames";
 import { MINUTE_MS, useCachedQuery } from "../shell/queries";
@@ -12,11 +12,11 @@ import { claim, collect, lock, maxMined, readMinings, unlock, type Mining } from
 import { PayTabs, WashNote } from "./parts";
 
 export const MiningPage = () => (
-  <HolderFrame title={t("Payments")} back="/wallet" needs="ConsumptionMining" Content={Campaigns} />
+  <AccountFrame title={t("Payments")} back="/wallet" needs="ConsumptionMining" Content={Campaigns} />
 );
 
-function Campaigns({ holder }: HolderProps) {
-  const { site, address } = holder;
+function Campaigns({ user }: AccountProps) {
+  const { site, address } = user;
   const query = useCachedQuery(`minings ${address}`, () => readMinings(site, address), {
     topics: [address],
     everyMs: () => MINUTE_MS,
@@ -25,7 +25,7 @@ function Campaigns({ holder }: HolderProps) {
     <div class="column payments">
       <PayTabs />
       <Age of={query} source={site.home.name} />
-      {query.value?.map((mining) => <Campaign key={mining.token.address} holder={holder} mining={mining} />) ?? (
+      {query.value?.map((mining) => <Campaign key={mining.token.address} user={user} mining={mining} />) ?? (
         <Skeleton />
       )}
       {query.value &&
@@ -34,8 +34,8 @@ function Campaigns({ holder }: HolderProps) {
   );
 }
 
-function Campaign({ holder, mining }: HolderProps & { readonly mining: Mining }) {
-  const [{ site, address }, { token, campaign, account }, typed] = [holder, mining, useSignal("")];
+function Campaign({ user, mining }: AccountProps & { readonly mining: Mining }) {
+  const [{ site, address }, { token, campaign, account }, typed] = [user, mining, useSignal("")];
   const held = useCachedQuery(`lockable ${token.address} ${address}`, () => balanceOf(token, address), {
     topics: [address],
   });
@@ -45,20 +45,20 @@ function Campaign({ holder, mining }: HolderProps & { readonly mining: Mining })
     <Section title={symbol}>
       <ul class="rows mined">
         <Row title={tokens(account.mined)} detail={t("Mined, and yours to claim")}>
-          {account.mined > 0n && <ActionForm look="primary" label={t("Claim")} action={() => claim(holder, mining)} />}
+          {account.mined > 0n && <ActionForm look="primary" label={t("Claim")} action={() => claim(user, mining)} />}
         </Row>
         <Row
           title={tokens(maxMined(campaign, account.points))}
           detail={t("Mined today, at most. Yours from {time}.", { time })}
         />
         <Row title={amountText(account.earned, site.cos)} detail={t("Your part of the commission")}>
-          {account.earned > 0n && <ActionForm label={t("Collect")} action={() => collect(holder, mining)} />}
+          {account.earned > 0n && <ActionForm label={t("Collect")} action={() => collect(user, mining)} />}
         </Row>
         <Row
           title={tokens(account.locked)}
           detail={t("Locked by you, of {all} in all", { all: tokens(campaign.locked) })}
         >
-          {account.locked > 0n && <ActionForm label={t("Unlock")} action={() => unlock(holder, mining)} />}
+          {account.locked > 0n && <ActionForm label={t("Unlock")} action={() => unlock(user, mining)} />}
         </Row>
       </ul>
       <p>
@@ -70,7 +70,7 @@ function Campaign({ holder, mining }: HolderProps & { readonly mining: Mining })
       <ActionForm
         clears={typed}
         label={t("Lock {amount}", { amount: symbol })}
-        action={async () => lock(holder, token, parseAmount(typed.value, token))}
+        action={async () => lock(user, token, parseAmount(typed.value, token))}
       >
         <AmountField label={t("{symbol} to lock", { symbol })} value={typed} unit={token} held={held.value} />
       </ActionForm>

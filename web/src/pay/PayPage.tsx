@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { shownName } from "../../../protocol/people/shownName";
-import { requireHolder } from "../account/holder";
-import { SiteFrame } from "../account/HolderFrame";
+import { requireAccount } from "../account/connectedAccount";
+import { SiteFrame } from "../account/AccountFrame";
 import { currentSite } from "../chain/currentSite";
 import type { Site } from "../chain/site";
 import { useCachedQuery } from "../shell/queries";
@@ -80,7 +80,7 @@ function Payment({ site, offered }: { readonly site: Site; readonly offered: Che
       look="primary"
       clears={typed}
       label={label}
-      action={async () => payBill(await requireHolder(), checkout, due())}
+      action={async () => payBill(await requireAccount(), checkout, due())}
     >
       {asked === undefined && <DecimalField label={t("Amount in COS")} value={typed} />}
       <Terms of={terms} />

@@ -2,9 +2,9 @@ import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import type { Page } from "../../../protocol/api/indexerApi";
 import type { IndexedPayment } from "../../../protocol/api/paymentsApi";
-import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import { AccountFrame, type AccountProps } from "../account/AccountFrame";
 import type { Site } from "../chain/site";
-import type { Holder } from "../chain/transact";
+import type { ConnectedAccount } from "../chain/transact";
 import { AccountName } from "../names/AccountName";
 import { MINUTE_MS, useApi, useCachedQuery } from "../shell/queries";
 import { DecimalField, SelectField } from "../ui/fields";
@@ -22,24 +22,24 @@ const SAVED_BILLS = 10;
 const OPEN_BILL_MS = 10_000;
 
 export const ShopPage = () => (
-  <HolderFrame title={t("Payments")} back="/wallet" needs="ConsumptionMining" Content={Shop} />
+  <AccountFrame title={t("Payments")} back="/wallet" needs="ConsumptionMining" Content={Shop} />
 );
 export const BillPage = () => (
-  <HolderFrame title={t("Your bill")} back="/pay" needs="ConsumptionMining" Content={Till} />
+  <AccountFrame title={t("Your bill")} back="/pay" needs="ConsumptionMining" Content={Till} />
 );
 
-const keyOf = ({ site, address }: Holder): string => `bills:${site.network.id}:${address}`;
+const keyOf = ({ site, address }: ConnectedAccount): string => `bills:${site.network.id}:${address}`;
 /** Returns the queries of the last bills that this browser has made. */
-const savedBills = (holder: Holder): readonly string[] => holder.store.getItem(keyOf(holder))?.split(" ") ?? [];
+const savedBills = (user: ConnectedAccount): readonly string[] => user.store.getItem(keyOf(user))?.split(" ") ?? [];
 
-function Shop({ holder }: HolderProps) {
-  const [{ site, address }, { route }, saved] = [holder, useLocation(), savedBills(holder)];
+function Shop({ user }: AccountProps) {
+  const [{ site, address }, { route }, saved] = [user, useLocation(), savedBills(user)];
   const [typed, token] = [useSignal(""), useSignal(new URLSearchParams(saved[0]).get("token") ?? "")];
   const minings = useCachedQuery("minings", () => readMinings(site));
   const options = (minings.value ?? []).map(({ token: each }) => [each.address, each.symbol] as const);
   const make = async (): Promise<void> => {
     const query = newBill(site, typed.value, token.value);
-    holder.store.setItem(keyOf(holder), [...new Set([query, ...saved])].slice(0, SAVED_BILLS).join(" "));
+    user.store.setItem(keyOf(user), [...new Set([query, ...saved])].slice(0, SAVED_BILLS).join(" "));
     route(`/pay/bill?${query}`);
   };
   const rows = saved.map((query) => {
@@ -72,7 +72,7 @@ function Shop({ holder }: HolderProps) {
           <ul class="rows">{rows}</ul>
         </Section>
       )}
-      <Received holder={holder} />
+      <Received user={user} />
     </div>
   );
 }
@@ -80,12 +80,12 @@ function Shop({ holder }: HolderProps) {
 const priceOf = (site: Site, { amount }: Bill): string =>
   amount === undefined ? t("Any amount") : exactText(amount, site.cos);
 
-function Till({ holder }: HolderProps) {
-  const [{ site, address }, query] = [holder, useQueryText()];
+function Till({ user }: AccountProps) {
+  const [{ site, address }, query] = [user, useQueryText()];
   const [bill, link] = [parseBill(site, address, query), `${location.origin}/pay/${address}${query}`];
   if (bill === undefined) return <DamagedLink />;
   // Bills are public, so a thief could pass off an old one as its receipt.
-  if (bill.amount !== undefined && !savedBills(holder).includes(query.slice(1)))
+  if (bill.amount !== undefined && !savedBills(user).includes(query.slice(1)))
     return (
       <Failure problem={t("This is none of the last bills of this browser. A link from a payer proves no payment.")} />
     );
@@ -108,7 +108,7 @@ function Till({ holder }: HolderProps) {
           {t("Trust only a bill that you open from your own list: a payer can change a link, or send you an old one.")}
         </small>
       </div>
-      {bill.amount === undefined && <Received holder={holder} />}
+      {bill.amount === undefined && <Received user={user} />}
     </div>
   );
 }
@@ -144,7 +144,7 @@ function Arrival({ site, bill, everyMs }: { readonly site: Site; readonly bill: 
 }
 
 /** The shop's history. It names no payer: thieves send dust from look-alike addresses, to be copied. */
-function Received({ holder: { site, address } }: HolderProps) {
+function Received({ user: { site, address } }: AccountProps) {
   const minAmount = useSignal("0");
   const result = useApi<Page<IndexedPayment>>(`/payments?payee=${address.toLowerCase()}&minAmount=${minAmount.value}`);
   const options = ["0", "1", "10", "100"].map((whole) => [whole, `${whole} COS`] as const);

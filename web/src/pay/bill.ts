@@ -1,13 +1,13 @@
 import { ZeroAddress, hexlify, isHexString, randomBytes } from "ethers";
 import { NAME_LOOKUP } from "../../../protocol/abi/nameLookup";
 import { BILL_BYTES, MAX_PAYMENT, STANDING_BILL } from "../../../protocol/bills";
-import { HolderError, reworded } from "../chain/holderError";
+import { UserFacingError, reworded } from "../chain/userFacingError";
 import { likenessOf } from "../chain/names";
 import { parseReceiver, payingTo } from "../chain/receiver";
 import type { Reviewer } from "../chain/review";
 import type { Site } from "../chain/site";
 import { spend } from "../chain/spend";
-import type { Holder } from "../chain/transact";
+import type { ConnectedAccount } from "../chain/transact";
 import { t } from "../ui/language";
 import { amountText, exactAmount, exactText, ifValid, isSameAddress, parseAmount } from "../ui/text";
 import { miningOn, maxMined, readMinings, type Mining } from "./mining";
@@ -24,7 +24,7 @@ export interface Bill {
 
 export function parsePayment(site: Site, text: string): bigint {
   const amount = parseAmount(text, site.cos);
-  if (amount > MAX_PAYMENT) throw new HolderError("BAD_AMOUNT", t("That is more COS than there is."));
+  if (amount > MAX_PAYMENT) throw new UserFacingError("BAD_AMOUNT", t("That is more COS than there is."));
   return amount;
 }
 
@@ -84,18 +84,18 @@ export function quoteOf({ mining, commissionBps }: Checkout, amount: bigint): { 
   return { commission: 2n * points, mined: max };
 }
 
-export async function payBill(holder: Holder, checkout: Checkout, amount: bigint): Promise<string> {
-  const [{ site }, { payee, id, name, mining }] = [holder, checkout];
-  if (payee === holder.address) throw new HolderError("NOT_A_RECEIVER", t("That is your own address."));
+export async function payBill(user: ConnectedAccount, checkout: Checkout, amount: bigint): Promise<string> {
+  const [{ site }, { payee, id, name, mining }] = [user, checkout];
+  if (payee === user.address) throw new UserFacingError("NOT_A_RECEIVER", t("That is your own address."));
   const { commission } = quoteOf(checkout, amount);
   const [contract, args] = [miningOn(site), [mining?.token.address ?? ZeroAddress, payee, amount, id] as const];
   const label = t("Pay {amount}", { amount: exactText(amount + commission, site.cos) });
   const review: Reviewer = async (terms) => {
-    await holder.review(terms);
+    await user.review(terms);
     if (checkout.amount !== undefined && (await paidOf(site, checkout, "latest")) >= checkout.amount)
-      throw new HolderError("BILL_PAID", t("This bill has been paid meanwhile. Nothing was sent."));
+      throw new UserFacingError("BILL_PAID", t("This bill has been paid meanwhile. Nothing was sent."));
   };
-  await spend(payingTo({ ...holder, review }, { address: payee, ...(name && { name }) }), {
+  await spend(payingTo({ ...user, review }, { address: payee, ...(name && { name }) }), {
     ...{ label, token: site.cos, amount: amount + commission, call: contract.call("pay", args) },
     withPermit: (permit) => contract.call("payWithPermit", [...args, permit]),
     terms: { arrives: exactText(amount, site.cos), to: payee, ...(mining && { fee: exactText(commission, site.cos) }) },

@@ -4,11 +4,11 @@ import type { KnownErrorName } from "../../../protocol/abi/all";
 import { CONSUMPTION_MINING, type ConsumptionMiningAbi } from "../../../protocol/abi/consumptionMining";
 import { QSC } from "../../../protocol/abi/qsc";
 import { Contract, type Call } from "../chain/chain";
-import { HolderError, reworded } from "../chain/holderError";
+import { UserFacingError, reworded } from "../chain/userFacingError";
 import { Reverted, asReverted } from "../chain/reverted";
 import type { Site, Token } from "../chain/site";
 import { spend } from "../chain/spend";
-import { transact, type Holder } from "../chain/transact";
+import { transact, type ConnectedAccount } from "../chain/transact";
 import { t } from "../ui/language";
 import { exactText } from "../ui/text";
 
@@ -26,10 +26,10 @@ export const miningOn = ({ home }: Site) =>
   new Contract(home, home.optional?.ConsumptionMining ?? ZeroAddress, CONSUMPTION_MINING, [QSC]);
 
 /** Reads the programmes of the site's listed tokens. No other token is ever shown, or paid a commission. */
-export async function readMinings(site: Site, holder = ZeroAddress): Promise<readonly Mining[]> {
+export async function readMinings(site: Site, user = ZeroAddress): Promise<readonly Mining[]> {
   const read = async (token: Token): Promise<Mining[]> => {
     try {
-      const { campaign, account } = await miningOn(site).read("settle", [token.address, holder]);
+      const { campaign, account } = await miningOn(site).read("settle", [token.address, user]);
       return [{ token, campaign, account }];
     } catch (error) {
       if (asReverted(error).code === "UnknownCampaign") return [];
@@ -50,11 +50,11 @@ export function maxMined({ points, ceiling, dailyIssue, unmined }: Campaign, own
 const isRejection = (error: unknown, code: KnownErrorName): error is Reverted =>
   error instanceof Reverted && error.code === code;
 
-export async function lock(holder: Holder, token: Token, amount: bigint): Promise<string> {
+export async function lock(user: ConnectedAccount, token: Token, amount: bigint): Promise<string> {
   const label = t("Lock {amount}", { amount: exactText(amount, token) });
-  const call = miningOn(holder.site).call("lock", [token.address, amount]);
+  const call = miningOn(user.site).call("lock", [token.address, amount]);
   const effect = t("You share the commission. You can unlock at any time, unless the token’s issuer stops transfers.");
-  await spend(holder, { label, call, token, amount, terms: { effect } }).catch(
+  await spend(user, { label, call, token, amount, terms: { effect } }).catch(
     reworded({ TokenTookFee: t("This token takes a fee on transfers, so it cannot be locked. You still have it.") }),
   );
   return label;
@@ -62,20 +62,20 @@ export async function lock(holder: Holder, token: Token, amount: bigint): Promis
 
 /** Takes mined or locked tokens out. If the token takes a fee, the review says so. */
 async function takeOut(
-  holder: Holder,
+  user: ConnectedAccount,
   label: string,
   arrives: string,
   callOf: (acceptsFee: boolean) => Call,
 ): Promise<string> {
   try {
-    await transact(holder, { label, call: callOf(false), terms: { arrives } }).catch((error: unknown) => {
+    await transact(user, { label, call: callOf(false), terms: { arrives } }).catch((error: unknown) => {
       if (!isRejection(error, "TokenTookFee")) throw error;
       const warning = t("This token now takes a fee on transfers, of a size that its issuer sets. Less will arrive.");
-      return transact(holder, { label, call: callOf(true), terms: { warning } });
+      return transact(user, { label, call: callOf(true), terms: { warning } });
     });
   } catch (error) {
     if (!isRejection(error, "TokenTookFee") && !isRejection(error, "ERC7943InsufficientUnfrozenBalance")) throw error;
-    throw new HolderError(
+    throw new UserFacingError(
       error.code,
       t("The token’s issuer holds these tokens back, by a freeze or a fee. They stay yours: ask the issuer."),
     );
@@ -83,22 +83,22 @@ async function takeOut(
   return label;
 }
 
-export function claim(holder: Holder, { token, account }: Mining): Promise<string> {
+export function claim(user: ConnectedAccount, { token, account }: Mining): Promise<string> {
   const amount = exactText(account.mined, token);
-  return takeOut(holder, t("Claim {amount}", { amount }), amount, (acceptsFee) =>
-    miningOn(holder.site).call("claim", [token.address, acceptsFee]),
+  return takeOut(user, t("Claim {amount}", { amount }), amount, (acceptsFee) =>
+    miningOn(user.site).call("claim", [token.address, acceptsFee]),
   );
 }
 
-export function unlock(holder: Holder, { token, account }: Mining): Promise<string> {
+export function unlock(user: ConnectedAccount, { token, account }: Mining): Promise<string> {
   const amount = exactText(account.locked, token);
-  return takeOut(holder, t("Unlock {amount}", { amount }), amount, (acceptsFee) =>
-    miningOn(holder.site).call("unlock", [token.address, account.locked, acceptsFee]),
+  return takeOut(user, t("Unlock {amount}", { amount }), amount, (acceptsFee) =>
+    miningOn(user.site).call("unlock", [token.address, account.locked, acceptsFee]),
   );
 }
 
-export async function collect(holder: Holder, { token, account }: Mining): Promise<string> {
-  const [label, arrives] = [t("Collect the commission"), exactText(account.earned, holder.site.cos)];
-  await transact(holder, { label, call: miningOn(holder.site).call("collect", [token.address]), terms: { arrives } });
+export async function collect(user: ConnectedAccount, { token, account }: Mining): Promise<string> {
+  const [label, arrives] = [t("Collect the commission"), exactText(account.earned, user.site.cos)];
+  await transact(user, { label, call: miningOn(user.site).call("collect", [token.address]), terms: { arrives } });
   return label;
 }

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
-import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import { AccountFrame, type AccountProps } from "../account/AccountFrame";
 import { TextArea } from "../ui/fields";
 import { t } from "../ui/language";
 import { ActionForm } from "../ui/useAction";
@@ -8,14 +8,14 @@ import { Secrecy } from "./parts";
 import { createPoll } from "./polls";
 
 /** The form for a poll. The query's `members` fill it in, and a `team` gets the poll's link. */
-export const NewPollPage = () => <HolderFrame title={t("Ask a question")} back="/polls" Content={NewPoll} />;
+export const NewPollPage = () => <AccountFrame title={t("Ask a question")} back="/polls" Content={NewPoll} />;
 
-function NewPoll({ holder }: HolderProps) {
+function NewPoll({ user }: AccountProps) {
   const { query, route } = useLocation();
   const [question, choices] = [useSignal(""), useSignal("")];
-  const members = useSignal(`${(query.members ?? holder.address).replaceAll(",", "\n")}\n`);
+  const members = useSignal(`${(query.members ?? user.address).replaceAll(",", "\n")}\n`);
   const action = async (): Promise<void> => {
-    const pollId = await createPoll(holder, {
+    const pollId = await createPoll(user, {
       question: question.value,
       choices: choices.value.split("\n").filter((line) => line.trim() !== ""),
       members: members.value.split(/[\s,，]+/).filter(Boolean),

@@ -1,12 +1,12 @@
 import { useSignal } from "@preact/signals";
 import { POLL_LIMITS } from "../../../protocol/polls/polls";
 import { currentSecret } from "../account/currentSecret";
-import { currentHolder } from "../account/holder";
-import { SignInButton, SiteFrame, type HolderProps } from "../account/HolderFrame";
+import { connectedAccount } from "../account/connectedAccount";
+import { SignInButton, SiteFrame, type AccountProps } from "../account/AccountFrame";
 import { currentSite } from "../chain/currentSite";
-import { HolderError, type HolderErrorCode } from "../chain/holderError";
+import { UserFacingError, type UserFacingErrorCode } from "../chain/userFacingError";
 import type { Site } from "../chain/site";
-import type { Holder } from "../chain/transact";
+import type { ConnectedAccount } from "../chain/transact";
 import { AccountName } from "../names/AccountName";
 import { accountText } from "../names/knownNames";
 import { NoSuchPage } from "../shell/NoSuchPage";
@@ -24,7 +24,7 @@ interface PollProps {
   readonly poll: Poll;
 }
 
-const voterOf = (holder: Holder): Voter => ({ holder, secret: currentSecret(holder), work: IN_WORKER });
+const voterOf = (user: ConnectedAccount): Voter => ({ user, secret: currentSecret(user), work: IN_WORKER });
 
 export function PollPage({ id }: { readonly id: string }) {
   if (!/^0x[0-9a-f]{64}$/.test(id)) return <NoSuchPage />;
@@ -39,7 +39,7 @@ function Shown({ site, pollId }: { readonly site: Site; readonly pollId: string 
   // No event tells that a stage's time is over.
   const everyMs = (poll?: Poll | null) => (poll?.stage === "ended" ? undefined : MINUTE_MS);
   const query = useCachedQuery(`poll ${pollId}`, () => readPoll(site, pollId), { topics: [pollId], everyMs });
-  const [poll, holder] = [query.value, currentHolder.value];
+  const [poll, user] = [query.value, connectedAccount.value];
   if (poll === undefined) return <Pending of={query} />;
   if (poll === null) return <p>{t("There is no such poll on this network.")}</p>;
   return (
@@ -53,10 +53,10 @@ function Shown({ site, pollId }: { readonly site: Site; readonly pollId: string 
           <StageBadge stage={poll.stage} />
           <small>{t("A poll by {creator}", { creator: accountText(poll.creator) })}</small>
         </p>
-        {holder === undefined ? (
+        {user === undefined ? (
           poll.stage !== "ended" && <SignInButton />
         ) : (
-          <Acts key={holder.address} holder={holder} poll={poll} />
+          <Acts key={user.address} user={user} poll={poll} />
         )}
         <p class="muted">{progressOf(poll)}</p>
       </div>
@@ -94,30 +94,30 @@ function progressOf({ stage, ring: { length: keys }, members, votes, registersUn
   return t("{votes} of {keys} have voted.", { votes, keys });
 }
 
-function Acts({ holder, poll }: HolderProps & PollProps) {
-  const member = poll.members[seatOf(poll, holder.address)];
+function Acts({ user, poll }: AccountProps & PollProps) {
+  const member = poll.members[seatOf(poll, user.address)];
   if (poll.stage === "ended") {
-    if (poll.funds === 0n || !isSameAddress(poll.creator, holder.address)) return null;
+    if (poll.funds === 0n || !isSameAddress(poll.creator, user.address)) return null;
     const label = t("Take back the rest");
-    return <ActionForm label={label} action={() => reclaim(holder, poll).then(() => label)} />;
+    return <ActionForm label={label} action={() => reclaim(user, poll).then(() => label)} />;
   }
   if (member === undefined) return <p>{t("This poll does not ask you.")}</p>;
   if (poll.stage === "voting")
     return member.hasKey ? (
-      <Ballot key={poll.pollId} holder={holder} poll={poll} />
+      <Ballot key={poll.pollId} user={user} poll={poll} />
     ) : (
       <p>{t("You did not take part in time.")}</p>
     );
   if (member.hasKey) return <p>{t("You take part. Come back to vote.")}</p>;
   const label = t("Take part");
-  return <ActionForm look="primary" label={label} action={() => takePart(voterOf(holder), poll).then(() => label)} />;
+  return <ActionForm look="primary" label={label} action={() => takePart(voterOf(user), poll).then(() => label)} />;
 }
 
-function Ballot({ holder, poll }: HolderProps & PollProps) {
+function Ballot({ user, poll }: AccountProps & PollProps) {
   const [choice, failure, isDone] = [
     useSignal(-1),
-    useSignal<HolderErrorCode | "">(""),
-    useSignal(hasVoted(holder, poll.pollId)),
+    useSignal<UserFacingErrorCode | "">(""),
+    useSignal(hasVoted(user, poll.pollId)),
   ];
   if (isDone.value)
     return (
@@ -131,8 +131,8 @@ function Ballot({ holder, poll }: HolderProps & PollProps) {
       </>
     );
   const voting = (label: string, inPublic: boolean) => async (): Promise<string> => {
-    if (choice.value < 0) throw new HolderError("NO_CHOICE", t("Choose an answer first."));
-    await vote(voterOf(holder), poll, choice.value, inPublic).catch((error: HolderError) => {
+    if (choice.value < 0) throw new UserFacingError("NO_CHOICE", t("Choose an answer first."));
+    await vote(voterOf(user), poll, choice.value, inPublic).catch((error: UserFacingError) => {
       if (!inPublic || error.code === "TagUsed") failure.value = error.code;
       isDone.value = error.code === "TagUsed";
       throw error;

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { Page } from "../../../protocol/api/indexerApi";
 import type { ListedPoll, PollList } from "../../../protocol/api/pollsApi";
-import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import { AccountFrame, type AccountProps } from "../account/AccountFrame";
 import { askLists } from "../chain/events";
 import { accountText } from "../names/knownNames";
 import { useCachedQuery } from "../shell/queries";
@@ -18,9 +18,9 @@ const TITLES: Readonly<Record<PollList, string>> = {
   strangers: t("From people who are new to you"),
 };
 
-export const PollsPage = () => <HolderFrame title={t("Secret polls")} Content={Polls} />;
+export const PollsPage = () => <AccountFrame title={t("Secret polls")} Content={Polls} />;
 
-const Polls = ({ holder }: HolderProps) => (
+const Polls = ({ user }: AccountProps) => (
   <div class="column polls">
     <p>
       <a class="button primary" href="/polls/new">
@@ -28,14 +28,14 @@ const Polls = ({ holder }: HolderProps) => (
       </a>
     </p>
     {(Object.keys(TITLES) as PollList[]).map((list) => (
-      <List key={list} holder={holder} list={list} />
+      <List key={list} user={user} list={list} />
     ))}
     <Secrecy />
   </div>
 );
 
-function List({ holder, list }: HolderProps & { readonly list: PollList }) {
-  const [{ site, address }, before] = [holder, useSignal("")];
+function List({ user, list }: AccountProps & { readonly list: PollList }) {
+  const [{ site, address }, before] = [user, useSignal("")];
   const path = `/api/polls?account=${address}&list=${list}&limit=10${before.value}`;
   const read = async () => {
     const { rows, next } = await askLists<Page<ListedPoll>>(site, path);
@@ -60,7 +60,7 @@ function List({ holder, list }: HolderProps & { readonly list: PollList }) {
           );
           return (
             <Row key={pollId} title={link} detail={detail}>
-              {stage === "voting" && hasVoted(holder, pollId) ? (
+              {stage === "voting" && hasVoted(user, pollId) ? (
                 <Badge word="voted" text={t("You have voted in it")} />
               ) : (
                 <StageBadge stage={stage} />

@@ -1,10 +1,10 @@
 import { ZeroAddress, hexlify, randomBytes, toUtf8Bytes } from "ethers";
 import { POLLS } from "../../../protocol/abi/polls";
 import * as format from "../../../protocol/polls/polls";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { resolveAddresses } from "../chain/receiver";
 import { nativeTokenOf, type Site } from "../chain/site";
-import { transact, type Holder } from "../chain/transact";
+import { transact, type ConnectedAccount } from "../chain/transact";
 import { t } from "../ui/language";
 import { exactText, isSameAddress } from "../ui/text";
 
@@ -64,9 +64,9 @@ export async function readPoll(site: Site, pollId: string): Promise<Poll | null>
   }
 }
 
-/** Creates a poll, prepays its members' gas, and returns its id. Throws HolderError. */
-export async function createPoll(holder: Holder, draft: Draft): Promise<string> {
-  const { site, address } = holder;
+/** Creates a poll, prepays its members' gas, and returns its id. Throws UserFacingError. */
+export async function createPoll(user: ConnectedAccount, draft: Draft): Promise<string> {
+  const { site, address } = user;
   const [texts, members] = [textsOf(draft), await membersOf(site, draft.members)];
   const price = PRICE_MARGIN * BigInt(await site.home.rpc("eth_gasPrice"));
   const terms: format.PollTerms = {
@@ -77,14 +77,14 @@ export async function createPoll(holder: Holder, draft: Draft): Promise<string> 
     count: members.length,
   });
   const call = pollsOf(site).call("create", [terms], format.prepaymentOf(terms));
-  await transact(holder, { label: t("Start the poll"), call, terms: { effect } });
+  await transact(user, { label: t("Start the poll"), call, terms: { effect } });
   return format.pollIdOf(address, terms);
 }
 
-export async function reclaim(holder: Holder, { pollId, funds }: Poll): Promise<void> {
-  const call = pollsOf(holder.site).call("reclaim", [pollId, holder.address]);
-  const arrives = exactText(funds, nativeTokenOf(holder.site.home));
-  await transact(holder, { label: t("Take back the rest"), call, terms: { arrives } });
+export async function reclaim(user: ConnectedAccount, { pollId, funds }: Poll): Promise<void> {
+  const call = pollsOf(user.site).call("reclaim", [pollId, user.address]);
+  const arrives = exactText(funds, nativeTokenOf(user.site.home));
+  await transact(user, { label: t("Take back the rest"), call, terms: { arrives } });
 }
 
 function textsOf(draft: Draft): Pick<format.PollTerms, "question" | "choices"> {
@@ -92,9 +92,9 @@ function textsOf(draft: Draft): Pick<format.PollTerms, "question" | "choices"> {
   const [question, choices] = [draft.question.trim(), [...new Set(draft.choices.map((choice) => choice.trim()))]];
   const fits = (text: string, max: number): boolean => text !== "" && toUtf8Bytes(text).length <= max;
   if (!fits(question, questionBytes))
-    throw new HolderError("BAD_QUESTION", t("Write a question of at most 400 letters, or 130 Chinese characters."));
+    throw new UserFacingError("BAD_QUESTION", t("Write a question of at most 400 letters, or 130 Chinese characters."));
   if (choices.length < minChoices || choices.length > maxChoices || !choices.every((it) => fits(it, choiceBytes)))
-    throw new HolderError(
+    throw new UserFacingError(
       "BAD_CHOICES",
       t("Give 2 to 8 different choices, each of at most 100 letters, or 33 Chinese characters."),
     );
@@ -103,7 +103,7 @@ function textsOf(draft: Draft): Pick<format.PollTerms, "question" | "choices"> {
 
 async function membersOf(site: Site, typed: readonly string[]): Promise<string[]> {
   const { minMembers, maxMembers } = format.POLL_LIMITS;
-  const wrong = new HolderError("BAD_MEMBERS", t("Give 5 to 128 different members. Among fewer, a vote is no secret."));
+  const wrong = new UserFacingError("BAD_MEMBERS", t("Give 5 to 128 different members. Among fewer, a vote is no secret."));
   if (new Set(typed).size > maxMembers) throw wrong;
   const members = format.seated(await resolveAddresses(site, typed));
   if (members.length < minMembers) throw wrong;

@@ -3,16 +3,16 @@ import { ServerError, ask } from "../../../sdk/site/server";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import type { OwnerSecret } from "../account/ownerSecret";
 import type { Call } from "../chain/chain";
-import { HolderError, type Sentences, dynamicCode } from "../chain/holderError";
+import { UserFacingError, type Sentences, dynamicCode } from "../chain/userFacingError";
 import type { Site } from "../chain/site";
-import { transact, type Holder } from "../chain/transact";
+import { transact, type ConnectedAccount } from "../chain/transact";
 import { t } from "../ui/language";
 import { pollsOf, readPoll, seatOf, type Poll } from "./polls";
 import type { RingWork } from "./ringWork";
 
 /** A member, with the ways to its secret and to the curve. */
 export interface Voter {
-  readonly holder: Holder;
+  readonly user: ConnectedAccount;
   readonly secret: OwnerSecret;
   readonly work: RingWork;
 }
@@ -45,17 +45,17 @@ async function askKeeper<Value>({ server }: Site, path: string, body?: object): 
   return ask<Value>({ ...server, fetcher }, KEEPER_PATH + path, body).catch((cause: ServerError): never => {
     const code = dynamicCode(cause.code);
     const [rejection, failure] = [REJECTIONS[code], KEEPER_FAILURES[code]];
-    if (rejection !== undefined) throw new HolderError(code, rejection, { cause });
-    throw new HolderError(NO_KEEPER, failure ?? t("This site’s keeper does not answer. Try again later."), { cause });
+    if (rejection !== undefined) throw new UserFacingError(code, rejection, { cause });
+    throw new UserFacingError(NO_KEEPER, failure ?? t("This site’s keeper does not answer. Try again later."), { cause });
   });
 }
 
 const payeeOf = async (site: Site): Promise<string> => (await askKeeper<{ payee: string }>(site, "")).payee;
 const handOver = (site: Site, { data }: Call): Promise<unknown> => askKeeper(site, "/polls", { data });
 
-/** Registers the voter's key, through the keeper; if that fails, by a transaction of its own. Throws HolderError. */
-export async function takePart({ holder, secret, work }: Voter, poll: Poll): Promise<void> {
-  const { site, address } = holder;
+/** Registers the voter's key, through the keeper; if that fails, by a transaction of its own. Throws UserFacingError. */
+export async function takePart({ user, secret, work }: Voter, poll: Poll): Promise<void> {
+  const { site, address } = user;
   const proven = await work.key(await secret.material(pollSecretData(poll)), poll, address);
   const callOf = (payee: string, consent: string): Call =>
     pollsOf(site).call("register", [poll.pollId, { seat: seatOf(poll, address), ...proven, payee, consent }]);
@@ -63,17 +63,17 @@ export async function takePart({ holder, secret, work }: Voter, poll: Poll): Pro
     const payee = await payeeOf(site);
     await handOver(site, callOf(payee, await secret.sign(consentData(poll, proven.key, payee))));
   } catch (error) {
-    if ((error as HolderError).code !== NO_KEEPER) throw error;
+    if ((error as UserFacingError).code !== NO_KEEPER) throw error;
     const warning = t("No keeper sends this for you. The poll repays your gas, but your vote may have to be public.");
-    await transact(holder, { label: t("Take part"), call: callOf(address, "0x"), terms: { warning } });
+    await transact(user, { label: t("Take part"), call: callOf(address, "0x"), terms: { warning } });
   }
 }
 
-const noteName = ({ address }: Holder, pollId: string): string => `voted:${pollId}:${address}`;
+const noteName = ({ address }: ConnectedAccount, pollId: string): string => `voted:${pollId}:${address}`;
 
 /** True if this browser knows that the holder has voted. It keeps no choice, and asks nobody for the tag. */
-export const hasVoted = (holder: Holder, pollId: string): boolean =>
-  holder.store.getItem(noteName(holder, pollId)) !== null;
+export const hasVoted = (user: ConnectedAccount, pollId: string): boolean =>
+  user.store.getItem(noteName(user, pollId)) !== null;
 
 /** Throws `NOT_COUNTED` unless a choice has gained a vote. Reading the whole poll tells the site nothing. */
 async function requireCounted(site: Site, { pollId, choices }: Poll, choice: number): Promise<void> {
@@ -81,30 +81,30 @@ async function requireCounted(site: Site, { pollId, choices }: Poll, choice: num
     await new Promise((resolve) => setTimeout(resolve, pauseMs));
     if (Number((await readPoll(site, pollId))?.choices[choice]?.count) > Number(choices[choice]?.count)) return;
   }
-  throw new HolderError("NOT_COUNTED", t("The poll does not show your vote yet. Send it again, or at another site."));
+  throw new UserFacingError("NOT_COUNTED", t("The poll does not show your vote yet. Send it again, or at another site."));
 }
 
-/** Votes through the keeper; or, `inPublic`, by a transaction of the voter's. Throws HolderError. */
+/** Votes through the keeper; or, `inPublic`, by a transaction of the voter's. Throws UserFacingError. */
 export async function vote(voter: Voter, { pollId }: Poll, choice: number, inPublic = false): Promise<void> {
-  const { holder, secret, work } = voter;
-  const { site, address, store } = holder;
+  const { user, secret, work } = voter;
+  const { site, address, store } = user;
   // Read anew: the ring and the stage that the page shows may be of two blocks.
   const [poll, payee] = await Promise.all([readPoll(site, pollId), inPublic ? address : payeeOf(site)]);
   if (poll === null) throw new ServerError("RPC_UNAVAILABLE");
   const ballot = await work.ballot(await secret.material(pollSecretData(poll)), poll, { choice, payee });
   if (ballot === undefined)
-    throw new HolderError(
+    throw new UserFacingError(
       "RING_KEY_MISMATCH",
       t("Your account gives another key now. Vote with the wallet or passkey that you took part with."),
     );
   const call = pollsOf(site).call("vote", [pollId, ballot]);
   const effect = t("Your choice: {choice}", { choice: poll.choices[choice]?.text });
   const terms = { effect, warning: t("Everybody will see your choice, for ever.") };
-  const note = (): void => store.setItem(noteName(holder, pollId), "1");
+  const note = (): void => store.setItem(noteName(user, pollId), "1");
   const sent = inPublic
-    ? transact(holder, { label: t("Vote in public"), call, terms })
+    ? transact(user, { label: t("Vote in public"), call, terms })
     : handOver(site, call).then(() => requireCounted(site, poll, choice));
-  await sent.then(note, (error: HolderError) => {
+  await sent.then(note, (error: UserFacingError) => {
     if (error.code === "TagUsed") note();
     throw error;
   });

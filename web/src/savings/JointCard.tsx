@@ -14,23 +14,23 @@ export const CopyLink = ({ path }: { readonly path: string }) => (
 );
 
 /** A joint action from a link: what it does, who has signed, and the next step. */
-export function JointCard({ holder, savings, query }: SavingsProps & { readonly query: string }) {
+export function JointCard({ user, savings, query }: SavingsProps & { readonly query: string }) {
   const [{ route }, path] = [useLocation(), `/wallet/savings/${savings.safe}`];
   const joint = useMemo((): Joint | string => {
     try {
-      return jointOf(holder.site, savings, query);
+      return jointOf(user.site, savings, query);
     } catch (error) {
       return (error as Error).message;
     }
   }, [savings, query]);
   if (typeof joint === "string") return <p class="problem">{joint}</p>;
-  const others = joint.missing.filter((owner) => owner !== holder.address);
+  const others = joint.missing.filter((owner) => owner !== user.address);
   const sign = async (): Promise<string> => {
-    route(`${path}?${await signJoint(holder, joint)}`, true);
+    route(`${path}?${await signJoint(user, joint)}`, true);
     return t("Signed. Pass the link on.");
   };
   const send = async (): Promise<string> => {
-    const { label } = await sendJoint(holder, joint);
+    const { label } = await sendJoint(user, joint);
     route(path, true);
     return label;
   };
@@ -51,7 +51,7 @@ export function JointCard({ holder, savings, query }: SavingsProps & { readonly 
         <p>{t("Still to sign: {owners}", { owners: joint.missing.map((owner) => accountText(owner)).join(", ") })}</p>
       )}
       {others.length === 0 && <ActionForm key="send" look="primary" label={t("Carry it out")} action={send} />}
-      {joint.missing.includes(holder.address) && (
+      {joint.missing.includes(user.address) && (
         <ActionForm
           key="sign"
           look={others.length > 0 ? "primary" : undefined}

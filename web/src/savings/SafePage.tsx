@@ -2,10 +2,10 @@ import "./savings.css";
 import { isAddress } from "ethers";
 import { useMemo } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import { AccountFrame, type AccountProps } from "../account/AccountFrame";
 import { Send } from "../account/wallets/Positions";
-import { HolderError } from "../chain/holderError";
-import type { Holder } from "../chain/transact";
+import { UserFacingError } from "../chain/userFacingError";
+import type { ConnectedAccount } from "../chain/transact";
 import { AccountName } from "../names/AccountName";
 import { MINUTE_MS, useCachedQuery } from "../shell/queries";
 import { Age, Empty, Pending, Row, Section } from "../ui/parts";
@@ -21,13 +21,13 @@ import { t } from "../ui/language";
 export function SafePage({ id }: { readonly id: string }) {
   const Content = useMemo(
     () =>
-      ({ holder }: HolderProps) => <Safe holder={holder} safe={id.toLowerCase()} />,
+      ({ user }: AccountProps) => <Safe user={user} safe={id.toLowerCase()} />,
     [id],
   );
-  return <HolderFrame title={t("Savings")} back="/wallet/savings" Content={Content} />;
+  return <AccountFrame title={t("Savings")} back="/wallet/savings" Content={Content} />;
 }
 
-async function read({ site, address }: Holder, safe: string) {
+async function read({ site, address }: ConnectedAccount, safe: string) {
   const [savings, watched, saver] = await Promise.all([
     safe.startsWith("0x") && isAddress(safe) ? readSavings(site, safe) : null,
     watchedBy(address),
@@ -38,9 +38,9 @@ async function read({ site, address }: Holder, safe: string) {
   return { savings, watched, isAccepted, isLocalOnly: saver?.accepted.includes(safe) === false };
 }
 
-function Safe({ holder, safe }: HolderProps & { readonly safe: string }) {
-  const [{ site, address }, [, query = ""]] = [holder, useLocation().url.split(/[?#]/)];
-  const result = useCachedQuery(`savings ${safe} ${address}`, () => read(holder, safe), {
+function Safe({ user, safe }: AccountProps & { readonly safe: string }) {
+  const [{ site, address }, [, query = ""]] = [user, useLocation().url.split(/[?#]/)];
+  const result = useCachedQuery(`savings ${safe} ${address}`, () => read(user, safe), {
     topics: [safe],
     // No event tells that a plan or a recovery has become due.
     everyMs: (last) => (last?.savings?.scheduledTxs.length || last?.savings?.readyAt ? 2 * MINUTE_MS : undefined),
@@ -52,7 +52,7 @@ function Safe({ holder, safe }: HolderProps & { readonly safe: string }) {
     <ActionForm label={t("Stop all warnings")} action={async () => note(address, safe, IGNORED)} />
   );
   if (savings === null) return <Empty text={t("This address is no genuine Safe with savings.")}>{ignore}</Empty>;
-  const [props, isOwner] = [{ holder, savings }, savings.owners.includes(address)];
+  const [props, isOwner] = [{ user, savings }, savings.owners.includes(address)];
   return (
     <div class="column savings">
       <Age of={result} source={site.home.name} />
@@ -76,10 +76,10 @@ function Safe({ holder, safe }: HolderProps & { readonly safe: string }) {
   );
 }
 
-function Accept({ holder: { address }, savings, count }: SavingsProps & { readonly count: number }) {
+function Accept({ user: { address }, savings, count }: SavingsProps & { readonly count: number }) {
   const accept = async (): Promise<void> => {
     if (count >= MAX_WATCHED)
-      throw new HolderError("TOO_MANY", t("You watch eight savings already. Stop the warnings of one first."));
+      throw new UserFacingError("TOO_MANY", t("You watch eight savings already. Stop the warnings of one first."));
     note(address, savings.safe, []);
   };
   return (
@@ -95,7 +95,7 @@ function Accept({ holder: { address }, savings, count }: SavingsProps & { readon
 }
 
 /** Records the acceptance on the chain. A partner's only call for that ends all payments, so none may wait. */
-function Everywhere({ holder: { site, address }, savings: { safe, key, scheduledTxs, hasMore } }: SavingsProps) {
+function Everywhere({ user: { site, address }, savings: { safe, key, scheduledTxs, hasMore } }: SavingsProps) {
   const call = moduleOf(site).call(key === address ? "checkIn" : "cancelAll", [safe]);
   const isPossible = key === address || (scheduledTxs.length === 0 && !hasMore);
   return (
@@ -123,7 +123,7 @@ const Holdings = ({ savings }: { readonly savings: Savings }) => (
   </ul>
 );
 
-function Owners({ holder, savings: { safe, key, partners } }: SavingsProps) {
+function Owners({ user, savings: { safe, key, partners } }: SavingsProps) {
   return (
     <Section title={t("Owners")}>
       <ul class="rows">
@@ -136,7 +136,7 @@ function Owners({ holder, savings: { safe, key, partners } }: SavingsProps) {
       {partners.length === 0 && (
         <p class="problem">{t("There is no partner, so the key alone can take everything.")}</p>
       )}
-      {key === holder.address && partners.length > 0 && (
+      {key === user.address && partners.length > 0 && (
         <>
           <p>{t("Partners are warned only after they have accepted. Send them the link of this page.")}</p>
           <CopyLink path={`/wallet/savings/${safe}`} />

@@ -1,9 +1,9 @@
 import "./savings.css";
 import { useLocation } from "preact-iso/router";
-import { HolderFrame, type HolderProps } from "../account/HolderFrame";
-import { HolderError } from "../chain/holderError";
+import { AccountFrame, type AccountProps } from "../account/AccountFrame";
+import { UserFacingError } from "../chain/userFacingError";
 import { gather } from "../chain/position";
-import type { Holder } from "../chain/transact";
+import type { ConnectedAccount } from "../chain/transact";
 import { useCachedQuery } from "../shell/queries";
 import { Pending, Row, Section } from "../ui/parts";
 import { shortHex } from "../ui/text";
@@ -15,10 +15,10 @@ import { ownSafes, setUp } from "./setUp";
 import { MAX_WATCHED, note, notesOf, saverOf, watchedBy } from "./watched";
 import { t } from "../ui/language";
 
-export const SavingsPage = () => <HolderFrame title={t("Savings")} back="/wallet" Content={List} />;
+export const SavingsPage = () => <AccountFrame title={t("Savings")} back="/wallet" Content={List} />;
 
 /** Finds an account's savings, and accepts those that it has set up on another device. */
-async function find({ site, address }: Holder) {
+async function find({ site, address }: ConnectedAccount) {
   const ownedOf = (safes: readonly string[]) =>
     gather(safes, async (safe) => {
       const waiting = await readWaiting(site, safe);
@@ -35,11 +35,11 @@ async function find({ site, address }: Holder) {
   };
 }
 
-function List({ holder }: HolderProps) {
-  const [{ site, address }, { route }] = [holder, useLocation()];
+function List({ user }: AccountProps) {
+  const [{ site, address }, { route }] = [user, useLocation()];
   const read = () =>
-    find(holder).catch((error: unknown) => {
-      if (error instanceof HolderError && error.code === "NO_SAFE") return error.message;
+    find(user).catch((error: unknown) => {
+      if (error instanceof UserFacingError && error.code === "NO_SAFE") return error.message;
       throw error;
     });
   const query = useCachedQuery(`savings of ${address}`, read);
@@ -47,7 +47,7 @@ function List({ holder }: HolderProps) {
   if (typeof value === "string") return <p class="problem">{value}</p>;
   if (value === undefined) return <Pending of={query} source={site.home.name} />;
   const submit = async (change: Change): Promise<void> => {
-    const safe = await setUp(holder, change);
+    const safe = await setUp(user, change);
     note(address, safe, []);
     route(`/wallet/savings/${safe}`);
   };

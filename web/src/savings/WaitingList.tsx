@@ -10,7 +10,7 @@ import { t } from "../ui/language";
 
 /** The plans and the recovery that wait, each with what the account can do about it. */
 export function WaitingList(props: SavingsProps) {
-  const { site, address } = props.holder;
+  const { site, address } = props.user;
   const { safe, key, owners, scheduledTxs, hasMore, votes } = props.savings;
   if (scheduledTxs.length + votes.length === 0 && !hasMore) return null;
   const isOwner = owners.includes(address);
@@ -42,7 +42,7 @@ export function WaitingList(props: SavingsProps) {
   );
 }
 
-function ScheduledTxRow({ holder: { site, address }, savings, scheduledTx }: SavingsProps & { readonly scheduledTx: ScheduledTx }) {
+function ScheduledTxRow({ user: { site, address }, savings, scheduledTx }: SavingsProps & { readonly scheduledTx: ScheduledTx }) {
   const [{ safe, key, owners, now }, { txId, call, dueAt, administers }] = [savings, scheduledTx];
   const [module, text, terms] = [moduleOf(site), scheduledTxText(site, safe, scheduledTx), scheduledTxTerms(site, scheduledTx)];
   const mayCancel = address === key || (owners.includes(address) && administers !== true);
@@ -65,7 +65,7 @@ function ScheduledTxRow({ holder: { site, address }, savings, scheduledTx }: Sav
   );
 }
 
-function Recovery({ holder: { site, address }, savings }: SavingsProps) {
+function Recovery({ user: { site, address }, savings }: SavingsProps) {
   const { safe, key, votes, readyAt, now } = savings;
   const module = moduleOf(site);
   return (

@@ -2,9 +2,9 @@ import { useSignal } from "@preact/signals";
 import { ZeroAddress } from "ethers";
 import type { ComponentChildren } from "preact";
 import { useLocation } from "preact-iso/router";
-import type { HolderProps } from "../account/HolderFrame";
+import type { AccountProps } from "../account/AccountFrame";
 import { CalendarButton, Send } from "../account/wallets/Positions";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { payingTo } from "../chain/receiver";
 import { balanceOf } from "../chain/spend";
 import { requireFunds, transact } from "../chain/transact";
@@ -23,7 +23,7 @@ import { t } from "../ui/language";
 /** Time by which the calendar reminds before the key counts as lost. */
 const REMINDER_SECONDS = 3 * DAY;
 
-export interface SavingsProps extends HolderProps {
+export interface SavingsProps extends AccountProps {
   readonly savings: Savings;
 }
 
@@ -35,10 +35,10 @@ export const Folded = ({ title, children }: { readonly title: string; readonly c
 );
 
 /** Returns a function that leads to the link of a joint action. */
-function useProposal({ holder, savings }: SavingsProps) {
+function useProposal({ user, savings }: SavingsProps) {
   const { route } = useLocation();
   return async (change: Change): Promise<void> => {
-    stepsOf(holder.site, savings, change);
+    stepsOf(user.site, savings, change);
     route(`/wallet/savings/${savings.safe}?${queryOf(savings, change)}`);
     scrollTo(0, 0);
   };
@@ -46,7 +46,7 @@ function useProposal({ holder, savings }: SavingsProps) {
 
 /** All that an owner can begin. Nothing is put into savings that the account has not accepted. */
 export function Forms({ isAccepted, ...props }: SavingsProps & { readonly isAccepted: boolean }) {
-  const [{ site, address }, { savings }, propose] = [props.holder, props, useProposal(props)];
+  const [{ site, address }, { savings }, propose] = [props.user, props, useProposal(props)];
   const isKey = address === savings.key;
   return (
     <>
@@ -67,7 +67,7 @@ export function Forms({ isAccepted, ...props }: SavingsProps & { readonly isAcce
           <ActionForm
             label={t("Remove the partners in 30 days")}
             action={async () => {
-              for (const action of goingAlone(site, savings)) await transact(props.holder, action);
+              for (const action of goingAlone(site, savings)) await transact(props.user, action);
             }}
           />
         </Folded>
@@ -83,15 +83,15 @@ function useHolding({ holdings }: Savings) {
   return { ...holding, field: <SelectField label={t("Asset")} value={chosen} options={options} /> };
 }
 
-function PutIn({ holder, savings }: SavingsProps) {
-  const [{ token, field }, typed, { site, address }] = [useHolding(savings), useSignal(""), holder];
+function PutIn({ user, savings }: SavingsProps) {
+  const [{ token, field }, typed, { site, address }] = [useHolding(savings), useSignal(""), user];
   const held = useCachedQuery(`held ${token.address} ${address}`, () => balanceOf(token, address)).value;
   const action = async (): Promise<string> => {
     const [amount, to] = [parseAmount(typed.value, token), savings.safe];
     requireFunds(await balanceOf(token, address), amount, token, site.home.name);
     const label = t("Save {amount}", { amount: amountText(amount, token) });
     const call = { ...callOf({ token, to, amount }), chainId: site.home.chainId };
-    return (await transact(holder, { label, call, terms: { leaves: exactText(amount, token), to } })).label;
+    return (await transact(user, { label, call, terms: { leaves: exactText(amount, token), to } })).label;
   };
   // The key keeps a hundredth of a coin: it pays the gas of all that it does here.
   const max = token.address === ZeroAddress && held !== undefined ? held - 10n ** 16n : held;
@@ -113,24 +113,24 @@ function PutIn({ holder, savings }: SavingsProps) {
 
 function timingOf(day: string, every: string, times: string): Timing {
   const notBefore = day === "" ? 0 : Date.parse(`${day}T00:00`) / 1_000;
-  if (!(notBefore >= 0 && notBefore < 2 ** 33)) throw new HolderError("BAD_DAY", t("Give a day in this century."));
+  if (!(notBefore >= 0 && notBefore < 2 ** 33)) throw new UserFacingError("BAD_DAY", t("Give a day in this century."));
   if (every === "") return { ...ONCE, notBefore };
-  if (!/^[1-9]\d{0,3}$/.test(times.trim())) throw new HolderError("BAD_RUNS", t("Give 1 to 9999 payments."));
+  if (!/^[1-9]\d{0,3}$/.test(times.trim())) throw new UserFacingError("BAD_RUNS", t("Give 1 to 9999 payments."));
   return { notBefore, everySeconds: Number(every), runs: Number(times) };
 }
 
 function Pay(props: SavingsProps) {
-  const [{ holder, savings }, propose] = [props, useProposal(props)];
+  const [{ user, savings }, propose] = [props, useProposal(props)];
   const [{ token, amount: held, field }, receiver] = [
     useHolding(savings),
-    useTypedAccount(holder.site, holder.address),
+    useTypedAccount(user.site, user.address),
   ];
   const [typed, day, every, times] = [useSignal(""), useSignal(""), useSignal(""), useSignal("12")];
   const action = async (): Promise<string> => {
     const [account, amount] = [await receiver.resolve(), parseAmount(typed.value, token)];
     const timing = timingOf(day.value, every.value, times.value);
-    const payment = await paying(holder.site, savings, { token, to: account.address, amount }, timing);
-    return (await transact(payingTo(holder, account), payment)).label;
+    const payment = await paying(user.site, savings, { token, to: account.address, amount }, timing);
+    return (await transact(payingTo(user, account), payment)).label;
   };
   const together = async (): Promise<void> =>
     propose({ payment: { token, amount: parseAmount(typed.value, token), to: (await receiver.resolve()).address } });
@@ -153,7 +153,7 @@ function Pay(props: SavingsProps) {
 }
 
 /** A field for a new key, and a function that resolves it. */
-function useNewKey({ holder: { site } }: SavingsProps, label: string) {
+function useNewKey({ user: { site } }: SavingsProps, label: string) {
   const typed = useTypedAccount(site);
   const resolve = async (): Promise<string> => {
     const { address } = await typed.resolve();
@@ -179,7 +179,7 @@ function Stolen(props: SavingsProps) {
   );
 }
 
-function Alive({ holder: { site }, savings: { safe, activeAt, idleSeconds, now } }: SavingsProps) {
+function Alive({ user: { site }, savings: { safe, activeAt, idleSeconds, now } }: SavingsProps) {
   const times = { from: BigInt(now), until: BigInt(Math.max(now, activeAt + idleSeconds - REMINDER_SECONDS)) };
   return (
     <Folded title={t("Sign of life")}>
@@ -202,13 +202,13 @@ function Alive({ holder: { site }, savings: { safe, activeAt, idleSeconds, now }
 }
 
 function Lost(props: SavingsProps) {
-  const [{ holder, savings }, [field, newKey]] = [props, useNewKey(props, t("The holder’s new account"))];
+  const [{ user, savings }, [field, newKey]] = [props, useNewKey(props, t("The holder’s new account"))];
   const { safe, activeAt, idleSeconds, now, votes } = savings;
-  const naming = (newOwner: string) => moduleOf(holder.site).call("voteForRecovery", [safe, newOwner]);
+  const naming = (newOwner: string) => moduleOf(user.site).call("voteForRecovery", [safe, newOwner]);
   const action = async (): Promise<string> => {
     const [newOwner, label] = [await newKey(), t("Name the new key")];
-    const effect = t("{partner} names {newOwner}.", { partner: holder.address, newOwner });
-    return (await transact(holder, { label, call: naming(newOwner), terms: { effect } })).label;
+    const effect = t("{partner} names {newOwner}.", { partner: user.address, newOwner });
+    return (await transact(user, { label, call: naming(newOwner), terms: { effect } })).label;
   };
   return (
     <Folded title={t("The key is lost")}>
@@ -225,7 +225,7 @@ function Lost(props: SavingsProps) {
           {field}
         </ActionForm>
       )}
-      {votes.some(({ partner }) => partner === holder.address) && (
+      {votes.some(({ partner }) => partner === user.address) && (
         <Send action={{ label: t("Take my vote back"), call: naming(ZeroAddress) }} look="plain" />
       )}
     </Folded>

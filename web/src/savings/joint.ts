@@ -3,9 +3,9 @@ import type { Args, FunctionName } from "../../../protocol/contractAbi";
 import { SAVINGS_MODULE, type SavingsModuleAbi } from "../../../protocol/abi/savingsModule";
 import { SAFE, type SafeAbi } from "../../../protocol/abi/safe";
 import { SAFE_TX, SENTINEL, executionOf, safeTransaction, type SafeCall } from "../../../protocol/people/safe";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import type { Site, Token } from "../chain/site";
-import { transact, type Holder } from "../chain/transact";
+import { transact, type ConnectedAccount } from "../chain/transact";
 import { signTyped, typedFields } from "../chain/wallet";
 import { durationText, exactText, ifValid } from "../ui/text";
 import { callOf, type Payment } from "./scheduledTxs";
@@ -41,7 +41,7 @@ function ownerSteps({ safe, key: old, ...state }: State, { key = old, ...change 
     void steps.push({ text, to: safe, value: 0n, data: SAFE.encodeFunctionData(method, args) });
   const before = (owner: string): string => owners[owners.indexOf(owner) - 1] ?? SENTINEL;
   if (new Set([safe, key, ...partners]).size < partners.length + 2 || (key !== old && owners.includes(key)))
-    throw new HolderError("SAME_OWNER", t("The key and each partner must be different accounts."));
+    throw new UserFacingError("SAME_OWNER", t("The key and each partner must be different accounts."));
   if (key !== old) {
     add(t("{key} becomes the key, in the place of {old}.", { key, old }), "swapOwner", before(old), old, key);
     owners[owners.indexOf(old)] = key;
@@ -62,7 +62,7 @@ function ownerSteps({ safe, key: old, ...state }: State, { key = old, ...change 
   return steps;
 }
 
-/** Returns the calls of a change. Throws HolderError. */
+/** Returns the calls of a change. Throws UserFacingError. */
 export function stepsOf(site: Site, state: State, change: Change): readonly Step[] {
   const { key = state.key, delaySeconds = state.delaySeconds, idleSeconds = state.idleSeconds, payment } = change;
   const steps = ownerSteps(state, change);
@@ -86,7 +86,7 @@ export function stepsOf(site: Site, state: State, change: Change): readonly Step
     add(text, "configure", key, delaySeconds, idleSeconds);
   }
   for (const { token, perDay } of change.allowances ?? []) {
-    if (perDay > MAX_ALLOWANCE) throw new HolderError("BAD_AMOUNT", t("Give a lower allowance."));
+    if (perDay > MAX_ALLOWANCE) throw new UserFacingError("BAD_AMOUNT", t("Give a lower allowance."));
     if (perDay === (state.holdings.find((each) => each.token.address === token.address)?.perDay ?? 0n)) continue;
     const text = t("The key alone may pay {amount} a day.", { amount: exactText(perDay, token) });
     add(text, "setAllowance", token.address, perDay);
@@ -98,7 +98,7 @@ export function stepsOf(site: Site, state: State, change: Change): readonly Step
     });
     steps.push({ text, ...callOf(payment) });
   }
-  if (steps.length === 0) throw new HolderError("NO_CHANGE", t("That changes nothing."));
+  if (steps.length === 0) throw new UserFacingError("NO_CHANGE", t("That changes nothing."));
   return steps;
 }
 
@@ -150,14 +150,14 @@ function changeIn(site: Site, query: URLSearchParams): Change {
 
 export type Joint = ReturnType<typeof jointOf>;
 
-/** Reads a link's query, and keeps the owners' signatures that fit it. Throws HolderError. */
+/** Reads a link's query, and keeps the owners' signatures that fit it. Throws UserFacingError. */
 export function jointOf(site: Site, savings: Savings, text: string) {
   const query = new URLSearchParams(text);
   if (query.get("nonce") !== `${savings.nonce}`)
-    throw new HolderError("OLD_LINK", t("This link has been carried out, or another one has replaced it."));
+    throw new UserFacingError("OLD_LINK", t("This link has been carried out, or another one has replaced it."));
   const steps = ifValid(() => stepsOf(site, savings, changeIn(site, query)));
   if (steps === undefined)
-    throw new HolderError("BAD_LINK", t("This link is damaged, or does not fit these savings. Ask for a new one."));
+    throw new UserFacingError("BAD_LINK", t("This link is damaged, or does not fit these savings. Ask for a new one."));
   const transaction = safeTransaction(steps, savings.nonce);
   const hash = TypedDataEncoder.hash(
     { chainId: site.home.chainId, verifyingContract: savings.safe },
@@ -179,13 +179,13 @@ export function jointOf(site: Site, savings: Savings, text: string) {
 export const effectOf = (steps: readonly Step[]): string => steps.map(({ text }) => text).join(" ");
 
 /** Has the holder sign; returns the query with all signatures so far. */
-export async function signJoint(holder: Holder, joint: Joint): Promise<string> {
+export async function signJoint(user: ConnectedAccount, joint: Joint): Promise<string> {
   const { savings, steps, transaction: message, hash, signatures, unsigned } = joint;
-  await holder.review({ title: t("Sign"), effect: effectOf(steps) });
+  await user.review({ title: t("Sign"), effect: effectOf(steps) });
   const domain = { verifyingContract: savings.safe };
-  const own = await signTyped(holder, holder.site.home, { domain, types: TYPES, message });
-  if (ifValid(() => recoverAddress(hash, own)) !== holder.address)
-    throw new HolderError(
+  const own = await signTyped(user, user.site.home, { domain, types: TYPES, message });
+  if (ifValid(() => recoverAddress(hash, own)) !== user.address)
+    throw new UserFacingError(
       "BAD_SIGNATURE",
       t("This wallet’s signature does not count here. Let the others sign first, then send it."),
     );
@@ -193,8 +193,8 @@ export async function signJoint(holder: Holder, joint: Joint): Promise<string> {
 }
 
 /** Sends a joint action that lacks no signature but the sender's own. */
-export function sendJoint(holder: Holder, { savings, steps, transaction, signatures }: Joint) {
+export function sendJoint(user: ConnectedAccount, { savings, steps, transaction, signatures }: Joint) {
   const data = executionOf(transaction, savings.owners, signatures);
-  const call = { chainId: holder.site.home.chainId, to: savings.safe, data };
-  return transact(holder, { label: t("Carry it out"), call, terms: { effect: effectOf(steps) } });
+  const call = { chainId: user.site.home.chainId, to: savings.safe, data };
+  return transact(user, { label: t("Carry it out"), call, terms: { effect: effectOf(steps) } });
 }

@@ -2,7 +2,7 @@ import { ZeroAddress, getAddress } from "ethers";
 import { COS_TOKEN } from "../../../protocol/abi/cosToken";
 import { SAFE } from "../../../protocol/abi/safe";
 import { SENTINEL, type SafeCall } from "../../../protocol/people/safe";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { nativeTokenOf, type Site, type Token } from "../chain/site";
 import type { Action } from "../chain/transact";
 import { amountText, durationText, exactText, ifValid, isSameAddress, momentText, shortHex } from "../ui/text";
@@ -39,7 +39,7 @@ export async function paying(site: Site, savings: Savings, payment: Payment, tim
   const { amount: held, left } = holdings.find((each) => each.token.address === token.address) as Holding;
   const names = { amount: amountText(amount, token), to: shortHex(to) };
   if (amount > held) {
-    throw new HolderError("TOO_LITTLE", t("The savings have only {amount}.", { amount: amountText(held, token) }));
+    throw new UserFacingError("TOO_LITTLE", t("The savings have only {amount}.", { amount: amountText(held, token) }));
   }
   const terms = { leaves: exactText(amount, token), to };
   if (notBefore === 0 && runs === 1 && amount <= left) {

@@ -2,9 +2,9 @@ import { ZeroAddress, concat, getCreate2Address, id, keccak256, toBeHex } from "
 import { SAFE } from "../../../protocol/abi/safe";
 import { SAFE_CONTRACTS, executionOf, safeTransaction } from "../../../protocol/people/safe";
 import { getNativeBalance, isContract } from "../chain/chain";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { nativeTokenOf, type Site } from "../chain/site";
-import { requireFunds, reviewSteps, transact, type Holder } from "../chain/transact";
+import { requireFunds, reviewSteps, transact, type ConnectedAccount } from "../chain/transact";
 import { effectOf, stepsOf, type Change } from "./joint";
 import { moduleOf, safeAt } from "./savings";
 import { t } from "../ui/language";
@@ -28,12 +28,12 @@ const initializerOf = (key: string): string =>
     ZeroAddress,
   ]);
 
-/** Returns the Safes that begin with `key` as their only owner, whether they exist or not. Throws HolderError `NO_SAFE`. */
+/** Returns the Safes that begin with `key` as their only owner, whether they exist or not. Throws UserFacingError `NO_SAFE`. */
 export async function ownSafes(site: Site, key: string) {
   const { home } = site;
   if ((await Promise.all(Object.values(SAFE_CONTRACTS).map((each) => isContract(home, each)))).includes(false)) {
     const sentence = t("{name} lacks the contracts of Safe 1.4.1, so there are no savings here.", { name: home.name });
-    throw new HolderError("NO_SAFE", sentence);
+    throw new UserFacingError("NO_SAFE", sentence);
   }
   const factory = safeAt(site, SAFE_CONTRACTS.SafeProxyFactory);
   const code = await site.constant(factory, "proxyCreationCode");
@@ -51,7 +51,7 @@ export async function ownSafes(site: Site, key: string) {
 export async function requireKeys({ home }: Site, accounts: readonly string[]): Promise<void> {
   for (const account of accounts) {
     if (await isContract(home, account))
-      throw new HolderError("NOT_A_KEY", t("{account} is a contract. Owners of savings need a key.", { account }));
+      throw new UserFacingError("NOT_A_KEY", t("{account} is a contract. Owners of savings need a key.", { account }));
   }
 }
 
@@ -59,12 +59,12 @@ export async function requireKeys({ home }: Site, accounts: readonly string[]): 
  * Creates a Safe, and then gives it the module, the partners and the rules in one transaction. Returns its address.
  * After an interruption it goes on with the same Safe.
  */
-export async function setUp(holder: Holder, change: Change): Promise<string> {
-  const { site, address: key } = holder;
+export async function setUp(user: ConnectedAccount, change: Change): Promise<string> {
+  const { site, address: key } = user;
   const { home, contracts } = site;
   await requireKeys(site, [key, ...(change.partners ?? [])]);
   const free = (await ownSafes(site, key)).find(({ isUsed }) => !isUsed);
-  if (free === undefined) throw new HolderError("TOO_MANY", t("This key has set up as many savings as it can."));
+  if (free === undefined) throw new UserFacingError("TOO_MANY", t("This key has set up as many savings as it can."));
   const { safe, salt, exists } = free;
   const blank = { safe, key, owners: [key], threshold: 1, delaySeconds: 0, idleSeconds: 0, holdings: [] };
   const steps = stepsOf(site, blank, change);
@@ -79,7 +79,7 @@ export async function setUp(holder: Holder, change: Change): Promise<string> {
       "Without a partner, a thief with your key can take everything at once, and nobody can replace a lost key.",
     ),
   };
-  const reviewed = await reviewSteps(holder, { title: label, effect: effectOf(steps), gas: { wei, nativeToken }, ...alone });
+  const reviewed = await reviewSteps(user, { title: label, effect: effectOf(steps), gas: { wei, nativeToken }, ...alone });
   if (!exists) {
     const factory = safeAt(site, SAFE_CONTRACTS.SafeProxyFactory);
     const call = factory.call("createProxyWithNonce", [SAFE_CONTRACTS.SafeL2, initializerOf(key), salt]);

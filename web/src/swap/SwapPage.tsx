@@ -3,8 +3,8 @@ import { useSignal } from "@preact/signals";
 import { ZeroAddress } from "ethers";
 import { useLocation } from "preact-iso/router";
 import { minAmountOut } from "../../../sdk/chain/swapRouter";
-import { HolderFrame, type HolderProps } from "../account/HolderFrame";
-import { HolderError } from "../chain/holderError";
+import { AccountFrame, type AccountProps } from "../account/AccountFrame";
+import { UserFacingError } from "../chain/userFacingError";
 import type { Token } from "../chain/site";
 import { balanceOf } from "../chain/spend";
 import { useCachedQuery } from "../shell/queries";
@@ -21,12 +21,12 @@ const SLIPPAGES = [50, 100, 300, 1_000].map((bps) => [`${bps}`, percentText(bps)
 /** Gas whose price Max leaves of the coin: for this swap, and a few more transactions. */
 const RESERVED_GAS = 2_000_000n;
 
-export const SwapPage = () => <HolderFrame title={t("Swap")} back="/wallet" needs="SwapRouter" Content={Swap} />;
+export const SwapPage = () => <AccountFrame title={t("Swap")} back="/wallet" needs="SwapRouter" Content={Swap} />;
 
 const optionsOf = (tokens: readonly Token[]) => tokens.map(({ address, symbol }) => [address, symbol] as const);
 
-function Swap({ holder }: HolderProps) {
-  const tokens = holder.site.tokensOn(holder.site.home);
+function Swap({ user }: AccountProps) {
+  const tokens = user.site.tokensOn(user.site.home);
   const [sold, bought] = [useSignal(ZeroAddress), useSignal("")];
   const from = tokens.find(({ address }) => address === sold.value) as Token;
   const others = tokens.filter((token) => token !== from);
@@ -44,7 +44,7 @@ function Swap({ holder }: HolderProps) {
         </button>
         <SelectField label={t("You buy")} value={bought} options={optionsOf(others)} />
       </div>
-      <SwapForm key={`${from.address} ${to.address}`} holder={holder} from={from} to={to} />
+      <SwapForm key={`${from.address} ${to.address}`} user={user} from={from} to={to} />
       <p class="muted">
         {t(
           "Each token trades against COS, in public pools that this site does not run. A token’s issuer can freeze what a pool holds.",
@@ -61,8 +61,8 @@ async function readHeld(token: Token, account: string): Promise<{ readonly held:
   return { held, max: held > reserved ? held - reserved : 0n };
 }
 
-function SwapForm({ holder, from, to }: HolderProps & Pick<Offer, "from" | "to">) {
-  const [{ site, address }, go] = [holder, useLocation().route];
+function SwapForm({ user, from, to }: AccountProps & Pick<Offer, "from" | "to">) {
+  const [{ site, address }, go] = [user, useLocation().route];
   const [typed, slippage, place] = [useSignal(""), useSignal("50"), useSignal(site.home.name)];
   const balance = useCachedQuery(`swappable ${from.address} ${address}`, () => readHeld(from, address), {
     topics: [address],
@@ -72,7 +72,7 @@ function SwapForm({ holder, from, to }: HolderProps & Pick<Offer, "from" | "to">
     try {
       return amount === undefined ? {} : { offer: await offerFor(site, from, to, amount) };
     } catch (error) {
-      if (error instanceof HolderError) return { problem: error.message };
+      if (error instanceof UserFacingError) return { problem: error.message };
       throw error;
     }
   };
@@ -83,7 +83,7 @@ function SwapForm({ holder, from, to }: HolderProps & Pick<Offer, "from" | "to">
   const action = async (): Promise<string> => {
     const shown = offer ?? (await offerFor(site, from, to, parseAmount(typed.value, from)));
     const [before, target] = [await balanceOf(to, address), place.value];
-    const minOut = await swap(holder, shown, BigInt(slippage.value));
+    const minOut = await swap(user, shown, BigInt(slippage.value));
     if (target === site.home.name) return label;
     // An endpoint may be behind, or silent, although the swap is made.
     const gained = (await balanceOf(to, address).catch(() => 0n)) - before;

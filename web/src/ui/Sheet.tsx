@@ -1,9 +1,9 @@
 import { render, type ComponentChildren } from "preact";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { t } from "./language";
 
 /**
- * Shows a modal sheet until its content calls `done`. Rejects with HolderError `CANCELLED` if it is closed otherwise.
+ * Shows a modal sheet until its content calls `done`. Rejects with UserFacingError `CANCELLED` if it is closed otherwise.
  * Each sheet is rendered anew, so a browser's translation cannot leave an earlier text in it.
  */
 export function showSheet(title: string, content: (done: () => void) => ComponentChildren): Promise<void> {
@@ -33,7 +33,7 @@ export function showSheet(title: string, content: (done: () => void) => Componen
       render(null, dialog);
       dialog.remove();
       if (dialog.returnValue === "done") resolve();
-      else reject(new HolderError("CANCELLED", t("Cancelled.")));
+      else reject(new UserFacingError("CANCELLED", t("Cancelled.")));
     }),
   );
 }

@@ -1,4 +1,4 @@
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { i18n, t } from "./language";
 
 export interface Unit {
@@ -45,13 +45,13 @@ export function parseAmount(text: string, { decimals }: Unit): bigint {
             fraction,
           })
         : t("A comma can mean two things. Type {thousands}.", { thousands });
-    throw new HolderError("BAD_AMOUNT", remedy);
+    throw new UserFacingError("BAD_AMOUNT", remedy);
   }
   const [, whole = "", fraction = ""] = /^(\d{0,20})(?:[.,](\d*))?$/.exec(typed) ?? [];
   if (fraction.length > decimals)
-    throw new HolderError("BAD_AMOUNT", t("Give at most {decimals} decimals.", { decimals }));
+    throw new UserFacingError("BAD_AMOUNT", t("Give at most {decimals} decimals.", { decimals }));
   const amount = BigInt(whole + fraction.padEnd(decimals, "0"));
-  if (amount === 0n) throw new HolderError("BAD_AMOUNT", t("Give an amount above 0, such as 12.5."));
+  if (amount === 0n) throw new UserFacingError("BAD_AMOUNT", t("Give an amount above 0, such as 12.5."));
   return amount;
 }
 

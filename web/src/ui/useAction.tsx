@@ -1,6 +1,6 @@
 import { signal, useSignal, type Signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { HolderError, mayHaveGone } from "../chain/holderError";
+import { UserFacingError, mayHaveGone } from "../chain/userFacingError";
 import { explain } from "../shell/explain";
 import { readAgain } from "../shell/queries";
 import { lastDone } from "./Toast";
@@ -26,7 +26,7 @@ export function useAction(): ActionState {
       const text = await action();
       if (text) lastDone.value = { text, path: location.pathname };
     } catch (error) {
-      if (!(error instanceof HolderError && error.code === "CANCELLED")) problem.value = await explain(error);
+      if (!(error instanceof UserFacingError && error.code === "CANCELLED")) problem.value = await explain(error);
     }
     isBusy.value = false;
     running.value--;

@@ -1,5 +1,5 @@
 import type { IndexedEvent } from "../../../protocol/api/indexerApi";
-import type { HolderProps } from "../account/HolderFrame";
+import type { AccountProps } from "../account/AccountFrame";
 import { eventsOf } from "../chain/events";
 import { gainsOf, sentenceOf } from "../explorer/sentence";
 import { useCachedQuery } from "../shell/queries";
@@ -27,7 +27,7 @@ const pageOf = ({ chainId, transaction, args: { sessionId } }: IndexedEvent): st
   chainId === 0 && sessionId ? `/explorer/sessions/${sessionId}` : `/explorer/transactions/${transaction}`;
 
 /** Lists the holder's newest transactions, each by its most telling event. */
-export function Activity({ holder: { site, address } }: HolderProps) {
+export function Activity({ user: { site, address } }: AccountProps) {
   const { value } = useCachedQuery(`activity ${address}`, () => eventsOf(site, address, undefined, 1, READ), {
     topics: [address],
   });

@@ -1,13 +1,13 @@
 import "./wallet.css";
 import { useSignal } from "@preact/signals";
 import { requestFunds } from "../../../sdk/site/sponsor";
-import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import { AccountFrame, type AccountProps } from "../account/AccountFrame";
 import { remembered } from "../account/remembered";
 import { Unfinished } from "../account/wallets/Unfinished";
 import { WalletPicker } from "../account/wallets/WalletPicker";
 import { getNativeBalance } from "../chain/chain";
 import { askFaucet } from "../chain/localNetwork";
-import { holderOf, type Holder } from "../chain/transact";
+import { connectAccount, type ConnectedAccount } from "../chain/transact";
 import { useCachedQuery } from "../shell/queries";
 import { Section, Skeleton } from "../ui/parts";
 import { QrCode } from "../ui/QrCode";
@@ -19,13 +19,13 @@ import { t } from "../ui/language";
 /** No event tells that coins have arrived at an address. */
 const ARRIVAL_MS = 8_000;
 
-export const AddPage = () => <HolderFrame title={t("Add coins")} back="/wallet" Content={Add} />;
+export const AddPage = () => <AccountFrame title={t("Add coins")} back="/wallet" Content={Add} />;
 
-function Add({ holder }: HolderProps) {
-  const { site, address, store, review } = holder;
+function Add({ user }: AccountProps) {
+  const { site, address, store, review } = user;
   const { name: chain, nativeSymbol: coin } = site.home;
   const token = site.tokens.find(({ asset }) => asset === 0);
-  const payer = useSignal<Holder | undefined>(undefined);
+  const payer = useSignal<ConnectedAccount | undefined>(undefined);
   const held = useCachedQuery(`coins ${address}`, () => getNativeBalance(site.home, address), { everyMs: () => ARRIVAL_MS });
   if (token === undefined || (held.value ?? held.failure) === undefined) return <Skeleton />;
   const requestTestFunds = async (): Promise<string> => {
@@ -36,7 +36,7 @@ function Add({ holder }: HolderProps) {
     <div class="column">
       {(held.value ?? 0n) > 0n && (
         <Section title={t("{amount} has arrived on {chain}", { amount: amountText(held.value ?? 0n, token), chain })}>
-          <DepositForm holder={holder} token={token} receiver={address} />
+          <DepositForm user={user} token={token} receiver={address} />
         </Section>
       )}
       <Section title={t("By address")}>
@@ -61,11 +61,11 @@ function Add({ holder }: HolderProps) {
       {remembered.value?.wallet === undefined && (
         <Section title={t("From a wallet")}>
           {payer.value === undefined ? (
-            <WalletPicker site={site} use={(account) => void (payer.value = holderOf(site, account, store, review))} />
+            <WalletPicker site={site} use={(account) => void (payer.value = connectAccount(site, account, store, review))} />
           ) : (
             <>
-              <Unfinished holder={payer.value} />
-              <DepositForm holder={payer.value} token={token} receiver={address} />
+              <Unfinished user={payer.value} />
+              <DepositForm user={payer.value} token={token} receiver={address} />
             </>
           )}
         </Section>

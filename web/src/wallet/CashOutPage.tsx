@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
-import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import { AccountFrame, type AccountProps } from "../account/AccountFrame";
 import { remembered } from "../account/remembered";
 import { payingTo } from "../chain/receiver";
 import type { Token } from "../chain/site";
@@ -14,16 +14,16 @@ import { cashOut, exitTerms, forceOut, maxInstantWithdrawal } from "./exits";
 import { accountsOf, balancesIn, totalOf } from "./layer2";
 import { t } from "../ui/language";
 
-export const CashOutPage = () => <HolderFrame title={t("Cash out")} back="/wallet" Content={CashOut} />;
+export const CashOutPage = () => <AccountFrame title={t("Cash out")} back="/wallet" Content={CashOut} />;
 
-function CashOut({ holder }: HolderProps) {
-  const token = holder.site.tokens.find(({ asset }) => asset === 0);
-  return <div class="column">{token && <CashOutForm holder={holder} token={token} />}</div>;
+function CashOut({ user }: AccountProps) {
+  const token = user.site.tokens.find(({ asset }) => asset === 0);
+  return <div class="column">{token && <CashOutForm user={user} token={token} />}</div>;
 }
 
 /** The way out of layer 2. */
-export function CashOutForm({ holder, token }: HolderProps & { readonly token: Token }) {
-  const { site, address } = holder;
+export function CashOutForm({ user, token }: AccountProps & { readonly token: Token }) {
+  const { site, address } = user;
   const [typed, receiver, { route }] = [useSignal(""), useTypedAccount(site, address), useLocation()];
   const read = () => Promise.all([accountsOf(site, address), maxInstantWithdrawal(site)]);
   const query = useCachedQuery(`cash out ${address}`, read, { topics: [address] });
@@ -35,13 +35,13 @@ export function CashOutForm({ holder, token }: HolderProps & { readonly token: T
   const hasWallet = remembered.value?.wallet !== undefined;
   const action = async (): Promise<string> => {
     const [wanted, to] = [parseAmount(typed.value, token), await receiver.resolve()];
-    await cashOut(payingTo(holder, to), token, wanted, to.address);
+    await cashOut(payingTo(user, to), token, wanted, to.address);
     if (location.pathname.startsWith("/wallet")) route("/wallet");
     return t("{what} is on its way", { what });
   };
   const force = async (): Promise<string> => {
     const to = await receiver.resolve();
-    await forceOut(payingTo(holder, to), token, to.address);
+    await forceOut(payingTo(user, to), token, to.address);
     return t("It is on its way");
   };
   return (

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
-import type { HolderProps } from "../account/HolderFrame";
-import { HolderError } from "../chain/holderError";
+import type { AccountProps } from "../account/AccountFrame";
+import { UserFacingError } from "../chain/userFacingError";
 import { nativeTokenOf, type Token } from "../chain/site";
 import { balanceOf } from "../chain/spend";
 import { useCachedQuery } from "../shell/queries";
@@ -15,15 +15,15 @@ import { t } from "../ui/language";
 /** Gas that Max leaves behind: for this deposit, and for a few later transactions. */
 const RESERVED_GAS = 1_000_000n;
 
-interface DepositProps extends HolderProps {
+interface DepositProps extends AccountProps {
   readonly token: Token;
   /** Owner of the account on layer 2. */
   readonly receiver?: string;
 }
 
 /** The way into layer 2. */
-export function DepositForm({ holder, token, receiver = holder.address }: DepositProps) {
-  const { site, address } = holder;
+export function DepositForm({ user, token, receiver = user.address }: DepositProps) {
+  const { site, address } = user;
   const [typed, { route }] = [useSignal(""), useLocation()];
   const read = () => Promise.all([depositFee(site), balanceOf(token, address), site.home.rpc("eth_gasPrice")]);
   const query = useCachedQuery(`deposit ${token.address} ${address}`, read, { topics: [address] });
@@ -33,11 +33,11 @@ export function DepositForm({ holder, token, receiver = holder.address }: Deposi
   const what = amount ?? token.symbol;
   const label = t("Make {what} ready to play", { what });
   const action = async (): Promise<string> => {
-    if (fee === undefined) throw new HolderError("NO_QUOTE", t("The fee is not known yet. Try again in a moment."));
+    if (fee === undefined) throw new UserFacingError("NO_QUOTE", t("The fee is not known yet. Try again in a moment."));
     const wanted = parseAmount(typed.value, token);
     if (token.asset === 0 && held !== undefined && wanted <= held && wanted + fee > held)
-      throw new HolderError("TOO_LITTLE", t("The fee comes on top. Press Max for all that is left beside it."));
-    await deposit(holder, token, wanted, fee, receiver);
+      throw new UserFacingError("TOO_LITTLE", t("The fee comes on top. Press Max for all that is left beside it."));
+    await deposit(user, token, wanted, fee, receiver);
     if (location.pathname.startsWith("/wallet")) route("/wallet");
     return t("{what} is on its way", { what });
   };

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { shownName } from "../../../protocol/people/shownName";
-import { HolderFrame, type HolderProps } from "../account/HolderFrame";
-import { HolderError } from "../chain/holderError";
+import { AccountFrame, type AccountProps } from "../account/AccountFrame";
+import { UserFacingError } from "../chain/userFacingError";
 import { payingTo } from "../chain/receiver";
 import { requireFunds } from "../chain/transact";
 import { AccountField, useTypedAccount } from "../names/AccountField";
@@ -12,11 +12,11 @@ import { ActionForm } from "../ui/useAction";
 import { useBelongings } from "./useBelongings";
 import { t } from "../ui/language";
 
-export const SendPage = () => <HolderFrame title={t("Send")} back="/wallet" Content={Send} />;
+export const SendPage = () => <AccountFrame title={t("Send")} back="/wallet" Content={Send} />;
 
-function Send({ holder }: HolderProps) {
-  const places = useBelongings(holder);
-  const [chosen, receiver, typed] = [useSignal(""), useTypedAccount(holder.site), useSignal("")];
+function Send({ user }: AccountProps) {
+  const places = useBelongings(user);
+  const [chosen, receiver, typed] = [useSignal(""), useTypedAccount(user.site), useSignal("")];
   const ages = places.map((place) => <Age key={place.name} of={place} source={place.name} />);
   if (places.some(({ value, failure }) => (value ?? failure) === undefined)) return <Skeleton />;
   // A choice stays when its balance is gone, so that the form never turns to another asset by itself.
@@ -40,9 +40,9 @@ function Send({ holder }: HolderProps) {
   const action = async (): Promise<string> => {
     const account = await receiver.resolve();
     const [to, amount] = [account.address, parseAmount(typed.value, belonging)];
-    if (to === holder.address) throw new HolderError("NOT_A_RECEIVER", t("That is your own address."));
+    if (to === user.address) throw new UserFacingError("NOT_A_RECEIVER", t("That is your own address."));
     requireFunds(all, amount, belonging, place);
-    await belonging.send(payingTo(holder, account), to, amount === free ? "all" : amount);
+    await belonging.send(payingTo(user, account), to, amount === free ? "all" : amount);
     const address = account.name ? shownName(account.name) : shortHex(to);
     return t("Send {what} to {address}", { what, address });
   };

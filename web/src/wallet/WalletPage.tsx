@@ -1,11 +1,11 @@
 import "./wallet.css";
 import type { ComponentChildren } from "preact";
-import { HolderFrame, type HolderProps } from "../account/HolderFrame";
+import { AccountFrame, type AccountProps } from "../account/AccountFrame";
 import { Positions } from "../account/wallets/Positions";
 import type { Found } from "../chain/events";
 import { amountOf, type Amount, type Position } from "../chain/position";
 import { nativeTokenOf } from "../chain/site";
-import type { Holder } from "../chain/transact";
+import type { ConnectedAccount } from "../chain/transact";
 import { watchedBy } from "../savings/watched";
 import { Lazy } from "../shell/Lazy";
 import { SOON_MS, useCachedQuery, type QueryResult } from "../shell/queries";
@@ -29,7 +29,7 @@ type NamedQueryResult = QueryResult<Found<unknown>> & { readonly name: string };
 
 const activity = async () => (await import("./Activity")).Activity;
 
-export const WalletPage = () => <HolderFrame title={t("Wallet")} Content={Wallet} />;
+export const WalletPage = () => <AccountFrame title={t("Wallet")} Content={Wallet} />;
 
 /** Adds up amounts by their symbols, and leaves out those of zero. */
 function sumsOf(amounts: readonly (Amount | undefined)[]): readonly Amount[] {
@@ -49,22 +49,22 @@ function nextChange(found: Found<Position> | undefined): number | undefined {
 }
 
 /** Reads the holder's transfers of items. Their code is loaded only for somebody who has made some. */
-async function itemsInTransit(holder: Holder): Promise<readonly Position[]> {
-  const { site, address, journal } = holder;
+async function itemsInTransit(user: ConnectedAccount): Promise<readonly Position[]> {
+  const { site, address, journal } = user;
   const { sent } = await itemsAbroad(site, address);
   const ends = site.chains.map(({ optional }) => optional?.ItemLockbox ?? optional?.BridgedItems);
   if (sent.length === 0 && !journal.entries().some(({ to }) => ends.includes(to))) return [];
-  return (await import("./bridge/itemCrossing")).itemCrossingsOf(holder, sent);
+  return (await import("./bridge/itemCrossing")).itemCrossingsOf(user, sent);
 }
 
 /** Reads what is on its way or owed, each source by itself: a silent one hides nothing of the others. */
-function useWaiting(holder: Holder) {
-  const { site, address } = holder;
+function useWaiting(user: ConnectedAccount) {
+  const { site, address } = user;
   const whole = async (rows: Promise<readonly Position[]>) => ({ rows: await rows, isComplete: true });
   const sources: readonly (readonly [string, () => Promise<Found<Position>>])[] = [
-    [t("Layer 2"), () => whole(import("./inTransit").then(({ inTransit }) => inTransit(holder)))],
-    [t("The bridge"), () => crossingsOf(holder)],
-    [t("The bridge for items"), () => whole(itemsInTransit(holder))],
+    [t("Layer 2"), () => whole(import("./inTransit").then(({ inTransit }) => inTransit(user)))],
+    [t("The bridge"), () => crossingsOf(user)],
+    [t("The bridge for items"), () => whole(itemsInTransit(user))],
     ...site.chains.map((chain) => [chain.name, () => whole(owedOn(site, chain, address))] as const),
   ];
   return sources.map(([name, read]) => ({
@@ -74,7 +74,7 @@ function useWaiting(holder: Holder) {
 }
 
 /** Reads the holder's own savings. Their code is loaded only for somebody who has some. */
-function useSaved({ site, address }: Holder) {
+function useSaved({ site, address }: ConnectedAccount) {
   const read = async (): Promise<Found<Amount>> => {
     const safes = await watchedBy(address);
     const rows = safes.length === 0 ? [] : await (await import("../savings/savings")).savedBy(site, address, safes);
@@ -83,9 +83,9 @@ function useSaved({ site, address }: Holder) {
   return { name: site.home.name, ...useCachedQuery(`saved ${address}`, read) };
 }
 
-function Wallet({ holder }: HolderProps) {
-  const { site, address } = holder;
-  const [places, waiting, saved] = [useBelongings(holder), useWaiting(holder), useSaved(holder)];
+function Wallet({ user }: AccountProps) {
+  const { site, address } = user;
+  const [places, waiting, saved] = [useBelongings(user), useWaiting(user), useSaved(user)];
   const readLocked = async () => (await (await import("../earn/pledgeView")).readPledges(site, address)).positions;
   const locked = { name: site.home.name, ...useCachedQuery(`locked ${address}`, readLocked, { topics: [address] }) };
   const results: readonly NamedQueryResult[] = [...places, ...waiting, locked, saved];
@@ -94,7 +94,7 @@ function Wallet({ holder }: HolderProps) {
   const moving = waiting.flatMap(({ value }) => value?.rows ?? []);
   const lockedAmounts = locked.value?.rows.map(({ holds }) => holds);
   const held = [...places, saved].flatMap(({ value }) => value?.rows.filter(({ decimals }) => decimals > 0) ?? []);
-  const [total, others] = split(holder, [...held, ...moving.map(({ holds }) => holds), ...(lockedAmounts ?? [])]);
+  const [total, others] = split(user, [...held, ...moving.map(({ holds }) => holds), ...(lockedAmounts ?? [])]);
   const failed = new Map(results.filter(({ failure }) => failure !== undefined).map((each) => [each.name, each]));
   const due = locked.value?.rows.filter(({ action }) => action !== undefined) ?? [];
   const now = BigInt(chainSeconds(requireNetwork()));
@@ -105,38 +105,38 @@ function Wallet({ holder }: HolderProps) {
         <strong translate={false}>{isShown ? total : <Skeleton />}</strong>
         <span translate={false}>{isShown && others && `+ ${others}`}</span>
       </section>
-      <Actions holder={holder} />
+      <Actions user={user} />
       {isShown && (
         <>
           {[...failed].map(([name, query]) => (
             <Age key={name} of={query} source={name} />
           ))}
           <Positions rows={moving} now={now} />
-          {moving.length === 0 && <Arrived holder={holder} places={places} />}
+          {moving.length === 0 && <Arrived user={user} places={places} />}
           <ul class="rows" aria-label={t("Balances")}>
             {places.map(({ name, isLayer2, value }) => (
               <Balance
-                holder={holder}
+                user={user}
                 title={isLayer2 ? t("Ready to play") : t("On {name}", { name })}
                 amounts={value?.rows}
               />
             ))}
-            <Balance holder={holder} title={t("Locked")} amounts={lockedAmounts} />
-            <Balance holder={holder} title={<a href="/wallet/savings">{t("Savings")}</a>} amounts={saved.value?.rows} />
+            <Balance user={user} title={t("Locked")} amounts={lockedAmounts} />
+            <Balance user={user} title={<a href="/wallet/savings">{t("Savings")}</a>} amounts={saved.value?.rows} />
           </ul>
           <Positions rows={due} now={now} />
           {results.some(({ value }) => value?.isComplete === false) && (
             <p class="note">{t("The index does not answer in full, so you may have more than is listed here.")}</p>
           )}
-          <Lazy load={activity} props={{ holder }} />
+          <Lazy load={activity} props={{ user }} />
         </>
       )}
     </div>
   );
 }
 
-function Actions({ holder }: HolderProps) {
-  const { optional } = holder.site.home;
+function Actions({ user }: AccountProps) {
+  const { optional } = user.site.home;
   const actions = Object.entries({
     "/wallet/add": t("Add"),
     "/wallet/send": t("Send"),
@@ -157,11 +157,11 @@ function Actions({ holder }: HolderProps) {
 }
 
 /** Leads on from coins that an exchange has paid, which cannot be played with yet. */
-function Arrived({ holder, places }: HolderProps & { readonly places: ReturnType<typeof useBelongings> }) {
-  const nativeToken = nativeTokenOf(holder.site.home);
+function Arrived({ user, places }: AccountProps & { readonly places: ReturnType<typeof useBelongings> }) {
+  const nativeToken = nativeTokenOf(user.site.home);
   const [ready, home] = places.map(({ value }) => value?.rows.find(({ symbol }) => symbol === nativeToken.symbol)?.amount);
   if (ready === undefined || home === undefined) return null;
-  const stake = BigInt(holder.site.network.stake);
+  const stake = BigInt(user.site.network.stake);
   if (ready >= stake || home <= stake) return null;
   return (
     <p class="note">
@@ -171,20 +171,20 @@ function Arrived({ holder, places }: HolderProps & { readonly places: ReturnType
 }
 
 /** Formats the sum in the home chain's coin, and the sums of all else. */
-function split({ site }: Holder, amounts: readonly (Amount | undefined)[]): readonly [string, string] {
+function split({ site }: ConnectedAccount, amounts: readonly (Amount | undefined)[]): readonly [string, string] {
   const [sums, nativeToken] = [sumsOf(amounts), nativeTokenOf(site.home)];
   const others = sums.filter(({ symbol }) => symbol !== nativeToken.symbol).map((each) => amountText(each.amount, each));
   return [amountText(sums.find(({ symbol }) => symbol === nativeToken.symbol)?.amount ?? 0n, nativeToken), others.join(" · ")];
 }
 
-interface BalanceProps extends HolderProps {
+interface BalanceProps extends AccountProps {
   readonly title: ComponentChildren;
   /** Undefined while they are not known. */
   readonly amounts: readonly (Amount | undefined)[] | undefined;
 }
 
-function Balance({ holder, title, amounts }: BalanceProps) {
-  const [nativeAmount, others] = split(holder, amounts ?? []);
+function Balance({ user, title, amounts }: BalanceProps) {
+  const [nativeAmount, others] = split(user, amounts ?? []);
   return (
     <Row title={title} detail={<span translate={false}>{others}</span>}>
       <strong translate={false}>

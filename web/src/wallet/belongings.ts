@@ -3,14 +3,14 @@ import { GAME_ASSETS } from "../../../protocol/abi/gameAssets";
 import { QSC } from "../../../protocol/abi/qsc";
 import { Contract, requireOnBoth, type Chain } from "../chain/chain";
 import { eventsOf, type Found } from "../chain/events";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { itemsAbroad } from "./bridge/itemsAbroad";
 import { itemName } from "./itemName";
 import { gather } from "../chain/position";
 import type { Site } from "../chain/site";
 import { balanceOf } from "../chain/spend";
 import { amountText, exactText, shortHex, type Unit } from "../ui/text";
-import { gasOf, transact, type Action, type Holder } from "../chain/transact";
+import { gasOf, transact, type Action, type ConnectedAccount } from "../chain/transact";
 import { t } from "../ui/language";
 
 /** Pages of the index that are searched for items; strangers can send any number. */
@@ -29,7 +29,7 @@ export interface Belonging extends Unit {
   /** True for the coin that pays for sending the others. */
   readonly paysGas?: boolean;
   /** Sends an amount; `all` leaves only what the sending itself may cost. */
-  send(holder: Holder, to: string, amount: bigint | "all"): Promise<unknown>;
+  send(user: ConnectedAccount, to: string, amount: bigint | "all"): Promise<unknown>;
 }
 
 const paymentOf = (amount: bigint, unit: Unit, to: string, { name }: Chain): Omit<Action, "call"> => ({
@@ -41,7 +41,7 @@ async function requireReceiver(site: Site, chain: Chain, to: string): Promise<vo
   for (const origin of site.chains) {
     // A silent chain must not stop payments on another one.
     await requireOnBoth(origin, chain, to).catch((error: unknown) => {
-      if (error instanceof HolderError) throw error;
+      if (error instanceof UserFacingError) throw error;
     });
   }
 }
@@ -56,7 +56,7 @@ export async function belongingsOn(site: Site, chain: Chain, account: string): P
       exchange === address ? contract.read("spendable", [account]) : undefined,
     ]);
     const paysGas = address === ZeroAddress;
-    const send: Belonging["send"] = async (holder, to, wanted) => {
+    const send: Belonging["send"] = async (user, to, wanted) => {
       await requireReceiver(site, chain, to);
       const payment = { chainId: chain.chainId, to, data: "0x" };
       let value = wanted === "all" ? free : wanted;
@@ -69,7 +69,7 @@ export async function belongingsOn(site: Site, chain: Chain, account: string): P
         if (held > 2n * fee && held - 2n * fee < value) value = held - 2n * fee;
       }
       const call = paysGas ? { ...payment, value } : contract.call("transfer", [to, value]);
-      return transact(holder, { ...paymentOf(value, token, to, chain), call });
+      return transact(user, { ...paymentOf(value, token, to, chain), call });
     };
     return { key: `${chain.chainId}-${address}`, place: chain.name, symbol, decimals, amount, free, paysGas, send };
   });
@@ -117,11 +117,11 @@ export async function itemsOf(site: Site, chain: Chain, account: string): Promis
     if (amount === 0n) return [];
     const free = isHome ? await assets.read("transferableOf", [account, BigInt(id)]) : amount;
     const unit = { symbol: await itemName(site, BigInt(id)), decimals: 0 };
-    const send: Belonging["send"] = async (holder, to, wanted) => {
+    const send: Belonging["send"] = async (user, to, wanted) => {
       await requireReceiver(site, chain, to);
       const pieces = wanted === "all" ? free : wanted;
       const call = assets.call("safeTransferFrom", [account, to, BigInt(id), pieces, "0x"]);
-      return transact(holder, { ...paymentOf(pieces, unit, to, chain), call });
+      return transact(user, { ...paymentOf(pieces, unit, to, chain), call });
     };
     return [{ ...unit, id, key: `item-${chain.chainId}-${id}`, place: chain.name, amount, free, send }];
   });

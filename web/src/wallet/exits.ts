@@ -4,9 +4,9 @@ import { PRICE_MARGIN } from "../../../protocol/layer2/entryPrice";
 import { SdkError } from "../../../sdk/errors";
 import { LedgerAccount } from "../../../sdk/layer2/ledgerAccount";
 import { askSponsor, askToForce } from "../../../sdk/site/sponsor";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import type { Site, Token } from "../chain/site";
-import { transact, type Holder } from "../chain/transact";
+import { transact, type ConnectedAccount } from "../chain/transact";
 import { PostedApi } from "../../../sdk/site/postedApi";
 import { chainSeconds } from "../../../sdk/site/server";
 import { amountText, exactText, momentText } from "../ui/text";
@@ -44,7 +44,7 @@ export function exitTerms(site: Site, token: Token, parts: readonly bigint[], ma
   };
 }
 
-async function reviewExit({ site, review }: Holder, token: Token, parts: readonly bigint[], to: string, max: bigint) {
+async function reviewExit({ site, review }: ConnectedAccount, token: Token, parts: readonly bigint[], to: string, max: bigint) {
   const what = amountText(sum(parts), token);
   await review({
     title: t("Cash out {what}", { what }),
@@ -55,11 +55,11 @@ async function reviewExit({ site, review }: Holder, token: Token, parts: readonl
 }
 
 /** Withdraws to the home chain, after a review. Throws `FORCED` if the sequencer has not taken it and the sponsor has. */
-export async function cashOut(holder: Holder, token: Token, amount: bigint, to: string): Promise<void> {
-  const { site } = holder;
-  const [parts, max] = await Promise.all([takeFrom(holder, token, amount), maxInstantWithdrawal(site)]);
+export async function cashOut(user: ConnectedAccount, token: Token, amount: bigint, to: string): Promise<void> {
+  const { site } = user;
+  const [parts, max] = await Promise.all([takeFrom(user, token, amount), maxInstantWithdrawal(site)]);
   await reviewExit(
-    holder,
+    user,
     token,
     parts.map((part) => part.amount),
     to,
@@ -67,7 +67,7 @@ export async function cashOut(holder: Holder, token: Token, amount: bigint, to: 
   );
   let isForced = false;
   await inParts(parts, token, async (part) => {
-    const account = await ledgerAccount(holder, part.account);
+    const account = await ledgerAccount(user, part.account);
     try {
       site.awaited.add((await account.withdraw(part, part.amount, to, feeOf(site, token, part.amount))).exit.index);
     } catch (error) {
@@ -77,7 +77,7 @@ export async function cashOut(holder: Holder, token: Token, amount: bigint, to: 
     }
   });
   if (isForced)
-    throw new HolderError(
+    throw new UserFacingError(
       "FORCED",
       t(
         "The game server did not take your withdrawal. This site sends it through the blockchain instead, which takes longer.",
@@ -95,13 +95,13 @@ const isSponsored = ({ server }: Site, signed: string): Promise<boolean> =>
  * Withdraws the largest balance of the last posted batch without asking the sequencer. The sponsor queues it on layer 1;
  * if it will not, the holder does.
  */
-export async function forceOut(holder: Holder, token: Token, to: string): Promise<void> {
-  const { site, address } = holder;
+export async function forceOut(user: ConnectedAccount, token: Token, to: string): Promise<void> {
+  const { site, address } = user;
   const posted = new PostedApi(site.server);
   const [balance] = balancesIn(await posted.accountsOf(address), token.asset);
-  if (!balance?.amount) throw new HolderError("TOO_LITTLE", t("The last batch shows nothing of this as yours."));
+  if (!balance?.amount) throw new UserFacingError("TOO_LITTLE", t("The last batch shows nothing of this as yours."));
   const { index: from, amount, asset } = balance;
-  await reviewExit(holder, token, [amount], to, 0n);
+  await reviewExit(user, token, [amount], to, 0n);
   const withdrawal = {
     kind: "Withdraw",
     from,
@@ -109,18 +109,18 @@ export async function forceOut(holder: Holder, token: Token, to: string): Promis
     receiver: getBytes(to),
     fee: feeOf(site, token, amount),
   } as const;
-  const account = new LedgerAccount(posted, balance.account, await ledgerSigner(holder));
+  const account = new LedgerAccount(posted, balance.account, await ledgerSigner(user));
   const signed = hexlify(await account.signOnly(withdrawal, { asset }));
   const rejection = await askToForce(site.server, signed).catch(({ code }: { readonly code: string }) => code);
   if (rejection === undefined) return;
   // A second entry for the same nonce would cost its price, and do nothing.
   if (rejection === "FORCE_ALREADY_PENDING" || rejection === "NOT_APPLICABLE")
-    throw new HolderError(
+    throw new UserFacingError(
       rejection,
       t("An earlier transaction of yours is still on its way. Try again after the next batch."),
     );
   const price = PRICE_MARGIN * (await rollupOf(site).read("forcePrice", [signed]));
-  await transact(holder, {
+  await transact(user, {
     label: t("Cash out through the blockchain"),
     call: rollupOf(site).call("force", [signed], price),
   });

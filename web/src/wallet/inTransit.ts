@@ -6,7 +6,7 @@ import { askSponsor } from "../../../sdk/site/sponsor";
 import { emittedIn } from "../chain/emitted";
 import { amountOf, gather, type Position } from "../chain/position";
 import type { Site } from "../chain/site";
-import type { Holder } from "../chain/transact";
+import type { ConnectedAccount } from "../chain/transact";
 import { chainSeconds } from "../../../sdk/site/server";
 import { amountText, isSameAddress, momentText } from "../ui/text";
 import { itemName } from "./itemName";
@@ -19,8 +19,8 @@ const ADVANCE_SECONDS = 120n;
 type AnyExit = LeafNamed<"Exit" | "ItemExit">;
 
 /** Returns the holder's deposits that layer 2 has not credited, and the exits that layer 1 has not paid. */
-export async function inTransit(holder: Holder): Promise<readonly Position[]> {
-  const { site, address, journal } = holder;
+export async function inTransit(user: ConnectedAccount): Promise<readonly Position[]> {
+  const { site, address, journal } = user;
   const api = sequencerOf(site);
   const [{ pending }, leaves] = await Promise.all([api.info(), api.exitsOf(address.toLowerCase())]);
   const deposits = journal.entries().flatMap(({ id, logs = [] }): Position[] => {
@@ -38,11 +38,11 @@ export async function inTransit(holder: Holder): Promise<readonly Position[]> {
       },
     ];
   });
-  return [...deposits, ...(await gather(leaves.toReversed(), (exit) => exitPosition(holder, exit)))];
+  return [...deposits, ...(await gather(leaves.toReversed(), (exit) => exitPosition(user, exit)))];
 }
 
-async function exitPosition(holder: Holder, exit: AnyExit): Promise<readonly Position[]> {
-  const { site, address } = holder;
+async function exitPosition(user: ConnectedAccount, exit: AnyExit): Promise<readonly Position[]> {
+  const { site, address } = user;
   const holds = exit.kind === "Exit" ? amountOf(exit.amount - exit.fee, unitOf(site, exit.asset)) : undefined;
   const amount =
     exit.kind === "Exit"
@@ -56,7 +56,7 @@ async function exitPosition(holder: Holder, exit: AnyExit): Promise<readonly Pos
   if (await isPaid(site, exit))
     return site.awaited.has(exit.index) ? [{ ...names, state: await paidState(site, exit) }] : [];
   site.awaited.add(exit.index);
-  const progress = await exitState(holder, exit, amount);
+  const progress = await exitState(user, exit, amount);
   // Refused until the exit is posted.
   if (exit.kind === "Exit" && exit.asset === 0)
     askSponsor(site.server, "claims", { leaf: exit.index }).catch(() => undefined);
@@ -82,7 +82,7 @@ async function isPaid(site: Site, exit: AnyExit): Promise<boolean> {
 }
 
 async function exitState(
-  { site, store }: Holder,
+  { site, store }: ConnectedAccount,
   exit: AnyExit,
   amount: string,
 ): Promise<Omit<Position, "key" | "title">> {

@@ -10,13 +10,13 @@ import { walletSigner, type LedgerSigner } from "../../../sdk/layer2/ledgerSigne
 import { apiOf, venueOf } from "../../../sdk/site/siteLedger";
 import { Contract, isContract } from "../chain/chain";
 import type { Found } from "../chain/events";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { Journal } from "../chain/journal";
 import { Reverted } from "../chain/reverted";
 import { nativeTokenOf, type Site, type Token } from "../chain/site";
 import { balanceOf, spend } from "../chain/spend";
 import { amountText, durationText, exactText, type Unit } from "../ui/text";
-import { requireFunds, type Holder } from "../chain/transact";
+import { requireFunds, type ConnectedAccount } from "../chain/transact";
 import { signTyped } from "../chain/wallet";
 import { t } from "../ui/language";
 
@@ -50,33 +50,33 @@ export const balancesIn = (accounts: readonly LedgerHolder[], asset: number | un
 export const totalOf = (balances: readonly Balance[]): bigint => balances.reduce((sum, { amount }) => sum + amount, 0n);
 
 /** Clients by holder and leaf. They are kept, because each remembers the signatures that got no answer. */
-const clients = new WeakMap<Holder, Map<number, LedgerAccount>>();
+const clients = new WeakMap<ConnectedAccount, Map<number, LedgerAccount>>();
 
 /** Returns the holder's signer on layer 2. Throws for a contract. */
-export async function ledgerSigner(holder: Holder): Promise<LedgerSigner> {
-  const { site, address } = holder;
+export async function ledgerSigner(user: ConnectedAccount): Promise<LedgerSigner> {
+  const { site, address } = user;
   await requireKey(site, address);
   return walletSigner(
     {
       getAddress: async () => address,
-      signTypedData: (domain, types, message) => signTyped(holder, site.home, { domain, types, message }),
+      signTypedData: (domain, types, message) => signTyped(user, site.home, { domain, types, message }),
     },
     venueOf(site.network),
   );
 }
 
 /** Returns the client of one of the holder's accounts, which signs by the wallet. */
-export async function ledgerAccount(holder: Holder, index: number): Promise<LedgerAccount> {
-  const known = clients.get(holder) ?? new Map<number, LedgerAccount>();
-  const client = known.get(index) ?? new LedgerAccount(sequencerOf(holder.site), index, await ledgerSigner(holder));
-  clients.set(holder, known.set(index, client));
+export async function ledgerAccount(user: ConnectedAccount, index: number): Promise<LedgerAccount> {
+  const known = clients.get(user) ?? new Map<number, LedgerAccount>();
+  const client = known.get(index) ?? new LedgerAccount(sequencerOf(user.site), index, await ledgerSigner(user));
+  clients.set(user, known.set(index, client));
   return client;
 }
 
 /** Throws for an account that could not sign on layer 2. */
 export async function requireKey(site: Site, account: string): Promise<void> {
   if (!(await isContract(site.home, account))) return;
-  throw new HolderError("NOT_A_RECEIVER", t("That account is a contract, which cannot sign on layer 2."));
+  throw new UserFacingError("NOT_A_RECEIVER", t("That account is a contract, which cannot sign on layer 2."));
 }
 
 const challengeText = ({ network }: Site): string => durationText(BigInt(network.challengeSeconds));
@@ -89,13 +89,13 @@ export const depositFee = async (site: Site): Promise<bigint> =>
 
 /** Deposits to an account, whose owner must be the holder unless it is the coin. Throws `RollupNotLaunched`. @param fee The highest fee, as it was shown. */
 export async function deposit(
-  holder: Holder,
+  user: ConnectedAccount,
   token: Token,
   amount: bigint,
   fee: bigint,
-  to = holder.address,
+  to = user.address,
 ): Promise<void> {
-  const { site, address } = holder;
+  const { site, address } = user;
   // Before the sequencer is asked, which may not run yet, and before a token is approved.
   const head = await rollupOf(site).read("head");
   if (head.number === 0n && head.queueLength === 0n) throw new Reverted("RollupNotLaunched");
@@ -108,7 +108,7 @@ export async function deposit(
     balancesIn(accounts, asset)[0]?.index ??
     (first === undefined || to !== address
       ? 0
-      : ((await (await ledgerAccount(holder, first.index)).openBalance(asset)).leaves[0] as number));
+      : ((await (await ledgerAccount(user, first.index)).openBalance(asset)).leaves[0] as number));
   const value = fee + (token.address === ZeroAddress ? amount : 0n);
   const call = vaultOf(site).call("deposit", [asset, amount, to, balance], value);
   const terms = {
@@ -117,7 +117,7 @@ export async function deposit(
     when: t("Within about a minute. Cashing out later can take {site}.", { site: challengeText(site) }),
     fee: t("at most {amount}", { amount: amountText(fee, nativeTokenOf(site.home)) }),
   };
-  const entry = await spend(holder, {
+  const entry = await spend(user, {
     token,
     amount,
     call,
@@ -125,11 +125,11 @@ export async function deposit(
     label: t("Make {amount} ready to play", { amount: amountText(amount, token) }),
   });
   // The receiver's page shows it as on its way.
-  if (to !== address) new Journal(holder.store, site.network.id, to).put(entry);
+  if (to !== address) new Journal(user.store, site.network.id, to).put(entry);
 }
 
 /** Divides an amount among the holder's balances, largest first. Throws `TOO_LITTLE`. */
-export async function takeFrom({ site, address }: Holder, token: Token, amount: bigint): Promise<readonly Balance[]> {
+export async function takeFrom({ site, address }: ConnectedAccount, token: Token, amount: bigint): Promise<readonly Balance[]> {
   const balances = balancesIn(await accountsOf(site, address), token.asset);
   requireFunds(totalOf(balances), amount, token, t("Layer 2"));
   let left = amount;
@@ -144,7 +144,7 @@ export async function takeFrom({ site, address }: Holder, token: Token, amount: 
 export function asMaybeSent(cause: unknown): unknown {
   if (!(cause instanceof SdkError) || cause.code === "LEDGER_REJECTED" || cause.context.hash === undefined) return cause;
   const sentence = t("This may have been sent. Look at your balance before you send it again.");
-  return new HolderError("MAYBE_SENT", sentence, { cause });
+  return new UserFacingError("MAYBE_SENT", sentence, { cause });
 }
 
 /** Sends an amount in parts. If a later one fails, the error says what has gone: it must not be sent again. */
@@ -158,7 +158,7 @@ export async function inParts(
       const error = asMaybeSent(cause);
       if (count === 0 || error !== cause) throw error;
       const sent = amountText(totalOf(parts.slice(0, count)), unit);
-      throw new HolderError("PARTLY_SENT", t("{sent} was sent, and the rest failed. Look at your balance.", { sent }), {
+      throw new UserFacingError("PARTLY_SENT", t("{sent} was sent, and the rest failed. Look at your balance.", { sent }), {
         cause,
       });
     });

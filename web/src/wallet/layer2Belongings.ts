@@ -2,7 +2,7 @@ import { payable } from "../../../sdk/layer2/ledgerAccount";
 import { firstItems, type LeafNamed } from "../../../sdk/layer2/sequencerApi";
 import type { Belonging } from "./belongings";
 import type { Found } from "../chain/events";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import { itemName } from "./itemName";
 import {
   accountsOf,
@@ -18,7 +18,7 @@ import {
   type Balance,
 } from "./layer2";
 import type { Site, Token } from "../chain/site";
-import type { Holder } from "../chain/transact";
+import type { ConnectedAccount } from "../chain/transact";
 import { amountText, exactText, shortHex, type Unit } from "../ui/text";
 import { t } from "../ui/language";
 
@@ -35,8 +35,8 @@ export async function belongingsOnLayer2(site: Site, account: string): Promise<F
     .map((token): Belonging => {
       const { symbol, decimals, asset } = token;
       const amount = totalOf(balancesIn(accounts, asset));
-      const send: Belonging["send"] = (holder, to, wanted) =>
-        pay(holder, token, to, wanted === "all" ? amount : wanted);
+      const send: Belonging["send"] = (user, to, wanted) =>
+        pay(user, token, to, wanted === "all" ? amount : wanted);
       return { key: `asset-${asset}`, place, symbol, decimals, amount, free: amount, send };
     });
   const items = held.flatMap(({ rows }) => rows).filter(({ amount }) => amount > 0n);
@@ -44,7 +44,7 @@ export async function belongingsOnLayer2(site: Site, account: string): Promise<F
   return { rows: [...tokens, ...named], isComplete: isComplete && held.every((each) => each.isComplete) };
 }
 
-function reviewTransfer({ review }: Holder, amount: bigint, unit: Unit, to: string, isNew = false): Promise<void> {
+function reviewTransfer({ review }: ConnectedAccount, amount: bigint, unit: Unit, to: string, isNew = false): Promise<void> {
   const title = t("Send {amount} to {address}", { amount: amountText(amount, unit), address: shortHex(to) });
   const warning = t(
     "This address has never been used here. An exchange would not see the coins: use Cash out for one.",
@@ -53,13 +53,13 @@ function reviewTransfer({ review }: Holder, amount: bigint, unit: Unit, to: stri
   return review({ ...terms, ...(isNew && { warning }) });
 }
 
-async function pay(holder: Holder, token: Token, receiver: string, amount: bigint): Promise<void> {
-  await requireKey(holder.site, receiver);
-  let to = balancesIn(await accountsOf(holder.site, receiver), token.asset)[0]?.index;
-  const parts = (await takeFrom(holder, token, amount)).flatMap(payableParts);
-  await reviewTransfer(holder, amount, token, receiver, to === undefined);
+async function pay(user: ConnectedAccount, token: Token, receiver: string, amount: bigint): Promise<void> {
+  await requireKey(user.site, receiver);
+  let to = balancesIn(await accountsOf(user.site, receiver), token.asset)[0]?.index;
+  const parts = (await takeFrom(user, token, amount)).flatMap(payableParts);
+  await reviewTransfer(user, amount, token, receiver, to === undefined);
   await inParts(parts, token, async ({ account, index, asset, amount: part }) => {
-    const client = await ledgerAccount(holder, account);
+    const client = await ledgerAccount(user, account);
     if (to === undefined) [, to] = (await client.transferToNew(index, receiver, part, asset)).leaves;
     else await client.transfer(index, to, part, { receiver, asset });
   });
@@ -74,13 +74,13 @@ function payableParts(part: Balance): readonly Balance[] {
 async function itemOf(site: Site, item: LeafNamed<"Item">): Promise<Belonging> {
   const { index, id, amount } = item;
   const unit = { symbol: await itemName(site, id), decimals: 0 };
-  const send: Belonging["send"] = async (holder, owner, wanted) => {
-    const [[to]] = await Promise.all([accountsOf(holder.site, owner), requireKey(holder.site, owner)]);
+  const send: Belonging["send"] = async (user, owner, wanted) => {
+    const [[to]] = await Promise.all([accountsOf(user.site, owner), requireKey(user.site, owner)]);
     if (to === undefined)
-      throw new HolderError("NO_ACCOUNT", t("The receiver has no account on layer 2. Send a coin first."));
+      throw new UserFacingError("NO_ACCOUNT", t("The receiver has no account on layer 2. Send a coin first."));
     const pieces = wanted === "all" ? amount : wanted;
-    await reviewTransfer(holder, pieces, unit, owner);
-    const client = await ledgerAccount(holder, item.account);
+    await reviewTransfer(user, pieces, unit, owner);
+    const client = await ledgerAccount(user, item.account);
     return client
       .transferItem(item, { index: to.index, owner }, pieces)
       .catch((error: unknown) => Promise.reject(asMaybeSent(error)));

@@ -1,7 +1,7 @@
 import type { Belonging } from "./belongings";
 import type { Found } from "../chain/events";
 import { amountText } from "../ui/text";
-import type { Holder } from "../chain/transact";
+import type { ConnectedAccount } from "../chain/transact";
 import { t } from "../ui/language";
 
 /**
@@ -9,7 +9,7 @@ import { t } from "../ui/language";
  * gas goes last, and stays while anything else may: nothing could follow without it.
  */
 export async function moveAll(
-  from: Holder,
+  from: ConnectedAccount,
   to: string,
   { rows, isComplete }: Found<Belonging>,
 ): Promise<readonly string[]> {

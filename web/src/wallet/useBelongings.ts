@@ -1,9 +1,9 @@
-import type { Holder } from "../chain/transact";
+import type { ConnectedAccount } from "../chain/transact";
 import { useCachedQuery } from "../shell/queries";
 import { placesOf } from "./places";
 
 /** Follows what a holder has in each place. */
-export const useBelongings = ({ site, address }: Holder) =>
+export const useBelongings = ({ site, address }: ConnectedAccount) =>
   placesOf(site).map((place) => ({
     ...place,
     ...useCachedQuery(`belongings ${place.name} ${address}`, () => place.read(address), { topics: [address] }),

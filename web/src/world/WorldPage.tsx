@@ -26,7 +26,7 @@ const table = async () => (await import("../play/pages/TablePage")).TablePage;
 /** `/world?at=x,y`; with `sit` a table is open over it. */
 export function WorldPage() {
   const network = readyNetwork();
-  if (network !== undefined) return <Visit key={network.id} contract={network.holders?.contracts.World} />;
+  if (network !== undefined) return <Visit key={network.id} contract={network.onchain?.contracts.World} />;
   return (
     <>
       <Title text={t("World")} />

@@ -4,7 +4,7 @@ import { accountText } from "../../names/knownNames";
 import { dayText, shortHex } from "../../ui/text";
 import { transact, type Action } from "../../chain/transact";
 import { ActionForm } from "../../ui/useAction";
-import { requireHolder } from "../holder";
+import { requireAccount } from "../connectedAccount";
 import { t } from "../../ui/language";
 
 interface SendProps {
@@ -18,7 +18,7 @@ export function Send({ action, look = "primary" }: SendProps) {
     <ActionForm
       look={look}
       label={action.label}
-      action={async () => (await transact(await requireHolder(), action)).label}
+      action={async () => (await transact(await requireAccount(), action)).label}
     />
   );
 }

@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { isOpen, type Entry } from "../../chain/journal";
-import type { Holder } from "../../chain/transact";
+import type { ConnectedAccount } from "../../chain/transact";
 import { readAgain } from "../../shell/queries";
 import { t } from "../../ui/language";
 import { running } from "../../ui/useAction";
@@ -23,7 +23,7 @@ const ENTRY_STATES: Readonly<Record<Entry["state"], string>> = {
 };
 
 /** Follows the transactions that no button waits for, such as those of a closed tab, and shows how they end. */
-export function Unfinished({ holder: { journal, site } }: { readonly holder: Holder }) {
+export function Unfinished({ user: { journal, site } }: { readonly user: ConnectedAccount }) {
   const shown = useSignal(journal.entries().filter(isOpen));
   const update = (): void => {
     const isLeft = (entry: Entry): boolean => isOpen(entry) && (running.value === 0 || Date.now() > entry.at + SLOW_MS);

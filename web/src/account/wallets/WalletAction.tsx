@@ -1,7 +1,7 @@
 import type { Call } from "../../chain/chain";
 import { transact } from "../../chain/transact";
 import { ActionForm } from "../../ui/useAction";
-import { currentHolder, requireHolder } from "../holder";
+import { connectedAccount, requireAccount } from "../connectedAccount";
 import { Unfinished } from "./Unfinished";
 
 interface WalletActionProps {
@@ -13,13 +13,13 @@ interface WalletActionProps {
 /** A button that sends one transaction, for pages without a holder's frame. */
 export function WalletAction({ label, call }: WalletActionProps) {
   const action = async (): Promise<void> => {
-    const holder = await requireHolder();
-    await transact(holder, { label, call: await call(holder.address) });
+    const user = await requireAccount();
+    await transact(user, { label, call: await call(user.address) });
   };
   return (
     <>
       <ActionForm look="primary" label={label} action={action} />
-      {currentHolder.value && <Unfinished holder={currentHolder.value} />}
+      {connectedAccount.value && <Unfinished user={connectedAccount.value} />}
     </>
   );
 }

@@ -55,12 +55,12 @@ export function Proof({ label, worker, subject, proven, children }: ProofProps) 
       if (["true", "consistent"].includes(data.verdict.kind)) saveTrust(data.trust);
       finish(data.verdict, data.trust);
     };
-    const { chainId, rollup, holders } = requireNetwork();
+    const { chainId, rollup, onchain } = requireNetwork();
     thread.postMessage({
       subject,
       trust,
       language: [i18n.locale, i18n.messages],
-      site: { chainId, rollup, chains: holders?.chains ?? [] },
+      site: { chainId, rollup, chains: onchain?.chains ?? [] },
     });
   };
   /** Proves again, from validators whose hash the visitor has compared. */

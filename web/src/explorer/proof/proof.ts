@@ -1,5 +1,5 @@
 import type * as z from "zod";
-import type { ListedChain } from "../../../../protocol/api/holderNetwork";
+import type { ListedChain } from "../../../../protocol/api/onchainConfig";
 import { t } from "../../ui/language";
 
 /** Parts of a proof; a lie is named by the part that finds it. */

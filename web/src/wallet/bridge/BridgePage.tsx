@@ -1,9 +1,9 @@
 import "../wallet.css";
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
-import { HolderFrame, type HolderProps } from "../../account/HolderFrame";
+import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
 import { crossingSeconds } from "../../chain/events";
-import { HolderError } from "../../chain/holderError";
+import { UserFacingError } from "../../chain/userFacingError";
 import { payingTo, type Account } from "../../chain/receiver";
 import { nativeTokenOf, type Site, type Token } from "../../chain/site";
 import { balanceOf } from "../../chain/spend";
@@ -38,7 +38,7 @@ const depositForm = async () => (await import("../DepositForm")).DepositForm;
 const cashOutForm = async () => (await import("../CashOutPage")).CashOutForm;
 const itemForm = async () => (await import("./ItemForm")).ItemForm;
 
-export const BridgePage = () => <HolderFrame title={t("Bridge")} back="/wallet" Content={Bridge} />;
+export const BridgePage = () => <AccountFrame title={t("Bridge")} back="/wallet" Content={Bridge} />;
 
 function itemWaysOf({ home, chains }: Site): readonly Way[] {
   const way = (from: typeof home, to: typeof home): Way => ({
@@ -72,8 +72,8 @@ function waysOf(site: Site): readonly Way[] {
 
 const optionsOf = (names: readonly string[]) => [...new Set(names)].map((name) => [name, name] as const);
 
-function Bridge({ holder }: HolderProps) {
-  const ways = waysOf(holder.site);
+function Bridge({ user }: AccountProps) {
+  const ways = waysOf(user.site);
   // A link may fill in all but the receiver.
   const { query } = useLocation();
   const [from, to, symbol] = [useSignal(query.from ?? ""), useSignal(query.to ?? ""), useSignal(query.token ?? "")];
@@ -97,18 +97,18 @@ function Bridge({ holder }: HolderProps) {
         <SelectField label={t("Token")} value={symbol} options={optionsOf(arriving.map((way) => way.token.symbol))} />
       </div>
       {items ? (
-        <Lazy key={key} load={itemForm} props={{ holder, route: items }} />
+        <Lazy key={key} load={itemForm} props={{ user, route: items }} />
       ) : route === undefined ? (
-        <Lazy key={key} load={to.value === LAYER2 ? depositForm : cashOutForm} props={{ holder, token }} />
+        <Lazy key={key} load={to.value === LAYER2 ? depositForm : cashOutForm} props={{ user, token }} />
       ) : (
-        <CrossingForm key={key} name={key} holder={holder} route={route} />
+        <CrossingForm key={key} name={key} user={user} route={route} />
       )}
     </div>
   );
 }
 
-function CrossingForm({ holder, route, name }: HolderProps & { readonly route: Route; readonly name: string }) {
-  const [{ from, to }, { site, address }] = [route, holder];
+function CrossingForm({ user, route, name }: AccountProps & { readonly route: Route; readonly name: string }) {
+  const [{ from, to }, { site, address }] = [route, user];
   const { route: go, query } = useLocation();
   const [typed, receiver] = [
     useSignal((query.token === from.symbol && query.amount) || ""),
@@ -119,7 +119,7 @@ function CrossingForm({ holder, route, name }: HolderProps & { readonly route: R
   const [quoted, held] = result.value ?? [];
   const seconds = useCachedQuery(`time ${name}`, () => crossingSeconds(site, from.chain.chainId, to.chain.chainId)).value;
   const crossing = ({ address: target }: Account): Crossing => {
-    if (quoted === undefined) throw new HolderError("NO_QUOTE", t("The fee is not known yet. Try again in a moment."));
+    if (quoted === undefined) throw new UserFacingError("NO_QUOTE", t("The fee is not known yet. Try again in a moment."));
     return { ...route, receiver: target, amount: parseAmount(typed.value, from), ...quoted };
   };
   const valid = ifValid(() => receiver.account && crossing(receiver.account));
@@ -129,7 +129,7 @@ function CrossingForm({ holder, route, name }: HolderProps & { readonly route: R
   const isLimited = quoted !== undefined && held !== undefined && quoted.available < held;
   const action = async (): Promise<void> => {
     const account = await receiver.resolve();
-    await cross(payingTo(holder, account), { ...crossing(account), ...price });
+    await cross(payingTo(user, account), { ...crossing(account), ...price });
     if (location.pathname.startsWith("/wallet/bridge")) go("/wallet");
   };
   const [what, chain] = [valid ? amountText(valid.amount, from) : from.symbol, to.chain.name];

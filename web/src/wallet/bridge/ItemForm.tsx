@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
-import type { HolderProps } from "../../account/HolderFrame";
-import { HolderError } from "../../chain/holderError";
+import type { AccountProps } from "../../account/AccountFrame";
+import { UserFacingError } from "../../chain/userFacingError";
 import { payingTo } from "../../chain/receiver";
 import { nativeTokenOf } from "../../chain/site";
 import { requireFunds } from "../../chain/transact";
@@ -15,11 +15,11 @@ import { ActionForm } from "../../ui/useAction";
 import { itemsOf, type HeldPieces } from "../belongings";
 import { crossItem, itemFee, type ItemRoute } from "./itemCrossing";
 
-type ItemProps = HolderProps & { readonly route: ItemRoute };
+type ItemProps = AccountProps & { readonly route: ItemRoute };
 
 /** The bridge's form for items. */
-export function ItemForm({ holder, route }: ItemProps) {
-  const [{ site, address }, { from, to }] = [holder, route];
+export function ItemForm({ user, route }: ItemProps) {
+  const [{ site, address }, { from, to }] = [user, route];
   const read = () => Promise.all([itemsOf(site, from, address), itemFee(route)]);
   const query = useCachedQuery(`items ${from.name} ${to.name} ${address}`, read, { topics: [address] });
   const [found, fee = 0n] = query.value ?? [];
@@ -27,7 +27,7 @@ export function ItemForm({ holder, route }: ItemProps) {
   return (
     <>
       {found === undefined && query.failure === undefined && <Skeleton />}
-      {items.length > 0 && <Choice holder={holder} route={route} items={items} fee={fee} />}
+      {items.length > 0 && <Choice user={user} route={route} items={items} fee={fee} />}
       {found?.isComplete && items.length === 0 && (
         <Empty text={t("You have no item on {name} that can cross.", { name: from.name })}>
           {from === site.home && <a href="/market">{t("Take items out of layer 2 in the market")}</a>}
@@ -46,21 +46,21 @@ export function ItemForm({ holder, route }: ItemProps) {
 }
 
 function Choice({
-  holder,
+  user,
   route,
   items,
   fee,
 }: ItemProps & { readonly items: readonly HeldPieces[]; readonly fee: bigint }) {
   const go = useLocation().route;
   const [chosen, typed] = [useSignal(items[0]?.id ?? ""), useSignal("1")];
-  const receiver = useTypedAccount(holder.site, holder.address);
+  const receiver = useTypedAccount(user.site, user.address);
   // If the chosen item leaves, no other takes its place.
   const item = items.find(({ id }) => id === chosen.value);
   const action = async (): Promise<void> => {
-    if (item === undefined) throw new HolderError("NO_ITEM", t("Choose an item."));
+    if (item === undefined) throw new UserFacingError("NO_ITEM", t("Choose an item."));
     const [amount, account] = [parseAmount(typed.value, item), await receiver.resolve()];
     requireFunds(item.free, amount, item, route.from.name);
-    await crossItem(payingTo(holder, account), {
+    await crossItem(payingTo(user, account), {
       ...route,
       receiver: account.address,
       id: BigInt(item.id),

@@ -1,12 +1,12 @@
 import { EXCHANGE_GAS, gasSteps, receiveArguments } from "../../../../protocol/crosschain/exchange";
 import { interoperableAddress } from "../../../../protocol/crosschain/message";
 import { simulate, timeOf, requireOnBoth, type Chain } from "../../chain/chain";
-import { HolderError } from "../../chain/holderError";
+import { UserFacingError } from "../../chain/userFacingError";
 import { Reverted, asReverted } from "../../chain/reverted";
 import { nativeTokenOf } from "../../chain/site";
 import { checkSpending, spend, type Spending } from "../../chain/spend";
 import { amountText, exactText, momentText } from "../../ui/text";
-import type { Holder } from "../../chain/transact";
+import type { ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
 import { exchangeOf, gatewayOf, sentBy, type Route } from "./progress";
 
@@ -55,7 +55,7 @@ function spendingOf({ from, to, receiver, amount, gasLimit, fee }: Crossing): Sp
 
 /**
  * Simulates the send on the source, and the delivery on the target. Returns the crossing's own price, or a higher one if the
- * delivery needs more gas. Throws HolderError.
+ * delivery needs more gas. Throws UserFacingError.
  */
 export async function checkCrossing(sender: string, crossing: Crossing): Promise<Price> {
   const { from, to, receiver, fee } = crossing;
@@ -65,7 +65,7 @@ export async function checkCrossing(sender: string, crossing: Crossing): Promise
   return { gasLimit, fee: await exchangeOf(from).read("qcpFeeWith", [to.chain.chainId, gasLimit]) };
 }
 
-/** Returns the most gas of a message. Throws HolderError if none would arrive now, or the receiver is not there. */
+/** Returns the most gas of a message. Throws UserFacingError if none would arrive now, or the receiver is not there. */
 export async function requireOpenLane(from: Chain, to: Chain, receiver: string): Promise<bigint> {
   const target = gatewayOf(to);
   const [outbox, inbox, validUntil, now] = await Promise.all([
@@ -77,7 +77,7 @@ export async function requireOpenLane(from: Chain, to: Chain, receiver: string):
   ]);
   if (outbox.paused || inbox.paused) throw new Reverted("LanePaused");
   if (now > validUntil) {
-    throw new HolderError(
+    throw new UserFacingError(
       "EPOCH_OVER",
       t("{name} accepts no messages until its signers are renewed.", { name: to.name }),
     );
@@ -85,7 +85,7 @@ export async function requireOpenLane(from: Chain, to: Chain, receiver: string):
   return outbox.maxGas;
 }
 
-/** Returns the first gas limit, from the crossing's own to `max`, with which the target accepts it. Throws HolderError. */
+/** Returns the first gas limit, from the crossing's own to `max`, with which the target accepts it. Throws UserFacingError. */
 async function deliveryGas(sender: string, crossing: Crossing, max: bigint): Promise<bigint> {
   const { from, to, receiver, amount, gasLimit } = crossing;
   const source = { sourceChainId: BigInt(from.chain.chainId), source: exchangeOf(from).address };
@@ -103,7 +103,7 @@ async function deliveryGas(sender: string, crossing: Crossing, max: bigint): Pro
   }
   const waiting = rejection.code === "InboundLimitExceeded" ? await waitingLimit(crossing) : undefined;
   const reason = waiting ?? rejection.message;
-  throw new HolderError(rejection.code, t("It would fail on {name}. {reason}", { name: to.chain.name, reason }));
+  throw new UserFacingError(rejection.code, t("It would fail on {name}. {reason}", { name: to.chain.name, reason }));
 }
 
 /** Says when the target's next limit begins, if the present one never admits the amount: a new link has none. */
@@ -117,18 +117,18 @@ async function waitingLimit({ from, to, amount }: Crossing): Promise<string | un
 }
 
 /** Sends tokens to another chain if both ends would accept them; returns the id of the message. */
-export async function cross(holder: Holder, crossing: Crossing): Promise<string> {
-  const { gasLimit } = await checkCrossing(holder.address, crossing);
+export async function cross(user: ConnectedAccount, crossing: Crossing): Promise<string> {
+  const { gasLimit } = await checkCrossing(user.address, crossing);
   if (gasLimit !== crossing.gasLimit) {
     const chain = crossing.to.chain.name;
-    throw new HolderError(
+    throw new UserFacingError(
       "MORE_GAS",
       t("This transfer needs more gas on {chain}. Your tokens have not moved: look at the new fee, and send again.", {
         chain,
       }),
     );
   }
-  const [sent] = sentBy(holder.site, await spend(holder, spendingOf(crossing)));
-  if (sent === undefined) throw new HolderError("FAILED", t("Your wallet’s transaction has sent no tokens."));
+  const [sent] = sentBy(user.site, await spend(user, spendingOf(crossing)));
+  if (sent === undefined) throw new UserFacingError("FAILED", t("Your wallet’s transaction has sent no tokens."));
   return sent.id;
 }

@@ -6,11 +6,11 @@ import type { SentItem } from "../../../../protocol/api/itemBridgeApi";
 import { ITEM_GAS, itemDelivery } from "../../../../protocol/crosschain/itemTransfer";
 import { emittedIn } from "../../chain/emitted";
 import { Contract, simulate, type Chain } from "../../chain/chain";
-import { HolderError } from "../../chain/holderError";
+import { UserFacingError } from "../../chain/userFacingError";
 import { gather, type Position } from "../../chain/position";
 import { asReverted } from "../../chain/reverted";
 import { nativeTokenOf } from "../../chain/site";
-import { transact, type Holder } from "../../chain/transact";
+import { transact, type ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
 import { amountText, exactText, isSameAddress } from "../../ui/text";
 import { itemName } from "../itemName";
@@ -38,15 +38,15 @@ const endOn = (chain: Chain) =>
     GATEWAY,
   ]);
 
-const unitOf = async ({ site }: Holder, id: bigint) => ({ symbol: await itemName(site, id), decimals: 0 });
+const unitOf = async ({ site }: ConnectedAccount, id: bigint) => ({ symbol: await itemName(site, id), decimals: 0 });
 
 export const itemFee = ({ from, to }: ItemRoute): Promise<bigint> => endOn(from).read("fee", [to.chainId, ITEM_GAS]);
 
-/** Refuses a transfer that would not arrive now. Throws HolderError. */
+/** Refuses a transfer that would not arrive now. Throws UserFacingError. */
 async function checkItemCrossing(sender: string, { from, to, receiver, id, amount }: ItemCrossing): Promise<void> {
   const [source, target, { name }] = [endOn(from), endOn(to), to];
   if (!isSameAddress(await source.read("counterpartOn", [to.chainId]), target.address))
-    throw new HolderError("ItemChainNotLinked", t("The bridge for items to {name} is not open.", { name }));
+    throw new UserFacingError("ItemChainNotLinked", t("The bridge for items to {name} is not open.", { name }));
   const [{ capacity }, { available }] = await Promise.all([
     source.read("inboundLimit", [to.chainId, id]),
     target.read("inboundLimit", [from.chainId, id]),
@@ -54,7 +54,7 @@ async function checkItemCrossing(sender: string, { from, to, receiver, id, amoun
   ]);
   const max = capacity < available ? capacity : available;
   if (amount > max)
-    throw new HolderError(
+    throw new UserFacingError(
       "ItemLimitExceeded",
       t("At most {most} pieces may cross now. The limit refills within a day.", { most: max }),
     );
@@ -65,22 +65,22 @@ async function checkItemCrossing(sender: string, { from, to, receiver, id, amoun
       // Only the receiver's hook fails without a known error.
       const reason =
         code === "ERC1155InvalidReceiver" || code === "REVERTED" ? t("The receiver does not accept items.") : message;
-      throw new HolderError(code, t("It would fail on {name}. {reason}", { name, reason }));
+      throw new UserFacingError(code, t("It would fail on {name}. {reason}", { name, reason }));
     },
   );
 }
 
 /** Sends pieces to another chain if it would accept them. */
-export async function crossItem(holder: Holder, crossing: ItemCrossing): Promise<void> {
-  const [{ site, address }, { from, to, receiver, id, amount, fee }] = [holder, crossing];
+export async function crossItem(user: ConnectedAccount, crossing: ItemCrossing): Promise<void> {
+  const [{ site, address }, { from, to, receiver, id, amount, fee }] = [user, crossing];
   await checkItemCrossing(address, crossing);
   const [end, assets] = [endOn(from), site.contract("GameAssets", GAME_ASSETS)];
   if (from === site.home && !(await assets.read("isApprovedForAll", [address, end.address]))) {
     const call = assets.call("setApprovalForAll", [end.address, true]);
-    await transact(holder, { label: t("Let the bridge take the items that you send it"), call });
+    await transact(user, { label: t("Let the bridge take the items that you send it"), call });
   }
-  const placeholders = { amount: exactText(amount, await unitOf(holder, id)), name: to.name };
-  await transact(holder, {
+  const placeholders = { amount: exactText(amount, await unitOf(user, id)), name: to.name };
+  await transact(user, {
     label: t("Send {amount} to {name}", placeholders),
     terms: {
       leaves: placeholders.amount,
@@ -94,8 +94,8 @@ export async function crossItem(holder: Holder, crossing: ItemCrossing): Promise
 }
 
 /** Returns the holder's unfinished transfers and the newest one, from this browser's journal and the index's list. */
-export function itemCrossingsOf(holder: Holder, indexed: readonly SentItem[]): Promise<readonly Position[]> {
-  const { site, address, journal } = holder;
+export function itemCrossingsOf(user: ConnectedAccount, indexed: readonly SentItem[]): Promise<readonly Position[]> {
+  const { site, address, journal } = user;
   const bridges = site.chains.map(({ optional }) => optional?.ItemLockbox ?? optional?.BridgedItems);
   const own = journal
     .entries()
@@ -107,7 +107,7 @@ export function itemCrossingsOf(holder: Holder, indexed: readonly SentItem[]): P
       site.chains.find(({ chainId }) => chainId === Number(dataSlice(sendId, at, at + 8))),
     );
     if (!from || !to || (age > 0 && site.finished.has(sendId))) return [];
-    const placeholders = { amount: amountText(BigInt(amount), await unitOf(holder, BigInt(id))), name: to.name };
+    const placeholders = { amount: amountText(BigInt(amount), await unitOf(user, BigInt(id))), name: to.name };
     // The chain confirms the index's word: a transfer that is invented or reclaimed has no record.
     const record = [sendId, address, to.chainId, BigInt(id), BigInt(amount)] as const;
     const [isRecorded, progress] = await Promise.all([

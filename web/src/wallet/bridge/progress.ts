@@ -10,7 +10,7 @@ import type { Entry } from "../../chain/journal";
 import { amountOf, gather, type Position } from "../../chain/position";
 import type { Site, Token } from "../../chain/site";
 import { amountText, isSameAddress } from "../../ui/text";
-import type { Holder } from "../../chain/transact";
+import type { ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
 
 /** Values of `IOutbox.statusOf`. */
@@ -55,7 +55,7 @@ export function sentBy({ tokens }: Site, entry: Entry): readonly Sent[] {
 }
 
 /** Returns the holder's unfinished exchanges and the newest ones, also those from other browsers. */
-export async function crossingsOf({ site, address, journal }: Holder): Promise<Found<Position>> {
+export async function crossingsOf({ site, address, journal }: ConnectedAccount): Promise<Found<Position>> {
   const indexed = await eventsOf(site, address, "Exchanged", PAGES);
   const known = indexed.rows
     .filter(({ args }) => isSameAddress(args.from, address))

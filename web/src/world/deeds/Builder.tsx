@@ -1,7 +1,7 @@
 import { useSignal, type Signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { SCENE_LIMITS, type Model } from "../../../../protocol/world/scene";
-import { requireHolder } from "../../account/holder";
+import { requireAccount } from "../../account/connectedAccount";
 import { requireNetwork } from "../../shell/networkState";
 import { t } from "../../ui/language";
 import { Skeleton } from "../../ui/parts";
@@ -72,7 +72,7 @@ function Tools({ world, draft, onEnd }: BuilderProps & { readonly draft: Draft }
     });
   const publish = async (): Promise<string> => {
     await draft.change({ name: name.value.trim() });
-    await draft.publish(await requireHolder());
+    await draft.publish(await requireAccount());
     onEnd();
     return t("Everybody can see it now");
   };

@@ -3,10 +3,10 @@ import { FILES } from "../../../../protocol/abi/files";
 import { GAME_ASSETS } from "../../../../protocol/abi/gameAssets";
 import { WORLD } from "../../../../protocol/abi/world";
 import { timeOf } from "../../chain/chain";
-import { HolderError } from "../../chain/holderError";
+import { UserFacingError } from "../../chain/userFacingError";
 import type { Site } from "../../chain/site";
 import { spend } from "../../chain/spend";
-import type { Holder } from "../../chain/transact";
+import type { ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
 import type { Cell } from "../land/grid";
 
@@ -30,18 +30,18 @@ export async function requireUnblocked(site: Site, id: bigint): Promise<void> {
     site.contract("Files", FILES).read("blockedUntil", [toBeHex(id, 32)]),
     timeOf(site.home),
   ]);
-  if (until > now) throw new HolderError("BLOCKED", t("It is blocked after a complaint."));
+  if (until > now) throw new UserFacingError("BLOCKED", t("It is blocked after a complaint."));
 }
 
 /** Buys one piece of a work, for at most the price that the review shows, and that a button has `shown`. */
-export async function buyWork(holder: Holder, id: bigint, name: string, shown?: bigint): Promise<void> {
-  const { site } = holder;
+export async function buyWork(user: ConnectedAccount, id: bigint, name: string, shown?: bigint): Promise<void> {
+  const { site } = user;
   const [, price] = await worldOf(site).read("workOf", [id]);
-  if (price === 0n) throw new HolderError("NOT_FOR_SALE", t("Its maker does not sell it here. Look in the market."));
+  if (price === 0n) throw new UserFacingError("NOT_FOR_SALE", t("Its maker does not sell it here. Look in the market."));
   if (shown !== undefined && price > shown)
-    throw new HolderError("OFFER_CHANGED", t("This offer has changed, or is sold. Nothing was paid."));
+    throw new UserFacingError("OFFER_CHANGED", t("This offer has changed, or is sold. Nothing was paid."));
   await requireUnblocked(site, id);
-  await spend(holder, {
+  await spend(user, {
     ...{ label: t("Buy {name}", { name }), token: site.cos, amount: price },
     ...{ call: worldOf(site).call("buy", [id, price]), terms: { arrives: `1 × ${name}` } },
   });

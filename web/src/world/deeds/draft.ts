@@ -13,8 +13,8 @@ import {
   type Model,
   type Scene,
 } from "../../../../protocol/world/scene";
-import { HolderError } from "../../chain/holderError";
-import { transact, type Holder } from "../../chain/transact";
+import { UserFacingError } from "../../chain/userFacingError";
+import { transact, type ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
 import { keyOf, type Cell } from "../land/grid";
 import { fileKey, matrixOf, readScene } from "../land/readScene";
@@ -56,7 +56,7 @@ export function fit(model: Placing, bytes: Uint8Array | undefined, x?: number, z
       at: [between(-HALF, x ?? model.at[0], HALF), model.at[1], between(-HALF, z ?? model.at[2], HALF)],
     };
   const box = boundsOf(readModels([{ bytes, place: matrixOf({ ...model, at: [0, 0, 0] }) }], UNPLACED));
-  if (box.isEmpty()) throw new HolderError("EMPTY_MODEL", t("This model has no triangles."));
+  if (box.isEmpty()) throw new UserFacingError("EMPTY_MODEL", t("This model has no triangles."));
   const [{ min, max }, middle] = [box, box.getCenter(new Vector3())];
   const along = (axis: "x" | "z", wanted: number | undefined, now: number): number =>
     between(MARGIN - HALF - min[axis], wanted === undefined ? now : wanted - middle[axis], HALF - MARGIN - max[axis]);
@@ -123,7 +123,7 @@ export class Draft {
     await this.change({ models: [...models, fit(model, bytes, metres * Math.sin(angle), metres * Math.cos(angle))] });
   }
 
-  /** Shows and keeps a change, if the visitors' reader accepts it. Throws ContentError and HolderError. */
+  /** Shows and keeps a change, if the visitors' reader accepts it. Throws ContentError and UserFacingError. */
   async change(changed: Partial<Scene>): Promise<void> {
     const scene = { ...this.scene.value, ...changed };
     if (
@@ -131,12 +131,12 @@ export class Draft {
       scene.tables.length > SCENE_LIMITS.tables ||
       jsonFile(scene).length > MAX_BYTES.json
     )
-      throw new HolderError(
+      throw new UserFacingError(
         "TOO_MANY",
         t("A parcel takes {models} models and {tables} tables; of locked models fewer.", SCENE_LIMITS),
       );
     if (parseFile(sceneSchema, jsonFile(scene)) === undefined)
-      throw new HolderError(
+      throw new UserFacingError(
         "BAD_PLACE",
         t("This model is too far from its own origin, or too small. Export it again."),
       );
@@ -152,13 +152,13 @@ export class Draft {
   }
 
   /** Names the scene on the chain unless it is named there, and uploads its files. It may be repeated. */
-  async publish(holder: Holder): Promise<void> {
+  async publish(user: ConnectedAccount): Promise<void> {
     await this.change({});
-    const [{ site }, { x, y }, scene] = [holder, this.cell, this.scene.value];
+    const [{ site }, { x, y }, scene] = [user, this.cell, this.scene.value];
     const bytes = jsonFile(scene);
     const [digest, now] = [digestOf(fileIdOf(bytes).cid), await parcelOn(site, this.cell)];
     if (now.digest !== digest || now.size !== bytes.length)
-      await transact(holder, { label: t("Publish"), call: worldOf(site).call("build", [x, y, digest, bytes.length]) });
+      await transact(user, { label: t("Publish"), call: worldOf(site).call("build", [x, y, digest, bytes.length]) });
     const own = [...new Set(scene.models.map(fileKey))].flatMap((key) => this.files.get(key)?.stored ?? []);
     await upload([bytes, ...own], { parcel: [x, y] });
     await this.discard();

@@ -1,6 +1,6 @@
 import { WORLD_FILE } from "../../../../protocol/api/siteNetwork";
-import { currentHolder, requireHolder } from "../../account/holder";
-import type { Holder } from "../../chain/transact";
+import { connectedAccount, requireAccount } from "../../account/connectedAccount";
+import type { ConnectedAccount } from "../../chain/transact";
 import { cancel, list } from "../../market/orders";
 import { Sell } from "../../market/Sell";
 import { money } from "../../shell/networkState";
@@ -29,7 +29,7 @@ export const showMenu = (world: World): Promise<void> =>
   ));
 
 function Menu({ world, done }: { readonly world: World; readonly done: () => void }) {
-  const [cell, talk, holder] = [world.land.here.value, world.talk.value, currentHolder.value];
+  const [cell, talk, user] = [world.land.here.value, world.talk.value, connectedAccount.value];
   const parcel = world.land.grid.value?.get(keyOf(cell));
   const pages = {
     "/world/works": t("Works"),
@@ -45,8 +45,8 @@ function Menu({ world, done }: { readonly world: World; readonly done: () => voi
           </a>
         </p>
       )}
-      {holder && isSameAddress(parcel?.holder, holder.address) && <Sale holder={holder} cell={cell} done={done} />}
-      {talk && <Looks talk={talk} holder={holder} done={done} />}
+      {user && isSameAddress(parcel?.holder, user.address) && <Sale user={user} cell={cell} done={done} />}
+      {talk && <Looks talk={talk} user={user} done={done} />}
       <p class="row">
         {Object.entries(pages).map(([href, name]) => (
           <a key={href} href={href} onClick={done}>
@@ -62,33 +62,33 @@ function Menu({ world, done }: { readonly world: World; readonly done: () => voi
   );
 }
 
-function Sale({ holder, cell, done }: { readonly holder: Holder; readonly cell: Cell; readonly done: () => void }) {
+function Sale({ user, cell, done }: { readonly user: ConnectedAccount; readonly cell: Cell; readonly done: () => void }) {
   const read = async () => {
-    const { id } = await parcelOn(holder.site, cell);
-    return { id, asks: await asksOf(holder.site, id) };
+    const { id } = await parcelOn(user.site, cell);
+    return { id, asks: await asksOf(user.site, id) };
   };
   const [found, name] = [useCachedQuery(`sale ${keyOf(cell)}`, read).value, parcelName(cell)];
   if (found === undefined) return null;
   const [order] = found.asks;
   if (order === undefined)
-    return <Sell name={name} sell={(price) => list(holder, { id: found.id, name }, price).then(done)} />;
+    return <Sell name={name} sell={(price) => list(user, { id: found.id, name }, price).then(done)} />;
   const label = t("End the offer of {price}", { price: money(BigInt(order.order.unitPrice)) });
-  return <ActionForm label={label} action={() => cancel(holder, order, label).then(done)} />;
+  return <ActionForm label={label} action={() => cancel(user, order, label).then(done)} />;
 }
 
 function Looks({
   talk,
-  holder,
+  user,
   done,
 }: {
   readonly talk: Talk;
-  readonly holder: Holder | undefined;
+  readonly user: ConnectedAccount | undefined;
   readonly done: () => void;
 }) {
   const read = async () => {
-    if (holder === undefined) return [];
-    const { site } = holder;
-    const found = (await heldItems(holder)).map(async (id) => {
+    if (user === undefined) return [];
+    const { site } = user;
+    const found = (await heldItems(user)).map(async (id) => {
       const wearable = await readWearable(
         { origins: [site.server.origin] },
         await assetsOf(site).read("uri", [BigInt(id)]),
@@ -98,11 +98,11 @@ function Looks({
     return (await Promise.all(found)).flat();
   };
   const [wearables = [], { account, wears }] = [
-    useCachedQuery(`wearables ${holder?.address}`, read).value,
+    useCachedQuery(`wearables ${user?.address}`, read).value,
     talk.shown.value,
   ];
   const show = (id?: string) => async (): Promise<void> => {
-    const signer = await requireHolder();
+    const signer = await requireAccount();
     await vouch(talk.visit, signer);
     talk.shown.value = { account: signer.address.toLowerCase(), ...(id && { wears: id }) };
     done();

@@ -1,7 +1,7 @@
 import type { IndexedOrder } from "../../../../protocol/api/indexerApi";
 import { ask } from "../../../../sdk/site/server";
-import { requireHolder } from "../../account/holder";
-import { HolderError } from "../../chain/holderError";
+import { requireAccount } from "../../account/connectedAccount";
+import { UserFacingError } from "../../chain/userFacingError";
 import type { Site } from "../../chain/site";
 import { spend } from "../../chain/spend";
 import { fill, sells } from "../../market/orders";
@@ -15,9 +15,9 @@ export const parcelName = ({ x, y }: Cell): string => t("Parcel {x}, {y}", { x, 
 /** Claims the parcel on which the visitor stands. */
 export async function claim({ land }: World): Promise<string> {
   const cell = land.here.value;
-  const holder = await requireHolder();
-  const [{ site }, name] = [holder, parcelName(cell)];
-  await spend(holder, {
+  const user = await requireAccount();
+  const [{ site }, name] = [user, parcelName(cell)];
+  await spend(user, {
     ...{ label: t("Claim this parcel"), token: site.cos, amount: await site.constant(worldOf(site), "LAND_PRICE") },
     ...{ call: worldOf(site).call("claim", [cell.x, cell.y]), terms: { arrives: name } },
   });
@@ -32,11 +32,11 @@ export async function asksOf(site: Site, id: bigint): Promise<readonly IndexedOr
 /** Buys the parcel on which the visitor stands from its holder. */
 export async function buyParcel({ land }: World): Promise<string> {
   const cell = land.here.value;
-  const holder = await requireHolder();
-  const [{ id }, name] = [await parcelOn(holder.site, cell), parcelName(cell)];
-  const [[order]] = await Promise.all([asksOf(holder.site, id), requireUnblocked(holder.site, id)]);
+  const user = await requireAccount();
+  const [{ id }, name] = [await parcelOn(user.site, cell), parcelName(cell)];
+  const [[order]] = await Promise.all([asksOf(user.site, id), requireUnblocked(user.site, id)]);
   if (order === undefined)
-    throw new HolderError("OFFER_CHANGED", t("This offer has changed, or is sold. Nothing was paid."));
-  await fill(holder, order, name);
+    throw new UserFacingError("OFFER_CHANGED", t("This offer has changed, or is sold. Nothing was paid."));
+  await fill(user, order, name);
   return t("{name} is yours", { name });
 }

@@ -4,9 +4,9 @@ import { lockFile, unlockFile } from "../../../../sdk/nostr/lock";
 import { RelayError } from "../../../../sdk/nostr/relayError";
 import { relayInfo } from "../../../../sdk/nostr/relayInfo";
 import { joinRelay, type Visit } from "../../../../sdk/nostr/visit";
-import { requireHolder } from "../../account/holder";
-import { HolderError } from "../../chain/holderError";
-import type { Holder } from "../../chain/transact";
+import { requireAccount } from "../../account/connectedAccount";
+import { UserFacingError } from "../../chain/userFacingError";
+import type { ConnectedAccount } from "../../chain/transact";
 import { signTyped } from "../../chain/wallet";
 import { server } from "../../shell/networkState";
 import { t } from "../../ui/language";
@@ -27,7 +27,7 @@ const MESSAGES: Readonly<Partial<Record<RelayError["code"], string>>> = {
 };
 
 function throwExplained(error: unknown): never {
-  throw error instanceof RelayError ? new HolderError(error.code, MESSAGES[error.code] ?? UNAVAILABLE) : error;
+  throw error instanceof RelayError ? new UserFacingError(error.code, MESSAGES[error.code] ?? UNAVAILABLE) : error;
 }
 
 /** Uses the page's visit, or one that nobody sees. */
@@ -40,8 +40,8 @@ async function withVisit<Result>(given: Visit | undefined, use: (visit: Visit) =
 }
 
 /** Lets the holder sign for a visit's key, once. */
-export const vouch = (visit: Visit, holder: Holder): Promise<void> =>
-  visit.vouch(holder.address, (data) => signTyped(holder, holder.site.home, data)).catch(throwExplained);
+export const vouch = (visit: Visit, user: ConnectedAccount): Promise<void> =>
+  visit.vouch(user.address, (data) => signTyped(user, user.site.home, data)).catch(throwExplained);
 
 /** Encrypts a model for the holders of an item, with this site's key host. */
 export async function lockWith(item: string, plain: Uint8Array): Promise<{ bytes: Uint8Array; lock: Lock }> {
@@ -59,13 +59,13 @@ const download = (model: Model): Promise<Uint8Array> =>
 export async function modelOf(
   given: Visit | undefined,
   model: Model,
-  buy?: (holder: Holder) => Promise<void>,
+  buy?: (user: ConnectedAccount) => Promise<void>,
 ): Promise<Uint8Array> {
   const [file, { lock }] = [await download(model), model];
   if (lock === undefined) return file;
-  const holder = await requireHolder();
+  const user = await requireAccount();
   return withVisit(given, async (visit) => {
-    await vouch(visit, holder);
+    await vouch(visit, user);
     for (let asked = 1; ; asked++) {
       try {
         return await unlockFile(file, await visit.keyOf(lock, file));
@@ -75,9 +75,9 @@ export async function modelOf(
         if (
           asked === 1 &&
           buy &&
-          (await assetsOf(holder.site).read("balanceOf", [holder.address, BigInt(lock.item)])) === 0n
+          (await assetsOf(user.site).read("balanceOf", [user.address, BigInt(lock.item)])) === 0n
         )
-          await buy(holder);
+          await buy(user);
         else await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
       }
     }
@@ -88,8 +88,8 @@ export async function modelOf(
 export async function enter({ land, content, talk }: World, { item }: Lock): Promise<string> {
   const cell = land.here.value;
   const models = content.value?.locked?.filter(({ lock }) => lock?.item === item) ?? [];
-  const buy = async (holder: Holder): Promise<void> =>
-    buyWork(holder, BigInt(item), (await readWork(holder.site, item))?.work.name ?? t("Ticket"));
+  const buy = async (user: ConnectedAccount): Promise<void> =>
+    buyWork(user, BigInt(item), (await readWork(user.site, item))?.work.name ?? t("Ticket"));
   for (const model of models)
     if (!land.given.has(fileKey(model))) land.given.set(fileKey(model), await modelOf(talk.value?.visit, model, buy));
   land.reload(cell);

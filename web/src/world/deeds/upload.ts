@@ -1,7 +1,7 @@
 import type { NamedBy } from "../../../../protocol/api/fileServerApi";
 import { uploadFiles } from "../../../../sdk/files/uploadFiles";
 import type { ServerError } from "../../../../sdk/site/server";
-import { HolderError, dynamicCode } from "../../chain/holderError";
+import { UserFacingError, dynamicCode } from "../../chain/userFacingError";
 import { server } from "../../shell/networkState";
 import { t } from "../../ui/language";
 
@@ -14,7 +14,7 @@ const REASONS: Readonly<Record<string, string>> = {
 export const upload = (files: readonly Uint8Array[], namedBy: NamedBy): Promise<void> =>
   uploadFiles(server.origin, files, namedBy).catch(({ code }: ServerError) => {
     const why = REASONS[code] ?? t("This site has not taken its files.");
-    throw new HolderError(
+    throw new UserFacingError(
       dynamicCode(code),
       t("{why} They are kept in this browser: try again later, without paying again.", { why }),
     );

@@ -1,4 +1,4 @@
-import { HolderError } from "../../chain/holderError";
+import { UserFacingError } from "../../chain/userFacingError";
 import { t, untranslated } from "../../ui/language";
 
 const REASONS = untranslated({
@@ -21,7 +21,7 @@ const REASONS = untranslated({
 export type RejectionCode = keyof typeof REASONS;
 
 /** Thrown for content that is not shown. Its message is the reason, in the visitor's language. */
-export class ContentError extends HolderError {
+export class ContentError extends UserFacingError {
   constructor(
     override readonly code: RejectionCode,
     max?: number | string,

@@ -2,8 +2,8 @@ import "../world.css";
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import { SCENE_LIMITS, type Work } from "../../../../protocol/world/scene";
-import { HolderFrame, type HolderProps } from "../../account/HolderFrame";
-import { HolderError } from "../../chain/holderError";
+import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
+import { UserFacingError } from "../../chain/userFacingError";
 import { useCachedQuery } from "../../shell/queries";
 import { CheckField, SelectField, TextField } from "../../ui/fields";
 import { t } from "../../ui/language";
@@ -21,10 +21,10 @@ const HINTS = {
   ticket: t("When you build, you can lock any piece with it. Only its holders see that piece."),
 };
 
-export const PublishPage = () => <HolderFrame title={t("Publish a work")} back="/world/works" Content={Publish} />;
+export const PublishPage = () => <AccountFrame title={t("Publish a work")} back="/world/works" Content={Publish} />;
 
-function Publish({ holder }: HolderProps) {
-  const unsent = useCachedQuery(`unsent ${holder.address}`, () => unsentOf(holder)).value;
+function Publish({ user }: AccountProps) {
+  const unsent = useCachedQuery(`unsent ${user.address}`, () => unsentOf(user)).value;
   return (
     <div class="column">
       {unsent?.map((work) => (
@@ -32,21 +32,21 @@ function Publish({ holder }: HolderProps) {
           <p>{t("The files of {name} are only in this browser.", { name: work.name })}</p>
           <ActionForm
             label={t("Upload it now")}
-            action={() => sendFiles(holder, work).then(() => t("Everybody can see it now"))}
+            action={() => sendFiles(user, work).then(() => t("Everybody can see it now"))}
           />
-          <ActionForm look="plain" label={t("Discard")} action={() => keepFiles(holder, work, false)} />
+          <ActionForm look="plain" label={t("Discard")} action={() => keepFiles(user, work, false)} />
         </div>
       ))}
-      <Form holder={holder} />
+      <Form user={user} />
     </div>
   );
 }
 
 function reject(message: string): never {
-  throw new HolderError("BAD_WORK", message);
+  throw new UserFacingError("BAD_WORK", message);
 }
 
-function Form({ holder }: HolderProps) {
+function Form({ user }: AccountProps) {
   const [chosen, name, description, price, cap] = [
     useSignal("model"),
     useSignal(""),
@@ -75,10 +75,10 @@ function Form({ holder }: HolderProps) {
       reject(t("Give a name of at most {name} characters, and a description of at most {description}.", SCENE_LIMITS));
     if (!/^[1-9]\d{0,11}$/.test(cap.value.trim())) reject(t("Give the number of pieces, such as 100."));
     if (own) readModels([{ bytes: own.bytes }], limitsOf(kind));
-    await publishWork(holder, {
+    await publishWork(user, {
       ...{ kind, name: title, description: description.value, model: own?.bytes, picture: own?.picture },
       ...{ isLocked: kind === "model" && isLocked.value, cap: BigInt(cap.value), bound: bound.value },
-      ...{ royaltyBps: Number(royalty.value), price: parseAmount(price.value, holder.site.cos) },
+      ...{ royaltyBps: Number(royalty.value), price: parseAmount(price.value, user.site.cos) },
     });
     route("/world/works");
   };

@@ -6,11 +6,11 @@ import { useLocation } from "preact-iso/router";
 import type { Page } from "../../../../protocol/api/indexerApi";
 import type { IndexedWork } from "../../../../protocol/api/worldApi";
 import { fetchFile } from "../../../../sdk/files/fetchFile";
-import { currentHolder, requireHolder } from "../../account/holder";
-import { SiteFrame } from "../../account/HolderFrame";
+import { connectedAccount, requireAccount } from "../../account/connectedAccount";
+import { SiteFrame } from "../../account/AccountFrame";
 import { currentSite } from "../../chain/currentSite";
 import type { Site } from "../../chain/site";
-import { transact, type Holder } from "../../chain/transact";
+import { transact, type ConnectedAccount } from "../../chain/transact";
 import { useCachedQuery } from "../../shell/queries";
 import { AmountField } from "../../ui/fields";
 import { Icon } from "../../ui/Icon";
@@ -104,10 +104,10 @@ function Tile({
   const { name, model } = work;
   const left = BigInt(cap) - BigInt(sold);
   const buy = async (): Promise<string> => {
-    const pay = (holder: Holder) => buyWork(holder, BigInt(id), name, BigInt(price));
+    const pay = (user: ConnectedAccount) => buyWork(user, BigInt(id), name, BigInt(price));
     // A locked work is paid once its key host has answered; any other once its file has come.
     if (model) await (await import("../deeds/tokenGate")).modelOf(undefined, model, pay);
-    if (!model?.lock) await pay(await requireHolder());
+    if (!model?.lock) await pay(await requireAccount());
     return t("{name} is yours", { name });
   };
   const facts = [
@@ -137,7 +137,7 @@ function Tile({
             action={buy}
           />
         )}
-        {isOwn && isSameAddress(currentHolder.value?.address, maker) && <Price site={site} listed={listed} />}
+        {isOwn && isSameAddress(connectedAccount.value?.address, maker) && <Price site={site} listed={listed} />}
         {!isOwn && (
           <p>
             <a href={`/complaints?subject=${id}`}>{t("Complain")}</a>
@@ -180,7 +180,7 @@ function Picture({
 function Price({ site, listed: { id, price } }: { readonly site: Site; readonly listed: ListedWork }) {
   const typed = useSignal("");
   const set = async (label: string, wanted: bigint): Promise<string> => {
-    await transact(await requireHolder(), { label, call: worldOf(site).call("setPrice", [BigInt(id), wanted]) });
+    await transact(await requireAccount(), { label, call: worldOf(site).call("setPrice", [BigInt(id), wanted]) });
     return label;
   };
   const change = async (): Promise<string> => {

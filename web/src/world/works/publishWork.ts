@@ -6,9 +6,9 @@ import { fileIdOf } from "../../../../protocol/files/blocks";
 import { MAX_BYTES, jsonFile, type Work } from "../../../../protocol/world/scene";
 import { LOCK_BYTES } from "../../../../sdk/nostr/lock";
 import { ask } from "../../../../sdk/site/server";
-import { HolderError, mayHaveGone } from "../../chain/holderError";
+import { UserFacingError, mayHaveGone } from "../../chain/userFacingError";
 import { asReverted } from "../../chain/reverted";
-import { transact, type Holder } from "../../chain/transact";
+import { transact, type ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
 import { amountText } from "../../ui/text";
 import { assetsOf, worldOf } from "../deeds/contracts";
@@ -40,43 +40,43 @@ interface Unsent {
 export const limitsOf = (kind: Work["kind"]): Limits =>
   kind === "wearable" ? WEARABLE : { ...UNPLACED, BYTES: UNPLACED.BYTES - LOCK_BYTES };
 
-const keyOf = ({ site, address }: Holder): string => `work ${site.network.id} ${address}`;
-export const unsentOf = async (holder: Holder): Promise<readonly Unsent[]> =>
-  (await get<readonly Unsent[]>(keyOf(holder)).catch(() => undefined)) ?? [];
+const keyOf = ({ site, address }: ConnectedAccount): string => `work ${site.network.id} ${address}`;
+export const unsentOf = async (user: ConnectedAccount): Promise<readonly Unsent[]> =>
+  (await get<readonly Unsent[]>(keyOf(user)).catch(() => undefined)) ?? [];
 
 /** Keeps a work's files in this browser, or forgets them. */
-export const keepFiles = (holder: Holder, work: Unsent, isSaved: boolean): Promise<void> =>
-  update<readonly Unsent[]>(keyOf(holder), (all = []) => [
+export const keepFiles = (user: ConnectedAccount, work: Unsent, isSaved: boolean): Promise<void> =>
+  update<readonly Unsent[]>(keyOf(user), (all = []) => [
     ...all.filter(({ uri }) => uri !== work.uri),
     ...(isSaved ? [work] : []),
   ]).catch(() => undefined);
 
 /** Finds a work on the chain, uploads its files, and then forgets them. */
-export async function sendFiles(holder: Holder, work: Unsent): Promise<void> {
-  const { site, address } = holder;
+export async function sendFiles(user: ConnectedAccount, work: Unsent): Promise<void> {
+  const { site, address } = user;
   const isIt = async (id: bigint): Promise<boolean> =>
     (await assetsOf(site).read("uri", [id]).catch(asReverted)) === work.uri;
   let id = work.expected;
   if (!(await isIt(id))) {
     const { rows } = await ask<Page<IndexedWork>>(site.server, `/api/works?maker=${address.toLowerCase()}`);
     const found = rows.find(({ uri }) => uri === work.uri);
-    if (found === undefined) throw new HolderError("NOT_YET", t("It is not on the chain yet. Try again in a moment."));
+    if (found === undefined) throw new UserFacingError("NOT_YET", t("It is not on the chain yet. Try again in a moment."));
     id = BigInt(found.id);
   }
   // The holders of that other work would get the key. Without its files no page offers this one.
   const isOutrun = work.isLocked && id !== work.expected;
   if (!isOutrun) await upload(work.files, { work: id });
-  await keepFiles(holder, work, false);
+  await keepFiles(user, work, false);
   if (isOutrun)
-    throw new HolderError(
+    throw new UserFacingError(
       "OUTRUN",
       t("Somebody published at the same moment, so the lock would be wrong. Nothing was uploaded: publish it again."),
     );
 }
 
 /** Publishes a work, and uploads its files. */
-export async function publishWork(holder: Holder, given: NewWork): Promise<void> {
-  const [{ site, address }, { kind, name, description, cap, bound, royaltyBps, price }] = [holder, given];
+export async function publishWork(user: ConnectedAccount, given: NewWork): Promise<void> {
+  const [{ site, address }, { kind, name, description, cap, bound, royaltyBps, price }] = [user, given];
   const [world, terms] = [worldOf(site), [cap, bound, royaltyBps, price] as const];
   // A work that is its own ticket must name its id before it has one.
   const expected = await world.read("publish", ["", ...terms], address);
@@ -92,8 +92,8 @@ export async function publishWork(holder: Holder, given: NewWork): Promise<void>
   });
   const files = [metadata, model, picture].filter((each) => each !== undefined);
   const work = { name, expected, isLocked: locked !== undefined, uri: `ipfs://${fileIdOf(metadata).cid}`, files };
-  await keepFiles(holder, work, true);
-  await transact(holder, {
+  await keepFiles(user, work, true);
+  await transact(user, {
     label: t("Publish {name}", { name }),
     call: world.call("publish", [work.uri, ...terms]),
     terms: {
@@ -102,8 +102,8 @@ export async function publishWork(holder: Holder, given: NewWork): Promise<void>
       }),
     },
   }).catch(async (error: unknown) => {
-    await keepFiles(holder, work, mayHaveGone(error) || !(error instanceof HolderError));
+    await keepFiles(user, work, mayHaveGone(error) || !(error instanceof UserFacingError));
     throw error;
   });
-  await sendFiles(holder, work);
+  await sendFiles(user, work);
 }

@@ -5,10 +5,10 @@ import { readAssetId } from "../../../../protocol/game/assetId";
 import { MAX_BYTES, parseFile, workSchema, type Work } from "../../../../protocol/world/scene";
 import { fetchBlock } from "../../../../sdk/files/fetchFile";
 import { ask } from "../../../../sdk/site/server";
-import { currentHolder } from "../../account/holder";
+import { connectedAccount } from "../../account/connectedAccount";
 import { askLists } from "../../chain/events";
 import type { Site } from "../../chain/site";
-import type { Holder } from "../../chain/transact";
+import type { ConnectedAccount } from "../../chain/transact";
 import { readItems } from "../../play/items";
 import { useCachedQuery } from "../../shell/queries";
 import { itemIdsOf } from "../../wallet/belongings";
@@ -41,7 +41,7 @@ export async function readWork(site: Site, id: string): Promise<ListedWork | und
 }
 
 /** Returns the ids of an account's items on both layers. */
-export async function heldItems({ site, address }: Holder): Promise<readonly string[]> {
+export async function heldItems({ site, address }: ConnectedAccount): Promise<readonly string[]> {
   const named = (await itemIdsOf(site, address)).rows;
   const [amounts, inPlay] = await Promise.all([
     assetsOf(site).read("balanceOfBatch", [named.map(() => address), named.map(BigInt)]),
@@ -52,14 +52,14 @@ export async function heldItems({ site, address }: Holder): Promise<readonly str
 
 /** Reads the works that the account has made or holds. */
 export function useOwnWorks(): readonly (ListedWork & { readonly isHeld: boolean })[] {
-  const holder = currentHolder.value;
-  const owner = holder?.address.toLowerCase();
+  const user = connectedAccount.value;
+  const owner = user?.address.toLowerCase();
   const read = async () => {
-    if (holder === undefined) return [];
-    const { site } = holder;
+    if (user === undefined) return [];
+    const { site } = user;
     const [made, held, game] = await Promise.all([
       askLists<Page<IndexedWork>>(site, `/api/works?maker=${owner}`).then(({ rows }) => withMetadata(site, rows)),
-      heldItems(holder),
+      heldItems(user),
       site.constant(worldOf(site), "GAME"),
     ]);
     const others = held.filter(

@@ -2,20 +2,20 @@ import { setBalance, time } from "@nomicfoundation/hardhat-network-helpers";
 import { Wallet, id, parseEther, type Addressable, type Signer } from "ethers";
 import { ethers, network } from "hardhat";
 import { deployChain, handOver } from "../../../deploy/deployment";
-import { holderContracts, optionalContracts } from "../../../services/supervisor/describeNetwork";
+import { appContracts, optionalContracts } from "../../../services/supervisor/describeNetwork";
 import { LOCAL_AIRDROP, fundEconomy } from "../../../devnet/economy";
 import { memoryTextStore } from "../../../devnet/traffic/newcomer";
 import type { Fetch } from "../../../sdk/transport/fetch";
 import { keyWallet } from "../../../web/src/chain/keyWallet";
 import type { Review } from "../../../web/src/chain/review";
 import { Site } from "../../../web/src/chain/site";
-import { holderOf } from "../../../web/src/chain/transact";
+import { connectAccount } from "../../../web/src/chain/transact";
 import { homeParameters, optionsFor, startValidators } from "./deployment";
 
 const KEY = new Wallet(id("holder"));
 
 /** Deploys a funded home chain with validators and many places; the holder has BNB and COS. */
-export async function deployForHolder() {
+export async function deployForWebApp() {
   const parameters = await homeParameters();
   const registry = parameters.registry && {
     ...parameters.registry,
@@ -54,10 +54,10 @@ interface Script {
 }
 
 /** Returns a holder on the in-process chain, whose endpoint, wallet and index follow `script`. */
-export function holderScene({ deploymentFile, gateway }: Awaited<ReturnType<typeof deployForHolder>>) {
+export function accountScene({ deploymentFile, gateway }: Awaited<ReturnType<typeof deployForWebApp>>) {
   const script: Script = {};
   const { chainId } = deploymentFile;
-  const contracts = holderContracts(deploymentFile);
+  const contracts = appContracts(deploymentFile);
   const rollup = deploymentFile.contracts.Rollup?.address ?? "";
   const site = new Site(
     { origin: "http://pages.example", fetcher: serverOf(script) },
@@ -105,7 +105,7 @@ export function holderScene({ deploymentFile, gateway }: Awaited<ReturnType<type
     site,
     key,
     prompts,
-    holder: holderOf(site, { address: KEY.address, wallet: { ...key, request } }, memoryTextStore(), review),
+    user: connectAccount(site, { address: KEY.address, wallet: { ...key, request } }, memoryTextStore(), review),
   };
 }
 

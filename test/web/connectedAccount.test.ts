@@ -17,10 +17,10 @@ import { askedOf } from "../../web/src/chain/outcome";
 import { parseReceiver } from "../../web/src/chain/receiver";
 import { RpcError } from "../../web/src/chain/rpc";
 import { spend } from "../../web/src/chain/spend";
-import { holderOf, transact, type Action, type Holder } from "../../web/src/chain/transact";
+import { connectAccount, transact, type Action, type ConnectedAccount } from "../../web/src/chain/transact";
 import { codeOf } from "../support/failures";
 import { parts } from "../support/scenes/deployment";
-import { deployForHolder, holderScene, signerAs } from "../support/scenes/holderScene";
+import { deployForWebApp, accountScene, signerAs } from "../support/scenes/accountScene";
 
 const DAY = 86_400;
 const THOUSAND = parseEther("1000");
@@ -28,26 +28,26 @@ const [SIGN, SEND] = ["eth_signTypedData_v4", "eth_sendTransaction"];
 const FRIEND = Wallet.createRandom().address;
 
 describe("A holder, by the pages' code", () => {
-  let home: Awaited<ReturnType<typeof deployForHolder>>;
-  let scene: ReturnType<typeof holderScene>;
-  let holder: Holder;
+  let home: Awaited<ReturnType<typeof deployForWebApp>>;
+  let scene: ReturnType<typeof accountScene>;
+  let user: ConnectedAccount;
 
   beforeEach(async () => {
-    home = await loadFixture(deployForHolder);
-    scene = holderScene(home);
-    holder = scene.holder;
+    home = await loadFixture(deployForWebApp);
+    scene = accountScene(home);
+    user = scene.user;
   });
 
-  const view = () => readPledges(scene.site, holder.address);
+  const view = () => readPledges(scene.site, user.address);
   const position = async (key: string) => (await view()).positions.rows.find((each) => each.key.startsWith(key));
   const node = async (kind = 0): Promise<Action> => (await view()).nodes[kind]?.action as Action;
   const next = async (key: string, which: "action" | "option" = "action") =>
-    transact(holder, (await position(key))?.[which] as Action);
-  const nativeBalance = (account = holder.address) => ethers.provider.getBalance(account);
-  const cos = (account = holder.address) => home.token.cos.balanceOf(account);
+    transact(user, (await position(key))?.[which] as Action);
+  const nativeBalance = (account = user.address) => ethers.provider.getBalance(account);
+  const cos = (account = user.address) => home.token.cos.balanceOf(account);
   const become = (address: string): void =>
-    void (holder = holderOf(scene.site, { address, wallet: walletOf(address) }, holder.store, holder.review));
-  const walletOf = (address: string): Holder["wallet"] => ({
+    void (user = connectAccount(scene.site, { address, wallet: walletOf(address) }, user.store, user.review));
+  const walletOf = (address: string): ConnectedAccount["wallet"] => ({
     request: async (request) => (request.method === "eth_accounts" ? [address] : network.provider.request(request)),
   });
   const crowd = async (count: number): Promise<void> => {
@@ -69,7 +69,7 @@ describe("A holder, by the pages' code", () => {
   it("earns the rate that was shown, claims after two years, renews, and withdraws two more years later", async () => {
     const { nodePool, nodes } = await view();
     const [daily, before] = [dailyReward(nodePool, nodes[0]!.stake), await cos()];
-    await transact(holder, await node());
+    await transact(user, await node());
     await time.increase(365 * DAY);
     expect(await position("node")).to.include({ action: undefined, option: undefined });
     // A year of 0.125 COS a second, as if nodes of 420 BNB were there, not of 401.
@@ -90,25 +90,25 @@ describe("A holder, by the pages' code", () => {
     const { cos: offer } = await view();
     const daily = dailyReward(offer.pool, { amount: THOUSAND, weight: 4n * THOUSAND });
     expect(daily).to.be.closeTo(THOUSAND / 730n, DAY);
-    await spend(holder, cosPledge(scene.site, offer, offer.terms.at(-1) as Term, THOUSAND));
+    await spend(user, cosPledge(scene.site, offer, offer.terms.at(-1) as Term, THOUSAND));
     await time.increase(365 * DAY + 1);
     expect((await position("cos"))?.state).to.match(/about 500(\.000\d)? COS/);
   });
 
   it("is not asked to sign what the contract would refuse, or what it cannot pay", async () => {
-    expect(await codeOf(transact(holder, await node(1)))).to.equal("CoreNotOpen");
-    expect(await codeOf(spend(holder, delegation(scene.site, FRIEND, (await cos()) + 1n)))).to.equal("TOO_LITTLE");
-    expect(await codeOf(spend(holder, delegation(scene.site, FRIEND, THOUSAND)))).to.equal("UnknownPool");
+    expect(await codeOf(transact(user, await node(1)))).to.equal("CoreNotOpen");
+    expect(await codeOf(spend(user, delegation(scene.site, FRIEND, (await cos()) + 1n)))).to.equal("TOO_LITTLE");
+    expect(await codeOf(spend(user, delegation(scene.site, FRIEND, THOUSAND)))).to.equal("UnknownPool");
     for (const held of ["0.5", "1"]) {
-      await setBalance(holder.address, parseEther(held));
-      expect(await codeOf(transact(holder, await node())), held).to.equal("TOO_LITTLE");
+      await setBalance(user.address, parseEther(held));
+      expect(await codeOf(transact(user, await node())), held).to.equal("TOO_LITTLE");
     }
     expect(scene.prompts).to.deep.equal([]);
   });
 
   it("pledges COS with one signature and one transaction, leaves, and withdraws after the cooldown", async () => {
     const [{ cos: offer }, before] = [await view(), await cos()];
-    await spend(holder, cosPledge(scene.site, offer, offer.terms[0] as Term, THOUSAND));
+    await spend(user, cosPledge(scene.site, offer, offer.terms[0] as Term, THOUSAND));
     expect(scene.prompts).to.deep.equal([SIGN, SEND]);
     await next("cos", "option");
     await next("cos");
@@ -121,11 +121,11 @@ describe("A holder, by the pages' code", () => {
   it("approves the exact amount if the wallet cannot sign a permit, but not if it declines", async () => {
     const spending = delegation(scene.site, (await home.validatorRegistry.operators())[0] as string, THOUSAND);
     scene.script.wallet = fail(SIGN, { code: 4001 });
-    expect(await codeOf(spend(holder, spending))).to.equal("DECLINED");
+    expect(await codeOf(spend(user, spending))).to.equal("DECLINED");
     scene.script.wallet = fail(SIGN, { code: -32_603, message: "Not supported on this device" });
-    await spend(holder, spending);
+    await spend(user, spending);
     expect(scene.prompts).to.deep.equal([SIGN, SIGN, SEND, SEND]);
-    expect(await home.token.cos.allowance(holder.address, home.delegation)).to.equal(0n);
+    expect(await home.token.cos.allowance(user.address, home.delegation)).to.equal(0n);
   });
 
   it("is offered the capped yearly rate of bonds, less the commission, while the schedule releases more", async () => {
@@ -135,7 +135,7 @@ describe("A holder, by the pages' code", () => {
 
   it("undelegates with enough gas, if that was estimated in the second of the delegation", async () => {
     const [validator = ""] = await home.validatorRegistry.operators();
-    await spend(holder, delegation(scene.site, validator, THOUSAND));
+    await spend(user, delegation(scene.site, validator, THOUSAND));
     // BSC estimates in the last block, where this node would take the next.
     scene.script.chain = (method, [call]) =>
       method === "eth_estimateGas" ? network.provider.send(method, [call, "latest"]) : undefined;
@@ -144,7 +144,7 @@ describe("A holder, by the pages' code", () => {
 
   it("gets back what a slash has left of a bond, and sees a slashed node without a withdrawal", async () => {
     const [[validator = ""], before] = [await home.validatorRegistry.operators(), await cos()];
-    await spend(holder, delegation(scene.site, validator, THOUSAND));
+    await spend(user, delegation(scene.site, validator, THOUSAND));
     await next("bond", "option");
     const { signer } = await home.validatorRegistry.operatorOf(validator);
     await home.validatorRegistry
@@ -162,20 +162,20 @@ describe("A holder, by the pages' code", () => {
   });
 
   it("collects revenue after more weeks than one claim settles, and withdraws what is owed", async () => {
-    await transact(holder, await node());
-    await credit(holder.address);
+    await transact(user, await node());
+    await credit(user.address);
     await time.increase(730 * DAY);
     const before = await nativeBalance();
     await next("revenue");
     await next("revenue");
     expect(await position("revenue")).to.equal(undefined);
-    for (const { action } of await owedOn(scene.site, scene.site.home, holder.address))
-      await transact(holder, action as Action);
+    for (const { action } of await owedOn(scene.site, scene.site.home, user.address))
+      await transact(user, action as Action);
     expect((await nativeBalance()) - before).to.be.closeTo(parseEther("401.6"), parseEther("0.02"));
   });
 
   it("finds an old node by the index, believes it no other one, and withdraws while the pool is behind", async () => {
-    await transact(holder, await node());
+    await transact(user, await node());
     await crowd(110);
     expect((await view()).positions).to.deep.equal({ rows: [], isComplete: false });
     scene.script.events = ["5", "6", "999"].map((number) => ({ name: "NodePledged", args: { position: number } }));
@@ -183,7 +183,7 @@ describe("A holder, by the pages' code", () => {
     await time.increase(730 * DAY);
     await next("node");
     expect(await home.nodeStaking.principalOf(5)).to.equal(0n);
-    await transact(holder, (await view()).nodePool.update as Action);
+    await transact(user, (await view()).nodePool.update as Action);
     await next("node");
     expect(await position("node")).to.equal(undefined);
   });
@@ -198,7 +198,7 @@ describe("A holder, by the pages' code", () => {
   });
 
   it("never takes an endpoint's failure for an amount of 0", async () => {
-    await transact(holder, await node());
+    await transact(user, await node());
     await time.increase(730 * DAY);
     scene.script.chain = (_, [call]) => {
       if ((call as { readonly from?: string }).from !== undefined) throw new Error("limit exceeded");
@@ -214,14 +214,14 @@ describe("A holder, by the pages' code", () => {
       ["eth_chainId", "0x1", "OTHER_CHAIN"],
     ] as const) {
       scene.script.wallet = (method) => (method === asked ? respond : undefined);
-      expect(await codeOf(transact(holder, action))).to.equal(code);
+      expect(await codeOf(transact(user, action))).to.equal(code);
     }
     expect(scene.prompts).to.deep.equal([]);
   });
 
   it("sends once from two tabs at the same moment", async () => {
     const action = await node();
-    const tabs = [holder, holderOf(scene.site, holder, holder.store, holder.review)];
+    const tabs = [user, connectAccount(scene.site, user, user.store, user.review)];
     expect(await Promise.all(tabs.map((tab) => codeOf(transact(tab, action))))).to.have.members(["done", "STILL_OPEN"]);
   });
 
@@ -232,13 +232,13 @@ describe("A holder, by the pages' code", () => {
       await scene.key.request({ method, params });
       throw new Error("disconnected");
     };
-    expect([await codeOf(transact(holder, action)), await codeOf(transact(holder, action))]).to.deep.equal([
+    expect([await codeOf(transact(user, action)), await codeOf(transact(user, action))]).to.deep.equal([
       "WALLET_FAILED",
       "STILL_OPEN",
     ]);
     const states = [];
     for (let polls = 0; polls < 5; polls++) {
-      states.push((await holder.journal.poll(scene.site, holder.journal.entries()[0]?.id ?? ""))?.state);
+      states.push((await user.journal.poll(scene.site, user.journal.entries()[0]?.id ?? ""))?.state);
     }
     expect(states).to.deep.equal(["asked", "asked", "asked", "asked", "sent"]);
   });
@@ -247,13 +247,13 @@ describe("A holder, by the pages' code", () => {
     const validator = (await home.validatorRegistry.operators())[0] as string;
     const spending = delegation(scene.site, validator, THOUSAND + 1n);
     scene.script.review = () => Promise.reject({ code: "CANCELLED" });
-    for (const attempt of [() => spend(holder, spending), async () => transact(holder, await node())])
+    for (const attempt of [() => spend(user, spending), async () => transact(user, await node())])
       expect(await codeOf(attempt())).to.equal("CANCELLED");
-    expect([scene.prompts, holder.journal.entries()]).to.deep.equal([[], []]);
+    expect([scene.prompts, user.journal.entries()]).to.deep.equal([[], []]);
     delete scene.script.review;
     scene.script.wallet = fail(SIGN, { code: 4200 });
     const before = await nativeBalance();
-    await spend(holder, spending);
+    await spend(user, spending);
     expect(scene.reviews.map(({ leaves }) => leaves)).to.deep.equal([
       "1000.000000000000000001 COS",
       "1 BNB",
@@ -274,21 +274,21 @@ describe("A holder, by the pages' code", () => {
       };
     };
     replace({});
-    const { hash } = await transact(holder, await node());
+    const { hash } = await transact(user, await node());
     expect((await ethers.provider.getTransaction(hash ?? ""))?.to).to.equal(home.nodeStaking.target);
-    replace({ to: holder.address, data: "0x", value: "0x0" });
-    const pooled = [{ from: holder.address, nonce: await ethers.provider.getTransactionCount(holder.address) }];
+    replace({ to: user.address, data: "0x", value: "0x0" });
+    const pooled = [{ from: user.address, nonce: await ethers.provider.getTransactionCount(user.address) }];
     scene.script.chain = (method) => (method === "eth_getTransactionByHash" ? pooled.pop() : undefined);
-    expect(await codeOf(transact(holder, await node()))).to.equal("WALLET_CANCELLED");
+    expect(await codeOf(transact(user, await node()))).to.equal("WALLET_CANCELLED");
     // No endpoint has seen this one, so it may have another nonce.
-    expect(await codeOf(transact(holder, await node()))).to.equal("REPLACED");
+    expect(await codeOf(transact(user, await node()))).to.equal("REPLACED");
   });
 
   it("pays no higher gas price than it has reviewed, with a key that has no window", async () => {
     scene.script.review = () => {
       scene.script.chain = (method) => (method === "eth_gasPrice" ? toQuantity(10n ** 10n) : undefined);
     };
-    const { hash = "" } = await transact(holder, await node());
+    const { hash = "" } = await transact(user, await node());
     const { gasPrice, gasLimit } = (await ethers.provider.getTransaction(hash))!;
     expect(gasPrice * gasLimit).to.equal(scene.reviews[0]?.gas?.wei);
   });
@@ -299,7 +299,7 @@ describe("A holder, by the pages' code", () => {
       await scene.key.request({ method, params: [{ ...(request as object), gas: toQuantity(50_000) }] }).catch(String);
       return (await ethers.provider.getBlock("latest"))?.transactions[0];
     };
-    expect(await codeOf(transact(holder, await node()))).to.equal("GAS_LOWERED");
+    expect(await codeOf(transact(user, await node()))).to.equal("GAS_LOWERED");
   });
 
   describe("that is a Safe", () => {
@@ -307,53 +307,53 @@ describe("A holder, by the pages' code", () => {
 
     /** Makes the holder a Safe with exactly the price of a node, whose wallet answers a transaction by `respond`. */
     async function becomeSafe(respond: (proposal: Proposal) => Promise<string>): Promise<void> {
-      const { user } = await parts();
-      const address = await createSafe(user);
+      const { user: creator } = await parts();
+      const address = await createSafe(creator);
       await setBalance(address, parseEther("1"));
-      const request: Holder["wallet"]["request"] = async ({ method, params = [] }) => {
+      const request: ConnectedAccount["wallet"]["request"] = async ({ method, params = [] }) => {
         if (method !== SEND) return walletOf(address).request({ method, params });
         const { to, value, data, gas } = params[0] as Record<"to" | "value" | "data" | "gas", string>;
-        return respond(await signBySafe(user, address, [to, BigInt(value), data, 0, BigInt(gas)]));
+        return respond(await signBySafe(creator, address, [to, BigInt(value), data, 0, BigInt(gas)]));
       };
-      holder = holderOf(scene.site, { address, wallet: { request } }, holder.store, holder.review);
+      user = connectAccount(scene.site, { address, wallet: { request } }, user.store, user.review);
     }
 
     it("is not told “done” if its call fails inside a transaction that succeeds", async () => {
       await becomeSafe(async ({ execute }) => {
-        await setBalance(holder.address, 1n);
+        await setBalance(user.address, 1n);
         return (await execute()).hash;
       });
-      expect(await codeOf(transact(holder, await node()))).not.to.equal("done");
-      expect(holder.journal.entries()[0]?.state).to.equal("failed");
+      expect(await codeOf(transact(user, await node()))).not.to.equal("done");
+      expect(user.journal.entries()[0]?.state).to.equal("failed");
     });
 
     it("waits for its owners without barring other transactions, and finds the execution by its event", async () => {
       const proposals: Proposal[] = [];
       await becomeSafe(async (proposal) => (proposals.push(proposal), proposal.hash));
       const action = await node();
-      expect([await codeOf(transact(holder, action)), await codeOf(transact(holder, action))]).to.deep.equal([
+      expect([await codeOf(transact(user, action)), await codeOf(transact(user, action))]).to.deep.equal([
         "PROPOSED",
         "STILL_OPEN",
       ]);
-      const { id, chainId } = holder.journal.entries()[0]!;
-      holder.journal.requireFree(chainId, askedOf(FRIEND, "0x", 1n));
+      const { id, chainId } = user.journal.entries()[0]!;
+      user.journal.requireFree(chainId, askedOf(FRIEND, "0x", 1n));
       const { hash: transaction, blockNumber: block } = (await (await proposals[0]!.execute()).wait())!;
       scene.script.events = [Object.assign({ name: "NodePledged", args: {} }, { chainId, transaction, block })];
-      await holder.journal.poll(scene.site, id);
-      expect(await holder.journal.poll(scene.site, id)).to.include({ state: "done", hash: transaction });
+      await user.journal.poll(scene.site, id);
+      expect(await user.journal.poll(scene.site, id)).to.include({ state: "done", hash: transaction });
     });
   });
 
   it("does not let an endpoint turn a guest's coins into fees", async () => {
     scene.script.chain = (method) => (method === "eth_gasPrice" ? toQuantity(10n ** 14n) : undefined);
-    expect(await codeOf(transact(holder, await node()))).to.equal("GAS_PRICE_TOO_HIGH");
-    expect(holder.journal.entries()).to.deep.equal([]);
+    expect(await codeOf(transact(user, await node()))).to.equal("GAS_PRICE_TOO_HIGH");
+    expect(user.journal.entries()).to.deep.equal([]);
   });
 
   it("moves tokens and items to a wallet, and the coins only once nothing else can need gas", async () => {
     const { assets, registry } = home.games;
-    const { user } = await parts();
-    await registry.connect(user).registerGame(home.deploymentFile.contracts.TicTacToe?.address ?? "", 0, 100_000, "", 0);
+    const { user: creator } = await parts();
+    await registry.connect(creator).registerGame(home.deploymentFile.contracts.TicTacToe?.address ?? "", 0, 100_000, "", 0);
     const item = {
       kind: 1,
       unique: false,
@@ -364,10 +364,10 @@ describe("A holder, by the pages' code", () => {
       uri: "",
     };
     const game = await registry.gameCount();
-    const id = await assets.connect(user).defineItem.staticCall(game, item);
-    await assets.connect(user).defineItem(game, item);
-    await assets.connect(user).mint(holder.address, id, 3);
-    const move = async () => moveAll(holder, FRIEND, await belongingsOn(scene.site, scene.site.home, holder.address));
+    const id = await assets.connect(creator).defineItem.staticCall(game, item);
+    await assets.connect(creator).defineItem(game, item);
+    await assets.connect(creator).mint(user.address, id, 3);
+    const move = async () => moveAll(user, FRIEND, await belongingsOn(scene.site, scene.site.home, user.address));
     expect(await move()).to.have.length(2);
     expect([await cos(), await nativeBalance(FRIEND)]).to.deep.equal([0n, 0n]);
     scene.script.events = [{ name: "TransferSingle", args: { id: `${id}` } }];
@@ -379,8 +379,8 @@ describe("A holder, by the pages' code", () => {
   it("does not believe an endpoint that it has not sent a guest's signed transaction", async () => {
     const action = await node();
     scene.script.chain = fail("eth_sendRawTransaction", new Error("nonce too low"));
-    expect(await codeOf(transact(holder, action))).to.equal("WALLET_FAILED");
-    expect(await codeOf(transact(holder, action))).to.equal("STILL_OPEN");
+    expect(await codeOf(transact(user, action))).to.equal("WALLET_FAILED");
+    expect(await codeOf(transact(user, action))).to.equal("STILL_OPEN");
   });
 
   it("sees its coins, and that items may be missing, if the index is behind or has left out a stranger's list", async () => {
@@ -390,13 +390,13 @@ describe("A holder, by the pages' code", () => {
       { events: [spam], lag: 0 },
     ]) {
       Object.assign(scene.script, script);
-      const { rows, isComplete } = await belongingsOn(scene.site, scene.site.home, holder.address);
+      const { rows, isComplete } = await belongingsOn(scene.site, scene.site.home, user.address);
       expect([rows[0]?.amount, isComplete]).to.deep.equal([parseEther("200"), false]);
     }
   });
 
   it("sees an account of layer 2 that strangers' accounts have pushed out of the sequencer's short list", async () => {
-    const owner = holder.address.toLowerCase();
+    const owner = user.address.toLowerCase();
     const account = { index: 40, kind: "Account", owner, nonce: "0", keys: [] };
     const balances = [{ index: 41, kind: "Balance", account: 40, asset: 0, amount: "7" }];
     scene.script.sequencer = {
@@ -408,7 +408,7 @@ describe("A holder, by the pages' code", () => {
 
   it("is told that layer 2 has not started, and signs no deposit", async () => {
     const { site } = scene;
-    const sent = deposit(holder, site.tokens[0] as Token, 1n, await depositFee(site));
+    const sent = deposit(user, site.tokens[0] as Token, 1n, await depositFee(site));
     expect(await sent.catch((error: unknown) => error)).to.include({ code: "RollupNotLaunched", isExplained: true });
   });
 

@@ -1,5 +1,5 @@
 /** Contracts of the home chain that holders' pages call, by their names in a deployment's record. */
-export const HOLDER_CONTRACT_NAMES = [
+export const APP_CONTRACT_NAMES = [
   "COSToken",
   "NodeStaking",
   "COSStaking",
@@ -29,7 +29,7 @@ export const HOLDER_CONTRACT_NAMES = [
   "AirdropVault",
   "Polls",
 ] as const;
-export type HolderContractName = (typeof HOLDER_CONTRACT_NAMES)[number];
+export type AppContractName = (typeof APP_CONTRACT_NAMES)[number];
 
 /** Contracts that a deployment may lack, by their names in its record. Their pages are absent without them. */
 export const OPTIONAL_CONTRACT_NAMES = [
@@ -70,8 +70,8 @@ export interface ListedToken {
 }
 
 /** The part of a network's description for the pages Earn and Wallet. */
-export interface HolderNetwork {
+export interface OnchainConfig {
   readonly chains: readonly ListedChain[];
-  readonly contracts: Readonly<Record<HolderContractName, string>>;
+  readonly contracts: Readonly<Record<AppContractName, string>>;
   readonly tokens: readonly ListedToken[];
 }

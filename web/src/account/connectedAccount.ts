@@ -1,9 +1,9 @@
 import { computed, effect } from "@preact/signals";
 import { getAddress } from "ethers";
 import { currentSite } from "../chain/currentSite";
-import { HolderError } from "../chain/holderError";
+import { UserFacingError } from "../chain/userFacingError";
 import type { Site } from "../chain/site";
-import { holderOf, type Holder } from "../chain/transact";
+import { connectAccount, type ConnectedAccount } from "../chain/transact";
 import { askWallet, type Wallet } from "../chain/wallet";
 import { explain } from "../shell/explain";
 import { review } from "../ui/ReviewSheet";
@@ -12,17 +12,17 @@ import { installedWallets, walletChoices } from "./wallets/walletChoices";
 import { t } from "../ui/language";
 
 /** The account that is signed in, with the wallet or the key that signs for it. */
-export const currentHolder = computed(() => {
+export const connectedAccount = computed(() => {
   const [site, account] = [currentSite.value, remembered.value];
   if (site === undefined || account === undefined) return undefined;
-  return holderOf(site, { address: account.address, wallet: walletOf(site, account) }, localStorage, review);
+  return connectAccount(site, { address: account.address, wallet: walletOf(site, account) }, localStorage, review);
 });
 
 /** Returns the holder, and asks a visitor to sign in first. Rejects with `CANCELLED`. */
-export async function requireHolder(): Promise<Holder> {
+export async function requireAccount(): Promise<ConnectedAccount> {
   if (remembered.value === undefined) await (await import("./SignInSheet")).signIn();
-  if (currentHolder.value === undefined) throw new HolderError("NO_SITE", t("This site is for playing only."));
-  return currentHolder.value;
+  if (connectedAccount.value === undefined) throw new UserFacingError("NO_SITE", t("This site is for playing only."));
+  return connectedAccount.value;
 }
 
 /** Returns a wallet that is opened at its first use, so that looking and playing need neither a window nor its code. */
@@ -32,7 +32,7 @@ function walletOf(site: Site, { wallet: id }: Remembered): Wallet {
     if (id === undefined) return ownKey(site);
     const choice = walletChoices(site).find((each) => each.id === id);
     if (choice !== undefined) return choice.open();
-    throw new HolderError("NO_WALLET", t("This account’s wallet is not in this browser. Switch it on, and try again."));
+    throw new UserFacingError("NO_WALLET", t("This account’s wallet is not in this browser. Switch it on, and try again."));
   };
   return {
     ...((id === undefined || id === "test") && { hasNoWindow: true }),
@@ -49,7 +49,7 @@ async function ownKey(site: Site): Promise<Wallet> {
   const [{ keyWallet }, { ownWords }] = await Promise.all([import("../chain/keyWallet"), import("./owner")]);
   const { address, unlock } = ownWords(remembered.value as Remembered);
   const declined = async (cause: unknown): Promise<never> => {
-    throw new HolderError("DECLINED", await explain(cause), { cause });
+    throw new UserFacingError("DECLINED", await explain(cause), { cause });
   };
   return keyWallet(site, { address, unlock: () => unlock().catch(declined) });
 }

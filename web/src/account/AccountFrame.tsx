@@ -1,18 +1,18 @@
 import type { ComponentChildren, ComponentType } from "preact";
-import type { OptionalContracts } from "../../../protocol/api/holderNetwork";
+import type { OptionalContracts } from "../../../protocol/api/onchainConfig";
 import { currentSite } from "../chain/currentSite";
-import type { Holder } from "../chain/transact";
+import type { ConnectedAccount } from "../chain/transact";
 import { readyNetwork } from "../shell/networkState";
 import { NoSuchPage } from "../shell/NoSuchPage";
 import { Starting } from "../shell/Starting";
 import { Empty, Title } from "../ui/parts";
 import { ActionForm } from "../ui/useAction";
-import { currentHolder, requireHolder } from "./holder";
+import { connectedAccount, requireAccount } from "./connectedAccount";
 import { Unfinished } from "./wallets/Unfinished";
 import { t } from "../ui/language";
 
-export interface HolderProps {
-  readonly holder: Holder;
+export interface AccountProps {
+  readonly user: ConnectedAccount;
 }
 
 interface FrameProps {
@@ -25,35 +25,35 @@ interface FrameProps {
 
 /** The frame of a page that sends transactions. It shows those that are unfinished. */
 export function SiteFrame({ children, title, needs, ...link }: FrameProps) {
-  const [site, holder] = [currentSite.value, currentHolder.value];
+  const [site, user] = [currentSite.value, connectedAccount.value];
   if (site && needs && !site.home.optional?.[needs]) return <NoSuchPage />;
   return (
     <>
       <Title text={title} {...link} />
       <Starting />
       {site === undefined && readyNetwork() !== undefined && <p>{t("This site is for playing only.")}</p>}
-      {holder && <Unfinished key={holder.address} holder={holder} />}
+      {user && <Unfinished key={user.address} user={user} />}
       {site && <div key={site.network.id}>{children}</div>}
     </>
   );
 }
 
 /** The frame of a page that needs an account. Its content starts anew for each one. */
-export function HolderFrame({ Content, ...frame }: FrameProps & { readonly Content: ComponentType<HolderProps> }) {
-  const holder = currentHolder.value;
+export function AccountFrame({ Content, ...frame }: FrameProps & { readonly Content: ComponentType<AccountProps> }) {
+  const user = connectedAccount.value;
   return (
     <SiteFrame {...frame}>
-      {holder === undefined ? (
+      {user === undefined ? (
         <Empty text={t("Nobody is signed in here. If you have been here before, your coins are waiting.")}>
           <SignInButton />
         </Empty>
       ) : (
-        <Content key={holder.address} holder={holder} />
+        <Content key={user.address} user={user} />
       )}
     </SiteFrame>
   );
 }
 
 export const SignInButton = () => (
-  <ActionForm look="primary" label={t("Sign in, or begin")} action={async () => void (await requireHolder())} />
+  <ActionForm look="primary" label={t("Sign in, or begin")} action={async () => void (await requireAccount())} />
 );
