@@ -11,7 +11,7 @@ export const LOCAL = {
     blockSeconds: 0.45,
     epochs: { epochLength: 50, turnLength: 12 },
     maxGasPriceGwei: 100,
-    names: { home: { title: "Home", nativeSymbol: "BNB" }, away: { title: "Away", nativeSymbol: "ETH" } },
+    names: { home: { title: "Home", nativeSymbol: "BNB" }, remote: { title: "Remote", nativeSymbol: "ETH" } },
   },
   /** The rest is merged into `site.yaml`. Test coins are plenty. */
   stake: 0.1,

@@ -14,10 +14,10 @@ export function withItemLockbox(parameters: DeploymentParameters, home: Deployme
 export async function linkItems(
   { signer, deploymentStore, artifacts = buildArtifacts() }: DeploymentOptions,
   home: DeploymentFile,
-  away: DeploymentFile,
+  remote: DeploymentFile,
 ): Promise<void> {
   const lockbox = await connect("ItemLockbox", home.contracts.ItemLockbox?.address ?? "", signer, artifacts);
-  const receipt = await (await lockbox.link(away.chainId, away.contracts.BridgedItems?.address ?? "")).wait();
+  const receipt = await (await lockbox.link(remote.chainId, remote.contracts.BridgedItems?.address ?? "")).wait();
   const adminTx = receipt && (await AdminTxReader.over(home, artifacts)).adminTxOf(receipt);
   if (adminTx) await deploymentStore.save(withAdminTx(home, adminTx));
 }

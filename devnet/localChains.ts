@@ -38,7 +38,7 @@ export interface ChainOptions {
 
 const HOME_RULES: EndpointRules = { ...BSC_TESTNET_RULES, ...LOCAL.chains.epochs, obeys: true };
 const HOME_CHAIN_ID = 31_337;
-const AWAY_CHAIN_ID = 31_338;
+const REMOTE_CHAIN_ID = 31_338;
 /** Index of an account of the mnemonic that has no role in the local network. */
 const SPARE_ACCOUNT = 9;
 
@@ -79,8 +79,8 @@ async function createProxy(node: LocalNode): Promise<void> {
   await ensureCreate2Proxy(account(SPARE_ACCOUNT), provider, false).finally(() => provider.destroy());
 }
 
-export async function startAway({ blockTime }: ChainOptions): Promise<ChainNode> {
-  return connectNode("away", "hardhat node", await startHardhatNode({ chainId: AWAY_CHAIN_ID, blockTime }));
+export async function startRemote({ blockTime }: ChainOptions): Promise<ChainNode> {
+  return connectNode("remote", "hardhat node", await startHardhatNode({ chainId: REMOTE_CHAIN_ID, blockTime }));
 }
 
 function connectNode(name: string, program: string, node: LocalNode, votes?: VotesReference): ChainNode {

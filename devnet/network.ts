@@ -17,7 +17,7 @@ import { linkItems, withItemLockbox } from "./linkItems";
 import { LOCAL } from "./differences";
 import { fundEconomy } from "./economy";
 import { writeEnvironment } from "./environmentFile";
-import { startHome, startAway, type ChainNode, type ChainOptions } from "./localChains";
+import { startHome, startRemote, type ChainNode, type ChainOptions } from "./localChains";
 import { makeOperators, relayerPlaces, fundSenders, type LocalOperator, type RelayerPlace } from "./localOperators";
 import { freePort } from "./nodes/nodes";
 import { startRelayerProcess, type RelayerProcess } from "./relayerProcess";
@@ -32,7 +32,7 @@ export interface LocalChain extends ChainNode {
 export interface LocalChains {
   readonly artifacts: ArtifactSource;
   readonly home: LocalChain;
-  readonly away: LocalChain;
+  readonly remote: LocalChain;
 }
 
 /** Both chains before any relayer runs. Each transaction is mined at once. */
@@ -136,18 +136,18 @@ export async function deployLocalNetwork(options: LocalNetworkOptions): Promise<
   return orStop(async () => {
     rmSync(directory, { recursive: true, force: true });
     mkdirSync(directory, { recursive: true });
-    const nodes = await Promise.all([startHome(options), startAway(options)]);
+    const nodes = await Promise.all([startHome(options), startRemote(options)]);
     for (const { node, provider } of nodes) {
       stops.push(async () => {
         provider.destroy();
         await node.stop();
       });
     }
-    const [homeNode, awayNode] = nodes;
+    const [homeNode, remoteNode] = nodes;
     onProgress(`chains: ${nodes.map(({ name, program, node }) => `${name} (${program}, ${node.url})`).join(", ")}`);
 
     const operators = await makeOperators(directory, options.operators, ACCOUNTS.operators);
-    const chains = { artifacts, ...(await deployBoth(options, homeNode, awayNode, operators, artifacts)) };
+    const chains = { artifacts, ...(await deployBoth(options, homeNode, remoteNode, operators, artifacts)) };
     const start = (): Promise<LocalNetwork> =>
       orStop(async () => {
         for (const { provider } of nodes) provider.minesAtOnce = false;
@@ -168,7 +168,7 @@ type Processes = Pick<LocalNetwork, "relayers" | "second" | "responding" | "sequ
 /** Starts all relayers, and the sequencer if requested. */
 async function startProcesses(
   options: LocalNetworkOptions,
-  { home, away }: LocalChains,
+  { home, remote }: LocalChains,
   operators: readonly LocalOperator[],
   stops: (() => Promise<void>)[],
 ): Promise<Processes> {
@@ -183,7 +183,7 @@ async function startProcesses(
     const started = await Promise.all(
       places.map((place) =>
         track(
-          configure(place, home, away, options).then((config) =>
+          configure(place, home, remote, options).then((config) =>
             startRelayerProcess(config, { ...place.place, preload: options.preload }),
           ),
         ),
@@ -208,10 +208,10 @@ async function startProcesses(
 async function deployBoth(
   { directory, layer2 = false, isFunded = false, challengeSeconds, sitePort, onProgress }: LocalNetworkOptions,
   home: ChainNode,
-  away: ChainNode,
+  remote: ChainNode,
   operators: readonly LocalOperator[],
   artifacts: ArtifactSource,
-): Promise<{ readonly home: LocalChain; readonly away: LocalChain }> {
+): Promise<{ readonly home: LocalChain; readonly remote: LocalChain }> {
   const address = (index: number): Promise<string> => home.account(index).getAddress();
   const common = { multisig: await address(ACCOUNTS.multisig), guardian: await address(ACCOUNTS.guardian) };
   const optionsOf = (node: ChainNode, parameters: DeploymentParameters): DeploymentOptions => ({
@@ -243,30 +243,30 @@ async function deployBoth(
     ...operators.map(({ index, attester, url }) =>
       registerOperator(homeDeployment, { operator: home.account(index), attester, publicUrl: url }),
     ),
-    ...[home, away].map((node) => fundSenders(node.account(ACCOUNTS.deployer), operators)),
+    ...[home, remote].map((node) => fundSenders(node.account(ACCOUNTS.deployer), operators)),
   ]);
   const epoch = await publishEpoch(registry, home.account(ACCOUNTS.deployer));
-  const genesis = await genesisOf(epoch, away.provider);
+  const genesis = await genesisOf(epoch, remote.provider);
   onProgress(`home: contracts deployed, ${operators.length} operators registered, epoch ${genesis.epoch} published`);
 
-  const atAway = localParameters({ ...common, chainId: BigInt(away.node.chainId), genesis });
-  const awayOptions = optionsOf(away, withItemLockbox(atAway, homeDeployment.deploymentFile));
-  const awayDeployment = await deployChain(awayOptions);
+  const atRemote = localParameters({ ...common, chainId: BigInt(remote.node.chainId), genesis });
+  const remoteOptions = optionsOf(remote, withItemLockbox(atRemote, homeDeployment.deploymentFile));
+  const remoteDeployment = await deployChain(remoteOptions);
   const laneTo = async (deployment: Deployment, chainId: number): Promise<Parameters<typeof openLane>[1]> => ({
     chainId: BigInt(chainId),
     gateway: await deployment.gateway.getAddress(),
     limits: LOCAL_LANE_LIMITS,
   });
   await Promise.all([
-    openLane(homeOptions, await laneTo(awayDeployment, away.node.chainId))
-      .then(({ deploymentFile }) => linkItems(homeOptions, deploymentFile, awayDeployment.deploymentFile))
+    openLane(homeOptions, await laneTo(remoteDeployment, remote.node.chainId))
+      .then(({ deploymentFile }) => linkItems(homeOptions, deploymentFile, remoteDeployment.deploymentFile))
       .then(async () => isFunded && fundEconomy(homeDeployment, await address(ACCOUNTS.faucet)))
       .then(() => handOver(homeOptions))
       .then(() => (layer2 ? payBond(homeDeployment, home.account(ACCOUNTS.sequencer)) : undefined)),
-    openLane(awayOptions, await laneTo(homeDeployment, home.node.chainId)).then(() => handOver(awayOptions)),
+    openLane(remoteOptions, await laneTo(homeDeployment, home.node.chainId)).then(() => handOver(remoteOptions)),
   ]);
-  onProgress("away: contracts deployed; lanes open both ways; the deployer has no roles left");
-  return { home: { ...home, deployment: homeDeployment }, away: { ...away, deployment: awayDeployment } };
+  onProgress("remote: contracts deployed; lanes open both ways; the deployer has no roles left");
+  return { home: { ...home, deployment: homeDeployment }, remote: { ...remote, deployment: remoteDeployment } };
 }
 
 /** Pays the sequencer's bond, from the account admitted at the hand-over. */
@@ -300,15 +300,15 @@ async function startSequencer(
 /** So that tasks find the home chain and layer 2 by `--network localhost`, and the other chain by `--network custom`. */
 function environmentOf(
   directory: string,
-  { home, away }: LocalChains,
+  { home, remote }: LocalChains,
   sequencerUrl: string | undefined,
 ): Readonly<Record<string, string>> {
   return {
     LOCALHOST_RPC: home.node.url,
     LOCALHOST_DEPLOYMENT: deploymentPathOf(directory, home),
-    CUSTOM_RPC: away.node.url,
-    CUSTOM_CHAIN_ID: `${away.node.chainId}`,
-    CUSTOM_DEPLOYMENT: deploymentPathOf(directory, away),
+    CUSTOM_RPC: remote.node.url,
+    CUSTOM_CHAIN_ID: `${remote.node.chainId}`,
+    CUSTOM_DEPLOYMENT: deploymentPathOf(directory, remote),
     ...(sequencerUrl !== undefined && { SEQUENCER_URL: sequencerUrl }),
   };
 }
@@ -346,12 +346,12 @@ function rollupFile({ blockTime, pollMs = 1_000 * blockTime }: LocalNetworkOptio
 async function configure(
   { operator, isResponsive, place }: RelayerPlace,
   home: LocalChain,
-  away: LocalChain,
+  remote: LocalChain,
   options: LocalNetworkOptions,
 ): Promise<string> {
   const { layer2 = false, postgres } = options;
   const challenger = layer2 && operator.index === ACCOUNTS.operators;
-  const chains = await Promise.all([home, away].map((chain) => chainFile(place.name, chain, options)));
+  const chains = await Promise.all([home, remote].map((chain) => chainFile(place.name, chain, options)));
   const isShared = postgres !== undefined && operator.index === ACCOUNTS.operators;
   const common = {
     operator: operator.name,

@@ -21,7 +21,7 @@ import { exchange, reclaim, type Exchange } from "./traffic/traffic";
 import { onScreen, renderView } from "./traffic/view";
 
 const DATA = resolve(__dirname, "../.data");
-const ROUND = { fromHome: 6, fromAway: 4 } as const;
+const ROUND = { fromHome: 6, fromRemote: 4 } as const;
 const TIMEOUT_MS = 90_000;
 /** Time in which the live traffic shows what the network does. Afterwards it leaves the machine to the players. */
 const OPENING_MS = 60_000;
@@ -80,7 +80,7 @@ export async function runNetwork({ once, name, front, onReady }: RunOptions, sig
 
 /** Runs one round: an exchange, a failing one, and one back; then checks each figure of the summary. */
 async function runOnce(network: LocalNetwork, webApp: Front, tokens: LocalTokens, signal: AbortSignal): Promise<void> {
-  const { home, away } = network;
+  const { home, remote } = network;
   const exchanges: Exchange[] = [];
   const observer = new Observer(network, exchanges);
   const supplies = await SupplyObserver.start(network, [tokens.gold, tokens.frost]);
@@ -93,16 +93,16 @@ async function runOnce(network: LocalNetwork, webApp: Front, tokens: LocalTokens
   const settled = (): boolean => exchanges.every(({ status }) => status === "acknowledged" || status === "failed");
 
   for (let count = 0; count < ROUND.fromHome; count++) {
-    exchanges.push(await exchange(tokens.gold, home, away, network));
+    exchanges.push(await exchange(tokens.gold, home, remote, network));
   }
-  exchanges.push(await exchange(tokens.frost, home, away, network));
+  exchanges.push(await exchange(tokens.frost, home, remote, network));
   say(`sent: ${exchanges.length} exchanges from home, the last one to a paused counterpart`);
   await observer.until(settled, "every exchange from home acknowledged", TIMEOUT_MS, signal);
 
-  for (let count = 0; count < ROUND.fromAway; count++) {
-    exchanges.push(await exchange(tokens.gold, away, home, network));
+  for (let count = 0; count < ROUND.fromRemote; count++) {
+    exchanges.push(await exchange(tokens.gold, remote, home, network));
   }
-  say(`sent: ${ROUND.fromAway} exchanges back from away`);
+  say(`sent: ${ROUND.fromRemote} exchanges back from away`);
   await observer.until(settled, "every exchange from away acknowledged", TIMEOUT_MS, signal);
 
   for (const failed of exchanges.filter(({ status }) => status === "failed")) {
@@ -125,7 +125,7 @@ async function runOnce(network: LocalNetwork, webApp: Front, tokens: LocalTokens
     ...(held.bridged === 2 && held.withdrawn === 1 ? [] : ["the newcomer's node or COS did not come back"]),
     ...(l2.exits === 1 ? [] : ["the winner of layer 2 was not paid what left it"]),
     ...(l2.certified > 0 ? [] : ["no batch of layer 2 was certified"]),
-    ...(summary.executed === ROUND.fromHome + ROUND.fromAway ? [] : ["not every exchange executed"]),
+    ...(summary.executed === ROUND.fromHome + ROUND.fromRemote ? [] : ["not every exchange executed"]),
     ...(summary.failed === 1 && summary.reclaimed === 1 ? [] : ["the failing exchange was not reclaimed once"]),
     ...(supply.unchanged ? [] : [`the supply changed: ${supply.lines.join("; ")}`]),
     ...(observer.deliveries.every(({ signatures, members }) => 3 * signatures >= 2 * members)
@@ -140,7 +140,7 @@ async function runOnce(network: LocalNetwork, webApp: Front, tokens: LocalTokens
 
 /** Runs traffic and a live view until Ctrl-C. */
 async function runLive(network: LocalNetwork, webApp: Front, tokens: LocalTokens, signal: AbortSignal): Promise<void> {
-  const { home, away } = network;
+  const { home, remote } = network;
   const exchanges: Exchange[] = [];
   const observer = new Observer(network, exchanges);
   const supplies = await SupplyObserver.start(network, [tokens.gold, tokens.frost]);
@@ -159,9 +159,9 @@ async function runLive(network: LocalNetwork, webApp: Front, tokens: LocalTokens
     }
   };
   const traffic = async (count: number): Promise<void> => {
-    exchanges.push(await exchange(count % 10 === 0 ? tokens.frost : tokens.gold, home, away, network));
+    exchanges.push(await exchange(count % 10 === 0 ? tokens.frost : tokens.gold, home, remote, network));
     const arrived = exchanges.some(({ from, status }) => from === home && status === "acknowledged");
-    if (arrived && count % 2 === 0) exchanges.push(await exchange(tokens.gold, away, home, network));
+    if (arrived && count % 2 === 0) exchanges.push(await exchange(tokens.gold, remote, home, network));
     for (const failed of exchanges.filter(({ status }) => status === "failed")) {
       await reclaim(tokens.frost, failed, network);
     }

@@ -6,14 +6,14 @@ import { ACCOUNTS, type LocalChain, type LocalChains } from "./network";
 export interface LinkedToken {
   readonly symbol: string;
   readonly home: ContractTypes["QSC"];
-  readonly away: ContractTypes["QSC"];
+  readonly remote: ContractTypes["QSC"];
 }
 
 /** COS, its lockbox, and its counterpart away. */
 export interface LockedToken {
   readonly home: ContractTypes["COSToken"];
   readonly lockbox: ContractTypes["Lockbox"];
-  readonly away: ContractTypes["QSC"];
+  readonly remote: ContractTypes["QSC"];
 }
 
 /** The tokens of `npm start`. */
@@ -36,33 +36,33 @@ const INBOUND = { capacity: parseEther("1000000"), window: 86_400 } as const;
  * two.
  */
 export async function createLinkedToken(network: LocalChains, symbol: string, name: string): Promise<LinkedToken> {
-  const { home, away } = network;
-  const [atHome, atAway] = (await Promise.all(
-    [home, away].map((chain) => createToken(chain, BigInt(home.node.chainId), symbol, name, network.artifacts)),
+  const { home, remote } = network;
+  const [atHome, atRemote] = (await Promise.all(
+    [home, remote].map((chain) => createToken(chain, BigInt(home.node.chainId), symbol, name, network.artifacts)),
   )) as [ContractTypes["QSC"], ContractTypes["QSC"]];
-  const [linkHome, linkAway] = await Promise.all([
-    atHome.link(away.node.chainId, await atAway.getAddress(), INBOUND),
-    atAway.link(home.node.chainId, await atHome.getAddress(), INBOUND),
+  const [linkHome, linkRemote] = await Promise.all([
+    atHome.link(remote.node.chainId, await atRemote.getAddress(), INBOUND),
+    atRemote.link(home.node.chainId, await atHome.getAddress(), INBOUND),
   ]);
-  await Promise.all([linkHome.wait(), linkAway.wait()]);
-  return { symbol, home: atHome, away: atAway };
+  await Promise.all([linkHome.wait(), linkRemote.wait()]);
+  return { symbol, home: atHome, remote: atRemote };
 }
 
 export async function createLocalTokens(chains: LocalChains): Promise<LocalTokens> {
   const gold = await createLinkedToken(chains, "GOLD", "Game Gold");
   const frost = await createLinkedToken(chains, "FROST", "Frozen Gold");
-  await (await frost.away.pause()).wait();
+  await (await frost.remote.pause()).wait();
   return { gold, frost, cos: await lockCos(chains) };
 }
 
-async function lockCos({ home, away, artifacts }: LocalChains): Promise<LockedToken> {
+async function lockCos({ home, remote, artifacts }: LocalChains): Promise<LockedToken> {
   const { token, gateway } = home.deployment;
   if (token === undefined) throw new Error("the home chain has no COS");
   // The symbol COS stays free for the reader of docs/bridge.md.
-  const counterpart = await createToken(away, BigInt(home.node.chainId), "WCOS", "Locked COS", artifacts);
+  const counterpart = await createToken(remote, BigInt(home.node.chainId), "WCOS", "Locked COS", artifacts);
   const issuer = home.account(ACCOUNTS.issuer);
   const roles = { admin: issuer, adminDelay: ADMIN_DELAY_SECONDS, pauser: issuer, linker: issuer };
-  const links = [{ chainId: away.node.chainId, counterpart, inbound: INBOUND }];
+  const links = [{ chainId: remote.node.chainId, counterpart, inbound: INBOUND }];
   const { abi, bytecode } = await artifacts("Lockbox");
   const created = await new ContractFactory(abi, bytecode, issuer).deploy(token.cos, gateway, roles, links);
   await Promise.all([
@@ -72,7 +72,7 @@ async function lockCos({ home, away, artifacts }: LocalChains): Promise<LockedTo
   return {
     home: token.cos,
     lockbox: await connect("Lockbox", await created.getAddress(), issuer, artifacts),
-    away: counterpart,
+    remote: counterpart,
   };
 }
 

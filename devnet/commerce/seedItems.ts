@@ -4,14 +4,14 @@ import { AMPLE_GAS } from "../economy";
 import type { Seeding } from "./seeding";
 
 /** Buys the town's newest work, and takes it to the other chain with its description. */
-export async function seedItems({ network: { home, away, artifacts }, fund, seedTown }: Seeding): Promise<void> {
+export async function seedItems({ network: { home, remote, artifacts }, fund, seedTown }: Seeding): Promise<void> {
   const { world, games, token, deploymentFile } = home.deployment;
   if (!world || !games || !token) throw new Error("not the home chain");
   const wallet = Wallet.createRandom(home.provider);
   await Promise.all([fund(wallet.address), seedTown()]);
   const id = (await world.queryFilter(world.filters.WorkPriced())).at(-1)?.args.itemId ?? 0n;
   const lockbox = await connect("ItemLockbox", deploymentFile.contracts.ItemLockbox?.address ?? "", wallet, artifacts);
-  const { chainId } = away.node;
+  const { chainId } = remote.node;
   for (const step of [
     () => token.cos.connect(wallet).approve(world, MaxUint256),
     () => world.connect(wallet).buy(id, MaxUint256, AMPLE_GAS),

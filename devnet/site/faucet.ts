@@ -6,7 +6,7 @@ import type { LocalTokens } from "../tokens";
 /** Enough for a node of each kind. */
 const GIFT = {
   home: parseEther("110"),
-  away: parseEther("10"),
+  remote: parseEther("10"),
   cos: parseEther("10000"),
   token: parseEther("100"),
 } as const;
@@ -14,9 +14,9 @@ const GIFT = {
 const GIFTS = 5_000n;
 
 /** Gives the faucet its coins, GOLD and FROST. Call it before relayers run: it changes balances without a block. */
-export async function fillFaucet({ home, away }: LocalChains, { gold, frost }: LocalTokens): Promise<void> {
+export async function fillFaucet({ home, remote }: LocalChains, { gold, frost }: LocalTokens): Promise<void> {
   const faucet = await home.account(ACCOUNTS.faucet).getAddress();
-  for (const { node } of [home, away]) {
+  for (const { node } of [home, remote]) {
     await node.rpc("hardhat_setBalance", [faucet, toQuantity(GIFTS * GIFT.home)]);
     await node.rpc("evm_mine");
   }
@@ -27,16 +27,16 @@ export async function fillFaucet({ home, away }: LocalChains, { gold, frost }: L
 
 /** Sends an account coins on both chains, and all tokens at home. */
 export async function giveTestFunds(
-  { home, away }: LocalChains,
+  { home, remote }: LocalChains,
   { gold, frost, cos }: LocalTokens,
   to: string,
 ): Promise<void> {
-  const [atHome, atAway] = [home.account(ACCOUNTS.faucet), away.account(ACCOUNTS.faucet)];
+  const [atHome, atRemote] = [home.account(ACCOUNTS.faucet), remote.account(ACCOUNTS.faucet)];
   // A gift that failed has left a gap in the nonces.
-  for (const faucet of [atHome, atAway]) faucet.reset();
+  for (const faucet of [atHome, atRemote]) faucet.reset();
   const sent = [
     await atHome.sendTransaction({ to, value: GIFT.home }),
-    await atAway.sendTransaction({ to, value: GIFT.away }),
+    await atRemote.sendTransaction({ to, value: GIFT.remote }),
     await cos.home.connect(atHome).transfer(to, GIFT.cos, AMPLE_GAS),
     await gold.home.connect(atHome).transfer(to, GIFT.token, AMPLE_GAS),
     await frost.home.connect(atHome).transfer(to, GIFT.token, AMPLE_GAS),

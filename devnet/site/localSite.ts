@@ -34,7 +34,7 @@ export async function startLocalSite(
   tokens: LocalTokens,
   options: LocalNetworkOptions & { readonly sitePort: number; readonly shopkeeper: string; readonly identity: object },
 ): Promise<LocalSite> {
-  const { home, away } = chains;
+  const { home, remote } = chains;
   const directory = join(options.directory, "site");
   mkdirSync(join(directory, "airdrops"), { recursive: true });
   writeFileSync(join(directory, "airdrops/local.json"), writeAirdropFile(LOCAL_AIRDROP));
@@ -53,7 +53,7 @@ export async function startLocalSite(
     tournaments: [{ game: "Heist", from: new Date().toISOString(), minutes: 120 }],
     chains: [
       await chainOf(home, { ...LOCAL.chains.names.home, lockboxes: [tokens.cos.lockbox.target] }),
-      await chainOf(away, LOCAL.chains.names.away),
+      await chainOf(remote, LOCAL.chains.names.remote),
     ],
     web: { ...LOCAL.web, port: web, airdrops: "airdrops" },
     indexer: { ...LOCAL.indexer, port: indexer },
@@ -88,14 +88,14 @@ export async function startLocalSite(
   };
 }
 
-function listed({ home, away }: LocalChains, { gold, frost, cos }: LocalTokens): readonly ListedToken[] {
+function listed({ home, remote }: LocalChains, { gold, frost, cos }: LocalTokens): readonly ListedToken[] {
   const on = ({ node }: LocalChain, token: { readonly target: unknown }, exchange = token) => {
     return { chainId: node.chainId, address: `${token.target}`, exchange: `${exchange.target}` };
   };
   return [
-    { symbol: "COS", decimals: 18, contracts: [on(home, cos.home, cos.lockbox), on(away, cos.away)] },
+    { symbol: "COS", decimals: 18, contracts: [on(home, cos.home, cos.lockbox), on(remote, cos.remote)] },
     ...[gold, frost].map(({ symbol, ...token }) => {
-      return { symbol, decimals: 18, contracts: [on(home, token.home), on(away, token.away)] };
+      return { symbol, decimals: 18, contracts: [on(home, token.home), on(remote, token.remote)] };
     }),
   ];
 }

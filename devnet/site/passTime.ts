@@ -25,7 +25,7 @@ export async function passTime(
 ): Promise<void> {
   const move = async (by: number): Promise<void> => {
     // Away first: it refuses an epoch that ends more than a week after its own time.
-    for (const { node } of [network.away, network.home]) {
+    for (const { node } of [network.remote, network.home]) {
       await node.rpc("evm_increaseTime", [by]);
       await node.rpc("evm_mine");
     }
@@ -46,7 +46,7 @@ export async function passTime(
 }
 
 /** Both signer sets have expired. The relayers publish a new one at home; away only the multisig can restore it. */
-async function restoreSigners({ home, away }: LocalChains, move: (seconds: number) => Promise<void>): Promise<void> {
+async function restoreSigners({ home, remote }: LocalChains, move: (seconds: number) => Promise<void>): Promise<void> {
   const registry = present(home.deployment.validatorRegistry);
   const { timestamp } = present(await home.provider.getBlock("latest"));
   const latest = async () => {
@@ -56,8 +56,8 @@ async function restoreSigners({ home, away }: LocalChains, move: (seconds: numbe
   };
   await until("a new epoch", async () => (await latest()).validUntil > timestamp);
 
-  const { accessManager, gateway, parameters } = away.deployment;
-  const multisig = away.account(ACCOUNTS.multisig);
+  const { accessManager, gateway, parameters } = remote.deployment;
+  const multisig = remote.account(ACCOUNTS.multisig);
   // Tasks use this account, too.
   multisig.reset();
   const data = gateway.interface.encodeFunctionData("restoreEpoch", [await latest()]);

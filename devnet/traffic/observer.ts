@@ -33,7 +33,7 @@ export class Observer {
 
   /** Reads new events on both chains and updates the exchanges. */
   async poll(): Promise<void> {
-    await Promise.all([this.network.home, this.network.away].map((chain) => this.readDeliveries(chain)));
+    await Promise.all([this.network.home, this.network.remote].map((chain) => this.readDeliveries(chain)));
     await Promise.all(
       this.exchanges
         .filter(({ status }) => status === "sent" || status === "executed")

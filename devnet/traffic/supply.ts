@@ -27,13 +27,13 @@ export class SupplyObserver {
 
   /** Reads the supplies: a line per token, and `unchanged` if each total equals the created amount. */
   async poll(): Promise<{ readonly lines: readonly string[]; readonly unchanged: boolean }> {
-    const { home, away } = this.network;
-    const [atHome, atAway] = await Promise.all([this.follow(home), this.follow(away)]);
+    const { home, remote } = this.network;
+    const [atHome, atRemote] = await Promise.all([this.follow(home), this.follow(remote)]);
     const shown = await Promise.all(
       this.tokens.map(async ({ token, created, onTheWay }) => {
         const [here, there] = await Promise.all([
           token.home.totalSupply({ blockTag: atHome }),
-          token.away.totalSupply({ blockTag: atAway }),
+          token.remote.totalSupply({ blockTag: atRemote }),
         ]);
         const total = here + there + onTheWay;
         const parts = [`${amount(here)} at home`, `${amount(there)} away`];
@@ -51,7 +51,7 @@ export class SupplyObserver {
     if (to < from) return from - 1;
     this.nextBlock.set(chain, to + 1);
     for (const supply of this.tokens) {
-      const token = chain === this.network.home ? supply.token.home : supply.token.away;
+      const token = chain === this.network.home ? supply.token.home : supply.token.remote;
       const logs = await chain.provider.getLogs({ address: await token.getAddress(), fromBlock: from, toBlock: to });
       for (const log of logs) {
         const parsed = QSC.parseLog(log);

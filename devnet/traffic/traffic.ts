@@ -35,7 +35,7 @@ export async function exchange(
   const atHome = from === network.home;
   const holder = from.account(atHome ? ACCOUNTS.alice : ACCOUNTS.bob);
   const receiver = await to.account(atHome ? ACCOUNTS.bob : ACCOUNTS.alice).getAddress();
-  const qsc = (atHome ? token.home : token.away).connect(holder) as ContractTypes["QSC"];
+  const qsc = (atHome ? token.home : token.remote).connect(holder) as ContractTypes["QSC"];
   const recipient = interoperableAddress(BigInt(to.node.chainId), receiver);
   const sent = await qsc.qcpExchange(recipient, parseEther("1"), { gasLimit: MAX_GAS });
   const receipt = await sent.wait();
@@ -53,7 +53,7 @@ export async function exchange(
 
 /** Reclaims the burned tokens of a failed exchange on the source. Callable by anyone; here the issuer does it. */
 export async function reclaim(token: LinkedToken, failed: Exchange, network: LocalNetwork): Promise<void> {
-  const qsc = failed.from === network.home ? token.home : token.away;
+  const qsc = failed.from === network.home ? token.home : token.remote;
   const sent = await qsc.qcpReclaim(failed.sendId, { gasLimit: MAX_GAS });
   await sent.wait();
   failed.status = "reclaimed";

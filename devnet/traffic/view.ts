@@ -27,7 +27,7 @@ export async function renderView(
   supplies: readonly string[],
   layer2: readonly string[],
 ): Promise<string> {
-  const { home, away, relayers, sequencerUrl, environment } = network;
+  const { home, remote, relayers, sequencerUrl, environment } = network;
   const lines = [
     `Open ${webApp} to play: in this browser, and in a private window as somebody else`,
     "",
@@ -35,12 +35,12 @@ export async function renderView(
     "",
   ];
   for (const [chain, other] of [
-    [home, away],
-    [away, home],
+    [home, remote],
+    [remote, home],
   ] as const) {
     lines.push(await renderChain(chain, other));
   }
-  const urls = { home: home.node.url, away: away.node.url, ...(sequencerUrl && { sequencer: sequencerUrl }) };
+  const urls = { home: home.node.url, remote: remote.node.url, ...(sequencerUrl && { sequencer: sequencerUrl }) };
   const endpoints = Object.entries(urls).map(([name, url]) => `${name} ${url.replace("http://", "")}`);
   const summary = summarize(exchanges, deliveries);
   lines.push(

@@ -121,8 +121,8 @@ describe("An idle process", () => {
     };
     const operator = new Operator("one");
     const reader = new EndpointQuorum(reading(["Gateway", "ValidatorRegistry", "Liveness"]));
-    const away = new FakeChain(opposite(lane), epochOf(1n, ["one"]));
-    away.settle();
+    const remote = new FakeChain(opposite(lane), epochOf(1n, ["one"]));
+    remote.settle();
     const contracts = {
       gateway: lane.sourceGateway,
       registry: addressOf("ValidatorRegistry"),
@@ -130,7 +130,7 @@ describe("An idle process", () => {
     };
     const chains = new Map<bigint, CassiniChain>([
       [31_337n, { ...chain, reader }],
-      [REMOTE_CHAIN, { ...chain, reader: away }],
+      [REMOTE_CHAIN, { ...chain, reader: remote }],
     ]);
     const authority = { chainId: 31_337n, ...contracts };
     await operator.start({ lanes: [lane, opposite(lane)], chains, peers: () => [], authority }, { rotationMs: 5 });

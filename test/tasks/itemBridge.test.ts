@@ -17,17 +17,17 @@ import { RemoteChain } from "../support/contracts/crosschain";
 import { attesters, businessParameters, parts, testArtifacts } from "../support/scenes/deployment";
 import { afresh, differences, writeDeploymentFile, errorMessageOf, run, running, type TasksFixture } from "./support";
 
-const AWAY = 31_338n;
+const REMOTE_CHAIN_ID = 31_338n;
 const [POTION, MEDAL] = [idOf("item", 1n), idOf("item", 2n, { bound: true })];
 
 describe("tasks for items on other chains", () => {
   let node: LocalNode;
   let provider: LocalProvider;
   let home: TasksFixture;
-  let away: Deployment;
+  let remoteDeployment: Deployment;
   let otherDeployment: string;
   const task = <Result>(name: string, args: object = {}) =>
-    run<Result>(home.file, name, { chain: `${AWAY}`, target: node.url, otherDeployment, item: `${POTION}`, ...args });
+    run<Result>(home.file, name, { chain: `${REMOTE_CHAIN_ID}`, target: node.url, otherDeployment, item: `${POTION}`, ...args });
 
   /** Schedules and executes a task's call as the multisig, without recording it. */
   async function decide(name: string, args: object = {}): Promise<void> {
@@ -41,15 +41,15 @@ describe("tasks for items on other chains", () => {
 
   before(async () => {
     [home, otherDeployment] = [await afresh(running), await writeDeploymentFile()];
-    node = await startHardhatNode({ chainId: Number(AWAY) });
+    node = await startHardhatNode({ chainId: Number(REMOTE_CHAIN_ID) });
     provider = new LocalProvider(node);
     await node.rpc("evm_mine", [await time.latest()]);
     const parameters = withItemLockbox(
-      await businessParameters({ chainId: AWAY, salt: hashOf(DEFAULT_SALT) }),
+      await businessParameters({ chainId: REMOTE_CHAIN_ID, salt: hashOf(DEFAULT_SALT) }),
       home.deployment.deploymentFile,
     );
     const [signer, deploymentStore] = [await provider.getSigner(0), fileDeploymentStore(otherDeployment)];
-    away = await deployChain({ signer, parameters, deploymentStore, artifacts: testArtifacts });
+    remoteDeployment = await deployChain({ signer, parameters, deploymentStore, artifacts: testArtifacts });
     const { assets } = home.deployment.games!;
     for (const id of [POTION, MEDAL]) {
       await assets.defineItem(1, params({ bound: id === MEDAL }));
@@ -63,10 +63,10 @@ describe("tasks for items on other chains", () => {
 
   it("deploy a counterpart only with its lockbox", async () => {
     const read = (values: object) => readCommerce(new EnvironmentReader({ COMMERCE: "items", ...values }), false);
-    const { itemLockbox } = away.parameters.commerce;
+    const { itemLockbox } = remoteDeployment.parameters.commerce;
     expect(read({ ITEM_LOCKBOX: `31337:${itemLockbox?.address}` })).to.deep.include({ itemLockbox });
     expect(() => read({})).to.throw("ITEM_LOCKBOX");
-    const findings = await verifyItemBridge(away, provider, testArtifacts);
+    const findings = await verifyItemBridge(remoteDeployment, provider, testArtifacts);
     expect(findings.map(({ verdict }) => verdict)).to.deep.equal(["same", "same"]);
   });
 
@@ -74,11 +74,11 @@ describe("tasks for items on other chains", () => {
     expect(await errorMessageOf(task("asset:bridge"))).to.contain("asset:link");
     expect(await errorMessageOf(task("asset:link"))).to.contain("qcp:add-lane");
     expect(await errorMessageOf(task("asset:link", { chain: "56" }))).to.contain("not this build's BridgedItems");
-    await decide("qcp:add-lane", { gateway: away.gateway.target });
-    await task("qcp:add-lane", { gateway: away.gateway.target });
+    await decide("qcp:add-lane", { gateway: remoteDeployment.gateway.target });
+    await task("qcp:add-lane", { gateway: remoteDeployment.gateway.target });
     await decide("asset:link");
     expect((await differences(home)).map(({ subject }) => subject)).to.deep.equal([
-      `ItemLockbox counterpart on chain ${AWAY}`,
+      `ItemLockbox counterpart on chain ${REMOTE_CHAIN_ID}`,
     ]);
     await task("asset:link");
     expect(await differences(home)).to.deep.equal([]);
@@ -90,7 +90,7 @@ describe("tasks for items on other chains", () => {
     for (const [args, words] of [
       [{ item: `${MEDAL}` }, "bound and worn ones stay"],
       [{ amount: "1001" }, "than the item's limit admits"],
-      [{ to: away.gateway.target }, "does not accept items"],
+      [{ to: remoteDeployment.gateway.target }, "does not accept items"],
       [{ to: home.deployment.games?.assets.target }, "is a contract that chain"],
     ] as const) {
       expect(await errorMessageOf(task("asset:bridge", args))).to.contain(words);
@@ -104,7 +104,7 @@ describe("tasks for items on other chains", () => {
     const reclaim = () => task("asset:reclaim", { sent: transaction, to });
     const to = await user.getAddress();
     expect(await errorMessageOf(reclaim())).to.contain("Not reclaimable");
-    const remote = new RemoteChain({ chainId: 31_337n, gateway: `${gateway.target}` }, AWAY, `${away.gateway.target}`);
+    const remote = new RemoteChain({ chainId: 31_337n, gateway: `${gateway.target}` }, REMOTE_CHAIN_ID, `${remoteDeployment.gateway.target}`);
     remote.deliverBatch(2n, 1n);
     await gateway.deliver(encodeDelivery(remote.delivery([...attesters()], { resultsFrom: 0 })));
     await reclaim();

@@ -17,7 +17,7 @@ import { temporaryFolder } from "../support/temporaryFolder";
 import { postedLayer2 } from "./layer2/postedLayer2";
 import { errorMessageOf, run } from "./support";
 
-const AWAY = { chainId: REMOTE_CHAIN, gateway: REMOTE_GATEWAY };
+const REMOTE_TARGET = { chainId: REMOTE_CHAIN, gateway: REMOTE_GATEWAY };
 const FALSE = id("false");
 
 /** A lane past its first checkpoint both ways, with true headers from before and after that. */
@@ -66,7 +66,7 @@ describe("validator:slash", () => {
   }
 
   const forged = (): string =>
-    encodeDelivery(new RemoteChain(AWAY).delivery(attesters(), { header: { ...lane.late, toSeq: 999n } }));
+    encodeDelivery(new RemoteChain(REMOTE_TARGET).delivery(attesters(), { header: { ...lane.late, toSeq: 999n } }));
 
   it("slashes each signer of a forged delivery once, and leaves the lanes paused", async () => {
     const input = GATEWAY.encodeFunctionData("deliver", [forged()]);
@@ -89,7 +89,7 @@ describe("validator:slash", () => {
   });
 
   it("reads a delivery whose message has flags that no outbox gives", async () => {
-    const remote = new RemoteChain(AWAY);
+    const remote = new RemoteChain(REMOTE_TARGET);
     remote.send({ recipient: REMOTE_GATEWAY });
     const delivery = remote.delivery(attesters(), { header: { ...lane.early, toSeq: 1n } });
     const messages = delivery.messages.map((each) => concat([dataSlice(each, 0, 57), "0x02", dataSlice(each, 58)]));
@@ -129,23 +129,23 @@ describe("validator:slash", () => {
 
   for (const when of ["early", "late"] as const) {
     it(`proves false messages ${when} in a lane by its logs`, async () => {
-      expect(await slash(logged(AWAY, { ...lane[when], acc: FALSE }))).to.deep.equal([OFFENCE.falseHead]);
+      expect(await slash(logged(REMOTE_TARGET, { ...lane[when], acc: FALSE }))).to.deep.equal([OFFENCE.falseHead]);
     });
 
     it(`proves false results ${when} in a lane by its logs`, async () => {
-      expect(await slash(logged(AWAY, { ...lane[when], resAcc: FALSE }))).to.deep.equal([OFFENCE.falseResult]);
+      expect(await slash(logged(REMOTE_TARGET, { ...lane[when], resAcc: FALSE }))).to.deep.equal([OFFENCE.falseResult]);
     });
   }
 
   it("proves an equivocation about another chain, and nothing by true headers or by a single one of there", async () => {
     const [{ target }, header] = [lane.remote, lane.remote.header()];
-    for (const text of [logged(AWAY, lane.early), logged(target, header), "0x1234", ""]) await errorMessageOf(slash(text));
+    for (const text of [logged(REMOTE_TARGET, lane.early), logged(target, header), "0x1234", ""]) await errorMessageOf(slash(text));
     expect(await slash(logged(target, header, lane.remote.header({ acc: FALSE })))).to.deep.equal([OFFENCE.messages]);
   });
 
   it("slashes the signers of a rotation that the registry has not published", async () => {
     const rotation = { epoch: 2n, validUntil: 2n ** 40n, signers: [REMOTE_GATEWAY] };
-    const { signers, signatures } = signRotation(attesters(), rotation, AWAY);
+    const { signers, signatures } = signRotation(attesters(), rotation, REMOTE_TARGET);
     const input = GATEWAY.encodeFunctionData("rotate", [rotation, signers, signatures]);
     expect(await slash(input, { chain: "56" })).to.deep.equal(Array(3).fill(OFFENCE.falseRotation));
   });

@@ -129,9 +129,9 @@ async function main(): Promise<void> {
     console.log(
       `at most ${idle.callsPerSecond} calls a second of one process to one chain; ${idle.cores} cores in all`,
     );
-    const { home, away } = playground.network;
-    const fromHome = await measureLatency(playground, home, away);
-    const results = { ...idle, latencyMs: { fromHome, fromAway: await measureLatency(playground, away, home) } };
+    const { home, remote } = playground.network;
+    const fromHome = await measureLatency(playground, home, remote);
+    const results = { ...idle, latencyMs: { fromHome, fromRemote: await measureLatency(playground, remote, home) } };
     record("idle", { ...footprint, ...results });
   } finally {
     await playground?.stop();

@@ -53,12 +53,12 @@ interface Load {
  * in order.
  */
 async function measureLoad(network: LocalNetwork, recipient: string): Promise<Load> {
-  const { home, away } = network;
+  const { home, remote } = network;
   const burst = await deployMock(home, "BurstSenderMock");
   const gateway = home.deployment.gateway;
-  const target = away.deployment.gateway;
-  const before = (await gateway.laneState(away.node.chainId)).outSeq;
-  const fromBlock = (await away.provider.getBlockNumber()) + 1;
+  const target = remote.deployment.gateway;
+  const before = (await gateway.laneState(remote.node.chainId)).outSeq;
+  const fromBlock = (await remote.provider.getBlockNumber()) + 1;
 
   const began = performance.now();
   const transactions = [];
@@ -70,7 +70,7 @@ async function measureLoad(network: LocalNetwork, recipient: string): Promise<Lo
   }
   await Promise.all(transactions.map((transaction) => transaction.wait()));
   const sendSeconds = (performance.now() - began) / 1000;
-  await until(async () => (await gateway.laneState(away.node.chainId)).ackSeq >= before + BigInt(MESSAGES));
+  await until(async () => (await gateway.laneState(remote.node.chainId)).ackSeq >= before + BigInt(MESSAGES));
   const seconds = (performance.now() - began) / 1000;
 
   const batches = await target.queryFilter(target.filters.BatchDelivered(), fromBlock);
@@ -104,7 +104,7 @@ interface Latency {
 
 /** Measures latency with one message at a time. */
 async function measureLatency(network: LocalNetwork, recipient: string): Promise<Latency> {
-  const { home, away } = network;
+  const { home, remote } = network;
   const gateway = home.deployment.gateway;
   const inclusionMs = BLOCK_SECONDS * 1000;
   const samples: number[] = [];
@@ -114,10 +114,10 @@ async function measureLatency(network: LocalNetwork, recipient: string): Promise
     });
     const receipt = await sent.wait();
     if (receipt === null) throw new Error("the message was not sent");
-    const { outSeq } = await gateway.laneState(away.node.chainId);
+    const { outSeq } = await gateway.laneState(remote.node.chainId);
     await until(async () => ((await home.provider.getBlock("finalized"))?.number ?? 0) >= receipt.blockNumber);
     const finalizedAt = performance.now();
-    await until(async () => (await away.deployment.gateway.laneState(home.node.chainId)).inSeq >= outSeq);
+    await until(async () => (await remote.deployment.gateway.laneState(home.node.chainId)).inSeq >= outSeq);
     samples.push(performance.now() - finalizedAt);
   }
   const summary = (values: readonly number[]): { p50: number; p95: number } => ({
@@ -151,8 +151,8 @@ async function main(): Promise<void> {
     onProgress: (line) => console.log(line),
   });
   try {
-    const target = await deployMock(network.away, "RecipientMock");
-    const recipient = interoperableAddress(BigInt(network.away.node.chainId), await target.getAddress());
+    const target = await deployMock(network.remote, "RecipientMock");
+    const recipient = interoperableAddress(BigInt(network.remote.node.chainId), await target.getAddress());
     const latency = await measureLatency(network, recipient);
     console.log(`latency at low load: ${JSON.stringify(latency)}`);
     const loads: Load[] = [];

@@ -33,7 +33,7 @@ export async function startChaosNetwork(given: LocalNetworkOptions, signal: Abor
   const deployed = await deployLocalNetwork(options);
   const gold = await createLinkedToken(deployed, "GOLD", "Game Gold");
   const frost = await createLinkedToken(deployed, "FROST", "Frozen Gold");
-  await (await frost.away.pause()).wait();
+  await (await frost.remote.pause()).wait();
   await placeSafeContracts((method, params) => deployed.home.node.rpc(method, params));
   const [network, { site, services }] = await Promise.all([deployed.start(), startSite(deployed, options, signal)]);
   return {
@@ -57,7 +57,7 @@ async function startSite(deployed: LocalChains, options: Options, signal: AbortS
     parts[name] = { ...parts[name], port: name === "sequencer" ? options.sitePort : await freePort() };
   }
   const fileOf = async (name: string): Promise<string> => {
-    const chains = (["home", "away"] as const).map(async (key) => ({
+    const chains = (["home", "remote"] as const).map(async (key) => ({
       ...(await chainFile(name, deployed[key], options)),
       ...{ ...LOCAL.chains.names[key], walletRpc: deployed[key].node.url },
     }));

@@ -89,7 +89,7 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
   const ending = new AbortController();
   try {
     signal.removeEventListener("abort", quit);
-    const { sequencer, relayers, services, tokens, home, away } = network;
+    const { sequencer, relayers, services, tokens, home, remote } = network;
     await until("the site", async () => (await fetch(`${urlOf(network.site.sponsor.relayer.api)}/ready`)).ok);
     say(`site: ${network.origin}`);
     const created = await Promise.all([tokens.gold, tokens.frost].map(({ home: qsc }) => qsc.totalSupply()));
@@ -107,13 +107,13 @@ async function run(options: ChaosOptions, signal: AbortSignal): Promise<boolean>
     );
     const actors = {
       home: actorOf(home, ACCOUNTS.alice),
-      away: actorOf(away, ACCOUNTS.bob),
+      remote: actorOf(remote, ACCOUNTS.bob),
       reclaimer: actorOf(home, RECLAIMER),
     };
     const messenger = new Messenger(network, tokens, receivers, actors, seed);
     const forger = new Forger(network, actorOf(home, FORGER), burners.session);
     const supervisor = new Supervisor([...relayers, ...services]);
-    const fillers = { home: actorOf(home, FILLER), away: actorOf(away, FILLER) };
+    const fillers = { home: actorOf(home, FILLER), remote: actorOf(remote, FILLER) };
     const stranger = new Stranger(actorOf(home, STRANGER), relayers);
     const filler = await LaneFiller.prepare(network, fillers, endpoints, stranger);
     const promises = new Promises();
@@ -218,7 +218,7 @@ function actorOf(chain: LocalChain, index: number): Actor {
 /** Prints a line of progress every few seconds. */
 async function tell(
   {
-    network: { home, away, sequencer },
+    network: { home, remote, sequencer },
     messenger,
     journal,
     disturber,
@@ -242,7 +242,7 @@ async function tell(
   };
   while (!signal.aborted) {
     await delay(PROGRESS_MS, undefined, { signal }).catch(() => undefined);
-    const lanes = await Promise.all([laneOf(home, away), laneOf(away, home)]).catch(() => ["?", "?"]);
+    const lanes = await Promise.all([laneOf(home, remote), laneOf(remote, home)]).catch(() => ["?", "?"]);
     const layer2 = await api.info().then(
       ({ sealed, posted, certified, final }) => `${sealed}/${posted}/${certified}/${final}`,
       () => "down",

@@ -1,7 +1,7 @@
 import { Random } from "../../test/support/random";
 import type { Fault } from "../../test/support/endpoints/faultyEndpoint";
 
-export type ChainName = "home" | "away";
+export type ChainName = "home" | "remote";
 
 /**
  * A planned fault of an endpoint. `invention`: it reports a message that was never sent, in agreement with other such
@@ -203,7 +203,7 @@ function processTracks({ relayers, sequencer }: Cast): readonly Track[] {
 }
 
 function chainTracks(): readonly Track[] {
-  const chain = (random: Random): ChainName => random.pick(["home", "away"] as const);
+  const chain = (random: Random): ChainName => random.pick(["home", "remote"] as const);
   return [
     {
       everyMs: [6_000, 15_000],
@@ -239,7 +239,7 @@ function chainTracks(): readonly Track[] {
 type Readers = Readonly<Record<"all" | "ofBothChains" | "checkingVotes", readonly string[]>>;
 
 function endpointTracks({ all, ofBothChains, checkingVotes }: Readers): readonly Track[] {
-  const chains = [["home"], ["away"]] as const;
+  const chains = [["home"], ["remote"]] as const;
   /** Draws a process, and one of the sets of chains if it reads both. */
   const placed = (random: Random, sets: readonly (readonly ChainName[])[] = chains, among = all) => {
     const victim = random.pick(among);
@@ -299,7 +299,7 @@ function endpointTracks({ all, ofBothChains, checkingVotes }: Readers): readonly
         const rejection = { ...random.pick(REJECTIONS), ...(method !== undefined && { method }) };
         return {
           kind: "reject",
-          ...placed(random, [...chains, ["home", "away"]]),
+          ...placed(random, [...chains, ["home", "remote"]]),
           faults: each(() => [rejection]),
           forMs: between(random, 300, 12_000),
         };

@@ -50,15 +50,15 @@ export async function settle(
 }
 
 async function onTheWay(
-  { home, away, sequencer }: LocalNetwork,
+  { home, remote, sequencer }: LocalNetwork,
   messenger: Messenger,
   gamers: Gamers,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const left: string[] = [];
   for (const [from, to] of [
-    [home, away],
-    [away, home],
+    [home, remote],
+    [remote, home],
   ] as const) {
     const [{ outSeq, ackSeq }, { inSeq }] = await Promise.all([
       from.deployment.gateway.laneState(to.node.chainId),

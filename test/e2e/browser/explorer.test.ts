@@ -38,7 +38,7 @@ describe("The explorer", () => {
   let browser: Browser;
   let site: Playground;
   let home: LocalChain;
-  let away: LocalChain;
+  let remote: LocalChain;
   let person: Person;
   let page: Page;
   /** A message that arrives. */
@@ -48,9 +48,9 @@ describe("The explorer", () => {
   let session: string;
 
   const unpause = () => GATEWAY.encodeFunctionData("unpauseLane", [home.node.chainId]);
-  const manager = () => away.deployment.accessManager.connect(away.account(ACCOUNTS.multisig));
-  const sendGold = async () => (await exchange(site.tokens.gold, home, away, site.network)).sendId;
-  const arrivedTitle = () => `Home → Away #${messageIdSeq(arrived)}`;
+  const manager = () => remote.deployment.accessManager.connect(remote.account(ACCOUNTS.multisig));
+  const sendGold = async () => (await exchange(site.tokens.gold, home, remote, site.network)).sendId;
+  const arrivedTitle = () => `Home → Remote #${messageIdSeq(arrived)}`;
   const status = (word: string) => page.locator(`.lead [data-word=${word}]`).waitFor();
 
   async function newest(name: string, fits = (_args: IndexedEvent["args"]) => true): Promise<IndexedEvent> {
@@ -118,9 +118,9 @@ describe("The explorer", () => {
   before(async () => {
     browser = await startBrowser();
     site = await playground();
-    ({ home, away } = site.network);
+    ({ home, remote } = site.network);
     // Its delay passes during the first tests.
-    await mined(manager().schedule(away.deployment.gateway, unpause(), 0));
+    await mined(manager().schedule(remote.deployment.gateway, unpause(), 0));
     arrived = await sendGold();
     // The lobby gives players ten seconds to sit down, so nothing else keeps this process busy meanwhile.
     const guests = await playAsGuests(site.webApp.url);
@@ -128,7 +128,7 @@ describe("The explorer", () => {
     for (let count = 0; count < 5; count++) await sendGold();
     settled = await newest("SessionSettle", ({ seats }) => (seats as string[]).some((seat) => guests.includes(seat)));
     await newest("ExchangeReceived", ({ receiveId }) => receiveId === arrived);
-    await exchange(site.tokens.gold, away, home, site.network);
+    await exchange(site.tokens.gold, remote, home, site.network);
   });
   beforeEach(async () => {
     ({ page } = person = await newPerson(browser, site.webApp.url));
@@ -244,7 +244,7 @@ describe("The explorer", () => {
         "/validators": "100 BNB",
         "/roles": "after a notice of",
         "/api": "/api/lanes",
-        "/operations": "has paused FROST on away",
+        "/operations": "has paused FROST on remote",
       };
       const faults: string[] = [];
       for (const [path, text] of Object.entries(webApp)) {
@@ -344,11 +344,11 @@ describe("The explorer", () => {
 
   it("keeps a filter in the URL, holds rows that are being read, and streams and exports them", async () => {
     await page.goto("/explorer");
-    await page.getByRole("link", { name: "Home → Away", exact: true }).click();
+    await page.getByRole("link", { name: "Home → Remote", exact: true }).click();
     await page.reload();
     const top = page.locator("tbody a").first();
     const before = await top.innerText();
-    expect(before).to.match(/^Home → Away/);
+    expect(before).to.match(/^Home → Remote/);
     await page.setViewportSize({ width: 1_280, height: 300 });
     await page.locator("footer").scrollIntoViewIfNeeded();
     await page.evaluate(
@@ -383,7 +383,7 @@ describe("The explorer", () => {
   });
 
   it("lets a person retry a message that failed", async () => {
-    const recipient = interoperableAddress(BigInt(away.node.chainId), RECIPIENT);
+    const recipient = interoperableAddress(BigInt(remote.node.chainId), RECIPIENT);
     const { logs } = await mined(
       home.deployment.gateway.connect(home.account(ACCOUNTS.alice)).sendMessage(recipient, "0x", []),
     );
@@ -392,7 +392,7 @@ describe("The explorer", () => {
     await status("failed");
     await see(page, "not a contract that takes messages");
     // Code that returns the selector, as a recipient must.
-    await away.node.rpc("hardhat_setCode", [
+    await remote.node.rpc("hardhat_setCode", [
       RECIPIENT,
       `0x63${QSC.getFunction("receiveMessage").selector.slice(2)}60e01b5f5260205ff3`,
     ]);
@@ -401,13 +401,13 @@ describe("The explorer", () => {
   });
 
   it("tells a person why a paused message waits, who tops it up, delivers it, earns its fee and reclaims it", async () => {
-    const { gateway } = away.deployment;
+    const { gateway } = remote.deployment;
     const senders = await Promise.all(
       site.network.relayers.map(({ directory }) => keystoreAddress(join(directory, "sender.json"))),
     );
     const fundRelayers = (coins: string) =>
       Promise.all(
-        senders.map((sender) => away.node.rpc("hardhat_setBalance", [sender, toQuantity(parseEther(coins))])),
+        senders.map((sender) => remote.node.rpc("hardhat_setBalance", [sender, toQuantity(parseEther(coins))])),
       );
     const account = await useWallet(page);
     const alice = home.account(ACCOUNTS.alice);
@@ -425,10 +425,10 @@ describe("The explorer", () => {
       }),
     );
     const held = await site.tokens.frost.home.balanceOf(alice);
-    await mined(gateway.connect(away.account(ACCOUNTS.guardian)).pauseLane(home.node.chainId));
+    await mined(gateway.connect(remote.account(ACCOUNTS.guardian)).pauseLane(home.node.chainId));
     try {
-      await page.goto(`/explorer/messages/${(await exchange(site.tokens.frost, home, away, site.network)).sendId}`);
-      await see(page, "The lane is paused on Away");
+      await page.goto(`/explorer/messages/${(await exchange(site.tokens.frost, home, remote, site.network)).sendId}`);
+      await see(page, "The lane is paused on Remote");
       await whileWatching(
         page,
         see(page.getByRole("complementary", { name: "Halted" }), "The lane between home and away is paused"),
@@ -441,7 +441,7 @@ describe("The explorer", () => {
       await fundRelayers("0");
     } finally {
       const from = Number((await newest("OperationScheduled")).args.schedule);
-      while ((await away.provider.getBlock("latest"))!.timestamp < from) await delay(250);
+      while ((await remote.provider.getBlock("latest"))!.timestamp < from) await delay(250);
       await mined(manager().execute(gateway, unpause()));
     }
     try {

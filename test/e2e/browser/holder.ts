@@ -68,7 +68,7 @@ export async function delegate(page: Page, amount: string, validator?: string): 
   await act(button(page, /^Delegate/));
 }
 
-/** Fills in the bridge's form, and returns its button. @param way Such as `COS: Home → Away`. */
+/** Fills in the bridge's form, and returns its button. @param way Such as `COS: Home → Remote`. */
 export async function fillBridge(page: Page, way: string, amount: string): Promise<Locator> {
   const [token = "", from = "", to = ""] = way.split(/: | → /);
   await open(page, "Wallet", "Bridge");

@@ -83,8 +83,8 @@ export class InstalledWallet {
         return this.key.signTypedData(domain, { [primaryType]: types[primaryType] ?? [] }, message);
       }
       case "eth_sendTransaction": {
-        const { home, away } = this.chains;
-        const { provider } = this.chainId === home.node.chainId ? home : away;
+        const { home, remote } = this.chains;
+        const { provider } = this.chainId === home.node.chainId ? home : remote;
         const signer = this.key.connect(provider);
         const signed = await signer.signTransaction(
           await signer.populateTransaction({ ...request, chainId, gasLimit: gas }),

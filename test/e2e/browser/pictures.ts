@@ -64,7 +64,7 @@ async function main(): Promise<void> {
   await mobile.page.goto("/wallet");
   await see(mobile.page, "110 BNB");
   await take(mobile, "wallet-phone-dark");
-  await fillBridge(mobile.page, "GOLD: Home → Away", "40");
+  await fillBridge(mobile.page, "GOLD: Home → Remote", "40");
   await see(mobile.page, "Tried on both chains");
   await take(mobile, "bridge-phone-dark");
 

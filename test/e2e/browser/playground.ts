@@ -52,7 +52,7 @@ async function replace(previous: Promise<Playground> | undefined): Promise<Playg
 /** Moves the clocks of both chains and of the pages. */
 export async function passSeconds(seconds: number | bigint): Promise<void> {
   const { network, webApp } = await playgroundForTimeTravel();
-  for (const { node } of [network.away, network.home]) {
+  for (const { node } of [network.remote, network.home]) {
     await node.rpc("evm_increaseTime", [Number(seconds)]);
     await node.rpc("evm_mine");
   }

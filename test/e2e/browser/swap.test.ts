@@ -21,15 +21,15 @@ describe("A holder of BNB", () => {
       await see(page, "The pools are small for this amount");
       await audit(page, "swap");
       await page.getByLabel("Amount").fill("1");
-      await choose("After the swap", "Bridge to Away");
+      await choose("After the swap", "Bridge to Remote");
       const before = await tokens.gold.home.balanceOf(account);
       await pay(button(page, "Swap 1 BNB for GOLD"));
       await see(page, "Tried on both chains");
       const bought = (await tokens.gold.home.balanceOf(account)) - before;
       expect(parseEther(await page.getByLabel("Amount").inputValue())).to.equal(bought);
-      await sendAcross(button(page, /^Send 1\.9\d+ GOLD to Away/));
-      await position(page, "GOLD to Away").getByText("Arrived.").waitFor(SLOW);
-      expect(await tokens.gold.away.balanceOf(account)).to.equal(bought);
+      await sendAcross(button(page, /^Send 1\.9\d+ GOLD to Remote/));
+      await position(page, "GOLD to Remote").getByText("Arrived.").waitFor(SLOW);
+      expect(await tokens.gold.remote.balanceOf(account)).to.equal(bought);
       await region(page, "Activity")
         .getByText(/^1 BNB were swapped for 1\.9\d+ GOLD/)
         .waitFor(SLOW);

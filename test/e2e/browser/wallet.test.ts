@@ -56,12 +56,12 @@ describe("A holder with an installed wallet", () => {
 
   before(async () => {
     [browser, local] = await Promise.all([startBrowser(), playground()]);
-    const { home, away } = local.network;
+    const { home, remote } = local.network;
     const { gateway, accessManager, parameters } = home.deployment;
     const manager = accessManager.connect(home.account(ACCOUNTS.multisig));
     /** Schedules a change of the lane's fees, and returns a function that executes it. */
     const scheduleFees = async (fees: LaneFeesStruct) => {
-      const data = gateway.interface.encodeFunctionData("setFees", [away.node.chainId, fees]);
+      const data = gateway.interface.encodeFunctionData("setFees", [remote.node.chainId, fees]);
       await mined(manager.schedule(gateway, data, 0));
       const due = (await local.network.home.deployment.cosStaking!.clock()) + parameters.delays.lanes;
       return async () => {
@@ -71,7 +71,7 @@ describe("A holder with an installed wallet", () => {
     };
     // Both are scheduled now, so that their delay passes during the other tests.
     raiseFee = await scheduleFees({ base: 10n ** 8n, perGas: 0, perByte: 0 });
-    const { base, perGas, perByte } = await gateway.laneFees(away.node.chainId);
+    const { base, perGas, perByte } = await gateway.laneFees(remote.node.chainId);
     resetFee = await scheduleFees({ base, perGas, perByte });
 
     person = await newPerson(browser, local.webApp.url);
@@ -264,32 +264,32 @@ describe("A holder with an installed wallet", () => {
   it("is not asked to sign for a paused counterpart, above the limit, or with a frozen account", async () => {
     const { gold } = local.tokens;
     const limit = (capacity: string) =>
-      mined(gold.away.setInboundLimit(31_337, { capacity: parseEther(capacity), window: 86_400 }));
+      mined(gold.remote.setInboundLimit(31_337, { capacity: parseEther(capacity), window: 86_400 }));
     restore = () => limit("1000000");
     await Promise.all([limit("5"), mined(gold.home.frozen(wallet.key.address, parseEther("60")))]);
     for (const [token, amount, words] of [
-      ["FROST", "1", "It would fail on Away. The token’s issuer has paused it."],
-      ["GOLD", "6", "It would fail on Away. That is more than may cross now."],
+      ["FROST", "1", "It would fail on Remote. The token’s issuer has paused it."],
+      ["GOLD", "6", "It would fail on Remote. That is more than may cross now."],
       ["GOLD", "41", "The token’s issuer has frozen this much"],
       ["GOLD", "1,500", "A comma can mean two things."],
     ] as const) {
-      await (await fillBridge(page, `${token}: Home → Away`, amount)).click();
+      await (await fillBridge(page, `${token}: Home → Remote`, amount)).click();
       await see(page.getByRole("alert"), words);
     }
     await page.getByLabel("Receiver").fill(`${local.network.home.deployment.liveness?.target}`);
     await page.getByLabel("Amount").fill("1");
-    await see(page, "The receiver is a contract that Away does not have.");
+    await see(page, "The receiver is a contract that Remote does not have.");
     await page.getByLabel("Receiver").clear();
     expect(wallet.prompts).to.deep.equal([]);
   });
 
   it("reclaims tokens whose counterpart was paused while the wallet's window was open", async () => {
     const { gold } = local.tokens;
-    during(SEND, () => mined(gold.away.pause()));
-    await sendAcross(await fillBridge(page, "GOLD: Home → Away", "7"));
+    during(SEND, () => mined(gold.remote.pause()));
+    await sendAcross(await fillBridge(page, "GOLD: Home → Remote", "7"));
     wallet.onPrompt = () => undefined;
     await button(page, "Reclaim 7 GOLD").waitFor(SLOW);
-    await Promise.all([act(button(page, "Reclaim 7 GOLD")), mined(gold.away.unpause())]);
+    await Promise.all([act(button(page, "Reclaim 7 GOLD")), mined(gold.remote.unpause())]);
     expect(await gold.home.balanceOf(wallet.key.address)).to.equal(parseEther("100"));
   });
 
@@ -301,7 +301,7 @@ describe("A holder with an installed wallet", () => {
       const error = { message: "out of gas" };
       await route.fulfill({ json: responses.map((response) => (isShort(response.id) ? { id: response.id, error } : response)) });
     });
-    const send = await fillBridge(page, "GOLD: Home → Away", "3");
+    const send = await fillBridge(page, "GOLD: Home → Remote", "3");
     await see(page, "This token needs more gas than most");
     await sendAcross(send);
     await page.unrouteAll({ behavior: "wait" });
@@ -313,7 +313,7 @@ describe("A holder with an installed wallet", () => {
   it("sends a token from the wallet's page, and keeps the last figures while a chain is silent", async () => {
     const friend = Wallet.createRandom().address;
     await open(page, "Wallet");
-    await see(balance(page, "On Away"), "10 ETH");
+    await see(balance(page, "On Remote"), "10 ETH");
     await page.route("**/rpc/31338", (route) => route.abort());
     await fillSend("GOLD on Home", friend, "2");
     await see(page, "60 GOLD of it is frozen or bound");
@@ -321,8 +321,8 @@ describe("A holder with an installed wallet", () => {
     expect(await local.tokens.gold.home.balanceOf(friend)).to.equal(parseEther("2"));
     await open(page, "Wallet");
     await region(page, "Activity").getByText("you sent 2 GOLD to another account").waitFor(SLOW);
-    await see(page, "Away does not answer. These figures are from");
-    await see(balance(page, "On Away"), "10 ETH");
+    await see(page, "Remote does not answer. These figures are from");
+    await see(balance(page, "On Remote"), "10 ETH");
     await page.unrouteAll();
   });
 
@@ -417,7 +417,7 @@ describe("A holder with an installed wallet", () => {
   });
 
   it("pays no fee that was raised between quote and signature, and sends at the new one", async () => {
-    const send = await fillBridge(page, "COS: Home → Away", "30");
+    const send = await fillBridge(page, "COS: Home → Remote", "30");
     await see(page, "Tried on both chains: they accept it now.");
     await see(page, /^about \d+ (second|minute)s?$/);
     restore = resetFee;
@@ -427,8 +427,8 @@ describe("A holder with an installed wallet", () => {
     wallet.onPrompt = () => undefined;
     await see(page, "0.0001 BNB");
     await sendAcross(send);
-    await position(page, "30 COS to Away").getByText("Arrived.").waitFor(SLOW);
-    expect(await local.tokens.cos.away.balanceOf(wallet.key.address)).to.equal(parseEther("30"));
+    await position(page, "30 COS to Remote").getByText("Arrived.").waitFor(SLOW);
+    expect(await local.tokens.cos.remote.balanceOf(wallet.key.address)).to.equal(parseEther("30"));
     expect(signings()).to.deep.equal([SIGN, SEND, SIGN, SEND]);
   });
 

@@ -73,29 +73,29 @@ describe("An item", () => {
     const [browser, { webApp, network }] = [await startBrowser(), await playground()];
     try {
       const { page, leave } = await newPerson(browser, webApp.url, "phone");
-      const [holder, stranger] = await Promise.all([useWallet(page), newAccountOn(network.away)]);
+      const [holder, stranger] = await Promise.all([useWallet(page), newAccountOn(network.remote)]);
       const id = await giveItems(network.home, holder);
-      const send = await fill(page, "Home", "Away", "2");
+      const send = await fill(page, "Home", "Remote", "2");
       await audit(page, "items-bridge");
       await pay(send);
-      await see(page.getByRole("dialog"), /2 item 2 of game \d+ on Away/);
+      await see(page.getByRole("dialog"), /2 item 2 of game \d+ on Remote/);
       await picture(page, "items-review");
       await confirm(page);
-      await position(page, /^2 item.*to Away/).waitFor(SLOW);
+      await position(page, /^2 item.*to Remote/).waitFor(SLOW);
 
       // The receiver becomes a contract after the page has tried the delivery.
       const receiver = getCreateAddress({ from: await stranger.getAddress(), nonce: 0 });
-      await (await fill(page, "Home", "Away", "1", receiver)).click();
+      await (await fill(page, "Home", "Remote", "1", receiver)).click();
       await page.getByRole("dialog").waitFor();
       await (await stranger.sendTransaction({ data: REJECTING_RECEIVER })).wait();
       await confirm(page);
       await page.waitForURL(/\/wallet$/);
-      await (await fill(page, "Home", "Away", "1", receiver)).click();
+      await (await fill(page, "Home", "Remote", "1", receiver)).click();
       await see(page, "The receiver does not accept items.");
 
       await open(page, "Wallet");
-      await whileWatching(page, balance(page, "On Away").getByText("2 item 2").waitFor(SLOW));
-      await sendAcross(await fill(page, "Away", "Home", "2"));
+      await whileWatching(page, balance(page, "On Remote").getByText("2 item 2").waitFor(SLOW));
+      await sendAcross(await fill(page, "Remote", "Home", "2"));
       await whileWatching(page, button(page, /^Reclaim 1 item/).waitFor(SLOW));
       await audit(page, "items-wallet");
       await link(page.locator(".positions"), /^1 item/).click();

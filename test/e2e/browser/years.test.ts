@@ -69,8 +69,8 @@ describe("A newcomer with nothing but a phone's browser", () => {
     await open(page, "Wallet");
     await see(balance(page, "On Home"), "110 BNB");
     await expectAccessible(page);
-    await sendAcross(await fillBridge(page, "GOLD: Home → Away", "40"));
-    await position(page, "40 GOLD to Away").waitFor();
+    await sendAcross(await fillBridge(page, "GOLD: Home → Remote", "40"));
+    await position(page, "40 GOLD to Remote").waitFor();
     await expectAccessible(page);
     await open(page, "Earn", "Nodes");
     await act(button(page, /^Lock 1 BNB/));
@@ -83,16 +83,16 @@ describe("A newcomer with nothing but a phone's browser", () => {
 
   it("lets two years pass, claims both rewards and its revenue, and locks the node again", async () => {
     // A validator misses the last sample, and has no time to add its signature. Moving the clock restarts its relayer.
-    const { home, away, relayers } = local.network;
+    const { home, remote, relayers } = local.network;
     const liveness = home.deployment.liveness!;
     const periodBefore = await liveness.openPeriod();
     relayers[0]!.signal("SIGSTOP");
     const paused = await home.provider.getBlockNumber();
     const alice = home.account(ACCOUNTS.alice);
     alice.reset();
-    const recipient = interoperableAddress(BigInt(away.node.chainId), await alice.getAddress());
+    const recipient = interoperableAddress(BigInt(remote.node.chainId), await alice.getAddress());
     const gold = local.tokens.gold.home.connect(alice);
-    const paid = { ...AMPLE_GAS, value: await gold.qcpFee(away.node.chainId) };
+    const paid = { ...AMPLE_GAS, value: await gold.qcpFee(remote.node.chainId) };
     let sentIn: bigint | undefined;
     await until("a sample", async () => {
       if ((await liveness.lastSampledBlock()) > paused) return true;
@@ -142,7 +142,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
     const before = await provider.getBalance(address);
     await act(button(page, "Withdraw 1 BNB"));
     expect((await provider.getBalance(address)) - before > parseEther("0.999")).to.equal(true);
-    await sendAcross(await fillBridge(page, "GOLD: Away → Home", "40"));
+    await sendAcross(await fillBridge(page, "GOLD: Remote → Home", "40"));
     const friend = await newPerson(browser, local.webApp.url);
     const [first, second] = await meet(friend.page, page, "tic-tac-toe");
     await mark(first, 4);
@@ -174,7 +174,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
   });
 
   it("is told of a slash, and withdraws what is left", async () => {
-    const { home, away, relayers } = local.network;
+    const { home, remote, relayers } = local.network;
     const registry = home.deployment.validatorRegistry!;
     const { signer } = await registry.operatorOf((await registry.operators())[0]!);
     const keys = relayers.map(({ directory }) => {
@@ -182,7 +182,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
       return Wallet.fromEncryptedJsonSync(read("signer.json"), read("password"));
     });
     const { signingKey } = keys.find((key) => key.address === signer)!;
-    const target = { chainId: BigInt(away.node.chainId), gateway: await away.deployment.gateway.getAddress() };
+    const target = { chainId: BigInt(remote.node.chainId), gateway: await remote.deployment.gateway.getAddress() };
     const signed = (acc: string) => {
       const header = { source: 31_337n, sourceBlock: 1n, epoch: 1n, toSeq: 7n, acc, ackSeq: 0n, resAcc: ZeroHash };
       return { header, signature: signingKey.sign(headerDigest(header, target)).compactSerialized };

@@ -32,7 +32,7 @@ describe("The index", () => {
   let scene: IndexerScene;
   let indexer: RunningIndexer;
   let home: SceneChain;
-  let away: SceneChain;
+  let remote: SceneChain;
   const stops: { stop(): Promise<void> }[] = [];
   async function kept<Part extends (typeof stops)[number]>(starting: Promise<Part>): Promise<Part> {
     stops.unshift(await starting);
@@ -49,7 +49,7 @@ describe("The index", () => {
     indexer.until<api.Condition[]>("/operations", (all) => all.some(({ code }) => code === wanted));
 
   before(async () => {
-    ({ indexer, home, away } = scene = await startIndexerScene());
+    ({ indexer, home, remote } = scene = await startIndexerScene());
     await scene.settle();
   });
   afterEach(async () => {
@@ -89,76 +89,76 @@ describe("The index", () => {
     expect((await diagnosis(id)).waiting).to.deep.equal({
       leg: "result",
       reason: "SIGNATURES_MISSING",
-      chainId: away.chainId,
+      chainId: remote.chainId,
     });
-    await scene.carry(id, away);
+    await scene.carry(id, remote);
     expect(await reason(id)).to.equal(undefined);
     expect(await home.gateway.owed(CARRIER, ZeroAddress)).to.equal(5_000_000n);
     await supply({ onTheWay: "0", verdict: "balanced" });
     expect(await indexer.get(`/addresses/${BOB}/balances`)).to.deep.equal({
-      rows: [{ chainId: away.chainId, token: addressOf(away.token), amount: "70" }],
+      rows: [{ chainId: remote.chainId, token: addressOf(remote.token), amount: "70" }],
     });
     expect(await indexer.get(`/messages?address=${BOB}`)).to.nested.include({ "rows.length": 1, "rows[0].id": id });
     expect(await indexer.get("/lanes/31337-31338/deliveries")).to.nested.include({ "rows[0].last": 1 });
     const [lane] = await indexer.until<api.IndexedLane[]>("/lanes", ([first]) => first?.acknowledged === 1);
-    expect(lane).to.include({ source: home.chainId, target: away.chainId, sent: 1, delivered: 1 });
+    expect(lane).to.include({ source: home.chainId, target: remote.chainId, sent: 1, delivered: 1 });
     expect(lane?.hours.reduce((sum, count) => sum + count)).to.equal(1);
   });
 
   it("names a paused lane and a recipient's refusal, and shows the reclaim", async () => {
-    await mined(away.token.pause());
-    const { blockNumber } = await mined(away.gateway.pauseLane(home.chainId));
+    await mined(remote.token.pause());
+    const { blockNumber } = await mined(remote.gateway.pauseLane(home.chainId));
     const id = await scene.exchange(BOB, 5n);
     await scene.settle();
-    const since = (await away.provider.getBlock(blockNumber))?.timestamp;
+    const since = (await remote.provider.getBlock(blockNumber))?.timestamp;
     expect((await diagnosis(id)).waiting).to.deep.equal({
       leg: "message",
       reason: "LANE_PAUSED",
-      chainId: away.chainId,
+      chainId: remote.chainId,
       since,
     });
     expect((await diagnosis(id)).revert).to.match(/pause/i);
     expect((await condition("LANE_PAUSED"))[0]).to.include({ level: "halted", since });
-    await mined(away.gateway.unpauseLane(home.chainId));
-    for (const from of [home, away]) await scene.carry(id, from);
+    await mined(remote.gateway.unpauseLane(home.chainId));
+    for (const from of [home, remote]) await scene.carry(id, from);
     expect((await scene.message(id)).status).to.equal("failed");
     await supply({ onTheWay: "5", verdict: "balanced" });
-    await Promise.all([mined(home.token.qcpReclaim(id, { gasLimit: 500_000 })), mined(away.token.unpause())]);
+    await Promise.all([mined(home.token.qcpReclaim(id, { gasLimit: 500_000 })), mined(remote.token.unpause())]);
     await scene.settle();
     expect((await scene.message(id)).status).to.equal("reclaimed");
     await supply({ onTheWay: "0", verdict: "balanced" });
   });
 
   it("tells the messages of one delivery apart, and shows a header that is not due, a deadline and a retry", async () => {
-    await mined(home.gateway.setLimits(away.chainId, { ...LIMITS, cadence: 60_000 }));
+    await mined(home.gateway.setLimits(remote.chainId, { ...LIMITS, cadence: 60_000 }));
     const deadline = BigInt((await home.provider.getBlock("latest"))!.timestamp + 100);
     const ids = [
       await scene.send(home, PAYLOAD.accept, [ATTRIBUTE.deadline(deadline)]),
       await scene.send(home),
       await scene.send(home, PAYLOAD.revert),
     ] as const;
-    for (const { node } of [home, away]) await node.rpc("evm_increaseTime", [200]);
-    await away.mine(1);
+    for (const { node } of [home, remote]) await node.rpc("evm_increaseTime", [200]);
+    await remote.mine(1);
     await scene.settle();
     expect(await diagnosis(ids[0])).to.nested.include({ isExpired: true, "waiting.reason": "HEADER_NOT_DUE" });
-    await mined(home.gateway.setLimits(away.chainId, { ...LIMITS, cadence: 1 }));
+    await mined(home.gateway.setLimits(remote.chainId, { ...LIMITS, cadence: 1 }));
     await scene.carry(ids[2], home);
     const statuses = () => Promise.all(ids.map(async (id) => (await scene.message(id)).status));
     expect(await statuses()).to.deep.equal(["failed", "executed", "failed"]);
-    await mined(away.receiver.setHealed(true));
-    await mined(away.gateway.retry(home.chainId, packMessage(await scene.message(ids[2]))));
+    await mined(remote.receiver.setHealed(true));
+    await mined(remote.gateway.retry(home.chainId, packMessage(await scene.message(ids[2]))));
     await scene.settle();
     expect(await statuses()).to.deep.equal(["failed", "executed", "retried"]);
   });
 
   it("forgets a message that a reorg removes before it is final", async () => {
-    const snapshot = await away.node.rpc("evm_snapshot");
-    const id = await scene.send(away, "0x00aa");
+    const snapshot = await remote.node.rpc("evm_snapshot");
+    const id = await scene.send(remote, "0x00aa");
     await indexer.until<unknown[]>("/seen", ({ length }) => length === 1);
-    await away.node.rpc("evm_revert", [snapshot]);
+    await remote.node.rpc("evm_revert", [snapshot]);
     await indexer.until<unknown[]>("/seen", ({ length }) => length === 0);
     expect((await indexer.request(`/messages/${id}`)).status).to.equal(404);
-    await scene.send(away, "0x00bb");
+    await scene.send(remote, "0x00bb");
     await scene.settle();
     expect(await scene.message(id)).to.include({ status: "sent", payload: "0x00bb" });
   });
@@ -322,7 +322,7 @@ describe("The index", () => {
     }
     const first = await listen({}, () => scene.send(home).then(() => scene.settle()));
     expect(first.sendId).to.equal(await scene.lastId(home));
-    const missed = await scene.send(away);
+    const missed = await scene.send(remote);
     await scene.settle();
     expect((await listen({ "last-event-id": first.id }, async () => undefined)).sendId).to.equal(missed);
     expect((await indexer.request("/stream", { headers: { "last-event-id": "x" } })).status).to.equal(400);
@@ -454,22 +454,22 @@ describe("The index", () => {
   });
 
   it("finds tokens that signers minted without a departure", async () => {
-    const forger = new RemoteChain(away.target, 31_337n, addressOf(home.gateway));
-    const { inSeq } = await away.gateway.laneState(home.chainId);
+    const forger = new RemoteChain(remote.target, 31_337n, addressOf(home.gateway));
+    const { inSeq } = await remote.gateway.laneState(home.chainId);
     const message = {
       sender: addressOf(home.token),
-      recipient: addressOf(away.token),
+      recipient: addressOf(remote.token),
       gasLimit: 500_000n,
       payload: concat([BOB, BOB, toBeHex(13, 12)]),
     };
     while (forger.messages.length <= inSeq) forger.send(message);
     const { blockNumber } = await mined(
-      away.gateway.deliver(encodeDelivery(forger.delivery(away.wallets)), { gasLimit: 2_000_000 }),
+      remote.gateway.deliver(encodeDelivery(forger.delivery(remote.wallets)), { gasLimit: 2_000_000 }),
     );
     await scene.settle();
     await supply({ excess: "13", verdict: "unbalanced" });
     expect((await condition("SUPPLY_UNBALANCED")).find(({ code }) => code === "SUPPLY_UNBALANCED")).to.include({
-      since: (await away.provider.getBlock(blockNumber))?.timestamp,
+      since: (await remote.provider.getBlock(blockNumber))?.timestamp,
     });
   });
 
@@ -481,9 +481,9 @@ describe("The index", () => {
     const id = await scene.send(home);
     await scene.sign(home);
     await scene.settle();
-    expect((await diagnosis(id)).waiting).to.include({ reason: "EPOCH_BEHIND", chainId: away.chainId });
-    await away.node.rpc("evm_increaseTime", [7 * 86_400]);
-    await away.mine(1);
+    expect((await diagnosis(id)).waiting).to.include({ reason: "EPOCH_BEHIND", chainId: remote.chainId });
+    await remote.node.rpc("evm_increaseTime", [7 * 86_400]);
+    await remote.mine(1);
     await scene.settle();
     expect(await reason(id)).to.equal("EPOCH_OVER");
     await condition("EPOCH_OVER");

@@ -75,12 +75,12 @@ export const mined = async <Receipt>(sent: Promise<{ wait(): Promise<Receipt> }>
  * signatures, and delivers what the index builds.
  */
 export async function startIndexerScene() {
-  const [home, away] = await Promise.all([
+  const [home, remote] = await Promise.all([
     startChain(31_337, withBlobStorage),
     startChain(31_338, withTrailingFinality),
   ]);
-  const otherOf = (chain: SceneChain): SceneChain => (chain === home ? away : home);
-  for (const chain of [home, away]) {
+  const otherOf = (chain: SceneChain): SceneChain => (chain === home ? remote : home);
+  for (const chain of [home, remote]) {
     const other = otherOf(chain);
     await mined(chain.gateway.addLane(other.chainId, other.gateway, { ...LIMITS, cadence: 1 }));
     await mined(chain.token.link(other.chainId, other.token, INBOUND));
@@ -117,7 +117,7 @@ export async function startIndexerScene() {
   const Rollup = { address: layer2.fixture.rollup.target, block: Number(layer2.fixture.beginning.blockNumber) };
   const chains: [ChainSettings, ChainSettings] = [
     { name: "home", deploymentFile: deploymentFileOf(home, { Rollup }), rpcUrls: [voted.url], epochLength: EPOCH_LENGTH },
-    { name: "away", deploymentFile: deploymentFileOf(away), rpcUrls: [away.node.url] },
+    { name: "remote", deploymentFile: deploymentFileOf(remote), rpcUrls: [remote.node.url] },
   ];
   const indexer = await runIndexer(chains, {
     peers: { static: home.wallets.map(({ address }) => `${relayersUrl}/${address}`) },
@@ -125,11 +125,11 @@ export async function startIndexerScene() {
 
   /** Makes all blocks final, and waits until an index has them. */
   async function settle(of = indexer): Promise<void> {
-    await Promise.all([home.mine(1), away.mine(2)]);
+    await Promise.all([home.mine(1), remote.mine(2)]);
     // Late votes hold finality back for up to four blocks.
     for (let late = 0; late < 4 && (await numberOf("finalized")) < (await numberOf("latest")) - 1; late++)
       await home.mine(1);
-    await of.reached((await home.provider.getBlockNumber()) - 1, (await away.provider.getBlockNumber()) - 2);
+    await of.reached((await home.provider.getBlockNumber()) - 1, (await remote.provider.getBlockNumber()) - 2);
   }
   async function numberOf(tag: string): Promise<number> {
     return Number((await nodeRpc<{ number: string }>(voted.url, "eth_getBlockByNumber", [tag, false])).number);
@@ -168,7 +168,7 @@ export async function startIndexerScene() {
     );
   }
   return {
-    ...{ home, away, layer2, voted, chains, indexer, published, settle, sign, lastId },
+    ...{ home, remote, layer2, voted, chains, indexer, published, settle, sign, lastId },
     message: (id: string) => indexer.get<WholeMessage>(`/messages/${id}`),
     async send(from: SceneChain, payload = "0x00", attributes: string[] = []): Promise<string> {
       const { chainId, receiver } = otherOf(from);
@@ -192,7 +192,7 @@ export async function startIndexerScene() {
     async stop(): Promise<void> {
       await indexer.stop();
       await Promise.all([relayers.close(), voted.stop()]);
-      for (const { provider, node } of [home, away]) {
+      for (const { provider, node } of [home, remote]) {
         provider.destroy();
         await node.stop();
       }

@@ -71,7 +71,7 @@ describe("Proofs in the browser", () => {
 
   function proverOf(lies: Lies = {}, trust = noTrust(), origin = scene.indexer.url): Prover {
     findings = [];
-    const chains = [scene.home, scene.away].map(({ chainId, gateway }) => ({
+    const chains = [scene.home, scene.remote].map(({ chainId, gateway }) => ({
       chainId,
       name: `${chainId}`,
       gateway: `${gateway.target}`,
@@ -111,7 +111,7 @@ describe("Proofs in the browser", () => {
     expect(start()).to.include({ chainId: 31_337, isRemembered: false });
     expect(findings.filter(({ kind }) => kind === "trusted")).to.have.length(2);
     expect(await prove(await scene.lastId(scene.home))).to.deep.equal(CONSISTENT);
-    const back = await scene.send(scene.away);
+    const back = await scene.send(scene.remote);
     await scene.settle();
     expect(await prove(back)).to.deep.equal(CONSISTENT);
     expect(checked()).to.deep.equal(["Votes", "Hash chain", "Storage"]);
@@ -122,7 +122,7 @@ describe("Proofs in the browser", () => {
     expect(await prove(back, { message: (message) => Object.assign(message, { acknowledged: delivered }) })).to.include(
       { kind: "unavailable" },
     );
-    await scene.carry(back, scene.away);
+    await scene.carry(back, scene.remote);
     expect(await prove(back)).to.deep.equal(CONSISTENT);
   });
 
@@ -139,11 +139,11 @@ describe("Proofs in the browser", () => {
   });
 
   it("refuse a block from before a delivery once it is old: after ten minutes with votes, an hour without", async () => {
-    const id = await scene.send(scene.away);
+    const id = await scene.send(scene.remote);
     await scene.settle();
     const waiting = await scene.message(id);
     const old = await scene.indexer.get<Evidence>(`/messages/${id}/evidence`);
-    await scene.carry(id, scene.away);
+    await scene.carry(id, scene.remote);
     const stale = proverOf({ evidence: (evidence) => Object.assign(evidence, old) });
     const [source, target] = [await proveChain(stale, old.source), await proveChain(stale, old.target)];
     expect(await proveMessage({ ...stale, now: target.time + 600 }, waiting)).to.deep.equal(CONSISTENT);
@@ -255,7 +255,7 @@ describe("Proofs in the browser", () => {
   }
 
   it("prove nothing by an endpoint without eth_getProof", async () => {
-    const endpoint = await FaultyEndpoint.before(scene.away.node.url);
+    const endpoint = await FaultyEndpoint.before(scene.remote.node.url);
     endpoint.set({ kind: "noProofs" });
     const indexer = await runIndexer([scene.chains[0], { ...scene.chains[1], rpcUrls: [endpoint.url] }]);
     await scene.settle(indexer);
@@ -299,7 +299,7 @@ describe("Proofs in the browser", () => {
         asked.push(epoch);
         const digest = rotationDigest(
           { epoch: BigInt(epoch), validUntil: 1n, signers: setOf(epoch) },
-          scene.away.target,
+          scene.remote.target,
         );
         return {
           epoch,
@@ -310,19 +310,19 @@ describe("Proofs in the browser", () => {
       },
     });
     const from = { epoch: 1, signers: setOf(1) };
-    expect(await followSigners(serving(6), scene.away.target, from, 9)).to.deep.equal({
+    expect(await followSigners(serving(6), scene.remote.target, from, 9)).to.deep.equal({
       epoch: 9,
       signers: setOf(9),
       jumps: 5,
     });
     expect(asked.slice(0, 4)).to.deep.equal([9, 5, 3, 9]);
     expect(
-      await followSigners(serving(3), scene.away.target, from, 9).catch((error: unknown) => error),
+      await followSigners(serving(3), scene.remote.target, from, 9).catch((error: unknown) => error),
     ).to.be.instanceOf(Unavailable);
   });
 
   it("link a new epoch of a chain without votes to the trusted one", async () => {
-    const { home, away } = scene;
+    const { home, remote } = scene;
     const trust = noTrust();
     await prove(first, {}, trust);
     const rotation = {
@@ -330,14 +330,14 @@ describe("Proofs in the browser", () => {
       validUntil: BigInt(Math.floor(Date.now() / 1_000) + 86_400),
       signers: home.wallets.map(({ address }) => address),
     };
-    for (const { gateway, target, wallets } of [home, away]) {
+    for (const { gateway, target, wallets } of [home, remote]) {
       const { signers, signatures } = signRotation(wallets, rotation, target);
       await mined(gateway.rotate(rotation, signers, signatures));
     }
-    const id = await scene.send(away);
-    await scene.carry(id, away);
+    const id = await scene.send(remote);
+    await scene.carry(id, remote);
     expect(await prove(id, {}, trust)).to.include({ kind: "unavailable" });
-    const { target } = away;
+    const { target } = remote;
     scene.published.rotations.push(
       ...home.wallets.map((wallet) => ({
         rotation,
@@ -425,7 +425,7 @@ describe("Proofs in the browser", () => {
           replay: ({ anchor }) =>
             Object.assign(anchor, {
               chainId: 31_338,
-              gateway: addressOf(scene.away.gateway),
+              gateway: addressOf(scene.remote.gateway),
               block: 1,
               votes: undefined,
             }),

@@ -106,7 +106,7 @@ export class Disturber {
   /** Ends all disturbances, and waits until they are over. */
   async calm(): Promise<void> {
     await Promise.all(this.running);
-    for (const chain of [this.network.home, this.network.away]) {
+    for (const chain of [this.network.home, this.network.remote]) {
       process.kill(chain.node.pid, "SIGCONT");
       await this.mine(chain, true);
     }
@@ -268,8 +268,8 @@ export class Disturber {
   /** Turns planned faults into faults; an invented history is built on the chain's current state. */
   private async present(faults: readonly (readonly PlannedFault[])[]): Promise<readonly (readonly Fault[])[]> {
     if (!faults.flat().some(({ kind }) => kind === "invention")) return faults as readonly (readonly Fault[])[];
-    const { home, away } = this.network;
-    const script = await Invention.script(home.node, await laneBetween(home, away));
+    const { home, remote } = this.network;
+    const script = await Invention.script(home.node, await laneBetween(home, remote));
     const invention: Fault = { kind: "scripted", script };
     return faults.map((own) => own.map((fault) => (fault.kind === "invention" ? invention : fault)));
   }

@@ -46,14 +46,14 @@ export class LaneFiller {
 
   private constructor(
     private readonly home: LaneEnd,
-    private readonly away: LaneEnd,
+    private readonly remote: LaneEnd,
     private readonly endpoints: Endpoints,
     private readonly stranger: Stranger,
   ) {}
 
   static async prepare(
-    { home, away }: LocalNetwork,
-    actors: { readonly home: Actor; readonly away: Actor },
+    { home, remote }: LocalNetwork,
+    actors: { readonly home: Actor; readonly remote: Actor },
     endpoints: Endpoints,
     stranger: Stranger,
   ): Promise<LaneFiller> {
@@ -61,21 +61,21 @@ export class LaneFiller {
       const [burst, recipient] = [await deployMock(chain, "BurstSenderMock"), await deployMock(chain, "RecipientMock")];
       return { chain, actor, burst, recipient: await recipient.getAddress() };
     };
-    const sides = await Promise.all([sideOf(home, actors.home), sideOf(away, actors.away)]);
+    const sides = await Promise.all([sideOf(home, actors.home), sideOf(remote, actors.remote)]);
     return new LaneFiller(...sides, endpoints, stranger);
   }
 
   /** Resolves when both lanes were full at the same time, with results waiting. */
   async fill(signal: AbortSignal): Promise<void> {
-    const { home, away } = this;
-    const held = await Promise.all([home, away].map(({ chain }) => this.hold(chain)));
+    const { home, remote } = this;
+    const held = await Promise.all([home, remote].map(({ chain }) => this.hold(chain)));
     try {
       await within(TIMEOUT_MS, signal, async (limited) => {
         // Fewer results where deliveries one by one are slow: both lanes are to be full in any case.
         const results = within(TIMEOUT_MS / 2, limited, (half) => this.leaveResults(half)).catch(() => undefined);
-        await Promise.all([this.pack(home, away, limited), results]);
+        await Promise.all([this.pack(home, remote, limited), results]);
         while (!(await this.isFull())) {
-          await Promise.all([this.pack(home, away, limited), this.pack(away, home, limited)]);
+          await Promise.all([this.pack(home, remote, limited), this.pack(remote, home, limited)]);
         }
       });
     } finally {
@@ -97,11 +97,11 @@ export class LaneFiller {
 
   /** Sends messages and delivers them one by one at home, so that hundreds of results wait there. */
   private async leaveResults(signal: AbortSignal): Promise<void> {
-    const { home, away } = this;
+    const { home, remote } = this;
     for (let sent = 0; sent < RESULTS; sent += SINGLES)
-      await this.orPause(this.send(away, home, SINGLES, signal), signal);
-    const { outSeq } = await away.chain.deployment.gateway.laneState(home.chain.node.chainId);
-    await this.stranger.deliver(away.chain, home.chain, outSeq, signal);
+      await this.orPause(this.send(remote, home, SINGLES, signal), signal);
+    const { outSeq } = await remote.chain.deployment.gateway.laneState(home.chain.node.chainId);
+    await this.stranger.deliver(remote.chain, home.chain, outSeq, signal);
   }
 
   /**
@@ -145,11 +145,11 @@ export class LaneFiller {
   }
 
   private async isFull(): Promise<boolean> {
-    const { home, away } = this;
+    const { home, remote } = this;
     let [messages, results] = [0n, 0n];
     for (const [from, to] of [
-      [home.chain, away.chain],
-      [away.chain, home.chain],
+      [home.chain, remote.chain],
+      [remote.chain, home.chain],
     ] as const) {
       const { outSeq, ackSeq } = await from.deployment.gateway.laneState(to.node.chainId);
       const { inSeq } = await to.deployment.gateway.laneState(from.node.chainId);
@@ -157,6 +157,6 @@ export class LaneFiller {
       results += inSeq - ackSeq;
     }
     if (messages > this.peak.messages) this.peak = { messages: Number(messages), results: Number(results) };
-    return (await this.freePlaces(home, away)) === 0 && (await this.freePlaces(away, home)) === 0;
+    return (await this.freePlaces(home, remote)) === 0 && (await this.freePlaces(remote, home)) === 0;
   }
 }

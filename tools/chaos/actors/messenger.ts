@@ -25,12 +25,12 @@ export interface Tokens {
 /** One contract per chain that receives plain messages and counts the executions of each. */
 export interface Receivers {
   readonly home: Contract;
-  readonly away: Contract;
+  readonly remote: Contract;
 }
 
-export async function deployReceivers({ home, away }: LocalNetwork): Promise<Receivers> {
-  const [atHome, atAway] = await Promise.all([home, away].map((chain) => deployMock(chain, "ReceiverMock")));
-  return { home: atHome as Contract, away: atAway as Contract };
+export async function deployReceivers({ home, remote }: LocalNetwork): Promise<Receivers> {
+  const [atHome, atRemote] = await Promise.all([home, remote].map((chain) => deployMock(chain, "ReceiverMock")));
+  return { home: atHome as Contract, remote: atRemote as Contract };
 }
 
 /** Sends messages in both directions, and counts failures to send. */
@@ -42,15 +42,15 @@ export class Messenger {
     private readonly network: LocalNetwork,
     private readonly tokens: Tokens,
     private readonly receivers: Receivers,
-    private readonly actors: { readonly home: Actor; readonly away: Actor; readonly reclaimer: Actor },
+    private readonly actors: { readonly home: Actor; readonly remote: Actor; readonly reclaimer: Actor },
     private readonly seed: number,
   ) {}
 
   async run(signal: AbortSignal): Promise<void> {
-    const { home, away } = this.network;
+    const { home, remote } = this.network;
     await Promise.all([
-      this.talk(home, away, new Random(this.seed), signal),
-      this.talk(away, home, new Random(this.seed + 1), signal),
+      this.talk(home, remote, new Random(this.seed), signal),
+      this.talk(remote, home, new Random(this.seed + 1), signal),
       this.takeBack(signal),
     ]);
   }
@@ -58,7 +58,7 @@ export class Messenger {
   private async talk(from: LocalChain, to: LocalChain, random: Random, signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
       try {
-        const actor = from === this.network.home ? this.actors.home : this.actors.away;
+        const actor = from === this.network.home ? this.actors.home : this.actors.remote;
         const calls: Call[] = [];
         for (let left = 1 + random.below(MAX_CONCURRENT); left > 0; left--)
           calls.push(await this.message(from, to, random));
@@ -81,7 +81,7 @@ export class Messenger {
     if (kind === 6) return this.exchange(this.tokens.frost, from, to);
     plain[0] = (kind === 9 ? REVERT : ACCEPT) as number;
     const { gateway } = from.deployment;
-    const target = atHome ? this.receivers.away : this.receivers.home;
+    const target = atHome ? this.receivers.remote : this.receivers.home;
     const recipient = interoperableAddress(BigInt(to.node.chainId), await target.getAddress());
     const data = gateway.interface.encodeFunctionData("sendMessage", [recipient, hexlify(plain), []]);
     return { to: await gateway.getAddress(), data };
@@ -89,8 +89,8 @@ export class Messenger {
 
   private async exchange(token: LinkedToken, from: LocalChain, to: LocalChain): Promise<Call> {
     const atHome = from === this.network.home;
-    const qsc = atHome ? token.home : token.away;
-    const receiver = atHome ? this.actors.away.address : this.actors.home.address;
+    const qsc = atHome ? token.home : token.remote;
+    const receiver = atHome ? this.actors.remote.address : this.actors.home.address;
     const recipient = interoperableAddress(BigInt(to.node.chainId), receiver);
     const data = qsc.interface.encodeFunctionData("qcpExchange", [recipient, parseEther("1")]);
     return { to: await qsc.getAddress(), data };

@@ -35,14 +35,14 @@ export interface Audit {
 /** Stops all processes, and audits both chains, the index and all databases. */
 export async function auditAll(inputs: AuditInputs): Promise<Audit> {
   const { network, tokens, receivers, acknowledged, forger, deaths, suffered, processes } = inputs;
-  const { home, away } = network;
+  const { home, remote } = network;
   const ledger = await readLedger(network, acknowledged, forger, inputs.tables);
   const indexer = await readIndexer(network, ledger);
   await Promise.all(processes.map((process) => process.stop()));
-  const lanes = [await readLane(home, away, network, receivers), await readLane(away, home, network, receivers)];
+  const lanes = [await readLane(home, remote, network, receivers), await readLane(remote, home, network, receivers)];
   const tokenFacts = await Promise.all(tokens.map(({ token, created }) => readToken(token, created, network)));
   const { rows, headers, open } = await readDatabases(processes);
-  const accumulators = new Set([...(await readAccumulators(home, away)), ...(await readAccumulators(away, home))]);
+  const accumulators = new Set([...(await readAccumulators(home, remote)), ...(await readAccumulators(remote, home))]);
   const errors = readErrors(processes);
   const problems = [
     ...lanes.flatMap(auditLane),
@@ -52,7 +52,7 @@ export async function auditAll(inputs: AuditInputs): Promise<Audit> {
     ...auditSignatures({ rows, headers, accumulators, falseBatches: [...ledger.forged, ...ledger.provenFalse] }),
     ...auditProcesses({ deaths, errors, open, suffered, falseBatches: ledger.forged.length }),
   ];
-  const reverted = (await countReverted(home)) + (await countReverted(away));
+  const reverted = (await countReverted(home)) + (await countReverted(remote));
   const transactions = ledger.batches.reduce((sum, batch) => sum + batch.transactions.length, 0);
   return {
     problems,

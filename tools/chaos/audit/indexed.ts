@@ -25,11 +25,11 @@ export function auditIndexer({ name, actual, indexed }: IndexerFacts): readonly 
 
 /** Reads all events from the nodes and from the site's API. */
 export async function readIndexer(network: ChaosNetwork, { batches }: LedgerFacts): Promise<readonly IndexerFacts[]> {
-  const { home, away, tokens } = network;
+  const { home, remote, tokens } = network;
   const ofChain = async ({ name, node, provider, deployment }: LocalChain): Promise<IndexerFacts> => {
     const address = [
       ...Object.entries(deployment.deploymentFile.contracts).flatMap(([key, each]) => (key in CONTRACTS ? each.address : [])),
-      ...[tokens.gold, tokens.frost].map((token) => `${(name === "home" ? token.home : token.away).target}`),
+      ...[tokens.gold, tokens.frost].map((token) => `${(name === "home" ? token.home : token.remote).target}`),
     ];
     const logs = await provider.getLogs({ address, fromBlock: 0 });
     const events = await eventsUpTo(network, node.chainId, logs.at(-1)?.blockNumber ?? 0);
@@ -46,7 +46,7 @@ export async function readIndexer(network: ChaosNetwork, { batches }: LedgerFact
     actual: filled.flatMap(({ number, transactions }) => transactions.map(({ hash }) => `${number} ${hash}`)),
     indexed: steps.filter((step) => !isEntry(step)).map(({ block, transaction }) => `${block} ${transaction}`),
   };
-  return [await ofChain(home), await ofChain(away), layer2];
+  return [await ofChain(home), await ofChain(remote), layer2];
 }
 
 /** True for an entry of the queue, of the kinds that a run makes. */

@@ -41,7 +41,7 @@ export async function readLane(
 ): Promise<LaneFacts> {
   const [from, to] = [source.deployment.gateway, target.deployment.gateway];
   const ids = { source: BigInt(source.node.chainId), target: BigInt(target.node.chainId) };
-  const receiver = target === home ? receivers.home : receivers.away;
+  const receiver = target === home ? receivers.home : receivers.remote;
   const receiverAddress = await receiver.getAddress();
 
   const sent: SentMessage[] = [];
@@ -88,11 +88,11 @@ export async function readLane(
 export async function readToken(
   token: LinkedToken,
   created: bigint,
-  { home, away }: LocalNetwork,
+  { home, remote }: LocalNetwork,
 ): Promise<TokenFacts> {
   const sides = [
     { qsc: token.home, gateway: home.deployment.gateway },
-    { qsc: token.away, gateway: away.deployment.gateway },
+    { qsc: token.remote, gateway: remote.deployment.gateway },
   ];
   const exchanged: { id: string; amount: bigint; failed: boolean }[] = [];
   const received: { id: string; amount: bigint }[] = [];

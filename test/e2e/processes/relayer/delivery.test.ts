@@ -29,7 +29,7 @@ function seeded(seed: number): () => number {
 describe("runCassini over anvil and hardhat node", function () {
   this.timeout(4 * TIMEOUT_MS);
   let home: RealChain;
-  let away: RealChain;
+  let remote: RealChain;
   let endpoints: FaultyEndpoint[];
   let operators: Operator[];
   let peers: StorePeer[];
@@ -40,8 +40,8 @@ describe("runCassini over anvil and hardhat node", function () {
     const nodes = [startAnvil({ chainId: 31337, args: ["--order", "fifo"] }), startHardhatNode({ chainId: 31338 })];
     const [anvil, hardhatNode] = await Promise.all(nodes);
     if (anvil === undefined || hardhatNode === undefined) throw new Error("a node is missing");
-    [home, away] = await Promise.all([RealChain.deploy(anvil, genesis), RealChain.deploy(hardhatNode, genesis)]);
-    await Promise.all([home.openLane(away), away.openLane(home)]);
+    [home, remote] = await Promise.all([RealChain.deploy(anvil, genesis), RealChain.deploy(hardhatNode, genesis)]);
+    await Promise.all([home.openLane(remote), remote.openLane(home)]);
     endpoints = await Promise.all([FaultyEndpoint.before(anvil.url), FaultyEndpoint.before(anvil.url)]);
     operators = NAMES.map((name) => new Operator(name));
     await Promise.all(operators.map((operator) => operator.open()));
@@ -52,10 +52,10 @@ describe("runCassini over anvil and hardhat node", function () {
   after(async () => {
     await Promise.all(operators?.map((operator) => operator.close()) ?? []);
     await Promise.all(endpoints?.map((endpoint) => endpoint.stop()) ?? []);
-    await Promise.all([home?.stop(), away?.stop()]);
+    await Promise.all([home?.stop(), remote?.stop()]);
   });
 
-  const lanes = () => [laneBetween(home, away), opposite(laneBetween(home, away))];
+  const lanes = () => [laneBetween(home, remote), opposite(laneBetween(home, remote))];
 
   /** Alice reads the first chain through two endpoints that may be faulty; the others read it directly. */
   function chainsOf(operator: Operator): ReadonlyMap<bigint, CassiniChain> {
@@ -82,7 +82,7 @@ describe("runCassini over anvil and hardhat node", function () {
     };
     return new Map([
       [home.chainId, access(home)],
-      [away.chainId, access(away)],
+      [remote.chainId, access(remote)],
     ]);
   }
 
@@ -115,7 +115,7 @@ describe("runCassini over anvil and hardhat node", function () {
 
   /** Waits until an operator signed the first chain's present state: its later signatures are of later blocks. */
   async function untilSigned({ events }: Operator): Promise<void> {
-    const { outSeq, inSeq } = await home.lane(away);
+    const { outSeq, inSeq } = await home.lane(remote);
     const upToDate = (): boolean =>
       events.some(
         (event) =>
@@ -132,13 +132,13 @@ describe("runCassini over anvil and hardhat node", function () {
       const sent = await from.lane(to);
       return sent.ackSeq === sent.outSeq && (await to.lane(from)).inSeq === sent.outSeq;
     };
-    await until(async () => (await through(home, away)) && (await through(away, home)), explain);
+    await until(async () => (await through(home, remote)) && (await through(remote, home)), explain);
   }
 
   async function expectEachOnce(failed: { readonly [chain: string]: readonly bigint[] } = {}): Promise<void> {
     for (const [from, to, name] of [
-      [home, away, "away"],
-      [away, home, "home"],
+      [home, remote, "remote"],
+      [remote, home, "home"],
     ] as const) {
       const { outSeq } = await from.lane(to);
       const all = Array.from({ length: Number(outSeq) }, (_, index) => BigInt(index) + 1n);
@@ -147,18 +147,18 @@ describe("runCassini over anvil and hardhat node", function () {
   }
 
   it("executes messages of both directions once and acknowledges them", async () => {
-    await Promise.all([home.send(away, 5), away.send(home, 3)]);
+    await Promise.all([home.send(remote, 5), remote.send(home, 3)]);
     await untilRelayed();
     await expectEachOnce();
-    expect(await home.statusOf(away, 5n)).to.equal(SUCCEEDED);
-    expect(await away.statusOf(home, 3n)).to.equal(SUCCEEDED);
+    expect(await home.statusOf(remote, 5n)).to.equal(SUCCEEDED);
+    expect(await remote.statusOf(home, 3n)).to.equal(SUCCEEDED);
   });
 
   it("acknowledges a reclaimable message that failed as final", async () => {
-    await home.send(away, 1, { behaviour: REVERT, reclaimable: true });
+    await home.send(remote, 1, { behaviour: REVERT, reclaimable: true });
     await untilRelayed();
-    expect(await home.statusOf(away, 6n)).to.equal(FAILED_FINAL);
-    await expectEachOnce({ away: [6n] });
+    expect(await home.statusOf(remote, 6n)).to.equal(FAILED_FINAL);
+    await expectEachOnce({ remote: [6n] });
   });
 
   const faults: readonly (readonly [string, Fault])[] = [
@@ -175,10 +175,10 @@ describe("runCassini over anvil and hardhat node", function () {
       await untilSigned(alice);
       for (const endpoint of endpoints) endpoint.set(fault);
       const before = alice.events.length;
-      await home.send(away, 2);
-      const { outSeq } = await home.lane(away);
+      await home.send(remote, 2);
+      const { outSeq } = await home.lane(remote);
       // The other three continue without it.
-      await until(async () => (await away.lane(home)).inSeq === outSeq, explain);
+      await until(async () => (await remote.lane(home)).inSeq === outSeq, explain);
       const signedThere = alice.events
         .slice(before)
         .filter((event) => event.kind === "signed" && event.lane.sourceChainId === home.chainId);
@@ -203,12 +203,12 @@ describe("runCassini over anvil and hardhat node", function () {
     const random = seeded(7);
     for (let round = 0; round < 3; round++) {
       const order = [...operators].sort(() => random() - 0.5);
-      await Promise.all([home.send(away, 7), away.send(home, 4)]);
+      await Promise.all([home.send(remote, 7), remote.send(home, 4)]);
       for (const operator of order) await operator.stop();
       for (const operator of order) await start(operator);
     }
     await untilRelayed();
-    await expectEachOnce({ away: [6n] });
+    await expectEachOnce({ remote: [6n] });
   });
 
   it("replaces a lost signing key by rotation while the lane goes on", async () => {
@@ -219,12 +219,12 @@ describe("runCassini over anvil and hardhat node", function () {
     const now = BigInt(Math.floor(Date.now() / 1000));
     await home.setEpoch(epochOf(2n, ["alice", "bob", "carol", "dave's new key"], now + 6n * 86_400n));
     await start(successor);
-    await Promise.all([home.send(away, 2), away.send(home, 2)]);
-    await until(async () => (await away.gateway.getFunction("currentEpoch")()) === 2n, explain);
+    await Promise.all([home.send(remote, 2), remote.send(home, 2)]);
+    await until(async () => (await remote.gateway.getFunction("currentEpoch")()) === 2n, explain);
     await untilRelayed();
     await operators[0]?.stop();
-    await Promise.all([home.send(away, 2), away.send(home, 2)]);
+    await Promise.all([home.send(remote, 2), remote.send(home, 2)]);
     await untilRelayed();
-    await expectEachOnce({ away: [6n] });
+    await expectEachOnce({ remote: [6n] });
   });
 });

@@ -26,7 +26,7 @@ describe("a relayer that is killed at every await of the delivery path", functio
   this.timeout(1_200_000);
   const children = new Set<ChildProcess>();
   let home: RealChain;
-  let away: RealChain;
+  let remote: RealChain;
   let folder: string;
   let bundle: string;
 
@@ -38,13 +38,13 @@ describe("a relayer that is killed at every await of the delivery path", functio
     buildSync({ entryPoints: [CHILD], outfile: bundle, bundle: true, platform: "node", external: ["libsql", "pg"] });
     const genesis = epochOf(1n, ["alice", "bob"], BigInt(Math.floor(Date.now() / 1000)) + 86_400n);
     const [first, second] = await Promise.all([startAnvil({ chainId: 31337 }), startAnvil({ chainId: 31338 })]);
-    [home, away] = await Promise.all([RealChain.deploy(first, genesis, 2n), RealChain.deploy(second, genesis, 2n)]);
-    await Promise.all([home.openLane(away), away.openLane(home)]);
+    [home, remote] = await Promise.all([RealChain.deploy(first, genesis, 2n), RealChain.deploy(second, genesis, 2n)]);
+    await Promise.all([home.openLane(remote), remote.openLane(home)]);
   });
 
   after(async () => {
     for (const child of children) child.kill("SIGKILL");
-    await Promise.all([home?.stop(), away?.stop()]);
+    await Promise.all([home?.stop(), remote?.stop()]);
     rmSync(folder, { recursive: true, force: true });
   });
 
@@ -66,11 +66,11 @@ describe("a relayer that is killed at every await of the delivery path", functio
     let errors = "";
     child.stderr?.on("data", (data: Buffer) => (errors += data.toString()));
     const exited = once(child, "exit") as Promise<[number | null, string | null]>;
-    const { sourceChainId, sourceGateway, targetChainId, targetGateway } = laneBetween(home, away);
+    const { sourceChainId, sourceGateway, targetChainId, targetGateway } = laneBetween(home, remote);
     const order = {
       database: join(folder, "relayer.sqlite"),
       lane: { sourceChainId: `${sourceChainId}`, sourceGateway, targetChainId: `${targetChainId}`, targetGateway },
-      urls: { "31337": home.node.url, "31338": away.node.url },
+      urls: { "31337": home.node.url, "31338": remote.node.url },
       crashAt,
     };
     child.stdin?.write(`${JSON.stringify(order)}\n`);
@@ -80,7 +80,7 @@ describe("a relayer that is killed at every await of the delivery path", functio
         report = JSON.parse(line) as CrashReport;
         continue;
       }
-      await home.send(away);
+      await home.send(remote);
       child.stdin?.write("go\n");
     }
     const [code, killedBy] = await exited;
@@ -105,10 +105,10 @@ describe("a relayer that is killed at every await of the delivery path", functio
 
     const messages = BigInt(crashes) + 1n;
     const all = Array.from({ length: Number(messages) }, (_, index) => BigInt(index) + 1n);
-    expect(await away.received()).to.deep.equal(all);
-    const { outSeq, ackSeq } = await home.lane(away);
+    expect(await remote.received()).to.deep.equal(all);
+    const { outSeq, ackSeq } = await home.lane(remote);
     expect({ outSeq, ackSeq }).to.deep.equal({ outSeq: messages, ackSeq: messages });
-    const lane = laneBetween(home, away);
+    const lane = laneBetween(home, remote);
     const store = await Store.open({ sqlite: join(folder, "relayer.sqlite") });
     try {
       expect((await store.blocks.messages(lane, 1n, messages)).map(({ seq }) => seq)).to.deep.equal(all);

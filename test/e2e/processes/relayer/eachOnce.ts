@@ -3,10 +3,10 @@ import type { LocalNetwork } from "../../../../devnet/network";
 import type { LinkedToken } from "../../../../devnet/tokens";
 
 /** Expects that every exchange of a token has arrived exactly once and in order, both ways, and nothing else has. */
-export async function expectEachOnce({ home, away }: LocalNetwork, token: LinkedToken): Promise<void> {
+export async function expectEachOnce({ home, remote }: LocalNetwork, token: LinkedToken): Promise<void> {
   for (const [from, to, { name, deployment }] of [
-    [token.home, token.away, away],
-    [token.away, token.home, home],
+    [token.home, token.remote, remote],
+    [token.remote, token.home, home],
   ] as const) {
     const sent = (await from.queryFilter(from.filters.Exchanged())).map(({ args }) => args.sendId);
     const received = (await to.queryFilter(to.filters.ExchangeReceived())).map(({ args }) => args.receiveId);

@@ -51,9 +51,9 @@ describe("four relayer processes over anvil and hardhat node", () => {
     expect(isLeft).to.equal(false);
   });
 
-  const other = (chain: LocalChain): LocalChain => (chain === network.home ? network.away : network.home);
-  const both = (): readonly LocalChain[] => [network.home, network.away];
-  const tokenOn = (chain: LocalChain) => (chain === network.home ? gold.home : gold.away);
+  const other = (chain: LocalChain): LocalChain => (chain === network.home ? network.remote : network.home);
+  const both = (): readonly LocalChain[] => [network.home, network.remote];
+  const tokenOn = (chain: LocalChain) => (chain === network.home ? gold.home : gold.remote);
   const holderOn = (chain: LocalChain) => chain.account(chain === network.home ? ACCOUNTS.alice : ACCOUNTS.bob);
 
   async function lane(chain: LocalChain, blockTag: number | "latest" | "finalized" = "latest") {
@@ -84,13 +84,13 @@ describe("four relayer processes over anvil and hardhat node", () => {
   async function untilSettled(): Promise<void> {
     let seen: unknown;
     const settled = async (): Promise<boolean> => {
-      const [atHome, atAway] = await Promise.all(both().map((chain) => lane(chain, "finalized")));
-      const [newHome, newAway] = await Promise.all(both().map((chain) => lane(chain)));
-      if (!atHome || !atAway || !newHome || !newAway) return false;
-      seen = [newHome, newAway].map(({ outSeq, inSeq, ackSeq }) => `${outSeq} ${inSeq} ${ackSeq}`);
+      const [atHome, atRemote] = await Promise.all(both().map((chain) => lane(chain, "finalized")));
+      const [newHome, newRemote] = await Promise.all(both().map((chain) => lane(chain)));
+      if (!atHome || !atRemote || !newHome || !newRemote) return false;
+      seen = [newHome, newRemote].map(({ outSeq, inSeq, ackSeq }) => `${outSeq} ${inSeq} ${ackSeq}`);
       const through = (from: typeof atHome, to: typeof atHome, sent: bigint): boolean =>
         from.outSeq === sent && to.inSeq === sent && from.ackSeq === sent;
-      return through(atHome, atAway, newHome.outSeq) && through(atAway, atHome, newAway.outSeq);
+      return through(atHome, atRemote, newHome.outSeq) && through(atRemote, atHome, newRemote.outSeq);
     };
     await until(settled, () => `out, in, ack at home and away: ${String(seen)}`);
   }
@@ -139,12 +139,12 @@ describe("four relayer processes over anvil and hardhat node", () => {
     // Bob learns of these only through deliveries.
     await send(network.home, 12);
     await until(
-      async () => (await lane(network.away)).inSeq === 12n,
+      async () => (await lane(network.remote)).inSeq === 12n,
       () => "nothing arrived",
     );
-    await send(network.away, 3);
+    await send(network.remote, 3);
     await until(
-      async () => (await lane(network.home)).ackSeq > 0n && (await lane(network.away)).ackSeq > 0n,
+      async () => (await lane(network.home)).ackSeq > 0n && (await lane(network.remote)).ackSeq > 0n,
       () => "nothing was acknowledged",
     );
 

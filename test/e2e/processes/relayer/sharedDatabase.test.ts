@@ -80,9 +80,9 @@ describe("two relayers of one operator and a process that only answers, over one
     rmSync(directory, { recursive: true, force: true });
   });
 
-  const other = (chain: LocalChain): LocalChain => (chain === network.home ? network.away : network.home);
-  const both = (): readonly LocalChain[] => [network.home, network.away];
-  const tokenOn = (chain: LocalChain) => (chain === network.home ? gold.home : gold.away);
+  const other = (chain: LocalChain): LocalChain => (chain === network.home ? network.remote : network.home);
+  const both = (): readonly LocalChain[] => [network.home, network.remote];
+  const tokenOn = (chain: LocalChain) => (chain === network.home ? gold.home : gold.remote);
   const holderOn = (chain: LocalChain) => chain.account(chain === network.home ? ACCOUNTS.alice : ACCOUNTS.bob);
 
   async function lane(chain: LocalChain) {
@@ -107,12 +107,12 @@ describe("two relayers of one operator and a process that only answers, over one
     let seen: unknown;
     await until(
       async () => {
-        const [home, away] = await Promise.all(both().map((chain) => lane(chain)));
-        if (home === undefined || away === undefined) return false;
-        seen = [home, away].map(({ outSeq, inSeq, ackSeq }) => `${outSeq} ${inSeq} ${ackSeq}`);
+        const [home, remote] = await Promise.all(both().map((chain) => lane(chain)));
+        if (home === undefined || remote === undefined) return false;
+        seen = [home, remote].map(({ outSeq, inSeq, ackSeq }) => `${outSeq} ${inSeq} ${ackSeq}`);
         const through = (from: typeof home, to: typeof home): boolean =>
           from.outSeq > 0n && to.inSeq === from.outSeq && from.ackSeq === from.outSeq;
-        return through(home, away) && through(away, home);
+        return through(home, remote) && through(remote, home);
       },
       () => `out, in, ack at home and away: ${String(seen)}`,
     );
@@ -172,7 +172,7 @@ describe("two relayers of one operator and a process that only answers, over one
     // Bob learns of these only through deliveries.
     await send(network.home, 12);
     await until(
-      async () => (await lane(network.away)).inSeq === 12n,
+      async () => (await lane(network.remote)).inSeq === 12n,
       () => "nothing arrived",
     );
     const idle = await Promise.all([one, two].map((relayer) => sendsOn(relayer)));

@@ -46,12 +46,12 @@ describe("epochs that nobody carries by hand", function () {
   const stops: (() => Promise<void>)[] = [];
   const operators = new Map<string, Operator>();
   let home: Chain;
-  let away: Chain;
+  let remote: Chain;
   let peers: StorePeer[];
 
   before(async () => {
     const source = buildArtifacts(resolve((await artifacts.getBuildInfoPaths())[0] ?? "", "../.."));
-    const [homeNode, awayNode] = await Promise.all([connect(31_337), connect(31_338)]);
+    const [homeNode, remoteNode] = await Promise.all([connect(31_337), connect(31_338)]);
     const optionsOf = (
       { provider }: typeof homeNode,
       parameters: DeploymentOptions["parameters"],
@@ -75,17 +75,17 @@ describe("epochs that nobody carries by hand", function () {
       await registerOperator(atHome, { operator, attester: walletOf(name), publicUrl: `http://${name}.example` });
     }
     const epoch = await publishEpoch(registry, accountOf(0).connect(homeNode.provider));
-    const genesis = await genesisOf(epoch, awayNode.provider);
-    const awayOptions = optionsOf(awayNode, localParameters({ chainId: 31_338n, ...holders, genesis }));
-    const atAway = await deployChain(awayOptions);
-    const [here, there] = await Promise.all([atHome.gateway.getAddress(), atAway.gateway.getAddress()]);
+    const genesis = await genesisOf(epoch, remoteNode.provider);
+    const remoteOptions = optionsOf(remoteNode, localParameters({ chainId: 31_338n, ...holders, genesis }));
+    const atRemote = await deployChain(remoteOptions);
+    const [here, there] = await Promise.all([atHome.gateway.getAddress(), atRemote.gateway.getAddress()]);
     await openLane(
       { ...homeOptions, signer: new NonceManager(accountOf(0).connect(homeNode.provider)) },
       { chainId: 31_338n, gateway: there, limits: LOCAL_LANE_LIMITS },
     );
-    await openLane(awayOptions, { chainId: 31_337n, gateway: here, limits: LOCAL_LANE_LIMITS });
+    await openLane(remoteOptions, { chainId: 31_337n, gateway: here, limits: LOCAL_LANE_LIMITS });
     home = { ...homeNode, deployment: atHome, gateway: here };
-    away = { ...awayNode, deployment: atAway, gateway: there };
+    remote = { ...remoteNode, deployment: atRemote, gateway: there };
     peers = NAMES.map((name) => peerOf(name));
   });
 
@@ -116,7 +116,7 @@ describe("epochs that nobody carries by hand", function () {
     sourceChainId: 31_337n,
     sourceGateway: home.gateway,
     targetChainId: 31_338n,
-    targetGateway: away.gateway,
+    targetGateway: remote.gateway,
   });
   const lanes = () => [lane(), opposite(lane())];
 
@@ -142,7 +142,7 @@ describe("epochs that nobody carries by hand", function () {
         lanes: lanes(),
         chains: new Map([
           [31_337n, access(home)],
-          [31_338n, access(away)],
+          [31_338n, access(remote)],
         ]),
         peers: () => peers.filter(({ publicUrl }) => publicUrl !== name),
         authority: { chainId: 31_337n, gateway: home.gateway, registry },
@@ -191,8 +191,8 @@ describe("epochs that nobody carries by hand", function () {
   /** Sends one message each way, and waits until both are executed and acknowledged. */
   async function expectLanesWork(): Promise<void> {
     for (const [from, to] of [
-      [home, away],
-      [away, home],
+      [home, remote],
+      [remote, home],
     ] as const) {
       const { gateway } = from.deployment;
       const sent = await gateway
@@ -208,7 +208,7 @@ describe("epochs that nobody carries by hand", function () {
       const { outSeq, ackSeq, inSeq } = await state(from, to);
       return inSeq === outSeq && ackSeq === outSeq;
     };
-    await until(async () => (await through(home, away)) && (await through(away, home)), explain);
+    await until(async () => (await through(home, remote)) && (await through(remote, home)), explain);
   }
 
   /** Transactions that called this function, including reverted ones. */
@@ -227,16 +227,16 @@ describe("epochs that nobody carries by hand", function () {
     for (const name of NAMES) await start(name, name, 10 * TIMEOUT_MS);
     await expectLanesWork();
     await setSigner("dave", "dave2");
-    await Promise.all([pass(home, CHANGE), pass(away, CHANGE)]);
+    await Promise.all([pass(home, CHANGE), pass(remote, CHANGE)]);
     await untilEpoch(home, 2n);
-    await untilEpoch(away, 2n);
-    for (const chain of [home, away]) {
+    await untilEpoch(remote, 2n);
+    for (const chain of [home, remote]) {
       expect(await signersAt(chain)).to.have.members(setOf("alice", "bob", "carol", "dave2"));
     }
     const registry = await registryOf().getAddress();
     // The first epoch was published by the deployment.
     expect(await callsOf(home, registry, VALIDATOR_REGISTRY.getFunction("publishEpoch").selector)).to.equal(2);
-    expect(await callsOf(away, away.gateway, GATEWAY.getFunction("rotate").selector)).to.equal(1);
+    expect(await callsOf(remote, remote.gateway, GATEWAY.getFunction("rotate").selector)).to.equal(1);
   });
 
   it("goes on under the new key, without one of the others", async () => {
@@ -248,10 +248,10 @@ describe("epochs that nobody carries by hand", function () {
 
   it("renews a set that did not change before it ends", async () => {
     const [validUntil] = await registryOf().epochRecord(2n);
-    await Promise.all([pass(home, 301), pass(away, 301)]);
+    await Promise.all([pass(home, 301), pass(remote, 301)]);
     await untilEpoch(home, 3n);
-    await untilEpoch(away, 3n);
-    for (const chain of [home, away]) {
+    await untilEpoch(remote, 3n);
+    for (const chain of [home, remote]) {
       expect(await signersAt(chain)).to.have.members(setOf("alice", "bob", "carol", "dave2"));
       expect(await chain.deployment.gateway.epochValidUntil(3n)).to.be.greaterThan(validUntil);
     }
@@ -259,7 +259,7 @@ describe("epochs that nobody carries by hand", function () {
   });
 
   it("brings a gateway that nobody could reach over two epochs whose members are gone in part", async () => {
-    away.endpoint.set({ kind: "status", status: 503 });
+    remote.endpoint.set({ kind: "status", status: 503 });
     await lose("carol");
     await setSigner("carol", "carol2");
     await start("carol", "carol2", 200);
@@ -268,7 +268,7 @@ describe("epochs that nobody carries by hand", function () {
     // Bob's address is needed later, when he has another key and his machine is gone.
     const bob = walletOf("bob").address;
     const kept = async (name: string): Promise<boolean> => {
-      const target = { chainId: 31_338n, gateway: await away.deployment.gateway.getAddress() };
+      const target = { chainId: 31_338n, gateway: await remote.deployment.gateway.getAddress() };
       const known = await operators.get(name)?.store.attestations.rotations(target, 3n, { own: false, limit: 64 });
       return (known ?? []).some(({ rotation, signer }) => rotation.epoch === 4n && signer === bob);
     };
@@ -278,15 +278,15 @@ describe("epochs that nobody carries by hand", function () {
     await start("bob", "bob2", 200);
     await pass(home, CHANGE);
     await untilEpoch(home, 5n);
-    expect(await epochOf(away)).to.equal(3n);
+    expect(await epochOf(remote)).to.equal(3n);
 
-    away.endpoint.set();
-    await pass(away, 2 * CHANGE);
+    remote.endpoint.set();
+    await pass(remote, 2 * CHANGE);
     // Only alice and dave are left of the set of epoch 3: no other signer signed epoch 5.
-    await until(async () => (await epochOf(away)) === 4n, explain);
-    await pass(away, ROTATION);
-    await untilEpoch(away, 5n);
-    expect(await signersAt(away)).to.have.members(setOf("alice", "bob2", "carol2", "dave2"));
+    await until(async () => (await epochOf(remote)) === 4n, explain);
+    await pass(remote, ROTATION);
+    await untilEpoch(remote, 5n);
+    expect(await signersAt(remote)).to.have.members(setOf("alice", "bob2", "carol2", "dave2"));
     await expectLanesWork();
   });
 
@@ -295,12 +295,12 @@ describe("epochs that nobody carries by hand", function () {
       [...operators.values()].flatMap(({ events }) =>
         events.filter((event) => event.kind === "rotation_stuck" && event.reason === "SET_EXPIRED"),
       );
-    away.endpoint.set({ kind: "status", status: 503 });
-    await Promise.all([pass(home, 8 * DAY), pass(away, 8 * DAY)]);
+    remote.endpoint.set({ kind: "status", status: 503 });
+    await Promise.all([pass(home, 8 * DAY), pass(remote, 8 * DAY)]);
     await untilEpoch(home, 6n);
-    away.endpoint.set();
+    remote.endpoint.set();
     await until(() => ended().length > 0, explain);
     expect(ended()[0]).to.include({ epoch: 5n });
-    expect(await epochOf(away)).to.equal(5n);
+    expect(await epochOf(remote)).to.equal(5n);
   });
 });

@@ -101,7 +101,7 @@ describe("attendance that nobody shows by hand", () => {
     await operator.open();
     const account = accountOf(SENDER + NAMES.indexOf(name));
     const home = accessTo(url, 31_337, operator, account);
-    const away: CassiniChain = {
+    const remote: CassiniChain = {
       reader: new FakeChain(opposite(lane), epochOf(1n, NAMES)),
       startBlock: 0n,
       pollMs: 100,
@@ -114,7 +114,7 @@ describe("attendance that nobody shows by hand", () => {
         lanes: [lane],
         chains: new Map([
           [31_337n, home],
-          [31_338n, away],
+          [31_338n, remote],
         ]),
         peers: () => others.map((other) => new StorePeer(other, [lane], () => storeOf(other))),
         authority: {
