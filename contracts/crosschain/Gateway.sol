@@ -145,7 +145,7 @@ contract Gateway is IGateway, Inbox, AccessManaged, RegistryBound {
                 ackAcc: lane.ackAcc,
                 inSeq: lane.inSeq,
                 resAcc: lane.resAcc,
-                cadence: lane.cadence,
+                headerInterval: lane.headerInterval,
                 maxGas: lane.maxGas,
                 maxBytes: lane.maxBytes,
                 paused: lane.outPaused
@@ -153,17 +153,17 @@ contract Gateway is IGateway, Inbox, AccessManaged, RegistryBound {
     }
 
     function _setLimits(uint64 chainId, Lane storage lane, LaneLimits calldata limits) private {
-        if (limits.cadence == 0) revert ZeroCadence();
+        if (limits.headerInterval == 0) revert ZeroHeaderInterval();
         if (limits.maxGas < DEFAULT_GAS_LIMIT) revert GasBelowDefault(limits.maxGas, DEFAULT_GAS_LIMIT);
         uint256 bytesLength = DELIVERY_BYTES + MessageCodec.OVERHEAD_BYTES + limits.maxBytes;
         uint256 gas = DELIVERY_GAS + DELIVERY_GAS_PER_BYTE * limits.maxBytes + (uint256(limits.maxGas) * 64) / 63;
         if (gas > TARGET_TX_GAS || bytesLength > TARGET_TX_BYTES) {
             revert LimitsUndeliverable(gas, TARGET_TX_GAS, bytesLength, TARGET_TX_BYTES);
         }
-        lane.cadence = limits.cadence;
+        lane.headerInterval = limits.headerInterval;
         lane.maxGas = limits.maxGas;
         lane.maxBytes = limits.maxBytes;
-        emit LimitsSet(chainId, limits.cadence, limits.maxGas, limits.maxBytes);
+        emit LimitsSet(chainId, limits.headerInterval, limits.maxGas, limits.maxBytes);
     }
 
     function _setPaused(uint64 chainId, bool paused) private {

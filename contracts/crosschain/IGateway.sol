@@ -16,7 +16,7 @@ import {LaneFees} from "./types/QCP.sol";
 ///   acknowledgments received.
 /// - `inSeq` and `resAcc`: the last incoming message delivered here, and the hash chain head over the acknowledgments
 ///   created here.
-/// - `cadence`, `maxGas` and `maxBytes`: see `LaneLimits`.
+/// - `headerInterval`, `maxGas` and `maxBytes`: see `LaneLimits`.
 /// - `paused`: true while sending, delivery and retries are paused.
 struct LaneView {
     address remoteGateway;
@@ -26,19 +26,19 @@ struct LaneView {
     bytes32 ackAcc;
     uint64 inSeq;
     bytes32 resAcc;
-    uint16 cadence;
+    uint16 headerInterval;
     uint32 maxGas;
     uint24 maxBytes;
     bool paused;
 }
 
 /// @notice Limits of an outgoing lane. A change does not affect messages that were already sent.
-/// @param cadence The header interval in blocks, at least 1. Validators sign lane headers only for block numbers that
+/// @param headerInterval The header interval in blocks, at least 1. Validators sign lane headers only for block numbers that
 /// are multiples of it.
 /// @param maxGas Maximum gas limit of a message.
 /// @param maxBytes Maximum payload length in bytes.
 struct LaneLimits {
-    uint16 cadence;
+    uint16 headerInterval;
     uint32 maxGas;
     uint24 maxBytes;
 }
@@ -54,7 +54,7 @@ interface IGateway is IOutbox, IInbox, IQuorum, IRegistryBound {
     /// @notice Emitted when a lane pair to `gateway` on another chain is opened.
     event LaneAdded(uint64 indexed chainId, address gateway);
     /// @notice Emitted when a lane's limits are set, including when it is opened. See `LaneLimits`.
-    event LimitsSet(uint64 indexed chainId, uint16 cadence, uint32 maxGas, uint24 maxBytes);
+    event LimitsSet(uint64 indexed chainId, uint16 headerInterval, uint32 maxGas, uint24 maxBytes);
     /// @notice Emitted when a lane's prices are set. They are in units of 10^6 wei, as in `LaneFees`.
     event FeesSet(uint64 indexed chainId, uint48 base, uint32 perGas, uint32 perByte);
     /// @notice Emitted when a lane pair is paused or unpaused.
@@ -66,8 +66,8 @@ interface IGateway is IOutbox, IInbox, IQuorum, IRegistryBound {
     error InvalidLane(uint64 chainId, address gateway);
     /// @notice The gateway already has the maximum number of lane pairs.
     error TooManyLanes(uint256 max);
-    /// @notice The header interval (`cadence`) must be at least 1.
-    error ZeroCadence();
+    /// @notice The header interval (`headerInterval`) must be at least 1.
+    error ZeroHeaderInterval();
     /// @notice `maxGas` is below the default gas limit of a message.
     error GasBelowDefault(uint32 maxGas, uint32 defaultGas);
     /// @notice The limits are too high. A single message at these limits, delivered with the signatures of a quorum of
@@ -80,7 +80,7 @@ interface IGateway is IOutbox, IInbox, IQuorum, IRegistryBound {
     function addLane(uint64 chainId, address gateway, LaneLimits calldata limits) external;
 
     /// @notice Sets the limits for new messages to a chain. Requires the `LANE_ADMIN` role.
-    /// @dev Reverts with `ZeroCadence`, `GasBelowDefault` or `LimitsUndeliverable` if the limits are out of range.
+    /// @dev Reverts with `ZeroHeaderInterval`, `GasBelowDefault` or `LimitsUndeliverable` if the limits are out of range.
     function setLimits(uint64 chainId, LaneLimits calldata limits) external;
 
     /// @notice Sets the prices of new messages to a chain. They are zero when a lane is opened. Requires the

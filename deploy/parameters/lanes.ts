@@ -3,7 +3,7 @@ import { parseAddress, parseInteger, type EnvironmentReader } from "./environmen
 
 export interface LaneLimits {
   /** A header may exist for every so many blocks. */
-  readonly cadence: bigint;
+  readonly headerInterval: bigint;
   /** Largest gas limit of a message. */
   readonly maxGas: bigint;
   /** Longest payload. */
@@ -26,7 +26,7 @@ export interface LaneParameters {
 }
 
 /** A header at most every 4 blocks (1.8 s on BSC); 5 M gas and 48 kB leave a delivery room in any transaction. */
-export const LANE_LIMITS: LaneLimits = { cadence: 4n, maxGas: 5_000_000n, maxBytes: 48_000n };
+export const LANE_LIMITS: LaneLimits = { headerInterval: 4n, maxGas: 5_000_000n, maxBytes: 48_000n };
 
 /** On a local chain nobody has to be paid. */
 export const NO_FEES: LaneFees = { base: 0n, perGas: 0n, perByte: 0n };
@@ -38,7 +38,7 @@ export const NO_FEES: LaneFees = { base: 0n, perGas: 0n, perByte: 0n };
 export const LANE_FEES: LaneFees = { base: 10_000_000n, perGas: 100n, perByte: 6_400n };
 
 /** Every block counts: nobody waits on a local chain. */
-export const LOCAL_LANE_LIMITS: LaneLimits = { cadence: 1n, maxGas: 5_000_000n, maxBytes: 48_000n };
+export const LOCAL_LANE_LIMITS: LaneLimits = { headerInterval: 1n, maxGas: 5_000_000n, maxBytes: 48_000n };
 
 type Values<Fields> = { readonly [Key in keyof Fields]: unknown };
 
@@ -46,8 +46,8 @@ export function formatLaneFees({ base, perGas, perByte }: Values<LaneFees>): str
   return `${base} + ${perGas}/gas + ${perByte}/byte mwei`;
 }
 
-export function formatLaneLimits({ cadence, maxGas, maxBytes }: Values<LaneLimits>): string {
-  return `cadence ${cadence}, ${maxGas} gas, ${maxBytes} bytes`;
+export function formatLaneLimits({ headerInterval, maxGas, maxBytes }: Values<LaneLimits>): string {
+  return `cadence ${headerInterval}, ${maxGas} gas, ${maxBytes} bytes`;
 }
 
 /** `LANES=56:0xGateway,97:0xGateway` */

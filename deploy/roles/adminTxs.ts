@@ -45,8 +45,8 @@ const EXPECTED_STATE_BY_EVENT: {
       [`lane ${chainId} paused`]: false,
       [`lane ${chainId} fees`]: formatLaneFees(NO_FEES),
     }),
-    LimitsSet: ({ chainId, cadence, maxGas, maxBytes }) => ({
-      [`lane ${chainId} limits`]: formatLaneLimits({ cadence, maxGas, maxBytes }),
+    LimitsSet: ({ chainId, headerInterval, maxGas, maxBytes }) => ({
+      [`lane ${chainId} limits`]: formatLaneLimits({ headerInterval, maxGas, maxBytes }),
     }),
     FeesSet: ({ chainId, base, perGas, perByte }) => ({
       [`lane ${chainId} fees`]: formatLaneFees({ base, perGas, perByte }),

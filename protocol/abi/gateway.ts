@@ -64,7 +64,7 @@ export const GATEWAY = new ContractAbi<GatewayAbi>([
   "error WrongCaller(address caller, address expected)",
   "error WrongFee(uint256 value, uint256 fee)",
   "error WrongSignatureCount(uint256 given, uint256 needed)",
-  "error ZeroCadence()",
+  "error ZeroHeaderInterval()",
   "error ZeroReceiver()",
   "event AuthorityUpdated(address authority)",
   "event BatchDelivered(uint64 indexed sourceChainId, uint64 first, uint64 last, uint256 failures, address payout)",
@@ -74,7 +74,7 @@ export const GATEWAY = new ContractAbi<GatewayAbi>([
   "event FloorRaised(uint64 floor)",
   "event LaneAdded(uint64 indexed chainId, address gateway)",
   "event LanePauseSet(uint64 indexed chainId, bool paused)",
-  "event LimitsSet(uint64 indexed chainId, uint16 cadence, uint32 maxGas, uint24 maxBytes)",
+  "event LimitsSet(uint64 indexed chainId, uint16 headerInterval, uint32 maxGas, uint24 maxBytes)",
   "event MessageFunded(bytes32 indexed sendId, uint256 amount)",
   "event MessageRetried(bytes32 indexed receiveId)",
   "event MessageSent(bytes32 indexed sendId, bytes sender, bytes recipient, bytes payload, uint256 value, bytes[] attributes)",
@@ -93,7 +93,7 @@ export const GATEWAY = new ContractAbi<GatewayAbi>([
   "function MIN_SIGNERS() view returns (uint256)",
   "function OVERLAP() view returns (uint64)",
   "function ROTATION_DELAY() view returns (uint64)",
-  "function addLane(uint64 chainId, address gateway, (uint16 cadence, uint32 maxGas, uint24 maxBytes) limits)",
+  "function addLane(uint64 chainId, address gateway, (uint16 headerInterval, uint32 maxGas, uint24 maxBytes) limits)",
   "function authority() view returns (address)",
   "function checkpoint(uint64 chainId, uint64 index) view returns (bytes32)",
   "function currentEpoch() view returns (uint64)",
@@ -104,7 +104,7 @@ export const GATEWAY = new ContractAbi<GatewayAbi>([
   "function isConsumingScheduledOp() view returns (bytes4)",
   "function laneChainIds() view returns (uint64[])",
   "function laneFees(uint64 chainId) view returns ((uint48 base, uint32 perGas, uint32 perByte))",
-  "function laneState(uint64 chainId) view returns ((address remoteGateway, uint64 outSeq, bytes32 outAcc, uint64 ackSeq, bytes32 ackAcc, uint64 inSeq, bytes32 resAcc, uint16 cadence, uint32 maxGas, uint24 maxBytes, bool paused))",
+  "function laneState(uint64 chainId) view returns ((address remoteGateway, uint64 outSeq, bytes32 outAcc, uint64 ackSeq, bytes32 ackAcc, uint64 inSeq, bytes32 resAcc, uint16 headerInterval, uint32 maxGas, uint24 maxBytes, bool paused))",
   "function owed(address account, address token) view returns (uint256)",
   "function pauseAll()",
   "function pauseLane(uint64 chainId)",
@@ -121,7 +121,7 @@ export const GATEWAY = new ContractAbi<GatewayAbi>([
   "function setAuthority(address newAuthority)",
   "function setEpoch((uint64 epoch, uint64 validUntil, address[] signers) rotation)",
   "function setFees(uint64 chainId, (uint48 base, uint32 perGas, uint32 perByte) fees)",
-  "function setLimits(uint64 chainId, (uint16 cadence, uint32 maxGas, uint24 maxBytes) limits)",
+  "function setLimits(uint64 chainId, (uint16 headerInterval, uint32 maxGas, uint24 maxBytes) limits)",
   "function setRegistry(address account)",
   "function signersOf(uint64 epoch) view returns (address[] signers)",
   "function statusOf(bytes32 sendId) view returns (uint8)",
@@ -144,7 +144,7 @@ export interface GatewayAbi {
     MIN_SIGNERS: { args: readonly []; outputs: readonly [Integer] };
     OVERLAP: { args: readonly []; outputs: readonly [Integer] };
     ROTATION_DELAY: { args: readonly []; outputs: readonly [Integer] };
-    addLane: { args: readonly [chainId: Integer, gateway: string, limits: { cadence: Integer; maxGas: Integer; maxBytes: Integer }]; outputs: readonly [] };
+    addLane: { args: readonly [chainId: Integer, gateway: string, limits: { headerInterval: Integer; maxGas: Integer; maxBytes: Integer }]; outputs: readonly [] };
     authority: { args: readonly []; outputs: readonly [string] };
     checkpoint: { args: readonly [chainId: Integer, index: Integer]; outputs: readonly [Bytes] };
     currentEpoch: { args: readonly []; outputs: readonly [Integer] };
@@ -155,7 +155,7 @@ export interface GatewayAbi {
     isConsumingScheduledOp: { args: readonly []; outputs: readonly [Bytes] };
     laneChainIds: { args: readonly []; outputs: readonly [readonly Integer[]] };
     laneFees: { args: readonly [chainId: Integer]; outputs: readonly [{ base: Integer; perGas: Integer; perByte: Integer }] };
-    laneState: { args: readonly [chainId: Integer]; outputs: readonly [{ remoteGateway: string; outSeq: Integer; outAcc: Bytes; ackSeq: Integer; ackAcc: Bytes; inSeq: Integer; resAcc: Bytes; cadence: Integer; maxGas: Integer; maxBytes: Integer; paused: boolean }] };
+    laneState: { args: readonly [chainId: Integer]; outputs: readonly [{ remoteGateway: string; outSeq: Integer; outAcc: Bytes; ackSeq: Integer; ackAcc: Bytes; inSeq: Integer; resAcc: Bytes; headerInterval: Integer; maxGas: Integer; maxBytes: Integer; paused: boolean }] };
     owed: { args: readonly [account: string, token: string]; outputs: readonly [Integer] };
     pauseAll: { args: readonly []; outputs: readonly [] };
     pauseLane: { args: readonly [chainId: Integer]; outputs: readonly [] };
@@ -172,7 +172,7 @@ export interface GatewayAbi {
     setAuthority: { args: readonly [newAuthority: string]; outputs: readonly [] };
     setEpoch: { args: readonly [rotation: { epoch: Integer; validUntil: Integer; signers: readonly string[] }]; outputs: readonly [] };
     setFees: { args: readonly [chainId: Integer, fees: { base: Integer; perGas: Integer; perByte: Integer }]; outputs: readonly [] };
-    setLimits: { args: readonly [chainId: Integer, limits: { cadence: Integer; maxGas: Integer; maxBytes: Integer }]; outputs: readonly [] };
+    setLimits: { args: readonly [chainId: Integer, limits: { headerInterval: Integer; maxGas: Integer; maxBytes: Integer }]; outputs: readonly [] };
     setRegistry: { args: readonly [account: string]; outputs: readonly [] };
     signersOf: { args: readonly [epoch: Integer]; outputs: readonly [signers: readonly string[]] };
     statusOf: { args: readonly [sendId: Bytes]; outputs: readonly [Integer] };
@@ -190,7 +190,7 @@ export interface GatewayAbi {
     FloorRaised: { floor: Integer };
     LaneAdded: { chainId: Integer; gateway: string };
     LanePauseSet: { chainId: Integer; paused: boolean };
-    LimitsSet: { chainId: Integer; cadence: Integer; maxGas: Integer; maxBytes: Integer };
+    LimitsSet: { chainId: Integer; headerInterval: Integer; maxGas: Integer; maxBytes: Integer };
     MessageFunded: { sendId: Bytes; amount: Integer };
     MessageRetried: { receiveId: Bytes };
     MessageSent: { sendId: Bytes; sender: Bytes; recipient: Bytes; payload: Bytes; value: Integer; attributes: readonly Bytes[] };
@@ -261,7 +261,7 @@ export interface GatewayAbi {
     WrongCaller: readonly [caller: string, expected: string];
     WrongFee: readonly [value: Integer, fee: Integer];
     WrongSignatureCount: readonly [given: Integer, needed: Integer];
-    ZeroCadence: readonly [];
+    ZeroHeaderInterval: readonly [];
     ZeroReceiver: readonly [];
   };
 }

@@ -29,7 +29,7 @@ export interface LaneState {
   readonly acc: string;
   readonly ackSeq: bigint;
   readonly resAcc: string;
-  readonly cadence: bigint;
+  readonly headerInterval: bigint;
   readonly epoch: bigint;
 }
 
@@ -46,7 +46,7 @@ export function readLaneState(values: readonly bigint[]): ProvenLane {
   const [outAcc, out, inbox, resAcc, quorum] = values as [bigint, bigint, bigint, bigint, bigint];
   return {
     toSeq: bits(out, 0n, 64n),
-    cadence: bits(out, 64n, 16n),
+    headerInterval: bits(out, 64n, 16n),
     acc: toBeHex(outAcc, 32),
     ackSeq: bits(inbox, 0n, 64n),
     resAcc: toBeHex(resAcc, 32),

@@ -17,7 +17,7 @@ export const MIGRATIONS: readonly Migration[] = [
         target_gateway text not null,
         cursor bigint,
         epoch bigint,
-        cadence bigint,
+        header_interval bigint,
         unique (source_chain_id, source_gateway, target_chain_id, target_gateway)
       )`,
       `create table messages (

@@ -16,7 +16,7 @@ export interface Schema {
     cursor: bigint | null;
     /** Epoch and cadence of the lane at the end of that block; null with it. */
     epoch: bigint | null;
-    cadence: bigint | null;
+    header_interval: bigint | null;
   };
   /** Logs that watchers have read beyond their cursors. Unproven. */
   unproven_logs: {

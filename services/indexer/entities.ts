@@ -43,7 +43,7 @@ export interface LaneEnd {
   readonly acknowledged: number;
   readonly received: number;
   readonly resAcc: string;
-  readonly cadence: number;
+  readonly headerInterval: number;
   readonly fee: string;
   readonly lastDelivery?: Place;
   readonly pausedSince?: number | undefined;

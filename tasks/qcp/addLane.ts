@@ -9,7 +9,7 @@ import { parseAccount, parseChainId, parseWhole } from "../parseValues";
 interface AddLaneArgs extends RoleArgs {
   readonly chain: string;
   readonly gateway: string;
-  readonly cadence: string;
+  readonly headerInterval: string;
   readonly maxGas: string;
   readonly maxBytes: string;
 }
@@ -17,7 +17,7 @@ interface AddLaneArgs extends RoleArgs {
 withRoleParams(task("qcp:add-lane", "Opens a lane to the gateway of another chain, for good"))
   .addParam("chain", "Chain id at its other end")
   .addParam("gateway", "Gateway on that chain")
-  .addOptionalParam("cadence", "A header may exist for every so many blocks", LANE_LIMITS.cadence.toString())
+  .addOptionalParam("headerInterval", "A header may exist for every so many blocks", LANE_LIMITS.headerInterval.toString())
   .addOptionalParam("maxGas", "Largest gas limit of a message", LANE_LIMITS.maxGas.toString())
   .addOptionalParam("maxBytes", "Longest payload", LANE_LIMITS.maxBytes.toString())
   .setAction(async (args: AddLaneArgs, hre): Promise<RoleOutcome> => {
@@ -25,7 +25,7 @@ withRoleParams(task("qcp:add-lane", "Opens a lane to the gateway of another chai
     const chainId = parseChainId("chain", args.chain);
     const remote = parseAccount("gateway", args.gateway);
     const limits = {
-      cadence: parseWhole("cadence", args.cadence),
+      headerInterval: parseWhole("header-interval", args.headerInterval),
       maxGas: parseWhole("max-gas", args.maxGas),
       maxBytes: parseWhole("max-bytes", args.maxBytes),
     };

@@ -104,11 +104,11 @@ async function lanes(
   const all: LaneStatus[] = [];
   for (const chainId of await gateway.laneChainIds()) {
     const lane = await gateway.laneState(chainId);
-    const { remoteGateway, outSeq, ackSeq, inSeq, paused, cadence, maxGas, maxBytes } = lane;
+    const { remoteGateway, outSeq, ackSeq, inSeq, paused, headerInterval, maxGas, maxBytes } = lane;
     all.push({ chainId, gateway: remoteGateway, sent: outSeq, acknowledged: ackSeq, received: inSeq, paused });
     session.say(`lane to ${remoteGateway} on chain ${chainId}${paused ? ", PAUSED" : ""}`);
     session.say(`  sent ${outSeq}, acknowledged ${ackSeq}, in flight ${outSeq - ackSeq}; received ${inSeq}`);
-    session.say(`  a message takes up to ${maxBytes} bytes and ${maxGas} gas; cadence ${cadence}`);
+    session.say(`  a message takes up to ${maxBytes} bytes and ${maxGas} gas; cadence ${headerInterval}`);
   }
   if (all.length === 0) session.say("no lane is open: qcp:add-lane opens one");
   return all;

@@ -119,7 +119,7 @@ describe("tasks", () => {
   });
 
   describe("qcp:add-lane", () => {
-    const lane = { chain: "97", gateway: REMOTE_GATEWAY, cadence: "4", maxGas: "1000000", maxBytes: "1000" };
+    const lane = { chain: "97", gateway: REMOTE_GATEWAY, headerInterval: "4", maxGas: "1000000", maxBytes: "1000" };
 
     it("prints the multisig's next step, one after the other, and then records the lane", async () => {
       const { file, deployment } = await afresh(running);

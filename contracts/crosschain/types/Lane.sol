@@ -10,7 +10,7 @@ struct Lane {
     bytes32 outAcc;
     // slot 1
     uint64 outSeq;
-    uint16 cadence;
+    uint16 headerInterval;
     uint32 maxGas;
     uint24 maxBytes;
     bool outPaused;

@@ -4,7 +4,7 @@ pragma solidity 0.8.30;
 /// @notice A lane header: the state of a source gateway's lane pair at the end of a finalized block. Validators sign
 /// it, and the target gateway verifies messages and acknowledgments against it.
 /// @param source Chain ID of the source gateway.
-/// @param sourceBlock Number of that block, which is a multiple of the lane's header interval (`cadence`).
+/// @param sourceBlock Number of that block, which is a multiple of the lane's header interval (`headerInterval`).
 /// @param epoch The source gateway's current epoch at that block. Its signers must sign the header.
 /// @param toSeq Sequence number of the last message sent to the target chain.
 /// @param acc Head of the hash chain over all messages up to `toSeq`.

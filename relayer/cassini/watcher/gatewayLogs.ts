@@ -17,7 +17,7 @@ export type LaneEvent = { readonly block: bigint; readonly transactionHash: stri
   | { readonly kind: "message"; readonly message: Message }
   | { readonly kind: "result"; readonly record: ResultRecord }
   | { readonly kind: "epoch"; readonly epoch: bigint }
-  | { readonly kind: "cadence"; readonly cadence: bigint }
+  | { readonly kind: "headerInterval"; readonly headerInterval: bigint }
 );
 
 const topicOf = (event: EventName<GatewayAbi>): string => GATEWAY.getEvent(event).topicHash;
@@ -109,7 +109,7 @@ export function laneEvent(lane: LaneEnds, log: ChainLog): LaneEvent | undefined 
     case EPOCH_ROTATED:
       return { ...at, kind: "epoch", epoch: GATEWAY.decodeEventLog("EpochRotated", log).epoch };
     case LIMITS_SET:
-      return { ...at, kind: "cadence", cadence: GATEWAY.decodeEventLog("LimitsSet", log).cadence };
+      return { ...at, kind: "headerInterval", headerInterval: GATEWAY.decodeEventLog("LimitsSet", log).headerInterval };
     default:
       return undefined;
   }

@@ -29,7 +29,7 @@ export interface Disagreement {
     | "ack_seq"
     | "res_acc"
     | "epoch"
-    | "cadence"
+    | "headerInterval"
     | "block";
   readonly context: Readonly<Record<string, unknown>>;
 }
@@ -52,7 +52,7 @@ export function initialCursor(lane: LaneEnds, block: bigint): LaneCursor {
     acc: messageSeed(lane),
     ackSeq: 0n,
     resAcc: resultSeed(opposite(lane)),
-    cadence: 0n,
+    headerInterval: 0n,
     epoch: 0n,
   };
   return { block, state, resultCount: 0n };
@@ -60,7 +60,7 @@ export function initialCursor(lane: LaneEnds, block: bigint): LaneCursor {
 
 /** Replaces the zeros that are proven before `addLane` by the lane's seeds. */
 export function normalized(lane: LaneEnds, state: LaneState): LaneState {
-  if (state.cadence !== 0n) return state;
+  if (state.headerInterval !== 0n) return state;
   return { ...initialCursor(lane, 0n).state, epoch: state.epoch };
 }
 
@@ -114,8 +114,8 @@ function replay(before: LaneCursor, block: bigint, events: readonly LaneEvent[])
       case "epoch":
         state = { ...state, epoch: event.epoch };
         break;
-      case "cadence":
-        state = { ...state, cadence: event.cadence };
+      case "headerInterval":
+        state = { ...state, headerInterval: event.headerInterval };
     }
   }
   return { from: block, state, resultCount, messages, results };
@@ -153,7 +153,7 @@ export function disagreementOf(state: LaneState, proven: LaneState): Disagreemen
     ["ackSeq", "ack_seq"],
     ["resAcc", "res_acc"],
     ["epoch", "epoch"],
-    ["cadence", "cadence"],
+    ["headerInterval", "headerInterval"],
   ] as const) {
     if (state[key] !== proven[key]) return { reason, context: { recomputed: state[key], proven: proven[key] } };
   }
@@ -181,21 +181,21 @@ function recordsOf(
     const { state, resultCount } = stretch;
     messages.push(...stretch.messages);
     results.push(...stretch.results);
-    const { cadence } = state;
-    const first = cadence === 0n ? stretch.to : ((stretch.from + cadence - 1n) / cadence) * cadence;
+    const { headerInterval } = state;
+    const first = headerInterval === 0n ? stretch.to : ((stretch.from + headerInterval - 1n) / headerInterval) * headerInterval;
     if (first > stretch.to) continue;
-    const header = cadence === 0n ? undefined : headerAt(lane, first, state, settled.state);
+    const header = headerInterval === 0n ? undefined : headerAt(lane, first, state, settled.state);
     if (header !== undefined) {
-      records.push({ cursor: first, epoch: state.epoch, cadence, messages, results, header });
+      records.push({ cursor: first, epoch: state.epoch, headerInterval, messages, results, header });
       [messages, results] = [[], []];
     }
-    const last = cadence === 0n ? stretch.to : stretch.to - (stretch.to % cadence);
+    const last = headerInterval === 0n ? stretch.to : stretch.to - (stretch.to % headerInterval);
     settled = { block: last, state, resultCount };
   }
   const moved = records.at(-1)?.cursor ?? cursor.block;
   if (settled.block > moved) {
-    const { epoch, cadence } = settled.state;
-    records.push({ cursor: settled.block, epoch, cadence, messages: [], results: [], header: undefined });
+    const { epoch, headerInterval } = settled.state;
+    records.push({ cursor: settled.block, epoch, headerInterval, messages: [], results: [], header: undefined });
   }
   return { records, cursor: settled };
 }

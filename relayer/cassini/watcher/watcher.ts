@@ -29,7 +29,7 @@ type Content = Pick<LaneState, "acc" | "resAcc" | "epoch">;
 
 const areAlike = (a: Content, b: Content): boolean => a.acc === b.acc && a.resAcc === b.resAcc && a.epoch === b.epoch;
 
-const same = (a: LaneState, b: LaneState): boolean => areAlike(a, b) && a.cadence === b.cadence;
+const same = (a: LaneState, b: LaneState): boolean => areAlike(a, b) && a.headerInterval === b.headerInterval;
 
 /** Reading position of a lane. */
 interface Position {
@@ -72,8 +72,8 @@ export class Watcher {
     try {
       const { cursor, ahead } = (this.position ??= await this.load());
       const finalized = await reader.finalized(signal);
-      const { cadence } = cursor.state;
-      const number = cadence === 0n ? finalized.number : finalized.number - (finalized.number % cadence);
+      const { headerInterval } = cursor.state;
+      const number = headerInterval === 0n ? finalized.number : finalized.number - (finalized.number % headerInterval);
       if (number <= cursor.block || number < ahead.block) return false;
 
       const block = number === finalized.number ? finalized : await reader.block(number, signal);
@@ -110,7 +110,7 @@ export class Watcher {
         ackSeq: result?.last ?? 0n,
         resAcc: result?.acc ?? initial.state.resAcc,
         epoch: position.epoch,
-        cadence: position.cadence,
+        headerInterval: position.headerInterval,
       },
       resultCount: result?.index ?? 0n,
     });
@@ -139,8 +139,8 @@ export class Watcher {
     const moved = { ...cursor, block };
     this.position = { cursor: moved, ahead: moved };
     if (block - this.stored < IDLE_BLOCKS) return;
-    const { epoch, cadence } = cursor.state;
-    const record = { cursor: block, epoch, cadence, messages: [], results: [], header: undefined };
+    const { epoch, headerInterval } = cursor.state;
+    const record = { cursor: block, epoch, headerInterval, messages: [], results: [], header: undefined };
     await store.blocks.record(this.lane, record);
     this.stored = block;
   }
@@ -210,13 +210,13 @@ export class Watcher {
     const newest = records.findLast(({ header }) => header !== undefined);
     // A lane has no header before its first message.
     if (newest?.header === undefined) return undefined;
-    const { header, cursor: at, cadence = cursor.state.cadence } = newest;
-    const before = at - cadence;
+    const { header, cursor: at, headerInterval = cursor.state.headerInterval } = newest;
+    const before = at - headerInterval;
     const [there, earlier] = await Promise.all([
       at < block ? this.stateAt(at, signal) : undefined,
       before > cursor.block ? this.stateAt(before, signal) : undefined,
     ]);
-    const isLate = earlier !== undefined && areAlike(earlier, header) && before % earlier.cadence === 0n;
+    const isLate = earlier !== undefined && areAlike(earlier, header) && before % earlier.headerInterval === 0n;
     if (!isLate && (there === undefined || areAlike(there, header))) return undefined;
     return { reason: "block", context: { block: at, isLate } };
   }

@@ -40,7 +40,7 @@ export interface BlockRecord {
   readonly cursor: bigint;
   /** Epoch and cadence of the lane at the end of that block; absent if unchanged. */
   readonly epoch?: bigint;
-  readonly cadence?: bigint;
+  readonly headerInterval?: bigint;
   readonly messages: readonly StoredMessage[];
   readonly results: readonly StoredResult[];
   /** Absent if the lane did not change. */
@@ -130,7 +130,7 @@ export class BlockRepository {
         .set({
           cursor: record.cursor,
           ...(record.epoch !== undefined && { epoch: record.epoch }),
-          ...(record.cadence !== undefined && { cadence: record.cadence }),
+          ...(record.headerInterval !== undefined && { header_interval: record.headerInterval }),
         })
         .where("id", "=", id)
         .where((where) => where.or([where("cursor", "is", null), where("cursor", "<", record.cursor)]))

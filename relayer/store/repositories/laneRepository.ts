@@ -28,7 +28,7 @@ export async function ensureLane(tx: Transaction<Schema>, lane: LaneEnds): Promi
       target_gateway: lane.targetGateway.toLowerCase(),
       cursor: null,
       epoch: null,
-      cadence: null,
+      header_interval: null,
     })
     .onConflict((conflict) => conflict.doNothing())
     .execute();
@@ -47,13 +47,13 @@ export class LaneRepository {
   /** Position from which the watcher continues: last processed block, with the lane's epoch and cadence at its end. */
   async position(
     lane: LaneEnds,
-  ): Promise<{ readonly block: bigint; readonly epoch: bigint; readonly cadence: bigint } | undefined> {
+  ): Promise<{ readonly block: bigint; readonly epoch: bigint; readonly headerInterval: bigint } | undefined> {
     const row = await this.db
       .selectFrom("lanes")
-      .select(["cursor", "epoch", "cadence"])
+      .select(["cursor", "epoch", "header_interval"])
       .where("id", "=", laneId(lane))
       .executeTakeFirst();
     if (row === undefined || row.cursor === null) return undefined;
-    return { block: row.cursor, epoch: row.epoch ?? 0n, cadence: row.cadence ?? 0n };
+    return { block: row.cursor, epoch: row.epoch ?? 0n, headerInterval: row.header_interval ?? 0n };
   }
 }

@@ -78,11 +78,11 @@ export const LANE_HANDLERS: Handlers<GatewayAbi> = {
       sent: 0,
       acknowledged: 0,
       received: 0,
-      cadence: 1,
+      headerInterval: 1,
       fee: "0",
     });
   },
-  LimitsSet: (event) => changeLane(event, event.number("chainId"), () => ({ cadence: event.number("cadence") })),
+  LimitsSet: (event) => changeLane(event, event.number("chainId"), () => ({ headerInterval: event.number("headerInterval") })),
   FeesSet(event) {
     const units = BigInt(event.text("base")) + BigInt(event.text("perGas")) * DEFAULT_GAS_LIMIT;
     changeLane(event, event.number("chainId"), () => ({ fee: `${units * FEE_UNIT}` }));

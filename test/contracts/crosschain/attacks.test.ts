@@ -284,7 +284,7 @@ describe("Known attacks on the message protocol", () => {
     it("refuses signatures for another lane, gateway, chain or header", async () => {
       const fixture = await load(two);
       const { gateway, remote, wallets, target, recipient } = fixture;
-      await gateway.addLane(57n, REMOTE_GATEWAY, { cadence: 4, maxGas: 200_000, maxBytes: 10 });
+      await gateway.addLane(57n, REMOTE_GATEWAY, { headerInterval: 4, maxGas: 200_000, maxBytes: 10 });
       const header = remote.header();
       const others: readonly string[] = [
         headerDigest({ ...header, source: 57n }, target),

@@ -77,7 +77,7 @@ describe("Gateway lanes", () => {
         .to.emit(gateway, "LaneAdded")
         .withArgs(chainId, OTHER_GATEWAY)
         .and.to.emit(gateway, "LimitsSet")
-        .withArgs(chainId, LIMITS.cadence, LIMITS.maxGas, LIMITS.maxBytes);
+        .withArgs(chainId, LIMITS.headerInterval, LIMITS.maxGas, LIMITS.maxBytes);
       expect(await gateway.laneChainIds()).to.deep.equal([REMOTE_CHAIN, chainId]);
       const here = { sourceChainId: target.chainId, sourceGateway: target.gateway };
       const out = { ...here, targetChainId: chainId, targetGateway: OTHER_GATEWAY };
@@ -95,7 +95,7 @@ describe("Gateway lanes", () => {
         ackAcc: resultSeed(out),
         inSeq: 0n,
         resAcc: resultSeed(into),
-        cadence: BigInt(LIMITS.cadence),
+        headerInterval: BigInt(LIMITS.headerInterval),
         maxGas: BigInt(LIMITS.maxGas),
         maxBytes: BigInt(LIMITS.maxBytes),
         paused: false,
@@ -134,7 +134,7 @@ describe("Gateway lanes", () => {
         acc: state.outAcc,
         ackSeq: state.inSeq,
         resAcc: state.resAcc,
-        cadence: state.cadence,
+        headerInterval: state.headerInterval,
         epoch: 1n,
         remoteTag: gatewayTag(state.remoteGateway),
       });
@@ -154,9 +154,9 @@ describe("Gateway lanes", () => {
 
     it("reverts when the cadence is zero", async () => {
       const { gateway } = await load(deployGateway);
-      await expect(gateway.setLimits(REMOTE_CHAIN, { ...LIMITS, cadence: 0 })).to.be.revertedWithCustomError(
+      await expect(gateway.setLimits(REMOTE_CHAIN, { ...LIMITS, headerInterval: 0 })).to.be.revertedWithCustomError(
         gateway,
-        "ZeroCadence",
+        "ZeroHeaderInterval",
       );
     });
 
@@ -187,12 +187,12 @@ describe("Gateway lanes", () => {
     it("changes all three, and nothing else", async () => {
       const { gateway } = await load(deployGateway);
       const before = await fieldsOf(gateway, REMOTE_CHAIN);
-      await expect(gateway.setLimits(REMOTE_CHAIN, { cadence: 65_535, maxGas: 200_000, maxBytes: 0 }))
+      await expect(gateway.setLimits(REMOTE_CHAIN, { headerInterval: 65_535, maxGas: 200_000, maxBytes: 0 }))
         .to.emit(gateway, "LimitsSet")
         .withArgs(REMOTE_CHAIN, 65_535, 200_000, 0);
       expect(await fieldsOf(gateway, REMOTE_CHAIN)).to.deep.equal({
         ...before,
-        cadence: 65_535n,
+        headerInterval: 65_535n,
         maxGas: 200_000n,
         maxBytes: 0n,
       });

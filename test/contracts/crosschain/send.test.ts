@@ -282,7 +282,7 @@ describe("Outbox.sendMessage", () => {
     const { gateway, target } = fixture;
     await send(fixture, 1n, `0x${"11".repeat(500)}`, [ATTRIBUTE.gasLimit(4_000_000n)]);
     const before = await gateway.laneState(REMOTE_CHAIN);
-    await gateway.setLimits(REMOTE_CHAIN, { cadence: 4, maxGas: 200_000, maxBytes: 100 });
+    await gateway.setLimits(REMOTE_CHAIN, { headerInterval: 4, maxGas: 200_000, maxBytes: 100 });
     const after = await gateway.laneState(REMOTE_CHAIN);
     expect([after.outSeq, after.outAcc]).to.deep.equal([before.outSeq, before.outAcc]);
     expect(await gateway.statusOf(sendIdOf(target, 1n))).to.equal(1n);

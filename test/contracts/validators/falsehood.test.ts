@@ -269,7 +269,7 @@ describe("Slashing.proveFalseHead", () => {
     own.leaves.push(...history.leaves);
     own.accs.push(...history.accs.slice(1));
     await own.send(1);
-    await gateway.setLimits(REMOTE_CHAIN, { cadence: 7, maxGas: 5_000_000, maxBytes: 50_000 });
+    await gateway.setLimits(REMOTE_CHAIN, { headerInterval: 7, maxGas: 5_000_000, maxBytes: 50_000 });
     for (const sourceBlock of [0n, 3n, 1n << 63n]) {
       const header = history.header({ sourceBlock, toSeq: 301n, acc: own.accs[301]! });
       await expect(

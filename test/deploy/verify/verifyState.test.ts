@@ -116,7 +116,7 @@ describe("verifyState", () => {
   it("finds changed limits and a pause of a lane", async () => {
     const deployment = await loadFixture(deployHome);
     const { gateway } = deployment;
-    const limits = { cadence: 2, maxGas: 5_000_000, maxBytes: 48_000 };
+    const limits = { headerInterval: 2, maxGas: 5_000_000, maxBytes: 48_000 };
     const data = gateway.interface.encodeFunctionData("setLimits", [REMOTE_CHAIN, limits]);
     await asMultisig(deployment, await gateway.getAddress(), data);
     const { guardian } = await parts();

@@ -248,7 +248,7 @@ describe("EndpointQuorum", () => {
     });
 
     const state = {
-      ...{ acc: id("acc"), toSeq: 7n, cadence: 4n, ackSeq: 9n, resAcc: id("resAcc"), epoch: 3n },
+      ...{ acc: id("acc"), toSeq: 7n, headerInterval: 4n, ackSeq: 9n, resAcc: id("resAcc"), epoch: 3n },
       remoteTag: "0x00000000000000ab",
     };
 

@@ -130,7 +130,7 @@ describe("The index", () => {
   });
 
   it("tells the messages of one delivery apart, and shows a header that is not due, a deadline and a retry", async () => {
-    await mined(home.gateway.setLimits(remote.chainId, { ...LIMITS, cadence: 60_000 }));
+    await mined(home.gateway.setLimits(remote.chainId, { ...LIMITS, headerInterval: 60_000 }));
     const deadline = BigInt((await home.provider.getBlock("latest"))!.timestamp + 100);
     const ids = [
       await scene.send(home, PAYLOAD.accept, [ATTRIBUTE.deadline(deadline)]),
@@ -141,7 +141,7 @@ describe("The index", () => {
     await remote.mine(1);
     await scene.settle();
     expect(await diagnosis(ids[0])).to.nested.include({ isExpired: true, "waiting.reason": "HEADER_NOT_DUE" });
-    await mined(home.gateway.setLimits(remote.chainId, { ...LIMITS, cadence: 1 }));
+    await mined(home.gateway.setLimits(remote.chainId, { ...LIMITS, headerInterval: 1 }));
     await scene.carry(ids[2], home);
     const statuses = () => Promise.all(ids.map(async (id) => (await scene.message(id)).status));
     expect(await statuses()).to.deep.equal(["failed", "executed", "failed"]);

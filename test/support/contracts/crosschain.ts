@@ -32,7 +32,7 @@ import { namedWallet } from "../namedWallet";
 /** Remote chain of the lane, which exists only as hash chains and signatures. */
 export const REMOTE_CHAIN = 56n;
 export const REMOTE_GATEWAY = "0x00000000000000000000000000000000C0de0056";
-export const LIMITS = { cadence: 4, maxGas: 5_000_000, maxBytes: 50_000 };
+export const LIMITS = { headerInterval: 4, maxGas: 5_000_000, maxBytes: 50_000 };
 export const DAY = 86_400n;
 export const MIN_SIGNERS = 4;
 export const ROTATION_DELAY = 3_600n;

@@ -82,7 +82,7 @@ export async function startIndexerScene() {
   const otherOf = (chain: SceneChain): SceneChain => (chain === home ? remote : home);
   for (const chain of [home, remote]) {
     const other = otherOf(chain);
-    await mined(chain.gateway.addLane(other.chainId, other.gateway, { ...LIMITS, cadence: 1 }));
+    await mined(chain.gateway.addLane(other.chainId, other.gateway, { ...LIMITS, headerInterval: 1 }));
     await mined(chain.token.link(other.chainId, other.token, INBOUND));
   }
   const layer2 = new Layer2(await deployRollupFrom(home.accounts, undefined, undefined, home));

@@ -96,7 +96,7 @@ export class FakeChain implements ChainReader, EpochReader {
   constructor(
     readonly ends: LaneEnds,
     genesis: Rotation,
-    cadence = 1n,
+    headerInterval = 1n,
   ) {
     const back = opposite(ends);
     this.lane = {
@@ -105,14 +105,14 @@ export class FakeChain implements ChainReader, EpochReader {
         acc: messageSeed(ends),
         ackSeq: 0n,
         resAcc: resultSeed(back),
-        cadence: 0n,
+        headerInterval: 0n,
         epoch: 0n,
       },
       inbox: { inSeq: 0n, knownAck: 0n, ackAcc: resultSeed(ends) },
     };
     this.states.push(this.lane);
     this.rotate(genesis);
-    this.setCadence(cadence);
+    this.setHeaderInterval(headerInterval);
     this.mine();
   }
 
@@ -169,9 +169,9 @@ export class FakeChain implements ChainReader, EpochReader {
     this.change({ epoch: rotation.epoch });
   }
 
-  setCadence(cadence: bigint): void {
-    this.emit("LimitsSet", [this.ends.targetChainId, cadence, 5_000_000, 50_000]);
-    this.change({ cadence });
+  setHeaderInterval(headerInterval: bigint): void {
+    this.emit("LimitsSet", [this.ends.targetChainId, headerInterval, 5_000_000, 50_000]);
+    this.change({ headerInterval });
   }
 
   /** Puts everything since the last block into a new one. */
@@ -183,11 +183,11 @@ export class FakeChain implements ChainReader, EpochReader {
     }
   }
 
-  /** Mines, and finalizes all blocks up to a multiple of `cadence`. */
+  /** Mines, and finalizes all blocks up to a multiple of `headerInterval`. */
   settle(): void {
     this.mine();
-    const { cadence } = this.lane.state;
-    while (this.head % cadence !== 0n) this.mine();
+    const { headerInterval } = this.lane.state;
+    while (this.head % headerInterval !== 0n) this.mine();
     this.finalizedBlock = this.head;
   }
 
@@ -294,7 +294,7 @@ export class FakeChain implements ChainReader, EpochReader {
           inbox.ackAcc,
           inbox.inSeq,
           state.resAcc,
-          state.cadence,
+          state.headerInterval,
           5_000_000n,
           50_000n,
           false,

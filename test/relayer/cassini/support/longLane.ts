@@ -15,7 +15,7 @@ import { GATEWAY } from "../../../../protocol/abi/gateway";
 
 const ACCOUNT = "0x00000000000000000000000000000000000A11cE";
 const MESSAGE_SENT = GATEWAY.getEvent("MessageSent").topicHash;
-const CADENCE = 4n;
+const HEADER_INTERVAL = 4n;
 /** Block of the first epoch and of the lane's limits. */
 const BEGINNING = 1n;
 
@@ -41,7 +41,7 @@ export class LongLane {
     readonly ends: LaneEnds,
     readonly shape: LongLaneShape,
   ) {
-    this.length = shape.blocks - (shape.blocks % CADENCE);
+    this.length = shape.blocks - (shape.blocks % HEADER_INTERVAL);
     const payload = `0x${"ab".repeat(shape.payloadBytes)}`;
     this.sent = { sender: ACCOUNT, recipient: ACCOUNT, gasLimit: 50_000n, deadline: 0n, reclaimable: false, payload };
     this.sentData = GATEWAY.dynamic.encodeEventLog("MessageSent", [
@@ -76,14 +76,14 @@ export class LongLane {
     }
     const resAcc = resultSeed(opposite(this.ends));
     const remoteTag = gatewayTag(this.ends.targetGateway);
-    this.end = { toSeq: this.messages, acc, ackSeq: 0n, resAcc, cadence: CADENCE, epoch: 1n, remoteTag };
+    this.end = { toSeq: this.messages, acc, ackSeq: 0n, resAcc, headerInterval: HEADER_INTERVAL, epoch: 1n, remoteTag };
     return this.end;
   }
 
   *logs(from: bigint, to: bigint): Generator<ChainLog> {
     const { every, messages } = this.shape;
     if (from <= BEGINNING && to >= BEGINNING) {
-      const limits = [this.ends.targetChainId, CADENCE, 5_000_000, 48_000];
+      const limits = [this.ends.targetChainId, HEADER_INTERVAL, 5_000_000, 48_000];
       yield this.log(BEGINNING, 0, GATEWAY.dynamic.encodeEventLog("EpochRotated", [1n, 2n ** 40n, [ACCOUNT]]));
       yield this.log(BEGINNING, 1, GATEWAY.dynamic.encodeEventLog("LimitsSet", limits));
     }

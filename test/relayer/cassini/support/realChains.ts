@@ -19,7 +19,7 @@ import { EndpointQuorum } from "../../../../runtime/chain/endpointQuorum";
 import { SimpleTxManager } from "../../../../runtime/txManager/simpleTxManager";
 import { realClock, type Operator } from "../../../support/scenes/operators";
 
-const LIMITS = { cadence: 1n, maxGas: 5_000_000n, maxBytes: 48_000n };
+const LIMITS = { headerInterval: 1n, maxGas: 5_000_000n, maxBytes: 48_000n };
 
 /** A node with a gateway and a receiver whose behaviour the first byte of a payload selects. */
 export class RealChain {

@@ -51,10 +51,10 @@ describe("advance", () => {
     succeeded(result).records.flatMap(({ header }) => (header === undefined ? [] : [header]));
 
   /** Headers by their definition: one at each multiple of the cadence whose state differs from the previous one. */
-  function headersByDefinition(to: bigint, cadence: bigint) {
+  function headersByDefinition(to: bigint, headerInterval: bigint) {
     const headers = [];
-    for (let block = cadence; block <= to; block += cadence) {
-      const [now, before] = [chain.headerAt(block), chain.headerAt(block - cadence)];
+    for (let block = headerInterval; block <= to; block += headerInterval) {
+      const [now, before] = [chain.headerAt(block), chain.headerAt(block - headerInterval)];
       const changed = now.toSeq !== before.toSeq || now.ackSeq !== before.ackSeq || now.epoch !== before.epoch;
       if (changed && (now.toSeq > 0n || now.ackSeq > 0n)) headers.push(now);
     }
@@ -128,11 +128,11 @@ describe("advance", () => {
   it("follows a change of the cadence", async () => {
     chain.send();
     chain.mine(3);
-    chain.setCadence(3n);
+    chain.setHeaderInterval(3n);
     chain.mine();
     chain.send();
     chain.mine(4);
-    chain.setCadence(1n);
+    chain.setHeaderInterval(1n);
     chain.mine();
     chain.send();
     chain.mine(2);
@@ -166,7 +166,7 @@ describe("advance", () => {
       ["no logs at all", "to_seq", () => []],
       ["a message twice", "message_missing", (logs) => [...logs, logs.at(-1) as ChainLog]],
       ["messages in another order", "message_missing", (logs) => [...logs].reverse()],
-      ["logs without a change of the cadence", "cadence", (logs) => logs.filter((_, index) => index !== 1)],
+      ["logs without a change of the cadence", "headerInterval", (logs) => logs.filter((_, index) => index !== 1)],
       ["logs without an epoch", "epoch", (logs) => logs.slice(1)],
       [
         "a message whose payload was changed",

@@ -198,10 +198,10 @@ describe("Watcher of a chain that makes several headers final at once", () => {
     const logs = new SharedLogs(LANE.sourceGateway, chain);
     const deps = { reader: chain, logs, store, emit: () => undefined, startBlock: 0n, logAttempts: 1 };
     const watcher = new Watcher(LANE, deps);
-    for (const cadence of [12n, 4n, 20n, 2n]) {
+    for (const headerInterval of [12n, 4n, 20n, 2n]) {
       chain.send();
       chain.mine(3);
-      chain.setCadence(cadence);
+      chain.setHeaderInterval(headerInterval);
       chain.mine(5);
       chain.send();
       for (let blocks = 0; blocks < 24; blocks++) {
