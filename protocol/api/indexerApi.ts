@@ -93,7 +93,7 @@ export const diagnosisSchema = z.object({
         "HEADER_NOT_DUE",
         "SIGNERS_UNAVAILABLE",
         "SIGNATURES_MISSING",
-        "NOT_CARRIED",
+        "AWAITING_DELIVERY",
       ]),
       chainId,
       since: time.optional(),

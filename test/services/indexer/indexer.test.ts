@@ -10,7 +10,7 @@ import { ROUTES } from "../../../services/indexer/api/routes/routes";
 import { ATTRIBUTE, LIMITS, PAYLOAD, RemoteChain, proveQuorum, signRotation } from "../../support/contracts/crosschain";
 import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
 import {
-  CARRIER,
+  DELIVERER,
   ISSUED,
   addressOf,
   mined,
@@ -80,20 +80,20 @@ describe("The index", () => {
     scene.published.attestations.push({ ...scene.published.attestations[0]!, signer: home.wallets[2]!.address });
     expect(await reason(id)).to.equal("SIGNATURES_MISSING");
     expect((await diagnosis(id)).signed?.signatures).to.have.length(2);
-    expect((await indexer.request(`/messages/${id}/delivery?payout=${CARRIER}`)).status).to.equal(409);
+    expect((await indexer.request(`/messages/${id}/delivery?payout=${DELIVERER}`)).status).to.equal(409);
     await scene.sign(home);
-    expect(await reason(id)).to.equal("NOT_CARRIED");
+    expect(await reason(id)).to.equal("AWAITING_DELIVERY");
     expect((await diagnosis(id)).revert).to.equal(undefined);
-    await scene.carry(id, home);
-    expect(await scene.message(id)).to.nested.include({ status: "executed", "delivered.payout": CARRIER });
+    await scene.deliver(id, home);
+    expect(await scene.message(id)).to.nested.include({ status: "executed", "delivered.payout": DELIVERER });
     expect((await diagnosis(id)).waiting).to.deep.equal({
       leg: "result",
       reason: "SIGNATURES_MISSING",
       chainId: remote.chainId,
     });
-    await scene.carry(id, remote);
+    await scene.deliver(id, remote);
     expect(await reason(id)).to.equal(undefined);
-    expect(await home.gateway.owed(CARRIER, ZeroAddress)).to.equal(5_000_000n);
+    expect(await home.gateway.owed(DELIVERER, ZeroAddress)).to.equal(5_000_000n);
     await supply({ onTheWay: "0", verdict: "balanced" });
     expect(await indexer.get(`/addresses/${BOB}/balances`)).to.deep.equal({
       rows: [{ chainId: remote.chainId, token: addressOf(remote.token), amount: "70" }],
@@ -120,7 +120,7 @@ describe("The index", () => {
     expect((await diagnosis(id)).revert).to.match(/pause/i);
     expect((await condition("LANE_PAUSED"))[0]).to.include({ level: "halted", since });
     await mined(remote.gateway.unpauseLane(home.chainId));
-    for (const from of [home, remote]) await scene.carry(id, from);
+    for (const from of [home, remote]) await scene.deliver(id, from);
     expect((await scene.message(id)).status).to.equal("failed");
     await supply({ onTheWay: "5", verdict: "balanced" });
     await Promise.all([mined(home.token.qcpReclaim(id, { gasLimit: 500_000 })), mined(remote.token.unpause())]);
@@ -142,7 +142,7 @@ describe("The index", () => {
     await scene.settle();
     expect(await diagnosis(ids[0])).to.nested.include({ isExpired: true, "waiting.reason": "HEADER_NOT_DUE" });
     await mined(home.gateway.setLimits(remote.chainId, { ...LIMITS, headerInterval: 1 }));
-    await scene.carry(ids[2], home);
+    await scene.deliver(ids[2], home);
     const statuses = () => Promise.all(ids.map(async (id) => (await scene.message(id)).status));
     expect(await statuses()).to.deep.equal(["failed", "executed", "failed"]);
     await mined(remote.receiver.setHealed(true));

@@ -20,7 +20,7 @@ import { withBlobStorage, withTrailingFinality } from "../endpoints/hardhatNode"
 
 export const EPOCH_LENGTH = 20;
 export const ISSUED = 1_000n;
-export const CARRIER = `0x${"ca".repeat(20)}`;
+export const DELIVERER = `0x${"ca".repeat(20)}`;
 const INBOUND = { capacity: ISSUED, window: 86_400 };
 
 export const addressOf = ({ target }: BaseContract): string => String(target).toLowerCase();
@@ -182,10 +182,10 @@ export async function startIndexerScene() {
       return lastId(home);
     },
     /** Carries a message from `from`, or its result, by the transaction that the index builds. */
-    async carry(id: string, from: SceneChain): Promise<void> {
+    async deliver(id: string, from: SceneChain): Promise<void> {
       await sign(from);
       await settle();
-      const { to, data, gas } = await indexer.get<DeliveryCall>(`/messages/${id}/delivery?payout=${CARRIER}`);
+      const { to, data, gas } = await indexer.get<DeliveryCall>(`/messages/${id}/delivery?payout=${DELIVERER}`);
       await mined(otherOf(from).admin.sendTransaction({ to, data, gasLimit: gas }));
       await settle();
     },

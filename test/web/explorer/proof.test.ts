@@ -34,7 +34,7 @@ import {
 } from "../../support/contracts/crosschain";
 import { FaultyEndpoint } from "../../support/endpoints/faultyEndpoint";
 import {
-  CARRIER,
+  DELIVERER,
   EPOCH_LENGTH,
   addressOf,
   mined,
@@ -99,9 +99,9 @@ describe("Proofs in the browser", () => {
 
   before(async () => {
     scene = await startIndexerScene();
-    first = await scene.exchange(CARRIER, 7n);
+    first = await scene.exchange(DELIVERER, 7n);
     await scene.send(scene.home);
-    await scene.carry(await scene.send(scene.home, PAYLOAD.revert, [ATTRIBUTE.gasLimit(0x20000n)]), scene.home);
+    await scene.deliver(await scene.send(scene.home, PAYLOAD.revert, [ATTRIBUTE.gasLimit(0x20000n)]), scene.home);
   });
   after(() => scene.stop());
 
@@ -122,7 +122,7 @@ describe("Proofs in the browser", () => {
     expect(await prove(back, { message: (message) => Object.assign(message, { acknowledged: delivered }) })).to.include(
       { kind: "unavailable" },
     );
-    await scene.carry(back, scene.remote);
+    await scene.deliver(back, scene.remote);
     expect(await prove(back)).to.deep.equal(CONSISTENT);
   });
 
@@ -143,7 +143,7 @@ describe("Proofs in the browser", () => {
     await scene.settle();
     const waiting = await scene.message(id);
     const old = await scene.indexer.get<Evidence>(`/messages/${id}/evidence`);
-    await scene.carry(id, scene.remote);
+    await scene.deliver(id, scene.remote);
     const stale = proverOf({ evidence: (evidence) => Object.assign(evidence, old) });
     const [source, target] = [await proveChain(stale, old.source), await proveChain(stale, old.target)];
     expect(await proveMessage({ ...stale, now: target.time + 600 }, waiting)).to.deep.equal(CONSISTENT);
@@ -214,19 +214,19 @@ describe("Proofs in the browser", () => {
       "format",
       {
         message: ({ transfer }) =>
-          Object.assign(transfer!, { to: CARRIER.slice(0, -1), amount: `${(10n << 96n) + 7n}` }),
+          Object.assign(transfer!, { to: DELIVERER.slice(0, -1), amount: `${(10n << 96n) + 7n}` }),
       },
     ],
     ["one chain named twice", "subject", { evidence: (evidence) => (evidence.target = evidence.source) }],
-    ["another gateway", "subject", { evidence: ({ source }) => (source.gateway = CARRIER) }],
-    ["another target", "subject", { evidence: ({ target }) => (target.gateway = CARRIER) }],
+    ["another gateway", "subject", { evidence: ({ source }) => (source.gateway = DELIVERER) }],
+    ["another target", "subject", { evidence: ({ target }) => (target.gateway = DELIVERER) }],
     ["a message left out", "hash chain", { evidence: ({ leavesAfter }) => leavesAfter.shift() }],
-    ["another signer set", "signer set", { evidence: ({ signed }) => (signed!.members[3] = CARRIER) }],
+    ["another signer set", "signer set", { evidence: ({ signed }) => (signed!.members[3] = DELIVERER) }],
     ["other code of the signer set", "storage", { eth_getCode: (response) => (response.result = changed(response.result)) }],
     ["other storage of the source", "storage", withStorage(31_337)],
     ["other storage of the target", "storage", withStorage(31_338)],
     ["another status", "result", { message: (message) => (message.status = "failed") }],
-    ["another carrier", "result", { message: ({ delivered }) => (delivered!.payout = changed(CARRIER)) }],
+    ["another carrier", "result", { message: ({ delivered }) => (delivered!.payout = changed(DELIVERER)) }],
     ["too few votes", "votes", withVotes("0x03")],
     ["votes of others", "votes", withVotes("0x07")],
     [
@@ -335,7 +335,7 @@ describe("Proofs in the browser", () => {
       await mined(gateway.rotate(rotation, signers, signatures));
     }
     const id = await scene.send(remote);
-    await scene.carry(id, remote);
+    await scene.deliver(id, remote);
     expect(await prove(id, {}, trust)).to.include({ kind: "unavailable" });
     const { target } = remote;
     scene.published.rotations.push(
@@ -354,7 +354,7 @@ describe("Proofs in the browser", () => {
       await prove(first, {}, { ...trust, signers: { 31_338: { ...trust.signers[31_338]!, epoch: 2 } } }),
     ).to.deep.equal(CONSISTENT);
     expect(unlinked()).to.have.length(1);
-    trust.signers[31_338] = { ...trust.signers[31_338]!, signers: [CARRIER] };
+    trust.signers[31_338] = { ...trust.signers[31_338]!, signers: [DELIVERER] };
     expect(await prove(id, { evidence: ({ source }) => (source.hasRegistry = true) }, trust)).to.include({
       part: "signer set",
     });
@@ -363,9 +363,9 @@ describe("Proofs in the browser", () => {
   it("prove an old message by the checkpoints after it", async () => {
     const { home } = scene;
     const burst = await deploy<BurstSenderMock>("BurstSenderMock", [], home.admin);
-    await mined(burst.send(home.gateway, interoperableAddress(31_338n, CARRIER), "0x", [ATTRIBUTE.gasLimit(1n)], 260));
+    await mined(burst.send(home.gateway, interoperableAddress(31_338n, DELIVERER), "0x", [ATTRIBUTE.gasLimit(1n)], 260));
     const last = await scene.lastId(home);
-    do await scene.carry(last, home);
+    do await scene.deliver(last, home);
     while ((await scene.message(last)).status === "sent");
     expect((await scene.indexer.get<Evidence>(`/messages/${first}/evidence`)).leavesAfter).to.have.length(255);
     for (const id of [first, `${first.slice(0, -3)}100`, `${first.slice(0, -3)}101`])
@@ -431,7 +431,7 @@ describe("Proofs in the browser", () => {
             }),
         },
       ],
-      ["another rollup", 1, "subject", { replay: (data) => (data.rollup = CARRIER) }],
+      ["another rollup", 1, "subject", { replay: (data) => (data.rollup = DELIVERER) }],
       ["another state before", 1, "batch", { replay: ({ parent }) => (parent.state.root = ZeroHash) }],
       [
         "a time beyond 64 bits",
@@ -443,7 +443,7 @@ describe("Proofs in the browser", () => {
       ["a transaction more on the page", 1, "batch", { batch: ({ execution }) => execution!.transactions++ }],
       ["another number on the page", 1, "batch", { batch: (batch) => batch.number++ }],
       ["another state on the page", 1, "batch", { batch: ({ execution }) => (execution!.root = ZeroHash) }],
-      ["another poster on the page", 1, "batch", { batch: ({ execution }) => (execution!.poster = CARRIER) }],
+      ["another poster on the page", 1, "batch", { batch: ({ execution }) => (execution!.poster = DELIVERER) }],
       ["a segment more on the page", 1, "batch", { batch: ({ execution }) => execution!.segments++ }],
       ["calldata that is shown as blobs", 1, "batch", { batch: ({ execution }) => (execution!.inBlobs = true) }],
       ["a true batch that is shown as false", 1, "batch", { batch: ({ execution }) => (execution!.falseSegment = 0) }],

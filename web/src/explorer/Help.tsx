@@ -14,7 +14,7 @@ import { currentSite } from "../chain/currentSite";
 import { WalletAction } from "../account/wallets/WalletAction";
 import { DecimalField } from "../ui/fields";
 import { t } from "../ui/language";
-import { carriedItem } from "./carriedItem";
+import { itemTransferOf } from "./itemTransfer";
 
 export type Remedy = "deliver" | "acknowledge" | "topUp" | "retry" | "reclaim";
 
@@ -54,7 +54,7 @@ export function Help({ remedy, message }: { readonly remedy: Remedy; readonly me
     errors: [GATEWAY],
   });
   const call = async (account: string): Promise<Call> => {
-    const item = carriedItem(message);
+    const item = itemTransferOf(message);
     if (remedy === "reclaim" && item !== undefined) {
       const data = ITEM_LOCKBOX.encodeFunctionData("reclaim", [id, item.from, target, item.id, item.amount, item.from]);
       return { chainId: source, to: sender, data, errors: [ITEM_LOCKBOX] };

@@ -62,7 +62,7 @@ async function obstacleOf(indexer: Indexer, leg: Leg, signal: AbortSignal): Prom
   const epoch = Number(signed.header.epoch);
   if (epoch !== accepted.epoch) return { reason: "EPOCH_BEHIND", chainId: epoch > accepted.epoch ? to : from, signed };
   return proofOf(signed)
-    ? { reason: "NOT_CARRIED", chainId: to, signed }
+    ? { reason: "AWAITING_DELIVERY", chainId: to, signed }
     : { reason: "SIGNATURES_MISSING", chainId: from, signed };
 }
 
@@ -135,7 +135,7 @@ export async function deliveryCall(
   const proof = signed && proofOf(signed);
   const rejection = (why: string): HttpError =>
     new HttpError(409, "NOT_DELIVERABLE", `nothing can be delivered now: ${why}`);
-  if (reason !== "NOT_CARRIED" || !leg || !signed || !proof) throw rejection(reason);
+  if (reason !== "AWAITING_DELIVERY" || !leg || !signed || !proof) throw rejection(reason);
   const header = headerOf(signed.header);
   const waiting = await backlogOf(indexer, leg, Number(leg.leg === "message" ? header.toSeq : header.ackSeq));
   const backlog = waiting && { ...waiting, proven: { header, proof, digest: "", quorum: "" } };

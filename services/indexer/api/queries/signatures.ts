@@ -150,7 +150,7 @@ export async function signaturesOf(
   signal: AbortSignal,
 ): Promise<SignedHeader | undefined> {
   const leg = outwardLeg(message);
-  const carried = async (transaction: string): Promise<SignedHeader | undefined> => {
+  const fromDelivery = async (transaction: string): Promise<SignedHeader | undefined> => {
     const input = await inputOf(chainOf(indexer, leg.to), transaction, signal);
     const { header, signatures } = decodeDelivery(GATEWAY.decodeFunctionData("deliver", input)[0]);
     const signed = await signedHeader(indexer, leg, header, split(signatures));
@@ -160,7 +160,7 @@ export async function signaturesOf(
   };
   // A contract may have delivered, and nodes forget old transactions.
   const found =
-    (message.delivered && (await carried(message.delivered.transaction).catch(() => undefined))) ??
+    (message.delivered && (await fromDelivery(message.delivered.transaction).catch(() => undefined))) ??
     (await publishedHeader(indexer, leg, signal));
   return found === "unavailable" ? undefined : found;
 }

@@ -3,7 +3,7 @@ import type { Diagnosis, WholeMessage } from "../../../../protocol/api/indexerAp
 import { Lazy } from "../../shell/Lazy";
 import { MINUTE_MS, SOON_MS, useApi } from "../../shell/queries";
 import { amountOf, nativeTokenOn } from "../format";
-import { carriedItem } from "../carriedItem";
+import { itemTransferOf } from "../itemTransfer";
 import type { Remedy } from "../Help";
 import { useKnown } from "../known";
 import { STATUS_LABELS } from "./MessagesPage";
@@ -32,7 +32,7 @@ const REASONS: Readonly<Record<NonNullable<Diagnosis["waiting"]>["reason"], (cha
     t("Signers sign every few blocks of {chain}, and the next of those is not final yet.", { chain }),
   SIGNERS_UNAVAILABLE: () => t("No signer answers this index, so it cannot tell who has signed."),
   SIGNATURES_MISSING: () => t("Fewer than two thirds of the signers have signed for it."),
-  NOT_CARRIED: (chain) => t("It is signed, and nobody has carried it to {chain} yet. Anybody may.", { chain }),
+  AWAITING_DELIVERY: (chain) => t("It is signed, and nobody has carried it to {chain} yet. Anybody may.", { chain }),
 };
 
 const REMEDIES: Readonly<Record<Remedy, string>> = {
@@ -194,7 +194,7 @@ function Progress({
 }
 
 function Pieces({ message }: Pick<MessageProps, "message">) {
-  const item = carriedItem(message);
+  const item = itemTransferOf(message);
   if (item === undefined) return null;
   return rich("{strong} from {address} to {address2}", {
     strong: <a href={`/explorer/items/${item.id}`}>{t("{amount} pieces of an item", { amount: item.amount })}</a>,
@@ -204,14 +204,14 @@ function Pieces({ message }: Pick<MessageProps, "message">) {
 }
 
 function remediesOf({ message, diagnosis }: MessageProps): Remedy[] {
-  const { status, reclaimable, transfer = carriedItem(message), acknowledged } = message;
+  const { status, reclaimable, transfer = itemTransferOf(message), acknowledged } = message;
   const { leg, reason } = diagnosis?.waiting ?? {};
   const possible: Record<Remedy, boolean> = {
     reclaim: status === "failed" && transfer !== undefined && acknowledged !== undefined,
     retry: status === "failed" && !reclaimable && diagnosis?.isExpired !== true,
     topUp: status === "sent",
-    deliver: reason === "NOT_CARRIED" && leg === "message",
-    acknowledge: reason === "NOT_CARRIED" && leg === "result",
+    deliver: reason === "AWAITING_DELIVERY" && leg === "message",
+    acknowledge: reason === "AWAITING_DELIVERY" && leg === "result",
   };
   return (Object.keys(possible) as Remedy[]).filter((remedy) => possible[remedy]);
 }
@@ -250,7 +250,7 @@ function Waiting({ message, diagnosis }: MessageProps) {
           {diagnosis && hasFailed && !isExpired && revert === undefined && (
             <p>{t("Its recipient refused it then. A trial now shows no refusal.")}</p>
           )}
-          {(message.transfer ?? carriedItem(message)) && (hasFailed || isExpired || revert !== undefined) && (
+          {(message.transfer ?? itemTransferOf(message)) && (hasFailed || isExpired || revert !== undefined) && (
             <p>{t("Nothing is lost: with the result at home, a reclaim returns the tokens to their holder.")}</p>
           )}
         </div>
