@@ -1,6 +1,6 @@
 import { Wallet, parseEther } from "ethers";
 import { getNativeBalance, type Chain } from "../../web/src/chain/chain";
-import { cross, quote } from "../../web/src/wallet/bridge/crossing";
+import { bridgeToken, quote } from "../../web/src/wallet/bridge/bridgeTransfer";
 import { progressOf, routesOf } from "../../web/src/wallet/bridge/progress";
 import { delegation } from "../../web/src/earn/delegations";
 import type { TextStore } from "../../web/src/chain/journal";
@@ -87,7 +87,7 @@ async function sendCos(user: ConnectedAccount, isSource: (chain: Chain) => boole
   const route = routesOf(user.site).find(({ from }) => from.symbol === "COS" && isSource(from.chain));
   if (route === undefined) throw new Error("COS has no way to the other chain");
   const before = await balanceOf(route.to, user.address);
-  const id = await cross(user, { ...route, ...(await quote(route)), receiver: user.address, amount: AMOUNT });
+  const id = await bridgeToken(user, { ...route, ...(await quote(route)), receiver: user.address, amount: AMOUNT });
   await until(`COS on ${route.to.chain.name}`, async () => (await progressOf(route, id)).isFinished === true);
   return Number((await balanceOf(route.to, user.address)) === before + AMOUNT);
 }

@@ -66,7 +66,7 @@ async function isCurrent({ server, home }: Site): Promise<boolean> {
 }
 
 /** Returns the median time from send to delivery of a lane's latest messages; undefined if none arrived today. */
-export async function crossingSeconds(site: Site, source: number, target: number): Promise<bigint | undefined> {
+export async function bridgeSeconds(site: Site, source: number, target: number): Promise<bigint | undefined> {
   const [{ rows }, now] = await Promise.all([
     ask<Page<IndexedMessage>>(site.server, `/api/messages?lane=${source}-${target}`),
     timeOf(site.chain(source)),

@@ -78,7 +78,7 @@ function SwapForm({ user, from, to }: AccountProps & Pick<Offer, "from" | "to">)
   };
   const query = useCachedQuery(`offer ${from.address} ${to.address} ${amount}`, read);
   const { offer, problem = offer && warningOf(offer) } = query.value ?? {};
-  const abroad = routesOf(site).flatMap((route) => (route.from === to ? [route.to.chain.name] : []));
+  const remoteChains = routesOf(site).flatMap((route) => (route.from === to ? [route.to.chain.name] : []));
   const label = t("Swap {what} for {to}", { what: amount ? amountText(amount, from) : from.symbol, to: to.symbol });
   const action = async (): Promise<string> => {
     const shown = offer ?? (await offerFor(site, from, to, parseAmount(typed.value, from)));
@@ -93,7 +93,7 @@ function SwapForm({ user, from, to }: AccountProps & Pick<Offer, "from" | "to">)
   };
   const places = [
     [site.home.name, t("Keep it here")] as const,
-    ...abroad.map((chain) => [chain, t("Bridge to {chain}", { chain })] as const),
+    ...remoteChains.map((chain) => [chain, t("Bridge to {chain}", { chain })] as const),
   ];
   return (
     <>

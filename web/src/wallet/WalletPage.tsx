@@ -14,8 +14,8 @@ import { requireNetwork } from "../shell/networkState";
 import { Age, Row, Skeleton } from "../ui/parts";
 import { amountText } from "../ui/text";
 import { useArmed } from "../ui/useArmed";
-import { crossingsOf } from "./bridge/progress";
-import { itemsAbroad } from "./bridge/itemsAbroad";
+import { bridgeTransfersOf } from "./bridge/progress";
+import { bridgedItemsOf } from "./bridge/bridgedItems";
 import { owedOn } from "./owed";
 import { useBelongings } from "./useBelongings";
 import { t } from "../ui/language";
@@ -51,10 +51,10 @@ function nextChange(found: Found<Position> | undefined): number | undefined {
 /** Reads the holder's transfers of items. Their code is loaded only for somebody who has made some. */
 async function itemsInTransit(user: ConnectedAccount): Promise<readonly Position[]> {
   const { site, address, journal } = user;
-  const { sent } = await itemsAbroad(site, address);
+  const { sent } = await bridgedItemsOf(site, address);
   const ends = site.chains.map(({ optional }) => optional?.ItemLockbox ?? optional?.BridgedItems);
   if (sent.length === 0 && !journal.entries().some(({ to }) => ends.includes(to))) return [];
-  return (await import("./bridge/itemCrossing")).itemCrossingsOf(user, sent);
+  return (await import("./bridge/itemBridgeTransfer")).itemBridgeTransfersOf(user, sent);
 }
 
 /** Reads what is on its way or owed, each source by itself: a silent one hides nothing of the others. */
@@ -63,7 +63,7 @@ function useWaiting(user: ConnectedAccount) {
   const whole = async (rows: Promise<readonly Position[]>) => ({ rows: await rows, isComplete: true });
   const sources: readonly (readonly [string, () => Promise<Found<Position>>])[] = [
     [t("Layer 2"), () => whole(import("./inTransit").then(({ inTransit }) => inTransit(user)))],
-    [t("The bridge"), () => crossingsOf(user)],
+    [t("The bridge"), () => bridgeTransfersOf(user)],
     [t("The bridge for items"), () => whole(itemsInTransit(user))],
     ...site.chains.map((chain) => [chain.name, () => whole(owedOn(site, chain, address))] as const),
   ];

@@ -4,7 +4,7 @@ import { QSC } from "../../../protocol/abi/qsc";
 import { Contract, requireOnBoth, type Chain } from "../chain/chain";
 import { eventsOf, type Found } from "../chain/events";
 import { UserFacingError } from "../chain/userFacingError";
-import { itemsAbroad } from "./bridge/itemsAbroad";
+import { bridgedItemsOf } from "./bridge/bridgedItems";
 import { itemName } from "./itemName";
 import { gather } from "../chain/position";
 import type { Site } from "../chain/site";
@@ -96,8 +96,8 @@ export async function itemIdsOf(site: Site, account: string): Promise<Found<stri
 }
 
 /** Lists ids that an account may have on another chain. Strangers' gifts cannot push out those that it has sent itself. */
-async function idsAbroad(site: Site, account: string): Promise<Found<string>> {
-  const { sent, held, isComplete } = await itemsAbroad(site, account);
+async function bridgedItemIds(site: Site, account: string): Promise<Found<string>> {
+  const { sent, held, isComplete } = await bridgedItemsOf(site, account);
   return { rows: [...new Set([...sent, ...held].map(({ id }) => id))], isComplete };
 }
 
@@ -111,7 +111,7 @@ export async function itemsOf(site: Site, chain: Chain, account: string): Promis
   const address = isHome ? site.contracts.GameAssets : chain.optional?.BridgedItems;
   if (address === undefined) return { rows: [], isComplete: true };
   const assets = new Contract(chain, address, GAME_ASSETS);
-  const { rows: ids, isComplete } = await (isHome ? itemIdsOf : idsAbroad)(site, account);
+  const { rows: ids, isComplete } = await (isHome ? itemIdsOf : bridgedItemIds)(site, account);
   const rows = await gather(ids, async (id): Promise<readonly HeldPieces[]> => {
     const amount = await assets.read("balanceOf", [account, BigInt(id)]);
     if (amount === 0n) return [];

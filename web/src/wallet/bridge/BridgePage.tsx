@@ -2,7 +2,7 @@ import "../wallet.css";
 import { useSignal } from "@preact/signals";
 import { useLocation } from "preact-iso/router";
 import { AccountFrame, type AccountProps } from "../../account/AccountFrame";
-import { crossingSeconds } from "../../chain/events";
+import { bridgeSeconds } from "../../chain/events";
 import { UserFacingError } from "../../chain/userFacingError";
 import { payingTo, type Account } from "../../chain/receiver";
 import { nativeTokenOf, type Site, type Token } from "../../chain/site";
@@ -16,9 +16,9 @@ import { Icon } from "../../ui/Icon";
 import { Age } from "../../ui/parts";
 import { amountText, durationText, ifValid, parseAmount } from "../../ui/text";
 import { ActionForm } from "../../ui/useAction";
-import { checkCrossing, cross, quote, type Crossing, type Price } from "./crossing";
+import { checkBridgeTransfer, bridgeToken, quote, type BridgeTransfer, type Price } from "./bridgeTransfer";
 import { routesOf, type Route } from "./progress";
-import type { ItemRoute } from "./itemCrossing";
+import type { ItemRoute } from "./itemBridgeTransfer";
 import { t } from "../../ui/language";
 
 const LAYER2 = t("Layer 2");
@@ -52,7 +52,7 @@ function itemWaysOf({ home, chains }: Site): readonly Way[] {
 }
 
 function waysOf(site: Site): readonly Way[] {
-  const crossings = routesOf(site).map((route) => ({
+  const tokenRoutes = routesOf(site).map((route) => ({
     from: route.from.chain.name,
     to: route.to.chain.name,
     token: route.from,
@@ -61,7 +61,7 @@ function waysOf(site: Site): readonly Way[] {
   const listed = site.tokens.filter(({ asset }) => asset !== undefined);
   const home = site.home.name;
   return [
-    ...crossings,
+    ...tokenRoutes,
     ...itemWaysOf(site),
     ...listed.flatMap((token) => [
       { from: home, to: LAYER2, token },
@@ -101,13 +101,13 @@ function Bridge({ user }: AccountProps) {
       ) : route === undefined ? (
         <Lazy key={key} load={to.value === LAYER2 ? depositForm : cashOutForm} props={{ user, token }} />
       ) : (
-        <CrossingForm key={key} name={key} user={user} route={route} />
+        <BridgeForm key={key} name={key} user={user} route={route} />
       )}
     </div>
   );
 }
 
-function CrossingForm({ user, route, name }: AccountProps & { readonly route: Route; readonly name: string }) {
+function BridgeForm({ user, route, name }: AccountProps & { readonly route: Route; readonly name: string }) {
   const [{ from, to }, { site, address }] = [route, user];
   const { route: go, query } = useLocation();
   const [typed, receiver] = [
@@ -117,19 +117,19 @@ function CrossingForm({ user, route, name }: AccountProps & { readonly route: Ro
   const read = () => Promise.all([quote(route), balanceOf(from, address)]);
   const result = useCachedQuery(`quote ${name} ${address}`, read, { topics: [address] });
   const [quoted, held] = result.value ?? [];
-  const seconds = useCachedQuery(`time ${name}`, () => crossingSeconds(site, from.chain.chainId, to.chain.chainId)).value;
-  const crossing = ({ address: target }: Account): Crossing => {
+  const seconds = useCachedQuery(`time ${name}`, () => bridgeSeconds(site, from.chain.chainId, to.chain.chainId)).value;
+  const transfer = ({ address: target }: Account): BridgeTransfer => {
     if (quoted === undefined) throw new UserFacingError("NO_QUOTE", t("The fee is not known yet. Try again in a moment."));
     return { ...route, receiver: target, amount: parseAmount(typed.value, from), ...quoted };
   };
-  const valid = ifValid(() => receiver.account && crossing(receiver.account));
+  const valid = ifValid(() => receiver.account && transfer(receiver.account));
   const trial = ["trial", name, address, valid?.receiver, valid?.amount, valid?.fee].join();
-  const tried = useCachedQuery(trial, async () => valid && tryCrossing(address, valid)).value;
+  const tried = useCachedQuery(trial, async () => valid && simulateBridgeTransfer(address, valid)).value;
   const price = tried?.price ?? quoted;
   const isLimited = quoted !== undefined && held !== undefined && quoted.available < held;
   const action = async (): Promise<void> => {
     const account = await receiver.resolve();
-    await cross(payingTo(user, account), { ...crossing(account), ...price });
+    await bridgeToken(payingTo(user, account), { ...transfer(account), ...price });
     if (location.pathname.startsWith("/wallet/bridge")) go("/wallet");
   };
   const [what, chain] = [valid ? amountText(valid.amount, from) : from.symbol, to.chain.name];
@@ -167,11 +167,11 @@ function CrossingForm({ user, route, name }: AccountProps & { readonly route: Ro
 }
 
 /** Tries a crossing on both chains. Returns the outcome in words, and the price at which it would arrive. */
-async function tryCrossing(sender: string, crossing: Crossing): Promise<{ verdict: string; price?: Price }> {
+async function simulateBridgeTransfer(sender: string, transfer: BridgeTransfer): Promise<{ verdict: string; price?: Price }> {
   try {
-    const price = await checkCrossing(sender, crossing);
+    const price = await checkBridgeTransfer(sender, transfer);
     const verdict =
-      price.gasLimit > crossing.gasLimit
+      price.gasLimit > transfer.gasLimit
         ? t("This token needs more gas than most: the fee includes it.")
         : t("Tried on both chains: they accept it now.");
     return { verdict, price };

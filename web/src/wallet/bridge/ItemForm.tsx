@@ -13,7 +13,7 @@ import { Age, Empty, Skeleton } from "../../ui/parts";
 import { amountText, parseAmount } from "../../ui/text";
 import { ActionForm } from "../../ui/useAction";
 import { itemsOf, type HeldPieces } from "../belongings";
-import { crossItem, itemFee, type ItemRoute } from "./itemCrossing";
+import { bridgeItem, itemFee, type ItemRoute } from "./itemBridgeTransfer";
 
 type ItemProps = AccountProps & { readonly route: ItemRoute };
 
@@ -60,7 +60,7 @@ function Choice({
     if (item === undefined) throw new UserFacingError("NO_ITEM", t("Choose an item."));
     const [amount, account] = [parseAmount(typed.value, item), await receiver.resolve()];
     requireFunds(item.free, amount, item, route.from.name);
-    await crossItem(payingTo(user, account), {
+    await bridgeItem(payingTo(user, account), {
       ...route,
       receiver: account.address,
       id: BigInt(item.id),

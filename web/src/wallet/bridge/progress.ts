@@ -55,7 +55,7 @@ export function sentBy({ tokens }: Site, entry: Entry): readonly Sent[] {
 }
 
 /** Returns the holder's unfinished exchanges and the newest ones, also those from other browsers. */
-export async function crossingsOf({ site, address, journal }: ConnectedAccount): Promise<Found<Position>> {
+export async function bridgeTransfersOf({ site, address, journal }: ConnectedAccount): Promise<Found<Position>> {
   const indexed = await eventsOf(site, address, "Exchanged", PAGES);
   const known = indexed.rows
     .filter(({ args }) => isSameAddress(args.from, address))

@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { MaxUint256 } from "ethers";
 import { ethers, network } from "hardhat";
 import type { Chain } from "../../../web/src/chain/chain";
-import { checkCrossing, cross, quote, type Crossing } from "../../../web/src/wallet/bridge/crossing";
+import { checkBridgeTransfer, bridgeToken, quote, type BridgeTransfer } from "../../../web/src/wallet/bridge/bridgeTransfer";
 import { RpcError, type Rpc } from "../../../web/src/chain/rpc";
 import type { Token } from "../../../web/src/chain/site";
 import { momentText } from "../../../web/src/ui/text";
@@ -53,24 +53,24 @@ async function wayBack() {
     exchange: `${exchange}`,
   });
   const route = { from: end(qsc.target, qsc.target), to: end(token.target, lockbox.target) };
-  const crossing: Crossing = { ...route, ...(await quote(route)), receiver: of.bob.address, amount: 400n };
-  return { token, crossing, lockbox: lockbox.connect(of.linker), sender: of.alice.address };
+  const transfer: BridgeTransfer = { ...route, ...(await quote(route)), receiver: of.bob.address, amount: 400n };
+  return { token, transfer, lockbox: lockbox.connect(of.linker), sender: of.alice.address };
 }
 
 describe("A crossing, by the pages' code", () => {
   it("names the gas that the token needs, and is not sent at a price that was not shown", async () => {
-    const { token, crossing, sender } = await loadFixture(wayBack);
-    expect(await checkCrossing(sender, crossing)).to.deep.equal({ gasLimit: 250_000n, fee: 250_000n * WEI_PER_GAS });
+    const { token, transfer, sender } = await loadFixture(wayBack);
+    expect(await checkBridgeTransfer(sender, transfer)).to.deep.equal({ gasLimit: 250_000n, fee: 250_000n * WEI_PER_GAS });
     await token.setTransferGas(300_000n);
     const price = { gasLimit: 500_000n, fee: 500_000n * WEI_PER_GAS };
-    expect(await checkCrossing(sender, crossing)).to.deep.equal(price);
-    expect(await checkCrossing(sender, { ...crossing, ...price })).to.deep.equal(price);
-    expect(await codeOf(cross({ address: sender } as ConnectedAccount, crossing))).to.equal("MORE_GAS");
+    expect(await checkBridgeTransfer(sender, transfer)).to.deep.equal(price);
+    expect(await checkBridgeTransfer(sender, { ...transfer, ...price })).to.deep.equal(price);
+    expect(await codeOf(bridgeToken({ address: sender } as ConnectedAccount, transfer))).to.equal("MORE_GAS");
   });
 
   it("is told the date from which a waiting limit admits it", async () => {
-    const { crossing, lockbox, sender } = await loadFixture(wayBack);
-    const words = () => checkCrossing(sender, crossing).catch(({ message }: Error) => message);
+    const { transfer, lockbox, sender } = await loadFixture(wayBack);
+    const words = () => checkBridgeTransfer(sender, transfer).catch(({ message }: Error) => message);
     await lockbox.setInboundLimit(REMOTE_CHAIN, { capacity: 0n, window: 1n });
     expect(await words()).not.to.match(/\d/);
     await lockbox.setInboundLimit(REMOTE_CHAIN, { capacity: 500n, window: 1n });
@@ -81,10 +81,10 @@ describe("A crossing, by the pages' code", () => {
   });
 
   it("is refused if the lane has too little gas for the token, or a message too little room for the amount", async () => {
-    const { token, crossing, sender } = await loadFixture(wayBack);
+    const { token, transfer, sender } = await loadFixture(wayBack);
     await token.setTransferGas(5_000_000n);
-    expect(await codeOf(checkCrossing(sender, crossing))).to.equal("REVERTED");
-    expect(await codeOf(checkCrossing(sender, { ...crossing, amount: 2n ** 96n }))).to.equal(
+    expect(await codeOf(checkBridgeTransfer(sender, transfer))).to.equal("REVERTED");
+    expect(await codeOf(checkBridgeTransfer(sender, { ...transfer, amount: 2n ** 96n }))).to.equal(
       "ExchangeAmountOutOfRange",
     );
   });

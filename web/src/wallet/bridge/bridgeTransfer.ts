@@ -23,7 +23,7 @@ export interface Quote extends Price {
 }
 
 /** An exchange at the price that was shown; no other one is paid. */
-export interface Crossing extends Route, Price {
+export interface BridgeTransfer extends Route, Price {
   readonly receiver: string;
   readonly amount: bigint;
 }
@@ -36,7 +36,7 @@ export async function quote({ from, to }: Route): Promise<Quote> {
   return { gasLimit: EXCHANGE_GAS, fee, available };
 }
 
-function spendingOf({ from, to, receiver, amount, gasLimit, fee }: Crossing): Spending {
+function spendingOf({ from, to, receiver, amount, gasLimit, fee }: BridgeTransfer): Spending {
   const args = [interoperableAddress(BigInt(to.chain.chainId), receiver), amount, 0, gasLimit] as const;
   return {
     token: from,
@@ -57,11 +57,11 @@ function spendingOf({ from, to, receiver, amount, gasLimit, fee }: Crossing): Sp
  * Simulates the send on the source, and the delivery on the target. Returns the crossing's own price, or a higher one if the
  * delivery needs more gas. Throws UserFacingError.
  */
-export async function checkCrossing(sender: string, crossing: Crossing): Promise<Price> {
-  const { from, to, receiver, fee } = crossing;
-  await checkSpending(sender, spendingOf(crossing));
-  const gasLimit = await deliveryGas(sender, crossing, await requireOpenLane(from.chain, to.chain, receiver));
-  if (gasLimit === crossing.gasLimit) return { gasLimit, fee };
+export async function checkBridgeTransfer(sender: string, transfer: BridgeTransfer): Promise<Price> {
+  const { from, to, receiver, fee } = transfer;
+  await checkSpending(sender, spendingOf(transfer));
+  const gasLimit = await deliveryGas(sender, transfer, await requireOpenLane(from.chain, to.chain, receiver));
+  if (gasLimit === transfer.gasLimit) return { gasLimit, fee };
   return { gasLimit, fee: await exchangeOf(from).read("qcpFeeWith", [to.chain.chainId, gasLimit]) };
 }
 
@@ -86,8 +86,8 @@ export async function requireOpenLane(from: Chain, to: Chain, receiver: string):
 }
 
 /** Returns the first gas limit, from the crossing's own to `max`, with which the target accepts it. Throws UserFacingError. */
-async function deliveryGas(sender: string, crossing: Crossing, max: bigint): Promise<bigint> {
-  const { from, to, receiver, amount, gasLimit } = crossing;
+async function deliveryGas(sender: string, transfer: BridgeTransfer, max: bigint): Promise<bigint> {
+  const { from, to, receiver, amount, gasLimit } = transfer;
   const source = { sourceChainId: BigInt(from.chain.chainId), source: exchangeOf(from).address };
   const call = exchangeOf(to).call("receiveMessage", receiveArguments({ ...source, sender, receiver, amount }));
   let rejection = new Reverted(undefined);
@@ -101,13 +101,13 @@ async function deliveryGas(sender: string, crossing: Crossing, max: bigint): Pro
       if (rejection.isExplained) break;
     }
   }
-  const waiting = rejection.code === "InboundLimitExceeded" ? await waitingLimit(crossing) : undefined;
+  const waiting = rejection.code === "InboundLimitExceeded" ? await waitingLimit(transfer) : undefined;
   const reason = waiting ?? rejection.message;
   throw new UserFacingError(rejection.code, t("It would fail on {name}. {reason}", { name: to.chain.name, reason }));
 }
 
 /** Says when the target's next limit begins, if the present one never admits the amount: a new link has none. */
-async function waitingLimit({ from, to, amount }: Crossing): Promise<string | undefined> {
+async function waitingLimit({ from, to, amount }: BridgeTransfer): Promise<string | undefined> {
   const limits = await exchangeOf(to).read("inboundLimit", [from.chain.chainId]);
   if (limits.from === 0n || amount <= limits.inbound.capacity) return undefined;
   return t("That is more than may cross now. From {time} on, up to {amount} may cross.", {
@@ -117,10 +117,10 @@ async function waitingLimit({ from, to, amount }: Crossing): Promise<string | un
 }
 
 /** Sends tokens to another chain if both ends would accept them; returns the id of the message. */
-export async function cross(user: ConnectedAccount, crossing: Crossing): Promise<string> {
-  const { gasLimit } = await checkCrossing(user.address, crossing);
-  if (gasLimit !== crossing.gasLimit) {
-    const chain = crossing.to.chain.name;
+export async function bridgeToken(user: ConnectedAccount, transfer: BridgeTransfer): Promise<string> {
+  const { gasLimit } = await checkBridgeTransfer(user.address, transfer);
+  if (gasLimit !== transfer.gasLimit) {
+    const chain = transfer.to.chain.name;
     throw new UserFacingError(
       "MORE_GAS",
       t("This transfer needs more gas on {chain}. Your tokens have not moved: look at the new fee, and send again.", {
@@ -128,7 +128,7 @@ export async function cross(user: ConnectedAccount, crossing: Crossing): Promise
       }),
     );
   }
-  const [sent] = sentBy(user.site, await spend(user, spendingOf(crossing)));
+  const [sent] = sentBy(user.site, await spend(user, spendingOf(transfer)));
   if (sent === undefined) throw new UserFacingError("FAILED", t("Your wallet’s transaction has sent no tokens."));
   return sent.id;
 }

@@ -14,7 +14,7 @@ import { transact, type ConnectedAccount } from "../../chain/transact";
 import { t } from "../../ui/language";
 import { amountText, exactText, isSameAddress } from "../../ui/text";
 import { itemName } from "../itemName";
-import { requireOpenLane } from "./crossing";
+import { requireOpenLane } from "./bridgeTransfer";
 import { messageProgress } from "./progress";
 
 /** The home chain and another one, in either order. */
@@ -24,7 +24,7 @@ export interface ItemRoute {
 }
 
 /** A transfer at the fee that was shown; no other one is paid. */
-export interface ItemCrossing extends ItemRoute {
+export interface ItemBridgeTransfer extends ItemRoute {
   readonly receiver: string;
   readonly id: bigint;
   readonly amount: bigint;
@@ -43,7 +43,7 @@ const unitOf = async ({ site }: ConnectedAccount, id: bigint) => ({ symbol: awai
 export const itemFee = ({ from, to }: ItemRoute): Promise<bigint> => endOn(from).read("fee", [to.chainId, ITEM_GAS]);
 
 /** Refuses a transfer that would not arrive now. Throws UserFacingError. */
-async function checkItemCrossing(sender: string, { from, to, receiver, id, amount }: ItemCrossing): Promise<void> {
+async function checkItemBridgeTransfer(sender: string, { from, to, receiver, id, amount }: ItemBridgeTransfer): Promise<void> {
   const [source, target, { name }] = [endOn(from), endOn(to), to];
   if (!isSameAddress(await source.read("counterpartOn", [to.chainId]), target.address))
     throw new UserFacingError("ItemChainNotLinked", t("The bridge for items to {name} is not open.", { name }));
@@ -71,9 +71,9 @@ async function checkItemCrossing(sender: string, { from, to, receiver, id, amoun
 }
 
 /** Sends pieces to another chain if it would accept them. */
-export async function crossItem(user: ConnectedAccount, crossing: ItemCrossing): Promise<void> {
-  const [{ site, address }, { from, to, receiver, id, amount, fee }] = [user, crossing];
-  await checkItemCrossing(address, crossing);
+export async function bridgeItem(user: ConnectedAccount, transfer: ItemBridgeTransfer): Promise<void> {
+  const [{ site, address }, { from, to, receiver, id, amount, fee }] = [user, transfer];
+  await checkItemBridgeTransfer(address, transfer);
   const [end, assets] = [endOn(from), site.contract("GameAssets", GAME_ASSETS)];
   if (from === site.home && !(await assets.read("isApprovedForAll", [address, end.address]))) {
     const call = assets.call("setApprovalForAll", [end.address, true]);
@@ -94,7 +94,7 @@ export async function crossItem(user: ConnectedAccount, crossing: ItemCrossing):
 }
 
 /** Returns the holder's unfinished transfers and the newest one, from this browser's journal and the index's list. */
-export function itemCrossingsOf(user: ConnectedAccount, indexed: readonly SentItem[]): Promise<readonly Position[]> {
+export function itemBridgeTransfersOf(user: ConnectedAccount, indexed: readonly SentItem[]): Promise<readonly Position[]> {
   const { site, address, journal } = user;
   const bridges = site.chains.map(({ optional }) => optional?.ItemLockbox ?? optional?.BridgedItems);
   const own = journal
