@@ -88,8 +88,8 @@ async function main(): Promise<void> {
   const { link, close } = await connect(config.me, config.port, stopped.signal);
   const player = { me, venue, sessionKey, provider, account, store, link, say };
 
-  const friendly = await takeSeat(config.friendly, player);
-  const disputed = await takeSeat(config.disputed, player);
+  const friendly = await enterActiveSet(config.friendly, player);
+  const disputed = await enterActiveSet(config.disputed, player);
   await friendly.contract.deposit(account, me);
   await disputed.contract.deposit(account, me);
   say("paid the deposits of both channels");
@@ -123,7 +123,7 @@ async function main(): Promise<void> {
   provider.destroy();
 }
 
-async function takeSeat(channel: Channel, player: Player): Promise<Seat> {
+async function enterActiveSet(channel: Channel, player: Player): Promise<Seat> {
   const { me, venue, sessionKey, provider, account, store, link, say } = player;
   const signatures = nodeSignatures();
   const rules = await new RuleBook(provider).rulesAt(channel.rules, channel.callGas);

@@ -42,7 +42,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         uint16 minBps;
         uint40 minIn;
         uint128 unbondingShares;
-        Seat seat;
+        ActiveTime activeTime;
         Checkpoints.Trace208 activeShares;
         Checkpoints.Trace208 indexes;
         mapping(uint256 number => Credit) credits;
@@ -53,7 +53,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
     /// - `time`: The total active time, in seconds.
     /// - `countedAt`: The Unix time up to which both are counted, or 0 while the validator is outside the active set.
     /// - `credits`: The number of credits so far.
-    struct Seat {
+    struct ActiveTime {
         uint160 shareSeconds;
         uint32 time;
         uint40 countedAt;
@@ -332,19 +332,19 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
     }
 
     /// @inheritdoc IDelegation
-    function reseat(address leaving, address entering) external onlyRegistry {
+    function updateActiveSet(address leaving, address entering) external onlyRegistry {
         if (leaving != address(0)) {
             Pool storage pool = _pools[leaving];
-            Seat memory seat = _seatNow(pool);
-            seat.countedAt = 0;
-            pool.seat = seat;
-            if (seat.shareSeconds != 0) _depart(leaving);
+            ActiveTime memory activeTime = _currentActiveTime(pool);
+            activeTime.countedAt = 0;
+            pool.activeTime = activeTime;
+            if (activeTime.shareSeconds != 0) _depart(leaving);
         }
         if (entering != address(0)) {
             Pool storage pool = _pools[entering];
-            Seat memory seat = _seatNow(pool);
-            seat.countedAt = uint40(block.timestamp);
-            pool.seat = seat;
+            ActiveTime memory activeTime = _currentActiveTime(pool);
+            activeTime.countedAt = uint40(block.timestamp);
+            pool.activeTime = activeTime;
         }
     }
 
@@ -472,7 +472,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
                 activeShares: pool.activeShares.latest(),
                 unbondingShares: pool.unbondingShares,
                 bond: bondOf(validator),
-                rewardPerShare: pool.credits[pool.seat.credits].perShare,
+                rewardPerShare: pool.credits[pool.activeTime.credits].perShare,
                 commissionBps: pool.commissionBps,
                 chargedBps: uint16(_commissionIn(pool, nextRewardEpoch)),
                 maxCommissionBps: pool.maxCommissionBps,
@@ -531,7 +531,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         uint256 elapsed = block.timestamp - settledAt;
         if (elapsed == 0) return bondOf(validator);
         Pool storage pool = _pools[validator];
-        return BondMath.toBondDown(_seatNow(pool).shareSeconds, pool.index) / elapsed;
+        return BondMath.toBondDown(_currentActiveTime(pool).shareSeconds, pool.index) / elapsed;
     }
 
     /// @inheritdoc IDelegation
@@ -540,7 +540,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         uint256 count = 0;
         for (uint256 i = 0; i < validators.length; ++i) {
             address validator = _departed[i];
-            if (_pools[validator].seat.countedAt == 0) validators[count++] = validator;
+            if (_pools[validator].activeTime.countedAt == 0) validators[count++] = validator;
         }
         assembly ("memory-safe") {
             mstore(validators, count)
@@ -565,7 +565,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
     function _accrue(address validator, address delegator) private returns (Position storage position) {
         Pool storage pool = _pools[validator];
         position = _positions[validator][delegator];
-        uint24 credits = pool.seat.credits;
+        uint24 credits = pool.activeTime.credits;
         if (position.credited == credits) return position;
         if (position.shares != 0 || position.shareSeconds != 0) {
             position.accrued = SafeCast.toUint96(position.accrued + _pending(pool, position));
@@ -579,16 +579,16 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
     /// and only replaced values are written to its history. The products cannot overflow, because shares have 128 bits
     /// and active times have 32.
     function _setShares(Pool storage pool, Position storage position, uint256 shares) private {
-        Seat memory seat = _seatNow(pool);
-        pool.seat = seat;
+        ActiveTime memory activeTime = _currentActiveTime(pool);
+        pool.activeTime = activeTime;
         uint256 held = position.shares;
-        uint256 stood = held * (seat.time - position.time);
+        uint256 stood = held * (activeTime.time - position.time);
         if (stood != 0) position.shareSeconds += uint160(stood);
         if (position.since != block.timestamp) {
             if (position.since != 0) position.past.push(position.since, uint208(held));
             position.since = uint40(block.timestamp);
         }
-        (position.shares, position.time) = (SafeCast.toUint128(shares), seat.time);
+        (position.shares, position.time) = (SafeCast.toUint128(shares), activeTime.time);
         uint256 active = pool.activeShares.latest() + shares - held;
         pool.activeShares.push(uint48(block.timestamp), SafeCast.toUint128(active));
     }
@@ -633,7 +633,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         uint256 total = 0;
         for (uint256 i = 0; i < signed.length; ++i) {
             Pool storage pool = _pools[signed[i]];
-            weights[i] = BondMath.toBondDown(_seatNow(pool).shareSeconds, pool.index);
+            weights[i] = BondMath.toBondDown(_currentActiveTime(pool).shareSeconds, pool.index);
             total += weights[i];
         }
         divided = Math.min(reward, YearlyRate.interestDown(total, MAX_YEARLY_BPS));
@@ -654,9 +654,9 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         uint256 reward
     ) private returns (uint256 assigned) {
         Pool storage pool = _pools[validator];
-        Seat memory seat = _seatNow(pool);
-        Credit memory last = pool.credits[seat.credits];
-        if (seat.time == last.time) return 0;
+        ActiveTime memory activeTime = _currentActiveTime(pool);
+        Credit memory last = pool.credits[activeTime.credits];
+        if (activeTime.time == last.time) return 0;
         if (pool.index == 0) reward = 0;
 
         uint256 commission = Math.mulDiv(reward, _commissionIn(pool, settlement.first), BondMath.BPS);
@@ -665,14 +665,14 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
             own.accrued = SafeCast.toUint96(own.accrued + commission);
         }
         uint256 toDelegators = 0;
-        if (seat.shareSeconds != 0) {
-            uint256 perShareSecond = Math.mulDiv(reward - commission, ACC, seat.shareSeconds);
-            last.perShare = SafeCast.toUint216(last.perShare + perShareSecond * (seat.time - last.time));
-            toDelegators = Math.mulDiv(perShareSecond, seat.shareSeconds, ACC, Math.Rounding.Ceil);
+        if (activeTime.shareSeconds != 0) {
+            uint256 perShareSecond = Math.mulDiv(reward - commission, ACC, activeTime.shareSeconds);
+            last.perShare = SafeCast.toUint216(last.perShare + perShareSecond * (activeTime.time - last.time));
+            toDelegators = Math.mulDiv(perShareSecond, activeTime.shareSeconds, ACC, Math.Rounding.Ceil);
         }
-        pool.credits[++seat.credits] = Credit(last.perShare, seat.time);
-        seat.shareSeconds = 0;
-        pool.seat = seat;
+        pool.credits[++activeTime.credits] = Credit(last.perShare, activeTime.time);
+        activeTime.shareSeconds = 0;
+        pool.activeTime = activeTime;
         if (reward != 0) emit RewardCredited(settlement.epoch, validator, commission, toDelegators, last.perShare);
         return commission + toDelegators;
     }
@@ -694,13 +694,13 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
     }
 
     /// @dev Returns the pool's active time counters, advanced to the current time. It does not store them.
-    function _seatNow(Pool storage pool) private view returns (Seat memory seat) {
-        seat = pool.seat;
-        if (seat.countedAt == 0 || seat.countedAt == block.timestamp) return seat;
-        uint256 elapsed = block.timestamp - seat.countedAt;
-        seat.shareSeconds += uint160(pool.activeShares.latest() * elapsed);
-        seat.time += uint32(elapsed);
-        seat.countedAt = uint40(block.timestamp);
+    function _currentActiveTime(Pool storage pool) private view returns (ActiveTime memory activeTime) {
+        activeTime = pool.activeTime;
+        if (activeTime.countedAt == 0 || activeTime.countedAt == block.timestamp) return activeTime;
+        uint256 elapsed = block.timestamp - activeTime.countedAt;
+        activeTime.shareSeconds += uint160(pool.activeShares.latest() * elapsed);
+        activeTime.time += uint32(elapsed);
+        activeTime.countedAt = uint40(block.timestamp);
     }
 
     /// @dev Scales `amount` by the fraction of the settled time that the validator spent in the active set.
@@ -710,8 +710,8 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         uint256 amount
     ) private view returns (uint256) {
         Pool storage pool = _pools[validator];
-        Seat memory seat = _seatNow(pool);
-        uint256 stood = seat.time - pool.credits[seat.credits].time;
+        ActiveTime memory activeTime = _currentActiveTime(pool);
+        uint256 stood = activeTime.time - pool.credits[activeTime.credits].time;
         return stood >= settlement.elapsed ? amount : Math.mulDiv(amount, stood, settlement.elapsed);
     }
 
@@ -725,7 +725,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
     /// the first new credit, so that credit is paid by shares multiplied by active time. The shares were constant
     /// during all later credits, which are paid per share.
     function _pending(Pool storage pool, Position storage position) private view returns (uint256) {
-        (uint256 credited, uint256 credits) = (position.credited, pool.seat.credits);
+        (uint256 credited, uint256 credits) = (position.credited, pool.activeTime.credits);
         if (credited == credits) return 0;
         Credit memory start = pool.credits[credited];
         Credit memory first = pool.credits[credited + 1];

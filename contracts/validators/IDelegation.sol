@@ -277,7 +277,7 @@ interface IDelegation is IFundable, ICreditable, IRegistryBound {
     /// @dev The accounts do not need to have a pool.
     /// @param leaving The validator that leaves the active set, or zero for none.
     /// @param entering The validator that enters the active set, or zero for none.
-    function reseat(address leaving, address entering) external;
+    function updateActiveSet(address leaving, address entering) external;
 
     /// @notice Distributes the rewards that have accumulated since the last settlement. Only the `liveness` contract
     /// can call this. The rewards are divided in these steps:

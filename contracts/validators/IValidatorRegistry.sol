@@ -280,7 +280,7 @@ interface IValidatorRegistry is IAdmission {
     /// with the lowest bond, which goes on standby. Anyone can call this.
     /// @dev Reverts with `WrongOperatorStatus` unless the operator is on standby, and with `NotOutranking` if the set
     /// is full and the operator's bond is not higher than the lowest one in it.
-    function takeSeat(address operator) external;
+    function enterActiveSet(address operator) external;
 
     /// @notice Installs the keys of the active set in the gateway as its next epoch, valid for 7 days. Anyone can call
     /// this.
@@ -341,11 +341,11 @@ interface IValidatorRegistry is IAdmission {
     /// @notice Returns the keys of the active set in ascending order. `publishEpoch` would install this list.
     function activeSigners() external view returns (address[] memory);
 
-    /// @notice Returns the standby member for which `takeSeat` should be called next.
+    /// @notice Returns the standby member for which `enterActiveSet` should be called next.
     /// @dev This loops over all registered operators, so it is intended for off-chain use.
     /// @return operator The standby member with the highest bond, or zero if no standby member can enter the active
     /// set.
-    function nextToSeat() external view returns (address operator);
+    function nextActiveSetCandidate() external view returns (address operator);
 
     /// @notice Returns the number of the latest epoch that this registry published, or 0 before the first.
     function latestEpoch() external view returns (uint64);

@@ -135,11 +135,11 @@ contract Liveness is ILiveness {
             return period;
         }
         _unpaidSamples = 0;
-        address[] memory seated = REGISTRY.activeOperators();
-        (address[] memory signed, address[] memory absent) = _judge(first, unpaidSamples, seated);
+        address[] memory active = REGISTRY.activeOperators();
+        (address[] memory signed, address[] memory absent) = _judge(first, unpaidSamples, active);
         address paid = _contains(signed, proposer) ? proposer : address(0);
         emit PeriodClosed(period, samples, paid, signed);
-        _electProposer(seated);
+        _electProposer(active);
 
         // Interaction: a failed release, for example because the vault's allowance is too low, does not block closing.
         // A later period releases the amount. The caller cannot make only the release run out of gas, because the
@@ -213,12 +213,12 @@ contract Liveness is ILiveness {
 
     /// @dev Chooses the next proposer from the active set. The weights are time-averaged bonds, so that COS delegated
     /// just before the election has little effect.
-    function _electProposer(address[] memory seated) private {
-        uint256[] memory bonds = new uint256[](seated.length);
-        for (uint256 i = 0; i < seated.length; ++i) {
-            bonds[i] = DELEGATION.averageBondOf(seated[i]);
+    function _electProposer(address[] memory active) private {
+        uint256[] memory bonds = new uint256[](active.length);
+        for (uint256 i = 0; i < active.length; ++i) {
+            bonds[i] = DELEGATION.averageBondOf(active[i]);
         }
-        proposer = _turns.next(seated, bonds);
+        proposer = _turns.next(active, bonds);
         emit ProposerElected(openPeriod, proposer);
     }
 
@@ -228,14 +228,14 @@ contract Liveness is ILiveness {
     function _judge(
         uint256 first,
         uint256 samples,
-        address[] memory seated
+        address[] memory active
     ) private view returns (address[] memory signed, address[] memory absent) {
         address[] memory departed = DELEGATION.departed();
-        uint256 count = seated.length + departed.length;
+        uint256 count = active.length + departed.length;
         (signed, absent) = (new address[](count), new address[](count));
         uint256 present = 0;
         for (uint256 i = 0; i < count; ++i) {
-            address operator = i < seated.length ? seated[i] : departed[i - seated.length];
+            address operator = i < active.length ? active[i] : departed[i - active.length];
             if (samples == 0 || _attended(operator, first)) signed[present++] = operator;
             else absent[i - present] = operator;
         }

@@ -46,7 +46,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     }
 
     /// @notice The maximum size of the active set, which equals the gateway's maximum number of signers.
-    uint256 public constant MAX_SEATS = 21;
+    uint256 public constant MAX_ACTIVE_VALIDATORS = 21;
     /// @notice How long a published signer set is valid, in seconds. This is the longest that a gateway accepts.
     uint64 public constant VALIDITY_SECONDS = 7 days;
     /// @notice How long an inactive operator has to return with `unjail`, in seconds (8 hours).
@@ -74,7 +74,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     /// epochs for each one published here, and catch up.
     uint64 public immutable MIN_INTERVAL;
     /// @notice The smallest active set that can be published, which equals the gateway's minimum number of signers.
-    uint256 public immutable MIN_SEATS;
+    uint256 public immutable MIN_ACTIVE_VALIDATORS;
 
     /// @inheritdoc IValidatorRegistry
     address public slashing;
@@ -87,7 +87,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     Latest private _latest;
     /// @dev The address of a contract whose code holds the keys of the active set in ascending order. Every publication
     /// reads all of them, and code is cheaper to read than storage.
-    address private _seats;
+    address private _activeSet;
     address[] private _accounts;
     mapping(address account => Operator) private _operators;
     mapping(address signer => SignerKey) private _keys;
@@ -118,7 +118,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         DELEGATION = params.delegation;
         RENEW_AFTER = params.renewAfter;
         MIN_INTERVAL = interval;
-        MIN_SEATS = gateway.MIN_SIGNERS();
+        MIN_ACTIVE_VALIDATORS = gateway.MIN_SIGNERS();
     }
 
     /// @inheritdoc IValidatorRegistry
@@ -190,7 +190,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     function jail(address operator) external restricted {
         // Check: without these bounds the guardian could choose the next set, or leave too few members for one.
         if (block.timestamp < jailableFrom) revert JailTooEarly(block.timestamp, jailableFrom);
-        if (members <= MIN_SEATS) revert TooFewOperators(members, MIN_SEATS + 1);
+        if (members <= MIN_ACTIVE_VALIDATORS) revert TooFewOperators(members, MIN_ACTIVE_VALIDATORS + 1);
 
         // Effect
         jailableFrom = uint64(block.timestamp) + JAIL_INTERVAL_SECONDS;
@@ -206,13 +206,13 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     }
 
     /// @inheritdoc IValidatorRegistry
-    function takeSeat(address operator) external {
+    function enterActiveSet(address operator) external {
         // Check
         _requireStatus(operator, OperatorStatus.Standby);
         address weakest;
-        if (_seated() == MAX_SEATS) {
+        if (_activeCount() == MAX_ACTIVE_VALIDATORS) {
             uint256 lowestBond;
-            (weakest, lowestBond) = _weakestSeated();
+            (weakest, lowestBond) = _weakestActive();
             uint256 bond = DELEGATION.bondOf(operator);
             if (bond <= lowestBond) revert NotOutranking(operator, bond, lowestBond);
         }
@@ -220,7 +220,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         // Effect
         if (weakest != address(0)) _setStatus(weakest, OperatorStatus.Standby);
         _setStatus(operator, OperatorStatus.Active);
-        _reseat(_operators[weakest].signer, _operators[operator].signer);
+        _updateActiveSet(_operators[weakest].signer, _operators[operator].signer);
     }
 
     /// @inheritdoc IValidatorRegistry
@@ -229,7 +229,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         uint256 earliest = publishableFrom();
         if (block.timestamp < earliest) revert PublishedTooEarly(block.timestamp, earliest);
         address[] memory signers = activeSigners();
-        if (signers.length < MIN_SEATS) revert TooFewOperators(signers.length, MIN_SEATS);
+        if (signers.length < MIN_ACTIVE_VALIDATORS) revert TooFewOperators(signers.length, MIN_ACTIVE_VALIDATORS);
 
         // Effect
         epoch = GATEWAY.currentEpoch() + 1;
@@ -305,18 +305,18 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     }
 
     /// @inheritdoc IValidatorRegistry
-    function activeOperators() external view returns (address[] memory seated) {
-        seated = activeSigners();
-        for (uint256 i = 0; i < seated.length; ++i) {
-            seated[i] = _keys[seated[i]].operator;
+    function activeOperators() external view returns (address[] memory active) {
+        active = activeSigners();
+        for (uint256 i = 0; i < active.length; ++i) {
+            active[i] = _keys[active[i]].operator;
         }
     }
 
     /// @inheritdoc IValidatorRegistry
-    function nextToSeat() external view returns (address operator) {
-        bool free = _seated() < MAX_SEATS;
+    function nextActiveSetCandidate() external view returns (address operator) {
+        bool free = _activeCount() < MAX_ACTIVE_VALIDATORS;
         uint256 greatest = 0;
-        if (!free) (, greatest) = _weakestSeated();
+        if (!free) (, greatest) = _weakestActive();
         for (uint256 i = 0; i < _accounts.length; ++i) {
             if (_operators[_accounts[i]].status != OperatorStatus.Standby) continue;
             uint256 bond = DELEGATION.bondOf(_accounts[i]);
@@ -337,7 +337,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
 
     /// @inheritdoc IValidatorRegistry
     function activeSigners() public view returns (address[] memory signers) {
-        bytes memory set = SignerSet.load(_seats);
+        bytes memory set = SignerSet.load(_activeSet);
         signers = new address[](set.count());
         for (uint256 i = 0; i < signers.length; ++i) {
             signers[i] = set.at(i);
@@ -373,9 +373,9 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     /// @dev Makes the operator a member. It enters the active set if there is room, and otherwise goes on standby.
     function _enter(address operator) internal override {
         ++members;
-        bool free = _seated() < MAX_SEATS;
+        bool free = _activeCount() < MAX_ACTIVE_VALIDATORS;
         _setStatus(operator, free ? OperatorStatus.Active : OperatorStatus.Standby);
-        if (free) _reseat(address(0), _operators[operator].signer);
+        if (free) _updateActiveSet(address(0), _operators[operator].signer);
     }
 
     function _isMember(address account) internal view override returns (bool) {
@@ -395,7 +395,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         if (recovered != signer) revert NotSignedBySigner(recovered, signer);
         key.operator = msg.sender;
         Operator storage operator = _operators[msg.sender];
-        if (operator.status == OperatorStatus.Active) _reseat(operator.signer, signer);
+        if (operator.status == OperatorStatus.Active) _updateActiveSet(operator.signer, signer);
         operator.signer = signer;
         emit SignerChanged(msg.sender, signer);
     }
@@ -425,14 +425,14 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
     function _leave(address account) private {
         --members;
         Operator storage operator = _operators[account];
-        if (operator.status == OperatorStatus.Active) _reseat(operator.signer, address(0));
+        if (operator.status == OperatorStatus.Active) _updateActiveSet(operator.signer, address(0));
     }
 
     /// @dev Removes the key `leaving` from the active set and inserts the key `entering`, keeping the keys sorted.
     /// Either can be zero for none.
-    function _reseat(address leaving, address entering) private {
+    function _updateActiveSet(address leaving, address entering) private {
         (address from, address to) = (_keys[leaving].operator, _keys[entering].operator);
-        if (from != to) DELEGATION.reseat(from, to);
+        if (from != to) DELEGATION.updateActiveSet(from, to);
         if (entering != address(0) && _keys[entering].since == 0) _keys[entering].since = _latest.epoch + 1;
         address[] memory before = activeSigners();
         uint256 length = before.length;
@@ -449,7 +449,7 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
             signers[next++] = before[i];
         }
         if (entering != address(0)) signers[next] = entering;
-        _seats = SignerSet.store(signers);
+        _activeSet = SignerSet.store(signers);
         _latest.changed = true;
     }
 
@@ -503,12 +503,12 @@ contract ValidatorRegistry is IValidatorRegistry, Admission, AccessManaged, EIP7
         }
     }
 
-    function _seated() private view returns (uint256) {
-        return SignerSet.load(_seats).count();
+    function _activeCount() private view returns (uint256) {
+        return SignerSet.load(_activeSet).count();
     }
 
     /// @dev Returns the active operator with the lowest bond, and that bond. In a tie, the highest key is chosen.
-    function _weakestSeated() private view returns (address weakest, uint256 lowestBond) {
+    function _weakestActive() private view returns (address weakest, uint256 lowestBond) {
         lowestBond = type(uint256).max;
         address[] memory signers = activeSigners();
         for (uint256 i = 0; i < signers.length; ++i) {

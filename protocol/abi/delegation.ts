@@ -94,7 +94,7 @@ export const DELEGATION = new ContractAbi<DelegationAbi>([
   "function poolOf(address validator) view returns ((bool opened, bool closed, uint256 index, uint256 activeShares, uint256 unbondingShares, uint256 bond, uint256 rewardPerShare, uint16 commissionBps, uint16 chargedBps, uint16 maxCommissionBps, uint16 maxChangeBps, uint64 commissionSetAt))",
   "function positionOf(address validator, address delegator) view returns ((uint256 shares, uint256 bond, uint256 reward, uint256 unbondings))",
   "function registry() view returns (address)",
-  "function reseat(address leaving, address entering)",
+  "function updateActiveSet(address leaving, address entering)",
   "function rewardRate() view returns (uint128)",
   "function setAuthority(address newAuthority)",
   "function setCommission(uint16 commissionBps)",
@@ -154,7 +154,7 @@ export interface DelegationAbi {
     poolOf: { args: readonly [validator: string]; outputs: readonly [{ opened: boolean; closed: boolean; index: Integer; activeShares: Integer; unbondingShares: Integer; bond: Integer; rewardPerShare: Integer; commissionBps: Integer; chargedBps: Integer; maxCommissionBps: Integer; maxChangeBps: Integer; commissionSetAt: Integer }] };
     positionOf: { args: readonly [validator: string, delegator: string]; outputs: readonly [{ shares: Integer; bond: Integer; reward: Integer; unbondings: Integer }] };
     registry: { args: readonly []; outputs: readonly [string] };
-    reseat: { args: readonly [leaving: string, entering: string]; outputs: readonly [] };
+    updateActiveSet: { args: readonly [leaving: string, entering: string]; outputs: readonly [] };
     rewardRate: { args: readonly []; outputs: readonly [Integer] };
     setAuthority: { args: readonly [newAuthority: string]; outputs: readonly [] };
     setCommission: { args: readonly [commissionBps: Integer]; outputs: readonly [] };

@@ -57,10 +57,10 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function GATEWAY() view returns (address)",
   "function JAIL_INTERVAL_SECONDS() view returns (uint64)",
   "function MAX_PUBLIC_URL_BYTES() view returns (uint256)",
-  "function MAX_SEATS() view returns (uint256)",
+  "function MAX_ACTIVE_VALIDATORS() view returns (uint256)",
   "function MIN_ELECTORATE() view returns (uint256)",
   "function MIN_INTERVAL() view returns (uint64)",
-  "function MIN_SEATS() view returns (uint256)",
+  "function MIN_ACTIVE_VALIDATORS() view returns (uint256)",
   "function MISSED_BPS() view returns (uint256)",
   "function NODES() view returns (address)",
   "function OFFENCE_BPS() view returns (uint256)",
@@ -85,7 +85,7 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function latestEpoch() view returns (uint64)",
   "function liveness() view returns (address)",
   "function members() view returns (uint256)",
-  "function nextToSeat() view returns (address operator)",
+  "function nextActiveSetCandidate() view returns (address operator)",
   "function operatorOf(address account) view returns ((uint8 status, uint8 absence, uint64 inactiveSince, address signer, address payout, string publicUrl))",
   "function operators() view returns (address[])",
   "function pauseDue() view returns (bool)",
@@ -106,7 +106,7 @@ export const VALIDATOR_REGISTRY = new ContractAbi<ValidatorRegistryAbi>([
   "function signerClaimDigest(address operator, address signer) view returns (bytes32)",
   "function slash(address signer, uint8 offence, bytes32 evidence)",
   "function slashing() view returns (address)",
-  "function takeSeat(address operator)",
+  "function enterActiveSet(address operator)",
   "function unjail()",
   "function vote(address candidate)",
 ]);
@@ -118,10 +118,10 @@ export interface ValidatorRegistryAbi {
     GATEWAY: { args: readonly []; outputs: readonly [string] };
     JAIL_INTERVAL_SECONDS: { args: readonly []; outputs: readonly [Integer] };
     MAX_PUBLIC_URL_BYTES: { args: readonly []; outputs: readonly [Integer] };
-    MAX_SEATS: { args: readonly []; outputs: readonly [Integer] };
+    MAX_ACTIVE_VALIDATORS: { args: readonly []; outputs: readonly [Integer] };
     MIN_ELECTORATE: { args: readonly []; outputs: readonly [Integer] };
     MIN_INTERVAL: { args: readonly []; outputs: readonly [Integer] };
-    MIN_SEATS: { args: readonly []; outputs: readonly [Integer] };
+    MIN_ACTIVE_VALIDATORS: { args: readonly []; outputs: readonly [Integer] };
     MISSED_BPS: { args: readonly []; outputs: readonly [Integer] };
     NODES: { args: readonly []; outputs: readonly [string] };
     OFFENCE_BPS: { args: readonly []; outputs: readonly [Integer] };
@@ -146,7 +146,7 @@ export interface ValidatorRegistryAbi {
     latestEpoch: { args: readonly []; outputs: readonly [Integer] };
     liveness: { args: readonly []; outputs: readonly [string] };
     members: { args: readonly []; outputs: readonly [Integer] };
-    nextToSeat: { args: readonly []; outputs: readonly [operator: string] };
+    nextActiveSetCandidate: { args: readonly []; outputs: readonly [operator: string] };
     operatorOf: { args: readonly [account: string]; outputs: readonly [{ status: Integer; absence: Integer; inactiveSince: Integer; signer: string; payout: string; publicUrl: string }] };
     operators: { args: readonly []; outputs: readonly [readonly string[]] };
     pauseDue: { args: readonly []; outputs: readonly [boolean] };
@@ -167,7 +167,7 @@ export interface ValidatorRegistryAbi {
     signerClaimDigest: { args: readonly [operator: string, signer: string]; outputs: readonly [Bytes] };
     slash: { args: readonly [signer: string, offence: Integer, evidence: Bytes]; outputs: readonly [] };
     slashing: { args: readonly []; outputs: readonly [string] };
-    takeSeat: { args: readonly [operator: string]; outputs: readonly [] };
+    enterActiveSet: { args: readonly [operator: string]; outputs: readonly [] };
     unjail: { args: readonly []; outputs: readonly [] };
     vote: { args: readonly [candidate: string]; outputs: readonly [] };
   };

@@ -117,7 +117,7 @@ export type CassiniEvent =
     }
   /** A standby operator took a free seat, or that of a lower-ranked one. */
   | {
-      readonly kind: "seat_taken";
+      readonly kind: "active_set_entered";
       readonly target: Target;
       readonly operator: string;
       readonly transactionHash: string;

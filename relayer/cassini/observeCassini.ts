@@ -25,7 +25,7 @@ const LINES: LogLines<Progress["kind"]> = {
   delivery_stuck: ["error", "lane stuck: the target rejects every delivery"],
   epoch_published: ["info", "epoch published"],
   publication_rejected: ["error", "epoch publication rejected"],
-  seat_taken: ["info", "seat given to a standby operator"],
+  active_set_entered: ["info", "seat given to a standby operator"],
   liveness_called: ["info", "liveness transaction sent"],
   liveness_rejected: ["error", "liveness transaction rejected"],
   rotation_stuck: ["error", "gateway cannot rotate to the next epoch"],
@@ -108,8 +108,8 @@ function countOfGateway(metrics: Metrics, chain: string, event: Exclude<Progress
       return metrics.epochsPublished.inc({ chain });
     case "publication_rejected":
       return metrics.rejections.inc({ part: "epoch publisher", code: event.reason });
-    case "seat_taken":
-      return metrics.seatsTaken.inc({ chain });
+    case "active_set_entered":
+      return metrics.activeSetPromotions.inc({ chain });
     case "liveness_called":
       return metrics.livenessCalls.inc({ chain, call: event.call });
     case "liveness_rejected":

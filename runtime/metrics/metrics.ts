@@ -17,7 +17,7 @@ export class Metrics {
     "chain",
   ]);
   readonly epochsPublished = this.counter("epochs_published_total", "Epochs published by this operator", ["chain"]);
-  readonly seatsTaken = this.counter("seats_taken_total", "Seats given to standby operators by this operator", [
+  readonly activeSetPromotions = this.counter("active_set_promotions_total", "Seats given to standby operators by this operator", [
     "chain",
   ]);
   readonly livenessCalls = this.counter("liveness_calls_total", "Own liveness transactions", ["chain", "call"]);

@@ -96,7 +96,7 @@ async function lanes(
   }
   if (validatorRegistry !== undefined) {
     const due = await validatorRegistry.publishableFrom();
-    const [active, min] = [await validatorRegistry.activeSigners(), await validatorRegistry.MIN_SEATS()];
+    const [active, min] = [await validatorRegistry.activeSigners(), await validatorRegistry.MIN_ACTIVE_VALIDATORS()];
     const few = `once ${min} operators are registered and active (${active.length} are)`;
     const when = BigInt(active.length) < min ? few : fromWhenOn(due, await session.time());
     session.say(`home of the validators: the next epoch can be published ${when}`);

@@ -87,9 +87,9 @@ async function showElection(
   { registry }: Validators,
   all: readonly ValidatorStatus[],
 ): Promise<void> {
-  const seated = all.filter(({ status }) => status === "active").length;
-  const [next, due] = [await registry.nextToSeat(), await registry.publishableFrom()];
-  session.say(`${seated} of 21 seats taken, ${await registry.members()} members`);
+  const active = all.filter(({ status }) => status === "active").length;
+  const [next, due] = [await registry.nextActiveSetCandidate(), await registry.publishableFrom()];
+  session.say(`${active} of 21 seats taken, ${await registry.members()} members`);
   if (BigInt(next) !== 0n) session.say(`${next} is next to take a seat`);
   session.say(`epoch ${await registry.latestEpoch()}; the next ${fromWhenOn(due, await session.time())}`);
 }

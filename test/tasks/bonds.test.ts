@@ -28,7 +28,7 @@ async function opened() {
   const byRegistry = delegation.connect(await acting(await delegation.registry()));
   const byLiveness = delegation.connect(await acting(await delegation.liveness()));
   await byRegistry.open(validator, 2_000, 100, 1_000);
-  await byRegistry.reseat(ZeroAddress, validator);
+  await byRegistry.updateActiveSet(ZeroAddress, validator);
   const vault = await acting(deploymentFile.contracts.EcosystemVault?.address ?? "");
   await cos.connect(vault).transfer(delegator, parseEther("1000"));
   await cos.connect(vault).approve(address, parseEther("86400"));

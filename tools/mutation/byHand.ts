@@ -147,17 +147,17 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
     ],
     ["own = _positions[validator][validator];", "own = _positions[validator][treasury];"],
     [
-      "Math.mulDiv(reward - commission, ACC, seat.shareSeconds)",
-      "Math.mulDiv(reward - commission, ACC, seat.shareSeconds, Math.Rounding.Ceil)",
+      "Math.mulDiv(reward - commission, ACC, activeTime.shareSeconds)",
+      "Math.mulDiv(reward - commission, ACC, activeTime.shareSeconds, Math.Rounding.Ceil)",
     ],
     [
-      "Math.mulDiv(perShareSecond, seat.shareSeconds, ACC, Math.Rounding.Ceil)",
-      "Math.mulDiv(perShareSecond, seat.shareSeconds, ACC)",
+      "Math.mulDiv(perShareSecond, activeTime.shareSeconds, ACC, Math.Rounding.Ceil)",
+      "Math.mulDiv(perShareSecond, activeTime.shareSeconds, ACC)",
     ],
     ["shares * (first.time - position.time)", "shares * (first.time - start.time)"],
     ["Math.mulDiv(divided - proposerPart, weights[i], total)", "Math.mulDiv(divided, weights[i], total)"],
     ["pool.minIn == first ? pool.minBps : pool.commissionBps", "pool.commissionBps"],
-    ["_credit(settlement, absent[i], 0);", "_seatNow(_pools[absent[i]]);"],
+    ["_credit(settlement, absent[i], 0);", "_currentActiveTime(_pools[absent[i]]);"],
     ["COS.safeTransfer(community, amount);", "COS.safeTransfer(treasury, amount);"],
     ["COS.safeTransfer(treasury, amount);", "COS.safeTransfer(community, amount);"],
     [
@@ -211,7 +211,7 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
     ["sample.signed |= uint32(signers);", "sample.signed ^= uint32(signers);"],
     ["REGISTRY.jailMissing(operator);", "REGISTRY.jail(operator);"],
     ["DELEGATION.settle(period, paid, signed, absent);", "DELEGATION.settle(period, proposer, signed, absent);"],
-    ["DELEGATION.settle(period, paid, signed, absent);", "DELEGATION.settle(period, paid, seated, absent);"],
+    ["DELEGATION.settle(period, paid, signed, absent);", "DELEGATION.settle(period, paid, active, absent);"],
     [
       "_checkSignatures(set, sample.digest, signers, signatures);",
       "_checkSignatures(set, sample.digest, signers | sample.signed, signatures);",

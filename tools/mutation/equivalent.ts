@@ -399,8 +399,8 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "a key that enters has no seat: a key is used once, and its operator had none",
     ],
     [
-      "if (!free) (, greatest) = _weakestSeated();",
-      "if (true) (, greatest) = _weakestSeated();",
+      "if (!free) (, greatest) = _weakestActive();",
+      "if (true) (, greatest) = _weakestActive();",
       "where a seat is free the first on standby is taken whatever `greatest` is, and its bond replaces that",
     ],
     [

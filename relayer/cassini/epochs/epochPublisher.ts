@@ -52,18 +52,18 @@ export class EpochPublisher {
     }
     // The endpoint does not show the mined transaction yet, or a reorg undid it; in that case retry after a while.
     if (this.published?.after === latest && clock.monotonic() < this.published.time + resubmissionTimeoutMs) return;
-    const standby = await this.nextToSeat(latest, signal);
+    const standby = await this.nextActiveSetCandidate(latest, signal);
     const at = `${latest}:${standby ?? ""}`;
     if (this.since?.at !== at) this.since = { at, time: clock.monotonic() };
     const turn = await this.turn(latest, signal);
     if (clock.monotonic() < this.since.time + turn * staggerMs) return;
     if (standby === undefined) await this.publish(latest, signal);
-    else await this.seat(latest, standby, signal);
+    else await this.enterActiveSet(latest, standby, signal);
   }
 
-  private async nextToSeat(latest: bigint, signal: AbortSignal): Promise<string | undefined> {
+  private async nextActiveSetCandidate(latest: bigint, signal: AbortSignal): Promise<string | undefined> {
     if (this.tried?.after !== latest) this.tried = { after: latest, operators: new Set() };
-    const operator = await this.view("nextToSeat", signal);
+    const operator = await this.view("nextActiveSetCandidate", signal);
     return operator === ZeroAddress || this.tried.operators.has(operator) ? undefined : operator;
   }
 
@@ -93,14 +93,14 @@ export class EpochPublisher {
   }
 
   /** Gives a standby operator its seat. If that fails, the set is published without it. */
-  private async seat(latest: bigint, operator: string, signal: AbortSignal): Promise<void> {
+  private async enterActiveSet(latest: bigint, operator: string, signal: AbortSignal): Promise<void> {
     const { reader, txManager, store, emit } = this.deps;
     const { registry, chainId } = this.authority;
-    const data = VALIDATOR_REGISTRY.encodeFunctionData("takeSeat", [operator]);
+    const data = VALIDATOR_REGISTRY.encodeFunctionData("enterActiveSet", [operator]);
     const gas = await reader.estimateGas({ from: txManager.address, to: registry, data }, signal).catch(revertOf);
     this.tried?.operators.add(operator);
     if (gas instanceof ContractRevert) return;
-    const key = `seat:${registry.toLowerCase()}:${latest}:${operator.toLowerCase()}`;
+    const key = `activate:${registry.toLowerCase()}:${latest}:${operator.toLowerCase()}`;
     const outcome = await submitAttempt(
       store,
       txManager,
@@ -108,7 +108,7 @@ export class EpochPublisher {
       signal,
     );
     if (outcome.succeeded)
-      emit({ kind: "seat_taken", target: this.authority, operator, transactionHash: outcome.hash });
+      emit({ kind: "active_set_entered", target: this.authority, operator, transactionHash: outcome.hash });
   }
 
   private async publish(latest: bigint, signal: AbortSignal): Promise<void> {

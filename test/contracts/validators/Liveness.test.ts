@@ -509,7 +509,7 @@ describe("Liveness", () => {
       const usual = (REWARD - PROPOSER) / 21n;
       await at((await liveness.closableAt()) - 10n);
       await setBond(fixture, successor, BOND + 1n);
-      await registry.takeSeat(successor.address);
+      await registry.enterActiveSet(successor.address);
       const credited = await close(fixture);
       const seconds = (credited.get(successor.address)! * DAY) / usual;
       expect(seconds).to.be.within(8n, 12n);

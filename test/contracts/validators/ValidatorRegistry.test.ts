@@ -13,7 +13,7 @@ import {
   PUBLIC_URL,
   INTERVAL,
   RENEW_AFTER,
-  SEATS,
+  MAX_ACTIVE_VALIDATORS,
   STATUS,
   TERMS,
   VALIDITY,
@@ -115,7 +115,7 @@ describe("ValidatorRegistry", () => {
       expect(await registry.DELEGATION()).to.equal(await delegation.getAddress());
       expect(await registry.RENEW_AFTER()).to.equal(RENEW_AFTER);
       expect(await registry.MIN_INTERVAL()).to.equal(INTERVAL);
-      expect(await registry.MIN_SEATS()).to.equal(4);
+      expect(await registry.MIN_ACTIVE_VALIDATORS()).to.equal(4);
       expect(await registry.ADMISSION_BPS()).to.equal(ADMISSION_BPS);
       expect(await registry.VOTING_SECONDS()).to.equal(VOTING);
     });
@@ -523,14 +523,14 @@ describe("ValidatorRegistry", () => {
     });
   });
 
-  describe("takeSeat", () => {
+  describe("enterActiveSet", () => {
     it("reverts when the operator is not on standby", async () => {
       const { registry, members, others } = await loadFixture(deployFull);
       for (const [operator, status] of [
         [members[0]!, STATUS.active],
         [others[0]!, STATUS.none],
       ] as const) {
-        await expect(registry.takeSeat(operator.address))
+        await expect(registry.enterActiveSet(operator.address))
           .to.be.revertedWithCustomError(registry, "WrongOperatorStatus")
           .withArgs(operator.address, status, STATUS.standby);
       }
@@ -541,8 +541,8 @@ describe("ValidatorRegistry", () => {
       const { registry, others } = fixture;
       await admit(fixture, others[0]!);
       expect((await registry.operatorOf(others[0]!.address)).status).to.equal(STATUS.standby);
-      expect(await registry.members()).to.equal(SEATS + 1);
-      expect(await registry.nextToSeat()).to.equal(ZeroAddress);
+      expect(await registry.members()).to.equal(MAX_ACTIVE_VALIDATORS + 1);
+      expect(await registry.nextActiveSetCandidate()).to.equal(ZeroAddress);
     });
 
     it("leaves a member on standby its vote, and its leaving changes no set", async () => {
@@ -561,7 +561,7 @@ describe("ValidatorRegistry", () => {
       await expect(as.revoke())
         .to.emit(registry, "StatusSet")
         .withArgs(standby.address, STATUS.inactive, ABSENCE.revoked);
-      expect(await registry.members()).to.equal(SEATS);
+      expect(await registry.members()).to.equal(MAX_ACTIVE_VALIDATORS);
       expect(await registry.presentVotes(candidate.address)).to.equal(0);
       expect(await registry.activeSigners()).to.deep.equal(signers);
       expect(await registry.publishableFrom()).to.equal(publishableFrom);
@@ -572,8 +572,8 @@ describe("ValidatorRegistry", () => {
       const { registry, others } = fixture;
       await admit(fixture, others[0]!);
       await setBond(fixture, others[0]!, 80n);
-      expect(await registry.nextToSeat()).to.equal(ZeroAddress);
-      await expect(registry.takeSeat(others[0]!.address))
+      expect(await registry.nextActiveSetCandidate()).to.equal(ZeroAddress);
+      await expect(registry.enterActiveSet(others[0]!.address))
         .to.be.revertedWithCustomError(registry, "NotOutranking")
         .withArgs(others[0]!.address, 80, 80);
     });
@@ -585,18 +585,18 @@ describe("ValidatorRegistry", () => {
       await admit(fixture, other);
       for (const [index, member] of members.entries()) await setBond(fixture, member, BigInt(200 - 2 * index));
       await setBond(fixture, other, 161n);
-      expect(await registry.nextToSeat()).to.equal(other.address);
-      const sent = registry.connect(stranger).takeSeat(other.address);
+      expect(await registry.nextActiveSetCandidate()).to.equal(other.address);
+      const sent = registry.connect(stranger).enterActiveSet(other.address);
       await expect(sent).to.emit(registry, "StatusSet").withArgs(weakest.address, STATUS.standby, ABSENCE.none);
       await expect(sent).to.emit(registry, "StatusSet").withArgs(other.address, STATUS.active, ABSENCE.none);
-      expect(await registry.members()).to.equal(SEATS + 1);
+      expect(await registry.members()).to.equal(MAX_ACTIVE_VALIDATORS + 1);
       expect((await registry.activeOperators()).includes(other.address)).to.equal(true);
       expect(await registry.activeSigners()).to.not.include(weakest.key.address);
 
       // An outranked operator is on standby, never closed.
       await setBond(fixture, weakest, 163n);
-      expect(await registry.nextToSeat()).to.equal(weakest.address);
-      await registry.takeSeat(weakest.address);
+      expect(await registry.nextActiveSetCandidate()).to.equal(weakest.address);
+      await registry.enterActiveSet(weakest.address);
       expect((await registry.operatorOf(other.address)).status).to.equal(STATUS.standby);
       await time.increase(INTERVAL);
       await registry.publishEpoch();
@@ -610,7 +610,7 @@ describe("ValidatorRegistry", () => {
       const equals = [members[3]!, members[12]!, members[7]!];
       for (const member of equals) await setBond(fixture, member, 5n);
       await setBond(fixture, others[0]!, 6n);
-      await registry.takeSeat(others[0]!.address);
+      await registry.enterActiveSet(others[0]!.address);
       const [last] = equals.sort((a, b) => (BigInt(a.key.address) < BigInt(b.key.address) ? 1 : -1));
       expect((await registry.operatorOf(last!.address)).status).to.equal(STATUS.standby);
     });
@@ -620,14 +620,14 @@ describe("ValidatorRegistry", () => {
       const { registry, members, others } = fixture;
       await admit(fixture, others[0]!);
       const ascending = [...members].sort((a, b) => (BigInt(a.key.address) < BigInt(b.key.address) ? -1 : 1));
-      const [lowest, highest] = [ascending[0]!, ascending[SEATS - 1]!];
+      const [lowest, highest] = [ascending[0]!, ascending[MAX_ACTIVE_VALIDATORS - 1]!];
       for (const [entering, weakest] of [
         [others[0]!, lowest],
         [lowest, highest],
       ] as const) {
         await setBond(fixture, weakest, 5n);
         await setBond(fixture, entering, 6n);
-        await registry.takeSeat(entering.address);
+        await registry.enterActiveSet(entering.address);
         expect((await registry.operatorOf(weakest.address)).status).to.equal(STATUS.standby);
         expect((await registry.operatorOf(entering.address)).status).to.equal(STATUS.active);
       }
@@ -639,32 +639,32 @@ describe("ValidatorRegistry", () => {
       await admit(fixture, others[0]!);
       await admit(fixture, others[1]!);
       await registry.connect(members[0]!.account).revoke();
-      expect(await registry.nextToSeat()).to.equal(others[0]!.address);
+      expect(await registry.nextActiveSetCandidate()).to.equal(others[0]!.address);
       await setBond(fixture, others[1]!, 1n);
-      expect(await registry.nextToSeat()).to.equal(others[1]!.address);
-      await registry.takeSeat(others[0]!.address);
+      expect(await registry.nextActiveSetCandidate()).to.equal(others[1]!.address);
+      await registry.enterActiveSet(others[0]!.address);
       expect((await registry.operatorOf(others[0]!.address)).status).to.equal(STATUS.active);
       // No operator lost its seat, not even the zero address.
       expect((await registry.operatorOf(ZeroAddress)).status).to.equal(STATUS.none);
       // Regardless of the order, the higher bond then takes the seat.
-      expect(await registry.nextToSeat()).to.equal(others[1]!.address);
+      expect(await registry.nextActiveSetCandidate()).to.equal(others[1]!.address);
       // The returning operator finds no free seat, and takes one by its bond.
       await registry.connect(members[0]!.account).unjail();
       expect((await registry.operatorOf(members[0]!.address)).status).to.equal(STATUS.standby);
-      expect(await registry.nextToSeat()).to.equal(members[0]!.address);
-      await registry.takeSeat(members[0]!.address);
+      expect(await registry.nextActiveSetCandidate()).to.equal(members[0]!.address);
+      await registry.enterActiveSet(members[0]!.address);
       expect((await registry.operatorOf(others[0]!.address)).status).to.equal(STATUS.standby);
     });
 
     it("keeps the seats ascending by key, whoever comes and goes", async () => {
       const { registry, members } = await loadFixture(deployPublished);
-      const seated = new Set(members);
+      const active = new Set(members);
       for (const index of [1, 4, 1, 0, 3, 2, 0, 4]) {
         const member = members[index]!;
         const as = registry.connect(member.account);
-        if (seated.delete(member)) await as.revoke();
-        else await as.unjail().then(() => seated.add(member));
-        const signers = addresses([...seated].map(({ key }) => key));
+        if (active.delete(member)) await as.revoke();
+        else await as.unjail().then(() => active.add(member));
+        const signers = addresses([...active].map(({ key }) => key));
         expect(await registry.activeSigners()).to.deep.equal(signers);
         expect(await registry.activeOperators()).to.deep.equal(
           signers.map((signer) => members.find(({ key }) => key.address === signer)!.address),

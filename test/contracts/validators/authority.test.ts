@@ -66,7 +66,7 @@ describe("An account with every role", () => {
       [await nodes.slash.populateTransaction(address), registry],
       [await delegation.open.populateTransaction(admin, 0, 0, 0), registry],
       [await delegation.close.populateTransaction(address), registry],
-      [await delegation.reseat.populateTransaction(address, admin), registry],
+      [await delegation.updateActiveSet.populateTransaction(address, admin), registry],
       [await delegation.slash.populateTransaction(address, 10_000), registry],
       [await delegation.settle.populateTransaction(0, admin, [admin], []), liveness],
       [await registry.jailMissing.populateTransaction(address), liveness],

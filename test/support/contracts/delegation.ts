@@ -88,7 +88,7 @@ export async function deployDelegation(maxYearlyBps = UNCAPPED_BPS): Promise<Del
   }
   for (const validator of validators) {
     await delegation.connect(registry.signer).open(validator.address, TERMS.max, TERMS.change, TERMS.commission);
-    await delegation.connect(registry.signer).reseat(ZeroAddress, validator.address);
+    await delegation.connect(registry.signer).updateActiveSet(ZeroAddress, validator.address);
   }
   return {
     manager,
@@ -148,8 +148,8 @@ export function actions({ delegation, registry, vault }: DelegationFixture) {
       delegation.connect(by.signer).claim(validator.address, to.address),
     slash: (validator: Account, bps: bigint): Sent => delegation.connect(registry.signer).slash(validator.address, bps),
     close: (validator: Account): Sent => delegation.connect(registry.signer).close(validator.address),
-    reseat: (leaving: Account | undefined, entering: Account | undefined): Sent =>
-      delegation.connect(registry.signer).reseat(leaving?.address ?? ZeroAddress, entering?.address ?? ZeroAddress),
+    updateActiveSet: (leaving: Account | undefined, entering: Account | undefined): Sent =>
+      delegation.connect(registry.signer).updateActiveSet(leaving?.address ?? ZeroAddress, entering?.address ?? ZeroAddress),
     settle: (
       epoch: bigint,
       proposer: Account | undefined,

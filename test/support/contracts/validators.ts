@@ -41,7 +41,7 @@ export const RETURN = 28_800n;
 export const VALIDITY = 7n * DAY;
 export const VOTING = 7n * DAY;
 export const ADMISSION_BPS = 5_000n;
-export const SEATS = 21;
+export const MAX_ACTIVE_VALIDATORS = 21;
 export const PUBLIC_URL = "https://relayer.example:8443";
 /** Role of the registry at the gateway. */
 export const PAUSER_ROLE = 1n;
@@ -260,7 +260,7 @@ export async function deployPublished(): Promise<RegistryFixture> {
 
 /** All 21 seats taken by genesis operators with bonds of 100, 99, … 80, and epoch 1 published. */
 export async function deployFull(): Promise<RegistryFixture> {
-  const fixture = await deployRegistry({ genesis: SEATS, others: 2 });
+  const fixture = await deployRegistry({ genesis: MAX_ACTIVE_VALIDATORS, others: 2 });
   for (const [index, member] of fixture.members.entries()) {
     await register(fixture.registry, member);
     await setBond(fixture, member, BigInt(100 - index));

@@ -9,7 +9,7 @@ import { CURVE, gasOf, type GasReport } from "../receipts";
 
 /** Positions opened per transaction by the crowd contract. */
 const CROWD = 80;
-const SEATS = 21;
+const MAX_ACTIVE_VALIDATORS = 21;
 /** Most validators without a seat that a settlement pays. */
 const DEPARTED = 42;
 
@@ -21,7 +21,7 @@ const DEPARTED = 42;
 export async function delegationGas(): Promise<GasReport> {
   const fixture = await deployDelegation(MAX_YEARLY_BPS);
   const { delegation, token, address, registry, vault, validators, delegators } = fixture;
-  const { delegate, undelegate, withdraw, claim, slash, fund, reseat } = actions(fixture);
+  const { delegate, undelegate, withdraw, claim, slash, fund, updateActiveSet } = actions(fixture);
   const [validator, other] = validators as [Account, Account];
   const [first, second, probe] = delegators as [Account, Account, Account];
   const crowd = await deploy<DelegatorCrowdMock>("DelegatorCrowdMock");
@@ -80,22 +80,22 @@ export async function delegationGas(): Promise<GasReport> {
   gas.settleByDelegators = settleByDelegators;
 
   // 21 validators, each with a commission to book and delegators.
-  const seated = Array.from(
-    { length: SEATS + DEPARTED },
+  const wallets = Array.from(
+    { length: MAX_ACTIVE_VALIDATORS + DEPARTED },
     (_, index) => new Wallet(id(`seat ${index}`), ethers.provider),
   );
-  for (const wallet of seated) {
+  for (const wallet of wallets) {
     await setBalance(wallet.address, parseEther("1"));
     await delegation.connect(registry.signer).open(wallet.address, 3_000, 100, 1_000);
-    await reseat(undefined, { signer: wallet, address: wallet.address });
+    await updateActiveSet(undefined, { signer: wallet, address: wallet.address });
     await delegate(probe, { signer: wallet, address: wallet.address }, cos(10));
   }
-  const all = seated.map((wallet) => wallet.address);
-  const seats = all.slice(0, SEATS);
-  gas.settle21First = await settle(seats, seats[0]!);
-  gas.settle21 = await settle(seats, seats[0]!);
+  const all = wallets.map((wallet) => wallet.address);
+  const activeSet = all.slice(0, MAX_ACTIVE_VALIDATORS);
+  gas.settle21First = await settle(activeSet, activeSet[0]!);
+  gas.settle21 = await settle(activeSet, activeSet[0]!);
   // As many more validators as can have lost their seat, each for the first time.
-  for (const wallet of seated.slice(SEATS)) await reseat({ signer: wallet, address: wallet.address }, undefined);
-  gas.settle21AndDeparted = await settle(all, seats[0]!);
+  for (const wallet of wallets.slice(MAX_ACTIVE_VALIDATORS)) await updateActiveSet({ signer: wallet, address: wallet.address }, undefined);
+  gas.settle21AndDeparted = await settle(all, activeSet[0]!);
   return gas;
 }

@@ -14,8 +14,8 @@ export async function registryGas(): Promise<GasReport> {
   const rotate21Unchanged = await gasOf(registry.publishEpoch());
   await admit(fixture, challenger);
   await setBond(fixture, challenger, 1_000n);
-  const takeSeat = await gasOf(registry.takeSeat(challenger.address));
+  const enterActiveSet = await gasOf(registry.enterActiveSet(challenger.address));
   await time.increase(INTERVAL);
   const rotate21 = await gasOf(registry.publishEpoch());
-  return { rotate21, rotate21Unchanged, takeSeat };
+  return { rotate21, rotate21Unchanged, enterActiveSet };
 }

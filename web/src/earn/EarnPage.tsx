@@ -274,7 +274,7 @@ interface CandidateProps {
 }
 
 function Candidate({ site, validator, indexed }: CandidateProps) {
-  const { address, hasSeat, slashedBps } = validator;
+  const { address, isActive, slashedBps } = validator;
   const [rate, commission, max] = [validator.yearlyBps, validator.commissionBps, validator.maxCommissionBps].map(
     percentText,
   );
@@ -291,7 +291,7 @@ function Candidate({ site, validator, indexed }: CandidateProps) {
   return (
     <>
       <AccountName address={address} />
-      <strong>{hasSeat ? t("{rate} a year", { rate }) : t("No seat")}</strong>
+      <strong>{isActive ? t("{rate} a year", { rate }) : t("No seat")}</strong>
       <small>{facts.filter(Boolean).join(" · ")}</small>
     </>
   );

@@ -26,7 +26,7 @@ interface BondPool {
 export interface Validator extends Omit<BondPool, "index"> {
   readonly address: string;
   /** Only validators with a seat earn. */
-  readonly hasSeat: boolean;
+  readonly isActive: boolean;
   /** Part of its bond that all its slashes have taken. */
   readonly slashedBps: bigint;
   /** A delegator's reward in a year, at the present stream and bonds, after the commission. */
@@ -55,7 +55,7 @@ async function rewardRate(site: Site, now: bigint): Promise<bigint> {
 
 export async function delegationOffer(site: Site, now: bigint): Promise<DelegationOffer> {
   const registry = site.contract("ValidatorRegistry", VALIDATOR_REGISTRY);
-  const [all, seated, unbondingSeconds, maxBps, rate] = await Promise.all([
+  const [all, active, unbondingSeconds, maxBps, rate] = await Promise.all([
     registry.read("operators"),
     registry.read("activeOperators"),
     site.constant(contractOf(site), "UNBONDING_SECONDS"),
@@ -65,15 +65,15 @@ export async function delegationOffer(site: Site, now: bigint): Promise<Delegati
   const pools = await gather([...all], async (address) => {
     const pool = await contractOf(site).read("poolOf", [address]);
     const { opened, closed, index, bond, commissionBps, maxCommissionBps } = pool;
-    const [hasSeat, slashedBps] = [seated.includes(address), BPS - (index * BPS) / WHOLE_INDEX];
-    return opened ? [{ address, closed, bond, commissionBps, maxCommissionBps, hasSeat, slashedBps }] : [];
+    const [isActive, slashedBps] = [active.includes(address), BPS - (index * BPS) / WHOLE_INDEX];
+    return opened ? [{ address, closed, bond, commissionBps, maxCommissionBps, isActive, slashedBps }] : [];
   });
-  const earning = pools.reduce((sum, { bond, hasSeat }) => (hasSeat ? sum + bond : sum), 0n);
+  const earning = pools.reduce((sum, { bond, isActive }) => (isActive ? sum + bond : sum), 0n);
   const streamed = (rate * YEAR_SECONDS * BPS) / (earning || 1n);
   const gross = streamed < maxBps ? streamed : maxBps;
   const validators = pools.map((pool) => ({
     ...pool,
-    yearlyBps: pool.hasSeat ? (gross * (BPS - pool.commissionBps)) / BPS : 0n,
+    yearlyBps: pool.isActive ? (gross * (BPS - pool.commissionBps)) / BPS : 0n,
   }));
   return { validators, unbondingSeconds };
 }
@@ -101,7 +101,7 @@ export function delegationsOf(
 ): Promise<readonly Position[]> {
   const contract = contractOf(site);
   const cos = (amount: bigint): string => amountText(amount, site.cos);
-  return gather(offer.validators, async ({ address, hasSeat, yearlyBps, slashedBps }) => {
+  return gather(offer.validators, async ({ address, isActive, yearlyBps, slashedBps }) => {
     const { shares, bond, reward, unbondings } = await contract.read("positionOf", [address, account]);
     const slashed =
       slashedBps === 0n
@@ -128,7 +128,7 @@ export function delegationsOf(
       ];
     });
     if (shares === 0n && reward === 0n) return leaving;
-    const earning = hasSeat
+    const earning = isActive
       ? t("It earns {percent} a year at present.", { percent: percentText(yearlyBps) })
       : t("It earns nothing: the validator has no seat.");
     const label = t("Undelegate, and wait {duration}", { duration: durationText(offer.unbondingSeconds) });

@@ -32,7 +32,7 @@ async function deployed() {
   await delegation.setRegistry(admin);
   await delegation.setLiveness(admin);
   await delegation.open(validator.address, 0, 0, 0);
-  await delegation.reseat(ZeroAddress, validator.address);
+  await delegation.updateActiveSet(ZeroAddress, validator.address);
   await delegation.connect(ann).delegate(validator.address, cos(100));
   await delegation.connect(ann).undelegate(validator.address, cos(10));
   await delegation.connect(vault).fund(cos(100), BigInt(await time.latest()) + UNBONDING);

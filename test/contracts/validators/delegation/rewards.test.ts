@@ -426,12 +426,12 @@ describe("Delegation: rewards", () => {
 
     it("is paid to a validator that lost its seat seconds before the settlement, and to who took it", async () => {
       const fixture = await loadFixture(deployed);
-      const { delegation, delegate, reseat, settle, one, two, three, ann, bob } = fixture;
-      await reseat(three, undefined);
+      const { delegation, delegate, updateActiveSet, settle, one, two, three, ann, bob } = fixture;
+      await updateActiveSet(three, undefined);
       for (const validator of [one, two, three]) await delegate(validator === two ? bob : ann, validator, cos(100));
       const { start, epoch } = await streaming(fixture);
       await at(start + DAY - 10n);
-      await reseat(two, three);
+      await updateActiveSet(two, three);
       expect(await delegation.departed()).to.deep.equal([two.address]);
       await at(start + DAY);
       await settle(epoch, undefined, [one, two, three]);
@@ -444,28 +444,28 @@ describe("Delegation: rewards", () => {
       const before = await rewardOf(delegation, two, bob);
       await settle(epoch + 1n, undefined, [one, three]);
       expect(await rewardOf(delegation, two, bob)).to.equal(before);
-      await reseat(undefined, two);
-      await reseat(two, undefined);
+      await updateActiveSet(undefined, two);
+      await updateActiveSet(two, undefined);
       expect(await delegation.departed()).to.deep.equal([two.address]);
     });
 
     for (const reward of [1n, 10n]) {
       it(`counts from one share for one second on, for a reward of ${reward} wei`, async () => {
-        const { delegation, token, claim, delegate, undelegate, reseat, settle, one, two, ann } =
+        const { delegation, token, claim, delegate, undelegate, updateActiveSet, settle, one, two, ann } =
           await loadFixture(deployed);
         const start = await nextEpochStart();
         await at(start);
         await delegate(ann, one, 1n);
         await at(start + 1n);
         await undelegate(ann, one, 1n);
-        for (const validator of [one, two]) await reseat(validator, undefined);
+        for (const validator of [one, two]) await updateActiveSet(validator, undefined);
         expect(await delegation.departed()).to.deep.equal([one.address]);
         await delegation.connect(ann.signer).credit(reward);
         await expect(settle(start / DAY - 1n, undefined, [one])).to.emit(delegation, "RewardCredited");
         expect(await rewardOf(delegation, one, one)).to.equal(reward / 10n);
         await expect(claim(ann, one)).to.changeTokenBalance(token, ann.address, reward - reward / 10n);
         // The second is paid once.
-        await reseat(undefined, one);
+        await updateActiveSet(undefined, one);
         await at(start + DAY - 1n);
         await delegate(one, one, 1n);
         await inOneBlock(
@@ -478,14 +478,14 @@ describe("Delegation: rewards", () => {
     }
 
     it("is added up where a seat was lost and taken again, and its validator named once", async () => {
-      const { delegation, reseat, settle, one, two, ann, bob, start, epoch } = await loadFixture(bonded);
+      const { delegation, updateActiveSet, settle, one, two, ann, bob, start, epoch } = await loadFixture(bonded);
       for (const [leaving, entering, timestamp] of [
         [two, undefined, start + DAY / 4n],
         [undefined, two, start + DAY / 2n],
         [two, undefined, start + (DAY * 3n) / 4n],
       ] as const) {
         await at(timestamp);
-        await reseat(leaving, entering);
+        await updateActiveSet(leaving, entering);
         expect(await delegation.departed()).to.deep.equal(entering === two ? [] : [two.address]);
       }
       await at(start + DAY);
@@ -495,9 +495,9 @@ describe("Delegation: rewards", () => {
     });
 
     it("gives a proposer its part for as long as it had a seat, and the remainder to the community", async () => {
-      const { delegation, reseat, settle, one, two, start, epoch } = await loadFixture(bonded);
+      const { delegation, updateActiveSet, settle, one, two, start, epoch } = await loadFixture(bonded);
       await at(start + DAY / 4n);
-      await reseat(two, undefined);
+      await updateActiveSet(two, undefined);
       await at(start + DAY);
       await expect(settle(epoch, two, [one, two]))
         .to.emit(delegation, "EpochSettled")
@@ -517,18 +517,18 @@ describe("Delegation: rewards", () => {
 
     it("lists 42 that lost their seat; one more is paid once it had a seat again", async () => {
       const fixture = await loadFixture(deployed);
-      const { delegation, registry, delegate, reseat, settle, ann } = fixture;
+      const { delegation, registry, delegate, updateActiveSet, settle, ann } = fixture;
       const many = Array.from({ length: 43 }, (_, index) => ({
         ...ann,
         address: id(`departed ${index}`).slice(0, 42),
       }));
       for (const validator of many) {
         await delegation.connect(registry.signer).open(validator.address, 0, 0, 0);
-        await reseat(undefined, validator);
+        await updateActiveSet(undefined, validator);
         await delegate(ann, validator, cos(1));
       }
       const { start, epoch } = await streaming({ ...fixture, validators: [...fixture.validators, ...many] });
-      for (const validator of many) await reseat(validator, undefined);
+      for (const validator of many) await updateActiveSet(validator, undefined);
       const listed = [...(await delegation.departed())];
       expect(listed).to.have.length(42);
       const missing = many.find(({ address }) => !listed.includes(getAddress(address)))!;
@@ -536,19 +536,19 @@ describe("Delegation: rewards", () => {
       await at(start + DAY);
       await settle(epoch, undefined, named);
       expect(await rewardOf(delegation, missing, ann)).to.equal(0n);
-      await reseat(undefined, missing);
+      await updateActiveSet(undefined, missing);
       await at(start + 2n * DAY);
       await settle(epoch + 1n, undefined, [missing]);
       expect(await rewardOf(delegation, missing, ann)).to.be.closeTo((DAILY * 96n) / 100n, 1n);
     });
 
     it("makes the average bond by which a proposer is elected", async () => {
-      const { delegation, delegate, reseat, one, three, ann, start } = await loadFixture(bonded);
+      const { delegation, delegate, updateActiveSet, one, three, ann, start } = await loadFixture(bonded);
       expect(await delegation.averageBondOf(one.address)).to.equal(cos(100));
       await at(start + 99n);
       await delegate(ann, three, cos(5_000));
       await at(start + 100n);
-      await reseat(one, undefined);
+      await updateActiveSet(one, undefined);
       expect(await delegation.averageBondOf(three.address)).to.equal(cos(50));
       expect(await delegation.averageBondOf(one.address)).to.equal(cos(100));
       await time.increaseTo(start + 200n);
@@ -557,7 +557,7 @@ describe("Delegation: rewards", () => {
 
     it("begins and ends by the registry alone", async () => {
       const { delegation, one, two } = await loadFixture(deployed);
-      await expect(delegation.connect(one.signer).reseat(two.address, one.address))
+      await expect(delegation.connect(one.signer).updateActiveSet(two.address, one.address))
         .to.be.revertedWithCustomError(delegation, "WrongCaller")
         .withArgs(one.address, await delegation.registry());
     });

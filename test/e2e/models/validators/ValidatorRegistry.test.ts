@@ -40,7 +40,7 @@ const RUNS = seedsOf([
 ]).flat();
 /** Parts of a bond that an absence and an offence cost, in basis points. */
 const [MISSED_BPS, OFFENCE_BPS] = [1n, 2_000n];
-const [OPERATORS, SEATS, MIN_SIGNERS] = [30, 21, 4];
+const [OPERATORS, MAX_ACTIVE_VALIDATORS, MIN_SIGNERS] = [30, 21, 4];
 
 interface ModelOperator {
   readonly member: Member;
@@ -106,25 +106,25 @@ class Model {
     return this.with(STATUS.active, STATUS.standby);
   }
 
-  get seats(): ModelOperator[] {
+  get activeSet(): ModelOperator[] {
     const byKey = new Map(this.with(STATUS.active).map((one) => [one.keys.at(-1)!.address, one]));
     return sortSigners([...byKey.keys()]).map((key) => byKey.get(key)!);
   }
 
   get signers(): string[] {
-    return this.seats.map(({ keys }) => keys.at(-1)!.address);
+    return this.activeSet.map(({ keys }) => keys.at(-1)!.address);
   }
 
   /** The weakest operator; among equals the last one. */
   get weakest(): ModelOperator | undefined {
-    return this.seats.reduce<ModelOperator | undefined>(
-      (weakest, seat) => (weakest === undefined || bondOf(seat) <= bondOf(weakest) ? seat : weakest),
+    return this.activeSet.reduce<ModelOperator | undefined>(
+      (weakest, each) => (weakest === undefined || bondOf(each) <= bondOf(weakest) ? each : weakest),
       undefined,
     );
   }
 
   enter(operator: ModelOperator): void {
-    operator.status = this.with(STATUS.active).length < SEATS ? STATUS.active : STATUS.standby;
+    operator.status = this.with(STATUS.active).length < MAX_ACTIVE_VALIDATORS ? STATUS.active : STATUS.standby;
     if (operator.status === STATUS.active) this.changed = true;
   }
 
@@ -274,12 +274,12 @@ describe("ValidatorRegistry against a model (invariants 1 to 7, 12 and 13)", fun
           operator.shares = (amount * operator.worth.under) / operator.worth.over;
           return true;
         },
-        takeSeat: async () => {
+        enterActiveSet: async () => {
           const operator = aim(STATUS.standby);
-          const weakest = model.seats.length === SEATS ? model.weakest : undefined;
+          const weakest = model.activeSet.length === MAX_ACTIVE_VALIDATORS ? model.weakest : undefined;
           const outranked = weakest !== undefined && bondOf(operator) <= bondOf(weakest) ? "NotOutranking" : undefined;
           const error = operator.status === STATUS.standby ? outranked : "WrongOperatorStatus";
-          if (!(await attempt(() => registry.takeSeat(operator.member.address), error))) return false;
+          if (!(await attempt(() => registry.enterActiveSet(operator.member.address), error))) return false;
           if (weakest !== undefined) weakest.status = STATUS.standby;
           operator.status = STATUS.active;
           model.changed = true;
@@ -340,7 +340,7 @@ describe("ValidatorRegistry against a model (invariants 1 to 7, 12 and 13)", fun
         publish: async () => {
           const next = (await now()) + 1n;
           await at(next);
-          const few = model.seats.length < MIN_SIGNERS ? "TooFewOperators" : undefined;
+          const few = model.activeSet.length < MIN_SIGNERS ? "TooFewOperators" : undefined;
           const error = next < model.publishableFrom ? "PublishedTooEarly" : few;
           if (!(await attempt(() => registry.publishEpoch(), error))) return false;
           model.epochs.push({ at: next, signers: model.signers });
@@ -383,7 +383,7 @@ describe("ValidatorRegistry against a model (invariants 1 to 7, 12 and 13)", fun
         "vote",
         "admit",
         "admit",
-        "takeSeat",
+        "enterActiveSet",
         "publish",
         "bond",
       ];
@@ -450,7 +450,7 @@ describe("ValidatorRegistry against a model (invariants 1 to 7, 12 and 13)", fun
       "vote",
       "admit",
       "bond",
-      "takeSeat",
+      "enterActiveSet",
       "leave",
       "unjail",
       "close",

@@ -95,7 +95,7 @@ interface ModelPool {
   min: bigint;
   setAt: bigint;
   closed: boolean;
-  seated: boolean;
+  inActiveSet: boolean;
   /** Seconds with a seat since the last credit. */
   seconds: bigint;
   /** The highest number of active shares since then. */
@@ -140,7 +140,7 @@ class Model {
   pass(until: bigint): void {
     const elapsed = until - this.passedUntil;
     this.passedUntil = until;
-    for (const pool of this.pools.filter(({ seated }) => seated)) {
+    for (const pool of this.pools.filter(({ inActiveSet }) => inActiveSet)) {
       pool.seconds += elapsed;
       for (const position of pool.positions.values()) {
         position.stood = position.stood.plus(position.units.times(new Fraction(elapsed)));
@@ -188,14 +188,14 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6, and 9)"
       let timestamp = await nextEpochStart();
       model.nextEpoch = 0n;
 
-      const openPool = (validator: Account, setAt: bigint, seated: boolean): void => {
+      const openPool = (validator: Account, setAt: bigint, inActiveSet: boolean): void => {
         model.pools.push({
           validator,
           ...TERMS,
           min: TERMS.commission,
           setAt,
           closed: false,
-          seated,
+          inActiveSet,
           seconds: 0n,
           peakShares: 0n,
           factor: new Fraction(1n),
@@ -391,12 +391,12 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6, and 9)"
           for (const pool of model.pools) pool.min = pool.commission;
           return true;
         },
-        reseat: async () => {
-          const leaving = one([undefined, ...model.pools.filter(({ seated }) => seated)]);
-          const entering = one([undefined, ...model.pools.filter(({ seated }) => !seated)]);
-          await attempt(() => acts.reseat(leaving?.validator, entering?.validator), undefined);
-          if (leaving !== undefined) leaving.seated = false;
-          if (entering !== undefined) entering.seated = true;
+        updateActiveSet: async () => {
+          const leaving = one([undefined, ...model.pools.filter(({ inActiveSet }) => inActiveSet)]);
+          const entering = one([undefined, ...model.pools.filter(({ inActiveSet }) => !inActiveSet)]);
+          await attempt(() => acts.updateActiveSet(leaving?.validator, entering?.validator), undefined);
+          if (leaving !== undefined) leaving.inActiveSet = false;
+          if (entering !== undefined) entering.inActiveSet = true;
           return true;
         },
         fund: async () => {
@@ -498,7 +498,7 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6, and 9)"
         withdraw: 3,
         claim: 2,
         settle: 5,
-        reseat: 2,
+        updateActiveSet: 2,
       };
       const weighted = Object.keys(operations).flatMap((name) =>
         Array.from({ length: weights[name] ?? 1 }, () => name),

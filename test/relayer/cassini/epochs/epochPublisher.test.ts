@@ -67,7 +67,7 @@ describe("seats before an epoch is published", () => {
     home.publishableFrom = 0n;
     home.standby = [FIRST, SECOND];
     home.apply = ({ name }) => {
-      if (name === "takeSeat") home.standby.shift();
+      if (name === "enterActiveSet") home.standby.shift();
       else {
         home.epoch = epochOf(8n, NAMES);
         home.publishableFrom = 2_000_000_000n;
@@ -75,8 +75,8 @@ describe("seats before an epoch is published", () => {
       return true;
     };
     await turns(await publishers());
-    expect(calls()).to.deep.equal([["takeSeat", FIRST], ["takeSeat", SECOND], ["publishEpoch"]]);
-    expect(events.map(({ kind }) => kind)).to.deep.equal(["seat_taken", "seat_taken", "epoch_published"]);
+    expect(calls()).to.deep.equal([["enterActiveSet", FIRST], ["enterActiveSet", SECOND], ["publishEpoch"]]);
+    expect(events.map(({ kind }) => kind)).to.deep.equal(["active_set_entered", "active_set_entered", "epoch_published"]);
   });
 
   it("starts the line anew after each seat: whoever is first goes on alone", async () => {
@@ -85,7 +85,7 @@ describe("seats before an epoch is published", () => {
       home.publishableFrom = 0n;
       home.standby = [FIRST, SECOND];
       home.apply = ({ name }) => {
-        if (name === "takeSeat") home.standby.shift();
+        if (name === "enterActiveSet") home.standby.shift();
         else home.publishableFrom = 2_000_000_000n;
         return true;
       };
@@ -99,9 +99,9 @@ describe("seats before an epoch is published", () => {
   it("publishes without an operator whose seat it tried in vain", async () => {
     home.publishableFrom = 0n;
     home.standby = [FIRST];
-    home.apply = ({ name }) => name !== "takeSeat";
+    home.apply = ({ name }) => name !== "enterActiveSet";
     await turns([await publisherOf("alice")]);
-    expect(calls()).to.deep.equal([["takeSeat", FIRST], ["publishEpoch"]]);
+    expect(calls()).to.deep.equal([["enterActiveSet", FIRST], ["publishEpoch"]]);
     expect(events.map(({ kind }) => kind)).to.deep.equal(["epoch_published"]);
   });
 });

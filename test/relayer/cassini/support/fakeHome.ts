@@ -91,7 +91,7 @@ export class FakeHome implements ChainReader, EpochReader {
         return this.samples.get(argument) ?? { digest: ZeroHash, epoch: 0n, signed: 0n };
       case "publishableFrom":
         return this.publishableFrom;
-      case "nextToSeat":
+      case "nextActiveSetCandidate":
         return this.standby[0] ?? ZeroAddress;
       default:
         throw new Error(`no answer to ${name}`);

@@ -78,7 +78,7 @@ describe("seats that a relayer gives at the registry", () => {
   }
 
   const told = (): readonly unknown[] =>
-    events.map((event) => (event.kind === "seat_taken" ? [event.kind, event.operator] : [event.kind]));
+    events.map((event) => (event.kind === "active_set_entered" ? [event.kind, event.operator] : [event.kind]));
 
   async function statusOf({ registry }: RegistryFixture, { address }: Member): Promise<bigint> {
     return (await registry.operatorOf(address)).status;
@@ -91,11 +91,11 @@ describe("seats that a relayer gives at the registry", () => {
     await setBond(fixture, second, 90n);
     await relay(fixture);
 
-    expect(told()).to.deep.equal([["seat_taken", second.address], ["seat_taken", first.address], ["epoch_published"]]);
-    const seated = [...members.slice(0, 19), first, second];
+    expect(told()).to.deep.equal([["active_set_entered", second.address], ["active_set_entered", first.address], ["epoch_published"]]);
+    const active = [...members.slice(0, 19), first, second];
     expect(await registry.latestEpoch()).to.equal(2);
-    expect(await gateway.signersOf(2)).to.deep.equal(sortSigners(seated.map(({ key }) => key.address)));
-    for (const member of seated) expect(await statusOf(fixture, member)).to.equal(STATUS.active);
+    expect(await gateway.signersOf(2)).to.deep.equal(sortSigners(active.map(({ key }) => key.address)));
+    for (const member of active) expect(await statusOf(fixture, member)).to.equal(STATUS.active);
     for (const member of members.slice(19)) expect(await statusOf(fixture, member)).to.equal(STATUS.standby);
   });
 
@@ -108,7 +108,7 @@ describe("seats that a relayer gives at the registry", () => {
 
     expect(told()).to.deep.equal([["epoch_published"]]);
     expect(await gateway.signersOf(2)).to.deep.equal(sortSigners(members.map(({ key }) => key.address)));
-    expect(await registry.nextToSeat()).to.equal(ZeroAddress);
+    expect(await registry.nextActiveSetCandidate()).to.equal(ZeroAddress);
   });
 
   it("are taken where they are free, by the greater bond first", async () => {
@@ -119,9 +119,9 @@ describe("seats that a relayer gives at the registry", () => {
     await registry.connect(members[4]!.account).revoke();
     await relay(fixture);
 
-    expect(told()).to.deep.equal([["seat_taken", second.address], ["epoch_published"]]);
-    const seated = [...members.filter((member) => member !== members[4]), second];
-    expect(await gateway.signersOf(2)).to.deep.equal(sortSigners(seated.map(({ key }) => key.address)));
+    expect(told()).to.deep.equal([["active_set_entered", second.address], ["epoch_published"]]);
+    const active = [...members.filter((member) => member !== members[4]), second];
+    expect(await gateway.signersOf(2)).to.deep.equal(sortSigners(active.map(({ key }) => key.address)));
     expect(await statusOf(fixture, first)).to.equal(STATUS.standby);
   });
 });
