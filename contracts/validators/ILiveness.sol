@@ -23,7 +23,7 @@ struct Sample {
 /// together if they are closed late.
 /// @param sampled The number of checks that it had to sign from `period` onward.
 /// @param missed The number of those checks that it did not sign.
-struct Attendance {
+struct Uptime {
     uint128 window;
     uint64 period;
     uint32 sampled;
@@ -60,7 +60,7 @@ interface ILiveness {
     /// @notice Emitted when an operator has missed more than 30 of its last 100 checks. Its window is reset, and it is
     /// jailed unless it is already closed or slashed.
     /// @param missed The number of missed attestations in the window, counting 100 for each check.
-    event AttendanceMissed(address indexed operator, uint256 indexed period, uint256 missed);
+    event DowntimeLimitExceeded(address indexed operator, uint256 indexed period, uint256 missed);
     /// @notice Emitted when a reward period is closed.
     /// @dev If the next period can already be closed too, payment is deferred to it. In that case `proposer` is zero
     /// and `signed` is empty.
@@ -153,7 +153,7 @@ interface ILiveness {
     function sampleOf(uint256 slot) external view returns (Sample memory);
 
     /// @notice Returns an operator's uptime statistics. All fields are zero if no check has been counted for it.
-    function attendanceOf(address operator) external view returns (Attendance memory);
+    function uptimeOf(address operator) external view returns (Uptime memory);
 
     /// @notice Returns how many of its last 10,000 attestations an operator missed, counting 100 for each check. Only
     /// closed periods are included.

@@ -7,7 +7,7 @@ import {QCPHash} from "../crosschain/libraries/QCPHash.sol";
 import {Header} from "../crosschain/types/QCP.sol";
 import {IEmission} from "../token/IEmission.sol";
 import {IDelegation} from "./IDelegation.sol";
-import {Attendance, ILiveness, Sample} from "./ILiveness.sol";
+import {Uptime, ILiveness, Sample} from "./ILiveness.sol";
 import {IValidatorRegistry, OperatorStatus} from "./IValidatorRegistry.sol";
 import {RoundRobin} from "./libraries/RoundRobin.sol";
 
@@ -54,7 +54,7 @@ contract Liveness is ILiveness {
     uint32 private _unpaidSamples;
 
     mapping(uint256 slot => Sample) private _samples;
-    mapping(address operator => Attendance) private _attendance;
+    mapping(address operator => Uptime) private _uptime;
     RoundRobin.Turns private _turns;
 
     /// @notice Deploys the contract, with the current reward period as the first open one.
@@ -154,13 +154,13 @@ contract Liveness is ILiveness {
     }
 
     /// @inheritdoc ILiveness
-    function attendanceOf(address operator) external view returns (Attendance memory) {
-        return _attendance[operator];
+    function uptimeOf(address operator) external view returns (Uptime memory) {
+        return _uptime[operator];
     }
 
     /// @inheritdoc ILiveness
     function missedOf(address operator) external view returns (uint256) {
-        return _ones(_attendance[operator].window) * ATTESTATIONS_PER_SAMPLE;
+        return _ones(_uptime[operator].window) * ATTESTATIONS_PER_SAMPLE;
     }
 
     /// @inheritdoc ILiveness
@@ -190,24 +190,24 @@ contract Liveness is ILiveness {
     }
 
     function _count(address operator, uint256 period, uint256 first, bool missed) private {
-        Attendance memory attendance = _attendance[operator];
-        if (attendance.period != first)
-            (attendance.period, attendance.sampled, attendance.missed) = (uint64(first), 0, 0);
-        ++attendance.sampled;
-        attendance.window = uint128((uint256(attendance.window) << 1) & WINDOW_MASK);
+        Uptime memory uptime = _uptime[operator];
+        if (uptime.period != first)
+            (uptime.period, uptime.sampled, uptime.missed) = (uint64(first), 0, 0);
+        ++uptime.sampled;
+        uptime.window = uint128((uint256(uptime.window) << 1) & WINDOW_MASK);
         bool tooMany = false;
         if (missed) {
-            ++attendance.missed;
-            attendance.window |= 1;
-            uint256 ones = _ones(attendance.window);
+            ++uptime.missed;
+            uptime.window |= 1;
+            uint256 ones = _ones(uptime.window);
             tooMany = ones > MAX_MISSED_SAMPLES;
             if (tooMany) {
                 // A returning operator starts with an empty window.
-                attendance.window = 0;
-                emit AttendanceMissed(operator, period, ones * ATTESTATIONS_PER_SAMPLE);
+                uptime.window = 0;
+                emit DowntimeLimitExceeded(operator, period, ones * ATTESTATIONS_PER_SAMPLE);
             }
         }
-        _attendance[operator] = attendance;
+        _uptime[operator] = uptime;
         if (tooMany && !_isGone(operator)) REGISTRY.jailMissing(operator);
     }
 
@@ -236,7 +236,7 @@ contract Liveness is ILiveness {
         uint256 present = 0;
         for (uint256 i = 0; i < count; ++i) {
             address operator = i < active.length ? active[i] : departed[i - active.length];
-            if (samples == 0 || _attended(operator, first)) signed[present++] = operator;
+            if (samples == 0 || _hasEnoughUptime(operator, first)) signed[present++] = operator;
             else absent[i - present] = operator;
         }
         assembly ("memory-safe") {
@@ -245,11 +245,11 @@ contract Liveness is ILiveness {
         }
     }
 
-    function _attended(address operator, uint256 first) private view returns (bool) {
-        Attendance memory attendance = _attendance[operator];
+    function _hasEnoughUptime(address operator, uint256 first) private view returns (bool) {
+        Uptime memory uptime = _uptime[operator];
         return
-            attendance.period == first &&
-            uint256(attendance.missed) * WINDOW_SAMPLES <= uint256(attendance.sampled) * MAX_MISSED_SAMPLES;
+            uptime.period == first &&
+            uint256(uptime.missed) * WINDOW_SAMPLES <= uint256(uptime.sampled) * MAX_MISSED_SAMPLES;
     }
 
     /// @dev Returns true for a closed or slashed operator. An inactive operator can still be penalized, because it must

@@ -489,14 +489,14 @@ tests:
             exp_annotations:
               summary: An epoch cannot be published, or not be relayed to a gateway
               runbook: docs/OPERATING.md#epochstuck
-  - name: AttendanceRejected fires
+  - name: LivenessCallsRejected fires
     interval: 1m
     input_series:
       - series: relayer_rejections_total{job="relayer",instance="relayer:7400",part="liveness",code="NotSignedByMember"}
         values: 0+1x90
     alert_rule_test:
       - eval_time: 31m
-        alertname: AttendanceRejected
+        alertname: LivenessCallsRejected
         exp_alerts:
           - exp_labels:
               severity: warning
@@ -506,7 +506,7 @@ tests:
               code: NotSignedByMember
             exp_annotations:
               summary: Attendance cannot be recorded
-              runbook: docs/OPERATING.md#attendancerefused
+              runbook: docs/OPERATING.md#livenesscallsrefused
   - name: FalseBatch fires
     interval: 1m
     input_series:
@@ -944,10 +944,10 @@ tests:
         alertname: EpochStuck
         exp_alerts: []
       - eval_time: 30m
-        alertname: AttendanceRejected
+        alertname: LivenessCallsRejected
         exp_alerts: []
       - eval_time: 3h
-        alertname: AttendanceRejected
+        alertname: LivenessCallsRejected
         exp_alerts: []
       - eval_time: 30m
         alertname: FalseBatch
@@ -1036,7 +1036,7 @@ tests:
         alertname: ProofRejected
         exp_alerts: []
       - eval_time: 31m
-        alertname: AttendanceRejected
+        alertname: LivenessCallsRejected
         exp_alerts: []
       - eval_time: 31m
         alertname: SequencerFails

@@ -236,14 +236,14 @@ groups:
         annotations:
           summary: "An epoch cannot be published, or not be relayed to a gateway"
           runbook: docs/OPERATING.md#epochstuck
-      - alert: AttendanceRejected
+      - alert: LivenessCallsRejected
         expr: >-
           increase(relayer_rejections_total{part="liveness",code!~"ENDPOINT_.*|PROOF_.*|LOGS_INCOMPLETE|DATA_UNAVAILABLE|UNEXPECTED"}[1h]) > 3
         labels:
           severity: warning
         annotations:
           summary: "Attendance cannot be recorded"
-          runbook: docs/OPERATING.md#attendancerefused
+          runbook: docs/OPERATING.md#livenesscallsrefused
   - name: layer2
     rules:
       - alert: FalseBatch

@@ -18,7 +18,7 @@ export const LIVENESS = new ContractAbi<LivenessAbi>([
   "error SignersOutsideSet(uint256 signers, uint256 setSize)",
   "error SourceBlockOutOfRange(uint256 sourceBlock, uint256 min, uint256 max)",
   "error WrongSource(uint256 source, uint256 chainId)",
-  "event AttendanceMissed(address indexed operator, uint256 indexed period, uint256 missed)",
+  "event DowntimeLimitExceeded(address indexed operator, uint256 indexed period, uint256 missed)",
   "event PeriodClosed(uint256 indexed period, uint256 samples, address proposer, address[] signed)",
   "event ProposerElected(uint256 indexed period, address proposer)",
   "event SampleOpened(uint256 indexed slot, uint64 indexed target, uint64 epoch, uint64 sourceBlock, bytes32 digest, uint256 signers)",
@@ -35,7 +35,7 @@ export const LIVENESS = new ContractAbi<LivenessAbi>([
   "function SLOTS() view returns (uint64)",
   "function WINDOW_SAMPLES() view returns (uint256)",
   "function addSignatures(uint256 slot, uint256 signers, bytes signatures)",
-  "function attendanceOf(address operator) view returns ((uint128 window, uint64 period, uint32 sampled, uint32 missed))",
+  "function uptimeOf(address operator) view returns ((uint128 window, uint64 period, uint32 sampled, uint32 missed))",
   "function closableAt() view returns (uint256)",
   "function closePeriod() returns (uint256 period)",
   "function currentSlot() view returns (uint256)",
@@ -61,7 +61,7 @@ export interface LivenessAbi {
     SLOTS: { args: readonly []; outputs: readonly [Integer] };
     WINDOW_SAMPLES: { args: readonly []; outputs: readonly [Integer] };
     addSignatures: { args: readonly [slot: Integer, signers: Integer, signatures: Bytes]; outputs: readonly [] };
-    attendanceOf: { args: readonly [operator: string]; outputs: readonly [{ window: Integer; period: Integer; sampled: Integer; missed: Integer }] };
+    uptimeOf: { args: readonly [operator: string]; outputs: readonly [{ window: Integer; period: Integer; sampled: Integer; missed: Integer }] };
     closableAt: { args: readonly []; outputs: readonly [Integer] };
     closePeriod: { args: readonly []; outputs: readonly [period: Integer] };
     currentSlot: { args: readonly []; outputs: readonly [Integer] };
@@ -73,7 +73,7 @@ export interface LivenessAbi {
     sampleOf: { args: readonly [slot: Integer]; outputs: readonly [{ digest: Bytes; epoch: Integer; signed: Integer }] };
   };
   events: {
-    AttendanceMissed: { operator: string; period: Integer; missed: Integer };
+    DowntimeLimitExceeded: { operator: string; period: Integer; missed: Integer };
     PeriodClosed: { period: Integer; samples: Integer; proposer: string; signed: readonly string[] };
     ProposerElected: { period: Integer; proposer: string };
     SampleOpened: { slot: Integer; target: Integer; epoch: Integer; sourceBlock: Integer; digest: Bytes; signers: Integer };

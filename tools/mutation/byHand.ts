@@ -207,7 +207,7 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
   ],
   "validators/Liveness.sol": [
     ["sample.signed |= uint32(signers);", "sample.signed = uint32(signers);"],
-    ["attendance.window |= 1;", "attendance.window = 1;"],
+    ["uptime.window |= 1;", "uptime.window = 1;"],
     ["sample.signed |= uint32(signers);", "sample.signed ^= uint32(signers);"],
     ["REGISTRY.jailMissing(operator);", "REGISTRY.jail(operator);"],
     ["DELEGATION.settle(period, paid, signed, absent);", "DELEGATION.settle(period, proposer, signed, absent);"],

@@ -65,7 +65,7 @@ export class HomeState {
     const isRoutine = events.length < MAX_EVENTS && sources.every((source) => ROUTINE.has(source));
     if (stakes === undefined || !isRoutine || block.timestamp >= stakes.time + STAKES_SECONDS) {
       stakes = { event, time: block.timestamp, active: await readStakes(context, changes) };
-    } else if (sources.includes("Liveness")) await readAttendance(context, changes);
+    } else if (sources.includes("Liveness")) await readUptime(context, changes);
     const rollup = await rollupOf(context);
     changes.set("rollup", ONLY, rollup);
     const short = [...(rollup?.lowBalanceSequencers ?? []), ...(stakes.active < MIN_SIGNERS ? ["signers"] : [])];
@@ -97,16 +97,16 @@ async function readStakes(context: ReadContext, changes: Changes): Promise<numbe
 }
 
 /** Renews the attendance of the stored validators. */
-async function readAttendance(context: ReadContext, changes: Changes): Promise<void> {
+async function readUptime(context: ReadContext, changes: Changes): Promise<void> {
   const known = await context.store.entity("validators", ONLY);
   if (known === undefined) return;
-  const renewed = known.validators.map(async (each) => ({ ...each, ...(await attendanceOf(context, each.operator)) }));
+  const renewed = known.validators.map(async (each) => ({ ...each, ...(await uptimeOf(context, each.operator)) }));
   changes.set("validators", ONLY, { ...known, validators: await Promise.all(renewed) });
 }
 
-async function attendanceOf({ chain, block, signal }: ReadContext, operator: string) {
+async function uptimeOf({ chain, block, signal }: ReadContext, operator: string) {
   const liveness = chain.views(LIVENESS, chain.config.contracts.Liveness?.address as string, block, signal);
-  const { sampled, missed } = await liveness("attendanceOf", operator);
+  const { sampled, missed } = await liveness("uptimeOf", operator);
   return { sampled: Number(sampled), missed: Number(missed) };
 }
 
@@ -119,15 +119,15 @@ async function validatorsOf(context: ReadContext): Promise<IndexedValidator[]> {
   const nodes = chain.views(NODE_STAKING, NodeStaking.address, block, signal);
   const found: IndexedValidator[] = [];
   for (const operator of (await store.entitiesUnder("operator")).keys()) {
-    const [{ status, signer, publicUrl }, { bond, commissionBps }, attendance, deposit] = await Promise.all([
+    const [{ status, signer, publicUrl }, { bond, commissionBps }, uptime, deposit] = await Promise.all([
       registry("operatorOf", operator).then(operatorView),
       delegation("poolOf", operator),
-      attendanceOf(context, operator),
+      uptimeOf(context, operator),
       nodes("depositOf", operator).then(({ position }) => (position === 0n ? 0n : nodes("principalOf", position))),
     ]);
     found.push({
       ...{ operator, signer: signer.toLowerCase(), publicUrl, deposit: `${deposit}`, bond: `${bond}` },
-      ...{ commissionBps: Number(commissionBps), ...attendance },
+      ...{ commissionBps: Number(commissionBps), ...uptime },
       status: Object.entries(OPERATOR_STATUS).find(([, value]) => value === status)?.[0] ?? "none",
     });
   }

@@ -493,11 +493,11 @@ describe("Liveness", () => {
       }
       const credited = await close(fixture);
       expect([...credited.keys()]).to.have.members(operatorsOf(set.slice(0, 4)));
-      const attendance = await liveness.attendanceOf(set[4]!.address);
-      expect([attendance.sampled, attendance.missed]).to.deep.equal([10n, 4n]);
-      expect((await liveness.attendanceOf(set[3]!.address)).missed).to.equal(3);
+      const uptime = await liveness.uptimeOf(set[4]!.address);
+      expect([uptime.sampled, uptime.missed]).to.deep.equal([10n, 4n]);
+      expect((await liveness.uptimeOf(set[3]!.address)).missed).to.equal(3);
       expect(await liveness.missedOf(set[4]!.address)).to.equal(400);
-      expect(attendance.window).to.equal(0b1111000000n);
+      expect(uptime.window).to.equal(0b1111000000n);
     });
 
     it("pays an evicted validator and its delegators for the day that it stood, and its successor for seconds", async () => {
@@ -576,9 +576,9 @@ describe("Liveness", () => {
       await nextSlot(liveness);
       await open(fixture, [0, 1, 2], await fresh({ epoch: 2n }));
       const credited = await close(fixture);
-      expect((await liveness.attendanceOf(set[4]!.address)).sampled).to.equal(1);
-      expect((await liveness.attendanceOf(set[3]!.address)).sampled).to.equal(2);
-      expect((await liveness.attendanceOf(set[3]!.address)).missed).to.equal(1);
+      expect((await liveness.uptimeOf(set[4]!.address)).sampled).to.equal(1);
+      expect((await liveness.uptimeOf(set[3]!.address)).sampled).to.equal(2);
+      expect((await liveness.uptimeOf(set[3]!.address)).missed).to.equal(1);
       expect([...credited.keys()]).to.have.members(operatorsOf(set.slice(0, 3)));
     });
 
@@ -604,7 +604,7 @@ describe("Liveness", () => {
       const period = await liveness.openPeriod();
       await time.increaseTo(await liveness.closableAt());
       const sent = liveness.closePeriod();
-      await expect(sent).to.emit(liveness, "AttendanceMissed").withArgs(absent.address, period, 3_100);
+      await expect(sent).to.emit(liveness, "DowntimeLimitExceeded").withArgs(absent.address, period, 3_100);
       await expect(sent).to.emit(registry, "StatusSet").withArgs(absent.address, STATUS.inactive, ABSENCE.missed);
       expect(await delegation.bondOf(absent.address)).to.equal((BOND * 9_999n) / 10_000n);
       const credited = await creditedBy(fixture, await sent);

@@ -280,11 +280,11 @@ function Candidate({ site, validator, indexed }: CandidateProps) {
   );
   const [bond, slashed] = [amountText(validator.bond, site.cos), percentText(slashedBps)];
   const { sampled = 0, missed = 0, publicUrl = "" } = indexed ?? {};
-  const attendance = percentText(Math.floor((Number(BPS) * (sampled - missed)) / sampled));
+  const uptime = percentText(Math.floor((Number(BPS) * (sampled - missed)) / sampled));
   const facts = [
     t("commission {commission}, never above {most}", { commission, most: max }),
     t("bond {bond}", { bond }),
-    sampled > 0 && t("signed {attendance}", { attendance }),
+    sampled > 0 && t("signed {attendance}", { attendance: uptime }),
     slashedBps > 0n && t("slashed by {slashed}", { slashed }),
     ifValid(() => new URL(publicUrl).host),
   ];

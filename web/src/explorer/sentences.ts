@@ -135,7 +135,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   FloorRaised: "Older signer sets were shut out",
   PauseDue: "So many signers were slashed that the lanes must pause",
   PauseDone: "The lanes were paused after slashes",
-  AttendanceMissed: "{operator} missed {missed} samples",
+  DowntimeLimitExceeded: "{operator} missed {missed} samples",
   PeriodClosed: "Period {period} was closed",
   ProposerElected: "{proposer} was elected as the proposer",
   SampleOpened: "A sample of the signers’ attendance was taken",

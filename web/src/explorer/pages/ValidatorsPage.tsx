@@ -39,9 +39,9 @@ export function ValidatorsPage() {
         )}
       </Read>
       <Slashings />
-      <List<NamedEvent<"AttendanceMissed">>
+      <List<NamedEvent<"DowntimeLimitExceeded">>
         title={t("Absences")}
-        path={`/events?${nameFilter("AttendanceMissed")}`}
+        path={`/events?${nameFilter("DowntimeLimitExceeded")}`}
         isOptional
         columns={{
           [t("Operator")]: ({ args }) => <Address id={String(args.operator)} />,
