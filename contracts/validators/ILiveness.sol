@@ -11,22 +11,22 @@ import {IValidatorRegistry} from "./IValidatorRegistry.sol";
 /// @param epoch The epoch whose signer set had to sign the header.
 /// @param signed A bitmap in which bit `i` is set if the signature of the set's `i`-th key, in ascending order, was
 /// verified.
-struct Sample {
+struct LivenessCheck {
     bytes32 digest;
     uint64 epoch;
     uint32 signed;
 }
 
 /// @notice The uptime statistics of an operator.
-/// @param window A bitmap of its last `WINDOW_SAMPLES` checks. A set bit is a missed check, and bit 0 is the latest.
+/// @param window A bitmap of its last `WINDOW_CHECKS` checks. A set bit is a missed check, and bit 0 is the latest.
 /// @param period The oldest period that was still unpaid when its last check was counted. Several periods are paid
 /// together if they are closed late.
-/// @param sampled The number of checks that it had to sign from `period` onward.
+/// @param checked The number of checks that it had to sign from `period` onward.
 /// @param missed The number of those checks that it did not sign.
 struct Uptime {
     uint128 window;
     uint64 period;
-    uint32 sampled;
+    uint32 checked;
     uint32 missed;
 }
 
@@ -35,7 +35,7 @@ struct Uptime {
 /// signatures.
 ///
 /// Time is divided into reward periods, and each period into `SLOTS` slots. Once per slot, anyone can open a liveness
-/// check (a `Sample`) by submitting a recent lane header that at least two thirds of a signer set have signed. Missing
+/// check (a `LivenessCheck`) by submitting a recent lane header that at least two thirds of a signer set have signed. Missing
 /// signatures can be added until the period is closed.
 ///
 /// A validator is paid if it signed at least 70% of its checks since the last payment, or if there were no checks at
@@ -47,7 +47,7 @@ interface ILiveness {
     /// @notice Emitted when a liveness check is opened for `slot`.
     /// @param target The ID of the target chain of the header's lane.
     /// @param signers The bitmap of the keys whose signatures were verified.
-    event SampleOpened(
+    event CheckOpened(
         uint256 indexed slot,
         uint64 indexed target,
         uint64 epoch,
@@ -64,10 +64,10 @@ interface ILiveness {
     /// @notice Emitted when a reward period is closed.
     /// @dev If the next period can already be closed too, payment is deferred to it. In that case `proposer` is zero
     /// and `signed` is empty.
-    /// @param samples The number of checks in this period.
+    /// @param checks The number of checks in this period.
     /// @param proposer The proposer that is paid, or zero if none was elected or it is not in `signed`.
     /// @param signed The operators that are paid for the time since the last payment.
-    event PeriodClosed(uint256 indexed period, uint256 samples, address proposer, address[] signed);
+    event PeriodClosed(uint256 indexed period, uint256 checks, address proposer, address[] signed);
     /// @notice Emitted when the proposer of `period` is chosen. It is zero if the active set is empty.
     event ProposerElected(uint256 indexed period, address proposer);
 
@@ -79,9 +79,9 @@ interface ILiveness {
     error GraceTooLong(uint256 grace, uint256 max);
 
     /// @notice The current slot already has a check. Use `addSignatures`, or wait for the next slot.
-    error SampleExists(uint256 slot);
+    error CheckExists(uint256 slot);
     /// @notice The slot has no check to add signatures to.
-    error NoSample(uint256 slot);
+    error CheckNotFound(uint256 slot);
     /// @notice The header's source is not this chain.
     error WrongSource(uint256 source, uint256 chainId);
     /// @notice The header's source block is too old, or is not before the current block.
@@ -91,7 +91,7 @@ interface ILiveness {
     /// @notice The header's epoch was not published by the validator registry.
     error NotAnEpochOfRegistry(uint64 epoch);
     /// @notice The header's epoch has expired in the gateway.
-    error SamplesEpochExpired(uint64 epoch, uint256 timestamp, uint256 validUntil);
+    error CheckEpochExpired(uint64 epoch, uint256 timestamp, uint256 validUntil);
     /// @notice Fewer than two thirds of the signer set signed the header.
     error NoQuorum(uint256 signatures, uint256 setSize);
     /// @notice The `signers` bitmap is empty, or has a bit set beyond the size of the signer set.
@@ -107,15 +107,15 @@ interface ILiveness {
 
     /// @notice Opens the liveness check of the current slot with a signed header of this chain's gateway. Anyone can
     /// call this.
-    /// @dev Reverts with `SampleExists` if the slot has a check. Reverts with `WrongSource`, `SourceBlockOutOfRange`,
-    /// `NotAnEpochOfRegistry` or `SamplesEpochExpired` if the header is not eligible, and with `NoQuorum` if too few
+    /// @dev Reverts with `CheckExists` if the slot has a check. Reverts with `WrongSource`, `SourceBlockOutOfRange`,
+    /// `NotAnEpochOfRegistry` or `CheckEpochExpired` if the header is not eligible, and with `NoQuorum` if too few
     /// keys signed. The signatures are validated as in `addSignatures`.
     /// @param target The ID of the target chain of the header's lane.
     /// @param header A header whose source block is at most 256 blocks old and later than that of the previous check.
     /// @param signers A bitmap over the signer set of the header's epoch, with at least two thirds of its bits set.
     /// @param signatures The concatenated 64-byte EIP-2098 signatures, starting with the lowest set bit.
     /// @return slot The number of the current slot.
-    function openSample(
+    function openCheck(
         uint64 target,
         Header calldata header,
         uint256 signers,
@@ -124,7 +124,7 @@ interface ILiveness {
 
     /// @notice Adds signatures to an existing check, at any time until its period is closed. Anyone can call this, so a
     /// validator that was left out can add its own signature.
-    /// @dev Reverts with `PeriodAlreadyClosed` or `NoSample` if the slot has no open check. Reverts with
+    /// @dev Reverts with `PeriodAlreadyClosed` or `CheckNotFound` if the slot has no open check. Reverts with
     /// `SignersOutsideSet`, `SignaturesMismatch` or `NotSignedByMember` if the bitmap or a signature is invalid.
     /// @param signers A bitmap over the signer set of the check's epoch.
     /// @param signatures The concatenated 64-byte EIP-2098 signatures, starting with the lowest set bit.
@@ -150,7 +150,7 @@ interface ILiveness {
     function currentSlot() external view returns (uint256);
 
     /// @notice Returns the liveness check of a slot. All fields are zero if there is none.
-    function sampleOf(uint256 slot) external view returns (Sample memory);
+    function checkOf(uint256 slot) external view returns (LivenessCheck memory);
 
     /// @notice Returns an operator's uptime statistics. All fields are zero if no check has been counted for it.
     function uptimeOf(address operator) external view returns (Uptime memory);

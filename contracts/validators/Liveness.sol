@@ -7,7 +7,7 @@ import {QCPHash} from "../crosschain/libraries/QCPHash.sol";
 import {Header} from "../crosschain/types/QCP.sol";
 import {IEmission} from "../token/IEmission.sol";
 import {IDelegation} from "./IDelegation.sol";
-import {Uptime, ILiveness, Sample} from "./ILiveness.sol";
+import {Uptime, ILiveness, LivenessCheck} from "./ILiveness.sol";
 import {IValidatorRegistry, OperatorStatus} from "./IValidatorRegistry.sol";
 import {RoundRobin} from "./libraries/RoundRobin.sol";
 
@@ -19,15 +19,15 @@ contract Liveness is ILiveness {
     using RoundRobin for RoundRobin.Turns;
 
     /// @notice The number of attestations that one liveness check counts as.
-    uint256 public constant ATTESTATIONS_PER_SAMPLE = 100;
+    uint256 public constant ATTESTATIONS_PER_CHECK = 100;
     /// @notice The number of recent checks over which uptime is measured, equivalent to 10,000 attestations.
-    uint256 public constant WINDOW_SAMPLES = 100;
+    uint256 public constant WINDOW_CHECKS = 100;
     /// @notice The number of checks in the window that an operator can miss without being jailed, equivalent to 3,000
     /// attestations.
-    uint256 public constant MAX_MISSED_SAMPLES = 30;
+    uint256 public constant MAX_MISSED_CHECKS = 30;
     /// @notice The maximum age in blocks of a header used for a check, which ensures that it was signed recently.
     uint256 public constant FRESH_BLOCKS = 256;
-    uint256 private constant WINDOW_MASK = (1 << WINDOW_SAMPLES) - 1;
+    uint256 private constant WINDOW_MASK = (1 << WINDOW_CHECKS) - 1;
 
     /// @inheritdoc ILiveness
     IValidatorRegistry public immutable REGISTRY;
@@ -49,11 +49,11 @@ contract Liveness is ILiveness {
     /// @inheritdoc ILiveness
     address public proposer;
     /// @notice The source block of the latest check's header. The next check must use a later block.
-    uint64 public lastSampledBlock;
+    uint64 public lastCheckedBlock;
     /// @dev The number of checks in periods that are closed but whose payment was deferred.
-    uint32 private _unpaidSamples;
+    uint32 private _unpaidChecks;
 
-    mapping(uint256 slot => Sample) private _samples;
+    mapping(uint256 slot => LivenessCheck) private _checks;
     mapping(address operator => Uptime) private _uptime;
     RoundRobin.Turns private _turns;
 
@@ -80,7 +80,7 @@ contract Liveness is ILiveness {
     }
 
     /// @inheritdoc ILiveness
-    function openSample(
+    function openCheck(
         uint64 target,
         Header calldata header,
         uint256 signers,
@@ -88,7 +88,7 @@ contract Liveness is ILiveness {
     ) external returns (uint256 slot) {
         // Check
         slot = currentSlot();
-        if (_samples[slot].digest != 0) revert SampleExists(slot);
+        if (_checks[slot].digest != 0) revert CheckExists(slot);
         _requireFresh(header);
         address[] memory set = _setOf(header.epoch);
         bytes32 digest = QCPHash.digest(header, target, GATEWAY.laneState(target).remoteGateway);
@@ -96,22 +96,22 @@ contract Liveness is ILiveness {
         if (3 * count < 2 * set.length) revert NoQuorum(count, set.length);
 
         // Effect
-        lastSampledBlock = header.sourceBlock;
-        _samples[slot] = Sample(digest, header.epoch, uint32(signers));
-        emit SampleOpened(slot, target, header.epoch, header.sourceBlock, digest, signers);
+        lastCheckedBlock = header.sourceBlock;
+        _checks[slot] = LivenessCheck(digest, header.epoch, uint32(signers));
+        emit CheckOpened(slot, target, header.epoch, header.sourceBlock, digest, signers);
     }
 
     /// @inheritdoc ILiveness
     function addSignatures(uint256 slot, uint256 signers, bytes calldata signatures) external {
         // Check
         if (slot / SLOTS < openPeriod) revert PeriodAlreadyClosed(slot / SLOTS, openPeriod);
-        Sample storage sample = _samples[slot];
-        if (sample.digest == 0) revert NoSample(slot);
-        (, address[] memory set) = REGISTRY.epochRecord(sample.epoch);
-        _checkSignatures(set, sample.digest, signers, signatures);
+        LivenessCheck storage check = _checks[slot];
+        if (check.digest == 0) revert CheckNotFound(slot);
+        (, address[] memory set) = REGISTRY.epochRecord(check.epoch);
+        _checkSignatures(set, check.digest, signers, signatures);
 
         // Effect
-        sample.signed |= uint32(signers);
+        check.signed |= uint32(signers);
         emit SignaturesAdded(slot, signers);
     }
 
@@ -125,20 +125,20 @@ contract Liveness is ILiveness {
         // Effect
         openPeriod = period + 1;
         uint256 first = DELEGATION.nextRewardEpoch();
-        uint256 samples = _countSamples(period, first);
-        uint256 unpaidSamples = _unpaidSamples + samples;
+        uint256 checks = _countChecks(period, first);
+        uint256 unpaidChecks = _unpaidChecks + checks;
         // If the next period can be closed too, defer the payment and evaluate uptime over all unpaid periods together.
         // Otherwise a late caller could choose which period's uptime decides the rewards of several.
         if (block.timestamp >= closableAt()) {
-            _unpaidSamples = uint32(unpaidSamples);
-            emit PeriodClosed(period, samples, address(0), new address[](0));
+            _unpaidChecks = uint32(unpaidChecks);
+            emit PeriodClosed(period, checks, address(0), new address[](0));
             return period;
         }
-        _unpaidSamples = 0;
+        _unpaidChecks = 0;
         address[] memory active = REGISTRY.activeOperators();
-        (address[] memory signed, address[] memory absent) = _judge(first, unpaidSamples, active);
+        (address[] memory signed, address[] memory absent) = _judge(first, unpaidChecks, active);
         address paid = _contains(signed, proposer) ? proposer : address(0);
-        emit PeriodClosed(period, samples, paid, signed);
+        emit PeriodClosed(period, checks, paid, signed);
         _electProposer(active);
 
         // Interaction: a failed release, for example because the vault's allowance is too low, does not block closing.
@@ -149,8 +149,8 @@ contract Liveness is ILiveness {
     }
 
     /// @inheritdoc ILiveness
-    function sampleOf(uint256 slot) external view returns (Sample memory) {
-        return _samples[slot];
+    function checkOf(uint256 slot) external view returns (LivenessCheck memory) {
+        return _checks[slot];
     }
 
     /// @inheritdoc ILiveness
@@ -160,7 +160,7 @@ contract Liveness is ILiveness {
 
     /// @inheritdoc ILiveness
     function missedOf(address operator) external view returns (uint256) {
-        return _ones(_uptime[operator].window) * ATTESTATIONS_PER_SAMPLE;
+        return _ones(_uptime[operator].window) * ATTESTATIONS_PER_CHECK;
     }
 
     /// @inheritdoc ILiveness
@@ -175,14 +175,14 @@ contract Liveness is ILiveness {
 
     /// @dev Updates the uptime of every operator that had to sign a check of `period`, in slot order.
     /// @param first The oldest unpaid period, from which each operator's totals are accumulated.
-    function _countSamples(uint256 period, uint256 first) private returns (uint256 samples) {
+    function _countChecks(uint256 period, uint256 first) private returns (uint256 checks) {
         uint64 known = 0;
         address[] memory operators;
         for (uint256 slot = period * SLOTS; slot < (period + 1) * SLOTS; ++slot) {
-            (uint64 epoch, uint256 signed) = (_samples[slot].epoch, _samples[slot].signed);
+            (uint64 epoch, uint256 signed) = (_checks[slot].epoch, _checks[slot].signed);
             if (epoch == 0) continue;
             if (epoch != known) (known, operators) = (epoch, _operatorsOf(epoch));
-            ++samples;
+            ++checks;
             for (uint256 i = 0; i < operators.length; ++i) {
                 _count(operators[i], period, first, (signed >> i) & 1 == 0);
             }
@@ -192,19 +192,19 @@ contract Liveness is ILiveness {
     function _count(address operator, uint256 period, uint256 first, bool missed) private {
         Uptime memory uptime = _uptime[operator];
         if (uptime.period != first)
-            (uptime.period, uptime.sampled, uptime.missed) = (uint64(first), 0, 0);
-        ++uptime.sampled;
+            (uptime.period, uptime.checked, uptime.missed) = (uint64(first), 0, 0);
+        ++uptime.checked;
         uptime.window = uint128((uint256(uptime.window) << 1) & WINDOW_MASK);
         bool tooMany = false;
         if (missed) {
             ++uptime.missed;
             uptime.window |= 1;
             uint256 ones = _ones(uptime.window);
-            tooMany = ones > MAX_MISSED_SAMPLES;
+            tooMany = ones > MAX_MISSED_CHECKS;
             if (tooMany) {
                 // A returning operator starts with an empty window.
                 uptime.window = 0;
-                emit DowntimeLimitExceeded(operator, period, ones * ATTESTATIONS_PER_SAMPLE);
+                emit DowntimeLimitExceeded(operator, period, ones * ATTESTATIONS_PER_CHECK);
             }
         }
         _uptime[operator] = uptime;
@@ -227,7 +227,7 @@ contract Liveness is ILiveness {
     /// lists the others.
     function _judge(
         uint256 first,
-        uint256 samples,
+        uint256 checks,
         address[] memory active
     ) private view returns (address[] memory signed, address[] memory absent) {
         address[] memory departed = DELEGATION.departed();
@@ -236,7 +236,7 @@ contract Liveness is ILiveness {
         uint256 present = 0;
         for (uint256 i = 0; i < count; ++i) {
             address operator = i < active.length ? active[i] : departed[i - active.length];
-            if (samples == 0 || _hasEnoughUptime(operator, first)) signed[present++] = operator;
+            if (checks == 0 || _hasEnoughUptime(operator, first)) signed[present++] = operator;
             else absent[i - present] = operator;
         }
         assembly ("memory-safe") {
@@ -249,7 +249,7 @@ contract Liveness is ILiveness {
         Uptime memory uptime = _uptime[operator];
         return
             uptime.period == first &&
-            uint256(uptime.missed) * WINDOW_SAMPLES <= uint256(uptime.sampled) * MAX_MISSED_SAMPLES;
+            uint256(uptime.missed) * WINDOW_CHECKS <= uint256(uptime.checked) * MAX_MISSED_CHECKS;
     }
 
     /// @dev Returns true for a closed or slashed operator. An inactive operator can still be penalized, because it must
@@ -269,7 +269,7 @@ contract Liveness is ILiveness {
     /// signature would not prove that a validator is online now.
     function _requireFresh(Header calldata header) private view {
         if (header.source != block.chainid) revert WrongSource(header.source, block.chainid);
-        uint256 min = uint256(lastSampledBlock) + 1;
+        uint256 min = uint256(lastCheckedBlock) + 1;
         if (block.number > FRESH_BLOCKS && block.number - FRESH_BLOCKS > min) min = block.number - FRESH_BLOCKS;
         if (header.sourceBlock < min || header.sourceBlock >= block.number) {
             revert SourceBlockOutOfRange(header.sourceBlock, min, block.number - 1);
@@ -281,7 +281,7 @@ contract Liveness is ILiveness {
         (, set) = REGISTRY.epochRecord(epoch);
         if (set.length == 0) revert NotAnEpochOfRegistry(epoch);
         uint256 validUntil = GATEWAY.epochValidUntil(epoch);
-        if (block.timestamp > validUntil) revert SamplesEpochExpired(epoch, block.timestamp, validUntil);
+        if (block.timestamp > validUntil) revert CheckEpochExpired(epoch, block.timestamp, validUntil);
     }
 
     function _checkSignatures(

@@ -8,8 +8,8 @@ const POLL_MS = 250;
 const TIMEOUT_MS = 120_000;
 /** Storage slot of `Liveness.openPeriod`. */
 const OPEN_PERIOD_SLOT = "0x0";
-/** Storage slot whose first four bytes are `Liveness._unpaidSamples`. */
-const UNPAID_SAMPLES_SLOT = "0x1";
+/** Storage slot whose first four bytes are `Liveness._unpaidChecks`. */
+const UNPAID_CHECKS_SLOT = "0x1";
 /** Periods that the relayers close after a move of the clock. */
 const CLOSED_PERIODS = 2n;
 
@@ -76,8 +76,8 @@ async function skipPeriods({ home }: LocalChains, move: (seconds: number) => Pro
   const address = await liveness.getAddress();
   await move(Number((CLOSED_PERIODS + 1n) * (await liveness.PERIOD())));
   const period = (await delegation.currentRewardEpoch()) - CLOSED_PERIODS;
-  const others = dataSlice(await home.provider.getStorage(address, UNPAID_SAMPLES_SLOT), 4);
-  await home.node.rpc("hardhat_setStorageAt", [address, UNPAID_SAMPLES_SLOT, zeroPadValue(others, 32)]);
+  const others = dataSlice(await home.provider.getStorage(address, UNPAID_CHECKS_SLOT), 4);
+  await home.node.rpc("hardhat_setStorageAt", [address, UNPAID_CHECKS_SLOT, zeroPadValue(others, 32)]);
   await home.node.rpc("hardhat_setStorageAt", [address, OPEN_PERIOD_SLOT, toBeHex(period, 32)]);
   // The latest block's state no longer matches its root: bury it before it is the final one for long.
   for (let blocks = 0; blocks < 3; blocks++) await home.node.rpc("evm_mine");

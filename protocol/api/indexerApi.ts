@@ -283,7 +283,7 @@ const validator = z.object({
   deposit: amount,
   bond: amount,
   commissionBps: count,
-  sampled: count,
+  checked: count,
   missed: count,
 });
 export type IndexedValidator = z.infer<typeof validator>;

@@ -15,7 +15,7 @@ export type Part =
   | "liveness";
 
 /** Functions of `Liveness` that the relayer calls. */
-export type LivenessCall = "openSample" | "addSignatures" | "closePeriod";
+export type LivenessCall = "openCheck" | "addSignatures" | "closePeriod";
 
 /** All events on the lanes; each has its line in the log. */
 export type CassiniEvent =

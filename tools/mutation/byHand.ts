@@ -206,15 +206,15 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
     ],
   ],
   "validators/Liveness.sol": [
-    ["sample.signed |= uint32(signers);", "sample.signed = uint32(signers);"],
+    ["check.signed |= uint32(signers);", "check.signed = uint32(signers);"],
     ["uptime.window |= 1;", "uptime.window = 1;"],
-    ["sample.signed |= uint32(signers);", "sample.signed ^= uint32(signers);"],
+    ["check.signed |= uint32(signers);", "check.signed ^= uint32(signers);"],
     ["REGISTRY.jailMissing(operator);", "REGISTRY.jail(operator);"],
     ["DELEGATION.settle(period, paid, signed, absent);", "DELEGATION.settle(period, proposer, signed, absent);"],
     ["DELEGATION.settle(period, paid, signed, absent);", "DELEGATION.settle(period, paid, active, absent);"],
     [
-      "_checkSignatures(set, sample.digest, signers, signatures);",
-      "_checkSignatures(set, sample.digest, signers | sample.signed, signatures);",
+      "_checkSignatures(set, check.digest, signers, signatures);",
+      "_checkSignatures(set, check.digest, signers | check.signed, signatures);",
     ],
   ],
   "validators/Slashing.sol": [

@@ -327,8 +327,8 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "writes the value that is there already",
     ],
     [
-      "uint256 private constant WINDOW_MASK = (1 << WINDOW_SAMPLES) - 1;",
-      "uint256 private constant WINDOW_MASK = (1 << WINDOW_SAMPLES) - 2;",
+      "uint256 private constant WINDOW_MASK = (1 << WINDOW_CHECKS) - 1;",
+      "uint256 private constant WINDOW_MASK = (1 << WINDOW_CHECKS) - 2;",
       "the shift has cleared the lowest bit",
     ],
     [

@@ -33,8 +33,8 @@ const TRANSACTIONS_PER_SLOT = 4;
 
 /** Reverts that mean that another operator was faster or the chain's clock is behind. */
 const OVERTAKEN: ReadonlySet<RevertName<LivenessAbi>> = new Set([
-  "SampleExists",
-  "NoSample",
+  "CheckExists",
+  "CheckNotFound",
   "SourceBlockOutOfRange",
   "PeriodStillOpen",
   "PeriodAlreadyClosed",
@@ -96,7 +96,7 @@ export class LivenessKeeper {
     const isTurn = (what: LivenessCall, subject: bigint, places = 0): boolean => {
       const { clock, operator, staggerMs } = this.deps;
       // A sample that no slot has got stays due: a short slot may end before anybody's turn.
-      const key = what === "openSample" ? what : `${what}:${subject}`;
+      const key = what === "openCheck" ? what : `${what}:${subject}`;
       const since = before.get(key) ?? clock.monotonic();
       this.due.set(key, since);
       const turn = turnOf(LIVENESS_TURN, { inSeq: this.target.chainId, ackSeq: subject }, set, operator);
@@ -142,22 +142,22 @@ export class LivenessKeeper {
     }
     for (let slot = first; slot <= current && slot < end; slot++) {
       if (this.settled.has(slot)) continue;
-      const sample = await this.view("sampleOf", [slot], signal);
-      if (sample.epoch === 0n) {
+      const check = await this.view("checkOf", [slot], signal);
+      if (check.epoch === 0n) {
         // A past slot cannot get a sample any more.
         if (slot < current) this.settled.set(slot, now);
         continue;
       }
-      const set = await this.deps.sets.of(this.target, sample.epoch, signal);
+      const set = await this.deps.sets.of(this.target, check.epoch, signal);
       const index = set.indexOf(signer);
-      if (set.length > 0 && (index < 0 || has(sample.signed, index))) {
+      if (set.length > 0 && (index < 0 || has(check.signed, index))) {
         this.settled.set(slot, now);
         continue;
       }
-      const known = await this.signaturesOf(sample.digest);
+      const known = await this.signaturesOf(check.digest);
       if (!known.has(signer) || !isTurn("addSignatures", slot)) continue;
-      const { signers, signatures } = proofOf(set, known, sample.signed);
-      await this.send("addSignatures", [slot, signers, signatures], slot, sample.digest, signal);
+      const { signers, signatures } = proofOf(set, known, check.signed);
+      await this.send("addSignatures", [slot, signers, signatures], slot, check.digest, signal);
     }
   }
 
@@ -176,18 +176,18 @@ export class LivenessKeeper {
     isTurn: IsTurn,
     signal: AbortSignal,
   ): Promise<void> {
-    if ((await this.view("sampleOf", [slot], signal)).epoch !== 0n) return;
+    if ((await this.view("checkOf", [slot], signal)).epoch !== 0n) return;
     const best = await this.bestShown(epoch, set, signal);
     // Operators whose signature is missing get one turn's time to publish it: that is cheaper than another transaction.
-    if (best === undefined || !isTurn("openSample", slot, best.count < set.length ? 1 : 0)) return;
+    if (best === undefined || !isTurn("openCheck", slot, best.count < set.length ? 1 : 0)) return;
     const { lane, attested, proof } = best;
     const args = [lane.targetChainId, attested.header, proof.signers, proof.signatures] as const;
-    await this.send("openSample", args, slot, `${slot}`, signal);
+    await this.send("openCheck", args, slot, `${slot}`, signal);
   }
 
   /** Recent header with the most known signatures of the current set; the newest one in a tie. */
   private async bestShown(epoch: bigint, set: readonly string[], signal: AbortSignal): Promise<Shown | undefined> {
-    const last = await this.view("lastSampledBlock", [], signal);
+    const last = await this.view("lastCheckedBlock", [], signal);
     const { number } = await this.deps.reader.finalized(signal);
     const after = number - FRESH_BLOCKS > last ? number - FRESH_BLOCKS : last;
     const min = quorumOf(set.length);

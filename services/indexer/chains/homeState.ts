@@ -106,8 +106,8 @@ async function readUptime(context: ReadContext, changes: Changes): Promise<void>
 
 async function uptimeOf({ chain, block, signal }: ReadContext, operator: string) {
   const liveness = chain.views(LIVENESS, chain.config.contracts.Liveness?.address as string, block, signal);
-  const { sampled, missed } = await liveness("uptimeOf", operator);
-  return { sampled: Number(sampled), missed: Number(missed) };
+  const { checked, missed } = await liveness("uptimeOf", operator);
+  return { checked: Number(checked), missed: Number(missed) };
 }
 
 async function validatorsOf(context: ReadContext): Promise<IndexedValidator[]> {

@@ -102,7 +102,7 @@ async function open(fixture: LivenessFixture, indices: readonly number[], of?: H
   const shown = of ?? (await fresh());
   const { bits, bytes } = signatures(inOrder(fixture.members), headerDigest(shown, LANE), indices);
   const slot = await fixture.liveness.currentSlot();
-  await fixture.liveness.openSample(REMOTE_CHAIN, shown, bits, bytes);
+  await fixture.liveness.openCheck(REMOTE_CHAIN, shown, bits, bytes);
   return slot;
 }
 
@@ -195,7 +195,7 @@ describe("Liveness", () => {
     });
   });
 
-  describe("openSample", () => {
+  describe("openCheck", () => {
     const setup = async () => {
       const fixture = await loadFixture(deployLive);
       const set = inOrder(fixture.members);
@@ -205,7 +205,7 @@ describe("Liveness", () => {
         change: { bits?: bigint; bytes?: string; target?: bigint } = {},
       ) => {
         const { bits, bytes } = signatures(set, headerDigest(of, LANE), indices);
-        return fixture.liveness.openSample(
+        return fixture.liveness.openCheck(
           change.target ?? REMOTE_CHAIN,
           of,
           change.bits ?? bits,
@@ -219,7 +219,7 @@ describe("Liveness", () => {
       const { liveness, call } = await setup();
       await call(await fresh(), [0, 1, 2, 3]);
       await expect(call(await fresh(), [0, 1, 2, 3]))
-        .to.be.revertedWithCustomError(liveness, "SampleExists")
+        .to.be.revertedWithCustomError(liveness, "CheckExists")
         .withArgs(await liveness.currentSlot());
     });
 
@@ -278,7 +278,7 @@ describe("Liveness", () => {
       const validUntil = await gateway.epochValidUntil(1);
       await at(validUntil + 1n);
       await expect(call(await fresh(), [0, 1, 2, 3]))
-        .to.be.revertedWithCustomError(liveness, "SamplesEpochExpired")
+        .to.be.revertedWithCustomError(liveness, "CheckEpochExpired")
         .withArgs(1, validUntil + 1n, validUntil);
     });
 
@@ -288,7 +288,7 @@ describe("Liveness", () => {
       await registry.publishEpoch();
       await at(await gateway.epochValidUntil(1));
       await call(await fresh(), [0, 1, 2, 3]);
-      expect((await liveness.sampleOf(await liveness.currentSlot())).epoch).to.equal(1);
+      expect((await liveness.checkOf(await liveness.currentSlot())).epoch).to.equal(1);
     });
 
     it("reverts when the lane is unknown", async () => {
@@ -335,7 +335,7 @@ describe("Liveness", () => {
     it("takes exactly two thirds: 14 of 21", async () => {
       const fixture = await loadFixture(deployContested);
       const slot = await open(fixture, [...Array(14).keys()]);
-      expect((await fixture.liveness.sampleOf(slot)).signed).to.equal(2 ** 14 - 1);
+      expect((await fixture.liveness.checkOf(slot)).signed).to.equal(2 ** 14 - 1);
     });
 
     it("keeps the sample with who signed, whoever calls", async () => {
@@ -344,11 +344,11 @@ describe("Liveness", () => {
       const digest = headerDigest(shown, LANE);
       const { bits, bytes } = signatures(set, digest, [0, 2, 3, 4]);
       const slot = await liveness.currentSlot();
-      await expect(liveness.connect(stranger).openSample(REMOTE_CHAIN, shown, bits, bytes))
-        .to.emit(liveness, "SampleOpened")
+      await expect(liveness.connect(stranger).openCheck(REMOTE_CHAIN, shown, bits, bytes))
+        .to.emit(liveness, "CheckOpened")
         .withArgs(slot, REMOTE_CHAIN, 1, shown.sourceBlock, digest, 0b11101n);
-      expect(await liveness.sampleOf(slot)).to.deep.equal([digest, 1n, 0b11101n]);
-      expect(await liveness.lastSampledBlock()).to.equal(shown.sourceBlock);
+      expect(await liveness.checkOf(slot)).to.deep.equal([digest, 1n, 0b11101n]);
+      expect(await liveness.lastCheckedBlock()).to.equal(shown.sourceBlock);
     });
   });
 
@@ -357,7 +357,7 @@ describe("Liveness", () => {
       const { liveness } = await loadFixture(deployLive);
       const slot = await liveness.currentSlot();
       await expect(liveness.addSignatures(slot, 1, "0x"))
-        .to.be.revertedWithCustomError(liveness, "NoSample")
+        .to.be.revertedWithCustomError(liveness, "CheckNotFound")
         .withArgs(slot);
     });
 
@@ -386,7 +386,7 @@ describe("Liveness", () => {
       await expect(liveness.connect(stranger).addSignatures(slot, late.bits, late.bytes))
         .to.emit(liveness, "SignaturesAdded")
         .withArgs(slot, 0b10001n);
-      expect((await liveness.sampleOf(slot)).signed).to.equal(0b11111n);
+      expect((await liveness.checkOf(slot)).signed).to.equal(0b11111n);
       await liveness.closePeriod();
       await expect(liveness.addSignatures(slot, late.bits, late.bytes))
         .to.be.revertedWithCustomError(liveness, "PeriodAlreadyClosed")
@@ -440,7 +440,7 @@ describe("Liveness", () => {
       // The fifth misses one of three, the fourth none; the second day has no sample.
       await open(fixture, [0, 1, 2, 3]);
       await nextSlot(liveness);
-      for (let sample = 0; sample < 2; ++sample) {
+      for (let check = 0; check < 2; ++check) {
         await open(fixture, [0, 1, 2, 3, 4]);
         await nextSlot(liveness);
       }
@@ -484,17 +484,17 @@ describe("Liveness", () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, members } = fixture;
       const set = inOrder(members);
-      for (let sample = 0; sample < 10; ++sample) {
+      for (let check = 0; check < 10; ++check) {
         // The fifth signs in time six times, the fourth seven times.
-        const signers = sample < 7 ? [0, 1, 2, 3] : [0, 1, 2, 4];
-        if (sample >= 4 && sample < 7) signers.push(4);
+        const signers = check < 7 ? [0, 1, 2, 3] : [0, 1, 2, 4];
+        if (check >= 4 && check < 7) signers.push(4);
         await open(fixture, signers);
         await nextSlot(liveness);
       }
       const credited = await close(fixture);
       expect([...credited.keys()]).to.have.members(operatorsOf(set.slice(0, 4)));
       const uptime = await liveness.uptimeOf(set[4]!.address);
-      expect([uptime.sampled, uptime.missed]).to.deep.equal([10n, 4n]);
+      expect([uptime.checked, uptime.missed]).to.deep.equal([10n, 4n]);
       expect((await liveness.uptimeOf(set[3]!.address)).missed).to.equal(3);
       expect(await liveness.missedOf(set[4]!.address)).to.equal(400);
       expect(uptime.window).to.equal(0b1111000000n);
@@ -576,8 +576,8 @@ describe("Liveness", () => {
       await nextSlot(liveness);
       await open(fixture, [0, 1, 2], await fresh({ epoch: 2n }));
       const credited = await close(fixture);
-      expect((await liveness.uptimeOf(set[4]!.address)).sampled).to.equal(1);
-      expect((await liveness.uptimeOf(set[3]!.address)).sampled).to.equal(2);
+      expect((await liveness.uptimeOf(set[4]!.address)).checked).to.equal(1);
+      expect((await liveness.uptimeOf(set[3]!.address)).checked).to.equal(2);
       expect((await liveness.uptimeOf(set[3]!.address)).missed).to.equal(1);
       expect([...credited.keys()]).to.have.members(operatorsOf(set.slice(0, 3)));
     });
@@ -620,13 +620,13 @@ describe("Liveness", () => {
       const fixture = await loadFixture(deployLive);
       const { liveness, registry, members } = fixture;
       const set = inOrder(members);
-      for (let sample = 0; sample < 101; ++sample) {
+      for (let check = 0; check < 101; ++check) {
         const epoch = await registry.latestEpoch();
-        await open(fixture, sample === 0 ? [1, 2, 3, 4] : [0, 1, 2, 3, 4], await fresh({ epoch }));
+        await open(fixture, check === 0 ? [1, 2, 3, 4] : [0, 1, 2, 3, 4], await fresh({ epoch }));
         await nextSlot(liveness);
         while ((await now()) >= (await liveness.closableAt())) await close(fixture);
         if ((await now()) >= (await registry.publishableFrom())) await registry.publishEpoch();
-        if (sample === 90) {
+        if (check === 90) {
           expect(await liveness.missedOf(set[0]!.address)).to.equal(100);
         }
       }
@@ -792,7 +792,7 @@ describe("Liveness", () => {
     const shown = await fresh({ epoch: 2n, acc: hash("33") });
     const digest = headerDigest(shown, LANE);
     const bytes = concat(others.map((key) => signDigest(key, digest)));
-    await expect(liveness.openSample(REMOTE_CHAIN, shown, 0b1111n, bytes))
+    await expect(liveness.openCheck(REMOTE_CHAIN, shown, 0b1111n, bytes))
       .to.be.revertedWithCustomError(liveness, "NotAnEpochOfRegistry")
       .withArgs(2);
   });

@@ -95,7 +95,7 @@ describe("A newcomer with nothing but a phone's browser", () => {
     const paid = { ...AMPLE_GAS, value: await gold.qcpFee(remote.node.chainId) };
     let sentIn: bigint | undefined;
     await until("a sample", async () => {
-      if ((await liveness.lastSampledBlock()) > paused) return true;
+      if ((await liveness.lastCheckedBlock()) > paused) return true;
       // Only a header of the current epoch is sampled, and one ends every five minutes.
       const epoch = await home.deployment.gateway.currentEpoch();
       if (epoch !== sentIn) await (await gold.qcpExchange(recipient, 1n, paid)).wait();

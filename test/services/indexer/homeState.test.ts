@@ -19,7 +19,7 @@ describe("The index's reading of validators", () => {
     };
     const view = async (name: string, ..._args: readonly unknown[]): Promise<never> => {
       asked.push(name);
-      return ({ ...responses, uptimeOf: { sampled: BigInt(events), missed: 0n } }[name] ?? 0n) as never;
+      return ({ ...responses, uptimeOf: { checked: BigInt(events), missed: 0n } }[name] ?? 0n) as never;
     };
     const names = ["ValidatorRegistry", "Delegation", "Liveness", "NodeStaking"];
     const chain: HomeChain = {
@@ -43,7 +43,7 @@ describe("The index's reading of validators", () => {
 
     expect(await callsAfter("Gateway")).to.include("operatorOf");
     expect([await callsAfter("Gateway"), await callsAfter("Liveness")]).to.deep.equal([[], ["uptimeOf"]]);
-    expect((await store.entity("validators", ONLY))?.validators[0]).to.include({ sampled: 3 });
+    expect((await store.entity("validators", ONLY))?.validators[0]).to.include({ checked: 3 });
     expect(await callsAfter("Delegation")).to.include("poolOf");
     await store.close();
   });

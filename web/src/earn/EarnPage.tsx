@@ -279,12 +279,12 @@ function Candidate({ site, validator, indexed }: CandidateProps) {
     percentText,
   );
   const [bond, slashed] = [amountText(validator.bond, site.cos), percentText(slashedBps)];
-  const { sampled = 0, missed = 0, publicUrl = "" } = indexed ?? {};
-  const uptime = percentText(Math.floor((Number(BPS) * (sampled - missed)) / sampled));
+  const { checked = 0, missed = 0, publicUrl = "" } = indexed ?? {};
+  const uptime = percentText(Math.floor((Number(BPS) * (checked - missed)) / checked));
   const facts = [
     t("commission {commission}, never above {most}", { commission, most: max }),
     t("bond {bond}", { bond }),
-    sampled > 0 && t("signed {attendance}", { attendance: uptime }),
+    checked > 0 && t("signed {attendance}", { attendance: uptime }),
     slashedBps > 0n && t("slashed by {slashed}", { slashed }),
     ifValid(() => new URL(publicUrl).host),
   ];

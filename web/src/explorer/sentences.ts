@@ -138,7 +138,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   DowntimeLimitExceeded: "{operator} missed {missed} samples",
   PeriodClosed: "Period {period} was closed",
   ProposerElected: "{proposer} was elected as the proposer",
-  SampleOpened: "A sample of the signers’ attendance was taken",
+  CheckOpened: "A sample of the signers’ attendance was taken",
   SignaturesAdded: "Signatures were added to a sample",
   MessageSent: "A message left for another chain",
   MessageFunded: "The fee of a message was raised by {amount_coin}",

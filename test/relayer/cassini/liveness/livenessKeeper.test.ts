@@ -90,17 +90,17 @@ describe("the relayer's part in liveness", () => {
 
   const opens = (): void => {
     home.apply = ({ name, args }) => {
-      if (name === "openSample") {
+      if (name === "openCheck") {
         const digest = headerDigest(headerOf(BigInt((args[1] as Header).sourceBlock)), TARGET);
-        home.samples.set(home.slot, { digest, epoch: 7n, signed: args[2] as bigint });
+        home.checks.set(home.slot, { digest, epoch: 7n, signed: args[2] as bigint });
       }
       return true;
     };
   };
 
   /** Gives the present slot a sample of this header with these signatures. */
-  const sampled = (header: Header, names: readonly string[]): void => {
-    home.samples.set(home.slot, { digest: headerDigest(header, TARGET), epoch: 7n, signed: bitsOf(names) });
+  const checked = (header: Header, names: readonly string[]): void => {
+    home.checks.set(home.slot, { digest: headerDigest(header, TARGET), epoch: 7n, signed: bitsOf(names) });
   };
 
   const names = (): readonly string[] => home.sent.map(({ name }) => name);
@@ -114,7 +114,7 @@ describe("the relayer's part in liveness", () => {
     ];
     for (const [what, header, signers] of rejected) {
       it(`never takes a header ${what}`, async () => {
-        home.lastSampledBlock = what.includes("last sample") ? 900n : 0n;
+        home.lastCheckedBlock = what.includes("last sample") ? 900n : 0n;
         await know("alice", header, signers);
         await turns(await keepers(["alice"]));
         expect(names()).to.deep.equal([]);
@@ -126,7 +126,7 @@ describe("the relayer's part in liveness", () => {
       await know("alice", headerOf(900n), NAMES);
       await know("alice", headerOf(990n), ["alice", "bob", "carol"]);
       await turns(await keepers(["alice"]));
-      expect(names()).to.deep.equal(["openSample"]);
+      expect(names()).to.deep.equal(["openCheck"]);
       const [target, header, signers, signatures] = home.sent[0]?.args as [bigint, Header, bigint, string];
       expect([target, header.sourceBlock, signers]).to.deep.equal([31_338n, 900n, 15n]);
       expect((signatures.length - 2) / 128).to.equal(4);
@@ -137,7 +137,7 @@ describe("the relayer's part in liveness", () => {
       opens();
       for (const name of NAMES) await know(name, headerOf(990n), NAMES);
       await turns(await keepers());
-      expect(names()).to.deep.equal(["openSample"]);
+      expect(names()).to.deep.equal(["openCheck"]);
     });
 
     it("falls to the next in line where the one before does not", async () => {
@@ -173,21 +173,21 @@ describe("the relayer's part in liveness", () => {
         clock.time += STAGGER / 2;
         home.slot += 1n;
       }
-      expect(names()).to.deep.equal(["openSample"]);
+      expect(names()).to.deep.equal(["openCheck"]);
     });
 
     it("is tried again after a restart only where the chain does not show it", async () => {
       await know("alice", headerOf(990n), NAMES);
       await turns(await keepers(["alice"]));
-      sampled(headerOf(990n), NAMES);
+      checked(headerOf(990n), NAMES);
       await turns(await keepers(["alice"]));
-      expect(names()).to.deep.equal(["openSample"]);
+      expect(names()).to.deep.equal(["openCheck"]);
     });
   });
 
   describe("adding a signature", () => {
     it("adds nothing for one whose signature is shown, or that did not sign, or has no seat", async () => {
-      sampled(headerOf(990n), ["alice", "bob", "carol"]);
+      checked(headerOf(990n), ["alice", "bob", "carol"]);
       await know("alice", headerOf(990n), NAMES);
       await know("dave", headerOf(990n), ["alice", "bob", "carol"]);
       await know("eve", headerOf(990n), NAMES);
@@ -196,7 +196,7 @@ describe("the relayer's part in liveness", () => {
     });
 
     it("adds its own, whatever endpoints said at first of how many slots there are", async () => {
-      sampled(headerOf(990n), ["alice", "bob"]);
+      checked(headerOf(990n), ["alice", "bob"]);
       await know("dave", headerOf(990n), NAMES);
       const keeper = await keeperOf("dave");
       const call = home.call.bind(home);
@@ -220,7 +220,7 @@ describe("the relayer's part in liveness", () => {
     });
 
     it("adds its own with all others that are missing, once", async () => {
-      sampled(headerOf(990n), ["alice", "bob"]);
+      checked(headerOf(990n), ["alice", "bob"]);
       await know("dave", headerOf(990n), NAMES);
       await turns(await keepers(["dave"]));
       expect(home.sent.map(({ name, args }) => [name, args[0], args[1]])).to.deep.equal([
@@ -230,9 +230,9 @@ describe("the relayer's part in liveness", () => {
     });
 
     it("leaves it where another added it before its turn", async () => {
-      sampled(headerOf(990n), ["alice", "bob"]);
+      checked(headerOf(990n), ["alice", "bob"]);
       home.apply = () => {
-        sampled(headerOf(990n), NAMES);
+        checked(headerOf(990n), NAMES);
         return true;
       };
       for (const name of NAMES) await know(name, headerOf(990n), NAMES);
@@ -243,7 +243,7 @@ describe("the relayer's part in liveness", () => {
     it("adds to an earlier slot of the open period, never to one of a closed period", async () => {
       for (const slot of [11n, 12n]) {
         const digest = headerDigest(headerOf(980n + slot), TARGET);
-        home.samples.set(slot, { digest, epoch: 7n, signed: bitsOf(["alice", "bob", "carol"]) });
+        home.checks.set(slot, { digest, epoch: 7n, signed: bitsOf(["alice", "bob", "carol"]) });
         await know("dave", headerOf(980n + slot), ["dave"]);
       }
       await turns(await keepers(["dave"]));
@@ -260,12 +260,12 @@ describe("the relayer's part in liveness", () => {
     for (const [what, told] of hidden) {
       it(`comes late, and not never, where an endpoint said ${what}`, async () => {
         const digest = headerDigest(HEADER, TARGET);
-        if (told !== undefined) home.samples.set(12n, { digest, epoch: 7n, signed: bitsOf(told) });
+        if (told !== undefined) home.checks.set(12n, { digest, epoch: 7n, signed: bitsOf(told) });
         await know("dave", HEADER, ["dave"]);
         const all = await keepers(["dave"]);
         await turns(all);
         expect(names()).to.deep.equal([]);
-        home.samples.set(12n, { digest, epoch: 7n, signed: bitsOf(["alice", "bob", "carol"]) });
+        home.checks.set(12n, { digest, epoch: 7n, signed: bitsOf(["alice", "bob", "carol"]) });
         clock.time += 600_000;
         await turns(all);
         expect(home.sent.map(({ name, args }) => [name, args[0]])).to.deep.equal([["addSignatures", 12n]]);

@@ -147,12 +147,12 @@ describe("attendance that nobody shows by hand", () => {
       .connect(accountOf(1).connect(provider))
       .sendMessage(interoperableAddress(31_338n, ELSEWHERE), "0x1234", []);
     await sent.wait();
-    const opened = () => liveness.queryFilter(liveness.filters.SampleOpened());
+    const opened = () => liveness.queryFilter(liveness.filters.CheckOpened());
     await until(async () => (await opened()).length > 0, explain);
     const slot = (await opened())[0]?.args.slot ?? 0n;
     const set = [...(await registry.epochRecord(1n)).signers];
     const shown = async (): Promise<readonly string[]> => {
-      const { digest, signed } = await liveness.sampleOf(slot);
+      const { digest, signed } = await liveness.checkOf(slot);
       expect(digest).to.not.equal(ZeroHash);
       return set.filter((_, index) => ((signed >> BigInt(index)) & 1n) === 1n);
     };
@@ -168,7 +168,7 @@ describe("attendance that nobody shows by hand", () => {
     await until(async () => (await liveness.openPeriod()) === period + 2n, explain);
     expect(await delegation.nextRewardEpoch()).to.equal(period + 2n);
     const [closed] = await liveness.queryFilter(liveness.filters.PeriodClosed(period + 1n));
-    expect(closed?.args.samples).to.equal(1n);
+    expect(closed?.args.checks).to.equal(1n);
     expect([...(closed?.args.signed ?? [])]).to.have.members(
       NAMES.map((_, index) => accountOf(OPERATOR + index).address),
     );

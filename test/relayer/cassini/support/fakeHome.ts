@@ -36,8 +36,8 @@ export class FakeHome implements ChainReader, EpochReader {
   slot = 13n;
   period = 2n;
   closableAt = 2_000_000_000n;
-  lastSampledBlock = 0n;
-  readonly samples = new Map<bigint, { readonly digest: string; readonly epoch: bigint; readonly signed: bigint }>();
+  lastCheckedBlock = 0n;
+  readonly checks = new Map<bigint, { readonly digest: string; readonly epoch: bigint; readonly signed: bigint }>();
   finalizedBlock = 1_000n;
   timestamp = 1_000n;
   publishableFrom = 2_000_000_000n;
@@ -85,10 +85,10 @@ export class FakeHome implements ChainReader, EpochReader {
         return this.period;
       case "closableAt":
         return this.closableAt;
-      case "lastSampledBlock":
-        return this.lastSampledBlock;
-      case "sampleOf":
-        return this.samples.get(argument) ?? { digest: ZeroHash, epoch: 0n, signed: 0n };
+      case "lastCheckedBlock":
+        return this.lastCheckedBlock;
+      case "checkOf":
+        return this.checks.get(argument) ?? { digest: ZeroHash, epoch: 0n, signed: 0n };
       case "publishableFrom":
         return this.publishableFrom;
       case "nextActiveSetCandidate":

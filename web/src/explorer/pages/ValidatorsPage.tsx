@@ -29,10 +29,10 @@ export function ValidatorsPage() {
                 [t("Deposit")]: ({ deposit }) => amountOf(deposit, nativeTokenOn()),
                 [t("Bond")]: ({ bond }) => amountOf(`${BigInt(bond) / 10n ** 16n}`, { ...COS, decimals: 2 }),
                 [t("Commission")]: ({ commissionBps }) => `${commissionBps / 100} %`,
-                [t("Attendance")]: ({ sampled, missed }) =>
-                  sampled === 0
+                [t("Attendance")]: ({ checked, missed }) =>
+                  checked === 0
                     ? t("not sampled yet")
-                    : t("{sampled} of {sampled2} samples", { sampled: sampled - missed, sampled2: sampled }),
+                    : t("{sampled} of {sampled2} samples", { sampled: checked - missed, sampled2: checked }),
               }}
             />
           </section>
