@@ -68,7 +68,7 @@ interface INodeStaking is IStakePool, IRegistryBound {
     /// @notice Emitted when a node's principal is paid to `to`.
     event NodeWithdrawn(uint256 indexed position, address indexed to, uint256 amount);
     /// @notice Emitted when `release` stops an idle node from counting toward the cap for its kind.
-    event PlaceReleased(uint256 indexed position, NodeKind kind);
+    event NodeReleased(uint256 indexed position, NodeKind kind);
     /// @notice Emitted when the number of cellular nodes ever created reaches `CORE_OPENS_AT`. From then on, anyone can
     /// create a core node.
     event CoreOpened();
@@ -95,7 +95,7 @@ interface INodeStaking is IStakePool, IRegistryBound {
     /// @notice The BNB sent with the call is not exactly the price of the node.
     error WrongPledge(uint256 value, uint256 price);
     /// @notice The cap for this kind of node is reached. Core nodes reserved for genesis operators count toward it.
-    error NoPlaceLeft(NodeKind kind, uint256 cap);
+    error NodeCapReached(NodeKind kind, uint256 cap);
     /// @notice Core nodes are not open to everyone yet, because too few cellular nodes have been created.
     error CoreNotOpen(uint256 cellularPledges, uint256 coreOpensAt);
     /// @notice The node is not in the state that the function requires.
@@ -119,7 +119,7 @@ interface INodeStaking is IStakePool, IRegistryBound {
     /// @notice Stakes BNB as a new node that the caller owns. Send exactly `priceOf(kind)` with the call. Core nodes
     /// become available after `CORE_OPENS_AT` cellular nodes have been created, but a genesis operator can create its
     /// first one at any time.
-    /// @dev Reverts with `WrongPledge` if the value is wrong, with `NoPlaceLeft` if the cap is reached, and with
+    /// @dev Reverts with `WrongPledge` if the value is wrong, with `NodeCapReached` if the cap is reached, and with
     /// `CoreNotOpen` if core nodes are not available yet. Reverts with `PokeFirst` if the pool cannot be synced.
     /// @param minEmissionEnd The call reverts with `EmissionEndsTooEarly` unless rewards are funded until this Unix
     /// time. Pass 0 to skip the check.
@@ -212,10 +212,10 @@ interface INodeStaking is IStakePool, IRegistryBound {
     function isGenesisOperator(address account) external view returns (bool);
 
     /// @notice Returns the number of core nodes still reserved for genesis operators that have not staked one.
-    function genesisPlaces() external view returns (uint32);
+    function reservedCoreNodes() external view returns (uint32);
 
     /// @notice Returns the number of nodes of this kind that count toward its cap, excluding unused reservations.
-    function places(NodeKind kind) external view returns (uint32);
+    function nodeCount(NodeKind kind) external view returns (uint32);
 
     /// @notice Returns true once anyone can create a core node. Until then, only genesis operators can.
     function coreOpen() external view returns (bool);

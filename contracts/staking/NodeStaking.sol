@@ -25,7 +25,7 @@ contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
 
     /// @dev The state of a genesis operator's reservation. It is `Reserved` until the operator stakes its first core node,
     /// and `Used` afterward. All other accounts have `None`.
-    enum GenesisPlace {
+    enum GenesisReservation {
         None,
         Reserved,
         Used
@@ -62,10 +62,10 @@ contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
 
     /// @dev Shares one slot with the next four variables.
     uint128 private _totalPrincipal;
-    uint32 private _cellularPlaces;
-    uint32 private _corePlaces;
+    uint32 private _cellularCount;
+    uint32 private _coreCount;
     /// @inheritdoc INodeStaking
-    uint32 public genesisPlaces;
+    uint32 public reservedCoreNodes;
     /// @dev The number of cellular nodes ever created, excluding renewals. Counting stops at `CORE_OPENS_AT`.
     uint32 private _cellularPledges;
     /// @inheritdoc INodeStaking
@@ -75,7 +75,7 @@ contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
     /// @dev The ID of the last position that was removed from the expiry queue.
     uint256 private _ended;
     mapping(address operator => Bond) private _bonds;
-    mapping(address operator => GenesisPlace) private _genesis;
+    mapping(address operator => GenesisReservation) private _genesis;
 
     /// @notice Deploys the pool and reserves one core node for each genesis operator.
     /// @dev Reverts with `NotAContract`, `CapOutOfRange`, `InvalidPrice`, `InvalidGenesisOperator` or `ZeroTreasury` if
@@ -108,9 +108,9 @@ contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
         for (uint256 i = 0; i < count; ++i) {
             address operator = params.genesisOperators[i];
             if (operator == address(0) || isGenesisOperator(operator)) revert InvalidGenesisOperator(i, operator);
-            _genesis[operator] = GenesisPlace.Reserved;
+            _genesis[operator] = GenesisReservation.Reserved;
         }
-        genesisPlaces = uint32(count);
+        reservedCoreNodes = uint32(count);
         _setTreasury(params.treasury);
     }
 
@@ -122,7 +122,7 @@ contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
         _requireEmission(minEmissionEnd);
 
         // Effect
-        _takePlace(kind);
+        _increaseNodeCount(kind);
         _totalPrincipal += uint128(msg.value);
         position = _openNode(kind);
     }
@@ -175,7 +175,7 @@ contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
         NodeKind kind = NodeKind(stake.class);
         stake.state = uint8(NodeState.Released);
         _vacate(kind);
-        emit PlaceReleased(position, kind);
+        emit NodeReleased(position, kind);
     }
 
     /// @inheritdoc INodeStaking
@@ -284,8 +284,8 @@ contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
     }
 
     /// @inheritdoc INodeStaking
-    function places(NodeKind kind) external view returns (uint32) {
-        return kind == NodeKind.Cellular ? _cellularPlaces : _corePlaces;
+    function nodeCount(NodeKind kind) external view returns (uint32) {
+        return kind == NodeKind.Cellular ? _cellularCount : _coreCount;
     }
 
     /// @inheritdoc INodeStaking
@@ -300,7 +300,7 @@ contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
 
     /// @inheritdoc INodeStaking
     function isGenesisOperator(address account) public view returns (bool) {
-        return _genesis[account] != GenesisPlace.None;
+        return _genesis[account] != GenesisReservation.None;
     }
 
     /// @inheritdoc INodeStaking
@@ -341,22 +341,22 @@ contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
         emit NodePledged(position, msg.sender, kind, uint64(block.timestamp + LOCK_SECONDS));
     }
 
-    function _takePlace(NodeKind kind) private {
+    function _increaseNodeCount(NodeKind kind) private {
         if (kind == NodeKind.Cellular) {
-            uint32 taken = _cellularPlaces;
-            if (taken >= CELLULAR_CAP) revert NoPlaceLeft(kind, CELLULAR_CAP);
-            _cellularPlaces = taken + 1;
+            uint32 taken = _cellularCount;
+            if (taken >= CELLULAR_CAP) revert NodeCapReached(kind, CELLULAR_CAP);
+            _cellularCount = taken + 1;
             if (!coreOpen() && ++_cellularPledges == CORE_OPENS_AT) emit CoreOpened();
             return;
         }
-        if (_genesis[msg.sender] == GenesisPlace.Reserved) {
-            _genesis[msg.sender] = GenesisPlace.Used;
-            genesisPlaces -= 1;
+        if (_genesis[msg.sender] == GenesisReservation.Reserved) {
+            _genesis[msg.sender] = GenesisReservation.Used;
+            reservedCoreNodes -= 1;
         } else {
             if (!coreOpen()) revert CoreNotOpen(_cellularPledges, CORE_OPENS_AT);
-            if (_corePlaces + genesisPlaces >= CORE_CAP) revert NoPlaceLeft(kind, CORE_CAP);
+            if (_coreCount + reservedCoreNodes >= CORE_CAP) revert NodeCapReached(kind, CORE_CAP);
         }
-        _corePlaces += 1;
+        _coreCount += 1;
     }
 
     /// @dev Removes the principal from the position, and lowers the node count unless the node was already released.
@@ -367,8 +367,8 @@ contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
     }
 
     function _vacate(NodeKind kind) private {
-        if (kind == NodeKind.Cellular) _cellularPlaces -= 1;
-        else _corePlaces -= 1;
+        if (kind == NodeKind.Cellular) _cellularCount -= 1;
+        else _coreCount -= 1;
     }
 
     function _setTreasury(address account) private {

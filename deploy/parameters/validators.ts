@@ -90,7 +90,7 @@ export const LOCAL_REWARD_EPOCH = MINUTE;
 const LIVE_REWARD_EPOCH = DAY;
 
 /** More places are a slip. */
-const MAX_PLACES = 1_000_000n;
+const MAX_NODE_CAP = 1_000_000n;
 /** Less is BNB, not wei. */
 const MIN_PRICE = parseUnits("1", "gwei");
 const BSC_CHAIN_ID = 56n;
@@ -144,11 +144,11 @@ export function validateRegistry(registry: RegistryParameters, minSigners: bigin
     throwInvalid("GENESIS_OPERATORS", "names an account twice");
   }
   for (const operator of genesisOperators) accounts.requireSecret("GENESIS_OPERATORS", operator);
-  for (const [key, places] of [
+  for (const [key, cap] of [
     ["CELLULAR_CAP", nodes.cellularCap],
     ["CORE_CAP", nodes.coreCap],
   ] as const) {
-    if (places > MAX_PLACES) throwInvalid(key, `is ${places}: at most ${MAX_PLACES} places`);
+    if (cap > MAX_NODE_CAP) throwInvalid(key, `is ${cap}: at most ${MAX_NODE_CAP} places`);
   }
   if (nodes.cellularCap === 0n) throwInvalid("CELLULAR_CAP", "is 0: at least one place");
   if (nodes.coreOpensAt > nodes.cellularCap) {

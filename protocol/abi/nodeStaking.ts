@@ -17,7 +17,7 @@ export const NODE_STAKING = new ContractAbi<NodeStakingAbi>([
   "error InsufficientBalance(uint256 balance, uint256 needed)",
   "error InvalidGenesisOperator(uint256 index, address operator)",
   "error InvalidPrice(uint256 cellularPrice)",
-  "error NoPlaceLeft(uint8 kind, uint256 cap)",
+  "error NodeCapReached(uint8 kind, uint256 cap)",
   "error NodeLocked(uint256 timestamp, uint256 withdrawableAt)",
   "error NodeStillBound(uint256 position, uint256 bondedUntil)",
   "error NotAContract(address account)",
@@ -53,7 +53,7 @@ export const NODE_STAKING = new ContractAbi<NodeStakingAbi>([
   "event NodeTreasurySet(address treasury)",
   "event NodeUnbound(address indexed operator, uint256 indexed position, uint64 bondedUntil)",
   "event NodeWithdrawn(uint256 indexed position, address indexed to, uint256 amount)",
-  "event PlaceReleased(uint256 indexed position, uint8 kind)",
+  "event NodeReleased(uint256 indexed position, uint8 kind)",
   "event RegistrySet(address indexed registry)",
   "event RewardClaimed(uint256 indexed position, address indexed to, uint256 amount)",
   "event SpanEnded(uint256 indexed position, uint64 endedAt, uint256 reward)",
@@ -81,7 +81,7 @@ export const NODE_STAKING = new ContractAbi<NodeStakingAbi>([
   "function endOf(uint256 position) view returns (uint64)",
   "function fund(uint256 amount, uint64 newEnd)",
   "function funded() view returns (uint256)",
-  "function genesisPlaces() view returns (uint32)",
+  "function reservedCoreNodes() view returns (uint32)",
   "function idleAt(uint256 week) view returns (uint256 value)",
   "function integral() view returns (uint256)",
   "function integralAt(uint256 week) view returns (uint256 value)",
@@ -91,7 +91,7 @@ export const NODE_STAKING = new ContractAbi<NodeStakingAbi>([
   "function lastPosition() view returns (uint256)",
   "function paid() view returns (uint256)",
   "function paidRate() view returns (uint256)",
-  "function places(uint8 kind) view returns (uint32)",
+  "function nodeCount(uint8 kind) view returns (uint32)",
   "function pledge(uint8 kind, uint64 minEmissionEnd) payable returns (uint256 position)",
   "function poke(uint256 maxSteps) returns (bool done)",
   "function priceOf(uint8 kind) view returns (uint256)",
@@ -147,7 +147,7 @@ export interface NodeStakingAbi {
     endOf: { args: readonly [position: Integer]; outputs: readonly [Integer] };
     fund: { args: readonly [amount: Integer, newEnd: Integer]; outputs: readonly [] };
     funded: { args: readonly []; outputs: readonly [Integer] };
-    genesisPlaces: { args: readonly []; outputs: readonly [Integer] };
+    reservedCoreNodes: { args: readonly []; outputs: readonly [Integer] };
     idleAt: { args: readonly [week: Integer]; outputs: readonly [value: Integer] };
     integral: { args: readonly []; outputs: readonly [Integer] };
     integralAt: { args: readonly [week: Integer]; outputs: readonly [value: Integer] };
@@ -157,7 +157,7 @@ export interface NodeStakingAbi {
     lastPosition: { args: readonly []; outputs: readonly [Integer] };
     paid: { args: readonly []; outputs: readonly [Integer] };
     paidRate: { args: readonly []; outputs: readonly [Integer] };
-    places: { args: readonly [kind: Integer]; outputs: readonly [Integer] };
+    nodeCount: { args: readonly [kind: Integer]; outputs: readonly [Integer] };
     pledge: { args: readonly [kind: Integer, minEmissionEnd: Integer]; outputs: readonly [position: Integer] };
     poke: { args: readonly [maxSteps: Integer]; outputs: readonly [done: boolean] };
     priceOf: { args: readonly [kind: Integer]; outputs: readonly [Integer] };
@@ -199,7 +199,7 @@ export interface NodeStakingAbi {
     NodeTreasurySet: { treasury: string };
     NodeUnbound: { operator: string; position: Integer; bondedUntil: Integer };
     NodeWithdrawn: { position: Integer; to: string; amount: Integer };
-    PlaceReleased: { position: Integer; kind: Integer };
+    NodeReleased: { position: Integer; kind: Integer };
     RegistrySet: { registry: string };
     RewardClaimed: { position: Integer; to: string; amount: Integer };
     SpanEnded: { position: Integer; endedAt: Integer; reward: Integer };
@@ -220,7 +220,7 @@ export interface NodeStakingAbi {
     InsufficientBalance: readonly [balance: Integer, needed: Integer];
     InvalidGenesisOperator: readonly [index: Integer, operator: string];
     InvalidPrice: readonly [cellularPrice: Integer];
-    NoPlaceLeft: readonly [kind: Integer, cap: Integer];
+    NodeCapReached: readonly [kind: Integer, cap: Integer];
     NodeLocked: readonly [timestamp: Integer, withdrawableAt: Integer];
     NodeStillBound: readonly [position: Integer, bondedUntil: Integer];
     NotAContract: readonly [account: string];

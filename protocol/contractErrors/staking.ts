@@ -3,7 +3,7 @@ import type { ErrorCatalogue } from "./explanation";
 /** Errors of pledges, revenue, vesting and airdrops. */
 export const STAKING_ERRORS: ErrorCatalogue = {
   CoreNotOpen: ["core nodes are not open to all yet", "they open once that many cellular nodes were pledged in all"],
-  NoPlaceLeft: ["every place is taken", "wait until a node gives its place up: ended and withdrawn, or idle"],
+  NodeCapReached: ["every place is taken", "wait until a node gives its place up: ended and withdrawn, or idle"],
   WrongNodeState: ["the node is in another state", "its place was given up, or it was renewed, withdrawn or slashed"],
   PokeFirst: ["too many positions have ended since the last call", "send poke(100) to the pool, then try again"],
   EmissionEndsTooEarly: ["the rewards are funded until then only", "ask for less, or wait for the next funding"],

@@ -115,7 +115,7 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
     ["bond.until = uint64(block.timestamp);", "bond.until = BOUND;"],
     ["Address.sendValue(payable(to), amount);", "Address.sendValue(payable(msg.sender), amount);"],
     ["if (NodeState(stake.state) == NodeState.Held) _vacate", "if (true) _vacate"],
-    ["_corePlaces + genesisPlaces >= CORE_CAP", "_corePlaces >= CORE_CAP"],
+    ["_coreCount + reservedCoreNodes >= CORE_CAP", "_coreCount >= CORE_CAP"],
   ],
   "staking/RevenueSplitter.sol": [
     ["_owe(shares.developer,", "_owe(msg.sender,"],

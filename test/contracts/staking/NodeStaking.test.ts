@@ -130,7 +130,7 @@ describe("NodeStaking", () => {
       expect(await pool.IDLE_SECONDS()).to.equal(IDLE);
       expect(await pool.treasury()).to.equal(treasury);
       expect(await pool.LOCK_SECONDS()).to.equal(63_072_000);
-      expect(await pool.genesisPlaces()).to.equal(4);
+      expect(await pool.reservedCoreNodes()).to.equal(4);
       expect(await pool.isGenesisOperator(operators[3]!)).to.equal(true);
       expect(await pool.isGenesisOperator(alice)).to.equal(false);
       expect(await pool.coreOpen()).to.equal(false);
@@ -240,7 +240,7 @@ describe("NodeStaking", () => {
       expect(await pool.coreOpen()).to.equal(true);
       await time.increase(LOCK);
       await pool.connect(alice).withdraw(1, NOBODY);
-      expect(await pool.places(KIND.cellular)).to.equal(2);
+      expect(await pool.nodeCount(KIND.cellular)).to.equal(2);
       await pledgeNode(pool, bob, KIND.core);
       await expect(pool.connect(bob).pledge(KIND.cellular, 0, { value: PRICE[0] })).to.not.emit(pool, "CoreOpened");
     });
@@ -257,7 +257,7 @@ describe("NodeStaking", () => {
       await expect(pool.connect(alice).pledge(KIND.cellular, 0, { value: PRICE[0] })).to.emit(pool, "CoreOpened");
       for (const owner of [alice, bob]) await pledgeNode(pool, owner, KIND.cellular);
       await pledgeNode(pool, carol, KIND.core);
-      expect([await pool.places(KIND.cellular), await pool.places(KIND.core)]).to.deep.equal([4n, 1n]);
+      expect([await pool.nodeCount(KIND.cellular), await pool.nodeCount(KIND.core)]).to.deep.equal([4n, 1n]);
     });
 
     it("reverts whole for two that race for the last place, and the later one keeps its coin", async () => {
@@ -278,7 +278,7 @@ describe("NodeStaking", () => {
       expect(await ethers.provider.getBalance(pool)).to.equal(3n * PRICE[0]);
       expect(await pool.lastPosition()).to.equal(3);
       await expect(pool.connect(bob).pledge(KIND.cellular, 0, { value: PRICE[0] }))
-        .to.be.revertedWithCustomError(pool, "NoPlaceLeft")
+        .to.be.revertedWithCustomError(pool, "NodeCapReached")
         .withArgs(KIND.cellular, 3);
     });
 
@@ -286,7 +286,7 @@ describe("NodeStaking", () => {
       const fixture = await loadFixture(funded);
       const { pool, alice, bob, operators } = fixture;
       await pledgeNode(pool, operators[0]!, KIND.core);
-      expect(await pool.genesisPlaces()).to.equal(3);
+      expect(await pool.reservedCoreNodes()).to.equal(3);
       await expect(pool.connect(operators[0]!).pledge(KIND.core, 0, { value: PRICE[1] }))
         .to.be.revertedWithCustomError(pool, "CoreNotOpen")
         .withArgs(0, 3);
@@ -295,12 +295,12 @@ describe("NodeStaking", () => {
       await pledgeNode(pool, bob, KIND.core);
       for (const account of [alice, operators[0]!]) {
         await expect(pool.connect(account).pledge(KIND.core, 0, { value: PRICE[1] }))
-          .to.be.revertedWithCustomError(pool, "NoPlaceLeft")
+          .to.be.revertedWithCustomError(pool, "NodeCapReached")
           .withArgs(KIND.core, 6);
       }
       for (const operator of operators.slice(1)) await pledgeNode(pool, operator, KIND.core);
-      expect(await pool.places(KIND.core)).to.equal(6);
-      expect(await pool.genesisPlaces()).to.equal(0);
+      expect(await pool.nodeCount(KIND.core)).to.equal(6);
+      expect(await pool.reservedCoreNodes()).to.equal(0);
     });
 
     it("opens a position and says so", async () => {
@@ -351,7 +351,7 @@ describe("NodeStaking", () => {
       expect(await pool.stateOf(position)).to.equal(STATE.withdrawn);
       expect(await pool.principalOf(position)).to.equal(0);
       expect(await pool.totalPrincipal()).to.equal(0);
-      expect(await pool.places(KIND.cellular)).to.equal(0);
+      expect(await pool.nodeCount(KIND.cellular)).to.equal(0);
     });
 
     it("reverts the second time", async () => {
@@ -495,10 +495,10 @@ describe("NodeStaking", () => {
       await expect(sent)
         .to.emit(pool, "NodePledged")
         .withArgs(renewal, await alice.getAddress(), KIND.cellular, end + LOCK);
-      expect(await pool.places(KIND.cellular)).to.equal(3);
+      expect(await pool.nodeCount(KIND.cellular)).to.equal(3);
       await expect(pool.connect(bob).pledge(KIND.cellular, 0, { value: PRICE[0] })).to.be.revertedWithCustomError(
         pool,
-        "NoPlaceLeft",
+        "NodeCapReached",
       );
       expect(await pool.principalOf(position)).to.equal(0);
       expect(await pool.principalOf(renewal)).to.equal(PRICE[0]);
@@ -539,13 +539,13 @@ describe("NodeStaking", () => {
         .withArgs(end + IDLE - 1n, end + IDLE);
       await at(end + IDLE);
       await expect(pool.connect(bob).release(position))
-        .to.emit(pool, "PlaceReleased")
+        .to.emit(pool, "NodeReleased")
         .withArgs(position, KIND.cellular);
       await pledgeNode(pool, bob, KIND.cellular);
       expect(await pool.stateOf(position)).to.equal(STATE.released);
       await pool.connect(alice).claim(position, NOBODY);
       await expect(pool.connect(alice).withdraw(position, NOBODY)).to.changeEtherBalance(NOBODY, PRICE[0]);
-      expect(await pool.places(KIND.cellular)).to.equal(3);
+      expect(await pool.nodeCount(KIND.cellular)).to.equal(3);
     });
 
     it("reverts while the node is bound, and until 30 days after it is free", async () => {
@@ -562,7 +562,7 @@ describe("NodeStaking", () => {
         .withArgs(free + IDLE - 1n, free + IDLE);
       await at(free + IDLE);
       await pool.release(position);
-      expect(await pool.places(KIND.core)).to.equal(0);
+      expect(await pool.nodeCount(KIND.core)).to.equal(0);
     });
   });
 });

@@ -58,7 +58,7 @@ describe("A node's life", () => {
     // Carol takes his place; an operator binds a core node as the deposit for its signatures.
     await pool.connect(carol).pledge(KIND.cellular, 0, { value: PRICE[0] });
     await pool.connect(operators[0]!).pledge(KIND.core, 0, { value: PRICE[1] });
-    expect(await pool.places(KIND.cellular)).to.equal(2);
+    expect(await pool.nodeCount(KIND.cellular)).to.equal(2);
     expect(await pool.totalPrincipal()).to.equal(2n * PRICE[0] + PRICE[1]);
 
     // After the end of the rewards every account can still withdraw its principal, and every wei of COS is accounted

@@ -181,7 +181,7 @@ describe("NodeStaking, deposits of operators", () => {
       expect(await pool.totalPrincipal()).to.equal(PRICE[0]);
       expect(await pool.totalWeight()).to.equal(PRICE[0]);
       expect(await pool.unswept()).to.equal(PRICE[1]);
-      expect(await pool.places(KIND.core)).to.equal(0);
+      expect(await pool.nodeCount(KIND.core)).to.equal(0);
       expect(await pool.boundPosition(operator)).to.equal(0);
       expect(await pool.depositOf(operator)).to.deep.equal([position, since + 1_010n]);
       expect((await pool.spanOf(position)).to).to.equal(since + 1_010n);
@@ -214,10 +214,10 @@ describe("NodeStaking, deposits of operators", () => {
       await byRegistry.unbind(operator);
       await time.increaseTo(end + IDLE);
       await pool.release(position);
-      expect(await pool.places(KIND.core)).to.equal(0);
+      expect(await pool.nodeCount(KIND.core)).to.equal(0);
       await byRegistry.slash(operator);
       expect(await pool.unswept()).to.equal(PRICE[1]);
-      expect(await pool.places(KIND.core)).to.equal(0);
+      expect(await pool.nodeCount(KIND.core)).to.equal(0);
       expect(await pool.totalWeight()).to.equal(PRICE[1]);
       await pool.sync();
       expect(await pool.totalWeight()).to.equal(0);

@@ -27,7 +27,7 @@ export async function bound() {
 
 /** Bob takes all remaining cellular places. */
 export async function fillCellular({ pool, bob }: NodeFixture): Promise<void> {
-  for (let left = (await pool.CELLULAR_CAP()) - (await pool.places(KIND.cellular)); left > 0n; left--) {
+  for (let left = (await pool.CELLULAR_CAP()) - (await pool.nodeCount(KIND.cellular)); left > 0n; left--) {
     await pledgeNode(pool, bob, KIND.cellular);
   }
 }

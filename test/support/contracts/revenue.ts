@@ -25,7 +25,7 @@ export const NODE_SHARE = 6_000n;
 export const CREDITOR_ROLE = 1n;
 export const MAX_OUTSTANDING = (1n << 128n) - 1n;
 /** Places of each kind in the nodes' pool. */
-export const NODE_PLACES = 5n;
+export const NODE_CAP = 5n;
 /** `Pool` in the contract's order. */
 export const POOL = { node: 0, cos: 1 } as const;
 /** A weight that divides the integral's scale, so that streams are exact. */
@@ -99,9 +99,9 @@ export async function deploySplitterOverPools(): Promise<PoolsFixture> {
     {
       cellularPrice: parseEther("1"),
       minTakenBps: 0,
-      cellularCap: NODE_PLACES,
-      coreCap: NODE_PLACES,
-      coreOpensAt: NODE_PLACES,
+      cellularCap: NODE_CAP,
+      coreCap: NODE_CAP,
+      coreOpensAt: NODE_CAP,
       idleSeconds: 0,
       treasury: TREASURY,
       genesisOperators: [],

@@ -156,14 +156,14 @@ function Formula({ site: { cos }, pool, stake }: { readonly site: Site; readonly
 }
 
 function Nodes({ site, view: { nodes, nodePool } }: ViewProps) {
-  return nodes.map(({ name, stake, places, placesLeft, obstacle, action }) => (
+  return nodes.map(({ name, stake, cap, remaining, obstacle, action }) => (
     <section key={name} class="panel" aria-label={name}>
       <h2>{name}</h2>
       <p class="price">{amountText(stake.amount, nativeTokenOf(site.home))}</p>
       <Terms
         of={{
           [t("Earns a year, now")]: amountText(YEAR_DAYS * dailyReward(nodePool, stake), site.cos),
-          [t("Places left")]: `${placesLeft} / ${places}`,
+          [t("Places left")]: `${remaining} / ${cap}`,
         }}
       />
       <p>{t("You cannot leave early. The reward is paid at the end.")}</p>

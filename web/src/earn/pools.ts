@@ -95,8 +95,8 @@ export const dailyReward = (pool: Pool, stake: Stake): bigint =>
 export interface NodeOffer {
   readonly name: string;
   readonly stake: Stake;
-  readonly placesLeft: bigint;
-  readonly places: bigint;
+  readonly remaining: bigint;
+  readonly cap: bigint;
   /** The reason why this account cannot pledge one now. */
   readonly obstacle: string | undefined;
   readonly action: Action;
@@ -108,22 +108,22 @@ export function nodeOffers(site: Site, pool: Pool, account: string | undefined):
   const contract = nodeStakingOf(site);
   const offers = NODE_NAMES.map(async (name, kind) => {
     const isCore = kind === 1;
-    const [price, weight, places, lockSeconds, opensAt, taken, reserved, isOpen, isGenesis] = await Promise.all([
+    const [price, weight, cap, lockSeconds, opensAt, taken, reserved, isOpen, isGenesis] = await Promise.all([
       site.constant(contract, "priceOf", kind),
       site.constant(contract, "weightOf", kind),
       site.constant(contract, isCore ? "CORE_CAP" : "CELLULAR_CAP"),
       site.constant(contract, "LOCK_SECONDS"),
       site.constant(contract, "CORE_OPENS_AT"),
-      contract.read("places", [kind]),
-      isCore ? contract.read("genesisPlaces") : 0n,
+      contract.read("nodeCount", [kind]),
+      isCore ? contract.read("reservedCoreNodes") : 0n,
       !isCore || contract.read("coreOpen"),
       isCore && account !== undefined && site.constant(contract, "isGenesisOperator", account),
     ]);
-    const placesLeft = places - taken - reserved;
+    const remaining = cap - taken - reserved;
     const closed = isOpen
       ? undefined
       : t("Core nodes open once {opensAt} cellular nodes have been pledged.", { opensAt });
-    const full = placesLeft > 0n ? undefined : t("Every place is taken. One is free again when a node is withdrawn.");
+    const full = remaining > 0n ? undefined : t("Every place is taken. One is free again when a node is withdrawn.");
     const label = t("Lock {amount} until {day}", {
       amount: amountText(price, nativeTokenOf(site.home)),
       day: dayText(now + lockSeconds),
@@ -138,8 +138,8 @@ export function nodeOffers(site: Site, pool: Pool, account: string | undefined):
     return {
       name,
       stake: { weight, amount: price },
-      places,
-      placesLeft,
+      cap,
+      remaining,
       obstacle: isGenesis ? undefined : (closed ?? full),
       action,
     };

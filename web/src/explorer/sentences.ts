@@ -100,7 +100,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   NodeUnbound: "Node {position} stopped being the deposit of {operator}",
   NodeSlashed: "{operator} lost a deposit of {amount_coin}",
   NodeSlashSwept: "{amount_coin} of slashed deposits went to the treasury",
-  PlaceReleased: "The place of node {position} became free",
+  NodeReleased: "The place of node {position} became free",
   CoreOpened: "Core nodes opened",
   Delegated: "{delegator} delegated {amount_cos} to {validator}",
   Undelegated: "{delegator} left {validator}",

@@ -32,7 +32,7 @@ interface Bond {
 
 class NodeRun extends ModelRun<NodeStaking> {
   readonly nodes: Node[] = [];
-  readonly places: [number, number] = [0, 0];
+  readonly nodeCounts: [number, number] = [0, 0];
   readonly reserved: Set<Player>;
   readonly bonds = new Map<Player, Bond>();
   cellularPledges = 0;
@@ -84,10 +84,10 @@ class NodeRun extends ModelRun<NodeStaking> {
       [
         this.view("totalPrincipal"),
         this.view("unswept"),
-        this.view("places", 0n),
-        this.view("places", 1n),
+        this.view("nodeCount", 0n),
+        this.view("nodeCount", 1n),
         this.view("coreOpen"),
-        this.view("genesisPlaces"),
+        this.view("reservedCoreNodes"),
         ...ids.map((id) => this.view("principalOf", id)),
         ...ids.map((id) => this.view("withdrawableAt", id)),
       ],
@@ -167,15 +167,15 @@ class NodeRun extends ModelRun<NodeStaking> {
     let expected: string | undefined;
     if (value !== PRICE[kind]) expected = "WrongPledge";
     else if (this.exact.emissionEnd < minEnd) expected = "EmissionEndsTooEarly";
-    else if (kind === 0) expected = this.places[0] >= CELLULAR_CAP ? "NoPlaceLeft" : undefined;
+    else if (kind === 0) expected = this.nodeCounts[0] >= CELLULAR_CAP ? "NodeCapReached" : undefined;
     else if (this.reserved.has(owner)) expected = undefined;
     else if (!this.coreOpen) expected = "CoreNotOpen";
-    else if (this.places[1] + this.reserved.size >= CORE_CAP) expected = "NoPlaceLeft";
+    else if (this.nodeCounts[1] + this.reserved.size >= CORE_CAP) expected = "NodeCapReached";
     if (!(await this.operate("pledge", owner, [kind, minEnd], expected, value))) return;
     this.advance();
     this.add(owner, kind);
     if (kind === 1) this.reserved.delete(owner);
-    this.places[kind] += 1;
+    this.nodeCounts[kind] += 1;
     this.principal += value;
     if (kind === 0 && ++this.cellularPledges === CELLULAR_CAP) this.coreOpen = true;
   }
@@ -215,7 +215,7 @@ class NodeRun extends ModelRun<NodeStaking> {
   }
 
   private take(node: Node, state: bigint): void {
-    if (node.state === STATE.held) this.places[node.kind] -= 1;
+    if (node.state === STATE.held) this.nodeCounts[node.kind] -= 1;
     node.state = state;
     this.principal -= PRICE[node.kind];
   }
@@ -242,7 +242,7 @@ class NodeRun extends ModelRun<NodeStaking> {
     else if (this.clock < this.freeAt(node) + IDLE) expected = "NotIdle";
     if (!(await this.operate("release", this.one(this.players), [node.id], expected))) return;
     node.state = STATE.released;
-    this.places[node.kind] -= 1;
+    this.nodeCounts[node.kind] -= 1;
   }
 
   private async bind(node: Node): Promise<void> {
@@ -314,7 +314,7 @@ describe("NodeStaking: model", function () {
     await run.prepare(fixture, fixture.pool);
     const wanted = [
       "pledge",
-      "pledge: NoPlaceLeft",
+      "pledge: NodeCapReached",
       "pledge: CoreNotOpen",
       "claim",
       "claim: NotEnded",

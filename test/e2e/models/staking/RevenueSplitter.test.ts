@@ -5,7 +5,7 @@ import { ZeroHash, parseEther } from "ethers";
 import { generator } from "../../../support/random";
 import { PoolModel, divide, type ModelPosition } from "./revenueModel";
 import {
-  NODE_PLACES,
+  NODE_CAP,
   BNB,
   EPOCH,
   NODE_SHARE,
@@ -153,8 +153,8 @@ describe("RevenueSplitter against a model (invariants 1 to 6 of revenue)", funct
         },
         pledgeNode: async () => {
           const [owner, core] = [random(owners.length), chance(2)];
-          const taken = await fixture.nodes.places(core ? 1 : 0);
-          if (taken === NODE_PLACES || (core && !(await fixture.nodes.coreOpen()))) return false;
+          const taken = await fixture.nodes.nodeCount(core ? 1 : 0);
+          if (taken === NODE_CAP || (core && !(await fixture.nodes.coreOpen()))) return false;
           const weight = core ? parseEther("100") : parseEther("1");
           await send(() => fixture.nodes.connect(owners[owner]!).pledge(core ? 1 : 0, 0, { value: weight }));
           pools[0].positions.push({ owner, weight, from: clock, end: clock + LOCK });
