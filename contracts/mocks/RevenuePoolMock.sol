@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: MIT
 pragma solidity 0.8.30;
 
-import {INTEGRAL_SCALE, WEEK_SECONDS, IRevenuePool, Span} from "../staking/IRevenuePool.sol";
+import {INTEGRAL_SCALE, WEEK_SECONDS, IRevenuePool, EarningPeriod} from "../staking/IRevenuePool.sol";
 
 /// @notice A pool whose positions begin and end by calls, with any weight.
 contract RevenuePoolMock is IRevenuePool {
@@ -11,7 +11,7 @@ contract RevenuePoolMock is IRevenuePool {
     uint256 public weight;
     bool public rejects;
 
-    Span[] private _spans;
+    EarningPeriod[] private _earningPeriods;
     mapping(uint256 week => uint256) private _integrals;
     mapping(uint256 week => uint256) private _idles;
 
@@ -22,15 +22,15 @@ contract RevenuePoolMock is IRevenuePool {
     function begin(address owner, uint256 amount) external returns (uint256 position) {
         sync();
         weight += amount;
-        _spans.push(Span(owner, amount, uint64(block.timestamp), 0, integral, 0));
-        return _spans.length;
+        _earningPeriods.push(EarningPeriod(owner, amount, uint64(block.timestamp), 0, integral, 0));
+        return _earningPeriods.length;
     }
 
     function end(uint256 position) external {
         sync();
-        Span storage span = _spans[position - 1];
-        weight -= span.weight;
-        (span.to, span.integralTo) = (uint64(block.timestamp), integral);
+        EarningPeriod storage period = _earningPeriods[position - 1];
+        weight -= period.weight;
+        (period.to, period.integralTo) = (uint64(block.timestamp), integral);
     }
 
     function setRejects(bool value) external {
@@ -56,9 +56,9 @@ contract RevenuePoolMock is IRevenuePool {
         return _idles[week];
     }
 
-    function spanOf(uint256 position) external view returns (Span memory) {
-        if (position == 0 || position > _spans.length) revert UnknownPosition(position);
-        return _spans[position - 1];
+    function earningPeriodOf(uint256 position) external view returns (EarningPeriod memory) {
+        if (position == 0 || position > _earningPeriods.length) revert UnknownPosition(position);
+        return _earningPeriods[position - 1];
     }
 
     function _advance(uint256 to) private {

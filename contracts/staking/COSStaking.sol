@@ -152,7 +152,7 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
         _sync();
 
         // Effect
-        _endSpan(position, stake);
+        _endEarningPeriod(position, stake);
         emit CooldownStarted(position, uint64(block.timestamp) + COOLDOWN_SECONDS);
     }
 
@@ -227,8 +227,8 @@ contract COSStaking is ICOSStaking, StakePool, Votes {
         super._delegate(account, delegatee == address(0) ? account : delegatee);
     }
 
-    function _endSpan(uint256 position, Stake storage stake) internal override {
-        super._endSpan(position, stake);
+    function _endEarningPeriod(uint256 position, Stake storage stake) internal override {
+        super._endEarningPeriod(position, stake);
         Lot storage lot = _lots[position];
         totalEarning -= lot.amount;
         if (!lot.withdrawn) _endVotes(stake.owner, lot.amount);

@@ -15,7 +15,7 @@ uint256 constant WEEK_SECONDS = 7 days;
 /// @param to The Unix time at which it stopped earning, or 0 if it was still earning at the pool's last sync.
 /// @param integralFrom The pool's integral at `from`.
 /// @param integralTo The pool's integral at `to`, or 0 while `to` is 0.
-struct Span {
+struct EarningPeriod {
     address owner;
     uint256 weight;
     uint64 from;
@@ -60,5 +60,5 @@ interface IRevenuePool {
 
     /// @notice Returns the owner, weight and earning period of a position.
     /// @dev Position IDs start at 1. Reverts with `UnknownPosition` if the position does not exist.
-    function spanOf(uint256 position) external view returns (Span memory);
+    function earningPeriodOf(uint256 position) external view returns (EarningPeriod memory);
 }

@@ -26,7 +26,7 @@ interface IStakePool is IFundable, IRevenuePool {
     /// @notice Emitted when the end of a position's earning period is recorded.
     /// @param endedAt The Unix time at which the position stopped earning, which can be earlier than this event.
     /// @param reward The position's total reward.
-    event SpanEnded(uint256 indexed position, uint64 endedAt, uint256 reward);
+    event EarningPeriodEnded(uint256 indexed position, uint64 endedAt, uint256 reward);
     /// @notice Emitted when a position's reward is paid to `to`.
     event RewardClaimed(uint256 indexed position, address indexed to, uint256 amount);
     /// @notice Emitted when undistributed rewards are returned to the ecosystem vault.

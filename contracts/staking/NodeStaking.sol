@@ -219,7 +219,7 @@ contract NodeStaking is INodeStaking, AccessManaged, StakePool, RegistryBound {
         // Effect
         if (block.timestamp < _endOf(stake)) {
             _sync();
-            _endSpan(position, stake);
+            _endEarningPeriod(position, stake);
         }
         _takePrincipal(stake, NodeState.Slashed, amount);
         unswept += amount;

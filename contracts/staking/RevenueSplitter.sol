@@ -6,7 +6,7 @@ import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 import {Payouts} from "../token/Payouts.sol";
-import {INTEGRAL_SCALE, WEEK_SECONDS, IRevenuePool, Span} from "./IRevenuePool.sol";
+import {INTEGRAL_SCALE, WEEK_SECONDS, IRevenuePool, EarningPeriod} from "./IRevenuePool.sol";
 import {IRevenueSplitter, Pool, Shares, SplitterParams} from "./IRevenueSplitter.sol";
 
 /// @title RevenueSplitter
@@ -121,17 +121,17 @@ contract RevenueSplitter is IRevenueSplitter, AccessManaged, Payouts {
         target.sync();
 
         // Check
-        Span memory span = target.spanOf(position);
-        if (msg.sender != span.owner) revert NotPositionOwner(msg.sender, span.owner);
+        EarningPeriod memory period = target.earningPeriodOf(position);
+        if (msg.sender != period.owner) revert NotPositionOwner(msg.sender, period.owner);
         if (to == address(0)) revert ZeroReceiver();
-        if (span.to == 0) (span.to, span.integralTo) = (uint64(block.timestamp), target.integral());
+        if (period.to == 0) (period.to, period.integralTo) = (uint64(block.timestamp), target.integral());
 
         // Effect
-        uint256 needed = span.to / WEEK_SECONDS;
+        uint256 needed = period.to / WEEK_SECONDS;
         uint256 open = openEpoch[pool][token];
         if (open < needed) open = _close(pool, target, token, Math.min(needed, open + MAX_CLOSED_BY_CLAIM));
         if (open < needed) revert EpochsOpen(open, needed);
-        uint256 earned = _earned(pool, target, token, span);
+        uint256 earned = _earned(pool, target, token, period);
         amount = earned - claimed[pool][position][token];
         claimed[pool][position][token] = earned;
         emit RevenueClaimed(pool, position, token, to, amount);
@@ -232,10 +232,10 @@ contract RevenueSplitter is IRevenueSplitter, AccessManaged, Payouts {
     }
 
     /// @dev Total earnings of a position since its start, rounded down.
-    function _earned(Pool pool, IRevenuePool target, address token, Span memory span) private view returns (uint256) {
-        uint256 until = _paidPerWeight(pool, target, token, span.to, span.integralTo);
-        uint256 since = _paidPerWeight(pool, target, token, span.from, span.integralFrom);
-        return Math.mulDiv(span.weight, until - since, INTEGRAL_SCALE * WEEK_SECONDS);
+    function _earned(Pool pool, IRevenuePool target, address token, EarningPeriod memory period) private view returns (uint256) {
+        uint256 until = _paidPerWeight(pool, target, token, period.to, period.integralTo);
+        uint256 since = _paidPerWeight(pool, target, token, period.from, period.integralFrom);
+        return Math.mulDiv(period.weight, until - since, INTEGRAL_SCALE * WEEK_SECONDS);
     }
 
     /// @dev Returns the cumulative revenue per unit of weight at `timestamp`, on the scale of `prefixOf`. All earlier

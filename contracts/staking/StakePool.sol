@@ -5,7 +5,7 @@ import {IERC20} from "@openzeppelin/contracts/token/ERC20/IERC20.sol";
 import {SafeERC20} from "@openzeppelin/contracts/token/ERC20/utils/SafeERC20.sol";
 import {ReentrancyGuardTransient} from "@openzeppelin/contracts/utils/ReentrancyGuardTransient.sol";
 import {IFundable} from "../token/IFundable.sol";
-import {IRevenuePool, Span, WEEK_SECONDS} from "./IRevenuePool.sol";
+import {IRevenuePool, EarningPeriod, WEEK_SECONDS} from "./IRevenuePool.sol";
 import {IStakePool} from "./IStakePool.sol";
 import {Accrual} from "./libraries/Accrual.sol";
 import {WeekHistory} from "./libraries/WeekHistory.sol";
@@ -144,10 +144,10 @@ abstract contract StakePool is IStakePool, ReentrancyGuardTransient {
     }
 
     /// @inheritdoc IRevenuePool
-    function spanOf(uint256 position) external view returns (Span memory) {
+    function earningPeriodOf(uint256 position) external view returns (EarningPeriod memory) {
         Stake storage stake = _stakeOf(position);
         return
-            Span({
+            EarningPeriod({
                 owner: stake.owner,
                 weight: _weightOf(position),
                 from: stake.from,
@@ -216,14 +216,14 @@ abstract contract StakePool is IStakePool, ReentrancyGuardTransient {
     }
 
     /// @dev Ends the earning period of a position as of `syncedAt`, and removes its weight from the pool.
-    function _endSpan(uint256 position, Stake storage stake) internal virtual {
+    function _endEarningPeriod(uint256 position, Stake storage stake) internal virtual {
         uint256 weight = _weightOf(position);
         uint64 at = _accrual.syncedAt;
         uint128 rewardTo = _accrual.rewardPerWeight;
         stake.to = uint40(at);
         (stake.rewardTo, stake.integralTo) = (rewardTo, _accrual.integral);
         _accrual.weight -= uint112(weight);
-        emit SpanEnded(position, at, Accrual.earned(weight, stake.rewardFrom, rewardTo));
+        emit EarningPeriodEnded(position, at, Accrual.earned(weight, stake.rewardFrom, rewardTo));
     }
 
     function _sync() internal {
@@ -272,7 +272,7 @@ abstract contract StakePool is IStakePool, ReentrancyGuardTransient {
             // A slashed position has already stopped earning, so it only needs to be removed from the queue.
             if (stake.to == 0) {
                 _accrual.advance(end, paidRate());
-                _endSpan(position, stake);
+                _endEarningPeriod(position, stake);
             }
             (position, end) = _nextEnd();
         }

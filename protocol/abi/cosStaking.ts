@@ -55,7 +55,7 @@ export const COS_STAKING = new ContractAbi<COSStakingAbi>([
   "event PledgeWithdrawn(uint256 indexed position, address indexed to, uint256 amount)",
   "event Pledged(uint256 indexed position, address indexed owner, uint256 term, uint256 amount, uint256 weight, uint64 end)",
   "event RewardClaimed(uint256 indexed position, address indexed to, uint256 amount)",
-  "event SpanEnded(uint256 indexed position, uint64 endedAt, uint256 reward)",
+  "event EarningPeriodEnded(uint256 indexed position, uint64 endedAt, uint256 reward)",
   "event UndistributedSwept(uint256 amount)",
   "function CLOCK_MODE() pure returns (string)",
   "function COOLDOWN_SECONDS() view returns (uint64)",
@@ -99,7 +99,7 @@ export const COS_STAKING = new ContractAbi<COSStakingAbi>([
   "function rewardRate() view returns (uint256)",
   "function setAuthority(address newAuthority)",
   "function setMultiplier(uint256 term, uint256 multiplierBps)",
-  "function spanOf(uint256 position) view returns ((address owner, uint256 weight, uint64 from, uint64 to, uint256 integralFrom, uint256 integralTo))",
+  "function earningPeriodOf(uint256 position) view returns ((address owner, uint256 weight, uint64 from, uint64 to, uint256 integralFrom, uint256 integralTo))",
   "function stakedOf(address account) view returns (uint256)",
   "function sweepUndistributed()",
   "function sync()",
@@ -159,7 +159,7 @@ export interface COSStakingAbi {
     rewardRate: { args: readonly []; outputs: readonly [Integer] };
     setAuthority: { args: readonly [newAuthority: string]; outputs: readonly [] };
     setMultiplier: { args: readonly [term: Integer, multiplierBps: Integer]; outputs: readonly [] };
-    spanOf: { args: readonly [position: Integer]; outputs: readonly [{ owner: string; weight: Integer; from: Integer; to: Integer; integralFrom: Integer; integralTo: Integer }] };
+    earningPeriodOf: { args: readonly [position: Integer]; outputs: readonly [{ owner: string; weight: Integer; from: Integer; to: Integer; integralFrom: Integer; integralTo: Integer }] };
     stakedOf: { args: readonly [account: string]; outputs: readonly [Integer] };
     sweepUndistributed: { args: readonly []; outputs: readonly [] };
     sync: { args: readonly []; outputs: readonly [] };
@@ -185,7 +185,7 @@ export interface COSStakingAbi {
     PledgeWithdrawn: { position: Integer; to: string; amount: Integer };
     Pledged: { position: Integer; owner: string; term: Integer; amount: Integer; weight: Integer; end: Integer };
     RewardClaimed: { position: Integer; to: string; amount: Integer };
-    SpanEnded: { position: Integer; endedAt: Integer; reward: Integer };
+    EarningPeriodEnded: { position: Integer; endedAt: Integer; reward: Integer };
     UndistributedSwept: { amount: Integer };
   };
   errors: {

@@ -56,7 +56,7 @@ export const NODE_STAKING = new ContractAbi<NodeStakingAbi>([
   "event NodeReleased(uint256 indexed position, uint8 kind)",
   "event RegistrySet(address indexed registry)",
   "event RewardClaimed(uint256 indexed position, address indexed to, uint256 amount)",
-  "event SpanEnded(uint256 indexed position, uint64 endedAt, uint256 reward)",
+  "event EarningPeriodEnded(uint256 indexed position, uint64 endedAt, uint256 reward)",
   "event UndistributedSwept(uint256 amount)",
   "function BOND_SECONDS() view returns (uint256)",
   "function CELLULAR_CAP() view returns (uint32)",
@@ -105,7 +105,7 @@ export const NODE_STAKING = new ContractAbi<NodeStakingAbi>([
   "function setRegistry(address account)",
   "function setTreasury(address account)",
   "function slash(address operator) returns (uint256 amount)",
-  "function spanOf(uint256 position) view returns ((address owner, uint256 weight, uint64 from, uint64 to, uint256 integralFrom, uint256 integralTo))",
+  "function earningPeriodOf(uint256 position) view returns ((address owner, uint256 weight, uint64 from, uint64 to, uint256 integralFrom, uint256 integralTo))",
   "function stateOf(uint256 position) view returns (uint8)",
   "function sweepSlashed()",
   "function sweepUndistributed()",
@@ -171,7 +171,7 @@ export interface NodeStakingAbi {
     setRegistry: { args: readonly [account: string]; outputs: readonly [] };
     setTreasury: { args: readonly [account: string]; outputs: readonly [] };
     slash: { args: readonly [operator: string]; outputs: readonly [amount: Integer] };
-    spanOf: { args: readonly [position: Integer]; outputs: readonly [{ owner: string; weight: Integer; from: Integer; to: Integer; integralFrom: Integer; integralTo: Integer }] };
+    earningPeriodOf: { args: readonly [position: Integer]; outputs: readonly [{ owner: string; weight: Integer; from: Integer; to: Integer; integralFrom: Integer; integralTo: Integer }] };
     stateOf: { args: readonly [position: Integer]; outputs: readonly [Integer] };
     sweepSlashed: { args: readonly []; outputs: readonly [] };
     sweepUndistributed: { args: readonly []; outputs: readonly [] };
@@ -202,7 +202,7 @@ export interface NodeStakingAbi {
     NodeReleased: { position: Integer; kind: Integer };
     RegistrySet: { registry: string };
     RewardClaimed: { position: Integer; to: string; amount: Integer };
-    SpanEnded: { position: Integer; endedAt: Integer; reward: Integer };
+    EarningPeriodEnded: { position: Integer; endedAt: Integer; reward: Integer };
     UndistributedSwept: { amount: Integer };
   };
   errors: {

@@ -45,7 +45,7 @@ export async function heldBy(nodes: Nodes, account: string, searched = SEARCHED)
         `${account} has no core node among the last ${searched} nodes: give --position, of an older one or of a new one (node:pledge)`,
       );
     }
-    if ((await nodes.spanOf(position)).owner !== account) continue;
+    if ((await nodes.earningPeriodOf(position)).owner !== account) continue;
     if ((await nodes.kindOf(position)) === CORE_NODE && (await nodes.stateOf(position)) === HELD) return position;
   }
   return undefined;

@@ -19,7 +19,7 @@ export async function ownPosition(session: Session, pool: StakePool, position: s
   const number = parseWhole("position", position);
   const last = await pool.lastPosition();
   if (number === 0n || number > last) throw new TaskError(`--position ${position}: there are 1 to ${last}`);
-  const { owner } = await pool.spanOf(number);
+  const { owner } = await pool.earningPeriodOf(number);
   const { address } = await session.signer();
   if (owner !== address) throw new TaskError(`position ${position} is ${owner}'s, not ${address}'s: see --from`);
   return number;

@@ -6,6 +6,6 @@ export async function dailyReward(
   pool: ContractTypes["NodeStaking"] | ContractTypes["COSStaking"],
   position: bigint,
 ): Promise<bigint> {
-  const { weight } = await pool.spanOf(position);
+  const { weight } = await pool.earningPeriodOf(position);
   return ((await pool.paidRate()) * DAY * weight) / (await pool.totalWeight());
 }

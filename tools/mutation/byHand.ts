@@ -130,8 +130,8 @@ const HAND_MADE: Readonly<Record<string, readonly HandMade[]>> = {
     ],
     ["_setNodeShare(bps, _currentEpoch() + 1);", "_setNodeShare(bps, _currentEpoch());"],
     [
-      "Math.mulDiv(span.weight, until - since, INTEGRAL_SCALE * WEEK_SECONDS)",
-      "Math.mulDiv(span.weight, until - since, INTEGRAL_SCALE * WEEK_SECONDS, Math.Rounding.Ceil)",
+      "Math.mulDiv(period.weight, until - since, INTEGRAL_SCALE * WEEK_SECONDS)",
+      "Math.mulDiv(period.weight, until - since, INTEGRAL_SCALE * WEEK_SECONDS, Math.Rounding.Ceil)",
     ],
     ["Math.mulDiv(amount, idle, WEEK_SECONDS)", "Math.mulDiv(amount, idle, WEEK_SECONDS, Math.Rounding.Ceil)"],
   ],

@@ -167,7 +167,7 @@ describe("COSStaking", () => {
         .to.emit(pool, "Pledged")
         .withArgs(1, await alice.getAddress(), HALF, AMOUNT, weight, end);
       await expect(sent).to.changeTokenBalances(cos, [alice, pool], [-AMOUNT, AMOUNT]);
-      expect(await pool.spanOf(1)).to.deep.equal([await alice.getAddress(), weight, start + 50n, 0, 0, 0]);
+      expect(await pool.earningPeriodOf(1)).to.deep.equal([await alice.getAddress(), weight, start + 50n, 0, 0, 0]);
       expect(await pool.termIndexOf(1)).to.equal(HALF);
       expect(await pool.endOf(1)).to.equal(end);
       expect(await pool.withdrawableAt(1)).to.equal(end);
@@ -274,10 +274,10 @@ describe("COSStaking", () => {
       await pool.sync();
       let split = 0n;
       for (let position = 1n; position <= 11n; position++) {
-        if ((await pool.spanOf(position)).owner === (await bob.getAddress())) split += await pool.rewardOf(position);
+        if ((await pool.earningPeriodOf(position)).owner === (await bob.getAddress())) split += await pool.rewardOf(position);
       }
       const whole = await pool.rewardOf(1);
-      expect((await pool.spanOf(1)).owner).to.equal(await alice.getAddress());
+      expect((await pool.earningPeriodOf(1)).owner).to.equal(await alice.getAddress());
       expect(split).to.be.at.most(whole + 9n);
       expect(split).to.be.at.least((whole * 999_999n) / 1_000_000n);
     });
@@ -364,7 +364,7 @@ describe("COSStaking", () => {
       const order: bigint[] = [];
       for (let index = 0; index < pledges.length; index++) {
         await pool.poke(1);
-        const ended = await pool.queryFilter(pool.filters.SpanEnded(), "latest");
+        const ended = await pool.queryFilter(pool.filters.EarningPeriodEnded(), "latest");
         order.push(...ended.map(({ args }) => args.position));
         expect(ended[0]!.args.endedAt).to.equal(pledges[Number(ended[0]!.args.position) - 1]![2]);
       }
@@ -377,8 +377,8 @@ describe("COSStaking", () => {
       for (const term of [0, 1]) await pledgeCOS(pool, alice, term, AMOUNT);
       await time.increaseTo(await pool.endOf(1));
       await pool.sync();
-      expect((await pool.spanOf(1)).to).to.equal(await pool.endOf(1));
-      expect(await pool.totalWeight()).to.equal((await pool.spanOf(2)).weight);
+      expect((await pool.earningPeriodOf(1)).to).to.equal(await pool.endOf(1));
+      expect(await pool.totalWeight()).to.equal((await pool.earningPeriodOf(2)).weight);
     });
 
     it("end a hundred of as many voters and weeks within a transaction of BSC", async () => {
@@ -404,10 +404,10 @@ describe("COSStaking", () => {
       await pledgeCOS(pool, alice, QUARTER, AMOUNT);
       await time.increaseTo(start + 100n + 180n * DAY);
       await pool.poke(1);
-      expect((await pool.spanOf(2)).to).to.equal(start + 100n + 180n * DAY);
-      expect((await pool.spanOf(1)).to).to.equal(0);
+      expect((await pool.earningPeriodOf(2)).to).to.equal(start + 100n + 180n * DAY);
+      expect((await pool.earningPeriodOf(1)).to).to.equal(0);
       await pool.sync();
-      expect((await pool.spanOf(1)).to).to.equal(start + 100n + 180n * DAY);
+      expect((await pool.earningPeriodOf(1)).to).to.equal(start + 100n + 180n * DAY);
     });
 
     it("end a hundred in one call, and refuse the hundred and first until somebody pokes", async () => {
@@ -465,7 +465,7 @@ describe("COSStaking", () => {
         .to.emit(pool, "CooldownStarted")
         .withArgs(position, from + DAY + COOLDOWN);
       expect(await pool.totalWeight()).to.equal(AMOUNT);
-      expect((await pool.spanOf(position)).to).to.equal(from + DAY);
+      expect((await pool.earningPeriodOf(position)).to).to.equal(from + DAY);
       expect(await pool.poke.staticCall(0), "nothing waits in a queue").to.equal(true);
       const reward = await pool.rewardOf(position);
       await time.increase(DAY);
@@ -510,8 +510,8 @@ describe("COSStaking", () => {
         .withArgs(position);
       // Its span, which had not been ended yet, ends at the right time.
       await pool.connect(alice).claim(position, NOBODY);
-      expect((await pool.spanOf(position)).to).to.equal(end);
-      expect((await pool.spanOf(position)).from).to.equal(from);
+      expect((await pool.earningPeriodOf(position)).to).to.equal(end);
+      expect((await pool.earningPeriodOf(position)).from).to.equal(from);
     });
 
     it("reverts a second before the cooldown is over, and pays then", async () => {
@@ -607,7 +607,7 @@ describe("COSStaking", () => {
     const { pool, position, from } = await loadFixture(pledged);
     await at(from + LOCK / 100n);
     await pool.sync();
-    const { weight } = await pool.spanOf(position);
+    const { weight } = await pool.earningPeriodOf(position);
     const exact = (SCALE * (LOCK / 100n)) / weight;
     // Rounded down at each week's start too: there are one or two in 7.3 days.
     expect(await pool.integral()).to.be.at.most(exact);

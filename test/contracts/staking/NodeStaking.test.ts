@@ -191,8 +191,8 @@ describe("NodeStaking", () => {
       await pool.sync();
       let split = 0n;
       for (let position = 2n; position <= 51n; position++) {
-        const span = await pool.spanOf(position);
-        expect(span.from).to.equal((await pool.spanOf(1)).from);
+        const period = await pool.earningPeriodOf(position);
+        expect(period.from).to.equal((await pool.earningPeriodOf(1)).from);
         split += await pool.rewardOf(position);
       }
       const half = (await pool.rewardOf(1)) / 2n;
@@ -309,8 +309,8 @@ describe("NodeStaking", () => {
       await expect(pool.connect(alice).pledge(KIND.cellular, 0, { value: PRICE[0] }))
         .to.emit(pool, "NodePledged")
         .withArgs(1, await alice.getAddress(), KIND.cellular, start + 50n + LOCK);
-      const span = await pool.spanOf(1);
-      expect(span).to.deep.equal([await alice.getAddress(), PRICE[0], start + 50n, 0, 0, 0]);
+      const period = await pool.earningPeriodOf(1);
+      expect(period).to.deep.equal([await alice.getAddress(), PRICE[0], start + 50n, 0, 0, 0]);
       expect(await pool.stateOf(1)).to.equal(STATE.held);
       expect(await pool.kindOf(1)).to.equal(KIND.cellular);
       expect(await pool.principalOf(1)).to.equal(PRICE[0]);

@@ -570,7 +570,7 @@ describe("RevenueSplitter", () => {
       await nodes.end(2n);
       await ethers.provider.send("evm_mine", []);
       await ethers.provider.send("evm_setAutomine", [true]);
-      const { from, to } = await nodes.spanOf(2n);
+      const { from, to } = await nodes.earningPeriodOf(2n);
       expect(to).to.equal(from);
       await time.increase(EPOCH);
       await expect(splitter.connect(bob).claim(POOL.node, 2n, gold, RECEIVER)).to.be.revertedWithCustomError(

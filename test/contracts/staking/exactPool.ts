@@ -36,7 +36,7 @@ export interface ExactPosition {
   to: bigint;
 }
 
-interface Ending {
+interface Expiry {
   readonly id: number;
   readonly at: bigint;
   readonly order: number;
@@ -64,7 +64,7 @@ export class ExactPool {
   inverse = ZERO;
   positions = new Map<number, ExactPosition>();
   weeks = new Map<bigint, { readonly inverse: Fraction; readonly idle: bigint }>();
-  private endings: Ending[] = [];
+  private expiries: Expiry[] = [];
 
   constructor(
     public time: bigint,
@@ -95,7 +95,7 @@ export class ExactPool {
     });
     this.weight += weight;
     this.earning += amount;
-    if (end !== undefined) this.endings.push({ id, at: end, order });
+    if (end !== undefined) this.expiries.push({ id, at: end, order });
   }
 
   /** Ends a position's weight now. */
@@ -112,10 +112,10 @@ export class ExactPool {
   /** Lets time pass up to `now`, or until `steps` endings; true if it reached `now`. */
   advance(now: bigint, steps = Number.POSITIVE_INFINITY): boolean {
     for (let step = 0; ; step++) {
-      const next = this.nextEnding();
+      const next = this.nextExpiry();
       if (next === undefined || next.at > now) break;
       if (step >= steps) return false;
-      this.endings = this.endings.filter(({ id }) => id !== next.id);
+      this.expiries = this.expiries.filter(({ id }) => id !== next.id);
       if (this.positions.get(next.id)!.to !== 0n) continue;
       this.pass(next.at);
       this.end(next.id);
@@ -126,7 +126,7 @@ export class ExactPool {
 
   /** Number of endings that are over at `now`. */
   waiting(now: bigint): number {
-    return this.endings.filter(({ at }) => at <= now).length;
+    return this.expiries.filter(({ at }) => at <= now).length;
   }
 
   /** The rate after a funding now. */
@@ -161,11 +161,11 @@ export class ExactPool {
     return amount + this.unelapsed();
   }
 
-  private nextEnding(): Ending | undefined {
-    return this.endings.reduce<Ending | undefined>((first, ending) => {
-      if (first === undefined || ending.at < first.at) return ending;
-      if (ending.at > first.at) return first;
-      return ending.order < first.order || (ending.order === first.order && ending.id < first.id) ? ending : first;
+  private nextExpiry(): Expiry | undefined {
+    return this.expiries.reduce<Expiry | undefined>((first, expiry) => {
+      if (first === undefined || expiry.at < first.at) return expiry;
+      if (expiry.at > first.at) return first;
+      return expiry.order < first.order || (expiry.order === first.order && expiry.id < first.id) ? expiry : first;
     }, undefined);
   }
 

@@ -176,7 +176,7 @@ describe("NodeStaking, deposits of operators", () => {
         .to.emit(pool, "NodeSlashed")
         .withArgs(await operator.getAddress(), position, PRICE[1]);
       await expect(slash)
-        .to.emit(pool, "SpanEnded")
+        .to.emit(pool, "EarningPeriodEnded")
         .withArgs(position, since + 1_010n, reward);
       expect(await pool.totalPrincipal()).to.equal(PRICE[0]);
       expect(await pool.totalWeight()).to.equal(PRICE[0]);
@@ -184,7 +184,7 @@ describe("NodeStaking, deposits of operators", () => {
       expect(await pool.nodeCount(KIND.core)).to.equal(0);
       expect(await pool.boundPosition(operator)).to.equal(0);
       expect(await pool.depositOf(operator)).to.deep.equal([position, since + 1_010n]);
-      expect((await pool.spanOf(position)).to).to.equal(since + 1_010n);
+      expect((await pool.earningPeriodOf(position)).to).to.equal(since + 1_010n);
       // The remaining node earns alone from then on.
       await at(since + 2_010n);
       await pool.sync();
@@ -202,7 +202,7 @@ describe("NodeStaking, deposits of operators", () => {
         .withArgs(position, STATE.slashed);
       // Its place in the queue has no effect any more.
       await pool.sync();
-      expect((await pool.spanOf(position)).to).to.equal(since + 1_010n);
+      expect((await pool.earningPeriodOf(position)).to).to.equal(since + 1_010n);
       expect(await pool.totalWeight()).to.equal(PRICE[0]);
       await at((await pool.endOf(other)) + 1n);
       await pool.sync();
@@ -221,13 +221,13 @@ describe("NodeStaking, deposits of operators", () => {
       expect(await pool.totalWeight()).to.equal(PRICE[1]);
       await pool.sync();
       expect(await pool.totalWeight()).to.equal(0);
-      expect((await pool.spanOf(position)).to).to.equal(end);
+      expect((await pool.earningPeriodOf(position)).to).to.equal(end);
     });
 
     it("leaves the span to the queue from the second of its end on", async () => {
       const { byRegistry, pool, operator, end } = await loadFixture(bound);
       await at(end);
-      await expect(byRegistry.slash(operator)).to.not.emit(pool, "SpanEnded");
+      await expect(byRegistry.slash(operator)).to.not.emit(pool, "EarningPeriodEnded");
     });
 
     it("does not reach a principal that was paid out", async () => {

@@ -253,10 +253,10 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       await pledge(pool, bob);
       await at(from + 5_000n);
       await pool.sync();
-      const span = await pool.spanOf(position);
-      const share = (RATE * span.weight * ((await pool.integral()) - span.integralFrom)) / SCALE;
+      const period = await pool.earningPeriodOf(position);
+      const share = (RATE * period.weight * ((await pool.integral()) - period.integralFrom)) / SCALE;
       // Each of the two steps loses less than one unit of either accumulator.
-      const lost = (2n * span.weight) / ACC + (2n * RATE * span.weight) / SCALE;
+      const lost = (2n * period.weight) / ACC + (2n * RATE * period.weight) / SCALE;
       expect(await pool.rewardOf(position)).to.be.closeTo(share, 1n + lost);
       expect(await pool.connect(alice).rewardOf(position)).to.equal(RATE * 3_000n);
     });
@@ -302,7 +302,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       const sent = await pool.sync();
       expect((await sent.wait())!.gasUsed).to.be.at.most(16_777_216);
       for (let index = 0n; index < 101n; index += 10n) {
-        expect((await pool.spanOf(index + 1n)).to).to.equal(from + LOCK + index);
+        expect((await pool.earningPeriodOf(index + 1n)).to).to.equal(from + LOCK + index);
       }
       expect(await pool.totalWeight()).to.equal(0);
       // Everything that streamed after the first second was paid to stakers, until the last one ended.
@@ -363,7 +363,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
         await expect(pool.connect(alice).claim(position, NOBODY))
           .to.be.revertedWithCustomError(pool, "UnknownPosition")
           .withArgs(position);
-        await expect(pool.spanOf(position)).to.be.revertedWithCustomError(pool, "UnknownPosition");
+        await expect(pool.earningPeriodOf(position)).to.be.revertedWithCustomError(pool, "UnknownPosition");
       }
     });
 
@@ -393,7 +393,7 @@ export function shouldBehaveLikeStakePool<Kind extends Pool>(subject: PoolSubjec
       await at(end);
       const claim = await pool.connect(alice).claim(position, NOBODY);
       const reward = RATE * (end - from);
-      await expect(claim).to.emit(pool, "SpanEnded").withArgs(position, end, reward);
+      await expect(claim).to.emit(pool, "EarningPeriodEnded").withArgs(position, end, reward);
       await expect(claim).to.emit(pool, "RewardClaimed").withArgs(position, NOBODY, reward);
       expect(await cos.balanceOf(NOBODY)).to.equal(reward);
       expect(await pool.paid()).to.equal(reward);

@@ -108,7 +108,7 @@ async function walkGas(): Promise<GasReport> {
     await pool.connect(alice).pledge(KIND.cellular, 0, { value: PRICE[0] });
   }
   await time.increase(2n * LOCK);
-  return { hundredEndings: await gasOf(pool.sync()) };
+  return { hundredExpiries: await gasOf(pool.sync()) };
 }
 
 /** Measures pledges in a pool that has others, by an account that has some. */

@@ -20,7 +20,7 @@ const [HELD, SLASHED] = [0n, 4n];
 /** Weeks of revenue that one transaction settles. */
 const WEEKS_AT_ONCE = 100;
 
-type Span = Returned<PoolAbi, "spanOf">;
+type EarningPeriod = Returned<PoolAbi, "earningPeriodOf">;
 
 /** Returns an account's nodes or pledges that still hold something, and their revenue. */
 export async function stakesOf(site: Site, pool: Pool, account: string): Promise<Found<Position>> {
@@ -47,7 +47,7 @@ async function numbersOf(site: Site, { kind, contract }: Pool, account: string):
     [...new Set(candidates)].filter((number) => number > 0n && number <= last),
     async (number) => {
       // The owner is the part of a span that never changes.
-      const { owner } = await site.constant(contract, "spanOf", number);
+      const { owner } = await site.constant(contract, "earningPeriodOf", number);
       return isSameAddress(owner, account) ? [number] : [];
     },
   );
@@ -58,8 +58,8 @@ async function stakeOf(site: Site, pool: Pool, account: string, number: bigint):
   const { contract, now } = pool;
   const isNode = pool.kind === "node";
   const [nodes, pledges] = [nodeStakingOf(site), cosStakingOf(site)];
-  const [span, principal, end, freeAt, nodeState, name, waitSeconds] = await Promise.all([
-    contract.read("spanOf", [number]),
+  const [period, principal, end, freeAt, nodeState, name, waitSeconds] = await Promise.all([
+    contract.read("earningPeriodOf", [number]),
     contract.read("principalOf", [number]),
     contract.read("endOf", [number]),
     contract.read("withdrawableAt", [number]),
@@ -67,8 +67,8 @@ async function stakeOf(site: Site, pool: Pool, account: string, number: bigint):
     isNode ? site.constant(nodes, "kindOf", number).then((kind) => NODE_NAMES[Number(kind)]) : t("Pledge"),
     isNode ? site.constant(nodes, "LOCK_SECONDS") : site.constant(pledges, "COOLDOWN_SECONDS"),
   ]);
-  const isClaimable = now >= end && (span.to !== 0n || pool.update === undefined);
-  const reward = isClaimable ? await claimable(pool, account, number) : await accrued(pool, number, span, end);
+  const isClaimable = now >= end && (period.to !== 0n || pool.update === undefined);
+  const reward = isClaimable ? await claimable(pool, account, number) : await accrued(pool, number, period, end);
   const isSlashed = nodeState === SLASHED;
   if (principal === 0n && reward === 0n && !isSlashed) return [];
 
@@ -107,7 +107,7 @@ async function stakeOf(site: Site, pool: Pool, account: string, number: bigint):
       title: `${name} ${number}${principal > 0n ? `: ${held}` : ""}`,
       state: sentences.filter(Boolean).join(" "),
       holds: amountOf(principal, isNode ? nativeTokenOf(site.home) : site.cos),
-      lock: until === NEVER ? undefined : { from: span.from, until },
+      lock: until === NEVER ? undefined : { from: period.from, until },
       action: claim ?? withdraw,
       option: (claim && withdraw) ?? renew ?? leave,
     },
@@ -128,12 +128,12 @@ function claimable({ contract }: Pool, account: string, number: bigint): Promise
 }
 
 /** Estimates a reward: the contract's figure is as old as the pool's last transaction. */
-async function accrued(pool: Pool, number: bigint, span: Span, end: bigint): Promise<bigint> {
+async function accrued(pool: Pool, number: bigint, period: EarningPeriod, end: bigint): Promise<bigint> {
   const synced = await pool.contract.read("rewardOf", [number]);
   const seconds = [pool.now, pool.fundedUntil, end].reduce((a, b) => (a < b ? a : b)) - pool.syncedAt;
   // A position that is newer than the pool's figures has no part in them.
-  if (span.to !== 0n || seconds <= 0n || span.from > pool.syncedAt || pool.weight === 0n) return synced;
-  return synced + (pool.paidRate * seconds * span.weight) / pool.weight;
+  if (period.to !== 0n || seconds <= 0n || period.from > pool.syncedAt || pool.weight === 0n) return synced;
+  return synced + (pool.paidRate * seconds * period.weight) / pool.weight;
 }
 
 function revenueOf(site: Site, pool: Pool, account: string, numbers: readonly bigint[]): Promise<readonly Position[]> {

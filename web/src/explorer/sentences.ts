@@ -89,7 +89,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   CooldownStarted: "Pledge {position} was ended, and is free on {withdrawableAt_time}",
   PledgeWithdrawn: "{to} got back a pledge of {amount_cos}",
   RewardClaimed: "{to} got a reward of {amount_cos}",
-  SpanEnded: "Position {position} ended, and has earned {reward_cos}",
+  EarningPeriodEnded: "Position {position} ended, and has earned {reward_cos}",
   Funded: "Rewards were funded with {amount_cos}",
   RewardFunded: "Rewards were funded with {amount_cos}",
   UndistributedSwept: "{amount_cos} that nobody earned went back to the vault",

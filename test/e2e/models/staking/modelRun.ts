@@ -206,7 +206,7 @@ export abstract class ModelRun<Pool extends NodeStaking | COSStaking> {
       this.cosAddress + BALANCE_OF.slice(2) + this.address.slice(2).padStart(64, "0"),
       ...weeks.flatMap((week) => [view("integralAt", week), view("idleAt", week)]),
       ...ids.map((id) => view("rewardOf", id)),
-      ...sampled.map((id) => view("spanOf", id)),
+      ...sampled.map((id) => view("earningPeriodOf", id)),
       ...more,
     ]);
     let index = 0;
