@@ -190,7 +190,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         _requireOpened(pool, validator);
         if (pool.closed) revert PoolClosed(validator);
         uint256 index = pool.index;
-        if (index == 0) revert PoolWiped(validator);
+        if (index == 0) revert PoolFullySlashed(validator);
         if (amount == 0) revert ZeroBond();
 
         // Effect
@@ -311,7 +311,7 @@ contract Delegation is IDelegation, AccessManaged, ReentrancyGuardTransient, Reg
         Pool storage pool = _pools[validator];
         if (pool.commissionSetAt == 0 || pool.closed) return;
         pool.closed = true;
-        emit PoolShut(validator);
+        emit PoolDeactivated(validator);
     }
 
     /// @inheritdoc IDelegation

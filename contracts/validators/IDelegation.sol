@@ -79,7 +79,7 @@ interface IDelegation is IFundable, ICreditable, IRegistryBound {
     /// @notice Emitted when a validator's pool is opened with the given commission settings.
     event PoolOpened(address indexed validator, uint16 maxCommissionBps, uint16 maxChangeBps, uint16 commissionBps);
     /// @notice Emitted when a validator's pool permanently stops accepting delegations.
-    event PoolShut(address indexed validator);
+    event PoolDeactivated(address indexed validator);
     /// @notice Emitted when a validator changes its commission.
     event CommissionSet(address indexed validator, uint16 commissionBps);
     /// @notice Emitted when `delegator` delegates `amount` of COS and receives `shares`.
@@ -160,7 +160,7 @@ interface IDelegation is IFundable, ICreditable, IRegistryBound {
     /// @notice The validator was closed or slashed for an offence, and no longer accepts delegations.
     error PoolClosed(address validator);
     /// @notice The pool has been fully slashed, and no longer accepts delegations.
-    error PoolWiped(address validator);
+    error PoolFullySlashed(address validator);
     /// @notice The commission exceeds the pool's maximum, or that maximum exceeds `MAX_COMMISSION_BPS`.
     error CommissionOutOfRange(uint256 commissionBps, uint256 max);
     /// @notice The pool's limit for one commission change exceeds `MAX_COMMISSION_CHANGE_BPS`.
@@ -206,7 +206,7 @@ interface IDelegation is IFundable, ICreditable, IRegistryBound {
 
     /// @notice Delegates the caller's COS to `validator`. The delegation counts toward the validator's bond
     /// immediately, and earns rewards whenever the validator is in the active set.
-    /// @dev Reverts with `UnknownPool`, `PoolClosed` or `PoolWiped` if the validator does not accept delegations, and
+    /// @dev Reverts with `UnknownPool`, `PoolClosed` or `PoolFullySlashed` if the validator does not accept delegations, and
     /// with `ZeroBond` if `amount` is zero.
     /// @param amount The amount in wei of COS, which the caller must have approved to this contract.
     /// @return shares The shares received at the current share value, rounded down.

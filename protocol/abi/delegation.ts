@@ -20,7 +20,7 @@ export const DELEGATION = new ContractAbi<DelegationAbi>([
   "error NothingToSweep()",
   "error PoolClosed(address validator)",
   "error PoolExists(address validator)",
-  "error PoolWiped(address validator)",
+  "error PoolFullySlashed(address validator)",
   "error ReentrancyGuardReentrantCall()",
   "error RewardEpochRunning(uint256 epoch, uint256 current)",
   "error RewardEpochSettled(uint256 epoch, uint256 next)",
@@ -50,7 +50,7 @@ export const DELEGATION = new ContractAbi<DelegationAbi>([
   "event EpochSettled(uint256 indexed epoch, uint256 reward, uint256 toCommunity, uint256 toVault)",
   "event LivenessSet(address indexed liveness)",
   "event PoolOpened(address indexed validator, uint16 maxCommissionBps, uint16 maxChangeBps, uint16 commissionBps)",
-  "event PoolShut(address indexed validator)",
+  "event PoolDeactivated(address indexed validator)",
   "event RegistrySet(address indexed registry)",
   "event RewardClaimed(address indexed validator, address indexed delegator, address to, uint256 amount)",
   "event RewardCredited(uint256 indexed epoch, address indexed validator, uint256 commission, uint256 toDelegators, uint256 rewardPerShare)",
@@ -188,7 +188,7 @@ export interface DelegationAbi {
     EpochSettled: { epoch: Integer; reward: Integer; toCommunity: Integer; toVault: Integer };
     LivenessSet: { liveness: string };
     PoolOpened: { validator: string; maxCommissionBps: Integer; maxChangeBps: Integer; commissionBps: Integer };
-    PoolShut: { validator: string };
+    PoolDeactivated: { validator: string };
     RegistrySet: { registry: string };
     RewardClaimed: { validator: string; delegator: string; to: string; amount: Integer };
     RewardCredited: { epoch: Integer; validator: string; commission: Integer; toDelegators: Integer; rewardPerShare: Integer };
@@ -218,7 +218,7 @@ export interface DelegationAbi {
     NothingToSweep: readonly [];
     PoolClosed: readonly [validator: string];
     PoolExists: readonly [validator: string];
-    PoolWiped: readonly [validator: string];
+    PoolFullySlashed: readonly [validator: string];
     ReentrancyGuardReentrantCall: readonly [];
     RewardEpochRunning: readonly [epoch: Integer, current: Integer];
     RewardEpochSettled: readonly [epoch: Integer, next: Integer];

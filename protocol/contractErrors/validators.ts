@@ -7,7 +7,7 @@ export const VALIDATOR_ERRORS: ErrorCatalogue = {
   CommissionOutOfRange: ["the commission is above the pool's maximum", "that was fixed at the registration"],
   NoReward: ["nothing is to be paid", "rewards are settled by epoch: wait for the next"],
   PoolClosed: ["this validator has left", "choose another"],
-  PoolWiped: ["this validator's bond was slashed to nothing", "choose another"],
+  PoolFullySlashed: ["this validator's bond was slashed to nothing", "choose another"],
   UnknownPool: ["no validator has registered with this account", "check the address"],
   StillUnbonding: ["the COS is still bonded", "wait until the time that the error names"],
   UnknownUnbonding: ["there is no unbonding of this number, or it is paid", "list them: validator:undelegate"],

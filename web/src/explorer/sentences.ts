@@ -113,7 +113,7 @@ export const SENTENCES: Readonly<Record<string, string>> = untranslated({
   RewardCredited: "The delegators of {validator} earned {toDelegators_cos}",
   RewardGiven: "{giver} added {amount_cos} to the rewards",
   PoolOpened: "{validator} opened for delegations",
-  PoolShut: "{validator} closed for delegations",
+  PoolDeactivated: "{validator} closed for delegations",
   RevenueCredited: "Revenue was divided, and {developer} got {developerPart_token}",
   RevenueClaimed: "{to} collected {amount_token} of revenue",
   EpochClosed: "A week of revenue was settled with {amount_token}",

@@ -40,7 +40,7 @@ describe("Delegation: bonding and leaving", () => {
       const { delegation, delegate, slash, ann, validator } = await loadFixture(bonded);
       await slash(validator, 10_000n);
       await expect(delegate(ann, validator, 1n))
-        .to.be.revertedWithCustomError(delegation, "PoolWiped")
+        .to.be.revertedWithCustomError(delegation, "PoolFullySlashed")
         .withArgs(validator.address);
     });
 

@@ -118,7 +118,7 @@ describe("Delegation: pools and their terms", () => {
       const fixture = await loadFixture(deployDelegation);
       const { delegation, registry, delegators } = fixture;
       const { address } = delegators[0]!;
-      await expect(actions(fixture).close(delegators[0]!)).not.to.emit(delegation, "PoolShut");
+      await expect(actions(fixture).close(delegators[0]!)).not.to.emit(delegation, "PoolDeactivated");
       await delegation.connect(registry.signer).open(address, 0, 0, 0);
       expect((await delegation.poolOf(address)).closed).to.equal(false);
     });
@@ -129,8 +129,8 @@ describe("Delegation: pools and their terms", () => {
       const { delegate, undelegate, close } = actions(fixture);
       const [validator, delegator] = [validators[0]!, delegators[0]!];
       await delegate(delegator, validator, cos(5));
-      await expect(close(validator)).to.emit(delegation, "PoolShut").withArgs(validator.address);
-      await expect(close(validator)).not.to.emit(delegation, "PoolShut");
+      await expect(close(validator)).to.emit(delegation, "PoolDeactivated").withArgs(validator.address);
+      await expect(close(validator)).not.to.emit(delegation, "PoolDeactivated");
       await expect(delegate(delegator, validator, 1n))
         .to.be.revertedWithCustomError(delegation, "PoolClosed")
         .withArgs(validator.address);

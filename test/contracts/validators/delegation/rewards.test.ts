@@ -660,7 +660,7 @@ describe("Delegation: rewards", () => {
       await slash(one, 10_000n);
       const amount = (part * 9n * 4n) / 100n;
       expect((await delegation.positionOf(one.address, ann.address)).reward).to.equal(amount);
-      await expect(delegate(ann, one, 1n)).to.be.revertedWithCustomError(delegation, "PoolWiped");
+      await expect(delegate(ann, one, 1n)).to.be.revertedWithCustomError(delegation, "PoolFullySlashed");
       await at(start + 2n * DAY);
       await settle(epoch + 1n, undefined, [one]);
       await expect(claim(ann, one)).to.changeTokenBalance(token, ann.address, amount);

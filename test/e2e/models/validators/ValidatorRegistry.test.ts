@@ -268,8 +268,8 @@ describe("ValidatorRegistry against a model (invariants 1 to 7, 12 and 13)", fun
           operator.shares = 0n;
           const amount = BigInt(random(12));
           if (amount === 0n) return true;
-          const shut = ([STATUS.closed, STATUS.slashed] as readonly bigint[]).includes(operator.status);
-          const error = operator.status === STATUS.none ? "UnknownPool" : shut ? "PoolClosed" : undefined;
+          const isDeactivated = ([STATUS.closed, STATUS.slashed] as readonly bigint[]).includes(operator.status);
+          const error = operator.status === STATUS.none ? "UnknownPool" : isDeactivated ? "PoolClosed" : undefined;
           if (!(await attempt(() => bonds.delegate(address, amount), error, delegation))) return false;
           operator.shares = (amount * operator.worth.under) / operator.worth.over;
           return true;

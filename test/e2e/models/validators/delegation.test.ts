@@ -272,8 +272,8 @@ describe("Delegation against an exact model (invariants of bonds 1 to 6, and 9)"
       const operations: Record<string, () => Promise<boolean>> = {
         delegate: async () => {
           const [pool, account, value] = [one(model.pools), one(everybody), amount()];
-          const wiped = pool.factor.n === 0n ? "PoolWiped" : undefined;
-          const error = pool.closed ? "PoolClosed" : wiped;
+          const fullySlashed = pool.factor.n === 0n ? "PoolFullySlashed" : undefined;
+          const error = pool.closed ? "PoolClosed" : fullySlashed;
           const before = await token.balanceOf(account.address);
           if (before < value) return false;
           if (!(await attempt(() => acts.delegate(account, pool.validator, value), error))) return false;
