@@ -22,14 +22,14 @@ contract CertificateSlashing is ICertificateSlashing {
     }
 
     /// @inheritdoc ICertificateSlashing
-    function proveFalseCertificate(bytes32 batchHash, uint64 number, uint64 epoch, bytes calldata signature) external {
-        if (!ROLLUP.isProvenFalse(batchHash)) revert BatchNotProvenFalse(batchHash);
+    function proveInvalidCertificate(bytes32 batchHash, uint64 number, uint64 epoch, bytes calldata signature) external {
+        if (!ROLLUP.isProvenInvalid(batchHash)) revert BatchNotProvenInvalid(batchHash);
         bytes32 digest = ROLLUP.certificateDigest(batchHash, number, epoch);
         address signer = CompactSignature.recover(digest, signature);
         if (signer == address(0)) revert ISlashing.MalformedSignature(0);
         if (REGISTRY.keyOf(signer).operator == address(0)) revert ISlashing.UnknownSigner(signer);
         _requireInEpoch(signer, epoch);
-        REGISTRY.slash(signer, Offence.FalseCertificate, keccak256(abi.encode(digest, bytes32(0))));
+        REGISTRY.slash(signer, Offence.InvalidCertificate, keccak256(abi.encode(digest, bytes32(0))));
     }
 
     /// @dev Requires the signer in the epoch as the registry published it. Epochs from elsewhere do not count.

@@ -11,15 +11,15 @@ import {IRollup} from "./IRollup.sol";
 /// Errors about the signer are declared in `ISlashing`. Source: COS paper (rollup).
 interface ICertificateSlashing {
     /// @notice The batch has not been proven invalid. Call `IRollup.proveFraud` first.
-    error BatchNotProvenFalse(bytes32 batchHash);
+    error BatchNotProvenInvalid(bytes32 batchHash);
 
     /// @notice Slashes the validator whose signing key signed a certificate for an invalid batch. Anyone can call this.
-    /// @dev Reverts with `BatchNotProvenFalse`, with `MalformedSignature` if no signer can be recovered, with
+    /// @dev Reverts with `BatchNotProvenInvalid`, with `MalformedSignature` if no signer can be recovered, with
     /// `UnknownSigner` if the key is not registered, and with `NotInEpoch` if it was not in the epoch's signer set.
     /// @param number The batch number in the certificate.
     /// @param epoch The epoch in the certificate. The validator registry must have published it with this signer.
     /// @param signature A 64-byte EIP-2098 signature over `IRollup.certificateDigest(batchHash, number, epoch)`.
-    function proveFalseCertificate(bytes32 batchHash, uint64 number, uint64 epoch, bytes calldata signature) external;
+    function proveInvalidCertificate(bytes32 batchHash, uint64 number, uint64 epoch, bytes calldata signature) external;
 
     // solhint-disable func-name-mixedcase
     /// @notice Returns the validator registry, which slashes the validator's collateral.

@@ -236,7 +236,7 @@ interface IRollup is IPayouts {
     /// @notice The commitment is too recent. Submit the proof in block `provableFrom` or later.
     error CommitmentTooYoung(bytes32 commitment, uint256 provableFrom);
     /// @notice The fraud proof failed because the segment does produce the claimed state.
-    error BatchIsTrue(uint64 number, uint256 segment);
+    error BatchIsValid(uint64 number, uint256 segment);
     /// @notice The forced transaction is longer than `MAX_FORCED_BYTES`.
     error EntryTooLong(uint256 length, uint256 max);
     /// @notice `msg.value` is less than the current price of the L1 queue entry.
@@ -281,7 +281,7 @@ interface IRollup is IPayouts {
     /// @notice Proves a batch invalid, rolls back to its parent and slashes its poster's bond. Half of the bond is
     /// burned, and `proof.prover` can collect the other half with `withdraw`. Anyone can submit the proof on the
     /// prover's behalf.
-    /// @dev Requires an earlier `commitProof`. Reverts with `BatchIsTrue` if the segment is valid, `BatchIsFinal` if
+    /// @dev Requires an earlier `commitProof`. Reverts with `BatchIsValid` if the segment is valid, `BatchIsFinal` if
     /// the challenge window has ended, and `NotCanonical` if the batch was rolled back. It also reverts if the opening
     /// or the witness does not match. If the parent was posted at least `OPEN_SECONDS + CHALLENGE_SECONDS` ago, the
     /// rollup is frozen as well. If the parent is batch 0, that time counts from the first L1 queue entry.
@@ -375,7 +375,7 @@ interface IRollup is IPayouts {
     function isCertified(bytes32 batchHash) external view returns (bool);
 
     /// @notice Returns true if the batch was proven invalid. Validators who signed a certificate for it can be slashed.
-    function isProvenFalse(bytes32 batchHash) external view returns (bool);
+    function isProvenInvalid(bytes32 batchHash) external view returns (bool);
 
     /// @notice Returns the halt of game moves that is used to execute a batch with the timestamp `time`. This is the
     /// latest halt that starts no later than `time + MAX_CLOCK_LAG`, or all zeros if there is none.

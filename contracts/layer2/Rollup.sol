@@ -52,7 +52,7 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, WorkClock, EIP712 {
     /// @inheritdoc IRollup
     mapping(bytes32 batchHash => bool) public isCertified;
     /// @inheritdoc IRollup
-    mapping(bytes32 batchHash => bool) public isProvenFalse;
+    mapping(bytes32 batchHash => bool) public isProvenInvalid;
 
     constructor(
         address authority,
@@ -133,10 +133,10 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, WorkClock, EIP712 {
         _requireCommitment(keccak256(abi.encode(batchHash, proof.segment, proof.prover, proof.salt)));
         bytes32 parentHash = proof.parent.batchHash();
         if (parentHash != batch.parent) revert WrongParent(parentHash, batch.parent);
-        if (_isTrue(proof)) revert BatchIsTrue(batch.number, proof.segment);
+        if (_isValid(proof)) revert BatchIsValid(batch.number, proof.segment);
 
         // Effect
-        isProvenFalse[batchHash] = true;
+        isProvenInvalid[batchHash] = true;
         (uint256 reward, uint256 burned) = _takeBond(batch.poster, proof.prover);
         // Count from the parent, so that repeatedly posting invalid batches cannot delay a freeze.
         uint256 since = _servedAt(proof.parent.number, proof.parent.postedAt);
@@ -352,7 +352,7 @@ contract Rollup is IRollup, EntryQueue, PosterBonds, WorkClock, EIP712 {
     }
 
     /// @dev True if the segment leads to the claimed state. Reverts if the opening does not match the posted data.
-    function _isTrue(FraudProof calldata proof) private view returns (bool) {
+    function _isValid(FraudProof calldata proof) private view returns (bool) {
         (Batch calldata batch, uint256 segment) = (proof.batch, proof.segment);
         if (segment >= batch.segments) revert SegmentOutOfRange(segment, batch.segments);
         bytes32 before = proof.before.stateHash();

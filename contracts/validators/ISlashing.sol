@@ -79,7 +79,7 @@ interface ISlashing {
     /// have authorized the rotation.
     error NotInEpochBefore(address signer, uint64 epoch);
     /// @notice The signed statement matches the current or a past state of this chain.
-    error NotFalse(bytes32 content);
+    error StatementIsValid(bytes32 content);
     /// @notice The header describes another chain, so it cannot be checked against the state of this one.
     error NotOfThisChain(uint64 source, uint256 chainId);
     /// @notice This chain's gateway has no lane to the target gateway.
@@ -120,10 +120,10 @@ interface ISlashing {
     /// @notice Slashes a validator that signed an invalid header about this chain's outbox. The header is invalid if
     /// its `toSeq` is beyond the end of the outbox, or its `acc` differs from the actual hash chain head at `toSeq`.
     /// @dev Reverts with `NotOfThisChain` or `UnknownTarget` unless the header belongs to a lane from this chain.
-    /// Reverts with `LeavesLength` or `NotTheChain` if the evidence is wrong, with `NotFalse` if the header is correct,
+    /// Reverts with `LeavesLength` or `NotTheChain` if the evidence is wrong, with `StatementIsValid` if the header is correct,
     /// and with `NotInEpoch` unless the key is in the signer set of the header's epoch.
     /// @param target The gateway at the other end of the lane.
-    function proveFalseHead(
+    function proveInvalidHead(
         Target calldata target,
         SignedHeader calldata statement,
         HeadEvidence calldata evidence
@@ -132,9 +132,9 @@ interface ISlashing {
     /// @notice Slashes a validator that signed an invalid header about this chain's inbox. The header is invalid if its
     /// `ackSeq` is beyond the end of the inbox or in the middle of a batch, or if its `resAcc` differs from the actual
     /// hash chain head at `ackSeq`.
-    /// @dev Reverts like `proveFalseHead`, except that wrong evidence causes `NotTheChain` or `WrongRecord`.
+    /// @dev Reverts like `proveInvalidHead`, except that wrong evidence causes `NotTheChain` or `WrongRecord`.
     /// @param target The gateway at the other end of the lane.
-    function proveFalseResult(
+    function proveInvalidResult(
         Target calldata target,
         SignedHeader calldata statement,
         ResultEvidence calldata evidence
@@ -146,10 +146,10 @@ interface ISlashing {
     /// rotation for another gateway is then invalid if its signers differ from those that this chain's gateway stores
     /// for the epoch.
     ///
-    /// Reverts with `UnknownTarget` for an unrelated gateway, with `NotFalse` if the rotation is correct, and with
+    /// Reverts with `UnknownTarget` for an unrelated gateway, with `StatementIsValid` if the rotation is correct, and with
     /// `NotInEpochBefore` unless the key's `since` in the registry is an earlier epoch.
     /// @param target This chain's gateway, or the gateway at the other end of one of its lanes.
-    function proveFalseRotation(Target calldata target, SignedRotation calldata statement) external;
+    function proveInvalidRotation(Target calldata target, SignedRotation calldata statement) external;
 
     // solhint-disable func-name-mixedcase
     /// @notice Returns the validator registry, which stores the keys and epochs and carries out slashes.

@@ -103,19 +103,19 @@ struct SignerKey {
 /// - `Results`: Signing two lane headers with the same `ackSeq` and different `resAcc`.
 /// - `Block`: Signing two different lane headers for the same `sourceBlock`.
 /// - `Rotations`: Signing two different signer set rotations for the same `epoch`.
-/// - `FalseHead`: Signing a state that an outbox on this chain never had.
-/// - `FalseResult`: Signing acknowledgments that an inbox on this chain never recorded.
-/// - `FalseRotation`: Signing a rotation that contradicts the epoch stored on this chain.
-/// - `FalseCertificate`: Certifying a rollup batch that was proven invalid.
+/// - `InvalidHead`: Signing a state that an outbox on this chain never had.
+/// - `InvalidResult`: Signing acknowledgments that an inbox on this chain never recorded.
+/// - `InvalidRotation`: Signing a rotation that contradicts the epoch stored on this chain.
+/// - `InvalidCertificate`: Certifying a rollup batch that was proven invalid.
 enum Offence {
     Messages,
     Results,
     Block,
     Rotations,
-    FalseHead,
-    FalseResult,
-    FalseRotation,
-    FalseCertificate
+    InvalidHead,
+    InvalidResult,
+    InvalidRotation,
+    InvalidCertificate
 }
 
 /// @title Validator registry

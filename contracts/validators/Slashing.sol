@@ -7,7 +7,7 @@ import {QCPHash} from "../crosschain/libraries/QCPHash.sol";
 import {HeadEvidence, ISlashing, ResultEvidence, SignedHeader, SignedRotation, Target} from "./ISlashing.sol";
 import {IValidatorRegistry, Offence} from "./IValidatorRegistry.sol";
 import {Equivocation} from "./libraries/Equivocation.sol";
-import {Falsehood} from "./libraries/Falsehood.sol";
+import {InvalidStatement} from "./libraries/InvalidStatement.sol";
 
 /// @title Slashing
 /// @notice Verifies proofs that a validator signed conflicting or invalid statements, and reports the offence to the
@@ -60,33 +60,33 @@ contract Slashing is ISlashing {
     }
 
     /// @inheritdoc ISlashing
-    function proveFalseHead(
+    function proveInvalidHead(
         Target calldata target,
         SignedHeader calldata statement,
         HeadEvidence calldata evidence
     ) external {
-        Falsehood.requireFalseHead(GATEWAY, target, statement.header, evidence);
-        _slashForHeader(Offence.FalseHead, target, statement);
+        InvalidStatement.requireInvalidHead(GATEWAY, target, statement.header, evidence);
+        _slashForHeader(Offence.InvalidHead, target, statement);
     }
 
     /// @inheritdoc ISlashing
-    function proveFalseResult(
+    function proveInvalidResult(
         Target calldata target,
         SignedHeader calldata statement,
         ResultEvidence calldata evidence
     ) external {
-        Falsehood.requireFalseResult(GATEWAY, target, statement.header, evidence);
-        _slashForHeader(Offence.FalseResult, target, statement);
+        InvalidStatement.requireInvalidResult(GATEWAY, target, statement.header, evidence);
+        _slashForHeader(Offence.InvalidResult, target, statement);
     }
 
     /// @inheritdoc ISlashing
-    function proveFalseRotation(Target calldata target, SignedRotation calldata statement) external {
-        Falsehood.requireFalseRotation(GATEWAY, REGISTRY, target, statement.rotation);
+    function proveInvalidRotation(Target calldata target, SignedRotation calldata statement) external {
+        InvalidStatement.requireInvalidRotation(GATEWAY, REGISTRY, target, statement.rotation);
         bytes32 digest = QCPHash.digest(statement.rotation, target.chainId, target.gateway);
         address signer = _recover(digest, statement.signature, 0);
         _requireKnown(signer);
         _requireInEpochBefore(signer, statement.rotation.epoch);
-        REGISTRY.slash(signer, Offence.FalseRotation, _evidence(digest, 0));
+        REGISTRY.slash(signer, Offence.InvalidRotation, _evidence(digest, 0));
     }
 
     function _slashForHeader(Offence offence, Target calldata target, SignedHeader calldata statement) private {

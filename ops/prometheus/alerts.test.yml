@@ -507,14 +507,14 @@ tests:
             exp_annotations:
               summary: Attendance cannot be recorded
               runbook: docs/OPERATING.md#livenesscallsrefused
-  - name: FalseBatch fires
+  - name: InvalidBatch fires
     interval: 1m
     input_series:
-      - series: relayer_rollup_false_batches_total{job="relayer",instance="relayer:7400",chain="56"}
+      - series: relayer_rollup_invalid_batches_total{job="relayer",instance="relayer:7400",chain="56"}
         values: _x10 1x90
     alert_rule_test:
       - eval_time: 12m
-        alertname: FalseBatch
+        alertname: InvalidBatch
         exp_alerts:
           - exp_labels:
               severity: critical
@@ -523,15 +523,15 @@ tests:
               chain: "56"
             exp_annotations:
               summary: A batch of layer 2 is false
-              runbook: docs/OPERATING.md#falsebatch
-  - name: FalseBatchFinal fires
+              runbook: docs/OPERATING.md#invalidbatch
+  - name: InvalidBatchFinal fires
     interval: 1m
     input_series:
-      - series: relayer_rollup_false_final_total{job="relayer",instance="relayer:7400",chain="56"}
+      - series: relayer_rollup_invalid_final_total{job="relayer",instance="relayer:7400",chain="56"}
         values: 1x90
     alert_rule_test:
       - eval_time: 12m
-        alertname: FalseBatchFinal
+        alertname: InvalidBatchFinal
         exp_alerts:
           - exp_labels:
               severity: critical
@@ -540,7 +540,7 @@ tests:
               chain: "56"
             exp_annotations:
               summary: A false batch of layer 2 is final
-              runbook: docs/OPERATING.md#falsebatchfinal
+              runbook: docs/OPERATING.md#invalidbatchfinal
   - name: ProofRejected fires
     interval: 1m
     input_series:
@@ -950,16 +950,16 @@ tests:
         alertname: LivenessCallsRejected
         exp_alerts: []
       - eval_time: 30m
-        alertname: FalseBatch
+        alertname: InvalidBatch
         exp_alerts: []
       - eval_time: 3h
-        alertname: FalseBatch
+        alertname: InvalidBatch
         exp_alerts: []
       - eval_time: 30m
-        alertname: FalseBatchFinal
+        alertname: InvalidBatchFinal
         exp_alerts: []
       - eval_time: 3h
-        alertname: FalseBatchFinal
+        alertname: InvalidBatchFinal
         exp_alerts: []
       - eval_time: 30m
         alertname: ProofRejected

@@ -246,23 +246,23 @@ groups:
           runbook: docs/OPERATING.md#livenesscallsrefused
   - name: layer2
     rules:
-      - alert: FalseBatch
+      - alert: InvalidBatch
         expr: >-
-          increase(relayer_rollup_false_batches_total[1h]) > 0
-          or (relayer_rollup_false_batches_total > 0 unless relayer_rollup_false_batches_total offset 1h)
+          increase(relayer_rollup_invalid_batches_total[1h]) > 0
+          or (relayer_rollup_invalid_batches_total > 0 unless relayer_rollup_invalid_batches_total offset 1h)
         labels:
           severity: critical
         annotations:
           summary: "A batch of layer 2 is false"
-          runbook: docs/OPERATING.md#falsebatch
-      - alert: FalseBatchFinal
+          runbook: docs/OPERATING.md#invalidbatch
+      - alert: InvalidBatchFinal
         expr: >-
-          relayer_rollup_false_final_total > 0
+          relayer_rollup_invalid_final_total > 0
         labels:
           severity: critical
         annotations:
           summary: "A false batch of layer 2 is final"
-          runbook: docs/OPERATING.md#falsebatchfinal
+          runbook: docs/OPERATING.md#invalidbatchfinal
       - alert: ProofRejected
         expr: >-
           increase(relayer_rejections_total{part="challenger",code!~"ENDPOINT_.*|PROOF_.*|LOGS_INCOMPLETE|DATA_UNAVAILABLE|UNEXPECTED"}[30m]) > 0

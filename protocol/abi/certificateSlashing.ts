@@ -3,24 +3,24 @@ import { ContractAbi, type Bytes, type Integer } from "../contractAbi";
 
 export const CERTIFICATE_SLASHING = new ContractAbi<CertificateSlashingAbi>([
   "constructor(address registry, address rollup)",
-  "error BatchNotProvenFalse(bytes32 batchHash)",
+  "error BatchNotProvenInvalid(bytes32 batchHash)",
   "error MalformedSignature(uint256 index)",
   "error NotInEpoch(address signer, uint64 epoch)",
   "error UnknownSigner(address signer)",
   "function REGISTRY() view returns (address)",
   "function ROLLUP() view returns (address)",
-  "function proveFalseCertificate(bytes32 batchHash, uint64 number, uint64 epoch, bytes signature)",
+  "function proveInvalidCertificate(bytes32 batchHash, uint64 number, uint64 epoch, bytes signature)",
 ]);
 
 export interface CertificateSlashingAbi {
   functions: {
     REGISTRY: { args: readonly []; outputs: readonly [string] };
     ROLLUP: { args: readonly []; outputs: readonly [string] };
-    proveFalseCertificate: { args: readonly [batchHash: Bytes, number: Integer, epoch: Integer, signature: Bytes]; outputs: readonly [] };
+    proveInvalidCertificate: { args: readonly [batchHash: Bytes, number: Integer, epoch: Integer, signature: Bytes]; outputs: readonly [] };
   };
   events: Record<never, never>;
   errors: {
-    BatchNotProvenFalse: readonly [batchHash: Bytes];
+    BatchNotProvenInvalid: readonly [batchHash: Bytes];
     MalformedSignature: readonly [index: Integer];
     NotInEpoch: readonly [signer: string, epoch: Integer];
     UnknownSigner: readonly [signer: string];

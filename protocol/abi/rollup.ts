@@ -7,7 +7,7 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "error AccessManagedRequiredDelay(address caller, uint32 delay)",
   "error AccessManagedUnauthorized(address caller)",
   "error BatchIsFinal(uint64 number)",
-  "error BatchIsTrue(uint64 number, uint256 segment)",
+  "error BatchIsValid(uint64 number, uint256 segment)",
   "error BatchNotFinal(uint64 number, uint256 finalAt)",
   "error BatchTimeOutOfRange(uint256 time, uint256 min, uint256 max)",
   "error BondInUse(uint256 until)",
@@ -117,7 +117,7 @@ export const ROLLUP = new ContractAbi<RollupAbi>([
   "function head() view returns ((uint40 number, uint40 time, uint40 queue, uint40 postedAt, uint40 blockNumber, uint40 queueLength, bool frozen))",
   "function isCertified(bytes32 batchHash) view returns (bool)",
   "function isConsumingScheduledOp() view returns (bytes4)",
-  "function isProvenFalse(bytes32 batchHash) view returns (bool)",
+  "function isProvenInvalid(bytes32 batchHash) view returns (bool)",
   "function movesHaltAt(uint64 time) view returns ((uint64 from, uint64 to, uint64 before))",
   "function owed(address account, address token) view returns (uint256)",
   "function payBond() payable",
@@ -178,7 +178,7 @@ export interface RollupAbi {
     head: { args: readonly []; outputs: readonly [{ number: Integer; time: Integer; queue: Integer; postedAt: Integer; blockNumber: Integer; queueLength: Integer; frozen: boolean }] };
     isCertified: { args: readonly [batchHash: Bytes]; outputs: readonly [boolean] };
     isConsumingScheduledOp: { args: readonly []; outputs: readonly [Bytes] };
-    isProvenFalse: { args: readonly [batchHash: Bytes]; outputs: readonly [boolean] };
+    isProvenInvalid: { args: readonly [batchHash: Bytes]; outputs: readonly [boolean] };
     movesHaltAt: { args: readonly [time: Integer]; outputs: readonly [{ from: Integer; to: Integer; before: Integer }] };
     owed: { args: readonly [account: string, token: string]; outputs: readonly [Integer] };
     payBond: { args: readonly []; outputs: readonly [] };
@@ -224,7 +224,7 @@ export interface RollupAbi {
     AccessManagedRequiredDelay: readonly [caller: string, delay: Integer];
     AccessManagedUnauthorized: readonly [caller: string];
     BatchIsFinal: readonly [number: Integer];
-    BatchIsTrue: readonly [number: Integer, segment: Integer];
+    BatchIsValid: readonly [number: Integer, segment: Integer];
     BatchNotFinal: readonly [number: Integer, finalAt: Integer];
     BatchTimeOutOfRange: readonly [time: Integer, min: Integer, max: Integer];
     BondInUse: readonly [until: Integer];

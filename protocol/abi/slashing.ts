@@ -9,7 +9,7 @@ export const SLASHING = new ContractAbi<SlashingAbi>([
   "error LeavesLength(uint256 length, uint256 expected)",
   "error MalformedSignature(uint256 index)",
   "error NoConflict(bytes32 content)",
-  "error NotFalse(bytes32 content)",
+  "error StatementIsValid(bytes32 content)",
   "error NotInEpoch(address signer, uint64 epoch)",
   "error NotInEpochBefore(address signer, uint64 epoch)",
   "error NotOfThisChain(uint64 source, uint256 chainId)",
@@ -20,9 +20,9 @@ export const SLASHING = new ContractAbi<SlashingAbi>([
   "function GATEWAY() view returns (address)",
   "function REGISTRY() view returns (address)",
   "function proveBlock((uint256 chainId, address gateway) target, ((uint64 source, uint64 sourceBlock, uint64 epoch, uint64 toSeq, bytes32 acc, uint64 ackSeq, bytes32 resAcc) header, bytes signature) first, ((uint64 source, uint64 sourceBlock, uint64 epoch, uint64 toSeq, bytes32 acc, uint64 ackSeq, bytes32 resAcc) header, bytes signature) second)",
-  "function proveFalseHead((uint256 chainId, address gateway) target, ((uint64 source, uint64 sourceBlock, uint64 epoch, uint64 toSeq, bytes32 acc, uint64 ackSeq, bytes32 resAcc) header, bytes signature) statement, (bytes32 acc, bytes leavesAfter) evidence)",
-  "function proveFalseResult((uint256 chainId, address gateway) target, ((uint64 source, uint64 sourceBlock, uint64 epoch, uint64 toSeq, bytes32 acc, uint64 ackSeq, bytes32 resAcc) header, bytes signature) statement, (bytes32 resAcc, bytes next, bytes leavesAfter, uint64 checkpoint) evidence)",
-  "function proveFalseRotation((uint256 chainId, address gateway) target, ((uint64 epoch, uint64 validUntil, address[] signers) rotation, bytes signature) statement)",
+  "function proveInvalidHead((uint256 chainId, address gateway) target, ((uint64 source, uint64 sourceBlock, uint64 epoch, uint64 toSeq, bytes32 acc, uint64 ackSeq, bytes32 resAcc) header, bytes signature) statement, (bytes32 acc, bytes leavesAfter) evidence)",
+  "function proveInvalidResult((uint256 chainId, address gateway) target, ((uint64 source, uint64 sourceBlock, uint64 epoch, uint64 toSeq, bytes32 acc, uint64 ackSeq, bytes32 resAcc) header, bytes signature) statement, (bytes32 resAcc, bytes next, bytes leavesAfter, uint64 checkpoint) evidence)",
+  "function proveInvalidRotation((uint256 chainId, address gateway) target, ((uint64 epoch, uint64 validUntil, address[] signers) rotation, bytes signature) statement)",
   "function proveMessages((uint256 chainId, address gateway) target, ((uint64 source, uint64 sourceBlock, uint64 epoch, uint64 toSeq, bytes32 acc, uint64 ackSeq, bytes32 resAcc) header, bytes signature) first, ((uint64 source, uint64 sourceBlock, uint64 epoch, uint64 toSeq, bytes32 acc, uint64 ackSeq, bytes32 resAcc) header, bytes signature) second)",
   "function proveResults((uint256 chainId, address gateway) target, ((uint64 source, uint64 sourceBlock, uint64 epoch, uint64 toSeq, bytes32 acc, uint64 ackSeq, bytes32 resAcc) header, bytes signature) first, ((uint64 source, uint64 sourceBlock, uint64 epoch, uint64 toSeq, bytes32 acc, uint64 ackSeq, bytes32 resAcc) header, bytes signature) second)",
   "function proveRotations((uint256 chainId, address gateway) target, ((uint64 epoch, uint64 validUntil, address[] signers) rotation, bytes signature) first, ((uint64 epoch, uint64 validUntil, address[] signers) rotation, bytes signature) second)",
@@ -33,9 +33,9 @@ export interface SlashingAbi {
     GATEWAY: { args: readonly []; outputs: readonly [string] };
     REGISTRY: { args: readonly []; outputs: readonly [string] };
     proveBlock: { args: readonly [target: { chainId: Integer; gateway: string }, first: { header: { source: Integer; sourceBlock: Integer; epoch: Integer; toSeq: Integer; acc: Bytes; ackSeq: Integer; resAcc: Bytes }; signature: Bytes }, second: { header: { source: Integer; sourceBlock: Integer; epoch: Integer; toSeq: Integer; acc: Bytes; ackSeq: Integer; resAcc: Bytes }; signature: Bytes }]; outputs: readonly [] };
-    proveFalseHead: { args: readonly [target: { chainId: Integer; gateway: string }, statement: { header: { source: Integer; sourceBlock: Integer; epoch: Integer; toSeq: Integer; acc: Bytes; ackSeq: Integer; resAcc: Bytes }; signature: Bytes }, evidence: { acc: Bytes; leavesAfter: Bytes }]; outputs: readonly [] };
-    proveFalseResult: { args: readonly [target: { chainId: Integer; gateway: string }, statement: { header: { source: Integer; sourceBlock: Integer; epoch: Integer; toSeq: Integer; acc: Bytes; ackSeq: Integer; resAcc: Bytes }; signature: Bytes }, evidence: { resAcc: Bytes; next: Bytes; leavesAfter: Bytes; checkpoint: Integer }]; outputs: readonly [] };
-    proveFalseRotation: { args: readonly [target: { chainId: Integer; gateway: string }, statement: { rotation: { epoch: Integer; validUntil: Integer; signers: readonly string[] }; signature: Bytes }]; outputs: readonly [] };
+    proveInvalidHead: { args: readonly [target: { chainId: Integer; gateway: string }, statement: { header: { source: Integer; sourceBlock: Integer; epoch: Integer; toSeq: Integer; acc: Bytes; ackSeq: Integer; resAcc: Bytes }; signature: Bytes }, evidence: { acc: Bytes; leavesAfter: Bytes }]; outputs: readonly [] };
+    proveInvalidResult: { args: readonly [target: { chainId: Integer; gateway: string }, statement: { header: { source: Integer; sourceBlock: Integer; epoch: Integer; toSeq: Integer; acc: Bytes; ackSeq: Integer; resAcc: Bytes }; signature: Bytes }, evidence: { resAcc: Bytes; next: Bytes; leavesAfter: Bytes; checkpoint: Integer }]; outputs: readonly [] };
+    proveInvalidRotation: { args: readonly [target: { chainId: Integer; gateway: string }, statement: { rotation: { epoch: Integer; validUntil: Integer; signers: readonly string[] }; signature: Bytes }]; outputs: readonly [] };
     proveMessages: { args: readonly [target: { chainId: Integer; gateway: string }, first: { header: { source: Integer; sourceBlock: Integer; epoch: Integer; toSeq: Integer; acc: Bytes; ackSeq: Integer; resAcc: Bytes }; signature: Bytes }, second: { header: { source: Integer; sourceBlock: Integer; epoch: Integer; toSeq: Integer; acc: Bytes; ackSeq: Integer; resAcc: Bytes }; signature: Bytes }]; outputs: readonly [] };
     proveResults: { args: readonly [target: { chainId: Integer; gateway: string }, first: { header: { source: Integer; sourceBlock: Integer; epoch: Integer; toSeq: Integer; acc: Bytes; ackSeq: Integer; resAcc: Bytes }; signature: Bytes }, second: { header: { source: Integer; sourceBlock: Integer; epoch: Integer; toSeq: Integer; acc: Bytes; ackSeq: Integer; resAcc: Bytes }; signature: Bytes }]; outputs: readonly [] };
     proveRotations: { args: readonly [target: { chainId: Integer; gateway: string }, first: { rotation: { epoch: Integer; validUntil: Integer; signers: readonly string[] }; signature: Bytes }, second: { rotation: { epoch: Integer; validUntil: Integer; signers: readonly string[] }; signature: Bytes }]; outputs: readonly [] };
@@ -48,7 +48,7 @@ export interface SlashingAbi {
     LeavesLength: readonly [length: Integer, expected: Integer];
     MalformedSignature: readonly [index: Integer];
     NoConflict: readonly [content: Bytes];
-    NotFalse: readonly [content: Bytes];
+    StatementIsValid: readonly [content: Bytes];
     NotInEpoch: readonly [signer: string, epoch: Integer];
     NotInEpochBefore: readonly [signer: string, epoch: Integer];
     NotOfThisChain: readonly [source: Integer, chainId: Integer];

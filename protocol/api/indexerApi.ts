@@ -178,13 +178,13 @@ const execution = z.object({
   inBlobs: z.boolean(),
   segments: count,
   transactions: count,
-  falseSegment: count.optional(),
+  invalidSegment: count.optional(),
 });
 export type Execution = z.infer<typeof execution>;
 export const batchSchema = z.object({
   number: count,
   hash,
-  status: z.enum(["posted", "certified", "final", "false", "dropped"]),
+  status: z.enum(["posted", "certified", "final", "invalid", "dropped"]),
   posted: place,
   finalAt: time.optional(),
   certified: place.extend({ epoch: count }).optional(),

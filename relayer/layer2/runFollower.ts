@@ -85,7 +85,7 @@ export class RollupRunner {
       latest: at.head.number,
       executed: replica.at.batch.number,
       final: replica.final.batch.number,
-      falseBatch: fraud?.batch.batch.number,
+      invalidBatch: fraud?.batch.batch.number,
     };
   }
 

@@ -37,8 +37,8 @@ export class Metrics {
   );
   readonly channelsWatched = this.gauge("channels_watched", "Watched channels", ["chain"]);
   readonly batchesApplied = this.counter("rollup_batches_total", "Batches re-executed and found true", ["chain"]);
-  readonly falseBatches = this.counter("rollup_false_batches_total", "Batches found false", ["chain"]);
-  readonly falseFinal = this.counter("rollup_false_final_total", "False batches that became final", ["chain"]);
+  readonly invalidBatches = this.counter("rollup_invalid_batches_total", "Batches found false", ["chain"]);
+  readonly invalidFinal = this.counter("rollup_invalid_final_total", "False batches that became final", ["chain"]);
   readonly fraudsProven = this.counter("rollup_frauds_proven_total", "Own proofs of fraud", ["chain"]);
   readonly rollbacks = this.counter("rollup_rollbacks_total", "Rollbacks by layer 1", ["chain"]);
   readonly certificatesSigned = this.counter("rollup_certificates_signed_total", "Own certificates", ["chain"]);

@@ -131,7 +131,7 @@ async function openFollower(context: Context, reader: Reader, txManager: LeasedT
 async function check({ account }: SponsorDeps, { node }: RollupRunner, guests: Guests, signal: AbortSignal) {
   if (node?.at === undefined) throw new Error("its follower has not read layer 2 yet");
   if (node.at.head.frozen) throw new Error("the rollup is frozen (docs/OPERATING.md, RollupFrozen)");
-  if (node.fraud !== undefined) throw new Error("a batch is false (docs/OPERATING.md, FalseBatch)");
+  if (node.fraud !== undefined) throw new Error("a batch is false (docs/OPERATING.md, InvalidBatch)");
   const spare = await account.spare(signal);
   if (spare < 0n) throw new Error(`it is empty: send ${account.address} more than ${formatEther(-spare)} BNB`);
   guests.check();

@@ -73,7 +73,7 @@ describe("validator:slash", () => {
     await errorMessageOf(slash(input));
     await errorMessageOf(run(lane.file, "validator:pause-lanes", {}));
     await slash(input, { chain: "56" });
-    expect(await slash(input, { chain: "56" })).to.deep.equal(Array(3).fill(OFFENCE.falseHead));
+    expect(await slash(input, { chain: "56" })).to.deep.equal(Array(3).fill(OFFENCE.invalidHead));
     expect((await lane.gateway.laneState(REMOTE_CHAIN)).paused).to.equal(true);
   });
 
@@ -129,11 +129,11 @@ describe("validator:slash", () => {
 
   for (const when of ["early", "late"] as const) {
     it(`proves false messages ${when} in a lane by its logs`, async () => {
-      expect(await slash(logged(REMOTE_TARGET, { ...lane[when], acc: FALSE }))).to.deep.equal([OFFENCE.falseHead]);
+      expect(await slash(logged(REMOTE_TARGET, { ...lane[when], acc: FALSE }))).to.deep.equal([OFFENCE.invalidHead]);
     });
 
     it(`proves false results ${when} in a lane by its logs`, async () => {
-      expect(await slash(logged(REMOTE_TARGET, { ...lane[when], resAcc: FALSE }))).to.deep.equal([OFFENCE.falseResult]);
+      expect(await slash(logged(REMOTE_TARGET, { ...lane[when], resAcc: FALSE }))).to.deep.equal([OFFENCE.invalidResult]);
     });
   }
 
@@ -147,7 +147,7 @@ describe("validator:slash", () => {
     const rotation = { epoch: 2n, validUntil: 2n ** 40n, signers: [REMOTE_GATEWAY] };
     const { signers, signatures } = signRotation(attesters(), rotation, REMOTE_TARGET);
     const input = GATEWAY.encodeFunctionData("rotate", [rotation, signers, signatures]);
-    expect(await slash(input, { chain: "56" })).to.deep.equal(Array(3).fill(OFFENCE.falseRotation));
+    expect(await slash(input, { chain: "56" })).to.deep.equal(Array(3).fill(OFFENCE.invalidRotation));
   });
 
   it("slashes the certifiers of a batch by their transaction, once it is refuted", async () => {
@@ -159,6 +159,6 @@ describe("validator:slash", () => {
     await rollup.commitProof(commitmentOf(lie.hash, 0, from));
     await mine();
     await rollup.proveFraud(layer2.proofOf(lie, 0, from));
-    expect(await slash("", { transaction })).to.deep.equal(Array(3).fill(OFFENCE.falseCertificate));
+    expect(await slash("", { transaction })).to.deep.equal(Array(3).fill(OFFENCE.invalidCertificate));
   });
 });

@@ -48,7 +48,7 @@ export type Disturbance =
   /** Pauses a chain's node. */
   | { readonly kind: "nodeHalts"; readonly chain: ChainName; readonly forMs: number }
   | { readonly kind: "feeSpike"; readonly chain: ChainName; readonly gwei: number }
-  | { readonly kind: "falseBatch" };
+  | { readonly kind: "invalidBatch" };
 
 export interface Planned {
   /** Milliseconds from the start of the disturbances. */
@@ -68,7 +68,7 @@ export interface Cast {
 export const ENDPOINTS = 3;
 const SLOWEST_MS = 3_000;
 /** Earliest time of a false batch: its poster must be admitted first. */
-const FIRST_FALSE_BATCH_MS = 100_000;
+const FIRST_INVALID_BATCH_MS = 100_000;
 const FIRST_FULL_LANES_MS = 20_000;
 const FIRST_OUTAGE_MS = 15_000;
 const FIRST_FLOOD_MS = 40_000;
@@ -230,7 +230,7 @@ function chainTracks(): readonly Track[] {
         forMs: between(random, 3_000, 15_000),
       }),
     },
-    { everyMs: [100_000, 160_000], fromMs: FIRST_FALSE_BATCH_MS, draw: () => ({ kind: "falseBatch" }) },
+    { everyMs: [100_000, 160_000], fromMs: FIRST_INVALID_BATCH_MS, draw: () => ({ kind: "invalidBatch" }) },
     { everyMs: [600_000, 700_000], fromMs: FIRST_FULL_LANES_MS, draw: () => ({ kind: "fullLanes" }) },
   ];
 }
@@ -363,7 +363,7 @@ export function nameOf(disturbance: Disturbance): string {
     case "noBlocks":
     case "nodeHalts":
       return `${disturbance.kind} ${disturbance.chain}`;
-    case "falseBatch":
+    case "invalidBatch":
       return "false batch";
     case "flood":
       return "flooded queue";

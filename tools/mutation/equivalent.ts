@@ -349,7 +349,7 @@ export const EQUIVALENT: Readonly<Record<string, readonly Equivalent[]>> = {
       "without members the total is zero, and a precompile is no member",
     ],
   ],
-  "validators/libraries/Falsehood.sol": [
+  "validators/libraries/InvalidStatement.sol": [
     [
       "if (end <= lane.outSeq) endAcc = gateway.checkpoint(uint64(target.chainId), index);",
       "if (end < lane.outSeq) endAcc = gateway.checkpoint(uint64(target.chainId), index);",

@@ -174,12 +174,12 @@ export const TARGETS: readonly Target[] = [
   {
     sources: ["validators/Slashing.sol", "validators/libraries/Equivocation.sol"],
     contracts: { Slashing: "validators/Slashing.sol" },
-    tests: ["test/contracts/validators/equivocation.test.ts", "test/contracts/validators/falsehood.test.ts"],
+    tests: ["test/contracts/validators/equivocation.test.ts", "test/contracts/validators/invalidStatement.test.ts"],
   },
   {
-    sources: ["validators/libraries/Falsehood.sol"],
+    sources: ["validators/libraries/InvalidStatement.sol"],
     contracts: { Slashing: "validators/Slashing.sol" },
-    tests: ["test/contracts/validators/falsehood.test.ts"],
+    tests: ["test/contracts/validators/invalidStatement.test.ts"],
   },
   {
     sources: ["game/GameAssets.sol", "game/libraries/AssetId.sol", "game/libraries/AttributeKey.sol"],

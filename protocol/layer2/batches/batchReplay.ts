@@ -97,7 +97,7 @@ export class BatchReplay implements LedgerView {
    * Returns the first executed segment that claims a false state; undefined if all are true. Throws a RangeError unless
    * the witness proves all touched leaves in the parent's state.
    */
-  firstFalse(crypto: LedgerCrypto, { leaves, siblings }: Witness): number | undefined {
+  firstInvalidSegment(crypto: LedgerCrypto, { leaves, siblings }: Witness): number | undefined {
     const indices = new Set(leaves.map(({ index }) => index));
     const isComplete = indices.size === leaves.length && [...this.touched.keys()].every((index) => indices.has(index));
     const tree = new PartialTree(crypto, this.parent.root, siblings);

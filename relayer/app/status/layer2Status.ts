@@ -50,8 +50,8 @@ export async function describeRollup(
   const progress = process.kind === "responding" ? process.progress : undefined;
   if (progress !== undefined) {
     lines.push(`  re-executed here up to ${progress.executed}, final up to ${progress.final}`);
-    if (progress.falseBatch !== undefined) {
-      needs.push(`batch ${progress.falseBatch} of layer 2 is false (docs/OPERATING.md, FalseBatch)`);
+    if (progress.invalidBatch !== undefined) {
+      needs.push(`batch ${progress.invalidBatch} of layer 2 is false (docs/OPERATING.md, InvalidBatch)`);
     }
   }
   if (roles.certifier && signer !== undefined) {

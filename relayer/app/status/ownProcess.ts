@@ -33,7 +33,7 @@ export async function askOwnProcess(config: RelayerConfig, signal: AbortSignal):
       const progress = followed.ok ? progressResponseSchema.parse(await followed.json()) : undefined;
       return {
         ...{ kind: "responding", ready, reasons },
-        progress: progress && { ...progress, falseBatch: progress.falseBatch },
+        progress: progress && { ...progress, invalidBatch: progress.invalidBatch },
       };
     });
   } catch {

@@ -9,7 +9,7 @@ import type { BlobProver } from "../kzg/blobProver";
 import type { EmitRollup } from "../follower/followerEvents";
 import { commitmentOf, fraudProofCall } from "./fraudProof";
 import type { Follower } from "../follower/follower";
-import type { FalseSegment } from "../follower/replica/replica";
+import type { InvalidSegment } from "../follower/replica/replica";
 import { ROLLUP, type RollupAbi } from "../../../protocol/abi/rollup";
 import { abiBatch, firstBatch } from "../contract/rollupCalls";
 import type { RollupAt, RollupConstants, RollupView } from "../contract/rollupView";
@@ -57,7 +57,7 @@ export class Challenger {
     if (node.at !== undefined) await this.withdraw(node.at, signal);
   }
 
-  private async prove(found: FalseSegment, signal: AbortSignal): Promise<void> {
+  private async prove(found: InvalidSegment, signal: AbortSignal): Promise<void> {
     const { store, txManager, emit } = this.deps;
     const { batch, hash } = found.batch;
     const { number } = batch;
@@ -95,7 +95,7 @@ export class Challenger {
     }
   }
 
-  private rejected({ batch, segment }: FalseSegment, reason: string): void {
+  private rejected({ batch, segment }: InvalidSegment, reason: string): void {
     const rejection = `${batch.hash}:${reason}`;
     if (OVERTAKEN.has(reason) || this.lastRejection === rejection) return;
     this.lastRejection = rejection;

@@ -3,7 +3,7 @@ import { DATA_MODE, segmentHash } from "../../../protocol/layer2/batches/batch";
 import { BLOB_OPENING_TYPE } from "../../../protocol/layer2/batches/blobs";
 import type { LedgerCrypto } from "../../../protocol/layer2/crypto";
 import type { BlobProver } from "../kzg/blobProver";
-import type { FalseSegment, PostedBatch } from "../follower/replica/replica";
+import type { InvalidSegment, PostedBatch } from "../follower/replica/replica";
 import { ROLLUP } from "../../../protocol/abi/rollup";
 import { abiBatch, abiState } from "../contract/rollupCalls";
 
@@ -38,7 +38,7 @@ export function commitmentOf(batchHash: string, segment: number, { prover, salt 
 /** Encodes the call of `proveFraud` for a false segment. */
 export async function fraudProofCall(
   { crypto, blobProver }: { readonly crypto: LedgerCrypto; readonly blobProver: Pick<BlobProver, "open"> },
-  { batch: posted, parent, segment, before, witness }: FalseSegment,
+  { batch: posted, parent, segment, before, witness }: InvalidSegment,
   claim: ProofClaim,
 ): Promise<string> {
   const inCalldata = posted.batch.mode === DATA_MODE.Calldata;

@@ -82,8 +82,8 @@ export class RollupView {
     return this.contract.read("isCertified", [batchHash], block, signal);
   }
 
-  isProvenFalse(batchHash: string, block: VerifiedBlock, signal: AbortSignal): Promise<boolean> {
-    return this.contract.read("isProvenFalse", [batchHash], block, signal);
+  isProvenInvalid(batchHash: string, block: VerifiedBlock, signal: AbortSignal): Promise<boolean> {
+    return this.contract.read("isProvenInvalid", [batchHash], block, signal);
   }
 
   reward(prover: string, block: VerifiedBlock, signal: AbortSignal): Promise<bigint> {

@@ -4,7 +4,7 @@ import type { BatchReader } from "./batchReader";
 import { readAhead, type ReadyBatch } from "./readAhead";
 import type { EmitRollup } from "./followerEvents";
 import type { QueueReader } from "./queueReader";
-import type { FalseSegment, Replica } from "./replica/replica";
+import type { InvalidSegment, Replica } from "./replica/replica";
 import type { RollupAt, RollupConstants, RollupView } from "../contract/rollupView";
 import type { StoredRules } from "./storedRules";
 
@@ -22,7 +22,7 @@ export class Follower {
   private seen: RollupAt | undefined;
   /** Contract state up to which the queue's logs were read. */
   private synced: RollupAt | undefined;
-  private found: FalseSegment | undefined;
+  private found: InvalidSegment | undefined;
   private reportedFinal = false;
 
   constructor(
@@ -49,7 +49,7 @@ export class Follower {
   }
 
   /** First canonical batch that is false; undefined if there is none. */
-  get fraud(): FalseSegment | undefined {
+  get fraud(): InvalidSegment | undefined {
     return this.found;
   }
 
@@ -71,7 +71,7 @@ export class Follower {
     });
     await this.follow(at, signal);
     this.settle(block);
-    this.reportFalse(block);
+    this.reportInvalidBatch(block);
     await replica.save();
     if (at.head.frozen && this.seen?.head.frozen !== true) emit({ kind: "frozen", number: at.head.number });
     this.seen = at;
@@ -129,10 +129,10 @@ export class Follower {
     const { replica, emit } = this.deps;
     const { batch, hash } = posted;
     const verdict = await replica.apply(posted, inputs);
-    if (verdict.kind === "false") {
+    if (verdict.kind === "invalid") {
       this.found = verdict.proof;
       this.reportedFinal = false;
-      emit({ kind: "batch_false", proof: verdict.proof });
+      emit({ kind: "batch_invalid", proof: verdict.proof });
       return false;
     }
     const transactions = verdict.results.reduce((sum, result) => sum + result.transactions.length, 0);
@@ -151,12 +151,12 @@ export class Follower {
     replica.finalize(last);
   }
 
-  private reportFalse(block: RollupAt["block"]): void {
+  private reportInvalidBatch(block: RollupAt["block"]): void {
     const { found } = this;
     if (found === undefined || this.reportedFinal || !this.isFinal(found.batch.batch, block)) return;
     this.reportedFinal = true;
     const { batch, hash } = found.batch;
-    this.deps.emit({ kind: "false_batch_final", number: batch.number, batchHash: hash });
+    this.deps.emit({ kind: "invalid_batch_final", number: batch.number, batchHash: hash });
   }
 
   private isFinal({ postedAt }: { readonly postedAt: bigint }, { timestamp }: RollupAt["block"]): boolean {

@@ -1,5 +1,5 @@
 import type { KnownBatch } from "./replica/knownBatch";
-import type { FalseSegment } from "./replica/replica";
+import type { InvalidSegment } from "./replica/replica";
 
 /** Parts of a rollup node, as named in failures. */
 export type RollupPart = "node" | "queue" | "challenger" | "certifier" | "certificate collector" | "snapshots";
@@ -12,9 +12,9 @@ export type FollowerEvent =
       readonly batchHash: string;
       readonly transactions: number;
     }
-  | { readonly kind: "batch_false"; readonly proof: FalseSegment }
+  | { readonly kind: "batch_invalid"; readonly proof: InvalidSegment }
   /** A false batch became final: it cannot be challenged any more. */
-  | { readonly kind: "false_batch_final"; readonly number: bigint; readonly batchHash: string }
+  | { readonly kind: "invalid_batch_final"; readonly number: bigint; readonly batchHash: string }
   /** Layer 1 rolled back every batch after this one. */
   | { readonly kind: "rolled_back"; readonly to: KnownBatch; readonly from: bigint }
   | {

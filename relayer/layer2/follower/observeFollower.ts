@@ -12,8 +12,8 @@ type Logged = Exclude<Progress, Gauged>;
 
 const LINES: LogLines<Logged["kind"]> = {
   batch_applied: ["debug", "batch re-executed"],
-  batch_false: ["error", "false batch found"],
-  false_batch_final: ["error", "false batch became final"],
+  batch_invalid: ["error", "false batch found"],
+  invalid_batch_final: ["error", "false batch became final"],
   rolled_back: ["warn", "batches rolled back by layer 1"],
   frozen: ["error", "rollup frozen"],
   proof_committed: ["warn", "fraud proof committed"],
@@ -56,7 +56,7 @@ export function rollupObserver(deps: {
 /** Fields of an event's log line, without the data of batches. */
 function fieldsOf(event: Logged): object {
   switch (event.kind) {
-    case "batch_false": {
+    case "batch_invalid": {
       const { batch, segment } = event.proof;
       return { kind: event.kind, number: batch.batch.number, batchHash: batch.hash, segment };
     }
@@ -84,10 +84,10 @@ function count(metrics: Metrics, chain: string, event: Logged): void {
     case "batch_applied":
       metrics.batchesApplied.inc({ chain });
       return metrics.rollupTransactions.inc({ chain }, event.transactions);
-    case "batch_false":
-      return metrics.falseBatches.inc({ chain });
-    case "false_batch_final":
-      return metrics.falseFinal.inc({ chain });
+    case "batch_invalid":
+      return metrics.invalidBatches.inc({ chain });
+    case "invalid_batch_final":
+      return metrics.invalidFinal.inc({ chain });
     case "rolled_back":
       return metrics.rollbacks.inc({ chain });
     case "fraud_proven":

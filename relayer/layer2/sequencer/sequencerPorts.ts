@@ -72,7 +72,7 @@ export interface PostingChain {
   work(signal: AbortSignal): Promise<SettledWork>;
   /** True if the latest batch has this content, whoever posted it. */
   isPosted(sealed: SealedBatch, head: SettledHead, signal: AbortSignal): Promise<boolean>;
-  isProvenFalse(hash: Uint8Array, signal: AbortSignal): Promise<boolean>;
+  isProvenInvalid(hash: Uint8Array, signal: AbortSignal): Promise<boolean>;
   /** Starts slow preparations for posting ahead of the batch's turn. */
   prepare(batch: SealedBatch): void;
   /** Posts a batch once, whatever crashes in between; resolves when it is mined or refused. */

@@ -55,10 +55,10 @@ export async function recordBatch(
   ledger.state();
   const witness = ledger.witness();
   ledger.discard();
-  const falseSegment = replay.firstFalse(readers.crypto, witness);
-  const changes = falseSegment === undefined ? executed : new Changes();
+  const invalidSegment = replay.firstInvalidSegment(readers.crypto, witness);
+  const changes = invalidSegment === undefined ? executed : new Changes();
   const time = Number(batch.postedAt);
-  if (falseSegment === undefined) {
+  if (invalidSegment === undefined) {
     changes.set("cursor", LAYER2, { block: Number(batch.number), time, at: Math.floor(clock.now() / 1_000) });
     changes.set("head", ONLY, hash);
   }
@@ -68,7 +68,7 @@ export async function recordBatch(
       root: bytesToHex(batch.state.root),
       inBlobs: batch.mode === DATA_MODE.Blobs,
     },
-    ...{ segments: batch.segments, transactions: changes.rows.events.length, falseSegment },
+    ...{ segments: batch.segments, transactions: changes.rows.events.length, invalidSegment },
   });
   const posted = await postedData(deps, ready);
   const data = jsonOf({ batch, parent: at.batch, ...posted, entries: ready.inputs.entries, ...witness });
@@ -77,12 +77,12 @@ export async function recordBatch(
     if ((await inner.entity("execution", hash)) !== undefined) return;
     if ((await inner.entity("head", ONLY)) !== (at.batch.number === 0n ? undefined : at.hash)) {
       // Another process has passed a false batch that layer 1 dropped.
-      if (falseSegment !== undefined) return;
+      if (invalidSegment !== undefined) return;
       const message = `batch ${batch.number} does not follow the last indexed one: restart, and if this lasts rebuild the index`;
       throw new RelayerError("STORE_INCOMPATIBLE", message, { alert: true });
     }
     await changes.write(inner);
-    if (falseSegment === undefined) await recordResults(inner, endings);
+    if (invalidSegment === undefined) await recordResults(inner, endings);
     const daysAgo = (days: number): number => Math.max(0, time - days * 86_400);
     await inner.query("delete from indexer_entities where kind = 'replay' and id < ?", [
       replayId(daysAgo(config.replayDays), ""),

@@ -26,7 +26,7 @@ interface ChallengeArgs extends CommonArgs, ChainDataArgs {
 /** Result of checking the batches that can be challenged. */
 export interface Challenged {
   /** The last one that was found true; undefined: none was looked at. */
-  readonly trueUpTo: bigint | undefined;
+  readonly validUpTo: bigint | undefined;
   /** The first false one, and its first false segment. */
   readonly found: { readonly number: bigint; readonly hash: string; readonly segment: number } | undefined;
   /** True if this run has proven that batch false. */
@@ -57,15 +57,15 @@ withCommonParams(
     const prover = args.dryRun === true ? undefined : (await session.signer()).address;
     const payout = args.to === undefined ? (prover ?? "") : await session.account("to", args.to);
     if (prover !== undefined) await withdrawEarlier(session, contracts, prover, payout);
-    if (range === undefined) return { trueUpTo: undefined, found: undefined, isProven: false, reward: 0n };
+    if (range === undefined) return { validUpTo: undefined, found: undefined, isProven: false, reward: 0n };
 
     session.say(`Re-executing layer 2 up to batch ${range.upTo ?? range.latest}, from what layer 1 has of it`);
     const { reexecuted, reward } = await reexecute(session, contracts, range, args, prover, payout);
-    const { trueUpTo, found, end } = reexecuted;
+    const { validUpTo, found, end } = reexecuted;
     say(session, reexecuted, prover !== undefined);
     const { batch, segment } = found ?? {};
     return {
-      trueUpTo,
+      validUpTo,
       found: batch === undefined ? undefined : { number: batch.batch.number, hash: batch.hash, segment: segment ?? 0 },
       isProven: end === "proven",
       reward,
@@ -126,8 +126,8 @@ async function reexecute(
 }
 
 function say({ say: tell, network }: Session, reexecuted: Reexecuted, sends: boolean): void {
-  const { trueUpTo, found, transactions, end } = reexecuted;
-  if (found === undefined) return tell(`Every batch up to ${trueUpTo} is true: ${transactions} transactions`);
+  const { validUpTo, found, transactions, end } = reexecuted;
+  if (found === undefined) return tell(`Every batch up to ${validUpTo} is true: ${transactions} transactions`);
   const { number } = found.batch.batch;
   if (end === "overtaken") return tell(`Batch ${number} is gone: somebody else has proven it false before`);
   if (!sends) tell(`Nothing was sent: without --dry-run, on ${network}, this proves it for half of the poster's bond`);

@@ -1,6 +1,6 @@
 import { getAddress, hexlify } from "ethers";
 import type { FollowerEvent } from "../../../relayer/layer2/follower/followerEvents";
-import type { FalseSegment, Replica } from "../../../relayer/layer2/follower/replica/replica";
+import type { InvalidSegment, Replica } from "../../../relayer/layer2/follower/replica/replica";
 import { RollupRunner, type RollupDeps } from "../../../relayer/layer2/runFollower";
 import { RelayerError } from "../../../runtime/errors";
 import { formatTime } from "../../explain";
@@ -10,9 +10,9 @@ import type { SignerTxManager } from "./signerTxManager";
 /** Result of a re-execution: the last true batch, the first false segment, and whether that was proven. */
 export interface Reexecuted {
   /** The last batch that is true. */
-  readonly trueUpTo: bigint;
+  readonly validUpTo: bigint;
   /** The first one that is not. */
-  readonly found: FalseSegment | undefined;
+  readonly found: InvalidSegment | undefined;
   /** Number of transactions that were re-executed and found true. */
   readonly transactions: number;
   readonly end: "checked" | "proven" | "overtaken";
@@ -40,9 +40,9 @@ const SAY_EVERY_MS = 5_000;
 export class Reexecution {
   private readonly ended = new AbortController();
   private readonly runner: RollupRunner;
-  private trueUpTo = 0n;
+  private validUpTo = 0n;
   private transactions = 0;
-  private found: FalseSegment | undefined;
+  private found: InvalidSegment | undefined;
   private isProven = false;
   private failures = 0;
   private saidAt = performance.now();
@@ -78,8 +78,8 @@ export class Reexecution {
     switch (event.kind) {
       case "batch_applied":
         return this.applied(event.number, event.transactions);
-      case "batch_false":
-        return this.foundFalse(event.proof);
+      case "batch_invalid":
+        return this.onInvalidBatch(event.proof);
       case "fraud_proven":
         this.isProven = true;
         // Another one of the same poster has taken the bond.
@@ -105,7 +105,7 @@ export class Reexecution {
 
   private applied(number: bigint, transactions: number): void {
     const { upTo, latest, say } = this.plan;
-    this.trueUpTo = number;
+    this.validUpTo = number;
     this.failures = 0;
     this.transactions += transactions;
     if (upTo !== undefined && number >= upTo) return this.finish("checked");
@@ -114,7 +114,7 @@ export class Reexecution {
     say(`  batch ${number} of ${upTo ?? latest}, ${this.transactions} transactions`);
   }
 
-  private foundFalse(proof: FalseSegment): void {
+  private onInvalidBatch(proof: InvalidSegment): void {
     const { say, txManager, isFinal } = this.plan;
     const { batch, segments, hash } = proof.batch;
     this.found = proof;
@@ -142,8 +142,8 @@ export class Reexecution {
   }
 
   private finish(end: Reexecuted["end"]): void {
-    const { trueUpTo, found, transactions } = this;
-    this.outcome = { trueUpTo, found, transactions, end };
+    const { validUpTo, found, transactions } = this;
+    this.outcome = { validUpTo, found, transactions, end };
     this.ended.abort();
   }
 

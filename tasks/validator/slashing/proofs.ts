@@ -30,18 +30,18 @@ export async function* proofsOf(
   historyOf: (target: Target) => LaneHistory,
 ): AsyncGenerator<Proof> {
   for (const statement of statements) {
-    if ("rotation" in statement) yield ["proveFalseRotation", statement.target, statement];
+    if ("rotation" in statement) yield ["proveInvalidRotation", statement.target, statement];
     if ("certificate" in statement) {
       const { batchHash, number, epoch } = statement.certificate;
-      yield ["proveFalseCertificate", batchHash, number, epoch, statement.signature];
+      yield ["proveInvalidCertificate", batchHash, number, epoch, statement.signature];
     }
   }
   const headers = statements.filter((statement) => "header" in statement);
   yield* equivocations(headers);
   const ofHome = headers.filter(({ header }) => header.source === homeChainId);
   for (const statement of ofHome) {
-    yield ["proveFalseHead", statement.target, statement, NO_EVIDENCE];
-    yield ["proveFalseResult", statement.target, statement, NO_EVIDENCE];
+    yield ["proveInvalidHead", statement.target, statement, NO_EVIDENCE];
+    yield ["proveInvalidResult", statement.target, statement, NO_EVIDENCE];
   }
   for (const statement of ofHome) {
     const { header, target } = statement;
@@ -49,8 +49,8 @@ export async function* proofsOf(
     // The first reading may take so long that the lane has moved on.
     await history.catchUp();
     await history.catchUp();
-    yield ["proveFalseHead", target, statement, history.head(header.toSeq)];
-    yield ["proveFalseResult", target, statement, history.result(header.ackSeq) ?? NO_EVIDENCE];
+    yield ["proveInvalidHead", target, statement, history.head(header.toSeq)];
+    yield ["proveInvalidResult", target, statement, history.result(header.ackSeq) ?? NO_EVIDENCE];
   }
 }
 

@@ -76,7 +76,7 @@ async function slash(
   const { address: from } = await session.signer();
   const reasons = new Map<string, string>();
   for await (const [name, ...values] of proofs) {
-    const contract = (name === "proveFalseCertificate" ? rollup?.certificateSlashing : slashing) as BaseContract;
+    const contract = (name === "proveInvalidCertificate" ? rollup?.certificateSlashing : slashing) as BaseContract;
     const call = { to: await contract.getAddress(), data: contract.interface.encodeFunctionData(name, values) };
     try {
       await rehearse(session, from, call);

@@ -75,7 +75,7 @@ describe("The gas that a game names for its calls", () => {
       expect(posted.state.gas).to.equal(2 * (gas - missing));
       await commit(layer2.fixture, posted, 0);
       await expect(rollup.proveFraud(layer2.proofOf(posted, 0, await prover.getAddress())))
-        .to.be.revertedWithCustomError(rollup, "BatchIsTrue")
+        .to.be.revertedWithCustomError(rollup, "BatchIsValid")
         .withArgs(posted.batch.number, 0);
       const { node, signal } = await ChallengerRig.start(layer2.fixture);
       await node.step(signal);

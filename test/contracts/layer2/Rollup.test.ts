@@ -33,8 +33,8 @@ describe("Rollup", () => {
     await expect(proving).to.changeEtherBalances([rollup, BURNED], [-reward, reward]);
     expect(await rollup.batchHashOf(3)).to.equal(`0x${"0".repeat(64)}`);
     expect((await rollup.head()).number).to.equal(2);
-    expect(await rollup.isProvenFalse(posted.hash)).to.equal(true);
-    expect(await rollup.isProvenFalse(first.hash)).to.equal(false);
+    expect(await rollup.isProvenInvalid(posted.hash)).to.equal(true);
+    expect(await rollup.isProvenInvalid(first.hash)).to.equal(false);
     await expect(rollup.connect(prover).withdraw(ZeroAddress, prover)).to.changeEtherBalance(prover, reward);
     // Only the other poster's bond is still owed: all the rest is fees.
     await rollup.withdrawEntryFees(BURNED);
@@ -47,7 +47,7 @@ describe("Rollup", () => {
     const posted = layer2.batches[1]!;
     await commit(fixture, posted, 0);
     const proof = layer2.proofOf(posted, 0, await prover.getAddress());
-    await expect(rollup.proveFraud(proof)).to.be.revertedWithCustomError(rollup, "BatchIsTrue").withArgs(2, 0);
+    await expect(rollup.proveFraud(proof)).to.be.revertedWithCustomError(rollup, "BatchIsValid").withArgs(2, 0);
 
     const finalAt = posted.batch.postedAt + PARAMS.challengeSeconds;
     await expect(rollup.finalState(posted.batch))

@@ -225,7 +225,7 @@ describe("Rollup by blobs", () => {
     expect(logs.map(({ name, args }) => [name, ...args])).to.deep.equal([
       ["FraudProven", 2n, posted.hash, await sequencer.getAddress(), await prover.getAddress(), PARAMS.bond / 2n],
     ]);
-    expect(await rollup.isProvenFalse(posted.hash)).to.equal(true);
+    expect(await rollup.isProvenInvalid(posted.hash)).to.equal(true);
     expect((await rollup.head()).number).to.equal(1n);
   });
 });

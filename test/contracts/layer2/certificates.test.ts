@@ -158,17 +158,17 @@ describe("slashing of certifiers", () => {
     const signed = members.map(({ key, address }) => {
       const digest = digestOf(fixture, posted.hash, 1n, epoch);
       const signature = signDigest(key, digest);
-      const call = () => slashing.connect(stranger).proveFalseCertificate(posted.hash, 1, epoch, signature);
+      const call = () => slashing.connect(stranger).proveInvalidCertificate(posted.hash, 1, epoch, signature);
       return { key, address, call, evidence: ethers.keccak256(concat([digest, ethers.ZeroHash])) };
     });
     for (const { call } of signed) {
-      await expect(call()).to.be.revertedWithCustomError(slashing, "BatchNotProvenFalse").withArgs(posted.hash);
+      await expect(call()).to.be.revertedWithCustomError(slashing, "BatchNotProvenInvalid").withArgs(posted.hash);
     }
     await prove(fixture);
     for (const { key, address, call, evidence } of signed) {
       await expect(call())
         .to.emit(registry, "OperatorSlashed")
-        .withArgs(address, key.address, OFFENCE.falseCertificate, evidence, DEPOSIT);
+        .withArgs(address, key.address, OFFENCE.invalidCertificate, evidence, DEPOSIT);
       expect((await registry.operatorOf(address)).status).to.equal(STATUS.slashed);
       await expect(call()).to.be.revertedWithCustomError(registry, "NotSlashable").withArgs(address, STATUS.slashed);
     }
@@ -179,8 +179,8 @@ describe("slashing of certifiers", () => {
     const { slashing, above, members, epoch } = fixture;
     await prove(fixture);
     const signature = signDigest(members[0]!.key, digestOf(fixture, above.hash, 2n, epoch));
-    await expect(slashing.proveFalseCertificate(above.hash, 2, epoch, signature))
-      .to.be.revertedWithCustomError(slashing, "BatchNotProvenFalse")
+    await expect(slashing.proveInvalidCertificate(above.hash, 2, epoch, signature))
+      .to.be.revertedWithCustomError(slashing, "BatchNotProvenInvalid")
       .withArgs(above.hash);
   });
 
@@ -190,24 +190,24 @@ describe("slashing of certifiers", () => {
     await prove(fixture);
     const errors = await ethers.getContractAt("ISlashing", slashing);
     const signature = signDigest(members[0]!.key, digestOf(fixture, posted.hash, 1n, epoch));
-    await expect(slashing.proveFalseCertificate(posted.hash, 1, epoch, signature.slice(0, -2)))
+    await expect(slashing.proveInvalidCertificate(posted.hash, 1, epoch, signature.slice(0, -2)))
       .to.be.revertedWithCustomError(errors, "MalformedSignature")
       .withArgs(0);
     const nobody = others[0]!.key;
     const foreign = signDigest(nobody, digestOf(fixture, posted.hash, 1n, epoch));
-    await expect(slashing.proveFalseCertificate(posted.hash, 1, epoch, foreign))
+    await expect(slashing.proveInvalidCertificate(posted.hash, 1, epoch, foreign))
       .to.be.revertedWithCustomError(errors, "UnknownSigner")
       .withArgs(nobody.address);
     await register(registry, others[0]!);
-    await expect(slashing.proveFalseCertificate(posted.hash, 1, epoch, foreign))
+    await expect(slashing.proveInvalidCertificate(posted.hash, 1, epoch, foreign))
       .to.be.revertedWithCustomError(errors, "NotInEpoch")
       .withArgs(nobody.address, epoch);
     const later = signDigest(members[0]!.key, digestOf(fixture, posted.hash, 1n, epoch + 1n));
-    await expect(slashing.proveFalseCertificate(posted.hash, 1, epoch + 1n, later))
+    await expect(slashing.proveInvalidCertificate(posted.hash, 1, epoch + 1n, later))
       .to.be.revertedWithCustomError(errors, "NotInEpoch")
       .withArgs(members[0]!.key.address, epoch + 1n);
     // After any change the signature recovers to an unregistered key.
-    await expect(slashing.proveFalseCertificate(posted.hash, 2, epoch, signature)).to.be.revertedWithCustomError(
+    await expect(slashing.proveInvalidCertificate(posted.hash, 2, epoch, signature)).to.be.revertedWithCustomError(
       errors,
       "UnknownSigner",
     );

@@ -36,7 +36,7 @@ async function draftThree(layer2: Layer2): Promise<Draft> {
   return layer2.draft([0n, 1n, 2n].map((nonce) => bodyOf(layer2, 0, [ALICE.key, TRANSFER, nonce])));
 }
 
-async function postFalse(played: Played, at = 1, poster = played.sequencer) {
+async function postInvalid(played: Played, at = 1, poster = played.sequencer) {
   return played.layer2.post(Layer2.lie(await draftThree(played.layer2), at), poster);
 }
 
@@ -45,7 +45,7 @@ describe("proving fraud", () => {
     it(`rolls back a batch that lies about the state after segment ${at} of three`, async () => {
       const played = await loadPlayed();
       const { rollup, layer2, prover, stranger, sequencer } = played;
-      const posted = await postFalse(played, at);
+      const posted = await postInvalid(played, at);
       await commit(played, posted, at);
       const proving = rollup.connect(stranger).proveFraud(layer2.proofOf(posted, at, await prover.getAddress()));
       await expect(proving)
@@ -56,7 +56,7 @@ describe("proving fraud", () => {
       const head = await rollup.head();
       expect([...head]).to.deep.equal([2n, batch.time, 2n, batch.postedAt, batch.blockNumber, 2n, false]);
       expect(await rollup.batchHashOf(3)).to.equal(ZERO);
-      expect(await rollup.isProvenFalse(posted.hash)).to.equal(true);
+      expect(await rollup.isProvenInvalid(posted.hash)).to.equal(true);
       expect((await rollup.posterOf(sequencer)).bond).to.equal(0);
     });
   }
@@ -83,7 +83,7 @@ describe("proving fraud", () => {
     for (const at of posted.segments.keys()) {
       await commit(played, posted, at);
       await expect(rollup.proveFraud(layer2.proofOf(posted, at, await prover.getAddress())))
-        .to.be.revertedWithCustomError(rollup, "BatchIsTrue")
+        .to.be.revertedWithCustomError(rollup, "BatchIsValid")
         .withArgs(3, at);
     }
   });
@@ -212,7 +212,7 @@ describe("proving fraud", () => {
   it("pays the one who committed, though another copies the proof from the mempool", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, prover, stranger } = played;
-    const posted = await postFalse(played);
+    const posted = await postInvalid(played);
     await commit(played, posted, 1);
     const proof = layer2.proofOf(posted, 1, await prover.getAddress());
     // The copy names the thief as prover: that commitment does not exist, or is too young.
@@ -234,7 +234,7 @@ describe("proving fraud", () => {
   it("counts a commitment from when it was made first", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, prover, stranger } = played;
-    const posted = await postFalse(played);
+    const posted = await postInvalid(played);
     const commitment = commitmentOf(posted.hash, 1, await prover.getAddress());
     const committing = await rollup.connect(prover).commitProof(commitment);
     await expect(committing)
@@ -251,7 +251,7 @@ describe("proving fraud", () => {
   it("rolls back what was built on a false batch, and leaves their posters' bonds alone", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, prover, other, admin } = played;
-    const posted = await postFalse(played, 2);
+    const posted = await postInvalid(played, 2);
     await rollup.connect(admin).setSequencer(other, true);
     const above: string[] = [];
     for (let i = 0; i < 3; i++) {
@@ -263,7 +263,7 @@ describe("proving fraud", () => {
     await rollup.proveFraud(layer2.proofOf(posted, 2, await prover.getAddress()));
     expect((await rollup.head()).number).to.equal(2);
     expect((await rollup.posterOf(other)).bond).to.equal(PARAMS.bond);
-    for (const hash of above) expect(await rollup.isProvenFalse(hash)).to.equal(false);
+    for (const hash of above) expect(await rollup.isProvenInvalid(hash)).to.equal(false);
     for (const number of [3, 4, 5, 6]) expect(await rollup.batchHashOf(number)).to.equal(ZERO);
 
     // A batch that was rolled back is no longer canonical, and the true one takes its number.
@@ -276,7 +276,7 @@ describe("proving fraud", () => {
     for (const number of [4, 5, 6]) expect(await rollup.batchHashOf(number)).to.equal(ZERO);
     await commit(played, honest, 2);
     await expect(rollup.proveFraud(layer2.proofOf(honest, 2, await prover.getAddress())))
-      .to.be.revertedWithCustomError(rollup, "BatchIsTrue")
+      .to.be.revertedWithCustomError(rollup, "BatchIsValid")
       .withArgs(3, 2);
   });
 
@@ -284,7 +284,7 @@ describe("proving fraud", () => {
     const played = await loadPlayed();
     const { rollup, layer2, prover, sequencer } = played;
     const proverAddress = await prover.getAddress();
-    const first = await postFalse(played, 2);
+    const first = await postInvalid(played, 2);
     const drafted = await layer2.draft([Uint8Array.of(0)]);
     const second = await layer2.post(Layer2.lie(drafted, 0, (state) => ({ ...state, nextLeaf: 99 })));
     // A second false batch, built on the first: its state before is the first one's claim.
@@ -309,7 +309,7 @@ describe("proving fraud", () => {
   it("is possible until the last second of the window, and no more from then on", async () => {
     const played = await loadPlayed();
     const { rollup, layer2, prover } = played;
-    const posted = await postFalse(played);
+    const posted = await postInvalid(played);
     await commit(played, posted, 1);
     const proof = layer2.proofOf(posted, 1, await prover.getAddress());
     const finalAt = posted.batch.postedAt + PARAMS.challengeSeconds;
@@ -325,7 +325,7 @@ describe("proving fraud", () => {
     const played = await loadPlayed();
     const { rollup, layer2 } = played;
     const receiver = await deploy<OperatorMock>("OperatorMock");
-    const posted = await postFalse(played);
+    const posted = await postInvalid(played);
     const call = rollup.interface.encodeFunctionData("commitProof", [
       commitmentOf(posted.hash, 1, await receiver.getAddress()),
     ]);

@@ -286,7 +286,7 @@ describe("The gas in a state", () => {
     const before = await rollup.work();
     const posted = await layer2.run([body], { callRules });
     await expect(prove(layer2, posted))
-      .to.be.revertedWithCustomError(rollup, "BatchIsTrue")
+      .to.be.revertedWithCustomError(rollup, "BatchIsValid")
       .withArgs(posted.batch.number, 0);
     const { gas, busyUntil } = await rollup.work();
     return [posted.segments[0]?.results, gas - before.gas, busyUntil - (posted.batch.postedAt - HOUR) * MICROS];

@@ -383,7 +383,7 @@ describe("The index of a whole home chain", () => {
       await rollup.proveFraud(layer2.proofOf(lie, 0, await prover.getAddress()));
       const target = { chainId: 31_337n, rollup: await rollup.getAddress() };
       const signature = signDigest(keys[3]!, certificateDigest({ batchHash: lie.hash, number: 1n, epoch: 1n }, target));
-      await certificateSlashing.proveFalseCertificate(lie.hash, 1, 1, signature);
+      await certificateSlashing.proveInvalidCertificate(lie.hash, 1, 1, signature);
       expect(await newest()).to.include({ offence: 7 });
       const statements = await statementsOf(await newest());
       expect(statements.map((each) => [each.content.batchHash, each.signature])).to.deep.equal([[lie.hash, signature]]);

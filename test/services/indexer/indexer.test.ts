@@ -218,7 +218,7 @@ describe("The index", () => {
       bodyOf(layer2, 0, [player(1).key, { kind: "Transfer", from: 2, to: 4, amount }, 1n]);
     const lie = await layer2.post(Layer2.lie(await layer2.draft([pay(9n)]), 0));
     await scene.settle();
-    await condition("BATCH_FALSE");
+    await condition("BATCH_INVALID");
     expect(await indexer.get("/leaves/4")).to.nested.include({ "fields.amount": "60" });
     const { rollup, prover, other } = layer2.fixture;
     await commit(layer2.fixture, lie, 0);

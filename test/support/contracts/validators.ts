@@ -67,10 +67,10 @@ export const OFFENCE = {
   results: 1n,
   block: 2n,
   rotations: 3n,
-  falseHead: 4n,
-  falseResult: 5n,
-  falseRotation: 6n,
-  falseCertificate: 7n,
+  invalidHead: 4n,
+  invalidResult: 5n,
+  invalidRotation: 6n,
+  invalidCertificate: 7n,
 } as const;
 /** Commission terms that every test operator registers with. */
 export const TERMS = { maxCommissionBps: 2_000n, maxChangeBps: 100n, commissionBps: 500n };

@@ -146,10 +146,10 @@ export async function expectCaught(
   const half = PARAMS.bond / 2n;
   const [log] = await rollup.queryFilter(rollup.filters.FraudProven(posted.batch.number, posted.hash));
   expect(log?.args.slice(2)).to.deep.equal([await poster.getAddress(), await prover.getAddress(), half]);
-  expect(rig.ofKind("batch_false").map(({ proof }) => [proof.batch.hash, proof.segment])).to.deep.equal([
+  expect(rig.ofKind("batch_invalid").map(({ proof }) => [proof.batch.hash, proof.segment])).to.deep.equal([
     [posted.hash, segment],
   ]);
-  expect(await rollup.isProvenFalse(posted.hash)).to.equal(true);
+  expect(await rollup.isProvenInvalid(posted.hash)).to.equal(true);
   const { number, queue } = await rollup.head();
   expect([number, queue]).to.deep.equal([parent.number, parent.state.queue]);
   expect(await rollup.batchHashOf(parent.number)).to.equal(hashOf(parent));

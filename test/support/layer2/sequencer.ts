@@ -53,7 +53,7 @@ export class MemoryChain implements PostingChain, QueueSource {
   readonly poster = player(99).address;
   readonly batches: { readonly batch: Batch; readonly hash: Uint8Array; readonly sealed?: SealedBatch }[] = [];
   readonly entries: Uint8Array[] = [];
-  readonly falseOnes = new Set<string>();
+  readonly invalidOnes = new Set<string>();
   /** Numbers of batches that were announced for posting. */
   readonly prepared: bigint[] = [];
   frozen = false;
@@ -140,8 +140,8 @@ export class MemoryChain implements PostingChain, QueueSource {
     );
   }
 
-  async isProvenFalse(hash: Uint8Array): Promise<boolean> {
-    return this.falseOnes.has(Buffer.from(hash).toString("hex"));
+  async isProvenInvalid(hash: Uint8Array): Promise<boolean> {
+    return this.invalidOnes.has(Buffer.from(hash).toString("hex"));
   }
 
   prepare({ header }: SealedBatch): void {

@@ -33,7 +33,7 @@ describe("layer2:challenge", () => {
     const { file, rollup } = await loadPosted();
     const [, , , , , , , prover] = await ethers.getSigners();
     const nonce = await prover!.getNonce();
-    const nothing = { trueUpTo: 2n, found: undefined, isProven: false, reward: 0n };
+    const nothing = { validUpTo: 2n, found: undefined, isProven: false, reward: 0n };
     expect(await challenge(file)).to.deep.equal(nothing);
     expect(await challenge(file, { batch: "2", dryRun: true })).to.deep.equal(nothing);
     expect(await prover!.getNonce()).to.equal(nonce);
@@ -49,8 +49,8 @@ describe("layer2:challenge", () => {
     const burned = await ethers.provider.getBalance(BURNED);
     const { found, lines, ...rest } = await recordingSay(() => challenge(file, { to: PAYOUT, quiet: false }));
     expect(found).to.deep.equal({ number: 3n, hash: lie.hash, segment: 1 });
-    expect(rest).to.deep.equal({ trueUpTo: 2n, isProven: true, reward: half });
-    expect(await rollup.isProvenFalse(lie.hash)).to.equal(true);
+    expect(rest).to.deep.equal({ validUpTo: 2n, isProven: true, reward: half });
+    expect(await rollup.isProvenInvalid(lie.hash)).to.equal(true);
     expect((await rollup.head()).number).to.equal(2n);
     expect((await rollup.posterOf(sequencer)).bond).to.equal(0n);
     expect(await ethers.provider.getBalance(PAYOUT)).to.equal(half);
@@ -61,7 +61,7 @@ describe("layer2:challenge", () => {
       .to.contain(`${await sequencer.getAddress()} has lost its bond`)
       .and.contain(`BNB to ${PAYOUT}`);
 
-    expect(await challenge(file)).to.deep.equal({ trueUpTo: 2n, found: undefined, isProven: false, reward: 0n });
+    expect(await challenge(file)).to.deep.equal({ validUpTo: 2n, found: undefined, isProven: false, reward: 0n });
   });
 
   it("only tells of a false batch in a dry run, without an account too", async () => {
@@ -70,11 +70,11 @@ describe("layer2:challenge", () => {
     const block = await ethers.provider.getBlockNumber();
     const expected = { number: 3n, hash: lie.hash, segment: 0 };
     const told = await challenge(file, { dryRun: true, from: ethers.ZeroAddress });
-    expect(told).to.deep.equal({ trueUpTo: 2n, found: expected, isProven: false, reward: 0n });
+    expect(told).to.deep.equal({ validUpTo: 2n, found: expected, isProven: false, reward: 0n });
     // Below it nothing is false.
-    expect(await challenge(file, { batch: "2" })).to.include({ trueUpTo: 2n, found: undefined });
+    expect(await challenge(file, { batch: "2" })).to.include({ validUpTo: 2n, found: undefined });
     expect(await ethers.provider.getBlockNumber()).to.equal(block);
-    expect(await rollup.isProvenFalse(lie.hash)).to.equal(false);
+    expect(await rollup.isProvenInvalid(lie.hash)).to.equal(false);
   });
 
   it("withdraws what an earlier run has earned and not been paid", async () => {
@@ -100,7 +100,7 @@ describe("layer2:challenge", () => {
     await layer2.post(await layer2.draft([bodyOf(layer2, 0)]));
     expect(await errorMessageOf(challenge(file))).to.contain("batch 3 is false, and final");
     await time.increase(window);
-    const nothing = { trueUpTo: undefined, found: undefined, isProven: false, reward: 0n };
+    const nothing = { validUpTo: undefined, found: undefined, isProven: false, reward: 0n };
     expect(await challenge(file)).to.deep.equal(nothing);
     expect(await errorMessageOf(challenge(file, { batch: "4" }))).to.contain("--batch 4 is final since");
   });
@@ -122,7 +122,7 @@ describe("layer2:challenge", () => {
     const { file } = await loadPosted();
     const unavailable = "http://127.0.0.1:1";
     const three = [endpoint.url, unavailable, `${endpoint.url}/another`].join(", ");
-    expect(await challenge(file, { rpcUrls: three })).to.include({ trueUpTo: 2n, isProven: false });
+    expect(await challenge(file, { rpcUrls: three })).to.include({ validUpTo: 2n, isProven: false });
     const words = await errorMessageOf(challenge(file, { rpcUrls: `${endpoint.url},${unavailable},${endpoint.url}` }));
     expect(words).to.contain("ENDPOINT_UNAVAILABLE");
   });

@@ -134,8 +134,8 @@ describe("the audit of a token", () => {
 const LEDGER: LedgerFacts = {
   acknowledged: ["x", "y"],
   batches: [
-    { number: 1n, isTrue: true, transactions: [{ hash: "x", applied: true }] },
-    { number: 2n, isTrue: true, transactions: [{ hash: "y", applied: true }] },
+    { number: 1n, isValid: true, transactions: [{ hash: "x", applied: true }] },
+    { number: 2n, isValid: true, transactions: [{ hash: "y", applied: true }] },
   ],
   duels: [{ table: 6, batch: 2n, late: undefined }],
   differentLeaves: [],
@@ -147,7 +147,7 @@ const LEDGER: LedgerFacts = {
   inLeaves: 70n,
   paidIn: 100n,
   paidOut: 30n,
-  provenFalse: ["lie"],
+  provenInvalid: ["lie"],
   forged: ["lie"],
   certified: ["two"],
   canonical: ["one", "two"],
@@ -175,7 +175,7 @@ describe("the audit of layer 2", () => {
   it("finds a state that the sequencer has otherwise, a batch that is false, and an entry that waits", () => {
     expect(ledger({ differentLeaves: [4, 9] })).to.deep.equal(["the sequencer has 2 leaves otherwise: 4,9"]);
     const [first] = LEDGER.batches as [(typeof LEDGER.batches)[0]];
-    const untrue = ledger({ acknowledged: ["x"], batches: [{ ...first, isTrue: false }] });
+    const untrue = ledger({ acknowledged: ["x"], batches: [{ ...first, isValid: false }] });
     expect(untrue).to.deep.equal(["batch 1 on layer 1 is false"]);
     expect(ledger({ queue: 2n })).to.deep.equal(["2 of 3 entries were consumed"]);
   });
@@ -193,7 +193,7 @@ describe("the audit of layer 2", () => {
 
   it("finds a certificate of what is false, a lie that stands, and a proof against what is true", () => {
     expect(ledger({ certified: ["lie"] })).to.deep.equal(["batch lie is certified and proven false"]);
-    expect(ledger({ canonical: ["one", "lie"], provenFalse: [] })).to.deep.equal(["the forged batch lie still stands"]);
+    expect(ledger({ canonical: ["one", "lie"], provenInvalid: [] })).to.deep.equal(["the forged batch lie still stands"]);
     expect(ledger({ forged: [] })).to.deep.equal(["batch lie was proven false, and nobody forged it"]);
   });
 
@@ -248,7 +248,7 @@ describe("the audit of layer 2", () => {
 
 describe("the audit of signatures", () => {
   const signatures = (change: Partial<SigningFacts>): readonly string[] =>
-    auditSignatures({ rows: [], headers: [], accumulators: new Set(["acc", "results"]), falseBatches: [], ...change });
+    auditSignatures({ rows: [], headers: [], accumulators: new Set(["acc", "results"]), invalidBatches: [], ...change });
   const row = (operator: string, signer: string, subject: string, content: string) => ({
     operator,
     signer,
@@ -259,7 +259,7 @@ describe("the audit of signatures", () => {
   it("passes where all stand for the same, wherever it is kept", () => {
     const rows = [row("one", "A", "block 1", "x"), row("two", "A", "block 1", "x"), row("two", "B", "block 1", "x")];
     const headers = [{ operator: "one", signer: "A", acc: "acc", resAcc: "results" }];
-    expect(signatures({ rows, headers, falseBatches: ["lie"] })).to.deep.equal([]);
+    expect(signatures({ rows, headers, invalidBatches: ["lie"] })).to.deep.equal([]);
   });
 
   it("finds a signer of two contents, signers who differ, and a certificate of what is false", () => {
@@ -268,7 +268,7 @@ describe("the audit of signatures", () => {
     const differ = [row("one", "A", "block 1", "x"), row("two", "B", "block 1", "y")];
     expect(signatures({ rows: differ })).to.deep.equal(["signers disagree about block 1"]);
     const certified = [row("one", "A", "batch 1", "lie")];
-    expect(signatures({ rows: certified, falseBatches: ["lie"] })).to.deep.equal(["A certified the false batch lie"]);
+    expect(signatures({ rows: certified, invalidBatches: ["lie"] })).to.deep.equal(["A certified the false batch lie"]);
   });
 
   it("finds who signed messages or results that never were, though nobody signed anything else", () => {
@@ -282,7 +282,7 @@ describe("the audit of signatures", () => {
 });
 
 describe("the audit of processes", () => {
-  const QUIET: ProcessFacts = { deaths: [], errors: new Map(), open: [], suffered: new Map(), falseBatches: 0 };
+  const QUIET: ProcessFacts = { deaths: [], errors: new Map(), open: [], suffered: new Map(), invalidBatches: 0 };
 
   it("looks for messages that the relayer writes", () => {
     const files = ["relayer", "runtime"].flatMap((top) =>
@@ -320,7 +320,7 @@ describe("the audit of processes", () => {
   it("explains a sequencer that may not post by a false batch alone", () => {
     expect(auditProcesses(QUIET)).to.deep.equal([]);
     const errors = new Map([["sequencer: part failed, retrying POSTING_REJECTED", 1]]);
-    expect(processes({ errors, falseBatches: 1 })).to.deep.equal([]);
+    expect(processes({ errors, invalidBatches: 1 })).to.deep.equal([]);
     expect(processes({ errors })).to.have.lengthOf(1);
   });
 
@@ -339,7 +339,7 @@ describe("the audit of processes", () => {
 
   it("finds whoever ended for another reason, an alert, and a transaction that hangs", () => {
     const deaths = ["sequencer"];
-    expect(processes({ deaths, falseBatches: 1 })).to.deep.equal(["sequencer ended by itself"]);
+    expect(processes({ deaths, invalidBatches: 1 })).to.deep.equal(["sequencer ended by itself"]);
     const errors = new Map([["operator-1: header not signed: this key signed another content SIGNING_CONFLICT", 2]]);
     expect(processes({ errors })).to.deep.equal([
       "unexplained, 2 times: operator-1: header not signed: this key signed another content SIGNING_CONFLICT",

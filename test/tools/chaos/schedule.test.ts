@@ -49,7 +49,7 @@ describe("the schedule of a chaos run", () => {
   it("has every kind of disturbance in ten minutes, against everybody", () => {
     const kinds = new Set(schedule.map(({ disturbance }) => disturbance.kind));
     const ofProcesses = ["kill", "halt", "threadCrash", "clockStep", "outage", "cutUpload"];
-    const ofChains = ["reorg", "noBlocks", "nodeHalts", "feeSpike", "highMinTip", "falseBatch", "fullLanes", "flood"];
+    const ofChains = ["reorg", "noBlocks", "nodeHalts", "feeSpike", "highMinTip", "invalidBatch", "fullLanes", "flood"];
     const ofEndpoints = ["lie", "slow", "wrongNonce", "lowPrice", "reject", "lateReceipts", "conspiracy"];
     expect([...kinds]).to.have.members([...ofProcesses, ...ofChains, ...ofEndpoints]);
     const readers = SERVICES.slice(0, 4);

@@ -446,7 +446,7 @@ describe("Proofs in the browser", () => {
       ["another poster on the page", 1, "batch", { batch: ({ execution }) => (execution!.poster = DELIVERER) }],
       ["a segment more on the page", 1, "batch", { batch: ({ execution }) => execution!.segments++ }],
       ["calldata that is shown as blobs", 1, "batch", { batch: ({ execution }) => (execution!.inBlobs = true) }],
-      ["a true batch that is shown as false", 1, "batch", { batch: ({ execution }) => (execution!.falseSegment = 0) }],
+      ["a true batch that is shown as false", 1, "batch", { batch: ({ execution }) => (execution!.invalidSegment = 0) }],
       ["no leaves", 1, "inputs", { replay: (data) => (data.leaves = []) }],
       ["another deposit", 0, "inputs", { replay: ({ entries }) => (entries[0] = changed(entries[0]!)) }],
       ["other rules", 1, "storage", { eth_getCode: (response) => (response.result = changed(response.result)) }],
@@ -528,8 +528,8 @@ describe("Proofs in the browser", () => {
         const lie = await layer2.postBlobs(Layer2.lie(draft, 1), poster, kzg);
         expect(await replay(lie.hash)).to.deep.equal({ kind: "false batch", segment: 1, isProven: false });
         expect(await scene.indexer.get(`/batches/${lie.hash}`)).to.nested.include({
-          status: "false",
-          "execution.falseSegment": 1,
+          status: "invalid",
+          "execution.invalidSegment": 1,
         });
       });
     });

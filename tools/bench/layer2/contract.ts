@@ -145,7 +145,7 @@ async function millionLeaves(): Promise<World> {
 }
 
 /** Returns a batch whose segment `AT` is false and has the given number of transfers; the others are empty. */
-async function falseDraft(layer2: Layer2, balances: readonly number[], transfers: number): Promise<Draft> {
+async function invalidDraft(layer2: Layer2, balances: readonly number[], transfers: number): Promise<Draft> {
   const random = new Random(transfers);
   const parts = balances.slice(0, transfers).map((from, number) => {
     const account = layer2.ledger.leaf(from);
@@ -185,7 +185,7 @@ async function calldataProofs({ ledger, balances }: World): Promise<Curve> {
   const layer2 = new Layer2(await deployRollup(), ledger);
   await claimLedger(layer2);
   for (const count of [1, 8, 16]) {
-    const posted = await layer2.post(await falseDraft(layer2, balances, count));
+    const posted = await layer2.post(await invalidDraft(layer2, balances, count));
     gas[count] = await prove(layer2, posted, AT, layer2.proofOf(posted, AT, await layer2.fixture.prover.getAddress()));
   }
   return gas;
@@ -244,7 +244,7 @@ async function blobGas(kzg: BlobKzg, { ledger, balances }: World): Promise<BlobG
     await claimLedger(layer2);
     const proofs: Record<string, number> = {};
     for (const count of [1, 8, 16]) {
-      const draft = await falseDraft(layer2, balances, count);
+      const draft = await invalidDraft(layer2, balances, count);
       const posted = await layer2.postBlobs(draft, layer2.fixture.sequencer, kzg);
       const { before, shown, versionedHashes } = openBlobSegment(kzg, posted.blobs, AT);
       const slot = ({ commitment, values, proofs: each }: typeof shown) => [commitment, values, each];

@@ -179,7 +179,7 @@ export class Disturber {
         await wait(disturbance.forMs);
         return end();
       }
-      case "falseBatch":
+      case "invalidBatch":
         await this.forger.post(signal);
         return count();
       case "fullLanes":

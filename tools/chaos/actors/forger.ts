@@ -84,7 +84,7 @@ export class Forger {
           const data = rollup.interface.encodeFunctionData("payBond");
           await this.actor.send({ to: target, data, value: await rollup.BOND() }, signal);
         }
-        const { claim, segments, seconds } = await this.falseBatch();
+        const { claim, segments, seconds } = await this.invalidBatch();
         const data = rollup.interface.encodeFunctionData("postBatch", [claim, segments]);
         const receipt = await this.actor.send({ to: target, data }, signal);
         for (const log of receipt.logs) {
@@ -108,14 +108,14 @@ export class Forger {
   private async stays(number: bigint, hash: string, signal: AbortSignal): Promise<boolean> {
     const { rollup } = this.contracts();
     for (;;) {
-      if (await rollup.isProvenFalse(hash)) return true;
+      if (await rollup.isProvenInvalid(hash)) return true;
       if ((await rollup.batchHashOf(number, { blockTag: "finalized" })) === hash) return true;
       if ((await rollup.batchHashOf(number)) !== hash) return false;
       await delay(POLL_MS, undefined, { signal });
     }
   }
 
-  private async falseBatch() {
+  private async invalidBatch() {
     const { rollup } = this.contracts();
     const { provider } = this.network.home;
     const head = await rollup.head();

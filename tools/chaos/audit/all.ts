@@ -49,8 +49,8 @@ export async function auditAll(inputs: AuditInputs): Promise<Audit> {
     ...tokenFacts.flatMap(auditToken),
     ...auditLedger(ledger),
     ...indexer.flatMap(auditIndexer),
-    ...auditSignatures({ rows, headers, accumulators, falseBatches: [...ledger.forged, ...ledger.provenFalse] }),
-    ...auditProcesses({ deaths, errors, open, suffered, falseBatches: ledger.forged.length }),
+    ...auditSignatures({ rows, headers, accumulators, invalidBatches: [...ledger.forged, ...ledger.provenInvalid] }),
+    ...auditProcesses({ deaths, errors, open, suffered, invalidBatches: ledger.forged.length }),
   ];
   const reverted = (await countReverted(home)) + (await countReverted(remote));
   const transactions = ledger.batches.reduce((sum, batch) => sum + batch.transactions.length, 0);
@@ -68,7 +68,7 @@ export async function auditAll(inputs: AuditInputs): Promise<Audit> {
         transactions,
         batches: ledger.batches.length,
         forged: ledger.forged.length,
-        provenFalse: ledger.provenFalse.length,
+        provenInvalid: ledger.provenInvalid.length,
         duels: ledger.duels.length,
         certificates: ledger.certified.length,
       },

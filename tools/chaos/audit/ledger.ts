@@ -5,7 +5,7 @@ export interface LedgerFacts {
   /** Canonical batches from number 1 on, with each transaction's hash and success. */
   readonly batches: readonly {
     readonly number: bigint;
-    readonly isTrue: boolean;
+    readonly isValid: boolean;
     readonly transactions: readonly {
       readonly hash: string;
       readonly applied: boolean;
@@ -29,7 +29,7 @@ export interface LedgerFacts {
   readonly paidIn: bigint;
   readonly paidOut: bigint;
   /** Hashes of batches that were proven false, posted false, and certified. */
-  readonly provenFalse: readonly string[];
+  readonly provenInvalid: readonly string[];
   readonly forged: readonly string[];
   readonly certified: readonly string[];
   readonly canonical: readonly string[];
@@ -37,11 +37,11 @@ export interface LedgerFacts {
 
 /** Returns the faults of layer 2. */
 export function auditLedger(facts: LedgerFacts): readonly string[] {
-  const { acknowledged, batches, provenFalse, forged, certified, canonical } = facts;
+  const { acknowledged, batches, provenInvalid, forged, certified, canonical } = facts;
   const problems: string[] = [];
   const times = new Map<string, number>();
-  for (const { number, isTrue, transactions } of batches) {
-    if (!isTrue) problems.push(`batch ${number} on layer 1 is false`);
+  for (const { number, isValid, transactions } of batches) {
+    if (!isValid) problems.push(`batch ${number} on layer 1 is false`);
     for (const { hash, applied, isUnsigned } of transactions) {
       // The same unsigned bytes settle each session that has had a leaf.
       times.set(hash, isUnsigned === true ? 1 : (times.get(hash) ?? 0) + 1);
@@ -66,12 +66,12 @@ export function auditLedger(facts: LedgerFacts): readonly string[] {
   if (facts.balance !== facts.held + facts.owed) {
     problems.push(`the vault has ${facts.balance} and stands for ${facts.held + facts.owed}`);
   }
-  const isFalse = new Set(provenFalse);
-  for (const hash of certified) if (isFalse.has(hash)) problems.push(`batch ${hash} is certified and proven false`);
+  const isInvalid = new Set(provenInvalid);
+  for (const hash of certified) if (isInvalid.has(hash)) problems.push(`batch ${hash} is certified and proven false`);
   for (const hash of forged) {
     if (canonical.includes(hash)) problems.push(`the forged batch ${hash} still stands`);
   }
-  for (const hash of provenFalse) {
+  for (const hash of provenInvalid) {
     if (!forged.includes(hash)) problems.push(`batch ${hash} was proven false, and nobody forged it`);
   }
   return problems;

@@ -12,7 +12,7 @@ export interface ProcessFacts {
   readonly open: readonly string[];
   /** Kinds of disturbances by process, including those of its endpoints. */
   readonly suffered: ReadonlyMap<string, ReadonlySet<Kind>>;
-  readonly falseBatches: number;
+  readonly invalidBatches: number;
 }
 
 interface Explanation {
@@ -29,7 +29,7 @@ export const MESSAGES = {
   disagrees: "endpoint disagrees with the others",
   needsOperator: "transaction needs the operator",
   laneStuck: "lane stuck: the target rejects every delivery",
-  falseBatch: "false batch found",
+  invalidBatch: "false batch found",
   threadEnded: "layer 2 thread ended, replacing it",
   requestFailed: "request failed",
 } as const;
@@ -62,19 +62,19 @@ const EXPLAINED: readonly Explanation[] = [
 ];
 
 /** Errors that a false batch explains, whoever says them. */
-const BY_FALSE_BATCH = [
-  new RegExp(`: ${MESSAGES.falseBatch}$`),
+const BY_INVALID_BATCH = [
+  new RegExp(`: ${MESSAGES.invalidBatch}$`),
   new RegExp(`^sequencer: ${MESSAGES.failed} POSTING_REJECTED$`),
 ];
 
 /** A library says this at each start on Node 20. */
 const OLD_RUNTIME = "identity: oidc-provider WARNING: Unsupported runtime.";
 
-export function auditProcesses({ deaths, errors, open, suffered, falseBatches }: ProcessFacts): readonly string[] {
+export function auditProcesses({ deaths, errors, open, suffered, invalidBatches }: ProcessFacts): readonly string[] {
   const problems = deaths.map((name) => `${name} ended by itself`);
   const isExplained = (what: string): boolean => {
     if (what.startsWith(OLD_RUNTIME)) return true;
-    if (falseBatches > 0 && BY_FALSE_BATCH.some((error) => error.test(what))) return true;
+    if (invalidBatches > 0 && BY_INVALID_BATCH.some((error) => error.test(what))) return true;
     const [name = "", said = ""] = what.split(/: (.*)/s);
     return EXPLAINED.some(
       ({ error, by, of = name }) => error.test(said) && by.some((kind) => suffered.get(of)?.has(kind)),

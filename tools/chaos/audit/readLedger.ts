@@ -61,15 +61,15 @@ export async function readLedger(
       movesHalt: await rollup.movesHaltAt(posted.batch.time),
     };
     const verdict = await replica.apply(posted, inputs);
-    if (verdict.kind === "false") {
-      batches.push({ number, isTrue: false, transactions: [] });
+    if (verdict.kind === "invalid") {
+      batches.push({ number, isValid: false, transactions: [] });
       break;
     }
     const transactions = posted.segments.flatMap(({ body }, segment) => {
       const results = verdict.results[segment]?.transactions ?? [];
       return hashesOf(body).map((one, index) => ({ ...one, applied: results[index] === RESULT.Applied }));
     });
-    batches.push({ number, isTrue: true, transactions });
+    batches.push({ number, isValid: true, transactions });
     for (const table of tables) {
       const leaf = ledger.committedLeaf(table);
       if ((leaf?.kind !== "Session" && leaf?.kind !== "FinishedSession") || duels.has(leaf.opening)) continue;
@@ -111,7 +111,7 @@ export async function readLedger(
     inLeaves: bnbIn(leaves, claimed),
     paidIn: inBnb(deposits),
     paidOut: inBnb(exits),
-    provenFalse: proven,
+    provenInvalid: proven,
     forged,
     certified: (await rollup.queryFilter(rollup.filters.BatchCertified())).map(({ args }) => args.batchHash),
     canonical,

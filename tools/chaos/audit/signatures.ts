@@ -23,14 +23,14 @@ export interface SigningFacts {
   /** All accumulators that a gateway has had. */
   readonly accumulators: ReadonlySet<string>;
   /** False batches, which must not be certified. */
-  readonly falseBatches: readonly string[];
+  readonly invalidBatches: readonly string[];
 }
 
 /**
  * Returns faults: equivocation by one signer, disagreement between honest signers, and signatures of false or invented
  * content.
  */
-export function auditSignatures({ rows, headers, accumulators, falseBatches }: SigningFacts): readonly string[] {
+export function auditSignatures({ rows, headers, accumulators, invalidBatches }: SigningFacts): readonly string[] {
   const problems = new Set<string>();
   const bySigner = new Map<string, string>();
   const bySubject = new Map<string, string>();
@@ -42,7 +42,7 @@ export function auditSignatures({ rows, headers, accumulators, falseBatches }: S
     const common = bySubject.get(subject);
     if (common !== undefined && common !== content) problems.add(`signers disagree about ${subject}`);
     bySubject.set(subject, content);
-    if (falseBatches.includes(content)) problems.add(`${signer} certified the false batch ${content}`);
+    if (invalidBatches.includes(content)) problems.add(`${signer} certified the false batch ${content}`);
   }
   for (const { operator, signer, acc, resAcc } of headers) {
     const invented = [acc, resAcc].find((one) => !accumulators.has(one));

@@ -56,7 +56,7 @@ export function At({ place: { time, block, transaction } }: { readonly place: Pl
 /** Words of the API's states. */
 const STATES: Readonly<Record<string, string>> = untranslated({
   ...{ open: "open", closed: "closed", paused: "paused", paid: "paid", signed: "signed", absent: "not among them" },
-  ...{ posted: "posted", certified: "certified", final: "final", false: "false", dropped: "dropped" },
+  ...{ posted: "posted", certified: "certified", final: "final", invalid: "false", dropped: "dropped" },
   ...{ balanced: "balanced", unbalanced: "unbalanced", unknown: "unknown", active: "active", slashed: "slashed" },
   ...{ halted: "halted", late: "late", low: "low", notice: "notice", jailed: "jailed" },
 });

@@ -42,12 +42,12 @@ export interface RollupProgress {
   readonly executed: bigint;
   readonly final: bigint;
   /** First canonical batch that is false. */
-  readonly falseBatch: bigint | undefined;
+  readonly invalidBatch: bigint | undefined;
 }
 
 export const progressResponseSchema = z.object({
   latest: uint64,
   executed: uint64,
   final: uint64,
-  falseBatch: uint64.optional(),
+  invalidBatch: uint64.optional(),
 });

@@ -39,7 +39,7 @@ export interface BatchInputs {
 }
 
 /** A segment whose claimed state is wrong, with the data for `proveFraud`. */
-export interface FalseSegment {
+export interface InvalidSegment {
   readonly batch: PostedBatch;
   readonly parent: Batch;
   readonly segment: number;
@@ -50,7 +50,7 @@ export interface FalseSegment {
 export type Verdict =
   | { readonly kind: "applied"; readonly results: readonly SegmentResult[] }
   /** The ledger is back at the parent. */
-  | { readonly kind: "false"; readonly proof: FalseSegment };
+  | { readonly kind: "invalid"; readonly proof: InvalidSegment };
 
 /** A leaf with its path to the root of a batch's state, as the vault requires it. */
 export interface ProvenLeaf extends KnownBatch {
@@ -166,7 +166,7 @@ export class Replica {
           witness: { ...witness, entries: again.read },
         };
         this.takeBack(undos);
-        return { kind: "false", proof };
+        return { kind: "invalid", proof };
       }
     } catch (error) {
       this.takeBack(undos);

@@ -137,7 +137,7 @@ export class Batcher {
     if (head.number < this.latest) {
       const gone = [...this.known].filter(([number]) => number > head.number);
       for (const [number, hash] of gone) {
-        if (await this.chain.isProvenFalse(hash, signal)) throw provenFalse(number, hash);
+        if (await this.chain.isProvenInvalid(hash, signal)) throw provenInvalid(number, hash);
       }
       for (const [number] of gone) this.known.delete(number);
       this.latest = head.number;
@@ -188,7 +188,7 @@ export function notFinal(number: bigint): RelayerError {
   return retriableError(`batch ${number} on layer 1 is not from this log, which is not final yet`);
 }
 
-function provenFalse(number: bigint, hash: Uint8Array): RelayerError {
+function provenInvalid(number: bigint, hash: Uint8Array): RelayerError {
   return new RelayerError(
     "POSTING_REJECTED",
     `batch ${number} of this sequencer was proven false, and its bond is lost: this program and layer 1 execute differently`,

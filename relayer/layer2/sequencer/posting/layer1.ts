@@ -139,10 +139,10 @@ export class Layer1 implements QueueSource, PostingChain {
     return same(batch.data, await this.dataOf(sealed, batch.mode));
   }
 
-  async isProvenFalse(hash: Uint8Array, signal: AbortSignal): Promise<boolean> {
-    if (!(await this.call("isProvenFalse", [hexlify(hash)], signal))) return false;
+  async isProvenInvalid(hash: Uint8Array, signal: AbortSignal): Promise<boolean> {
+    if (!(await this.call("isProvenInvalid", [hexlify(hash)], signal))) return false;
     const { block } = await this.final(signal);
-    if (await this.deps.view.isProvenFalse(hexlify(hash), block, signal)) return true;
+    if (await this.deps.view.isProvenInvalid(hexlify(hash), block, signal)) return true;
     throw retriableError("an endpoint reports a batch of this sequencer as proven false, which is not final yet");
   }
 

@@ -24,7 +24,7 @@ export async function batchesOf(
     const finalAt = rollup && time + rollup.challengeSeconds;
     const statusOf = (): IndexedBatch["status"] => {
       if ([...frauds].some(([provenAt, first]) => provenAt > key && first <= number)) return "dropped";
-      if (execution?.falseSegment !== undefined) return "false";
+      if (execution?.invalidSegment !== undefined) return "invalid";
       if (finalAt !== undefined && finalAt <= (cursor?.time ?? 0)) return "final";
       return certified === undefined ? "posted" : "certified";
     };

@@ -37,7 +37,7 @@ export const CONDITIONS = {
   ],
   TOKEN_PAUSED: ["notice", "It cannot be moved there. What is sent there fails, and can be reclaimed."],
   LAYER2_FROZEN: ["halted", "It takes no more batches. You can claim on layer 1 what you had in its last final state."],
-  BATCH_FALSE: [
+  BATCH_INVALID: [
     "halted",
     "Anybody can prove it false until it is final. Pay nothing into layer 2 until it is dropped.",
   ],
@@ -133,8 +133,8 @@ function* ofLayer2({ entities: { rollup, frozen, halt, shortSince }, nextBatch, 
   if (rollup === undefined) return;
   const { time, queuedSince, lowBalanceSequencers } = rollup;
   const isLate = ({ posted }: IndexedBatch): boolean => time - posted.time > LATE.batch;
-  if (nextBatch?.status === "false")
-    yield ["BATCH_FALSE", `Batch ${nextBatch.number} of layer 2 claims a false state`, nextBatch.posted.time];
+  if (nextBatch?.status === "invalid")
+    yield ["BATCH_INVALID", `Batch ${nextBatch.number} of layer 2 claims a false state`, nextBatch.posted.time];
   else if (nextBatch && nextBatch.status !== "dropped" && isLate(nextBatch)) {
     yield ["BATCHES_BEHIND", `This index has not executed batch ${nextBatch.number}`, nextBatch.posted.time];
   }

@@ -66,7 +66,7 @@ export async function statementsOf(
 function statementsIn(data: string, chainId: bigint, rollup = ""): Statement[] {
   try {
     const certificate = CERTIFICATE_SLASHING.parseTransaction({ data });
-    if (certificate?.name !== "proveFalseCertificate") return gatewayStatements(SLASHING.parseTransaction({ data }));
+    if (certificate?.name !== "proveInvalidCertificate") return gatewayStatements(SLASHING.parseTransaction({ data }));
     const [batchHash, number, epoch, signature] = certificate.args;
     const digest = certificateDigest({ batchHash, number, epoch }, { chainId, rollup });
     return [{ content: { batchHash, number, epoch, chainId, rollup }, digest, signature }];

@@ -22,7 +22,7 @@ describe("a challenger as a process", () => {
     await second.settle();
     expect(second.ofKind("fraud_proven").map(({ number }) => number)).to.deep.equal([lie.batch.number]);
     expect(await rollup.queryFilter(rollup.filters.ProofCommitted())).to.have.length(1);
-    expect(await rollup.isProvenFalse(lie.hash)).to.equal(true);
+    expect(await rollup.isProvenInvalid(lie.hash)).to.equal(true);
   });
 
   it("proves two lies one after the other, and follows the honest batch after them", async () => {
@@ -36,7 +36,7 @@ describe("a challenger as a process", () => {
     await rollup.connect(sequencer).payBond({ value: PARAMS.bond });
     const again = await layer2.post(Layer2.lie(await draft([body()]), 0));
     await rig.settle();
-    expect(await rollup.isProvenFalse(again.hash)).to.equal(true);
+    expect(await rollup.isProvenInvalid(again.hash)).to.equal(true);
     expect(rig.ofKind("reward_withdrawn").map(({ amount }) => amount)).to.deep.equal([
       PARAMS.bond / 2n,
       PARAMS.bond / 2n,
@@ -71,7 +71,7 @@ describe("a challenger as a process", () => {
       await rig.node.step(rig.signal);
     };
     await rig.settle();
-    expect(await rollup.isProvenFalse(again.hash)).to.equal(true);
+    expect(await rollup.isProvenInvalid(again.hash)).to.equal(true);
     expect(rig.ofKind("reward_withdrawn").map(({ amount }) => amount)).to.deep.equal([
       PARAMS.bond / 2n,
       PARAMS.bond / 2n,

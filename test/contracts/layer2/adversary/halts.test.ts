@@ -65,13 +65,13 @@ async function expectTrue({ fixture, layer2 }: Halted, posted: PostedBatch): Pro
     await commit(fixture, posted, segment);
     await mine(2);
     await expect(rollup.proveFraud(layer2.proofOf(posted, segment, await prover.getAddress())))
-      .to.be.revertedWithCustomError(rollup, "BatchIsTrue")
+      .to.be.revertedWithCustomError(rollup, "BatchIsValid")
       .withArgs(posted.batch.number, segment);
   }
   const rig = await ChallengerRig.start(fixture);
   await rig.settle();
   expect(rig.node.replica.at.hash).to.equal(posted.hash);
-  expect(rig.ofKind("batch_false")).to.deep.equal([]);
+  expect(rig.ofKind("batch_invalid")).to.deep.equal([]);
 }
 
 const resultsOf = ({ segments }: Draft): readonly (readonly number[])[] => segments.map(({ results }) => [...results]);

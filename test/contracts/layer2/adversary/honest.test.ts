@@ -87,7 +87,7 @@ describe("an honest sequencer", () => {
       for (const segment of posted.segments.keys()) {
         const proof = layer2.proofOf(posted, segment, await prover.getAddress());
         await expect(rollup.connect(prover).proveFraud.staticCall(proof))
-          .to.be.revertedWithCustomError(rollup, "BatchIsTrue")
+          .to.be.revertedWithCustomError(rollup, "BatchIsValid")
           .withArgs(posted.batch.number, segment);
       }
     }
@@ -102,7 +102,7 @@ describe("an honest sequencer", () => {
     expect(rig.ofKind("batch_applied").map(({ number }) => number)).to.deep.equal(
       layer2.batches.map(({ batch }) => batch.number),
     );
-    expect(rig.ofKind("batch_false")).to.deep.equal([]);
+    expect(rig.ofKind("batch_invalid")).to.deep.equal([]);
     expect(rig.ofKind("proof_committed")).to.deep.equal([]);
   });
 

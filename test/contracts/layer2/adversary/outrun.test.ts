@@ -26,14 +26,14 @@ async function begin() {
 }
 
 /** Posts at `now` a batch that calls the rules so many times. */
-async function post(layer2: Layer2, now: bigint, calls: number, isFalse = false): Promise<PostedBatch> {
+async function post(layer2: Layer2, now: bigint, calls: number, isInvalid = false): Promise<PostedBatch> {
   const bodies = Array.from({ length: Math.ceil(calls / CALLS) }, (_, i) =>
     settling(Math.min(CALLS, calls - i * CALLS)),
   );
   const draft = await layer2.draft(bodies, { callRules, time: now });
   await time.setNextBlockTimestamp(now);
   try {
-    return await layer2.post(isFalse ? Layer2.lie(draft, bodies.length - 1) : draft);
+    return await layer2.post(isInvalid ? Layer2.lie(draft, bodies.length - 1) : draft);
   } catch (error) {
     for (const { undo } of draft.segments.toReversed()) layer2.ledger.revert(undo);
     throw error;
@@ -54,8 +54,8 @@ async function expectProven(layer2: Layer2, rig: ChallengerRig): Promise<void> {
     await time.setNextBlockTimestamp((await time.latest()) + 1);
     await rig.look();
   }
-  expect(await layer2.fixture.rollup.isProvenFalse(hash)).to.equal(true);
-  expect(rig.ofKind("false_batch_final")).to.deep.equal([]);
+  expect(await layer2.fixture.rollup.isProvenInvalid(hash)).to.equal(true);
+  expect(rig.ofKind("invalid_batch_final")).to.deep.equal([]);
   expect(rig.node.replica.at.batch.number).to.equal(batch.number - 1n);
 }
 

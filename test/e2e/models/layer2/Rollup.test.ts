@@ -57,7 +57,7 @@ class Model {
   readonly all: Known[];
   readonly entries: { readonly queuedAt: bigint; readonly bytes: string }[] = [];
   readonly commitments = new Map<string, number>();
-  readonly provenFalse = new Set<string>();
+  readonly provenInvalid = new Set<string>();
   reward = 0n;
   fees = 0n;
   frozen = false;
@@ -89,7 +89,7 @@ class Model {
   isFinal = ({ batch }: Known, now: bigint): boolean => now >= batch.postedAt + CHALLENGE;
 
   /** True if the claim matches the execution of garbage: the same leaves, a later position. */
-  isTrue({ batch, parent, body }: Known): boolean {
+  isValid({ batch, parent, body }: Known): boolean {
     const { state } = parent!.batch;
     const consumed = batch.state.queue - state.queue < BigInt(body) ? batch.state.queue - state.queue : BigInt(body);
     const expected = { ...state, queue: state.queue + consumed };
@@ -123,7 +123,7 @@ class Model {
     const made = this.commitments.get(commitment);
     if (made === undefined) return "NoCommitment";
     if (block < made + PROOF_DELAY) return "CommitmentTooYoung";
-    return this.isTrue(known) ? "BatchIsTrue" : undefined;
+    return this.isValid(known) ? "BatchIsValid" : undefined;
   }
 
   rejectsFreeze(last: Known, next: Known, now: bigint): string | undefined {
@@ -305,7 +305,7 @@ class Run {
     if ((await this.send("proveFraud", rejection, () => rollup.proveFraud(proof))) === undefined) return;
 
     model.rollBackTo(parent!);
-    model.provenFalse.add(known.hash);
+    model.provenInvalid.add(known.hash);
     const poster = model.accounts.find(({ address }) => address === batch.poster)!;
     model.reward += poster.bond / 2n;
     poster.bond = 0n;
@@ -392,7 +392,7 @@ class Run {
     const now = BigInt(await time.latest());
     for (const known of model.all) {
       const { batch, hash } = known;
-      expect(await rollup.isProvenFalse(hash)).to.equal(model.provenFalse.has(hash));
+      expect(await rollup.isProvenInvalid(hash)).to.equal(model.provenInvalid.has(hash));
       expect(await rollup.batchHashOf(batch.number)).to.equal(
         model.canonical[Number(batch.number)]?.hash ?? ethers.ZeroHash,
       );
@@ -439,7 +439,7 @@ describe("Rollup against a model", () => {
   it("has reached what it is for", () => {
     const reached = ["postBatch", "proveFraud", "freeze", "withdrawBond", "withdrawReward", "payBond", "force"];
     const rejected = [
-      "BatchIsTrue",
+      "BatchIsValid",
       "BatchIsFinal",
       "NotCanonical",
       "QueueSkipped",

@@ -102,11 +102,11 @@ describe("relayer status about a rollup", () => {
 
   it("says that a sequencer without admission and bond needs the operator, and that a batch is false", async () => {
     const fixture = await loadFixture(posted);
-    responses["/rollup/progress"] = { latest: "1", executed: "0", final: "0", falseBatch: "1" };
+    responses["/rollup/progress"] = { latest: "1", executed: "0", final: "0", invalidBatch: "1" };
     const all = await lines(fixture, { sender: STRANGER, roles: { sequencer: true } });
     expect(all).to.include(`  sequencer ${accountOf(STRANGER).address}: not admitted, bond 0.0 of 1.0 BNB`);
     expect(needs(all)).to.include.members([
-      "! batch 1 of layer 2 is false (docs/OPERATING.md, FalseBatch)",
+      "! batch 1 of layer 2 is false (docs/OPERATING.md, InvalidBatch)",
       "! the sequencer is not admitted: ROLLUP_ADMIN admits it (setSequencer)",
       `! the sequencer's bond is not paid in full: ${PAY_BOND}`,
     ]);

@@ -13,7 +13,7 @@ export const BATCH_MEANINGS: Readonly<Record<IndexedBatch["status"], string>> = 
   posted: t("It is on layer 1, and anybody can prove it false until it is final."),
   certified: t("Two thirds of the validators executed it, and lose from their stakes if it is false."),
   final: t("It cannot be undone, and its withdrawals can be claimed."),
-  false: t("This index executed it and got another state than it claims."),
+  invalid: t("This index executed it and got another state than it claims."),
   dropped: t("It, or a batch before it, was proven false. Nothing in it has happened."),
 };
 

@@ -104,7 +104,7 @@ function Signed({ id }: WithId) {
                   Object.entries(content).map(([name, value]) => [
                     FIELDS[name] ?? name,
                     <>
-                      {differs(name) && <Status word="false" text={t("differs")} />} {shown(name, value)}
+                      {differs(name) && <Status word="invalid" text={t("differs")} />} {shown(name, value)}
                     </>,
                   ]),
                 ),

@@ -52,7 +52,7 @@ export function replayBatch(prover: Prover, given: ShownBatch): Promise<Verdict>
     };
     const leaves = new Map(witness.leaves.map(({ index, bytes }) => [index, bytes]));
     const replay = new BatchReplay(parent.state, (index) => leaves.get(index));
-    firstFalse(replay, crypto, witness);
+    firstInvalidSegment(replay, crypto, witness);
     const [entries, movesHalt] = await Promise.all([
       entriesOf(hints, parent, batch, wordAt),
       haltAt(batch.time, wordAt),
@@ -78,7 +78,7 @@ export function replayBatch(prover: Prover, given: ShownBatch): Promise<Verdict>
       const steps = replay.execute(segment, entries, context, () => count++);
       for (let step = steps.next(); step.done !== true;) step = steps.next(await rules.execute(step.value));
     }
-    const segment = firstFalse(replay, crypto, witness);
+    const segment = firstInvalidSegment(replay, crypto, witness);
     report({
       kind: "trusted",
       text: t(
@@ -125,9 +125,9 @@ async function proveStored(
   });
 }
 
-function firstFalse(replay: BatchReplay, crypto: LedgerCrypto, witness: Witness): number | undefined {
+function firstInvalidSegment(replay: BatchReplay, crypto: LedgerCrypto, witness: Witness): number | undefined {
   try {
-    return replay.firstFalse(crypto, witness);
+    return replay.firstInvalidSegment(crypto, witness);
   } catch {
     throw new Lie("inputs", t("The leaves are not those of the state before the batch."));
   }
@@ -208,12 +208,12 @@ async function rulesOf(
 }
 
 function checkShown(shown: Omit<ShownBatch, "hash">, batch: Batch, count: number): void {
-  const { root, poster, transactions, segments, inBlobs, falseSegment } = shown.execution ?? {};
+  const { root, poster, transactions, segments, inBlobs, invalidSegment } = shown.execution ?? {};
   const found = [batch.number, bytesToHex(batch.state.root), bytesToHex(batch.poster), count, batch.segments];
   check(
     [shown.number, root, poster, transactions, segments].join() === found.join() &&
       inBlobs === (batch.mode === DATA_MODE.Blobs) &&
-      falseSegment === undefined,
+      invalidSegment === undefined,
     "batch",
     t("The batch is true, and this page describes it wrongly."),
   );

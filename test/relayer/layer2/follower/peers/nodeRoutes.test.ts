@@ -149,9 +149,9 @@ describe("what a rollup's node tells others", () => {
 
   it("is how far it has come, once it has looked, and only what it knows", async () => {
     expect((await get("/rollup/progress")).json<{ error: string }>().error).to.equal("NOT_FOLLOWED");
-    progress = { latest: 9n, executed: 7n, final: 3n, falseBatch: undefined };
+    progress = { latest: 9n, executed: 7n, final: 3n, invalidBatch: undefined };
     expect((await get("/rollup/progress")).json()).to.deep.equal({ latest: "9", executed: "7", final: "3" });
-    progress = { ...progress, falseBatch: 8n };
-    expect((await get("/rollup/progress")).json<{ falseBatch: string }>().falseBatch).to.equal("8");
+    progress = { ...progress, invalidBatch: 8n };
+    expect((await get("/rollup/progress")).json<{ invalidBatch: string }>().invalidBatch).to.equal("8");
   });
 });

@@ -291,7 +291,7 @@ describe("sequencer and what layer 1 makes of its batches", () => {
     const chain = funded();
     const running = await begin(newDirectory(), chain);
     await until(() => running.sequencer.progress.posted >= 1n);
-    chain.falseOnes.add(Buffer.from(chain.latest.hash).toString("hex"));
+    chain.invalidOnes.add(Buffer.from(chain.latest.hash).toString("hex"));
     chain.batches.pop();
     expect((await failure(running.ended)).code).to.equal("POSTING_REJECTED");
   });

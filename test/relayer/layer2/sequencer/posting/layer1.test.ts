@@ -137,7 +137,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
 
     const node = await ChallengerRig.start(fixture);
     await node.settle();
-    expect(node.ofKind("batch_false")).to.deep.equal([]);
+    expect(node.ofKind("batch_invalid")).to.deep.equal([]);
     expect(node.node.replica.at.hash).to.equal(await rollup.batchHashOf(3));
     expect(hexlify(node.node.replica.ledger.state().hash)).to.equal(hexlify(second.state.hash));
   });
@@ -221,7 +221,7 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     await rig.post(await sealFirst(rig));
     await mine(2);
     const { hash, blockNumber } = await layer1.head(signal);
-    const responses = (name: "head" | "batchHashOf" | "isProvenFalse", value: unknown): void => {
+    const responses = (name: "head" | "batchHashOf" | "isProvenInvalid", value: unknown): void => {
       const data = ROLLUP.dynamic.encodeFunctionResult(name, [value]);
       const selector = ROLLUP.getFunction(name)?.selector;
       rig.reader.lie = (asked) => (selector !== undefined && asked.startsWith(selector) ? data : undefined);
@@ -237,11 +237,11 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     expect(await rejection(layer1.head(signal)), "behind").to.deep.equal(retriable);
     responses("batchHashOf", ZeroHash);
     expect(await rejection(layer1.head(signal)), "another hash").to.deep.equal(retriable);
-    responses("isProvenFalse", true);
-    expect(await rejection(layer1.isProvenFalse(hash, signal)), "a proof").to.deep.equal(retriable);
+    responses("isProvenInvalid", true);
+    expect(await rejection(layer1.isProvenInvalid(hash, signal)), "a proof").to.deep.equal(retriable);
     rig.reader.lie = () => undefined;
     expect((await layer1.head(signal)).number).to.equal(2n);
-    expect(await layer1.isProvenFalse(hash, signal)).to.equal(false);
+    expect(await layer1.isProvenInvalid(hash, signal)).to.equal(false);
   });
 
   it("goes back with the contract where a batch is proven false, and says which was", async () => {
@@ -252,10 +252,10 @@ describe("the layer 1 of a sequencer, over the contract", () => {
     for (const { args } of logs) layer2.entries.push(Uint8Array.from(Buffer.from(args[1].slice(2), "hex")));
     const lie = await layer2.post(Layer2.lie(await layer2.draft([bodyOf(layer2, 2)]), 0));
     const hash = (await layer1.head(signal)).hash;
-    expect(await layer1.isProvenFalse(hash, signal)).to.equal(false);
+    expect(await layer1.isProvenInvalid(hash, signal)).to.equal(false);
     await commit(fixture, lie, 0);
     await rollup.proveFraud(layer2.proofOf(lie, 0, await fixture.prover.getAddress()));
-    expect(await layer1.isProvenFalse(hash, signal)).to.equal(true);
+    expect(await layer1.isProvenInvalid(hash, signal)).to.equal(true);
     const head = await layer1.head(signal);
     expect([head.number, hexlify(head.hash)]).to.deep.equal([1n, hashOf(first)]);
   });

@@ -18,7 +18,7 @@ import {IValidatorRegistry} from "../IValidatorRegistry.sol";
 /// @dev The proofs rely on the collision resistance of keccak256. If extending a hash chain head with the given leaves
 /// produces a later head that the gateway stores, then the starting head was the gateway's at that sequence number. The
 /// caller must verify the signature.
-library Falsehood {
+library InvalidStatement {
     using DeliveryCodec for bytes;
 
     /// @dev The gateway stores the head of an outbox's hash chain each time this many messages have been added.
@@ -26,7 +26,7 @@ library Falsehood {
 
     /// @notice Reverts unless the header misstates this chain's outbox, meaning that `toSeq` is beyond its end or that
     /// `acc` is not the hash chain head at `toSeq`.
-    function requireFalseHead(
+    function requireInvalidHead(
         IGateway gateway,
         Target calldata target,
         Header calldata header,
@@ -44,12 +44,12 @@ library Falsehood {
             revert ISlashing.LeavesLength(evidence.leavesAfter.length, length);
         }
         _requireReached(HashChain.extendAll(evidence.acc, evidence.leavesAfter), endAcc);
-        if (evidence.acc == header.acc) revert ISlashing.NotFalse(header.acc);
+        if (evidence.acc == header.acc) revert ISlashing.StatementIsValid(header.acc);
     }
 
     /// @notice Reverts unless the header misstates this chain's inbox, meaning that `ackSeq` is beyond its end or in
     /// the middle of a batch, or that `resAcc` is not the hash chain head at `ackSeq`.
-    function requireFalseResult(
+    function requireInvalidResult(
         IGateway gateway,
         Target calldata target,
         Header calldata header,
@@ -59,7 +59,7 @@ library Falsehood {
         if (header.ackSeq > lane.inSeq) return;
 
         if (header.ackSeq == lane.inSeq) {
-            if (lane.resAcc == header.resAcc) revert ISlashing.NotFalse(header.resAcc);
+            if (lane.resAcc == header.resAcc) revert ISlashing.StatementIsValid(header.resAcc);
             return;
         }
         bytes32 endAcc =
@@ -74,13 +74,13 @@ library Falsehood {
         }
         // If `ackSeq` is in the middle of a batch, the header is invalid regardless of its `resAcc`, because only whole
         // batches are acknowledged.
-        if (first == header.ackSeq + 1 && evidence.resAcc == header.resAcc) revert ISlashing.NotFalse(header.resAcc);
+        if (first == header.ackSeq + 1 && evidence.resAcc == header.resAcc) revert ISlashing.StatementIsValid(header.resAcc);
     }
 
     /// @notice Reverts unless the rotation is invalid. If the registry published the epoch, the rotation is invalid if
     /// its signers or expiry differ. Otherwise it is invalid if it targets this chain's own gateway, or if its signers
     /// differ from those that this gateway stores for the epoch.
-    function requireFalseRotation(
+    function requireInvalidRotation(
         IGateway gateway,
         IValidatorRegistry registry,
         Target calldata target,
@@ -97,7 +97,7 @@ library Falsehood {
         }
         bytes32 content = QCPHash.structHash(rotation);
         if (content == QCPHash.structHash(Rotation(rotation.epoch, validUntil, signers))) {
-            revert ISlashing.NotFalse(content);
+            revert ISlashing.StatementIsValid(content);
         }
     }
 

@@ -88,7 +88,7 @@ describe("a challenger process over anvil", function () {
     const logs = () => rollup.queryFilter(rollup.filters.FraudProven(posted.batch.number, posted.hash));
     await until(async () => (await logs()).length > 0, said);
     const [log] = await logs();
-    expect(await rollup.isProvenFalse(posted.hash)).to.equal(true);
+    expect(await rollup.isProvenInvalid(posted.hash)).to.equal(true);
     expect(log?.args.slice(2)).to.deep.equal([await sequencer.getAddress(), prover.address, PARAMS.bond / 2n]);
     expect((await rollup.head()).number).to.equal(posted.batch.number - 1n);
     const isPaid = async (): Promise<boolean> => (await provider.getBalance(PAYOUT)) === (rewards * PARAMS.bond) / 2n;

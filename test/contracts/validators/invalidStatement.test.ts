@@ -150,11 +150,11 @@ async function withHistory(): Promise<RegistryFixture & { readonly history: Hist
   return { ...fixture, history };
 }
 
-describe("Slashing.proveFalseHead", () => {
+describe("Slashing.proveInvalidHead", () => {
   it("reverts when the header is of another chain", async () => {
     const { slashing, members, history, home } = await loadFixture(withHistory);
     const statement = signedHeader(members[0]!.key, history.header({ source: 97n, acc: FALSE }));
-    await expect(slashing.proveFalseHead(LANE, statement, history.head(300n)))
+    await expect(slashing.proveInvalidHead(LANE, statement, history.head(300n)))
       .to.be.revertedWithCustomError(slashing, "NotOfThisChain")
       .withArgs(97, home.chainId);
   });
@@ -167,13 +167,13 @@ describe("Slashing.proveFalseHead", () => {
       { ...LANE, gateway: stranger.address },
       { ...LANE, chainId: REMOTE_CHAIN + (1n << 64n) },
     ]) {
-      await expect(slashing.proveFalseHead(target, signedHeader(key, header, target), history.head(300n)))
+      await expect(slashing.proveInvalidHead(target, signedHeader(key, header, target), history.head(300n)))
         .to.be.revertedWithCustomError(slashing, "UnknownTarget")
         .withArgs(target.chainId, target.gateway);
     }
     const nowhere = { ...LANE, chainId: (1n << 64n) - 1n };
     await expect(
-      slashing.proveFalseHead(nowhere, signedHeader(key, header, nowhere), history.head(300n)),
+      slashing.proveInvalidHead(nowhere, signedHeader(key, header, nowhere), history.head(300n)),
     ).to.be.revertedWithCustomError(gateway, "UnknownLane");
   });
 
@@ -184,7 +184,7 @@ describe("Slashing.proveFalseHead", () => {
     const cut = { ...evidence, leavesAfter: evidence.leavesAfter.slice(0, -64) };
     const more = { ...evidence, leavesAfter: concat([evidence.leavesAfter, ZeroHash]) };
     for (const wrong of [cut, more]) {
-      await expect(slashing.proveFalseHead(LANE, statement, wrong))
+      await expect(slashing.proveInvalidHead(LANE, statement, wrong))
         .to.be.revertedWithCustomError(slashing, "LeavesLength")
         .withArgs((wrong.leavesAfter.length - 2) / 2, 56 * 32);
     }
@@ -192,7 +192,7 @@ describe("Slashing.proveFalseHead", () => {
       { ...evidence, acc: history.accs[199]! },
       { ...evidence, leavesAfter: concat([ZeroHash, `0x${evidence.leavesAfter.slice(66)}`]) },
     ]) {
-      await expect(slashing.proveFalseHead(LANE, statement, wrong)).to.be.revertedWithCustomError(
+      await expect(slashing.proveInvalidHead(LANE, statement, wrong)).to.be.revertedWithCustomError(
         slashing,
         "NotTheChain",
       );
@@ -203,7 +203,7 @@ describe("Slashing.proveFalseHead", () => {
     const { slashing, members, history } = await loadFixture(withHistory);
     const prove = (key: Wallet, header: Header, change = (signature: string): string => signature) => {
       const statement = signedHeader(key, header);
-      return slashing.proveFalseHead(
+      return slashing.proveInvalidHead(
         LANE,
         { ...statement, signature: change(statement.signature) },
         history.head(header.toSeq),
@@ -234,17 +234,17 @@ describe("Slashing.proveFalseHead", () => {
       const lying = signedHeader(key, history.header({ toSeq, acc: history.accs[Number(toSeq) - 1] ?? FALSE }));
       for (const more of [0, 300]) {
         if (more > 0) await own.send(more);
-        await expect(slashing.proveFalseHead(LANE, honest, own.head(toSeq)))
-          .to.be.revertedWithCustomError(slashing, "NotFalse")
+        await expect(slashing.proveInvalidHead(LANE, honest, own.head(toSeq)))
+          .to.be.revertedWithCustomError(slashing, "StatementIsValid")
           .withArgs(honest.header.acc);
-        await slashing.proveFalseHead.staticCall(LANE, lying, own.head(toSeq));
+        await slashing.proveInvalidHead.staticCall(LANE, lying, own.head(toSeq));
       }
-      await expect(slashing.proveFalseHead(LANE, lying, own.head(toSeq)))
+      await expect(slashing.proveInvalidHead(LANE, lying, own.head(toSeq)))
         .to.emit(history.fixture.registry, "OperatorSlashed")
         .withArgs(
           members[0]!.address,
           key.address,
-          OFFENCE.falseHead,
+          OFFENCE.invalidHead,
           evidenceOf(headerDigest(lying.header, LANE)),
           DEPOSIT,
         );
@@ -256,10 +256,10 @@ describe("Slashing.proveFalseHead", () => {
     const header = history.header({ toSeq: 301n });
     const ahead = signedHeader(members[0]!.key, header);
     const none = { acc: ZeroHash, leavesAfter: "0x" };
-    await slashing.proveFalseHead.staticCall(LANE, ahead, none);
-    await expect(slashing.proveFalseHead(LANE, ahead, none))
+    await slashing.proveInvalidHead.staticCall(LANE, ahead, none);
+    await expect(slashing.proveInvalidHead(LANE, ahead, none))
       .to.emit(registry, "OperatorSlashed")
-      .withArgs(members[0]!.address, members[0]!.key.address, OFFENCE.falseHead, () => true, DEPOSIT);
+      .withArgs(members[0]!.address, members[0]!.key.address, OFFENCE.invalidHead, () => true, DEPOSIT);
     expect((await registry.operatorOf(members[0]!.address)).status).to.equal(STATUS.slashed);
   });
 
@@ -273,8 +273,8 @@ describe("Slashing.proveFalseHead", () => {
     for (const sourceBlock of [0n, 3n, 1n << 63n]) {
       const header = history.header({ sourceBlock, toSeq: 301n, acc: own.accs[301]! });
       await expect(
-        slashing.proveFalseHead(LANE, signedHeader(members[0]!.key, header), own.head(301n)),
-      ).to.be.revertedWithCustomError(slashing, "NotFalse");
+        slashing.proveInvalidHead(LANE, signedHeader(members[0]!.key, header), own.head(301n)),
+      ).to.be.revertedWithCustomError(slashing, "StatementIsValid");
     }
   });
 
@@ -284,15 +284,15 @@ describe("Slashing.proveFalseHead", () => {
     const history = historyOf(fixture);
     const key = members[0]!.key;
     const honest = signedHeader(key, history.header());
-    await expect(slashing.proveFalseHead(LANE, honest, history.head(0n))).to.be.revertedWithCustomError(
+    await expect(slashing.proveInvalidHead(LANE, honest, history.head(0n))).to.be.revertedWithCustomError(
       slashing,
-      "NotFalse",
+      "StatementIsValid",
     );
-    await slashing.proveFalseHead(LANE, signedHeader(key, history.header({ acc: ZeroHash })), history.head(0n));
+    await slashing.proveInvalidHead(LANE, signedHeader(key, history.header({ acc: ZeroHash })), history.head(0n));
   });
 });
 
-describe("Slashing.proveFalseResult", () => {
+describe("Slashing.proveInvalidResult", () => {
   // Records: 1–3, 4, 5–254, 255–264, 265–266, 267–522, 523, 524–528; checkpoints after 264 and 522.
   const BOUNDARIES = [0n, 3n, 4n, 254n, 264n, 266n, 522n, 523n];
   const END = 528n;
@@ -301,13 +301,13 @@ describe("Slashing.proveFalseResult", () => {
     const { slashing, members, history } = await loadFixture(withHistory);
     const key = members[0]!.key;
     const other = signedHeader(key, history.header({ source: 97n, resAcc: FALSE }));
-    await expect(slashing.proveFalseResult(LANE, other, history.result(END))).to.be.revertedWithCustomError(
+    await expect(slashing.proveInvalidResult(LANE, other, history.result(END))).to.be.revertedWithCustomError(
       slashing,
       "NotOfThisChain",
     );
     const target = { ...LANE, gateway: stranger.address };
     const elsewhere = signedHeader(key, history.header({ resAcc: FALSE }), target);
-    await expect(slashing.proveFalseResult(target, elsewhere, history.result(END))).to.be.revertedWithCustomError(
+    await expect(slashing.proveInvalidResult(target, elsewhere, history.result(END))).to.be.revertedWithCustomError(
       slashing,
       "UnknownTarget",
     );
@@ -318,12 +318,12 @@ describe("Slashing.proveFalseResult", () => {
     const statement = signedHeader(members[0]!.key, history.header({ ackSeq: 4n, resAcc: FALSE }));
     for (const ackSeq of [0n, 3n]) {
       const { first, last } = history.records.find((record) => record.last > ackSeq)!;
-      await expect(slashing.proveFalseResult(LANE, statement, history.result(ackSeq)))
+      await expect(slashing.proveInvalidResult(LANE, statement, history.result(ackSeq)))
         .to.be.revertedWithCustomError(slashing, "WrongRecord")
         .withArgs(first, last, 4);
     }
     const earlier = signedHeader(members[0]!.key, history.header({ ackSeq: 3n, resAcc: FALSE }));
-    await expect(slashing.proveFalseResult(LANE, earlier, history.result(4n)))
+    await expect(slashing.proveInvalidResult(LANE, earlier, history.result(4n)))
       .to.be.revertedWithCustomError(slashing, "WrongRecord")
       .withArgs(5, 254, 3);
     const evidence = history.result(4n);
@@ -334,7 +334,7 @@ describe("Slashing.proveFalseResult", () => {
       { ...evidence, checkpoint: 1n },
       { ...evidence, checkpoint: 3n },
     ]) {
-      await expect(slashing.proveFalseResult(LANE, statement, wrong)).to.be.revertedWithCustomError(
+      await expect(slashing.proveInvalidResult(LANE, statement, wrong)).to.be.revertedWithCustomError(
         slashing,
         "NotTheChain",
       );
@@ -345,10 +345,10 @@ describe("Slashing.proveFalseResult", () => {
     const { slashing, members, history } = await loadFixture(withHistory);
     const header = history.header({ resAcc: FALSE });
     await expect(
-      slashing.proveFalseResult(LANE, signedHeader(stranger, header), history.result(END)),
+      slashing.proveInvalidResult(LANE, signedHeader(stranger, header), history.result(END)),
     ).to.be.revertedWithCustomError(slashing, "UnknownSigner");
     await expect(
-      slashing.proveFalseResult(LANE, signedHeader(members[0]!.key, { ...header, epoch: 2n }), history.result(END)),
+      slashing.proveInvalidResult(LANE, signedHeader(members[0]!.key, { ...header, epoch: 2n }), history.result(END)),
     ).to.be.revertedWithCustomError(slashing, "NotInEpoch");
   });
 
@@ -361,17 +361,17 @@ describe("Slashing.proveFalseResult", () => {
       // After 522 there is no checkpoint yet.
       for (const byCheckpoint of ackSeq < 522n ? [false, true] : [false]) {
         const evidence = history.result(ackSeq, byCheckpoint);
-        await expect(slashing.proveFalseResult(LANE, honest, evidence))
-          .to.be.revertedWithCustomError(slashing, "NotFalse")
+        await expect(slashing.proveInvalidResult(LANE, honest, evidence))
+          .to.be.revertedWithCustomError(slashing, "StatementIsValid")
           .withArgs(honest.header.resAcc);
-        await slashing.proveFalseResult.staticCall(LANE, lying, evidence);
+        await slashing.proveInvalidResult.staticCall(LANE, lying, evidence);
       }
-      await expect(slashing.proveFalseResult(LANE, lying, history.result(ackSeq)))
+      await expect(slashing.proveInvalidResult(LANE, lying, history.result(ackSeq)))
         .to.emit(registry, "OperatorSlashed")
         .withArgs(
           members[0]!.address,
           key.address,
-          OFFENCE.falseResult,
+          OFFENCE.invalidResult,
           evidenceOf(headerDigest(lying.header, LANE)),
           DEPOSIT,
         );
@@ -387,14 +387,14 @@ describe("Slashing.proveFalseResult", () => {
     const honest = signedHeader(members[0]!.key, history.header());
     for (const count of [1n, 250n]) {
       await own.receive(count);
-      await expect(slashing.proveFalseResult(LANE, honest, own.result(END))).to.be.revertedWithCustomError(
+      await expect(slashing.proveInvalidResult(LANE, honest, own.result(END))).to.be.revertedWithCustomError(
         slashing,
-        "NotFalse",
+        "StatementIsValid",
       );
     }
-    await expect(slashing.proveFalseResult(LANE, honest, own.result(END, true))).to.be.revertedWithCustomError(
+    await expect(slashing.proveInvalidResult(LANE, honest, own.result(END, true))).to.be.revertedWithCustomError(
       slashing,
-      "NotFalse",
+      "StatementIsValid",
     );
   });
 
@@ -405,7 +405,7 @@ describe("Slashing.proveFalseResult", () => {
       const index = history.records.findIndex(({ last }) => last > ackSeq);
       for (const resAcc of [history.resAccs[index]!, history.resAccs[index + 1]!, FALSE]) {
         const statement = signedHeader(key, history.header({ ackSeq, resAcc }));
-        await slashing.proveFalseResult.staticCall(LANE, statement, history.result(ackSeq));
+        await slashing.proveInvalidResult.staticCall(LANE, statement, history.result(ackSeq));
       }
     }
   });
@@ -413,11 +413,11 @@ describe("Slashing.proveFalseResult", () => {
   it("takes the deposit for results beyond the end", async () => {
     const { slashing, registry, members, history } = await loadFixture(withHistory);
     const statement = signedHeader(members[0]!.key, history.header({ ackSeq: END + 1n }));
-    await expect(slashing.proveFalseResult(LANE, statement, history.result(END))).to.emit(registry, "OperatorSlashed");
+    await expect(slashing.proveInvalidResult(LANE, statement, history.result(END))).to.emit(registry, "OperatorSlashed");
   });
 });
 
-describe("Slashing.proveFalseRotation", () => {
+describe("Slashing.proveInvalidRotation", () => {
   const recordOf = async ({ registry }: RegistryFixture, epoch: bigint): Promise<Rotation> => {
     const { validUntil, signers } = await registry.epochRecord(epoch);
     return { epoch, validUntil, signers: [...signers] };
@@ -433,7 +433,7 @@ describe("Slashing.proveFalseRotation", () => {
     await registry.publishEpoch();
     return fixture;
   };
-  const falseOnes = (record: Rotation): Rotation[] => [
+  const invalidOnes = (record: Rotation): Rotation[] => [
     { ...record, validUntil: record.validUntil + 1n },
     { ...record, validUntil: record.validUntil - 1n },
     { ...record, signers: record.signers.slice(1) },
@@ -446,7 +446,7 @@ describe("Slashing.proveFalseRotation", () => {
     const { slashing, members, home } = fixture;
     const target = { ...LANE, gateway: home.gateway };
     const statement = signedRotation(members[1]!.key, { ...(await recordOf(fixture, 2n)), validUntil: 1n }, target);
-    await expect(slashing.proveFalseRotation(target, statement))
+    await expect(slashing.proveInvalidRotation(target, statement))
       .to.be.revertedWithCustomError(slashing, "UnknownTarget")
       .withArgs(target.chainId, target.gateway);
   });
@@ -460,8 +460,8 @@ describe("Slashing.proveFalseRotation", () => {
     expect(await gateway.epochValidUntil(2)).to.be.lessThan(record.validUntil);
     for (const target of [LANE, home]) {
       await expect(
-        slashing.proveFalseRotation(target, signedRotation(members[1]!.key, record, target)),
-      ).to.be.revertedWithCustomError(slashing, "NotFalse");
+        slashing.proveInvalidRotation(target, signedRotation(members[1]!.key, record, target)),
+      ).to.be.revertedWithCustomError(slashing, "StatementIsValid");
     }
   });
 
@@ -471,17 +471,17 @@ describe("Slashing.proveFalseRotation", () => {
     const record = await recordOf(fixture, 2n);
     const key = members[1]!.key;
     for (const target of [LANE, home] satisfies readonly Target[]) {
-      for (const rotation of falseOnes(record)) {
-        await slashing.proveFalseRotation.staticCall(target, signedRotation(key, rotation, target));
+      for (const rotation of invalidOnes(record)) {
+        await slashing.proveInvalidRotation.staticCall(target, signedRotation(key, rotation, target));
       }
     }
-    const rotation = falseOnes(record)[0]!;
-    await expect(slashing.proveFalseRotation(LANE, signedRotation(key, rotation)))
+    const rotation = invalidOnes(record)[0]!;
+    await expect(slashing.proveInvalidRotation(LANE, signedRotation(key, rotation)))
       .to.emit(registry, "OperatorSlashed")
       .withArgs(
         members[1]!.address,
         key.address,
-        OFFENCE.falseRotation,
+        OFFENCE.invalidRotation,
         evidenceOf(rotationDigest(rotation, LANE)),
         DEPOSIT,
       );
@@ -491,7 +491,7 @@ describe("Slashing.proveFalseRotation", () => {
     const fixture = await loadFixture(twoEpochs);
     const record = await recordOf(fixture, 2n);
     await expect(
-      fixture.slashing.proveFalseRotation(LANE, signedRotation(fixture.members[1]!.key, { ...record, epoch: 3n })),
+      fixture.slashing.proveInvalidRotation(LANE, signedRotation(fixture.members[1]!.key, { ...record, epoch: 3n })),
     ).to.emit(fixture.registry, "OperatorSlashed");
   });
 
@@ -504,8 +504,8 @@ describe("Slashing.proveFalseRotation", () => {
     const proof = signRotation(keys, installed, home);
     await (gateway as Gateway).rotate(installed, proof.signers, proof.signatures);
     const prove = (rotation: Rotation, target: Target) =>
-      slashing.proveFalseRotation.staticCall(target, signedRotation(keys[0]!, rotation, target));
-    await expect(prove(installed, LANE)).to.be.revertedWithCustomError(slashing, "NotFalse");
+      slashing.proveInvalidRotation.staticCall(target, signedRotation(keys[0]!, rotation, target));
+    await expect(prove(installed, LANE)).to.be.revertedWithCustomError(slashing, "StatementIsValid");
     await prove({ ...installed, signers: installed.signers.slice(1) }, LANE);
     // Its own gateway gets its epochs from the registry: no quorum may rotate it to another one.
     await prove(installed, home);
@@ -514,23 +514,23 @@ describe("Slashing.proveFalseRotation", () => {
   it("reverts when the signer is nobody's, joined later, never had a seat, or signed in another form", async () => {
     const fixture = await loadFixture(twoEpochs);
     const { slashing, members } = fixture;
-    const rotation = falseOnes(await recordOf(fixture, 2n))[0]!;
-    await expect(slashing.proveFalseRotation(LANE, signedRotation(stranger, rotation)))
+    const rotation = invalidOnes(await recordOf(fixture, 2n))[0]!;
+    await expect(slashing.proveInvalidRotation(LANE, signedRotation(stranger, rotation)))
       .to.be.revertedWithCustomError(slashing, "UnknownSigner")
       .withArgs(stranger.address);
     const joined = signerWallets(1, "second")[0]!;
-    await expect(slashing.proveFalseRotation(LANE, signedRotation(joined, rotation)))
+    await expect(slashing.proveInvalidRotation(LANE, signedRotation(joined, rotation)))
       .to.be.revertedWithCustomError(slashing, "NotInEpochBefore")
       .withArgs(joined.address, 2);
     const statement = signedRotation(members[1]!.key, rotation);
-    await expect(slashing.proveFalseRotation(LANE, { ...statement, signature: highS(statement.signature) }))
+    await expect(slashing.proveInvalidRotation(LANE, { ...statement, signature: highS(statement.signature) }))
       .to.be.revertedWithCustomError(slashing, "MalformedSignature")
       .withArgs(0);
 
     const none = await loadFixture(deployRegistered);
     const candidate = none.others[0]!;
     await register(none.registry, candidate);
-    await expect(none.slashing.proveFalseRotation(LANE, signedRotation(candidate.key, rotation)))
+    await expect(none.slashing.proveInvalidRotation(LANE, signedRotation(candidate.key, rotation)))
       .to.be.revertedWithCustomError(none.slashing, "NotInEpochBefore")
       .withArgs(candidate.key.address, 2);
   });
